@@ -19,10 +19,6 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Without new events, the status is reevaluated after this interval to update time-dependent
-/// results.
-constexpr base::Duration kReevaluateInterval = 1s;
-
 Topology classifyTopology(const Partitions& partitions) {
     return !partitions.isPartitioned()        ? Topology::Connected
            : partitions.areSeparateClusters() ? Topology::SeparateClusters

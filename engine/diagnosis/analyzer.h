@@ -12,6 +12,10 @@
 
 namespace swimscope::diagnosis {
 
+/// Without new events, the status is reevaluated after this interval to update time-dependent
+/// results.
+inline constexpr base::Duration kReevaluateInterval = std::chrono::seconds(1);
+
 /// Analyzes one cluster. It stores the source and time of each input, and derives the findings and
 /// a verdict for every member. Higher layers use these results and never recompute them.
 ///

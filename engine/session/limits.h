@@ -54,6 +54,14 @@ inline constexpr base::Duration kLocalViewInterval = std::chrono::seconds(5);
 /// A changed member list is passed to the analyzer after a delay that grows with the list. This is
 /// the delay per member. The total is capped at kLocalViewInterval.
 inline constexpr base::Duration kLocalViewDelayPerRow = std::chrono::microseconds(200);
+/// Interval between the keyframes of a recording. A seek replays at most this much.
+inline constexpr base::Duration kKeyframeInterval = std::chrono::minutes(10);
+/// Interval between the commits of a recording, which bounds what a crash can lose.
+inline constexpr base::Duration kCommitInterval = std::chrono::seconds(2);
+/// Numbers of queued recording entries at which a commit starts early, and at which entries are
+/// lost.
+inline constexpr std::size_t kEarlyCommitEntries = 2'000;
+inline constexpr std::size_t kMaxQueuedEntries = 100'000;
 /// Interval between writes of the state file, and the maximum file size that is read.
 inline constexpr base::Duration kSaveInterval = std::chrono::seconds(30);
 inline constexpr std::size_t kMaxStateFile = 8u << 20;

@@ -135,6 +135,7 @@ public:
     }
     base::Duration cpuTime() const override { return {}; }
     std::uint64_t drawSeed() override { return m_random.next(); }
+    recording::EntrySink* recorder() const override { return entrySink; }
 
     /// Receives the events of the session. If it is not set, they are stored in `records`.
     std::function<void(const events::EventRecord&)> onRecord;
@@ -142,6 +143,8 @@ public:
     /// Number of TCP connections that a local node has opened. A join starts with one.
     std::size_t nodeConnections = 0;
     bool failsToBind = false;
+    /// If set before start(), receives the recording of the session.
+    recording::EntrySink* entrySink = nullptr;
 
 private:
     class Socket;

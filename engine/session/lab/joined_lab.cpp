@@ -33,6 +33,10 @@ public:
         return !batch.records.empty();
     }
 
+    recording::RecordingState recordingState() const override {
+        return m_session->recordingState();
+    }
+
     swim::CommandId submitLabCommand(LabCommand command) override {
         return kLabCommandOffset + m_lab->submitLabCommand(std::move(command));
     }

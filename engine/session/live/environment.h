@@ -8,6 +8,7 @@
 
 #include "engine/base/result.h"
 #include "engine/io/state_machine.h"
+#include "engine/recording/entry_sink.h"
 #include "engine/session/live/clock_jump_detector.h"
 #include "engine/swim/node.h"
 
@@ -56,6 +57,8 @@ public:
     /// Returns the CPU time that the session has used.
     virtual base::Duration cpuTime() const = 0;
     virtual std::uint64_t drawSeed() = 0;
+    /// Returns the destination of the session's recording, or null if it is not recorded.
+    virtual recording::EntrySink* recorder() const = 0;
 };
 
 }  // namespace swimscope::session

@@ -22,6 +22,15 @@ void EventOutbox::report(events::SessionEvent event) {
     m_ready.push_back(makeRecord(std::move(event)));
 }
 
+std::vector<events::EventRecord> EventOutbox::take() {
+    if (recording::EntrySink* recorder = m_environment.recorder()) {
+        for (const events::EventRecord& record : m_ready) {
+            recorder->add({record.instant, record.wallTime, record.event});
+        }
+    }
+    return std::exchange(m_ready, {});
+}
+
 void EventOutbox::batchJoins(std::vector<swim::Member> members) {
     if (m_joins.empty()) {
         m_joins = std::move(members);

@@ -37,7 +37,8 @@ public:
     void flush();
     /// Returns when flush() must be called to report the batched joins.
     std::optional<base::Instant> deadline() const { return m_batchDeadline; }
-    std::vector<events::EventRecord> take() { return std::exchange(m_ready, {}); }
+    /// Returns the events that are ready, and adds them to the recording.
+    std::vector<events::EventRecord> take();
 
     /// Returns the last reported connection state.
     const events::ConnectionState& connection() const { return m_connection; }

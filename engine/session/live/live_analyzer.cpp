@@ -12,6 +12,7 @@ LiveAnalyzer::LiveAnalyzer(base::Instant now, const std::string& file,
     : m_environment(environment),
       m_outbox(outbox),
       m_file(file),
+      m_analyzer(environment),
       m_status(std::make_shared<const diagnosis::ClusterStatus>()),
       m_clocks(environment.clocksAt(now)) {}
 
@@ -62,8 +63,8 @@ void LiveAnalyzer::evaluate(base::Instant now) {
     }
     const base::Duration before = m_environment.cpuTime();
     diagnosis::ClusterStatusRef status = m_analyzer.evaluate(syncClocks(now));
-    std::vector<diagnosis::Change> changes = m_analyzer.takeChanges();
-    std::vector<diagnosis::SuspectedNode> suspicions = m_analyzer.takeSuspicionChanges();
+    std::vector<diagnosis::Change> changes = m_analyzer->takeChanges();
+    std::vector<diagnosis::SuspectedNode> suspicions = m_analyzer->takeSuspicionChanges();
     const bool idle = std::exchange(m_changed, false) && changes.empty() && suspicions.empty();
     m_delay = idle ? std::min(2 * m_delay, kTickInterval) : kEvaluateDelay;
     for (diagnosis::Change& change : changes) {
@@ -147,7 +148,7 @@ void LiveAnalyzer::save() {
     if (!m_file.isEnabled()) {
         return;
     }
-    const base::Status written = m_file.write(m_analyzer.saveMembers());
+    const base::Status written = m_file.write(m_analyzer->saveMembers());
     if (!written && !std::exchange(m_writeFailed, true)) {
         m_outbox.notify(events::SessionNotice::Severity::Warning, written.error().phrase());
     }

@@ -4,9 +4,9 @@
 #include <optional>
 #include <string>
 
-#include "engine/diagnosis/analyzer.h"
 #include "engine/session/limits.h"
 #include "engine/session/live/event_outbox.h"
+#include "engine/session/live/recording_analyzer.h"
 #include "engine/session/live/state_file.h"
 
 namespace swimscope::session {
@@ -39,7 +39,7 @@ public:
     }
     /// Passes an input to the analyzer and schedules an evaluation if one is required.
     void apply(base::Instant now, const diagnosis::Input& input);
-    bool isUdpUnavailable() const { return m_analyzer.isUdpUnavailable(); }
+    bool isUdpUnavailable() const { return m_analyzer->isUdpUnavailable(); }
     /// Applies diagnosis::NodeAcknowledged and reports the new status at once. Returns false if the
     /// node is not dead or, when clearing, not acknowledged.
     bool acknowledge(base::Instant now, const std::string& member, bool acknowledged);
@@ -68,7 +68,7 @@ private:
     const Environment& m_environment;
     EventOutbox& m_outbox;
     StateFile m_file;
-    diagnosis::Analyzer m_analyzer;
+    RecordingAnalyzer m_analyzer;
     diagnosis::ClusterStatusRef m_status;
     ClockJumpDetector m_clocks;
     /// The analyzer's time. It never decreases, although events can arrive slightly late.

@@ -88,6 +88,8 @@ LiveDriver::LiveDriver(net::Loop& loop, SessionConfig config, Sink sink)
       m_resolvConf(config.settings.dnsConfig.empty() ? net::kResolvConf
                                                      : config.settings.dnsConfig),
       m_sink(std::move(sink)),
+      m_recorder(config.settings.recording ? std::make_unique<Recorder>(*config.settings.recording)
+                                           : nullptr),
       m_engine(loop.now(), std::move(config), *this),
       m_timer(loop) {}
 
@@ -103,6 +105,15 @@ void LiveDriver::run(const std::function<void(base::Instant)>& input) {
             metrics->dropped = m_dropped();
         }
         m_sink(std::move(record));
+    }
+    if (const base::Phrase error = m_recorder ? m_recorder->takeError() : base::Phrase();
+        !error.empty()) {
+        const base::Instant now = m_loop.now();
+        m_sink({0, now, clocksAt(now).wall,
+                events::SessionNotice{
+                    events::SessionNotice::Severity::Warning,
+                    base::phrase("History is not being saved. Monitoring continues. {0}", error),
+                    /*persistent=*/true}});
     }
     if (const base::Instant deadline = m_engine.deadline(); deadline != m_armed) {
         m_armed = deadline;

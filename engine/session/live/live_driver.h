@@ -5,6 +5,7 @@
 
 #include "engine/net/timer_set.h"
 #include "engine/session/live/live_engine.h"
+#include "engine/session/live/recorder.h"
 
 namespace swimscope::session {
 
@@ -27,6 +28,8 @@ public:
     void setDroppedEventCounter(std::function<std::uint64_t()> dropped) {
         m_dropped = std::move(dropped);
     }
+    /// Returns null if the session is not recorded. Thread-safe.
+    Recorder* recorder() const override { return m_recorder.get(); }
 
 private:
     base::Result<std::unique_ptr<Transport>> openTransport(
@@ -45,6 +48,7 @@ private:
     Sink m_sink;
     std::function<std::uint64_t()> m_dropped = [] { return std::uint64_t{0}; };
     std::function<void()> m_onFinished;
+    const std::unique_ptr<Recorder> m_recorder;
     LiveEngine m_engine;
     net::TimerSet m_timer;
     std::optional<base::Instant> m_armed;

@@ -6,6 +6,24 @@
 
 namespace swimscope::session {
 
+namespace {
+
+class LiveSession final : public EngineSession<LiveDriver, SessionConfig> {
+public:
+    using EngineSession::EngineSession;
+
+    recording::RecordingState recordingState() const override {
+        return engine().recorder() ? engine().recorder()->state() : recording::RecordingState();
+    }
+    void configureRecording(const recording::RecordingSettings& settings, bool clear) override {
+        if (Recorder* recorder = engine().recorder()) {
+            recorder->reconfigure(settings, clear);
+        }
+    }
+};
+
+}  // namespace
+
 base::Result<std::unique_ptr<Session>> startLive(LiveSettings settings,
                                                  std::function<void()> onWake) {
     const SessionLog log("session");
@@ -15,7 +33,7 @@ base::Result<std::unique_ptr<Session>> startLive(LiveSettings settings,
         log.logStartError(checked.error().phrase());
         return base::Error{checked.error()};
     }
-    return EngineSession<LiveDriver, SessionConfig>::run(*std::move(checked), std::move(onWake));
+    return LiveSession::run<LiveSession>(*std::move(checked), std::move(onWake));
 }
 
 }  // namespace swimscope::session

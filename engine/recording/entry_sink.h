@@ -1,0 +1,17 @@
+#pragma once
+
+#include "engine/recording/entry.h"
+
+namespace swimscope::recording {
+
+/// Receives the entries of a live session on its engine thread.
+class EntrySink {
+public:
+    virtual ~EntrySink() = default;
+
+    virtual void add(Entry entry) = 0;
+    /// Returns true if the sink discards entries until it receives a Keyframe.
+    virtual bool needsKeyframe() const = 0;
+};
+
+}  // namespace swimscope::recording

@@ -1,0 +1,278 @@
+#include "engine/recording/replayer.h"
+
+#include <algorithm>
+#include <optional>
+#include <type_traits>
+#include <utility>
+
+#include "engine/diagnosis/analyzer.h"
+#include "engine/events/event_digest.h"
+#include "engine/recording/codec/segment_codec.h"
+
+namespace swimscope::recording {
+
+namespace {
+
+using EventHandler = std::function<void(const events::EventRecord&)>;
+
+/// A step into a later segment continues the replay if it is at most this long.
+constexpr auto kMaxContinuedStep = std::chrono::minutes(2);
+/// Limits on the events of one step.
+constexpr std::size_t kStepEvents = 10'000;
+constexpr std::size_t kStepBytes = 32'000'000;
+/// Number of changes from before the keyframe that a reset includes.
+constexpr std::size_t kEarlierChanges = 1'000;
+
+/// Returns the event that the live session emitted for an input, if any.
+std::optional<events::SessionEvent> toSessionEvent(diagnosis::Input input, bool isJoined) {
+    return std::visit(
+        [isJoined]<typename Event>(Event& event) -> std::optional<events::SessionEvent> {
+            constexpr bool isFetch = std::is_same_v<Event, poller::FetchSucceeded> ||
+                                     std::is_same_v<Event, poller::FetchFailed>;
+            if constexpr (std::is_convertible_v<Event, swim::Event>) {
+                return swim::Event(std::move(event));
+            } else if constexpr (std::is_convertible_v<Event, poller::PollerEvent> &&
+                                 !std::is_same_v<Event, poller::EndpointChecked>) {
+                if (!isFetch || !isJoined) {
+                    return poller::PollerEvent(std::move(event));
+                }
+            }
+            return std::nullopt;
+        },
+        input);
+}
+
+}  // namespace
+
+struct Replayer::Impl {
+    explicit Impl(StoreReader& reader) : store(reader) {}
+
+    StoreReader& store;
+    /// The current segment, unset before the first step and after an error.
+    std::optional<SegmentInfo> segment;
+    base::Bytes bytes;
+    std::size_t offset = 0;
+    std::optional<SegmentDecoder> decoder;
+    /// The first entry after `position`.
+    std::optional<Entry> next;
+    WallTime position{};
+    /// Null until a keyframe has been read.
+    std::unique_ptr<diagnosis::Analyzer> analyzer;
+    base::Instant analyzerTime{};
+    diagnosis::ClusterStatusRef status;
+    bool isJoined = false;
+
+    /// Applies the entries of `info` up to `time`, continuing if it is the current segment.
+    base::Status advance(const SegmentInfo& info, WallTime time, const EventHandler& onEvent);
+    base::Status decodeUntil(WallTime time, const EventHandler& onEvent);
+    void apply(Entry entry, const EventHandler& onEvent);
+    void restore(const Entry& entry, const Keyframe& keyframe, const EventHandler& onEvent);
+    void prependEarlierChanges(std::vector<events::EventRecord>& records) const;
+};
+
+base::Status Replayer::Impl::advance(const SegmentInfo& info, WallTime time,
+                                     const EventHandler& onEvent) {
+    const bool isCurrent = segment && segment->id == info.id;
+    if (!isCurrent) {
+        offset = 0;
+        decoder.emplace();
+        next.reset();
+    }
+    base::Status result;
+    if (!isCurrent || segment->time != info.time) {
+        auto read = store.readSegment(info.id);
+        result = read ? base::Status() : base::Error{read.error()};
+        bytes = read ? *std::move(read) : base::Bytes();
+    }
+    segment = info;
+    position = time;
+    result = result ? decodeUntil(time, onEvent) : result;
+    if (!result) {
+        segment.reset();
+        analyzer.reset();
+    }
+    return result;
+}
+
+base::Status Replayer::Impl::decodeUntil(WallTime time, const EventHandler& onEvent) {
+    while (true) {
+        if (!next) {
+            base::BytesView rest = base::BytesView(bytes).subspan(std::min(offset, bytes.size()));
+            const bool isFirst = offset == 0;
+            auto decoded = decoder->decode(rest);
+            if (!decoded) {
+                return base::Error{decoded.error()};
+            }
+            offset = bytes.size() - rest.size();
+            next = *std::move(decoded);
+            if (next && isFirst != std::holds_alternative<Keyframe>(next->content)) {
+                return base::Error{base::phrase("Invalid recording: misplaced keyframe")};
+            }
+        }
+        if (!next || std::chrono::floor<std::chrono::milliseconds>(next->wallTime) > time) {
+            return {};
+        }
+        apply(*std::exchange(next, std::nullopt), onEvent);
+    }
+}
+
+void Replayer::Impl::apply(Entry entry, const EventHandler& onEvent) {
+    const auto report = [&](events::SessionEvent event) {
+        if (const auto* state = std::get_if<events::ConnectionState>(&event)) {
+            isJoined = state->mode == events::AccessMode::Join;
+        }
+        onEvent({0, entry.at, entry.wallTime, std::move(event)});
+    };
+    if (const auto* keyframe = std::get_if<Keyframe>(&entry.content)) {
+        return restore(entry, *keyframe, onEvent);
+    }
+    if (auto* event = std::get_if<events::SessionEvent>(&entry.content)) {
+        return report(std::move(*event));
+    }
+    analyzerTime = std::max(analyzerTime, entry.at);
+    if (auto* input = std::get_if<diagnosis::Input>(&entry.content)) {
+        analyzer->apply(analyzerTime, *input);
+        if (auto event = toSessionEvent(std::move(*input), isJoined)) {
+            report(*std::move(event));
+        }
+        return;
+    }
+    status = analyzer->evaluate(analyzerTime);
+    for (diagnosis::Change& change : analyzer->takeChanges()) {
+        report(std::move(change));
+    }
+    for (diagnosis::SuspectedNode& suspected : analyzer->takeSuspicionChanges()) {
+        report(std::move(suspected));
+    }
+    report(events::StatusUpdated{status});
+}
+
+void Replayer::Impl::restore(const Entry& entry, const Keyframe& keyframe,
+                             const EventHandler& onEvent) {
+    if (analyzer && !segment->startsSession && !keyframe.analyzerState.empty()) {
+        // The running analyzer already has this state, unless entries were lost while recording.
+        if (analyzer->loadState(keyframe.analyzerState)) {
+            analyzerTime = entry.at;
+        }
+        return;
+    }
+    analyzer = std::make_unique<diagnosis::Analyzer>();
+    analyzerTime = entry.at;
+    status = nullptr;
+    isJoined = false;
+    for (const events::EventRecord& record : keyframe.context) {
+        apply({record.instant, record.wallTime, record.event}, onEvent);
+    }
+    if (!keyframe.analyzerState.empty() && !analyzer->loadState(keyframe.analyzerState)) {
+        analyzer->apply(entry.at, diagnosis::WallClockSynced{entry.wallTime});
+        analyzer->apply(entry.at, diagnosis::MembersRestored{keyframe.members});
+        onEvent({0, entry.at, entry.wallTime,
+                 events::SessionNotice{
+                     events::SessionNotice::Severity::Warning,
+                     base::phrase("Another version of Swimscope made this recording. Findings can "
+                                  "be incomplete for a few minutes after a jump.")}});
+    }
+}
+
+/// Adds changes from the summary tables, so that the event log does not start at the keyframe.
+void Replayer::Impl::prependEarlierChanges(std::vector<events::EventRecord>& records) const {
+    const WallTime start = segment->time.from;
+    const auto earlier =
+        store.readEvents({WallTime{}, start - std::chrono::milliseconds(1)}, kEarlierChanges);
+    if (!earlier || !status) {
+        return;
+    }
+    const auto anchor = std::ranges::find_if(records, [](const events::EventRecord& record) {
+        return std::holds_alternative<events::StatusUpdated>(record.event);
+    });
+    if (anchor == records.end()) {
+        return;
+    }
+    // A change is dated from its start, which can precede the keyframe that it was detected after.
+    std::vector<base::Phrase> backdated;
+    for (const events::EventRecord& record : records) {
+        const auto* change = std::get_if<diagnosis::Change>(&record.event);
+        if (change && record.wallTime + (change->at - record.instant) < start) {
+            backdated.push_back(change->text);
+        }
+    }
+    std::vector<events::EventRecord> changes;
+    for (auto event = earlier->rbegin(); event != earlier->rend(); ++event) {
+        if (const auto same = std::ranges::find(backdated, event->text); same != backdated.end()) {
+            backdated.erase(same);
+            continue;
+        }
+        const base::Instant at = anchor->instant + (event->at - anchor->wallTime);
+        changes.push_back(
+            {0, at, event->at,
+             diagnosis::Change{event->kind, at, event->node, event->severity, event->text}});
+    }
+    records.insert(records.begin(), changes.rbegin(), changes.rend());
+}
+
+Replayer::Replayer(StoreReader& store) : m_impl(std::make_unique<Impl>(store)) {}
+Replayer::~Replayer() = default;
+
+base::Result<ReplayStep> Replayer::seek(WallTime time) {
+    const auto segments = m_impl->store.listSegments();
+    if (!segments) {
+        return base::Error{segments.error()};
+    }
+    if (segments->empty()) {
+        return base::Error{base::phrase("Cannot replay: the recording is empty")};
+    }
+    time = std::max(time, segments->front().time.from);
+    const auto target = std::prev(
+        std::ranges::partition_point(segments->begin() + 1, segments->end(),
+                                     [time](const auto& info) { return info.time.from <= time; }));
+    const auto isCurrent = [this](const SegmentInfo& info) {
+        return m_impl->segment && m_impl->segment->id == info.id;
+    };
+    const bool entersNext = target != segments->begin() && isCurrent(target[-1]) &&
+                            !target->startsSession && time <= m_impl->position + kMaxContinuedStep;
+    ReplayStep step;
+    step.isReset = time < m_impl->position || !(isCurrent(*target) || entersNext);
+    if (step.isReset) {
+        m_impl = std::make_unique<Impl>(m_impl->store);
+    }
+    // The digest omits suspicions that have ended, which a continuing consumer must still clear.
+    events::EventDigest digest(kStepEvents, kStepBytes);
+    const EventHandler collect = [&](const events::EventRecord& record) {
+        const auto* suspected = std::get_if<diagnosis::SuspectedNode>(&record.event);
+        if (!step.isReset && suspected && suspected->suspicions.empty()) {
+            step.records.push_back(record);
+        }
+        digest.add(record);
+    };
+    for (auto info = step.isReset || !entersNext ? target : target - 1; info <= target; ++info) {
+        if (const base::Status advanced = m_impl->advance(*info, time, collect); !advanced) {
+            return base::Error{advanced.error()};
+        }
+    }
+    std::ranges::move(digest.records(), std::back_inserter(step.records));
+    if (step.isReset) {
+        m_impl->prependEarlierChanges(step.records);
+    }
+    return step;
+}
+
+base::Status Replayer::play(WallTime time, const EventHandler& onEvent) {
+    const auto segments = m_impl->store.listSegments();
+    if (!segments) {
+        return base::Error{segments.error()};
+    }
+    for (const SegmentInfo& info : *segments) {
+        if (info.time.from <= time && (!m_impl->segment || info.id >= m_impl->segment->id)) {
+            if (base::Status advanced = m_impl->advance(info, time, onEvent); !advanced) {
+                return advanced;
+            }
+        }
+    }
+    return {};
+}
+
+diagnosis::ClusterStatusRef Replayer::status() const {
+    return m_impl->status;
+}
+
+}  // namespace swimscope::recording

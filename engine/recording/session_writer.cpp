@@ -1,0 +1,184 @@
+#include "engine/recording/session_writer.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/recording/store/history_folder.h"
+
+namespace swimscope::recording {
+
+namespace {
+
+/// A running session produces an entry at least every five seconds, so a longer silence means that
+/// the host or the process was suspended.
+constexpr auto kMaxSilence = std::chrono::seconds(15);
+constexpr auto kRetentionInterval = std::chrono::minutes(1);
+constexpr Retention kMemoryRetention{std::chrono::hours(24), 32'000'000};
+/// Session events are dropped beyond this size, which bounds a segment during a message flood.
+constexpr std::size_t kMaxSegmentEventBytes = 32'000'000;
+/// A segment ends early at this size.
+constexpr std::size_t kMaxWrittenSegmentBytes = 48'000'000;
+/// Limits on the events that a keyframe repeats.
+constexpr std::size_t kContextEvents = 100;
+constexpr std::size_t kContextBytes = 64'000;
+constexpr auto kContextMessageAge = std::chrono::hours(1);
+
+}  // namespace
+
+SessionWriter::SessionWriter(RecordingSettings settings) : m_digest(kContextEvents, kContextBytes) {
+    reconfigure(std::move(settings), /*clear=*/false);
+}
+
+void SessionWriter::reconfigure(RecordingSettings settings, bool clear) {
+    interrupt();
+    m_store.reset();
+    const base::Status deleted =
+        clear && m_state.isPersistent ? deleteHistory(m_location) : base::Status();
+    m_settings = std::move(settings);
+    m_state = {};
+    if (!m_settings.file.empty() || (!m_settings.folder.empty() && !m_settings.profileId.empty())) {
+        openPersistent({});
+    } else {
+        openInMemory({});
+    }
+    if (!deleted) {
+        openInMemory(deleted.error().phrase());
+    }
+}
+
+void SessionWriter::interrupt() {
+    commit();
+    if (m_store && m_encoder) {
+        m_store->beginGap(m_now);
+    }
+    m_encoder.reset();
+    m_segment.clear();
+}
+
+void SessionWriter::add(Entry entry) {
+    const auto wallTime = std::chrono::floor<std::chrono::milliseconds>(entry.wallTime);
+    if (m_store && m_encoder && wallTime > m_now + kMaxSilence) {
+        m_store->beginGap(m_now);
+    }
+    m_now = std::max(m_now, wallTime);
+    entry.wallTime = m_now;
+    const auto* event = std::get_if<events::SessionEvent>(&entry.content);
+    if (auto* keyframe = std::get_if<Keyframe>(&entry.content); keyframe && m_store) {
+        beginSegment(*keyframe);
+    }
+    if (m_store && m_encoder && (!event || m_segment.size() < kMaxSegmentEventBytes)) {
+        const std::size_t offset = m_segment.size();
+        m_encoder->encode(entry, m_segment);
+        m_store->append(base::BytesView(m_segment).subspan(offset));
+    }
+    if (event) {
+        const events::EventRecord record{0, entry.at, entry.wallTime, *event};
+        if (const auto* updated = std::get_if<events::StatusUpdated>(event)) {
+            handleStatus(*updated->status);
+        }
+        m_digest.add(record);
+        if (m_store && m_encoder) {
+            m_store->summarize(record);
+        }
+    }
+    if (m_segment.size() > kMaxWrittenSegmentBytes) {
+        interrupt();
+    }
+}
+
+void SessionWriter::beginSegment(Keyframe& keyframe) {
+    keyframe.context = m_digest.records();
+    std::erase_if(keyframe.context, [this](const events::EventRecord& record) {
+        const bool isLogged = std::holds_alternative<apps::AppEvent>(record.event) ||
+                              std::holds_alternative<swim::Event>(record.event);
+        return isLogged && record.wallTime + kContextMessageAge < m_now;
+    });
+    m_encoder.emplace(m_settings.includePayloads);
+    m_segment.clear();
+    m_segmentStart = m_now;
+    m_store->beginSegment(m_now);
+}
+
+void SessionWriter::handleStatus(const diagnosis::ClusterStatus& status) {
+    if (status.isPaused && m_store && m_encoder) {
+        m_store->beginGap(m_now);
+    }
+    if (m_settings.folder.empty() || m_state.isPersistent || !m_state.error.empty()) {
+        return;
+    }
+    std::vector<std::string> names;
+    for (const diagnosis::MemberStatus& member : status.members) {
+        if (member.wasEverListed() && !member.isSwimscopeNode()) {
+            names.emplace_back(member.name());
+        }
+    }
+    if (!names.empty()) {
+        openPersistent(std::move(names));
+    }
+}
+
+void SessionWriter::openPersistent(std::vector<std::string> nodeNames) {
+    const base::Result<std::string> path =
+        m_settings.file.empty()
+            ? locateHistory(m_settings.folder,
+                            {m_settings.profileId, m_settings.label, std::move(nodeNames)})
+            : m_settings.file;
+    const base::Status opened = path ? open(*path) : base::Error{path.error()};
+    if (opened) {
+        m_state.isPersistent = true;
+    } else {
+        openInMemory(opened.error().phrase());
+    }
+}
+
+void SessionWriter::openInMemory(base::Phrase error) {
+    m_state.isPersistent = false;
+    m_state.error = std::move(error);
+    if (const base::Status opened = open(makeMemoryLocation()); !opened) {
+        m_state.error = opened.error().phrase();
+    }
+}
+
+base::Status SessionWriter::open(const std::string& location) {
+    m_store.reset();
+    auto store = StoreWriter::open(location, m_settings.clusterName, m_settings.includePayloads);
+    if (!store) {
+        return base::Error{store.error()};
+    }
+    m_store = *std::move(store);
+    m_location = location;
+    m_lastRetention = {};
+    if (m_encoder) {
+        m_store->beginSegment(m_segmentStart);
+        m_store->append(m_segment);
+        for (const events::EventRecord& record : m_digest.records()) {
+            if (record.wallTime >= m_segmentStart) {
+                m_store->summarize(record);
+            }
+        }
+    }
+    return {};
+}
+
+void SessionWriter::commit() {
+    if (!m_store || !m_encoder) {
+        return;
+    }
+    base::Status stored = m_store->commit(m_now);
+    if (stored && m_now >= m_lastRetention + kRetentionInterval) {
+        if (m_lastRetention == WallTime{} && m_state.isPersistent && m_settings.file.empty()) {
+            deleteExpiredHistories(m_settings.folder, m_now, m_settings.retention);
+        }
+        m_lastRetention = m_now;
+        stored = m_store->applyRetention(
+            m_now, m_state.isPersistent ? m_settings.retention : kMemoryRetention);
+    }
+    if (stored) {
+        m_state.location = m_location;
+        m_state.sizeBytes = m_store->sizeBytes();
+    } else {
+        openInMemory(stored.error().phrase());
+    }
+}
+
+}  // namespace swimscope::recording

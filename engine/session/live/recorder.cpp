@@ -1,0 +1,88 @@
+#include "engine/session/live/recorder.h"
+
+#include <algorithm>
+
+#include "engine/session/limits.h"
+
+namespace swimscope::session {
+
+Recorder::Recorder(recording::RecordingSettings settings)
+    : m_thread(&Recorder::run, this, std::move(settings)) {}
+
+Recorder::~Recorder() {
+    {
+        const std::lock_guard lock(m_mutex);
+        m_isStopping = true;
+    }
+    m_wakeUp.notify_one();
+    m_thread.join();
+}
+
+void Recorder::add(recording::Entry entry) {
+    const std::lock_guard lock(m_mutex);
+    m_hasOverflowed = m_hasOverflowed || m_queue.size() >= kMaxQueuedEntries;
+    if (m_hasOverflowed) {
+        return;
+    }
+    if (std::holds_alternative<recording::Keyframe>(entry.content)) {
+        m_needsKeyframe = false;
+    }
+    m_queue.push_back(std::move(entry));
+    if (m_queue.size() == kEarlyCommitEntries) {
+        m_wakeUp.notify_one();
+    }
+}
+
+void Recorder::reconfigure(recording::RecordingSettings settings, bool clear) {
+    const std::lock_guard lock(m_mutex);
+    clear = clear || (m_reconfiguration && m_reconfiguration->second);
+    m_reconfiguration.emplace(std::move(settings), clear);
+    m_wakeUp.notify_one();
+}
+
+recording::RecordingState Recorder::state() const {
+    const std::lock_guard lock(m_mutex);
+    return m_state;
+}
+
+base::Phrase Recorder::takeError() {
+    const std::lock_guard lock(m_mutex);
+    return std::exchange(m_newError, {});
+}
+
+void Recorder::run(recording::RecordingSettings settings) {
+    recording::SessionWriter writer(std::move(settings));
+    // The first commit comes early, so that the history appears together with the first status.
+    base::Duration delay = kCommitInterval / 8;
+    for (bool isLast = false; !isLast; delay = std::min(2 * delay, kCommitInterval)) {
+        std::unique_lock lock(m_mutex);
+        if (writer.state().error != m_state.error) {
+            m_newError = writer.state().error;
+        }
+        m_state = writer.state();
+        m_wakeUp.wait_for(lock, delay, [this] {
+            return m_isStopping || m_reconfiguration || m_queue.size() >= kEarlyCommitEntries;
+        });
+        std::vector<recording::Entry> entries = std::exchange(m_queue, {});
+        auto reconfiguration = std::exchange(m_reconfiguration, std::nullopt);
+        const bool hasOverflowed = std::exchange(m_hasOverflowed, false);
+        isLast = m_isStopping;
+        lock.unlock();
+
+        for (recording::Entry& entry : entries) {
+            writer.add(std::move(entry));
+        }
+        if (reconfiguration) {
+            writer.reconfigure(std::move(reconfiguration->first), reconfiguration->second);
+        } else if (hasOverflowed) {
+            writer.interrupt();
+        } else if (!entries.empty()) {
+            writer.commit();
+        }
+        if (writer.needsKeyframe() && (reconfiguration || hasOverflowed || !entries.empty())) {
+            m_needsKeyframe = true;
+        }
+    }
+}
+
+}  // namespace swimscope::session

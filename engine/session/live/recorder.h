@@ -1,0 +1,47 @@
+#pragma once
+
+#include <atomic>
+#include <condition_variable>
+#include <mutex>
+#include <optional>
+#include <thread>
+#include <utility>
+#include <vector>
+
+#include "engine/recording/session_writer.h"
+
+namespace swimscope::session {
+
+/// Runs a recording::SessionWriter on its own thread, so that a slow disk never delays the engine.
+/// If the queue overflows, the recording has a gap. All methods are thread-safe.
+class Recorder final : public recording::EntrySink {
+public:
+    /// Throws std::system_error if the thread cannot start.
+    explicit Recorder(recording::RecordingSettings settings);
+    /// Stores the queued entries.
+    ~Recorder() override;
+
+    void add(recording::Entry entry) override;
+    bool needsKeyframe() const override { return m_needsKeyframe; }
+    /// See recording::SessionWriter::reconfigure(). Returns before the change takes effect.
+    void reconfigure(recording::RecordingSettings settings, bool clear);
+    recording::RecordingState state() const;
+    /// Returns a storage error that has not been returned before, or an empty phrase.
+    base::Phrase takeError();
+
+private:
+    void run(recording::RecordingSettings settings);
+
+    mutable std::mutex m_mutex;
+    std::condition_variable m_wakeUp;
+    std::vector<recording::Entry> m_queue;
+    std::optional<std::pair<recording::RecordingSettings, bool>> m_reconfiguration;
+    bool m_hasOverflowed = false;
+    bool m_isStopping = false;
+    recording::RecordingState m_state;
+    base::Phrase m_newError;
+    std::atomic<bool> m_needsKeyframe = true;
+    std::thread m_thread;
+};
+
+}  // namespace swimscope::session

@@ -1,0 +1,32 @@
+#pragma once
+
+#include <optional>
+
+#include "engine/diagnosis/analyzer.h"
+#include "engine/session/live/environment.h"
+
+namespace swimscope::session {
+
+/// An analyzer that records its inputs, its evaluations and periodic keyframes, so that a
+/// recording::Replayer can reproduce its results exactly.
+class RecordingAnalyzer {
+public:
+    explicit RecordingAnalyzer(const Environment& environment) : m_environment(environment) {}
+
+    /// See diagnosis::Analyzer.
+    bool apply(base::Instant now, const diagnosis::Input& input);
+    diagnosis::ClusterStatusRef evaluate(base::Instant now);
+    /// Gives access to the results. Calls of apply() and evaluate() made this way are not recorded.
+    diagnosis::Analyzer* operator->() { return &m_analyzer; }
+    const diagnosis::Analyzer* operator->() const { return &m_analyzer; }
+
+private:
+    const Environment& m_environment;
+    diagnosis::Analyzer m_analyzer;
+    diagnosis::ClusterStatusRef m_status;
+    /// Time of the last keyframe. Unset before the first input.
+    std::optional<base::Instant> m_keyframeAt;
+    bool m_isDirty = false;
+};
+
+}  // namespace swimscope::session
