@@ -123,6 +123,7 @@ public:
         m_env.log().setEventHandler(
             [this](const events::EventRecord& record) { m_oracle.onEvent(record); });
         m_env.observer().onRecord = [](const events::EventRecord&) {};
+        m_env.observer().entrySink = incident.recorder;
     }
 
     IncidentResult run();

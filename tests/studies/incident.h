@@ -8,6 +8,7 @@
 
 #include "engine/base/time.h"
 #include "engine/events/connection_state.h"
+#include "engine/recording/entry_sink.h"
 
 namespace swimscope::sim {
 
@@ -29,6 +30,8 @@ struct Incident {
     /// If true, the rule for the injected cause is disabled. The correct diagnosis is then a
     /// symptom finding that names an affected node.
     bool isAblation = false;
+    /// If set, receives the recording of the session. It does not affect the incident.
+    recording::EntrySink* recorder = nullptr;
 
     /// Returns the command line that reproduces the incident.
     std::string reproCommand() const;

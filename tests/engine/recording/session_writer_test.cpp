@@ -1,0 +1,140 @@
+#include "engine/recording/session_writer.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <random>
+
+#include <gtest/gtest.h>
+
+#include "engine/recording/store/history_folder.h"
+#include "tests/support/recorded_cluster.h"
+
+namespace swimscope::recording {
+namespace {
+
+using namespace std::chrono_literals;
+
+class RecordedSession : public testing::Test, public test::RecordedCluster {
+protected:
+    RecordedSession() : RecordedCluster(5) { std::filesystem::create_directory(folder); }
+    ~RecordedSession() override { std::filesystem::remove_all(folder); }
+
+    Summary readAll() const { return *openReader()->readSummary({WallTime{}, now()}); }
+    static bool hasChange(const ReplayStep& step, diagnosis::Change::Kind kind) {
+        return std::ranges::any_of(step.records, [kind](const events::EventRecord& record) {
+            const auto* change = std::get_if<diagnosis::Change>(&record.event);
+            return change && change->kind == kind;
+        });
+    }
+
+    const std::string folder =
+        testing::TempDir() + "swimscope-history-" + std::to_string(std::random_device()());
+};
+
+TEST_F(RecordedSession, ReconnectingContinuesTheHistoryAfterAGap) {
+    connect({.folder = folder});
+    run(20s);
+    ASSERT_TRUE(writer->state().isPersistent) << writer->state().error.english();
+    const WallTime killedAt = now();
+    cluster.runFor(60s);
+    connect({.folder = folder});
+    run(20s);
+
+    EXPECT_EQ(listHistories(folder).size(), 1u);
+    const Summary summary = readAll();
+    ASSERT_EQ(summary.observed.size(), 2u);
+    EXPECT_GE(summary.observed[0].until, killedAt - 2s);
+    EXPECT_LE(summary.observed[0].until, killedAt);
+    EXPECT_GE(summary.observed[1].from, killedAt + 60s);
+}
+
+TEST_F(RecordedSession, SuspendAndPauseAreGaps) {
+    connect({});
+    run(20s);
+    hosts.back()->suspend(2min, hosts.back()->address());
+    run(40s);
+    hosts.back()->submit(session::SetPollingCommand{.paused = true});
+    run(10s);
+    hosts.back()->submit(session::SetPollingCommand{.paused = false});
+    run(20s);
+
+    EXPECT_EQ(readAll().observed.size(), 3u);
+}
+
+TEST_F(RecordedSession, SecondInstanceRecordsInMemory) {
+    SessionWriter first({.file = folder + "/a.swimscope"});
+    connect({.file = folder + "/a.swimscope"});
+    run(10s);
+
+    EXPECT_FALSE(writer->state().isPersistent);
+    EXPECT_FALSE(writer->state().error.empty());
+    EXPECT_EQ(readAll().nodes.size(), 5u);
+}
+
+TEST_F(RecordedSession, ForeignFileIsNotOverwritten) {
+    const std::string path = folder + "/notes.txt";
+    std::ofstream(path) << std::string(5000, 'x');
+    connect({.file = path});
+    run(10s);
+
+    EXPECT_FALSE(writer->state().error.empty());
+    EXPECT_EQ(std::filesystem::file_size(path), 5000u);
+    EXPECT_EQ(readAll().nodes.size(), 5u);
+}
+
+TEST_F(RecordedSession, ClearingStartsAnEmptyHistoryThatCanBeReplayed) {
+    connect({.folder = folder});
+    ASSERT_TRUE(cluster.apply(sim::Kill{3}));
+    run(60s);
+    const WallTime clearedAt = now();
+    writer->reconfigure({.folder = folder}, /*clear=*/true);
+    run(20s);
+
+    EXPECT_TRUE(writer->state().isPersistent);
+    const auto store = openReader();
+    EXPECT_GE(store->readInfo()->extent->from, clearedAt);
+    Replayer replayer(*store);
+    ASSERT_TRUE(replayer.seek(now()));
+    EXPECT_EQ(replayer.status()->counts.dead, 1u);
+}
+
+TEST_F(RecordedSession, SeekAfterAKeyframeKeepsDeadNodesAndEarlierChanges) {
+    connect({});
+    run(20s);
+    const WallTime healthyAt = now();
+    ASSERT_TRUE(cluster.apply(sim::Kill{3}));
+    run(11min);
+    const auto store = openReader();
+    ASSERT_EQ(store->listSegments()->size(), 2u);
+    Replayer replayer(*store);
+
+    const auto late = replayer.seek(now());
+    EXPECT_EQ(replayer.status()->counts.dead, 1u);
+    EXPECT_TRUE(hasChange(*late, diagnosis::Change::Kind::Died));
+
+    const auto early = replayer.seek(healthyAt);
+    EXPECT_TRUE(early->isReset);
+    EXPECT_EQ(replayer.status()->counts.alive, 5u);
+    EXPECT_FALSE(hasChange(*early, diagnosis::Change::Kind::Died));
+
+    const auto forward = replayer.seek(healthyAt + 60s);
+    EXPECT_FALSE(forward->isReset);
+    EXPECT_TRUE(hasChange(*forward, diagnosis::Change::Kind::Died));
+}
+
+TEST_F(RecordedSession, ReplayFollowsAGrowingRecording) {
+    connect({});
+    run(20s);
+    const auto store = openReader();
+    Replayer replayer(*store);
+    ASSERT_TRUE(replayer.seek(now()));
+    ASSERT_TRUE(cluster.apply(sim::Kill{3}));
+    run(60s);
+
+    EXPECT_FALSE(replayer.seek(now())->isReset);
+    EXPECT_EQ(replayer.status()->counts.dead, 1u);
+}
+
+}  // namespace
+}  // namespace swimscope::recording

@@ -1,0 +1,65 @@
+#pragma once
+
+#include <chrono>
+#include <memory>
+#include <utility>
+
+#include "engine/apps/tags.h"
+#include "engine/recording/replayer.h"
+#include "engine/recording/session_writer.h"
+#include "tests/support/polled_cluster.h"
+#include "tests/support/simulated_host.h"
+
+namespace swimscope::test {
+
+/// A simulated Serf cluster that a recorded session observes. The wall clock starts at the epoch.
+struct RecordedCluster {
+    explicit RecordedCluster(std::size_t nodes) : cluster(makeOptions(nodes)) {}
+
+    static sim::ClusterOptions makeOptions(std::size_t nodes) {
+        sim::ClusterOptions options = convergedCluster(nodes);
+        options.simulateSerf = true;
+        options.meta = [](sim::HostId id) {
+            return apps::encodeTagMap({{"role", "web"}, {"zone", id % 2 == 0 ? "a" : "b"}});
+        };
+        return options;
+    }
+
+    /// Starts a session. Any earlier one ends as if it was killed, without a final commit.
+    void connect(recording::RecordingSettings settings) {
+        if (!hosts.empty()) {
+            hosts.back()->entrySink = nullptr;
+        }
+        writer.reset();
+        writer = std::make_unique<recording::SessionWriter>(std::move(settings));
+        auto& host = *hosts.emplace_back(std::make_unique<session::SimulatedHost>(cluster));
+        host.setAddress(base::IpAddress::v4(10, 9, 0, static_cast<std::uint8_t>(hosts.size())));
+        host.entrySink = writer.get();
+        host.onRecord = [](const events::EventRecord&) {};
+        session::LiveSettings live = host.makeSettings(events::AccessMode::Observe);
+        live.seeds = {cluster.addressOf(1).toString()};
+        live.allowAnySubnet = true;
+        base::check(static_cast<bool>(host.start(std::move(live))));
+    }
+    /// Runs the cluster and commits at the recorder's interval.
+    void run(base::Duration duration) {
+        for (const base::Instant end = cluster.now() + duration; cluster.now() < end;) {
+            cluster.runFor(session::kCommitInterval);
+            writer->commit();
+        }
+    }
+    recording::WallTime now() const {
+        return recording::WallTime(
+            std::chrono::floor<std::chrono::milliseconds>(cluster.now().time_since_epoch()));
+    }
+    std::unique_ptr<recording::StoreReader> openReader() const {
+        return *recording::StoreReader::open(writer->state().location);
+    }
+
+    sim::Cluster cluster;
+    std::unique_ptr<recording::SessionWriter> writer;
+    /// The simulator cannot detach a host, so the hosts of earlier sessions stay.
+    std::vector<std::unique_ptr<session::SimulatedHost>> hosts;
+};
+
+}  // namespace swimscope::test
