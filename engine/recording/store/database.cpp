@@ -1,6 +1,7 @@
 #include "engine/recording/store/database.h"
 
 #include <algorithm>
+#include <cerrno>
 #include <filesystem>
 #include <system_error>
 #include <utility>
@@ -189,6 +190,7 @@ void Database::run(std::string_view sql, const Values& parameters,
         check(std::visit(Binder{statement, ++index}, parameter.content));
     }
     while (!m_error) {
+        errno = 0;
         const int code = sqlite3_step(statement);
         if (!check(code) || code == SQLITE_DONE) {
             break;
@@ -255,7 +257,9 @@ bool Database::check(int code) {
                                m_displayName)});
             break;
         default:
-            const int number = sqlite3_system_errno(m_connection.get());
+            // SQLite does not save errno when a commit fails.
+            const int number =
+                code == SQLITE_IOERR ? errno : sqlite3_system_errno(m_connection.get());
             const std::error_code error =
                 code == SQLITE_FULL       ? make_error_code(std::errc::no_space_on_device)
                 : code == SQLITE_READONLY ? make_error_code(std::errc::read_only_file_system)

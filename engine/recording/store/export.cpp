@@ -51,13 +51,14 @@ void copySegment(Database& source, Database& target, std::int64_t id) {
     });
 }
 
-/// Copies the rows that overlap `range`, clipped to it.
+/// Copies the rows that overlap `range`, clipped to it. A row that only touches it is omitted.
 void copySummary(Database& source, Database& target, TimeRange range) {
     const Values bounds{range.from, range.until};
     const Values boundsAndEnd{range.from, range.until, queryObservedUntil(source)};
     const std::string clipped = "max(from_ms, ?1), min(coalesce(until_ms, ?3), ?2)";
     const std::string overlaps =
-        " WHERE from_ms <= ?2 AND (from_ms >= ?1 OR coalesce(until_ms, ?3) > ?1)";
+        " WHERE (from_ms < ?2 OR coalesce(until_ms, ?3) <= ?2)"
+        " AND (from_ms >= ?1 OR coalesce(until_ms, ?3) > ?1)";
     const auto copy = [&](const char* table, const std::string& columns, const std::string& where,
                           const Values& parameters) {
         copyRows(source, target, table, "SELECT " + columns + " FROM " + table + where, parameters);

@@ -31,8 +31,7 @@ PingResult findPingResult(const events::SessionEvent& event) {
     return {};
 }
 
-/// Returns about two seconds per node, which limits a day to 43,200 rows for up to 150 nodes. The
-/// lengths divide the segment interval evenly.
+/// Returns about two seconds per node, which limits a day to 43,200 rows for up to 150 nodes.
 std::chrono::milliseconds chooseNodeBucketLength(std::size_t nodeCount) {
     for (const unsigned seconds : {10U, 15U, 30U, 60U, 100U, 150U}) {
         if (2 * nodeCount <= seconds) {

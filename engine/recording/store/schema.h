@@ -18,7 +18,7 @@ std::optional<TimeRange> queryExtent(Database& database);
 /// Returns the end of the last observed period, which is also the end of all open rows.
 WallTime queryObservedUntil(Database& database);
 
-/// Returns the values of the columns that store a LaneState.
+/// Returns the name of a state in `node_states`.
 const char* stateColumnValue(LaneState state);
 
 }  // namespace swimscope::recording::storage
