@@ -1,4 +1,4 @@
-find_package(SQLite3 3.36 REQUIRED)
+find_package(SQLite3 3.40.1 REQUIRED)
 pkg_check_modules(SWIMSCOPE_ZSTD REQUIRED IMPORTED_TARGET libzstd)
 
 # The generated code is a separate library, which exempts it from the project's warning flags.
