@@ -1,12 +1,13 @@
 # With SWIMSCOPE_FUZZ and Clang, the targets are libFuzzer programs. Otherwise they are linked with
 # a small main() that replays the seed inputs as ordinary tests.
-set(fuzz_targets packet stream node poller fetch_response file)
+set(fuzz_targets packet stream node poller fetch_response file recording)
 set(packet_needs swimscope_wire)
 set(stream_needs swimscope_wire)
 set(node_needs swimscope_swim)
 set(poller_needs swimscope_poller)
 set(fetch_response_needs swimscope_apps swimscope_poller)
 set(file_needs swimscope_session)
+set(recording_needs swimscope_recording)
 set(replay_main ${CMAKE_CURRENT_SOURCE_DIR}/replay_main.cpp)
 
 foreach(target ${fuzz_targets})
@@ -33,7 +34,7 @@ if(SWIMSCOPE_FUZZ)
   endforeach()
   # Instrument the code under test for coverage. The options propagate to dependent targets.
   foreach(library swimscope_platform swimscope_base swimscope_wire swimscope_swim swimscope_poller
-          swimscope_apps swimscope_diagnosis swimscope_sim swimscope_session)
+          swimscope_apps swimscope_diagnosis swimscope_recording swimscope_sim swimscope_session)
     target_compile_options(${library} PUBLIC -fsanitize=address,fuzzer-no-link)
     target_link_options(${library} PUBLIC -fsanitize=address)
   endforeach()

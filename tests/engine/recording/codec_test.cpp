@@ -1,0 +1,472 @@
+// Tests the segment codec and the text codec.
+#include <algorithm>
+
+#include <gtest/gtest.h>
+
+#include "engine/apps/serf/coordinate.h"
+#include "engine/apps/serf/serf_codec.h"
+#include "engine/apps/serf/serf_state_codec.h"
+#include "engine/apps/user_state.h"
+#include "engine/recording/codec/segment_codec.h"
+#include "engine/recording/codec/text_codec.h"
+#include "tests/support/analyzed_cluster.h"
+#include "tests/support/random_values.h"
+#include "tests/support/ring_state.h"
+#include "tests/support/segment_replay.h"
+#include "tests/support/view_builder.h"
+
+namespace swimscope::recording::codec_test {
+namespace {
+
+using namespace std::chrono_literals;
+using diagnosis::Input;
+using events::SessionEvent;
+using test::dumpFields;
+using test::ViewBuilder;
+using Entries = std::vector<Entry>;
+
+constexpr std::chrono::system_clock::time_point kStart(1'800'000'000s);
+constexpr std::string_view kSecret = "confidential";
+
+template <typename Content>
+Entry makeEntry(Content content, base::Duration at = 1s) {
+    return {base::Instant(at), kStart + std::chrono::floor<std::chrono::milliseconds>(at),
+            std::move(content)};
+}
+
+Entry makeFetch(const ViewBuilder& view, base::Duration at = 1s) {
+    return makeEntry(Input(view.buildEvent()), at);
+}
+
+base::Bytes encodeAll(const Entries& entries, bool includePayloads = true) {
+    SegmentEncoder encoder(includePayloads);
+    base::Bytes bytes;
+    for (const Entry& entry : entries) {
+        encoder.encode(entry, bytes);
+    }
+    return bytes;
+}
+
+Entries decodeAll(base::BytesView bytes) {
+    SegmentDecoder decoder;
+    Entries entries;
+    auto next = decoder.decode(bytes);
+    for (; next && *next; next = decoder.decode(bytes)) {
+        entries.push_back(**next);
+    }
+    EXPECT_TRUE(next) << "after " << entries.size() << " entries";
+    return entries;
+}
+
+void expectRoundTrip(const Entries& entries) {
+    const Entries decoded = decodeAll(encodeAll(entries));
+    ASSERT_EQ(decoded.size(), entries.size());
+    for (std::size_t i = 0; i < entries.size(); ++i) {
+        EXPECT_EQ(dumpFields(decoded[i]), dumpFields(entries[i]));
+    }
+}
+
+template <typename Type>
+const Type& getInput(const Entry& entry) {
+    return std::get<Type>(std::get<Input>(entry.content));
+}
+
+template <typename Type>
+const Type& getAppEvent(const Entry& entry) {
+    return std::get<Type>(std::get<apps::AppEvent>(std::get<SessionEvent>(entry.content)));
+}
+
+bool containsText(base::BytesView bytes, std::string_view text) {
+    return base::asText(bytes).find(text) != std::string_view::npos;
+}
+
+base::Bytes roundTripState(const base::Bytes& state, bool includePayloads) {
+    const Entries decoded =
+        decodeAll(encodeAll({makeFetch(ViewBuilder("a").state(state))}, includePayloads));
+    return getInput<poller::FetchSucceeded>(decoded.at(0)).view->userState;
+}
+
+/// Returns the number of bytes that `next` adds to a segment that contains `entries`.
+std::size_t measureGrowth(Entries entries, Entry next) {
+    const std::size_t before = encodeAll(entries).size();
+    entries.push_back(std::move(next));
+    return encodeAll(entries).size() - before;
+}
+
+/// The session events that are deliberately not recorded, in addition to those that are inputs.
+using OmittedEvents = std::tuple<swim::MessageReceived, poller::PollerResult, events::MemberListing,
+                                 events::StatusUpdated, diagnosis::Change, diagnosis::SuspectedNode,
+                                 events::ViewpointChanged>;
+
+template <typename Event, typename... Omitted>
+constexpr bool isOmitted(std::tuple<Omitted...>*) {
+    return std::is_convertible_v<Event, Input> || (std::is_same_v<Event, Omitted> || ...);
+}
+
+/// Returns one entry of each recorded type.
+Entries makeAllEntries(std::uint64_t seed) {
+    test::ValueGenerator values(seed);
+    Entries entries;
+    Keyframe keyframe{
+        values.make<base::Bytes>(), values.make<std::vector<diagnosis::SavedMember>>(), {}};
+    const auto add = [&](auto content) {
+        entries.push_back(
+            makeEntry(std::move(content), values.make<base::Instant>().time_since_epoch()));
+    };
+    values.makeAlternatives<Input>([&](auto input) { add(Input(std::move(input))); });
+    add(Evaluation{});
+    values.makeAlternatives<SessionEvent>([&]<typename Event>(Event event) {
+        if (isOmitted<Event>(static_cast<OmittedEvents*>(nullptr))) {
+            EXPECT_TRUE(encodeAll({makeEntry(SessionEvent(event))}).empty());
+        } else {
+            add(SessionEvent(event));
+            keyframe.context.push_back({1, values.make<base::Instant>(), kStart, event});
+        }
+    });
+    add(std::move(keyframe));
+    return entries;
+}
+
+base::Bytes makeSerfState() {
+    apps::SerfPushPull state{7, {{"a", 1}, {"b", 5}, {"gone", 6}}, {"gone"}, 3, {}, 2};
+    state.events = {apps::SerfEventSlot{2, {{"deploy", base::toBytes(kSecret)}}},
+                    apps::SerfEventSlot{1, {{"consul:new-leader", {'b'}}}}};
+    return apps::encode(state);
+}
+
+base::Bytes makeRingState(std::uint64_t heartbeat) {
+    return test::RingBuilder("ring")
+        .instance("a", "10.0.0.1:9095", 0, "eu", heartbeat, 5)
+        .instance("b", "10.0.0.2:9095", 9, "us", 100)
+        .addOtherKey("seed", "json", 9)
+        .build();
+}
+
+base::Bytes makeAlertmanagerState(std::string_view comment) {
+    return test::AlertmanagerBuilder()
+        .silence("id", comment, kStart + 24h * 365 * 150)
+        .notification("group", "team", kStart)
+        .build();
+}
+
+/// Returns the inputs and evaluations of a small Serf cluster in which a node fails.
+Entries recordNodeFailure(std::size_t nodes, base::Duration duration) {
+    sim::ClusterOptions options = test::convergedCluster(nodes, 1);
+    options.simulateSerf = true;
+    test::AnalyzedCluster analysis(options);
+    sim::Cluster& cluster = analysis.polled.cluster;
+    Entries entries;
+    analysis.polled.onEvent = [&](const poller::PollerEvent& event) {
+        if (const auto input = diagnosis::toInput(event)) {
+            entries.push_back(makeEntry(*input, cluster.now().time_since_epoch()));
+        }
+    };
+    for (base::Duration elapsed{}; elapsed < duration; elapsed += 1s) {
+        cluster.runFor(1s);
+        entries.push_back(makeEntry(Evaluation{}, cluster.now().time_since_epoch()));
+        if (elapsed == 3s) {
+            EXPECT_TRUE(cluster.apply(sim::Kill{3}));
+        }
+    }
+    return entries;
+}
+
+TEST(SegmentCodec, RoundTripsEveryFieldOfEveryRecordedType) {
+    for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+        SCOPED_TRACE("seed " + std::to_string(seed));
+        expectRoundTrip(makeAllEntries(seed));
+    }
+}
+
+TEST(SegmentCodec, RoundTripsASimulatedIncident) {
+    const Entries entries = recordNodeFailure(5, 30s);
+    const auto analyze = [](const Entries& steps) {
+        diagnosis::Analyzer analyzer;
+        std::vector<std::vector<diagnosis::Finding>> findings;
+        for (const Entry& entry : steps) {
+            if (const auto* input = std::get_if<Input>(&entry.content)) {
+                analyzer.apply(entry.at, *input);
+            } else {
+                findings.push_back(analyzer.evaluate(entry.at)->findings);
+            }
+        }
+        return findings;
+    };
+    const auto live = analyze(entries);
+    EXPECT_FALSE(live.back().empty());
+    EXPECT_EQ(analyze(decodeAll(encodeAll(entries, false))), live);
+}
+
+TEST(SegmentCodec, RoundTripsRandomChangesOfMemberLists) {
+    constexpr std::uint64_t kSeed = 1;
+    SCOPED_TRACE("seed " + std::to_string(kSeed));
+    base::Random random(kSeed);
+    Entries entries;
+    for (int i = 0; i < 300; ++i) {
+        ViewBuilder view("a");
+        for (const char* name : {"d", "c", "b", "a"}) {
+            if (random.nextBelow(3) > 0) {
+                view.row(
+                    name,
+                    random.nextBelow(8) > 0 ? wire::NodeState::Alive : wire::NodeState::Unknown,
+                    random.nextBelow(8) > 0 ? 1 : UINT32_MAX);
+                view.meta(random.nextBelow(8) > 0 ? "" : "changed");
+            }
+        }
+        entries.push_back(makeFetch(view));
+    }
+    expectRoundTrip(entries);
+}
+
+TEST(SegmentCodec, SharesIdentitiesBetweenMemberLists) {
+    const Entries decoded = decodeAll(encodeAll({makeFetch(ViewBuilder("a").alive("a").alive("b")),
+                                                 makeFetch(ViewBuilder("b").suspect("b"))}));
+    EXPECT_EQ(getInput<poller::FetchSucceeded>(decoded.at(0)).view->rows[1].identity,
+              getInput<poller::FetchSucceeded>(decoded.at(1)).view->rows[0].identity);
+}
+
+TEST(SegmentCodec, StoresOnlyTheChangesOfAMemberListAndItsState) {
+    ViewBuilder view("a");
+    for (int i = 0; i < 200; ++i) {
+        view.alive("node-" + std::to_string(i));
+    }
+    const Entries first{makeFetch(view.at(1s).state(makeRingState(100)))};
+    const std::size_t unchanged = measureGrowth(first, makeFetch(view));
+    EXPECT_LT(unchanged, 64u);
+    EXPECT_LT(measureGrowth(first, makeFetch(view.suspect("node-7").state(makeRingState(105)))),
+              unchanged + 16);
+}
+
+TEST(SegmentCodec, FollowsChangesOfTheWallClock) {
+    Entries entries{makeEntry(Evaluation{}, 1s), makeEntry(Evaluation{}, 2s),
+                    makeEntry(SessionEvent(events::SessionEnded{}), 1s)};
+    entries[1].wallTime -= 24h;
+    expectRoundTrip(entries);
+}
+
+TEST(SegmentCodec, RestoresApplicationState) {
+    const base::Bytes grafana = test::encodeFullState(
+        {{"silences:2", {}}, {"flushlog:1", {1, 2}}, {"notificationlog:1", {9}}});
+    for (const base::Bytes& state :
+         {makeSerfState(), makeRingState(100), makeAlertmanagerState("maintenance"), grafana}) {
+        const apps::UserState original = apps::decodeUserState(state);
+        EXPECT_NE(apps::userStateName(original), "");
+        EXPECT_EQ(dumpFields(apps::decodeUserState(roundTripState(state, true))),
+                  dumpFields(original));
+    }
+}
+
+TEST(SegmentCodec, KeepsCoordinatesWithThePrecisionOfTheAnalyzer) {
+    Entries entries;
+    std::vector<apps::Coordinate> coordinates(3);
+    coordinates[1] = {{0.01234, -3, 1e300}, 0.27, -0.0004, 0.002};
+    for (const apps::Coordinate& coordinate : coordinates) {
+        entries.push_back(makeEntry(
+            Input(poller::PingCompleted{"a", {}, 1ms, apps::encodeAckPayload(coordinate)})));
+    }
+    const Entries decoded = decodeAll(encodeAll(entries, false));
+    for (std::size_t i = 0; i < coordinates.size(); ++i) {
+        const auto restored =
+            apps::decodeAckPayload(getInput<poller::PingCompleted>(decoded.at(i)).payload);
+        ASSERT_TRUE(restored);
+        EXPECT_EQ(apps::quantizeCoordinate(*restored), apps::quantizeCoordinate(coordinates[i]));
+    }
+}
+
+/// Returns an entry for each place in which `payload` can occur.
+Entries makePayloadEntries(const base::Bytes& payload) {
+    apps::AppMessage message;
+    message.bytes = payload;
+    poller::GossipReceived gossip;
+    gossip.kind = poller::GossipKind::User;
+    gossip.bytes = payload;
+    events::MessageSent sent;
+    sent.payload = payload;
+    apps::SerfPushPull state;
+    state.events = {apps::SerfEventSlot{1, {{"deploy", payload}}}};
+    return {makeEntry(SessionEvent(message)),
+            makeEntry(SessionEvent(apps::UserEvent{"deploy", payload})),
+            makeEntry(Input(gossip)),
+            makeEntry(Input(poller::PingCompleted{"a", {}, 1ms, payload})),
+            makeEntry(Input(swim::ProbeAnswered{"a", {}, 1ms, payload})),
+            makeFetch(ViewBuilder("a").state(payload)),
+            makeFetch(ViewBuilder("a").state(apps::encode(state))),
+            makeEntry(SessionEvent(sent)),
+            makeEntry(SessionEvent(apps::QueryResponse{.payload = payload})),
+            makeEntry(Keyframe{{}, {}, {{0, {}, {}, message}}})};
+}
+
+TEST(SegmentCodec, KeepsOnlyTheSizeOfPayloadsByDefault) {
+    Entries entries = makePayloadEntries(base::toBytes(kSecret));
+    entries.push_back(makeEntry(SessionEvent(apps::QueryReceived{"q", "a", std::string(kSecret)})));
+    const base::Bytes bytes = encodeAll(entries, false);
+    EXPECT_FALSE(containsText(bytes, kSecret));
+    const Entries decoded = decodeAll(bytes);
+    ASSERT_EQ(decoded.size(), entries.size());
+    EXPECT_EQ(getAppEvent<apps::AppMessage>(decoded[0]).omitted, kSecret.size());
+    EXPECT_EQ(getAppEvent<apps::UserEvent>(decoded[1]).omitted, kSecret.size());
+    EXPECT_EQ(getInput<poller::GossipReceived>(decoded[2]).omitted, kSecret.size());
+    EXPECT_EQ(getInput<poller::FetchSucceeded>(decoded[5]).view->userState.size(), kSecret.size());
+}
+
+TEST(SegmentCodec, KeepsWhatTheAnalyzerReadsWithoutPayloads) {
+    const base::Bytes serf = roundTripState(makeSerfState(), false);
+    EXPECT_EQ(dumpFields(apps::summarizeSerfPushPull(serf)),
+              dumpFields(apps::summarizeSerfPushPull(makeSerfState())));
+
+    const std::string quoted(90, 'x');
+    const base::Bytes silences =
+        roundTripState(makeAlertmanagerState(quoted + std::string(kSecret)), false);
+    EXPECT_TRUE(containsText(silences, quoted));
+    EXPECT_FALSE(containsText(silences, kSecret));
+}
+
+TEST(SegmentCodec, NeverWritesKeys) {
+    apps::SerfQuery query;
+    query.name = "_serf_install-key";
+    query.payload = base::toBytes(kSecret);
+    EXPECT_FALSE(containsText(encodeAll(makePayloadEntries(apps::encode(query))), kSecret));
+
+    for (const std::string& key :
+         {std::string(22, 'k') + "==", std::string(32, 'k'), std::string(43, 'k') + "="}) {
+        swim::CommandResult result;
+        result.text = base::phrase("{0}: {1}", std::string("keys"), base::verbatim("use " + key));
+        const base::Bytes bytes = encodeAll({makeEntry(SessionEvent(result))});
+        EXPECT_TRUE(containsText(bytes, "use ***"));
+        EXPECT_FALSE(containsText(bytes, "kk"));
+    }
+}
+
+TEST(SegmentCodec, OmitsRoutineEventsAndLimitsRejections) {
+    Entries entries(500, makeEntry(SessionEvent(poller::InputRejected{})));
+    entries.push_back(makeEntry(SessionEvent(swim::PushPullDone{}), 30s));
+    entries.push_back(makeEntry(SessionEvent(events::StatusUpdated{}), 40s));
+    entries.push_back(makeEntry(SessionEvent(swim::PeerInputRejected{}), 61s));
+    const Entries decoded = decodeAll(encodeAll(entries));
+    ASSERT_EQ(decoded.size(), 21u);
+    EXPECT_EQ(dumpFields(decoded.back()), dumpFields(entries.back()));
+}
+
+TEST(SegmentCodec, StartsOverWhenTheDefinitionsGrowTooLarge) {
+    const Entry fetch = makeFetch(ViewBuilder("a").alive("a").state(makeSerfState()));
+    const Entries decoded =
+        decodeAll(encodeAll({fetch, makeEntry(Keyframe{base::Bytes(65 << 20), {}, {}}), fetch}));
+    ASSERT_EQ(decoded.size(), 3u);
+    EXPECT_EQ(dumpFields(decoded[2]), dumpFields(fetch));
+}
+
+/// Decodes records that are given in hexadecimal and follow a valid header.
+bool isValidAfterHeader(const std::string& hex) {
+    base::Bytes bytes;
+    EXPECT_TRUE(base::fromHex("0a020801" + hex, bytes));
+    return test::replaySegment(bytes);
+}
+
+TEST(SegmentCodec, SkipsUnknownRecordsAndEntries) {
+    base::Bytes bytes;
+    // An unknown record, an unknown entry at 5 ns, and an evaluation 1 ns later.
+    ASSERT_TRUE(
+        base::fromHex("0a020801"
+                      "7a0100"
+                      "1a04080a7a00"
+                      "1a0408022200",
+                      bytes));
+    const Entries decoded = decodeAll(bytes);
+    ASSERT_EQ(decoded.size(), 1u);
+    EXPECT_EQ(decoded[0].at, base::Instant(6ns));
+}
+
+TEST(SegmentCodec, RejectsMalformedRecords) {
+    EXPECT_TRUE(isValidAfterHeader("1a061a0412022001"));
+    EXPECT_FALSE(isValidAfterHeader("1a061a0412022063")) << "unknown enumerator";
+    EXPECT_FALSE(isValidAfterHeader("1a061a0412021001")) << "undefined reference";
+    EXPECT_FALSE(isValidAfterHeader("1a081a060a0432020801")) << "undefined base list";
+    EXPECT_FALSE(isValidAfterHeader("1a091a070a053203120100")) << "removal of a missing item";
+    EXPECT_FALSE(isValidAfterHeader("1a0d1a0b0a093a0728ffffffffff01")) << "huge user state";
+    EXPECT_FALSE(isValidAfterHeader("1a0c08feffffffffffffff7f2200")) << "time out of range";
+    EXPECT_FALSE(
+        isValidAfterHeader("120422021801"
+                           "1a061a0412021801"))
+        << "recursive phrase";
+    EXPECT_FALSE(isValidAfterHeader("1a05")) << "truncated record";
+}
+
+TEST(SegmentCodec, RejectsInputsThatViolateInvariants) {
+    const auto isValid = [](const Entries& entries) {
+        return test::replaySegment(encodeAll(entries));
+    };
+    EXPECT_FALSE(isValid({makeEntry(Evaluation{}, 2s), makeEntry(Evaluation{}, 1s)}));
+
+    auto view = std::make_shared<poller::MemberView>(*ViewBuilder("a").alive("a").build());
+    view->rows.edit().push_back(ViewBuilder("a").alive("a").meta("other").build()->rows[0]);
+    EXPECT_FALSE(isValid({makeEntry(Input(poller::FetchSucceeded{view}))}));
+}
+
+TEST(SegmentCodec, ReportsANewerVersion) {
+    const base::Bytes header{0x0a, 2, 8, 2};
+    base::BytesView bytes = header;
+    const auto result = SegmentDecoder().decode(bytes);
+    ASSERT_FALSE(result);
+    EXPECT_TRUE(containsText(base::asBytes(result.error().text()), "newer version"));
+}
+
+std::vector<base::Bytes> makeSampleSegments() {
+    Entries states;
+    for (const base::Bytes& state : {makeSerfState(), makeRingState(100), makeRingState(105),
+                                     makeAlertmanagerState("maintenance")}) {
+        states.push_back(makeFetch(ViewBuilder("a").alive("a").dead("b").state(state)));
+    }
+    return {encodeAll(makeAllEntries(1)), encodeAll(states, false),
+            encodeAll(recordNodeFailure(3, 15s))};
+}
+
+TEST(SegmentCodec, SurvivesMutatedSegments) {
+    constexpr std::uint64_t kSeed = 1;
+    SCOPED_TRACE("seed " + std::to_string(kSeed));
+    base::Random random(kSeed);
+    for (const base::Bytes& segment : makeSampleSegments()) {
+        ASSERT_TRUE(test::replaySegment(segment));
+        int validCount = 0;
+        for (int i = 0; i < 300; ++i) {
+            base::Bytes mutated = segment;
+            mutated[random.nextBelow(mutated.size())] ^=
+                static_cast<std::uint8_t>(1 << random.nextBelow(8));
+            validCount += test::replaySegment(mutated);
+        }
+        EXPECT_GT(validCount, 0);
+        EXPECT_LT(validCount, 300);
+    }
+}
+
+TEST(TextCodec, RoundTripsFindingsAndPhrases) {
+    for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+        const auto finding = test::ValueGenerator(seed).make<diagnosis::Finding>();
+        const auto decoded = decodeFinding(encodeFinding(finding));
+        ASSERT_TRUE(decoded) << "seed " << seed;
+        EXPECT_EQ(*decoded, finding) << "seed " << seed;
+    }
+    for (const base::Phrase& phrase :
+         {base::Phrase(), base::phrase("{0}", std::string()), base::verbatim("\xff{1}\n")}) {
+        const auto decoded = decodePhrase(encodePhrase(phrase));
+        ASSERT_TRUE(decoded);
+        EXPECT_EQ(*decoded, phrase);
+    }
+}
+
+TEST(TextCodec, FlattensAPhraseThatIsNestedTooDeeply) {
+    const base::Phrase list = base::formatList(std::vector<std::string>(100, "node"), 100);
+    const auto decoded = decodePhrase(encodePhrase(list));
+    ASSERT_TRUE(decoded);
+    EXPECT_EQ(decoded->english(), list.english());
+}
+
+TEST(TextCodec, RejectsTruncatedAndMistypedData) {
+    const base::Bytes bytes = encodeFinding(test::ValueGenerator(1).make<diagnosis::Finding>());
+    for (std::size_t size = 0; size < bytes.size(); ++size) {
+        EXPECT_FALSE(decodeFinding(base::BytesView(bytes).first(size)));
+    }
+    EXPECT_FALSE(decodePhrase(bytes));
+}
+
+}  // namespace
+}  // namespace swimscope::recording::codec_test
