@@ -28,3 +28,8 @@ if(SWIMSCOPE_BENCH AND TARGET swimscope_lab)
   target_link_libraries(lab_bench PRIVATE swimscope_options swimscope_lab swimscope_bridge
     swimscope_session)
 endif()
+
+if(SWIMSCOPE_BENCH AND TARGET swimscope_pages)
+  add_executable(overview_bench overview/overview_bench.cpp)
+  target_link_libraries(overview_bench PRIVATE swimscope_options swimscope_pages)
+endif()

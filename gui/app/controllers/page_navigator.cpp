@@ -20,6 +20,8 @@
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_page.h"
 #include "gui/pages/nodes/selection_summary.h"
+#include "gui/pages/overview/overview_page.h"
+#include "gui/pages/overview/overview_timeline.h"
 #include "gui/pages/row_menu.h"
 
 namespace swimscope::gui {
@@ -29,6 +31,7 @@ PageNavigator::PageNavigator(SessionBridge& bridge, const WindowWidgets& parts,
     : QObject(parent), m_bridge(bridge), m_widgets(parts), m_layout(layout) {
     connectMenus(menus);
     connectPages();
+    connectOverview();
     connectSession();
 }
 
@@ -68,6 +71,30 @@ void PageNavigator::connectPages() {
     connect(m_widgets.headline, &HeadlineBar::clicked, this, &PageNavigator::showHeadlinePage);
     connect(&m_bridge, &SessionBridge::labStarting, this, &PageNavigator::connectLab,
             Qt::SingleShotConnection);
+}
+
+void PageNavigator::connectOverview() {
+    OverviewPage& overview = m_widgets.pages->overview();
+    connect(&overview, &OverviewPage::pageRequested, this, [this](int page, const QString& node) {
+        node.isEmpty() ? showPage(page) : showNode(node);
+    });
+    const OverviewTimeline* timeline = &overview.timeline();
+    connect(timeline, &OverviewTimeline::nodeSelected, this, &PageNavigator::selectNode);
+    connect(timeline, &OverviewTimeline::nodeActivated, this, &PageNavigator::showNode);
+    const auto selectSoughtFinding = [this] {
+        if (const int row = m_bridge.findings().findRow(m_soughtFinding); row >= 0) {
+            m_widgets.pages->findings().select(row);
+        }
+    };
+    connect(timeline, &OverviewTimeline::findingActivated, this,
+            [this, selectSoughtFinding](const QString& key) {
+                m_soughtFinding = key;
+                showPage(SideBar::Findings);
+                selectSoughtFinding();
+            });
+    connect(&m_bridge.findings(), &FindingsModel::statusUpdated, this, selectSoughtFinding);
+    connect(&m_bridge.history(), &HistoryModel::cursorChanged, this,
+            [this] { m_soughtFinding.clear(); });
 }
 
 void PageNavigator::connectLab() {
@@ -217,6 +244,9 @@ void PageNavigator::focusFilter() {
             return m_widgets.pages->events().focusFilter();
         case SideBar::Messages:
             return m_widgets.pages->messages().focusFilter();
+        case SideBar::Overview:
+            showPage(SideBar::Nodes);
+            [[fallthrough]];
         default:
             return m_widgets.pages->nodes().focusFilter();
     }

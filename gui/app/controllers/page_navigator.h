@@ -46,6 +46,7 @@ Q_SIGNALS:
 private:
     void connectMenus(const WindowMenus& menus);
     void connectPages();
+    void connectOverview();
     void connectLab();
     void connectSession();
     void moveSelection(int rows);
@@ -55,6 +56,9 @@ private:
     const WindowWidgets& m_widgets;
     WindowLayout& m_layout;
     QString m_node;
+    /// The key of the finding that was opened from the Overview. The status at the new cursor
+    /// arrives asynchronously, so the finding is selected on each update until the cursor moves.
+    QString m_soughtFinding;
 };
 
 }  // namespace swimscope::gui

@@ -88,7 +88,7 @@ void MainWindow::connectSession() {
     connect(&m_layout, &WindowLayout::sessionVisibilityChanged, this, &MainWindow::refresh);
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this, &MainWindow::refresh);
     connect(&m_connections, &ConnectionController::started, this,
-            [this] { m_navigator.showPage(SideBar::Nodes); });
+            [this] { m_navigator.showPage(SideBar::Overview); });
     connect(&m_labs, &LabController::started, this, [this] { m_navigator.showPage(SideBar::Lab); });
     connect(&m_navigator, &PageNavigator::pageShown, this, &MainWindow::tick);
     auto* ticker = new QTimer(this);

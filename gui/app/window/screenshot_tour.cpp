@@ -215,6 +215,9 @@ void ScreenshotTour::captureTheme(const QString& theme) {
     processEventsFor();
     if (m_bridge.status().isLabView()) {
         captureLab(theme);
+    } else {
+        m_window.showView(SideBar::Overview);
+        capture(QStringLiteral("overview-") + theme);
     }
     m_window.showView(SideBar::Nodes);
     capture(QStringLiteral("nodes-") + theme);

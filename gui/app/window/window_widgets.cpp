@@ -103,6 +103,7 @@ void WindowWidgets::makeDocks(QMainWindow& window, SessionBridge& bridge) {
     detailsDock = makeDock(window, Qt::RightDockWidgetArea, QStringLiteral("detailsDock"));
     detailsDock->setAllowedAreas(Qt::LeftDockWidgetArea | Qt::RightDockWidgetArea);
     details = new NodeDetailsView(bridge.nodes(), detailsDock);
+    details->setHistory(bridge.history());
     detailsDock->setWidget(details);
     new DockTitleBar(detailsDock);
     consoleDock = makeDock(window, Qt::BottomDockWidgetArea, QStringLiteral("consoleDock"));

@@ -7,7 +7,6 @@ namespace swimscope::gui {
 
 namespace {
 
-constexpr std::chrono::milliseconds kMinRangeLength = std::chrono::seconds(10);
 /// Limits on the length of a range that fits the recording.
 constexpr std::chrono::milliseconds kMinFittedLength = std::chrono::minutes(1);
 constexpr std::chrono::milliseconds kMaxFittedLength = std::chrono::hours(24);

@@ -18,6 +18,8 @@ class HistoryModel final : public QObject {
 public:
     using SummaryRef = std::shared_ptr<const recording::Summary>;
 
+    static constexpr std::chrono::milliseconds kMinRangeLength = std::chrono::seconds(10);
+
     using QObject::QObject;
 
     /// Returns true once anything has been recorded.

@@ -68,6 +68,8 @@ public:
     /// Returns the time of the latest status update in milliseconds since the epoch, or 0 before
     /// the first.
     qint64 updatedAt() const { return m_clock.wall; }
+    /// Returns the clock that converts the instants of status().
+    const WallClock& clock() const { return m_clock; }
     /// Formats a finding for pasting into a ticket: title, evidence and advice, with UTC times.
     QString toPlainText(int row) const;
     ExportTable exportRows(const QList<int>& rows) const;

@@ -4,6 +4,8 @@
 #include <QPushButton>
 #include <QScrollArea>
 
+#include "gui/models/common/text_format.h"
+#include "gui/models/history/node_history.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/pages/nodes/node_report_view.h"
 #include "gui/widgets/widget_kit.h"
@@ -56,8 +58,23 @@ QWidget* NodeDetailsView::makeFooter() {
     return footer;
 }
 
+void NodeDetailsView::setHistory(HistoryModel& history) {
+    m_history = &history;
+    for (const auto signal : {&HistoryModel::summaryChanged, &HistoryModel::selectionChanged,
+                              &HistoryModel::cursorChanged}) {
+        connect(&history, signal, this, [this] {
+            if (isVisible()) {
+                tick(m_now);
+            }
+        });
+    }
+}
+
 void NodeDetailsView::setNode(const QString& name) {
     m_node = name;
+    if (m_history != nullptr) {
+        m_history->setFocusedNode(TextFormat::unescapeNodeName(name));
+    }
     tick(m_model.referenceTime());
 }
 
@@ -74,7 +91,8 @@ void NodeDetailsView::tick(qint64 now) {
     m_empty->setVisible(record == nullptr);
     m_ping->parentWidget()->setVisible(record != nullptr);
     if (record != nullptr) {
-        m_body->showNode(m_model, *record, now);
+        m_body->showNode(m_model, *record,
+                         m_history ? NodeHistory::ofFocusedNode(*m_history) : std::nullopt, now);
         updateButtons(*record);
     }
 }

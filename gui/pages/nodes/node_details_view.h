@@ -8,6 +8,7 @@ class QPushButton;
 
 namespace swimscope::gui {
 
+class HistoryModel;
 class NodeReportView;
 class NodeTableModel;
 struct NodeRecord;
@@ -18,6 +19,9 @@ class NodeDetailsView final : public QFrame {
 
 public:
     explicit NodeDetailsView(const NodeTableModel& model, QWidget* parent = nullptr);
+    /// Makes the charts show the recording in the shared time range. `history` must outlive the
+    /// view.
+    void setHistory(HistoryModel& history);
     void setNode(const QString& name);
     QString node() const { return m_node; }
     /// `noPing` is the reason why pinging is unavailable. `noSession` is the reason why nothing can
@@ -49,6 +53,7 @@ private:
     void retranslate();
 
     const NodeTableModel& m_model;
+    HistoryModel* m_history = nullptr;
     QString m_noPingReason;
     QString m_noSessionReason;
     QString m_node;

@@ -71,7 +71,8 @@ QWidget* NodeReportView::makeHistorySection() {
     return section;
 }
 
-void NodeReportView::showNode(const NodeTableModel& model, const NodeRecord& record, qint64 now) {
+void NodeReportView::showNode(const NodeTableModel& model, const NodeRecord& record,
+                              const std::optional<NodeHistory>& recorded, qint64 now) {
     m_glyph->setGlyph(severityGlyph(record.state()));
     m_glyph->setAccessibleName(TextFormat::stateLabel(record.state(), record.callsDeadNodesFailed));
     m_name->setText(record.name);
@@ -101,10 +102,9 @@ void NodeReportView::showNode(const NodeTableModel& model, const NodeRecord& rec
     }
     m_summary->setText(summary.join(QStringLiteral("  ·  ")));
     showStatusBanner(record, now);
-    m_roundTrip->showNode(record, now);
-    m_historyBar->setHistory(record.history, now);
-    // Count only the suspect periods shown in the history bar. A suspicion reported by only one of
-    // many observers does not change the node's state, so it is not counted.
+    m_roundTrip->showNode(record, recorded, now);
+    recorded ? m_historyBar->setRecording(*recorded)
+             : m_historyBar->setHistory(record.history, now);
     const int suspicions = m_historyBar->suspicionCount();
     m_historyNumbers->setText(suspicions > 0 ? tr("%n suspicion(s)", nullptr, suspicions)
                                              : QString());

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <QWidget>
+#include <optional>
 
 class QLabel;
 
@@ -12,6 +13,7 @@ class NodeTableModel;
 class ReportedStatesView;
 class RoundTripSection;
 class StateHistoryBar;
+struct NodeHistory;
 struct NodeRecord;
 
 /// Shows one node's status summary, metrics and supporting evidence.
@@ -20,8 +22,10 @@ class NodeReportView final : public QWidget {
 
 public:
     explicit NodeReportView(QWidget* parent = nullptr);
-    /// Shows a record of `model`. `now` is in milliseconds since the epoch.
-    void showNode(const NodeTableModel& model, const NodeRecord& record, qint64 now);
+    /// Shows a record of `model`. The charts prefer the `recorded` history. `now` is in
+    /// milliseconds since the epoch.
+    void showNode(const NodeTableModel& model, const NodeRecord& record,
+                  const std::optional<NodeHistory>& recorded, qint64 now);
 
 Q_SIGNALS:
     /// Emitted when the user picks one of the observers that report a state for the node.

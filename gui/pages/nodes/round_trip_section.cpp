@@ -26,27 +26,33 @@ RoundTripSection::RoundTripSection(QWidget* parent) : QWidget(parent) {
     onLanguageChange(*title, [title] { title->setText(tr("Round-trip time")); });
 }
 
-void RoundTripSection::showNode(const NodeRecord& record, qint64 now) {
-    m_chart->setSamples(record.rtt, now);
+void RoundTripSection::showNode(const NodeRecord& record,
+                                const std::optional<NodeHistory>& recorded, qint64 now) {
+    const bool isRecorded = recorded && !recorded->rtt.empty();
+    isRecorded ? m_chart->setRecording(*recorded) : m_chart->setSamples(record.rtt, now);
     m_chart->setVisible(!record.isLocal);
-    // Hide the section if the node has left. In Observe mode, also hide it while there are no RTT
-    // samples.
-    setVisible(record.state() != MemberState::Left && (!record.isPolled || !record.rtt.empty()));
-    m_statistics->setText(formatStatistics(record));
+    // Without recorded RTTs, hide the section if the node has left. In Observe mode, also hide it
+    // while there are no RTT samples.
+    setVisible(isRecorded ||
+               (record.state() != MemberState::Left && (!record.isPolled || !record.rtt.empty())));
+    m_statistics->setText(
+        record.isLocal ? tr("Not measured for the local node")
+                       : formatStatistics(isRecorded ? recorded->rttSummary : record.rttSummary()));
 }
 
-QString RoundTripSection::formatStatistics(const NodeRecord& record) {
-    const RttSummary summary = record.rttSummary();
-    if (record.isLocal) {
-        return tr("Not measured for the local node");
-    }
+QString RoundTripSection::formatStatistics(const RttSummary& summary) {
     if (summary.samples == 0) {
         return tr("No samples");
     }
+    if (!summary.median) {
+        return tr("No response to %n ping(s)", nullptr, static_cast<int>(summary.samples));
+    }
+    const QString median = formatTwoDecimals(summary.median);
+    const QString p99 = formatTwoDecimals(summary.p99);
     const QString times =
-        tr("min %1  median %2  p99 %3 ms")
-            .arg(formatTwoDecimals(summary.min), formatTwoDecimals(summary.median),
-                 formatTwoDecimals(summary.p99));
+        summary.min
+            ? tr("min %1  median %2  p99 %3 ms").arg(formatTwoDecimals(summary.min), median, p99)
+            : tr("median %1  peak %2 ms").arg(median, p99);
     return summary.lossPercent
                ? tr("%1  loss %2%").arg(times, TextFormat::percent(summary.lossPercent))
                : times;

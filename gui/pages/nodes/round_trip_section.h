@@ -2,7 +2,7 @@
 
 #include <QWidget>
 
-#include "gui/models/nodes/node_record.h"
+#include "gui/models/history/node_history.h"
 
 class QLabel;
 
@@ -17,11 +17,12 @@ class RoundTripSection final : public QWidget {
 
 public:
     explicit RoundTripSection(QWidget* parent = nullptr);
-    /// Shows the samples of `record`. `now` is in milliseconds since the epoch.
-    void showNode(const NodeRecord& record, qint64 now);
+    /// Shows the RTTs of `recorded` if it has any, and otherwise the samples of `record`. `now` is
+    /// in milliseconds since the epoch.
+    void showNode(const NodeRecord& record, const std::optional<NodeHistory>& recorded, qint64 now);
 
 private:
-    static QString formatStatistics(const NodeRecord& record);
+    static QString formatStatistics(const RttSummary& summary);
 
     QLabel* m_statistics;
     RttChart* m_chart;

@@ -1,10 +1,211 @@
 #include "gui/pages/overview/overview_page.h"
 
-namespace swimscope::gui {
+#include <QButtonGroup>
+#include <QComboBox>
+#include <QLabel>
+#include <QPushButton>
+#include <QToolButton>
+#include <algorithm>
+#include <array>
 
-OverviewPage::OverviewPage(HistoryModel&, const FindingsModel&, QWidget* parent) : QFrame(parent) {
+#include "gui/models/common/text_format.h"
+#include "gui/models/status/findings_model.h"
+#include "gui/pages/frame/side_bar.h"
+#include "gui/pages/overview/overview_timeline.h"
+#include "gui/pages/overview/tile_button.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+enum OverviewTileIndex { NodesTile, ServersTile, MemberViewsTile, RttTile, SuspicionsTile };
+
+/// The range lengths of the preset buttons. Zero fits the recording.
+constexpr std::array<std::chrono::minutes, 5> kRangePresets{
+    std::chrono::minutes(0), std::chrono::minutes(5), std::chrono::hours(1), std::chrono::hours(6),
+    std::chrono::hours(24)};
+/// Page height in pixels at normal zoom below which the tiles are compact.
+constexpr int kCompactOverviewHeight = 520;
+constexpr int kMaxGroupByWidth = 240;
+constexpr int kControlSpacing = 8;
+
+}  // namespace
+
+OverviewPage::OverviewPage(HistoryModel& history, const FindingsModel& findings, QWidget* parent)
+    : QFrame(parent), m_history(history), m_findings(findings) {
     setObjectName(QStringLiteral("overviewPage"));
     setProperty("panel", QStringLiteral("surface"));
+    makeTiles();
+    QLayout* controls = makeControls();
+    m_timeline = new OverviewTimeline(history, this);
+    setFocusProxy(m_timeline);
+    makeColumnLayout(this, {m_tileRow, controls, {m_timeline, 1}},
+                     {.margins = {0, 10, 0, 2}, .spacing = 8});
+    const auto refresh = [this] {
+        if (isVisible()) {
+            updateArrangement();
+            updateTiles();
+        }
+    };
+    connect(&history, &HistoryModel::summaryChanged, this, refresh);
+    connect(&history, &HistoryModel::cursorChanged, this, &OverviewPage::updateTiles);
+    connect(&history, &HistoryModel::selectionChanged, this, &OverviewPage::updateRangeButtons);
+    connect(&history, &HistoryModel::infoChanged, this, &OverviewPage::updateRangeButtons);
+    connect(&findings, &FindingsModel::statusUpdated, this, &OverviewPage::updateTiles);
+    onWidgetEvents(*this, {QEvent::Show, QEvent::Resize}, refresh);
+    onLanguageChange(*this, [this] { retranslate(); });
+}
+
+void OverviewPage::makeTiles() {
+    m_tileRow = makeRowLayout(nullptr, {},
+                              {.margins = {kOverviewMargin, 0, kOverviewMargin, 0}, .spacing = 10});
+    const auto addTile = [this](const char* name, SideBar::View page) {
+        auto* tile = new TileButton(QLatin1String(name), this);
+        connect(tile, &QAbstractButton::clicked, this,
+                [this, tile, page] { Q_EMIT pageRequested(page, QString(tile->tile().node)); });
+        m_tileRow->addWidget(tile);
+        m_tiles << tile;
+    };
+    addTile("nodesTile", SideBar::Nodes);
+    addTile("serversTile", SideBar::Nodes);
+    addTile("memberViewsTile", SideBar::MemberViews);
+    addTile("rttTile", SideBar::Nodes);
+    addTile("suspicionsTile", SideBar::Events);
+}
+
+QLayout* OverviewPage::makeControls() {
+    m_title = makeLabel(this, QStringLiteral("overviewTitle"), FontRole::Heading);
+    m_groupBy = makeWidget<QComboBox>(this, QStringLiteral("overviewGroupBy"));
+    m_groupBy->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    m_groupBy->setMaximumWidth(scaled(kMaxGroupByWidth));
+    m_sortBy = makeWidget<QComboBox>(this, QStringLiteral("overviewSortBy"));
+    m_sortBy->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    m_sortBy->addItems({QString(), QString()});
+    connect(m_groupBy, &QComboBox::activated, this, [this](int index) {
+        m_selectedTag = m_groupTags.at(static_cast<std::size_t>(index));
+        updateArrangement();
+    });
+    connect(m_sortBy, &QComboBox::activated, this, &OverviewPage::updateArrangement);
+    m_rangeButtons =
+        makeSegmentButtons(this, QStringLiteral("overviewRange"), int{kRangePresets.size()});
+    QHBoxLayout* presets = makeRowLayout(nullptr);
+    for (const std::chrono::minutes length : kRangePresets) {
+        QToolButton* button = m_rangeButtons[presets->count()];
+        presets->addWidget(button);
+        connect(button, &QToolButton::clicked, this,
+                [this, length] { m_history.setRangeLength(length); });
+    }
+    m_export = makeButton(this, QStringLiteral("overviewExport"));
+    connect(m_export, &QPushButton::clicked, this, &OverviewPage::reportRequested);
+    return makeRowLayout(
+        nullptr, {m_title, m_groupBy, m_sortBy, Stretch{}, presets, m_export},
+        {.margins = {kOverviewMargin, 0, kOverviewMargin, 0}, .spacing = kControlSpacing});
+}
+
+void OverviewPage::updateTiles() {
+    if (!isVisible()) {
+        return;
+    }
+    const diagnosis::ClusterStatus* status = m_findings.status().get();
+    std::array<std::optional<OverviewTile>, SuspicionsTile + 1> tiles;
+    if (status != nullptr && status->members.size() > 0) {
+        tiles[NodesTile] = OverviewTiles::nodes(*status, m_findings.clock());
+        tiles[ServersTile] = OverviewTiles::servers(*status);
+        tiles[MemberViewsTile] = OverviewTiles::memberViews(*status);
+    }
+    if (m_history.isAvailable()) {
+        const recording::TimeRange range = m_history.range();
+        const recording::Summary& summary = *m_history.summary();
+        tiles[RttTile] = OverviewTiles::rtt(summary, m_history.cursor().value_or(range.until));
+        tiles[SuspicionsTile] = OverviewTiles::suspicions(summary, range);
+    }
+    // The tiles have equal widths unless that would elide a text.
+    const auto count = std::ranges::count_if(tiles, &std::optional<OverviewTile>::has_value);
+    const int equalWidth = (width() - 2 * kOverviewMargin) / std::max(static_cast<int>(count), 1) -
+                           m_tileRow->spacing();
+    bool fitsEqualWidths = true;
+    for (int i = 0; i < m_tiles.size(); ++i) {
+        m_tiles[i]->setCompact(height() < scaled(kCompactOverviewHeight));
+        m_tiles[i]->setTile(tiles[static_cast<std::size_t>(i)]);
+        fitsEqualWidths &= m_tiles[i]->isHidden() || m_tiles[i]->sizeHint().width() <= equalWidth;
+    }
+    for (int i = 0; i < m_tiles.size(); ++i) {
+        m_tileRow->setStretch(i, fitsEqualWidths ? 1 : m_tiles[i]->sizeHint().width());
+    }
+}
+
+void OverviewPage::updateArrangement() {
+    const recording::Summary& summary = *m_history.summary();
+    std::vector<std::string> tags = listGroupTags(summary);
+    std::erase(tags, std::string());
+    tags.insert(tags.begin(), std::string());
+    if (tags != m_groupTags) {
+        m_groupTags = std::move(tags);
+        m_groupBy->clear();
+        for (const std::string& tag : m_groupTags) {
+            m_groupBy->addItem(tag.empty() ? tr("No groups")
+                                           : tr("Group by: %1").arg(TextFormat::nodeName(tag)));
+        }
+    }
+    fitControls();
+    const auto found =
+        std::ranges::find(m_groupTags, m_selectedTag ? *m_selectedTag : suggestGroupTag(summary));
+    const auto tag = found != m_groupTags.end() ? found : m_groupTags.begin();
+    if (const int index = static_cast<int>(tag - m_groupTags.begin());
+        index != m_groupBy->currentIndex()) {
+        m_groupBy->setCurrentIndex(index);
+    }
+    m_timeline->setArrangement(*tag, /*problemsFirst=*/m_sortBy->currentIndex() == 0);
+}
+
+void OverviewPage::fitControls() {
+    int needed = 2 * kOverviewMargin + m_export->sizeHint().width() + 2 * kControlSpacing;
+    for (const QToolButton* button : std::as_const(m_rangeButtons)) {
+        needed += button->sizeHint().width();
+    }
+    const auto showIfFits = [&](QWidget& widget, bool applies) {
+        const int widgetWidth = std::min(widget.sizeHint().width(), widget.maximumWidth());
+        needed += applies ? widgetWidth + kControlSpacing : 0;
+        widget.setVisible(applies && needed <= width());
+    };
+    showIfFits(*m_groupBy, m_groupTags.size() > 1);
+    showIfFits(*m_sortBy, true);
+    showIfFits(*m_title, true);
+}
+
+void OverviewPage::updateRangeButtons() {
+    // An exclusive group cannot uncheck all buttons, which a zoomed range requires.
+    QButtonGroup& group = *m_rangeButtons.first()->group();
+    group.setExclusive(false);
+    for (int i = 0; i < m_rangeButtons.size(); ++i) {
+        m_rangeButtons[i]->setChecked(m_history.rangeLength() ==
+                                      kRangePresets[static_cast<std::size_t>(i)]);
+    }
+    group.setExclusive(true);
+    setDisabledReason(*m_export,
+                      m_history.isAvailable() ? QString() : tr("Nothing has been recorded yet"));
+}
+
+void OverviewPage::retranslate() {
+    setAccessibleName(tr("Overview"));
+    m_title->setText(tr("Timeline"));
+    m_groupBy->setAccessibleName(tr("Group nodes by tag"));
+    m_sortBy->setAccessibleName(tr("Sort order"));
+    m_sortBy->setItemText(0, tr("Sort: problems first"));
+    m_sortBy->setItemText(1, tr("Sort: name"));
+    const QStringList lengths{tr("Fit"), tr("5 min"), tr("1 h"), tr("6 h"), tr("24 h")};
+    for (int i = 0; i < m_rangeButtons.size(); ++i) {
+        m_rangeButtons[i]->setText(lengths[i]);
+        m_rangeButtons[i]->setToolTip(i == 0 ? tr("Show the whole recording, up to 24 hours")
+                                             : tr("Show a time range of %1").arg(lengths[i]));
+        m_rangeButtons[i]->setAccessibleName(m_rangeButtons[i]->toolTip());
+    }
+    m_export->setText(tr("Export report…"));
+    m_groupTags.clear();
+    updateArrangement();
+    updateRangeButtons();
+    updateTiles();
 }
 
 }  // namespace swimscope::gui

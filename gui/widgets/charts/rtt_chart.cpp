@@ -8,6 +8,7 @@
 #include <cmath>
 
 #include "gui/models/common/text_format.h"
+#include "gui/widgets/charts/lane_paint.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
 #include "gui/widgets/style/zoom.h"
@@ -72,6 +73,19 @@ void RttChart::setSamples(const std::vector<RttSample>& samples, qint64 now) {
         return sample.at >= m_now - m_span;
     });
     m_samples.assign(first, samples.end());
+    m_recording.reset();
+    updateAxis();
+}
+
+void RttChart::setRecording(const NodeHistory& history) {
+    m_now = toEpochMs(history.range.until);
+    m_span = history.range.length().count();
+    m_samples = history.rtt;
+    m_recording = history;
+    updateAxis();
+}
+
+void RttChart::updateAxis() {
     m_axisMax = roundUpAxisMax(maxRtt(m_samples));
     const QFontMetrics metrics(fontForRole(FontRole::Tiny));
     m_axisWidth = std::max(
@@ -127,6 +141,12 @@ void RttChart::paintEvent(QPaintEvent*) {
     }
     paintAxes(painter);
     paintLine(painter);
+    if (m_recording) {
+        const QRectF area = plotRect();
+        const WallTimeScale scale{m_recording->range, area.left(), area.right()};
+        paintGaps(painter, scale, area.top(), area.height(), m_recording->gaps);
+        paintCursorLine(painter, scale, area.top(), area.height(), m_recording->cursor);
+    }
     paintCrosshair(painter);
 }
 
@@ -143,8 +163,10 @@ void RttChart::paintAxes(QPainter& painter) const {
     }
     const QRectF footer(area.left(), area.bottom() + 3, area.width(), scaled(kBottomMargin));
     painter.drawText(footer, Qt::AlignLeft | Qt::AlignTop,
-                     tr("%1 ago").arg(formatTimeSpan(m_span)));
-    painter.drawText(footer, Qt::AlignRight | Qt::AlignTop, tr("now"));
+                     m_recording ? TextFormat::shortTime(m_now - m_span)
+                                 : tr("%1 ago").arg(formatTimeSpan(m_span)));
+    painter.drawText(footer, Qt::AlignRight | Qt::AlignTop,
+                     m_recording ? TextFormat::shortTime(m_now) : tr("now"));
 }
 
 void RttChart::paintLine(QPainter& painter) const {

@@ -1,22 +1,25 @@
 #pragma once
 
 #include <QWidget>
+#include <optional>
 #include <vector>
 
-#include "gui/models/nodes/node_record.h"
+#include "gui/models/history/node_history.h"
 
 namespace swimscope::gui {
 
-/// Line chart of the round-trip times of the last few minutes, with three horizontal grid lines. A
+/// Line chart of a node's round-trip times, with three horizontal grid lines. A
 /// missed ping leaves a gap and a small X on the axis. Hovering shows a sample's time and value.
 class RttChart final : public QWidget {
     Q_OBJECT
 
 public:
     explicit RttChart(QWidget* parent = nullptr);
-    /// Sets the samples, oldest first. `now`, in milliseconds since the epoch, is the right edge of
-    /// the chart.
+    /// Shows the last few minutes of `samples`, oldest first. `now`, in milliseconds since the
+    /// epoch, is the right edge of the chart.
     void setSamples(const std::vector<RttSample>& samples, qint64 now);
+    /// Shows a recorded history in its time range.
+    void setRecording(const NodeHistory& history);
     QSize sizeHint() const override { return {300, 112}; }
     QSize minimumSizeHint() const override { return {160, 96}; }
 
@@ -30,6 +33,7 @@ protected:
     void leaveEvent(QEvent* event) override;
 
 private:
+    void updateAxis();
     QRectF plotRect() const;
     double timeToX(qint64 at) const;
     double rttToY(double milliseconds) const;
@@ -41,6 +45,7 @@ private:
     QString accessibleSummary() const;
 
     std::vector<RttSample> m_samples;
+    std::optional<NodeHistory> m_recording;
     qint64 m_now = 0;
     qint64 m_span = 60000;
     double m_axisMax = 1;

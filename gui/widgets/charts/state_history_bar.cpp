@@ -8,7 +8,8 @@
 #include <algorithm>
 
 #include "gui/models/common/text_format.h"
-#include "gui/widgets/style/state_glyph.h"
+#include "gui/models/overview/overview_text.h"
+#include "gui/widgets/charts/lane_paint.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
 #include "gui/widgets/style/zoom.h"
@@ -16,14 +17,29 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr qint64 kMinHistorySpan = 10000;
-constexpr double kMiddle = 9;
-constexpr double kThinHeight = 6;
-constexpr double kThickHeight = 12;
-constexpr double kMinSpanWidth = 3;
+constexpr std::chrono::milliseconds kMinHistorySpan = std::chrono::seconds(10);
+constexpr int kHistoryLaneHeight = 15;
 constexpr double kMaxTimeZoom = 64;
 /// Screen readers get only this many recent spans instead of the whole history.
 constexpr std::size_t kMaxDescribedSpans = 10;
+
+recording::LaneState toLaneState(MemberState state) {
+    switch (state) {
+        case MemberState::Alive:
+            return recording::LaneState::Alive;
+        case MemberState::Suspect:
+            return recording::LaneState::Suspect;
+        case MemberState::Dead:
+            return recording::LaneState::Dead;
+        case MemberState::Left:
+            return recording::LaneState::Left;
+        case MemberState::Disputed:
+            return recording::LaneState::Disputed;
+        case MemberState::Unknown:
+            break;
+    }
+    return recording::LaneState::Unknown;
+}
 
 }  // namespace
 
@@ -36,19 +52,36 @@ StateHistoryBar::StateHistoryBar(QWidget* parent) : QWidget(parent) {
 }
 
 void StateHistoryBar::setHistory(const std::vector<StateSpan>& history, qint64 now) {
-    m_history = history;
-    m_now = now;
+    m_history = {{fromEpochMs(history.empty() ? now : history.front().at), fromEpochMs(now)}};
+    m_incarnations.clear();
+    m_isRecording = false;
+    for (std::size_t i = 0; i < history.size(); ++i) {
+        const qint64 end = i + 1 < history.size() ? history[i + 1].at : now;
+        m_history.intervals.push_back(
+            {{fromEpochMs(history[i].at), fromEpochMs(end)}, toLaneState(history[i].state())});
+        m_incarnations.push_back(history[i].incarnation);
+    }
     setAccessibleDescription(accessibleSummary());
     update();
 }
 
-QString StateHistoryBar::describeSpan(std::size_t i) const {
-    const StateSpan& span = m_history[i];
-    const qint64 end = i + 1 < m_history.size() ? m_history[i + 1].at : m_now;
+void StateHistoryBar::setRecording(const NodeHistory& history) {
+    m_history = history;
+    m_isRecording = true;
+    setAccessibleDescription(accessibleSummary());
+    update();
+}
+
+QString StateHistoryBar::describeInterval(std::size_t i) const {
+    const recording::StateInterval& interval = m_history.intervals[i];
+    if (m_isRecording) {
+        return OverviewText::describeInterval(interval);
+    }
     return tr("%1 for %3 starting at %2, incarnation %4")
-        .arg(TextFormat::stateLabel(span.state()), TextFormat::timeOfDay(span.at),
-             TextFormat::duration(end - span.at))
-        .arg(span.incarnation);
+        .arg(OverviewText::stateLabel(interval.state),
+             TextFormat::timeOfDay(toEpochMs(interval.time.from)),
+             TextFormat::duration(interval.time.length().count()))
+        .arg(m_incarnations[i]);
 }
 
 QString StateHistoryBar::accessibleSummary() const {
@@ -56,63 +89,48 @@ QString StateHistoryBar::accessibleSummary() const {
     if (suspicionCount() > 0) {
         parts << tr("%n suspicion(s)", nullptr, suspicionCount());
     }
-    const std::size_t first =
-        m_history.size() > kMaxDescribedSpans ? m_history.size() - kMaxDescribedSpans : 0;
-    for (std::size_t i = m_history.size(); i-- > first;) {
-        parts << describeSpan(i);
+    const std::size_t count = m_history.intervals.size();
+    for (std::size_t i = count; i-- > count - std::min(count, kMaxDescribedSpans);) {
+        parts << describeInterval(i);
     }
     return parts.join(QStringLiteral("; "));
 }
 
 int StateHistoryBar::suspicionCount() const {
-    return static_cast<int>(
-        std::count_if(m_history.begin(), m_history.end(),
-                      [](const StateSpan& span) { return span.state() == MemberState::Suspect; }));
+    return m_isRecording ? static_cast<int>(m_history.suspicions.size())
+                         : static_cast<int>(std::ranges::count(m_history.intervals,
+                                                               recording::LaneState::Suspect,
+                                                               &recording::StateInterval::state));
 }
 
-qint64 StateHistoryBar::startTime() const {
-    const qint64 full = m_history.empty() ? kMinHistorySpan : m_now - m_history.front().at;
-    return m_now - std::max<qint64>(kMinHistorySpan, static_cast<qint64>(double(full) / m_zoom));
-}
-
-double StateHistoryBar::timeToX(qint64 at) const {
-    const double share =
-        double(at - startTime()) / double(std::max<qint64>(1, m_now - startTime()));
-    return std::clamp(share, 0.0, 1.0) * (width() - 1);
-}
-
-void StateHistoryBar::paintSpan(QPainter& painter, const StateSpan& span, qint64 end) const {
-    const double left = timeToX(span.at);
-    const double right = std::max(timeToX(end), left + kMinSpanWidth);
-    const MemberState state = span.state();
-    const bool thin = state == MemberState::Alive || state == MemberState::Left;
-    const StateColors colors = stateColors(state);
-    const double tall = thin ? kThinHeight : kThickHeight;
-    const QRectF box(left + 0.5, kMiddle - tall / 2, right - left - 1, tall);
-    painter.setPen(QPen(colors.outline, 1));
-    painter.setBrush(colors.fill);
-    painter.drawRoundedRect(box, thin ? 1.5 : 3, thin ? 1.5 : 3);
-    if (state == MemberState::Dead) {
-        paintGlyph(painter, QRectF(left, kMiddle - 7, 14, 14), Glyph::Dead);
+WallTimeScale StateHistoryBar::scale() const {
+    recording::TimeRange range = m_history.range;
+    if (!m_isRecording) {
+        const auto zoomed = std::chrono::round<std::chrono::milliseconds>(range.length() / m_zoom);
+        range.from = range.until - std::max(zoomed, kMinHistorySpan);
     }
+    return {range, 0, width() - 3.0};
 }
 
 void StateHistoryBar::paintEvent(QPaintEvent*) {
     QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    for (std::size_t i = 0; i < m_history.size(); ++i) {
-        const qint64 end = i + 1 < m_history.size() ? m_history[i + 1].at : m_now;
-        if (end >= startTime()) {
-            paintSpan(painter, m_history[i], end);
-        }
-    }
+    const WallTimeScale mapping = scale();
+    const int laneHeight = scaled(kHistoryLaneHeight);
+    paintGaps(painter, mapping, 2, laneHeight, m_history.gaps);
+    paintLane(painter, mapping, 2, laneHeight, m_history.intervals, m_history.suspicions);
+    paintCursorLine(painter, mapping, 0, laneHeight + 4, m_history.cursor);
     painter.setFont(fontForRole(FontRole::Tiny));
     painter.setPen(theme().axis);
     const QRect footer(0, height() - scaled(15), width(), scaled(15));
+    const recording::TimeRange& range = mapping.range;
     painter.drawText(footer, Qt::AlignLeft | Qt::AlignBottom,
-                     tr("%1 ago").arg(TextFormat::duration(m_now - startTime())));
-    painter.drawText(footer, Qt::AlignRight | Qt::AlignBottom, tr("now"));
+                     m_isRecording
+                         ? TextFormat::shortTime(toEpochMs(range.from))
+                         : tr("%1 ago").arg(TextFormat::duration(range.length().count())));
+    painter.drawText(footer, Qt::AlignRight | Qt::AlignBottom,
+                     m_isRecording ? TextFormat::shortTime(toEpochMs(range.until)) : tr("now"));
     if (hasFocus()) {
+        painter.setRenderHint(QPainter::Antialiasing);
         painter.setPen(QPen(theme().focus, 2));
         painter.setBrush(Qt::NoBrush);
         painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 4, 4);
@@ -125,8 +143,10 @@ void StateHistoryBar::zoom(double factor) {
 }
 
 void StateHistoryBar::wheelEvent(QWheelEvent* event) {
-    zoom(event->angleDelta().y() > 0 ? 1.25 : 0.8);
-    event->accept();
+    event->setAccepted(!m_isRecording);
+    if (!m_isRecording) {
+        zoom(event->angleDelta().y() > 0 ? 1.25 : 0.8);
+    }
 }
 
 void StateHistoryBar::keyPressEvent(QKeyEvent* event) {
@@ -140,12 +160,14 @@ void StateHistoryBar::keyPressEvent(QKeyEvent* event) {
 }
 
 void StateHistoryBar::mouseMoveEvent(QMouseEvent* event) {
-    for (std::size_t i = m_history.size(); i-- > 0;) {
-        if (timeToX(m_history[i].at) <= event->position().x()) {
-            QToolTip::showText(event->globalPosition().toPoint(), describeSpan(i), this);
-            return;
+    const recording::WallTime time = scale().toTime(event->position().x());
+    QString text;
+    for (std::size_t i = 0; i < m_history.intervals.size(); ++i) {
+        if (m_history.intervals[i].time.contains(time)) {
+            text = describeInterval(i);
         }
     }
+    QToolTip::showText(event->globalPosition().toPoint(), text, this);
 }
 
 }  // namespace swimscope::gui

@@ -3,20 +3,22 @@
 #include <QWidget>
 #include <vector>
 
-#include "gui/models/nodes/node_record.h"
+#include "gui/models/history/node_history.h"
+#include "gui/models/overview/wall_time_scale.h"
 
 namespace swimscope::gui {
 
-/// Timeline bar of a node's state history. Alive periods are thin and unhealthy ones are thick, so
-/// problems are visible without color. The mouse wheel and the + and - keys zoom the time axis.
+/// Timeline bar of a node's state history, painted like a lane of the Overview.
 class StateHistoryBar final : public QWidget {
     Q_OBJECT
 
 public:
     explicit StateHistoryBar(QWidget* parent = nullptr);
-    /// Sets the spans, oldest first. `now`, in milliseconds since the epoch, is the right edge of
-    /// the bar.
+    /// Shows the spans of a node record, oldest first. `now`, in milliseconds since the epoch, is
+    /// the right edge of the bar. The mouse wheel and the + and - keys zoom the time axis.
     void setHistory(const std::vector<StateSpan>& history, qint64 now);
+    /// Shows a recorded history in its time range.
+    void setRecording(const NodeHistory& history);
     /// Returns how many times the node was suspected.
     int suspicionCount() const;
     QSize sizeHint() const override { return {300, 36}; }
@@ -28,17 +30,17 @@ protected:
     void mouseMoveEvent(QMouseEvent* event) override;
 
 private:
-    /// Describes one span with its state and times. accessibleSummary() describes the most recent
-    /// spans.
-    QString describeSpan(std::size_t i) const;
+    /// Describes one interval with its state and times. accessibleSummary() describes the most
+    /// recent intervals.
+    QString describeInterval(std::size_t i) const;
     QString accessibleSummary() const;
     void zoom(double factor);
-    qint64 startTime() const;
-    double timeToX(qint64 at) const;
-    void paintSpan(QPainter& painter, const StateSpan& span, qint64 end) const;
+    WallTimeScale scale() const;
 
-    std::vector<StateSpan> m_history;
-    qint64 m_now = 0;
+    NodeHistory m_history;
+    /// The incarnation in each interval of a node record.
+    std::vector<std::uint32_t> m_incarnations;
+    bool m_isRecording = false;
     double m_zoom = 1;
 };
 

@@ -10,6 +10,7 @@
 #include "gui/bridge/session_bridge.h"
 #include "gui/models/connection/key_store.h"
 #include "gui/models/connection/profile_store.h"
+#include "gui/pages/frame/side_bar.h"
 #include "tests/gui/support/addresses.h"
 #include "tests/gui/support/fake_keyring.h"
 
@@ -49,13 +50,16 @@ public:
         profiles.reset();
     }
 
+    /// Starts a demo cluster and opens the Nodes page.
     QString startDemo(int nodes) {
         ConnectionSettings settings;
         settings.name = QStringLiteral("scope");
         settings.bind = anyPort();
         settings.timing = QStringLiteral("local");
         settings.labNodes = nodes;
-        return window->startSession(settings);
+        QString error = window->startSession(settings);
+        window->showView(SideBar::Nodes);
+        return error;
     }
 
     /// Returns the number of alive nodes, or 0 while the local node is still joining.

@@ -44,6 +44,15 @@ private Q_SLOTS:
         QCOMPARE(findUnnamedWidgets(window()).join('\n'), QString());
     }
 
+    void landsOnTheOverview() {
+        window().showView(SideBar::Events);
+        ConnectionSettings settings;
+        settings.mode = AccessMode::ObserveTcp;
+        settings.seeds = QStringList{closedAddress(173)};
+        QCOMPARE(window().startSession(settings), QString());
+        QCOMPARE(view(), int(SideBar::Overview));
+    }
+
     void showsALiveDemo() {
         QCOMPARE(m_fixture->startDemo(3), QString());
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 4, kTimeoutMs);

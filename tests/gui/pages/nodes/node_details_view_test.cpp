@@ -247,7 +247,7 @@ private Q_SLOTS:
         m_view->setNode("web-1");
         QVERIFY(text("rttNumbers").contains("No samples"));
         applyEvents(m_builder.probeFailed("web-1"));
-        QVERIFY2(text("rttNumbers").contains("min –"), qPrintable(text("rttNumbers")));
+        QVERIFY2(text("rttNumbers").contains("No response"), qPrintable(text("rttNumbers")));
         applyEvents(m_builder.probeAcked("web-1", 2).probeAcked("web-1", 4));
         QVERIFY2(text("rttNumbers").contains("min 2"), qPrintable(text("rttNumbers")));
     }

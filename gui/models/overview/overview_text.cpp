@@ -1,0 +1,120 @@
+#include "gui/models/overview/overview_text.h"
+
+#include <QStringList>
+
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/member_state.h"
+#include "gui/models/common/text_format.h"
+#include "gui/models/status/findings_model.h"
+
+namespace swimscope::gui {
+
+QString OverviewText::stateLabel(recording::LaneState state) {
+    switch (state) {
+        case recording::LaneState::Alive:
+            return TextFormat::stateLabel(MemberState::Alive);
+        case recording::LaneState::Suspect:
+            return TextFormat::stateLabel(MemberState::Suspect);
+        case recording::LaneState::Dead:
+            return TextFormat::stateLabel(MemberState::Dead);
+        case recording::LaneState::Left:
+            return TextFormat::stateLabel(MemberState::Left);
+        case recording::LaneState::Partitioned:
+            return tr("partitioned");
+        case recording::LaneState::Disputed:
+            return TextFormat::stateLabel(MemberState::Disputed);
+        case recording::LaneState::Unknown:
+            break;
+    }
+    return TextFormat::stateLabel(MemberState::Unknown);
+}
+
+QString OverviewText::period(const recording::TimeRange& time) {
+    return tr("%1 to %2 (%3)")
+        .arg(TextFormat::shortTime(toEpochMs(time.from)),
+             TextFormat::shortTime(toEpochMs(time.until)),
+             TextFormat::duration(time.length().count()));
+}
+
+QString OverviewText::describeInterval(const recording::StateInterval& interval) {
+    return tr("%1: %2", "state and period").arg(stateLabel(interval.state), period(interval.time));
+}
+
+QString OverviewText::describeGap(const recording::TimeRange& gap) {
+    return tr("Not observed: %1").arg(period(gap));
+}
+
+QString OverviewText::describeSuspicion(const recording::SummarySuspicion& suspicion) {
+    const QString node = TextFormat::nodeName(suspicion.node);
+    const QString time = TextFormat::shortTime(toEpochMs(suspicion.at));
+    return suspicion.suspectedBy.empty()
+               ? tr("%1 suspected at %2").arg(node, time)
+               : tr("%1 suspected by %2 at %3")
+                     .arg(node, TextFormat::nodeName(suspicion.suspectedBy), time);
+}
+
+QString OverviewText::describeRtt(const recording::RttRollup& rollup) {
+    using Milliseconds = std::chrono::duration<double, std::milli>;
+    QStringList lines{period(rollup.time)};
+    if (rollup.answered > 0) {
+        lines << tr("p50 %1, p99 %2")
+                     .arg(TextFormat::rtt(Milliseconds(rollup.p50).count()),
+                          TextFormat::rtt(Milliseconds(rollup.p99).count()))
+              << tr("Slowest node: %1").arg(TextFormat::nodeName(rollup.slowestNode));
+    }
+    lines << tr("Pings: %1 answered, %2 lost")
+                 .arg(TextFormat::number(rollup.answered), TextFormat::number(rollup.lost));
+    return lines.join(QLatin1Char('\n'));
+}
+
+QString OverviewText::bandTime(const FindingBand& band, const recording::TimeRange& range) {
+    const qint64 from = toEpochMs(band.time.from);
+    const QString start =
+        range.contains(band.time.from) ? TextFormat::timeOfDay(from) : TextFormat::shortTime(from);
+    return band.span->isResolved ? tr("%1 for %2", "start time and duration")
+                                       .arg(start, TextFormat::duration(band.time.length().count()))
+                                 : tr("since %1").arg(start);
+}
+
+QString OverviewText::describeBand(const FindingBand& band) {
+    const diagnosis::Finding& finding = band.span->finding;
+    const QString pattern = finding.supersededBy    ? tr("%1, superseded by another finding")
+                            : band.span->isResolved ? tr("%1, resolved")
+                                                    : tr("%1, active when last observed");
+    return QStringList{translateCapitalized(finding.text),
+                       pattern.arg(FindingsModel::severityLabel(finding.severity)),
+                       period(band.time)}
+        .join(QLatin1Char('\n'));
+}
+
+QString OverviewText::rowLabel(const LaneRow& row) {
+    const QString count = TextFormat::number(row.nodeCount);
+    switch (row.kind) {
+        case LaneRow::Kind::Group:
+            return row.name.isEmpty() ? tr("No tag (%1)").arg(count)
+                                      : tr("%1 (%2)", "tag and node count").arg(row.name, count);
+        case LaneRow::Kind::Remainder:
+            return (row.problemCount > 0 ? tr("%1 more", "nodes") : tr("%1 healthy", "nodes"))
+                .arg(count);
+        case LaneRow::Kind::Node:
+            break;
+    }
+    return row.name;
+}
+
+QString OverviewText::describeRow(const LaneRow& row) {
+    constexpr qsizetype kMaxParts = 8;
+    QStringList parts{rowLabel(row)};
+    for (auto it = row.intervals.rbegin(); it != row.intervals.rend() && parts.size() < kMaxParts;
+         ++it) {
+        if (it->state != recording::LaneState::Alive || it == row.intervals.rbegin()) {
+            parts << describeInterval(*it);
+        }
+    }
+    if (!row.suspicions.empty()) {
+        parts << tr("%n suspicion(s)", nullptr, static_cast<int>(row.suspicions.size()));
+    }
+    return parts.join(QLatin1Char('\n'));
+}
+
+}  // namespace swimscope::gui

@@ -1,0 +1,35 @@
+#pragma once
+
+#include <QCoreApplication>
+#include <QString>
+
+#include "gui/models/overview/finding_bands.h"
+#include "gui/models/overview/lane_layout.h"
+
+namespace swimscope::gui {
+
+/// Labels and descriptions of the Overview's timeline. All results are plain text.
+class OverviewText {
+    Q_DECLARE_TR_FUNCTIONS(OverviewText)
+
+public:
+    static QString stateLabel(recording::LaneState state);
+    /// Formats a period, as in "03:12:41 to 03:14:02 (1 min 21 s)".
+    static QString period(const recording::TimeRange& time);
+    static QString describeInterval(const recording::StateInterval& interval);
+    static QString describeGap(const recording::TimeRange& gap);
+    static QString describeSuspicion(const recording::SummarySuspicion& suspicion);
+    static QString describeRtt(const recording::RttRollup& rollup);
+
+    /// Returns the start of a finding, with its duration if it is resolved. The day is omitted if
+    /// the time axis of `range` shows it.
+    static QString bandTime(const FindingBand& band, const recording::TimeRange& range);
+    /// Returns the title, severity and period of a finding.
+    static QString describeBand(const FindingBand& band);
+
+    static QString rowLabel(const LaneRow& row);
+    /// Returns the label of a row and its most recent problems, for screen readers.
+    static QString describeRow(const LaneRow& row);
+};
+
+}  // namespace swimscope::gui

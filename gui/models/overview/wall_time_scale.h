@@ -1,0 +1,44 @@
+#pragma once
+
+#include <QString>
+#include <vector>
+
+#include "engine/recording/summary.h"
+
+namespace swimscope::gui {
+
+/// Converts between recording times and the GUI's milliseconds since the epoch.
+inline qint64 toEpochMs(recording::WallTime time) {
+    return time.time_since_epoch().count();
+}
+inline recording::WallTime fromEpochMs(qint64 milliseconds) {
+    return recording::WallTime(std::chrono::milliseconds(milliseconds));
+}
+
+/// Returns true if the ranges share at least one instant.
+inline bool overlaps(const recording::TimeRange& a, const recording::TimeRange& b) {
+    return a.from <= b.until && b.from <= a.until;
+}
+
+/// Returns the periods between the `observed` ones, which must be sorted.
+std::vector<recording::TimeRange> findGaps(const std::vector<recording::TimeRange>& observed);
+
+/// Maps a time range to the horizontal pixels from `left` to `right`.
+struct WallTimeScale {
+    struct Tick {
+        recording::WallTime time;
+        QString label;
+    };
+
+    recording::TimeRange range;
+    double left = 0;
+    double right = 1;
+
+    /// Both conversions clamp their result to the scale.
+    double toX(recording::WallTime time) const;
+    recording::WallTime toTime(double x) const;
+    /// Returns round local times that are at least `minDistance` pixels apart.
+    std::vector<Tick> ticks(double minDistance) const;
+};
+
+}  // namespace swimscope::gui

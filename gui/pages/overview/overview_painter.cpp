@@ -1,0 +1,366 @@
+#include "gui/pages/overview/overview_painter.h"
+
+#include <QDateTime>
+#include <QLocale>
+#include <QPainter>
+#include <algorithm>
+#include <cmath>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/overview/overview_text.h"
+#include "gui/widgets/charts/lane_paint.h"
+#include "gui/widgets/charts/rtt_chart.h"
+#include "gui/widgets/style/severity_glyph.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/type_scale.h"
+#include "gui/widgets/style/zoom.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kMinTickDistance = 96;
+/// Half the width of a marker's time label, with spacing.
+constexpr int kTimeMarkerReach = 38;
+constexpr double kLaneBarShare = 0.8;
+constexpr int kMaxLaneBarHeight = 20;
+/// Buckets that are further apart are not connected.
+constexpr std::chrono::seconds kMaxRttPause{15};
+
+struct BandColors {
+    QColor text;
+    QColor tint;
+};
+
+BandColors bandColors(diagnosis::Severity severity) {
+    const Theme& t = theme();
+    return severity == diagnosis::Severity::Critical  ? BandColors{t.error, t.errorB}
+           : severity == diagnosis::Severity::Warning ? BandColors{t.warn, t.warnB}
+                                                      : BandColors{t.info, t.infoB};
+}
+
+double toChartMilliseconds(base::Duration duration) {
+    return std::chrono::duration<double, std::milli>(duration).count();
+}
+
+/// Returns the axis maximum. Rare spikes are cut off, so that they do not flatten the rest.
+double chooseRttAxisMax(const std::vector<const recording::RttRollup*>& rollups) {
+    std::vector<double> peaks;
+    for (const recording::RttRollup* rollup : rollups) {
+        peaks.push_back(toChartMilliseconds(rollup->p99));
+    }
+    std::ranges::sort(peaks);
+    return RttChart::roundUpAxisMax(
+        peaks.empty() ? 0 : std::min(peaks.back(), 4 * peaks[(peaks.size() - 1) * 9 / 10]));
+}
+
+QColor rttAreaColor() {
+    QColor color = theme().s1;
+    color.setAlphaF(0.18F);
+    return color;
+}
+
+}  // namespace
+
+void OverviewPainter::paint() {
+    paintTimeAxis();
+    const QRectF& lanes = m_scene.lanesArea;
+    paintGaps(m_painter, m_scene.scale, lanes.top(), lanes.height(), m_scene.gaps);
+    paintFindings();
+    paintRows();
+    paintGapLabels();
+    paintLegend();
+    paintRtt();
+    if (m_highlights.pointer) {
+        paintTimeMarker(*m_highlights.pointer, theme().control, theme().surface);
+    }
+    if (m_highlights.cursor && m_scene.scale.range.contains(*m_highlights.cursor)) {
+        paintTimeMarker(*m_highlights.cursor, theme().accent, theme().onAccent);
+    }
+}
+
+void OverviewPainter::paintTimeAxis() {
+    const QRectF& area = m_scene.axisArea;
+    const QFont font = fontForRole(FontRole::Tiny);
+    const QFontMetrics metrics(font);
+    const QString date = QDateTime::fromMSecsSinceEpoch(toEpochMs(m_scene.scale.range.from))
+                             .date()
+                             .toString(Qt::ISODate);
+    paintText(gutter(area.top(), area.height()), date, font, theme().axis);
+    for (const WallTimeScale::Tick& tick : m_scene.scale.ticks(scaled(kMinTickDistance))) {
+        const double x = std::round(m_scene.scale.toX(tick.time));
+        m_painter.fillRect(QRectF(x, m_scene.lanesArea.top(), 1, m_scene.lanesArea.height()),
+                           theme().grid);
+        m_painter.fillRect(QRectF(x, m_scene.rttArea.top(), 1, m_scene.rttArea.height() + 3),
+                           theme().grid);
+        const double width = metrics.horizontalAdvance(tick.label) + 2;
+        const auto isCoveredBy = [&](std::optional<recording::WallTime> marker) {
+            return marker && m_scene.scale.range.contains(*marker) &&
+                   std::abs(m_scene.scale.toX(*marker) - x) < width / 2 + scaled(kTimeMarkerReach);
+        };
+        if (x + width / 2 <= area.right() && !isCoveredBy(m_highlights.cursor) &&
+            !isCoveredBy(m_highlights.pointer)) {
+            paintText({x - width / 2, area.top(), width, area.height()}, tick.label, font,
+                      theme().axis, Qt::AlignHCenter);
+        }
+    }
+}
+
+void OverviewPainter::paintFindings() {
+    const FindingBands& findings = m_scene.findings;
+    const QFont font = fontForRole(FontRole::Small);
+    const QRectF title = gutter(m_scene.findingsArea.top(), scaled(23));
+    paintText(title, tr("Findings"), font, theme().text2);
+    const int count = static_cast<int>(findings.bands.size());
+    if (count == 0) {
+        paintText({QPointF(m_scene.scale.left, title.top()),
+                   QPointF(m_scene.scale.right, title.bottom())},
+                  tr("None in this time range"), font, theme().text3);
+    }
+    if (findings.unlabeledCount > 0) {
+        const QRectF last = m_scene.itemRect(count - 1);
+        paintText(gutter(last.top(), last.height()).adjusted(scaled(kLaneLabelIndent), 0, 0, 0),
+                  tr("%1 more", "findings").arg(TextFormat::number(findings.unlabeledCount)),
+                  fontForRole(FontRole::Tiny), theme().text3);
+    }
+    for (int item = 0; item < count; ++item) {
+        paintBand(item);
+    }
+}
+
+void OverviewPainter::paintBand(int item) {
+    const FindingBand& band = *m_scene.band(item);
+    const diagnosis::Severity severity = band.span->finding.severity;
+    const BandColors colors = bandColors(severity);
+    const QRectF area = m_scene.itemRect(item);
+    const bool isHovered = item == m_highlights.hoveredItem;
+    QColor outline = colors.text;
+    outline.setAlphaF(isHovered ? 1.0F : band.title.isEmpty() ? 0.4F : 0.7F);
+    const QRectF box(QPointF(std::round(band.left) + 0.5, area.top() + 1.5),
+                     QPointF(std::round(band.right) - 0.5, area.bottom() - 1.5));
+    if (band.title.isEmpty()) {
+        m_painter.fillRect(box.adjusted(-0.5, 3.5, 0.5, -3.5).toRect(), outline);
+        return paintFocus(item, area);
+    }
+    const double radius = std::min(4.0, box.width() / 2);
+    m_painter.setRenderHint(QPainter::Antialiasing);
+    m_painter.setPen(QPen(outline, 1));
+    m_painter.setBrush(colors.tint);
+    m_painter.drawRoundedRect(box, radius, radius);
+
+    const int padding = scaled(kBandLabelPadding);
+    QRectF label(QPointF(band.labelLeft + padding, box.top()),
+                 QPointF(band.labelRight - padding, box.bottom()));
+    const double size = scaled(kBandGlyphWidth - 4);
+    paintGlyph(m_painter, {label.left(), label.center().y() - size / 2, size, size},
+               severityGlyph(severity));
+    label.setLeft(label.left() + scaled(kBandGlyphWidth));
+    QFont font = fontForRole(FontRole::Small);
+    paintText(label, band.timeText, font, theme().text2, Qt::AlignRight);
+    const QString title = elideText(band.title, font, qRound(label.width()));
+    font.setUnderline(isHovered);
+    paintText(label, title, font, colors.text);
+    paintFocus(item, area);
+}
+
+void OverviewPainter::paintRows() {
+    const QRectF& area = m_scene.lanesArea;
+    const int first =
+        static_cast<int>(m_scene.findings.bands.size()) + m_scene.scroll / m_scene.rowHeight;
+    const int barHeight =
+        std::min(qRound(m_scene.rowHeight * kLaneBarShare), scaled(kMaxLaneBarHeight));
+    m_painter.save();
+    m_painter.setClipRect(area, Qt::IntersectClip);
+    for (int item = first;
+         item < m_scene.itemCount() && m_scene.itemRect(item).top() < area.bottom(); ++item) {
+        const LaneRow& row = *m_scene.row(item);
+        const QRectF box = m_scene.itemRect(item);
+        const QRectF label = gutter(box.top(), box.height());
+        const bool isSelected = item == m_highlights.currentItem && row.kind == LaneRow::Kind::Node;
+        if (isSelected || item == m_highlights.hoveredItem) {
+            m_painter.setRenderHint(QPainter::Antialiasing);
+            m_painter.setPen(Qt::NoPen);
+            m_painter.setBrush(isSelected ? theme().sel : theme().hover);
+            m_painter.drawRoundedRect(label.adjusted(-4, 0, 2, 0), 4, 4);
+        }
+        paintRowLabel(row, label);
+        const int margin = (m_scene.rowHeight - barHeight) / 2;
+        paintLane(m_painter, m_scene.scale, box.top() + margin, barHeight, row.intervals,
+                  row.suspicions);
+        paintFocus(item, {QPointF(label.left() - 4, box.top()),
+                          QPointF(m_scene.scale.right + 3, box.bottom())});
+    }
+    m_painter.restore();
+}
+
+void OverviewPainter::paintRowLabel(const LaneRow& row, const QRectF& box) {
+    const bool isGroup = row.kind == LaneRow::Kind::Group;
+    const QColor color = isGroup || (row.kind == LaneRow::Kind::Node && row.problemCount > 0)
+                             ? theme().text
+                             : theme().text2;
+    if (row.kind != LaneRow::Kind::Node) {
+        const double r = scaled(7) / 2.0;
+        const QPointF center(box.left() + r + 1, box.center().y());
+        const QPolygonF arrow = row.isExpanded ? QPolygonF{{-r, -r / 2}, {r, -r / 2}, {0, r * 0.8}}
+                                               : QPolygonF{{-r / 2, -r}, {-r / 2, r}, {r * 0.8, 0}};
+        m_painter.setRenderHint(QPainter::Antialiasing);
+        m_painter.setPen(Qt::NoPen);
+        m_painter.setBrush(color);
+        m_painter.drawPolygon(arrow.translated(center));
+    }
+    QFont font = fontForRole(FontRole::Small);
+    font.setWeight(isGroup ? QFont::DemiBold : QFont::Normal);
+    const QRectF text = box.adjusted(scaled(kLaneLabelIndent), 0, 0, 0);
+    paintText(text, elideMiddle(OverviewText::rowLabel(row), font, qRound(text.width())), font,
+              color);
+}
+
+void OverviewPainter::paintGapLabels() {
+    const QFont font = fontForRole(FontRole::Tiny);
+    const QFontMetrics metrics(font);
+    for (const recording::TimeRange& gap : m_scene.gaps) {
+        const double left = m_scene.scale.toX(gap.from);
+        const double right = m_scene.scale.toX(gap.until);
+        if (right - left < scaled(40)) {
+            continue;
+        }
+        const QString text =
+            tr("Not observed") + QLatin1Char('\n') + TextFormat::duration(gap.length().count());
+        QRectF box({}, metrics.size(0, text) + QSize(8, 6));
+        if (box.width() <= right - left && box.height() <= m_scene.lanesArea.height()) {
+            box.moveCenter({(left + right) / 2, m_scene.lanesArea.center().y()});
+            m_painter.fillRect(box.toRect(), theme().sunken);
+            paintText(box, text, font, theme().text2, Qt::AlignHCenter);
+        }
+    }
+}
+
+void OverviewPainter::paintLegend() {
+    const QFont font = fontForRole(FontRole::Tiny);
+    const QFontMetrics metrics(font);
+    const QRectF& area = m_scene.legendArea;
+    QRectF swatch(m_scene.scale.left, std::round(area.center().y()) - scaled(6), scaled(14),
+                  scaled(12));
+    const auto finishEntry = [&](const QString& label) {
+        const QRectF text(swatch.right() + scaled(5), area.top(),
+                          metrics.horizontalAdvance(label) + 1, area.height());
+        paintText(text, label, font, theme().text2);
+        swatch.moveLeft(text.right() + scaled(14));
+    };
+    for (const recording::LaneState state : m_scene.states) {
+        paintLaneState(m_painter, swatch, state);
+        finishEntry(OverviewText::stateLabel(state));
+    }
+    paintSuspicionTick(m_painter, swatch.right() - 3, swatch.top(), swatch.height());
+    finishEntry(tr("suspicion"));
+    paintGap(m_painter, swatch);
+    finishEntry(tr("not observed"));
+    if (m_scene.summary->isTruncated) {
+        paintText({QPointF(swatch.left(), area.top()), QPointF(m_scene.scale.right, area.bottom())},
+                  tr("Incomplete: zoom in"), font, theme().warn, Qt::AlignRight);
+    }
+}
+
+void OverviewPainter::paintRtt() {
+    const WallTimeScale& scale = m_scene.scale;
+    const QRectF& area = m_scene.rttArea;
+    if (area.isEmpty()) {
+        return;
+    }
+    std::vector<const recording::RttRollup*> rollups;
+    for (const recording::RttRollup& rollup : m_scene.summary->rtt) {
+        if (rollup.answered > 0 && overlaps(rollup.time, scale.range)) {
+            rollups.push_back(&rollup);
+        }
+    }
+    const double axisMax = chooseRttAxisMax(rollups);
+    const double top = area.top() + scaled(6);
+    const double bottom = area.bottom() - 1;
+    const auto toY = [&](double milliseconds) {
+        return bottom - std::min(milliseconds / axisMax, 1.0) * (bottom - top);
+    };
+
+    const QFont font = fontForRole(FontRole::Tiny);
+    const int line = scaled(15);
+    QFont heading = fontForRole(FontRole::Small);
+    heading.setWeight(QFont::DemiBold);
+    paintText(gutter(area.top(), line), tr("RTT (ms)"), heading, theme().text);
+    const QRectF p99 = gutter(area.top() + line, line);
+    const QRectF p50 = p99.translated(0, line - 2);
+    m_painter.fillRect(QRectF(p99.left(), p99.center().y() - 4, scaled(12), 8), rttAreaColor());
+    m_painter.fillRect(QRectF(p50.left(), p50.center().y() - 1, scaled(12), 2), theme().s1);
+    paintText(p99.adjusted(scaled(17), 0, 0, 0), tr("p99"), font, theme().text2);
+    paintText(p50.adjusted(scaled(17), 0, 0, 0), tr("p50"), font, theme().text2);
+    const int divisions = area.height() < scaled(64) ? 1 : 2;
+    for (int i = 0; i <= divisions; ++i) {
+        const double value = axisMax * i / divisions;
+        const double y = std::round(toY(value));
+        m_painter.fillRect(QRectF(scale.left, y, scale.right - scale.left, 1), theme().grid);
+        paintText(gutter(y - line / 2.0, line), QLocale().toString(value, 'g', 6), font,
+                  theme().axis, Qt::AlignRight);
+    }
+
+    m_painter.setRenderHint(QPainter::Antialiasing);
+    for (std::size_t next = 0; next < rollups.size();) {
+        QPolygonF medians;
+        QPolygonF peaks{QPointF(scale.toX(rollups[next]->time.from), bottom)};
+        const auto addPoint = [&](recording::WallTime time, const recording::RttRollup& rollup) {
+            medians << QPointF(scale.toX(time), toY(toChartMilliseconds(rollup.p50)));
+            peaks << QPointF(scale.toX(time), toY(toChartMilliseconds(rollup.p99)));
+        };
+        const recording::RttRollup* last = rollups[next];
+        addPoint(last->time.from, *last);
+        do {
+            last = rollups[next++];
+            addPoint(last->time.from + last->time.length() / 2, *last);
+        } while (next < rollups.size() &&
+                 rollups[next]->time.from - last->time.until <= kMaxRttPause);
+        addPoint(last->time.until, *last);
+        peaks << QPointF(peaks.last().x(), bottom);
+        m_painter.setPen(Qt::NoPen);
+        m_painter.setBrush(rttAreaColor());
+        m_painter.drawPolygon(peaks);
+        m_painter.setPen(QPen(theme().s1, 1.5, Qt::SolidLine, Qt::FlatCap, Qt::BevelJoin));
+        m_painter.drawPolyline(medians);
+    }
+    paintGaps(m_painter, scale, top, bottom - top + 1, m_scene.gaps);
+}
+
+void OverviewPainter::paintTimeMarker(recording::WallTime time, const QColor& color,
+                                      const QColor& textColor) {
+    const QRectF& axis = m_scene.axisArea;
+    const double x = std::round(m_scene.scale.toX(time));
+    m_painter.fillRect(QRectF(x, 0, 1, axis.center().y()), color);
+    const QFont font = fontForRole(FontRole::Tiny);
+    const QString text = TextFormat::timeOfDay(toEpochMs(time));
+    const double width = QFontMetrics(font).horizontalAdvance(text) + scaled(14);
+    const QRectF pill(std::min(x - width / 2, axis.right() - width - 2), axis.top() + 2, width,
+                      axis.height() - 4);
+    m_painter.setRenderHint(QPainter::Antialiasing);
+    m_painter.setPen(Qt::NoPen);
+    m_painter.setBrush(color);
+    m_painter.drawRoundedRect(pill, pill.height() / 2, pill.height() / 2);
+    paintText(pill, text, font, textColor, Qt::AlignHCenter);
+}
+
+void OverviewPainter::paintFocus(int item, const QRectF& box) {
+    if (m_highlights.showsFocus && item == m_highlights.currentItem) {
+        m_painter.setRenderHint(QPainter::Antialiasing);
+        m_painter.setPen(QPen(theme().focus, 2));
+        m_painter.setBrush(Qt::NoBrush);
+        m_painter.drawRoundedRect(box.adjusted(0, 1, 0, -1), 4, 4);
+    }
+}
+
+void OverviewPainter::paintText(const QRectF& box, const QString& text, const QFont& font,
+                                const QColor& color, Qt::Alignment alignment) {
+    m_painter.setFont(font);
+    m_painter.setPen(color);
+    m_painter.drawText(box, static_cast<int>(alignment | Qt::AlignVCenter) | Qt::TextDontClip,
+                       text);
+}
+
+QRectF OverviewPainter::gutter(double top, double height) const {
+    return {kOverviewMargin, top, m_scene.scale.left - kOverviewMargin - scaled(8), height};
+}
+
+}  // namespace swimscope::gui

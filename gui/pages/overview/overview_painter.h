@@ -1,0 +1,54 @@
+#pragma once
+
+#include <QCoreApplication>
+#include <optional>
+
+#include "gui/pages/overview/overview_scene.h"
+
+class QPainter;
+
+namespace swimscope::gui {
+
+/// Paints an OverviewScene. Its cost depends on the visible rows only.
+class OverviewPainter {
+    Q_DECLARE_TR_FUNCTIONS(OverviewPainter)
+
+public:
+    /// The interaction state. Items are -1 if there is none.
+    struct Highlights {
+        int hoveredItem = -1;
+        int currentItem = -1;
+        bool showsFocus = false;
+        std::optional<recording::WallTime> cursor{};
+        /// The time under the pointer.
+        std::optional<recording::WallTime> pointer{};
+    };
+
+    OverviewPainter(QPainter& painter, const OverviewScene& scene, const Highlights& highlights)
+        : m_painter(painter), m_scene(scene), m_highlights(highlights) {}
+
+    void paint();
+
+private:
+    void paintTimeAxis();
+    void paintFindings();
+    void paintBand(int item);
+    void paintRows();
+    void paintRowLabel(const LaneRow& row, const QRectF& box);
+    void paintGapLabels();
+    void paintLegend();
+    void paintRtt();
+    void paintTimeMarker(recording::WallTime time, const QColor& color, const QColor& textColor);
+    void paintFocus(int item, const QRectF& box);
+    /// Paints one line of text, vertically centered in `box`.
+    void paintText(const QRectF& box, const QString& text, const QFont& font, const QColor& color,
+                   Qt::Alignment alignment = Qt::AlignLeft);
+    /// Returns the part of the label column from `top` with the given height.
+    QRectF gutter(double top, double height) const;
+
+    QPainter& m_painter;
+    const OverviewScene& m_scene;
+    const Highlights m_highlights;
+};
+
+}  // namespace swimscope::gui

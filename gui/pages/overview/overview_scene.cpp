@@ -1,0 +1,232 @@
+#include "gui/pages/overview/overview_scene.h"
+
+#include <QFontMetrics>
+#include <QStringList>
+#include <algorithm>
+#include <cmath>
+#include <set>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/overview/overview_text.h"
+#include "gui/widgets/style/type_scale.h"
+#include "gui/widgets/style/zoom.h"
+
+namespace swimscope::gui {
+namespace {
+
+// Heights and widths in pixels at normal zoom.
+constexpr int kBandRowHeight = 23;
+constexpr int kUnlabeledRowHeight = 14;
+constexpr int kMinLaneHeight = 15;
+constexpr int kMaxLaneHeight = 30;
+constexpr int kLaneLegendHeight = 24;
+constexpr int kTimeAxisHeight = 22;
+constexpr int kMinRttHeight = 44;
+constexpr int kMaxRttHeight = 240;
+constexpr int kMinGutterWidth = 112;
+constexpr int kMaxGutterWidth = 260;
+/// Distance in pixels within which the pointer is on a suspicion tick.
+constexpr double kTickReach = 3;
+
+/// Returns the width of the label column. The longest name stands in for the widest one, so that
+/// only one name is measured.
+int measureGutter(const recording::Summary& summary, const std::string& groupTag) {
+    std::string_view name;
+    std::string_view value;
+    for (const recording::NodeLane& lane : summary.nodes) {
+        name = lane.name.size() > name.size() ? lane.name : name;
+        if (const auto tag = lane.tags.find(groupTag);
+            tag != lane.tags.end() && tag->second.size() > value.size()) {
+            value = tag->second;
+        }
+    }
+    LaneRow sample{.kind = LaneRow::Kind::Group,
+                   .key = {},
+                   .name = TextFormat::nodeName(groupTag + '=' + std::string(value)),
+                   .nodeCount = static_cast<int>(summary.nodes.size())};
+    const QFontMetrics metrics(fontForRole(FontRole::Heading));
+    const int groupWidth = metrics.horizontalAdvance(OverviewText::rowLabel(sample));
+    sample.kind = LaneRow::Kind::Remainder;
+    const int width = std::max({groupWidth, metrics.horizontalAdvance(TextFormat::nodeName(name)),
+                                metrics.horizontalAdvance(OverviewText::rowLabel(sample))});
+    return std::clamp(width + scaled(kLaneLabelIndent + 8), scaled(kMinGutterWidth),
+                      scaled(kMaxGutterWidth));
+}
+
+double measureBandLabel(const QString& title, const QString& timeText) {
+    const int padding = scaled(kBandLabelPadding);
+    const QFontMetrics metrics(fontForRole(FontRole::Small));
+    return scaled(kBandGlyphWidth) + metrics.horizontalAdvance(title) + 2 * padding + 1 +
+           (timeText.isEmpty() ? 0 : metrics.horizontalAdvance(timeText) + padding);
+}
+
+std::vector<recording::LaneState> listLegendStates(const std::vector<LaneRow>& rows) {
+    using enum recording::LaneState;
+    std::set states{Alive, Suspect, Dead, Left, Partitioned};
+    for (const LaneRow& row : rows) {
+        for (const recording::StateInterval& interval : row.intervals) {
+            states.insert(interval.state);
+        }
+    }
+    return {states.begin(), states.end()};
+}
+
+QString describeLanePosition(const OverviewScene& scene, const LaneRow& row, double x) {
+    QStringList lines{OverviewText::rowLabel(row)};
+    const recording::TimeRange reach{scene.scale.toTime(x - kTickReach),
+                                     scene.scale.toTime(x + kTickReach)};
+    constexpr qsizetype kMaxLines = 8;
+    for (const recording::StateInterval& interval : row.intervals) {
+        if (overlaps(interval.time, reach) && lines.size() < kMaxLines) {
+            lines << OverviewText::describeInterval(interval);
+        }
+    }
+    for (const recording::SummarySuspicion& suspicion : scene.summary->suspicions) {
+        if (reach.contains(suspicion.at) && lines.size() < kMaxLines &&
+            (row.kind == LaneRow::Kind::Node
+                 ? TextFormat::nodeName(suspicion.node) == row.name
+                 : std::ranges::binary_search(row.suspicions, suspicion.at))) {
+            lines << OverviewText::describeSuspicion(suspicion);
+        }
+    }
+    return lines.join(QLatin1Char('\n'));
+}
+
+}  // namespace
+
+OverviewScene OverviewScene::create(const HistoryModel& history, LaneOptions options,
+                                    const QSize& size) {
+    OverviewScene scene;
+    scene.summary = history.summary();
+    if (!history.isAvailable()) {
+        return scene;
+    }
+    const recording::Summary& summary = *scene.summary;
+    const double left = kOverviewMargin + measureGutter(summary, options.groupTag);
+    scene.scale = {history.range(), left,
+                   std::max<double>(size.width() - kOverviewMargin, left + 1)};
+    scene.gaps = findGaps(history.outline()->observed);
+
+    const int bandHeight = scaled(kBandRowHeight);
+    const int maxBandRows = std::clamp(size.height() / 4 / bandHeight, 3, 6);
+    scene.findings = layOutFindings(summary, scene.scale, maxBandRows, measureBandLabel);
+    const bool hasUnlabeled = scene.findings.unlabeledCount > 0;
+    const int findingsHeight = std::max(scene.findings.labeledRowCount, 1) * bandHeight +
+                               (hasUnlabeled ? scaled(kUnlabeledRowHeight) : 0);
+
+    const int spacing = scaled(4);
+    const int shared =
+        size.height() - findingsHeight - spacing - scaled(kLaneLegendHeight + kTimeAxisHeight);
+    const bool hasRtt = std::ranges::any_of(
+        summary.rtt, [](const recording::RttRollup& rollup) { return rollup.answered > 0; });
+    const int minRttHeight = hasRtt ? std::max(scaled(kMinRttHeight), shared / 5) : 0;
+    const int room = std::max(shared - minRttHeight, scaled(kMinLaneHeight));
+    options.range = scene.scale.range;
+    options.capacity = room / scaled(kMinLaneHeight);
+    scene.rows = layOutLanes(summary, options);
+    scene.states = listLegendStates(scene.rows);
+    const int rowCount = std::max(static_cast<int>(scene.rows.size()), 1);
+    scene.rowHeight = std::clamp(room / rowCount, scaled(kMinLaneHeight), scaled(kMaxLaneHeight));
+    const int lanesHeight = std::min(room, rowCount * scene.rowHeight);
+
+    double top = 0;
+    const auto takeArea = [&](int height) {
+        return QRectF(0, std::exchange(top, top + height), size.width(), height);
+    };
+    scene.findingsArea = takeArea(findingsHeight);
+    top += spacing;
+    scene.lanesArea = takeArea(lanesHeight);
+    scene.legendArea = takeArea(scaled(kLaneLegendHeight));
+    scene.rttArea =
+        takeArea(hasRtt ? std::clamp(shared - lanesHeight, 0, scaled(kMaxRttHeight)) : 0);
+    scene.axisArea = takeArea(scaled(kTimeAxisHeight));
+    return scene;
+}
+
+const FindingBand* OverviewScene::band(int item) const {
+    const auto index = static_cast<std::size_t>(item);
+    return item >= 0 && index < findings.bands.size() ? &findings.bands[index] : nullptr;
+}
+
+const LaneRow* OverviewScene::row(int item) const {
+    return item >= 0 && item < itemCount() && band(item) == nullptr
+               ? &rows[static_cast<std::size_t>(item) - findings.bands.size()]
+               : nullptr;
+}
+
+QString OverviewScene::itemKey(int item) const {
+    return band(item) != nullptr ? band(item)->key() : row(item)->key;
+}
+
+QString OverviewScene::describeItem(int item) const {
+    return band(item) != nullptr ? OverviewText::describeBand(*band(item))
+                                 : OverviewText::describeRow(*row(item));
+}
+
+QRectF OverviewScene::itemRect(int item) const {
+    if (const FindingBand* found = band(item)) {
+        const double left = std::min(found->left, found->labelLeft);
+        const bool isLabeled = found->row < findings.labeledRowCount;
+        const int height = scaled(isLabeled ? kBandRowHeight : kUnlabeledRowHeight);
+        return {left, isLabeled ? found->row * height : findingsArea.bottom() - height,
+                std::max(found->right, found->labelRight) - left, static_cast<double>(height)};
+    }
+    const int index = item - static_cast<int>(findings.bands.size());
+    return {0, lanesArea.top() + index * rowHeight - scroll, lanesArea.width(),
+            static_cast<double>(rowHeight)};
+}
+
+int OverviewScene::itemAt(const QPointF& position) const {
+    const int bandCount = static_cast<int>(findings.bands.size());
+    if (lanesArea.contains(position)) {
+        const int item =
+            bandCount + static_cast<int>(position.y() - lanesArea.top() + scroll) / rowHeight;
+        return item < itemCount() ? item : -1;
+    }
+    // Later bands are painted over earlier ones.
+    for (int item = bandCount - 1; item >= 0; --item) {
+        if (itemRect(item).contains(position)) {
+            return item;
+        }
+    }
+    return -1;
+}
+
+int OverviewScene::findItem(const QString& key) const {
+    for (int item = 0; item < itemCount() && !key.isEmpty(); ++item) {
+        if (itemKey(item) == key) {
+            return item;
+        }
+    }
+    return -1;
+}
+
+QString OverviewScene::describePosition(const QPointF& position) const {
+    const int item = itemAt(position);
+    if (band(item) != nullptr || position.x() < scale.left) {
+        return item >= 0 ? describeItem(item) : QString();
+    }
+    const recording::WallTime time = scale.toTime(position.x());
+    for (const recording::TimeRange& gap : gaps) {
+        if (gap.contains(time)) {
+            return OverviewText::describeGap(gap);
+        }
+    }
+    if (item >= 0) {
+        return describeLanePosition(*this, *row(item), position.x());
+    }
+    if (rttArea.contains(position)) {
+        for (const recording::RttRollup& rollup : summary->rtt) {
+            if (rollup.time.contains(time)) {
+                return OverviewText::describeRtt(rollup);
+            }
+        }
+    }
+    return {};
+}
+
+int OverviewScene::maxScroll() const {
+    return std::max(0, static_cast<int>(rows.size()) * rowHeight - qRound(lanesArea.height()));
+}
+
+}  // namespace swimscope::gui

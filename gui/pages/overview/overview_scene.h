@@ -1,0 +1,64 @@
+#pragma once
+
+#include <QRectF>
+#include <QSize>
+#include <optional>
+
+#include "gui/models/history/history_model.h"
+#include "gui/models/overview/finding_bands.h"
+#include "gui/models/overview/lane_layout.h"
+
+namespace swimscope::gui {
+
+/// The content and geometry of the Overview's timeline, in widget coordinates. The findings and
+/// then the rows form one list of items, which the pointer, the keyboard and screen readers address
+/// by index.
+struct OverviewScene {
+    /// Lays out the current range of `history`. The range and the capacity of `options` are
+    /// ignored.
+    static OverviewScene create(const HistoryModel& history, LaneOptions options,
+                                const QSize& size);
+
+    int itemCount() const { return static_cast<int>(findings.bands.size() + rows.size()); }
+    /// Return null if the item is of the other kind or does not exist.
+    const FindingBand* band(int item) const;
+    const LaneRow* row(int item) const;
+    QString itemKey(int item) const;
+    QString describeItem(int item) const;
+    /// Returns the area of a band with its label, or of a whole row.
+    QRectF itemRect(int item) const;
+    /// Return -1 if there is no such item.
+    int itemAt(const QPointF& position) const;
+    int findItem(const QString& key) const;
+    /// Returns the plain text that explains `position`, or an empty string.
+    QString describePosition(const QPointF& position) const;
+    int maxScroll() const;
+
+    HistoryModel::SummaryRef summary;
+    WallTimeScale scale;
+    std::vector<recording::TimeRange> gaps;
+    FindingBands findings;
+    std::vector<LaneRow> rows;
+    /// The states that the legend explains.
+    std::vector<recording::LaneState> states;
+
+    /// The areas have the full width. `rttArea` is empty if no RTT was measured.
+    QRectF findingsArea;
+    QRectF lanesArea;
+    QRectF legendArea;
+    QRectF rttArea;
+    QRectF axisArea;
+    int rowHeight = 1;
+    /// The vertical offset of the rows in pixels.
+    int scroll = 0;
+};
+
+/// Horizontal padding of a band's label, and the indent of a row's label, at normal zoom.
+inline constexpr int kBandLabelPadding = 7;
+inline constexpr int kLaneLabelIndent = 14;
+/// Width of the severity glyph in a band's label, including its spacing.
+inline constexpr int kBandGlyphWidth = 16;
+/// Left and right margin of the Overview's content.
+inline constexpr int kOverviewMargin = 16;
+
+}  // namespace swimscope::gui

@@ -1,0 +1,339 @@
+#include "gui/pages/overview/overview_timeline.h"
+
+#include <QApplication>
+#include <QKeyEvent>
+#include <QPainter>
+#include <QScrollBar>
+#include <QToolTip>
+#include <algorithm>
+#include <cmath>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/status/findings_model.h"
+#include "gui/pages/overview/overview_painter.h"
+#include "gui/widgets/accessible_items.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr double kRangeZoomStep = 1.5;
+constexpr double kRangePanStep = 0.2;
+constexpr double kWheelNotch = 120;
+
+struct AccessibleOverviewItems {
+    using Widget = OverviewTimeline;
+    using Key = int;
+    static constexpr QAccessible::Role kRole = QAccessible::ListItem;
+
+    static int count(const Widget& timeline) { return timeline.scene().itemCount(); }
+    static int current(const Widget& timeline) { return timeline.currentItem(); }
+    static int at(const Widget& timeline, const QPoint& position) {
+        return timeline.scene().itemAt(position);
+    }
+    static bool contains(const Widget& timeline, int item) { return item < count(timeline); }
+    static QString text(const Widget& timeline, int item) {
+        return timeline.scene().describeItem(item);
+    }
+    static QRect rect(const Widget& timeline, int item) {
+        return timeline.scene().itemRect(item).toRect().translated(timeline.mapToGlobal(QPoint()));
+    }
+    static void fillState(const Widget& timeline, int item, QAccessible::State& state) {
+        const OverviewScene& scene = timeline.scene();
+        state.selected = item == current(timeline);
+        state.focused = state.selected && timeline.hasFocus();
+        if (const LaneRow* row = scene.row(item)) {
+            state.offscreen = !scene.lanesArea.intersects(scene.itemRect(item));
+            state.expandable = row->kind != LaneRow::Kind::Node;
+            state.expanded = row->isExpanded;
+            state.collapsed = state.expandable && !row->isExpanded;
+        }
+    }
+};
+
+}  // namespace
+
+OverviewTimeline::OverviewTimeline(HistoryModel& history, QWidget* parent)
+    : QWidget(parent), m_history(history), m_scrollBar(new QScrollBar(Qt::Vertical, this)) {
+    installAccessible<OverviewTimeline, AccessibleList<AccessibleOverviewItems>>();
+    setObjectName(QStringLiteral("overviewTimeline"));
+    setFocusPolicy(Qt::StrongFocus);
+    setMouseTracking(true);
+    m_scrollBar->hide();
+    connect(m_scrollBar, &QScrollBar::valueChanged, this, [this](int value) {
+        m_scene.scroll = value;
+        update();
+    });
+    connect(&history, &HistoryModel::summaryChanged, this, &OverviewTimeline::refresh);
+    connect(&history, &HistoryModel::selectionChanged, this, [this] {
+        if (m_history.range() != m_scene.scale.range) {
+            refresh();
+        }
+    });
+    connect(&history, &HistoryModel::cursorChanged, this, qOverload<>(&QWidget::update));
+    connect(&Zoom::instance(), &Zoom::changed, this, &OverviewTimeline::refresh);
+    onWidgetEvents(*this, {QEvent::Show, QEvent::Resize}, [this] { refresh(); });
+    onLanguageChange(*this, [this] {
+        setAccessibleName(tr("Timeline"));
+        setAccessibleDescription(
+            tr("Up and Down select a finding or a node. Left and Right move the cursor to its "
+               "changes, and Enter opens it. Plus and Minus zoom."));
+        refresh();
+    });
+}
+
+void OverviewTimeline::setArrangement(const std::string& groupTag, bool problemsFirst) {
+    if (groupTag != m_options.groupTag || problemsFirst != m_options.problemsFirst) {
+        m_options = {.range = {}, .groupTag = groupTag, .problemsFirst = problemsFirst};
+        m_scrollBar->setValue(0);
+        refresh();
+    }
+}
+
+void OverviewTimeline::refresh() {
+    if (!isVisible()) {
+        return;
+    }
+    const QString currentKey = m_currentItem >= 0 ? m_scene.itemKey(m_currentItem) : QString();
+    m_scene = OverviewScene::create(m_history, m_options, size());
+    m_currentItem = m_scene.findItem(currentKey);
+    const QRect lanes = m_scene.lanesArea.toRect();
+    const int barWidth = m_scrollBar->sizeHint().width();
+    m_scrollBar->setGeometry(width() - barWidth - 1, lanes.top(), barWidth, lanes.height());
+    m_scrollBar->setRange(0, m_scene.maxScroll());
+    m_scrollBar->setSingleStep(m_scene.rowHeight);
+    m_scrollBar->setPageStep(lanes.height());
+    m_scrollBar->setVisible(m_scene.maxScroll() > 0);
+    m_scene.scroll = m_scrollBar->value();
+    update();
+}
+
+bool OverviewTimeline::event(QEvent* event) {
+    if (event->type() == QEvent::ToolTip) {
+        const auto* help = static_cast<QHelpEvent*>(event);
+        QToolTip::showText(help->globalPos(),
+                           TextFormat::toolTip(m_scene.describePosition(help->pos())), this);
+        return true;
+    }
+    if (event->type() == QEvent::Leave || event->type() == QEvent::Hide) {
+        m_pointer.reset();
+        update();
+    } else if (event->type() == QEvent::FocusIn) {
+        const Qt::FocusReason reason = static_cast<QFocusEvent*>(event)->reason();
+        m_showsFocus = reason == Qt::TabFocusReason || reason == Qt::BacktabFocusReason;
+        if (m_showsFocus && m_currentItem < 0) {
+            setCurrentItem(0);
+        }
+    }
+    return QWidget::event(event);
+}
+
+void OverviewTimeline::paintEvent(QPaintEvent*) {
+    QPainter painter(this);
+    if (m_scene.axisArea.isEmpty()) {
+        painter.setPen(theme().text3);
+        painter.drawText(rect().adjusted(kOverviewMargin, scaled(8), 0, 0), Qt::AlignTop,
+                         tr("Nothing has been recorded yet."));
+        return;
+    }
+    OverviewPainter::Highlights highlights{.currentItem = m_currentItem,
+                                           .showsFocus = m_showsFocus && hasFocus(),
+                                           .cursor = m_history.cursor()};
+    if (m_pointer) {
+        highlights.hoveredItem = m_scene.itemAt(*m_pointer);
+        if (m_pointer->x() >= m_scene.scale.left && m_pointer->y() >= m_scene.lanesArea.top()) {
+            highlights.pointer = m_scene.scale.toTime(m_pointer->x());
+        }
+    }
+    OverviewPainter(painter, m_scene, highlights).paint();
+}
+
+void OverviewTimeline::mousePressEvent(QMouseEvent* event) {
+    if (event->button() == Qt::LeftButton) {
+        m_showsFocus = false;
+        m_drag = Drag{event->position(), m_scene.scale.range};
+    }
+}
+
+void OverviewTimeline::mouseMoveEvent(QMouseEvent* event) {
+    const QPointF position = event->position();
+    m_pointer = position;
+    const double distance = m_drag ? m_drag->origin.x() - position.x() : 0;
+    if (m_drag && (m_drag->isPanning || std::abs(distance) >= QApplication::startDragDistance())) {
+        m_drag->isPanning = true;
+        setCursor(Qt::ClosedHandCursor);
+        pan(m_drag->range, distance / (m_scene.scale.right - m_scene.scale.left));
+    } else {
+        const int item = m_scene.itemAt(position);
+        const bool isLink =
+            m_scene.band(item) != nullptr || (item >= 0 && position.x() < m_scene.scale.left);
+        setCursor(isLink ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    }
+    update();
+}
+
+void OverviewTimeline::mouseReleaseEvent(QMouseEvent* event) {
+    const std::optional<Drag> drag = std::exchange(m_drag, std::nullopt);
+    unsetCursor();
+    if (drag && !drag->isPanning) {
+        click(event->position());
+    }
+}
+
+void OverviewTimeline::mouseDoubleClickEvent(QMouseEvent* event) {
+    // The first click has already acted on bands and labels.
+    const int item = m_scene.itemAt(event->position());
+    if (m_scene.row(item) != nullptr && event->position().x() >= m_scene.scale.left) {
+        activate(item);
+    }
+}
+
+void OverviewTimeline::click(const QPointF& position) {
+    const int item = m_scene.itemAt(position);
+    const bool isOnLabel = position.x() < m_scene.scale.left;
+    if (item >= 0) {
+        setCurrentItem(item);
+    }
+    if (m_scene.band(item) != nullptr || isOnLabel) {
+        activate(item);
+    } else {
+        m_history.seek(m_scene.scale.toTime(position.x()));
+    }
+}
+
+void OverviewTimeline::wheelEvent(QWheelEvent* event) {
+    const QPointF notches = QPointF(event->angleDelta()) / kWheelNotch;
+    if (event->modifiers() & Qt::ControlModifier) {
+        zoom(std::pow(kRangeZoomStep, -notches.y()), m_scene.scale.toTime(event->position().x()));
+    } else if (event->modifiers() & Qt::ShiftModifier ||
+               std::abs(notches.x()) > std::abs(notches.y())) {
+        pan(m_history.range(), -(notches.x() + notches.y()) * kRangePanStep);
+    } else {
+        m_scrollBar->setValue(m_scrollBar->value() - qRound(notches.y() * m_scene.rowHeight *
+                                                            QApplication::wheelScrollLines()));
+    }
+}
+
+void OverviewTimeline::keyPressEvent(QKeyEvent* event) {
+    if (event->modifiers() & (Qt::ControlModifier | Qt::AltModifier)) {
+        return QWidget::keyPressEvent(event);
+    }
+    const recording::TimeRange range = m_history.range();
+    const recording::WallTime anchor =
+        std::clamp(m_history.cursor().value_or(range.until), range.from, range.until);
+    const int page = m_scrollBar->pageStep() / m_scene.rowHeight;
+    const int key = event->key();
+    switch (key) {
+        case Qt::Key_Up:
+        case Qt::Key_Down:
+            setCurrentItem(m_currentItem + (key == Qt::Key_Down ? 1 : -1));
+            break;
+        case Qt::Key_PageUp:
+        case Qt::Key_PageDown:
+            setCurrentItem(m_currentItem + (key == Qt::Key_PageDown ? page : -page));
+            break;
+        case Qt::Key_Home:
+        case Qt::Key_End:
+            setCurrentItem(key == Qt::Key_End ? m_scene.itemCount() : 0);
+            break;
+        case Qt::Key_Left:
+        case Qt::Key_Right:
+            if (event->modifiers() & Qt::ShiftModifier) {
+                pan(range, key == Qt::Key_Right ? kRangePanStep : -kRangePanStep);
+            } else {
+                seekToChange(key == Qt::Key_Right);
+            }
+            break;
+        case Qt::Key_Plus:
+        case Qt::Key_Equal:
+        case Qt::Key_Minus:
+            zoom(key == Qt::Key_Minus ? kRangeZoomStep : 1 / kRangeZoomStep, anchor);
+            break;
+        case Qt::Key_Return:
+        case Qt::Key_Enter:
+        case Qt::Key_Space:
+            activate(m_currentItem);
+            break;
+        default:
+            return QWidget::keyPressEvent(event);
+    }
+    m_showsFocus = true;
+    update();
+}
+
+void OverviewTimeline::setCurrentItem(int item) {
+    m_currentItem = std::min(std::max(item, 0), m_scene.itemCount() - 1);
+    if (m_currentItem < 0) {
+        return;
+    }
+    QAccessibleEvent focus(this, QAccessible::Focus);
+    focus.setChild(m_currentItem);
+    QAccessible::updateAccessibility(&focus);
+    update();
+    if (const LaneRow* row = m_scene.row(m_currentItem)) {
+        const QRectF box = m_scene.itemRect(m_currentItem);
+        const double above = std::min(box.top() - m_scene.lanesArea.top(), 0.0);
+        const double below = std::max(box.bottom() - m_scene.lanesArea.bottom(), 0.0);
+        m_scrollBar->setValue(m_scene.scroll + qRound(above + below));
+        if (row->kind == LaneRow::Kind::Node) {
+            Q_EMIT nodeSelected(QString(row->name));
+        }
+    }
+}
+
+void OverviewTimeline::activate(int item) {
+    // Seeking and the signals can rebuild the scene, so their arguments are copies.
+    if (const FindingBand* band = m_scene.band(item)) {
+        const QString key = findingKey(band->span->finding);
+        m_history.seek(band->activeTime());
+        Q_EMIT findingActivated(key);
+    } else if (const LaneRow* row = m_scene.row(item); row && row->kind == LaneRow::Kind::Node) {
+        Q_EMIT nodeActivated(QString(row->name));
+    } else if (row != nullptr) {
+        m_options.expanded[row->key] = !row->isExpanded;
+        refresh();
+    }
+}
+
+void OverviewTimeline::seekToChange(bool forward) {
+    const recording::TimeRange range = m_scene.scale.range;
+    std::vector<recording::WallTime> changes;
+    if (const FindingBand* band = m_scene.band(m_currentItem)) {
+        changes = {band->time.from, band->time.until};
+    } else if (const LaneRow* row = m_scene.row(m_currentItem)) {
+        changes = row->suspicions;
+        for (const recording::StateInterval& interval : row->intervals) {
+            changes.push_back(interval.time.from);
+        }
+    }
+    const recording::WallTime now = m_history.cursor().value_or(range.until);
+    std::erase_if(changes, [&](recording::WallTime time) {
+        return !range.contains(time) || (forward ? time <= now : time >= now);
+    });
+    if (!changes.empty()) {
+        m_history.seek(forward ? std::ranges::min(changes) : std::ranges::max(changes));
+    }
+}
+
+void OverviewTimeline::zoom(double factor, recording::WallTime anchor) {
+    using std::chrono::milliseconds;
+    const recording::TimeRange range = m_history.range();
+    const milliseconds longest = std::max<milliseconds>(
+        m_history.info().extent.value_or(range).length(), std::chrono::hours(24));
+    factor = std::clamp(factor, HistoryModel::kMinRangeLength / (1.0 * range.length()),
+                        longest / (1.0 * range.length()));
+    m_history.setRange(
+        {anchor - std::chrono::round<milliseconds>((anchor - range.from) * factor),
+         anchor + std::chrono::round<milliseconds>((range.until - anchor) * factor)});
+}
+
+void OverviewTimeline::pan(const recording::TimeRange& range, double share) {
+    const auto shift = std::chrono::round<std::chrono::milliseconds>(range.length() * share);
+    m_history.setRange({range.from + shift, range.until + shift});
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_overview_timeline.cpp"

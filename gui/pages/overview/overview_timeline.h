@@ -1,0 +1,74 @@
+#pragma once
+
+#include <QWidget>
+#include <optional>
+
+#include "gui/pages/overview/overview_scene.h"
+
+class QScrollBar;
+
+namespace swimscope::gui {
+
+/// The Overview's findings, node lanes and RTT chart on one time axis. It shows and moves the range
+/// and the cursor of a HistoryModel.
+class OverviewTimeline final : public QWidget {
+    Q_OBJECT
+
+public:
+    explicit OverviewTimeline(HistoryModel& history, QWidget* parent = nullptr);
+
+    /// See LaneOptions.
+    void setArrangement(const std::string& groupTag, bool problemsFirst);
+    const OverviewScene& scene() const { return m_scene; }
+    /// Returns the scene's item that the keyboard acts on, or -1.
+    int currentItem() const { return m_currentItem; }
+
+Q_SIGNALS:
+    /// Emitted with the findingKey() after the cursor has moved into the finding.
+    void findingActivated(const QString& key);
+    void nodeSelected(const QString& name);
+    /// Emitted to show the details of a node.
+    void nodeActivated(const QString& name);
+
+protected:
+    bool event(QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
+    void mouseMoveEvent(QMouseEvent* event) override;
+    void mouseReleaseEvent(QMouseEvent* event) override;
+    void mouseDoubleClickEvent(QMouseEvent* event) override;
+    void wheelEvent(QWheelEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+
+private:
+    struct Drag {
+        QPointF origin;
+        recording::TimeRange range;
+        bool isPanning = false;
+    };
+
+    /// Rebuilds the scene. While the widget is hidden, this is deferred until it is shown.
+    void refresh();
+    void setCurrentItem(int item);
+    /// Opens a finding or a node, or expands or collapses a row.
+    void activate(int item);
+    void click(const QPointF& position);
+    /// Moves the cursor to the current item's next or previous change in the range.
+    void seekToChange(bool forward);
+    /// Multiplies the length of the range by `factor`. `anchor` keeps its position.
+    void zoom(double factor, recording::WallTime anchor);
+    /// Moves `range` by `share` of its length.
+    void pan(const recording::TimeRange& range, double share);
+
+    HistoryModel& m_history;
+    QScrollBar* m_scrollBar;
+    LaneOptions m_options;
+    OverviewScene m_scene;
+    int m_currentItem = -1;
+    /// True if the keyboard was used more recently than the mouse.
+    bool m_showsFocus = false;
+    std::optional<QPointF> m_pointer;
+    std::optional<Drag> m_drag;
+};
+
+}  // namespace swimscope::gui

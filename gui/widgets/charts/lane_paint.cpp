@@ -1,0 +1,181 @@
+#include "gui/widgets/charts/lane_paint.h"
+
+#include <QPainter>
+#include <algorithm>
+#include <cmath>
+
+#include "gui/models/overview/overview_text.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/type_scale.h"
+#include "gui/widgets/style/zoom.h"
+
+namespace swimscope::gui {
+namespace {
+
+using recording::LaneState;
+
+constexpr double kMinStateWidth = 3;
+constexpr double kStateRadius = 2.5;
+constexpr double kQuietHeightShare = 0.7;
+constexpr int kStateMarkWidth = 14;
+
+QColor withOpacity(QColor color, float opacity) {
+    color.setAlphaF(opacity);
+    return color;
+}
+
+bool isQuietState(LaneState state) {
+    return state == LaneState::Alive || state == LaneState::Left || state == LaneState::Unknown;
+}
+
+struct LaneStyle {
+    QColor fill;
+    QPen outline;
+    QColor text;
+};
+
+LaneStyle laneStyle(LaneState state) {
+    const Theme& t = theme();
+    // The saturated fills are nearly the same in both themes.
+    const QColor onFill = Theme::light().text;
+    switch (state) {
+        case LaneState::Alive:
+            return {withOpacity(t.aliveF, t.isDark ? 0.32F : 0.22F), Qt::NoPen, {}};
+        case LaneState::Suspect:
+            return {t.suspF, Qt::NoPen, onFill};
+        case LaneState::Dead:
+            return {t.deadF, Qt::NoPen, t.isDark ? onFill : t.onAccent};
+        case LaneState::Partitioned:
+            return {t.confF, Qt::NoPen, onFill};
+        case LaneState::Disputed:
+            return {t.confB, QPen(t.confO, 1), t.confT};
+        case LaneState::Left:
+            return {t.leftB, QPen(t.control, 1), t.leftT};
+        case LaneState::Unknown:
+            break;
+    }
+    return {t.surface, QPen(t.control, 1, Qt::DashLine), t.leftT};
+}
+
+/// Paints the shape that distinguishes the three saturated states.
+void paintStateMark(QPainter& painter, const QPointF& center, LaneState state,
+                    const QColor& color) {
+    const double r = scaled(5) / 2.0;
+    painter.setPen(QPen(color, 1.4, Qt::SolidLine, Qt::RoundCap));
+    if (state == LaneState::Dead) {
+        painter.drawLine(center + QPointF(-r, -r), center + QPointF(r, r));
+        painter.drawLine(center + QPointF(-r, r), center + QPointF(r, -r));
+    } else if (state == LaneState::Partitioned) {
+        painter.drawLine(center + QPointF(-1.5, -r), center + QPointF(-1.5, r));
+        painter.drawLine(center + QPointF(1.5, -r), center + QPointF(1.5, r));
+    } else {
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(color);
+        painter.drawPolygon(QPolygonF{center + QPointF(0, -r - 0.5), center + QPointF(r + 1, r),
+                                      center + QPointF(-r - 1, r)});
+    }
+}
+
+}  // namespace
+
+void paintLaneState(QPainter& painter, const QRectF& box, LaneState state) {
+    const LaneStyle style = laneStyle(state);
+    const double inset =
+        isQuietState(state) ? std::round(box.height() * (1 - kQuietHeightShare) / 2) : 0;
+    const QRectF bar = box.adjusted(0, inset, 0, -inset);
+    const bool hasOutline = style.outline.style() != Qt::NoPen;
+    if (bar.width() < 2 * kStateRadius) {
+        painter.fillRect(bar, hasOutline ? style.outline.color() : style.fill);
+        return;
+    }
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(style.outline);
+    painter.setBrush(style.fill);
+    painter.drawRoundedRect(hasOutline ? bar.adjusted(0.5, 0.5, -0.5, -0.5) : bar, kStateRadius,
+                            kStateRadius);
+    const int markWidth = scaled(kStateMarkWidth);
+    if (state == LaneState::Alive || bar.width() < markWidth) {
+        return;
+    }
+    if (!hasOutline) {
+        paintStateMark(painter, {bar.left() + markWidth / 2.0, bar.center().y()}, state,
+                       style.text);
+    }
+    const QRectF textBox = bar.adjusted(hasOutline ? scaled(5) : markWidth, 0, -3, 0);
+    const QString label = OverviewText::stateLabel(state);
+    painter.setFont(fontForRole(FontRole::Tiny));
+    const QFontMetrics metrics = painter.fontMetrics();
+    if (metrics.ascent() <= bar.height() + 1 &&
+        metrics.horizontalAdvance(label) < textBox.width()) {
+        painter.setPen(style.text);
+        painter.drawText(QPointF(textBox.left(), bar.center().y() + metrics.capHeight() / 2.0),
+                         label);
+    }
+}
+
+void paintSuspicionTick(QPainter& painter, double x, double top, double height) {
+    const double left = std::round(x) - 1;
+    painter.fillRect(QRectF(left, top, kMinStateWidth, height), theme().suspF);
+}
+
+void paintLane(QPainter& painter, const WallTimeScale& scale, double top, double height,
+               std::span<const recording::StateInterval> intervals,
+               std::span<const recording::WallTime> suspicions) {
+    // Short problems are widened, so they are painted over the quiet states.
+    const auto paintStates = [&](bool quiet) {
+        QRectF previous;
+        for (const recording::StateInterval& interval : intervals) {
+            if (isQuietState(interval.state) != quiet || !overlaps(interval.time, scale.range)) {
+                continue;
+            }
+            const double left = std::round(scale.toX(interval.time.from));
+            const double width = std::round(scale.toX(interval.time.until)) - left;
+            const QRectF box(
+                left, top,
+                interval.state == LaneState::Alive ? width : std::max(width, kMinStateWidth),
+                height);
+            if (box.width() > 0 && (box != previous || interval.state == LaneState::Dead)) {
+                paintLaneState(painter, box, interval.state);
+                previous = box;
+            }
+        }
+    };
+    paintStates(/*quiet=*/true);
+    // Dense ticks stay apart, so that they do not look like a suspect period.
+    double nextX = scale.left;
+    for (const recording::WallTime time : suspicions) {
+        if (const double x = scale.toX(time); x >= nextX && scale.range.contains(time)) {
+            paintSuspicionTick(painter, x, top, height);
+            nextX = x + kMinStateWidth + 2;
+        }
+    }
+    paintStates(/*quiet=*/false);
+}
+
+void paintGap(QPainter& painter, const QRectF& box) {
+    painter.setRenderHint(QPainter::Antialiasing, false);
+    painter.fillRect(box, theme().sunken);
+    painter.fillRect(box, QBrush(theme().borderStrong, Qt::BDiagPattern));
+    painter.fillRect(QRectF(box.left(), box.top(), 1, box.height()), theme().borderStrong);
+    painter.fillRect(QRectF(box.right() - 1, box.top(), 1, box.height()), theme().borderStrong);
+}
+
+void paintGaps(QPainter& painter, const WallTimeScale& scale, double top, double height,
+               std::span<const recording::TimeRange> gaps) {
+    for (const recording::TimeRange& gap : gaps) {
+        if (overlaps(gap, scale.range)) {
+            const double left = std::round(scale.toX(gap.from));
+            const double width = std::max(std::round(scale.toX(gap.until)) - left, 2.0);
+            paintGap(painter, QRectF(left, top, width, height));
+        }
+    }
+}
+
+void paintCursorLine(QPainter& painter, const WallTimeScale& scale, double top, double height,
+                     std::optional<recording::WallTime> cursor) {
+    if (cursor && scale.range.contains(*cursor)) {
+        painter.fillRect(QRectF(std::round(scale.toX(*cursor)), top, 1, height), theme().accent);
+    }
+}
+
+}  // namespace swimscope::gui

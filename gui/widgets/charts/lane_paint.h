@@ -1,0 +1,32 @@
+#pragma once
+
+#include <QRectF>
+#include <optional>
+#include <span>
+
+#include "gui/models/overview/wall_time_scale.h"
+
+class QPainter;
+
+/// Painting of node states over time. States differ in height, outline or mark as well as in color.
+namespace swimscope::gui {
+
+/// Paints one state in `box`, which has the full height of a lane. A wide box gets the state's
+/// name.
+void paintLaneState(QPainter& painter, const QRectF& box, recording::LaneState state);
+/// Paints the tick of a suspicion, centered on `x`.
+void paintSuspicionTick(QPainter& painter, double x, double top, double height);
+/// Paints the states and suspicions of a lane. Both must be sorted by time.
+void paintLane(QPainter& painter, const WallTimeScale& scale, double top, double height,
+               std::span<const recording::StateInterval> intervals,
+               std::span<const recording::WallTime> suspicions);
+/// Paints the hatching of a period that was not observed.
+void paintGap(QPainter& painter, const QRectF& box);
+/// Paints those of `gaps` that overlap the scale.
+void paintGaps(QPainter& painter, const WallTimeScale& scale, double top, double height,
+               std::span<const recording::TimeRange> gaps);
+/// Paints the cursor if there is one within the scale.
+void paintCursorLine(QPainter& painter, const WallTimeScale& scale, double top, double height,
+                     std::optional<recording::WallTime> cursor);
+
+}  // namespace swimscope::gui

@@ -1,0 +1,95 @@
+#include "gui/models/overview/lane_layout.h"
+
+#include "gui/models/overview/overview_text.h"
+#include "tests/gui/support/summary_builder.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class LaneLayoutTest : public QObject {
+    Q_OBJECT
+
+    using State = swimscope::recording::LaneState;
+
+    LaneOptions m_options;
+
+    QString labels(const SummaryBuilder& builder) const {
+        QStringList result;
+        for (const LaneRow& row : layOutLanes(builder.build(), m_options)) {
+            result << OverviewText::rowLabel(row);
+        }
+        return result.join(", ");
+    }
+    static SummaryBuilder twoZones(int size) {
+        return SummaryBuilder().nodes("a", size, {{"zone", "a"}}).nodes("b", size, {{"zone", "b"}});
+    }
+
+private Q_SLOTS:
+    void init() { m_options = {.range = SummaryBuilder().build().range, .capacity = 12}; }
+
+    void sortsProblemsFirstAndThenByName() {
+        SummaryBuilder builder;
+        builder.node("n10").nodes("n", 5).state("n4", State::Dead, 50, 600);
+        builder.state("n3", State::Partitioned, 10, 20);
+        builder.finding(swimscope::diagnosis::CauseCode::PacketLoss, "n5",
+                        swimscope::diagnosis::Severity::Warning, 10, 20);
+        QCOMPARE(labels(builder), "n4, n3, n5, n1, n2, n10");
+        m_options.range.from = SummaryBuilder::at(30);
+        QCOMPARE(labels(builder), "n4, n1, n2, n3, n5, n10");
+        m_options.problemsFirst = false;
+        QCOMPARE(labels(builder), "n1, n2, n3, n4, n5, n10");
+    }
+
+    void groupsByTag() {
+        m_options.groupTag = "zone";
+        QCOMPARE(labels(twoZones(2).node("x").state("b2", State::Dead, 50, 600)),
+                 "zone=b (2), b2, b1, zone=a (2), a1, a2, No tag (1), x");
+    }
+
+    void collapsesHealthyNodesThatDoNotFit() {
+        m_options.groupTag = "zone";
+        const SummaryBuilder builder = twoZones(100).state("b7", State::Dead, 50, 600);
+        QCOMPARE(labels(builder), "zone=b (100), b7, 99 healthy, zone=a (100)");
+        const std::vector<LaneRow> rows = layOutLanes(builder.build(), m_options);
+        m_options.expanded = {{rows[2].key, true}, {rows[3].key, true}};
+        QCOMPARE(layOutLanes(builder.build(), m_options).size(), 203U);
+    }
+
+    void keepsOtherGroupsVisibleDuringAMassFailure() {
+        m_options.groupTag = "zone";
+        m_options.capacity = 8;
+        SummaryBuilder builder = twoZones(100).state("b7", State::Suspect, 50, 60);
+        for (int i = 1; i <= 100; ++i) {
+            builder.state("a" + std::to_string(i), State::Partitioned, 50, 60);
+        }
+        QCOMPARE(labels(builder),
+                 "zone=a (100), a1, a2, a3, 97 more, zone=b (100), b7, 99 healthy");
+    }
+
+    void showsWorstStateOfCollapsedNodes() {
+        m_options.groupTag = "zone";
+        m_options.expanded = {{"group zone=a", false}};
+        SummaryBuilder builder = twoZones(2).state("a1", State::Suspect, 10, 30);
+        builder.state("a2", State::Dead, 20, 40).gap(100, 200).suspicion("a2", "b1", 15);
+        const LaneRow row = layOutLanes(builder.build(), m_options).front();
+        const auto at = SummaryBuilder::at;
+        const std::vector<swimscope::recording::StateInterval> expected{
+            {{at(0), at(10)}},
+            {{at(10), at(20)}, State::Suspect},
+            {{at(20), at(40)}, State::Dead},
+            {{at(40), at(100)}},
+            {{at(200), at(600)}}};
+        QVERIFY(row.intervals == expected);
+        QVERIFY(row.suspicions == std::vector{at(15)});
+    }
+
+    void suggestsATagThatDividesTheCluster() {
+        QCOMPARE(suggestGroupTag(twoZones(3).build()), "zone");
+        QCOMPARE(suggestGroupTag(twoZones(1).build()), "");
+        QCOMPARE(suggestGroupTag(SummaryBuilder().nodes("n", 6, {{"dc", "1"}}).build()), "");
+    }
+};
+
+SWIMSCOPE_GUI_TEST(LaneLayoutTest)
+#include "lane_layout_test.moc"

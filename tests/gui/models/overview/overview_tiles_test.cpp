@@ -1,0 +1,71 @@
+#include "gui/models/overview/overview_tiles.h"
+
+#include "tests/gui/support/status_builder.h"
+#include "tests/gui/support/summary_builder.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class OverviewTilesTest : public QObject {
+    Q_OBJECT
+
+    using Level = swimscope::diagnosis::Severity;
+
+private Q_SLOTS:
+    void initTestCase() { QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates)); }
+
+    void namesTheOnlyDeadNode() {
+        StatusBuilder builder;
+        builder.recovered("a", {}).deadWithoutAddress("b");
+        const OverviewTile tile = OverviewTiles::nodes(*builder.build(), {});
+        QCOMPARE(tile.value, "1 / 2");
+        QCOMPARE(tile.node, "b");
+        QCOMPARE(tile.severity, Level::Critical);
+        QCOMPARE(OverviewTiles::nodes(*builder.connectionLost({}).build(), {}).detail,
+                 "connection lost");
+    }
+
+    void showsServersOnlyIfTheProductHasThem() {
+        swimscope::diagnosis::ClusterStatus status;
+        auto& pool = status.pools.emplace_back();
+        QVERIFY(!OverviewTiles::servers(status));
+        pool.application = "Consul";
+        pool.expectedServers = 3;
+        pool.aliveServers = 2;
+        QCOMPARE(OverviewTiles::servers(status)->value, "2 / 3");
+        QCOMPARE(OverviewTiles::servers(status)->severity, Level::Warning);
+        pool.aliveServers = 1;
+        QCOMPARE(OverviewTiles::servers(status)->severity, Level::Critical);
+    }
+
+    void showsTheGroupsOfAPartition() {
+        const OverviewTile tile = OverviewTiles::memberViews(
+            *StatusBuilder().partitionGroups({{"a", "b"}, {"c"}}).build());
+        QCOMPARE(tile.value, "2 groups");
+        QCOMPARE(tile.detail, "2 + 1 nodes");
+    }
+
+    void showsTheRttAtTheCursor() {
+        SummaryBuilder builder;
+        QVERIFY(!OverviewTiles::rtt(builder.build(), SummaryBuilder::at(5)));
+        builder.rtt(0, 10, 900, 3400, "slow").rtt(10, 20, 1000, 2000);
+        QCOMPARE(OverviewTiles::rtt(builder.build(), SummaryBuilder::at(5))->value, "0.9 / 3.4 ms");
+        QCOMPARE(OverviewTiles::rtt(builder.build(), SummaryBuilder::at(5))->node, "slow");
+        QCOMPARE(OverviewTiles::rtt(builder.build(), SummaryBuilder::at(500))->detail,
+                 "no samples");
+    }
+
+    void countsTheSuspicionsInTheRange() {
+        SummaryBuilder builder;
+        builder.suspicion("a", "x", 1).suspicion("a", "y", 20).suspicion("b", "y", 30);
+        builder.suspicion("b", "", 40);
+        const OverviewTile tile = OverviewTiles::suspicions(
+            builder.build(), {SummaryBuilder::at(10), SummaryBuilder::at(70)});
+        QCOMPARE(tile.value, "3");
+        QCOMPARE(tile.detail, "2 raised by y");
+    }
+};
+
+SWIMSCOPE_GUI_TEST(OverviewTilesTest)
+#include "overview_tiles_test.moc"

@@ -1,0 +1,52 @@
+#include <QLabel>
+
+#include "gui/models/nodes/node_table_model.h"
+#include "gui/pages/nodes/node_details_view.h"
+#include "gui/pages/nodes/round_trip_section.h"
+#include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/summary_builder.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class NodeDetailsHistoryTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates)); }
+
+    void showsTheRecordingInTheSharedRange() {
+        NodeTableModel nodes;
+        HistoryModel history;
+        NodeDetailsView view(nodes);
+        view.setHistory(history);
+        view.show();
+        nodes.apply(EventBuilder().started("local").joined("local").joined("n1").take());
+        view.setNode("n1");
+        QCOMPARE(history.focusedNode(), "n1");
+        const auto* bar = view.findChild<QWidget*>("stateStrip");
+        const auto* numbers = view.findChild<QLabel*>("rttNumbers");
+        QVERIFY(bar->accessibleDescription().contains("incarnation"));
+
+        SummaryBuilder builder;
+        builder.node("n1").state("n1", swimscope::recording::LaneState::Dead, 100, 200);
+        builder.rtt(0, 10, 5000, 9000).rtt(400, 410, 1000, 2000).load(history);
+        QVERIFY(bar->accessibleDescription().contains("dead"));
+        QVERIFY2(numbers->text().contains("peak 9.00 ms"), qPrintable(numbers->text()));
+        history.setRangeLength(std::chrono::minutes(5));
+        QVERIFY(!bar->accessibleDescription().contains("dead"));
+        QVERIFY2(numbers->text().contains("peak 2.00 ms"), qPrintable(numbers->text()));
+    }
+
+    void reportsUnansweredPingsInsteadOfEmptyStatistics() {
+        RoundTripSection section;
+        NodeRecord record;
+        record.rtt = {{1000, -1}, {2000, -1}};
+        section.showNode(record, std::nullopt, 3000);
+        QVERIFY(section.findChild<QLabel*>("rttNumbers")->text().startsWith("No response to 2"));
+    }
+};
+
+SWIMSCOPE_GUI_TEST(NodeDetailsHistoryTest)
+#include "node_details_history_test.moc"

@@ -1,0 +1,181 @@
+#include "gui/pages/overview/overview_page.h"
+
+#include <QComboBox>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QToolButton>
+
+#include "gui/models/status/findings_model.h"
+#include "gui/pages/frame/side_bar.h"
+#include "gui/pages/overview/overview_timeline.h"
+#include "gui/widgets/style/theme.h"
+#include "tests/gui/support/images.h"
+#include "tests/gui/support/summary_builder.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class OverviewPageTest : public QObject {
+    Q_OBJECT
+
+    using State = swimscope::recording::LaneState;
+    using Cause = swimscope::diagnosis::CauseCode;
+    using Level = swimscope::diagnosis::Severity;
+    static constexpr auto at = SummaryBuilder::at;
+
+    FindingsModel m_findings;
+    std::unique_ptr<HistoryModel> m_history;
+    std::unique_ptr<OverviewPage> m_page;
+
+    OverviewTimeline* timeline() { return &m_page->timeline(); }
+    const OverviewScene& scene() { return timeline()->scene(); }
+    QPoint position(int item, int second) {
+        return QPointF(scene().scale.toX(at(second)), scene().itemRect(item).center().y())
+            .toPoint();
+    }
+    QPoint lanePosition(const QString& node, int second) {
+        return position(scene().findItem("node " + node), second);
+    }
+    template <typename Widget>
+    Widget* find(const char* name) {
+        return m_page->findChild<Widget*>(name);
+    }
+
+private Q_SLOTS:
+    void init() {
+        m_page.reset();
+        m_history = std::make_unique<HistoryModel>();
+        m_page = std::make_unique<OverviewPage>(*m_history, m_findings);
+        // The size of the page in a window of 1024x600.
+        m_page->resize(976, 396);
+        m_page->show();
+        SummaryBuilder builder;
+        builder.nodes("a", 4, {{"zone", "a"}}).nodes("b", 3, {{"zone", "b"}});
+        builder.state("b1", State::Partitioned, 60, 120).state("a2", State::Dead, 200, 600);
+        builder.finding(Cause::Partition, "b1", Level::Critical, 60, 120)
+            .finding(Cause::Dead, "a2", Level::Warning, 200, 600)
+            .finding(Cause::Hung, "a3", Level::Warning, 300, 302);
+        builder.suspicion("a2", "a1", 190).rtt(0, 400, 900, 3400).gap(400, 500).load(*m_history);
+        QCoreApplication::processEvents();
+    }
+
+    void showsAllIncidentsInASmallWindow() {
+        QVERIFY(find<QWidget>("overviewSortBy")->isVisible());
+        QCOMPARE(scene().findings.unlabeledCount, 0);
+        QCOMPARE(scene().maxScroll(), 0);
+        QVERIFY(scene().axisArea.bottom() <= timeline()->height());
+        const QImage image = grabImage(*timeline());
+        QVERIFY(countPixels(image, theme().deadF) > 500);
+        QVERIFY(countPixels(image, theme().confF) > 100);
+    }
+
+    void hidesMinorControlsInANarrowWindow() {
+        m_page->resize(560, 396);
+        QVERIFY(find<QWidget>("overviewSortBy")->isHidden());
+        QVERIFY(find<QWidget>("overviewExport")->isVisible());
+    }
+
+    void explainsWhatIsUnderThePointer() {
+        QVERIFY(scene().describePosition(position(0, 90)).startsWith("Node b1 is down"));
+        QVERIFY(scene().describePosition(lanePosition("a2", 300)).contains("dead: "));
+        QVERIFY(scene().describePosition(lanePosition("a2", 190)).contains("a2 suspected by a1"));
+        QVERIFY(scene().describePosition(lanePosition("a2", 450)).startsWith("Not observed"));
+        QVERIFY(scene().describePosition(scene().rttArea.center()).contains("Slowest node: n1"));
+    }
+
+    void clickingABandSeeksIntoTheFinding() {
+        QSignalSpy activated(timeline(), &OverviewTimeline::findingActivated);
+        QTest::mouseClick(timeline(), Qt::LeftButton, {}, position(0, 90));
+        QCOMPARE(activated.at(0).at(0).toString(), "partition b1");
+        QVERIFY(at(60) < m_history->cursor() && m_history->cursor() < at(120));
+    }
+
+    void clickingALaneSelectsTheNodeAndSeeks() {
+        QSignalSpy selected(timeline(), &OverviewTimeline::nodeSelected);
+        QSignalSpy activated(timeline(), &OverviewTimeline::nodeActivated);
+        QTest::mouseClick(timeline(), Qt::LeftButton, {}, lanePosition("a2", 300));
+        QCOMPARE(selected.at(0).at(0).toString(), "a2");
+        QVERIFY(at(299) < m_history->cursor() && m_history->cursor() < at(301));
+        QCOMPARE(activated.count(), 0);
+        QTest::mouseClick(timeline(), Qt::LeftButton, {}, {40, lanePosition("a2", 0).y()});
+        QCOMPARE(activated.at(0).at(0).toString(), "a2");
+    }
+
+    void worksByKeyboard() {
+        QSignalSpy finding(timeline(), &OverviewTimeline::findingActivated);
+        QSignalSpy node(timeline(), &OverviewTimeline::nodeActivated);
+        QTest::keyClick(timeline(), Qt::Key_Home);
+        QTest::keyClick(timeline(), Qt::Key_Return);
+        QCOMPARE(finding.count(), 1);
+        for (int i = 0; i < 4; ++i) {
+            QTest::keyClick(timeline(), Qt::Key_Down);
+        }
+        QTest::keyClick(timeline(), Qt::Key_Right);
+        QCOMPARE(m_history->cursor(), at(190));
+        QTest::keyClick(timeline(), Qt::Key_Right);
+        QCOMPARE(m_history->cursor(), at(200));
+        QTest::keyClick(timeline(), Qt::Key_Return);
+        QCOMPARE(node.at(0).at(0).toString(), "a2");
+        QTest::keyClick(timeline(), Qt::Key_Up);
+        QTest::keyClick(timeline(), Qt::Key_Space);
+        QCOMPARE(scene().findItem("node a2"), -1);
+    }
+
+    void zoomsPansAndReturnsToAPreset() {
+        auto* fit = find<QToolButton>("overviewRange0");
+        QVERIFY(fit->isChecked());
+        QTest::keyClick(timeline(), Qt::Key_Plus);
+        QCOMPARE(scene().scale.range.from, at(200));
+        QVERIFY(!fit->isChecked());
+        QTest::keyClick(timeline(), Qt::Key_Left, Qt::ShiftModifier);
+        QCOMPARE(scene().scale.range.from, at(120));
+        const QPoint target = lanePosition("a2", 400);
+        QTest::mousePress(timeline(), Qt::LeftButton, {}, lanePosition("a2", 300));
+        QTest::mouseMove(timeline(), target);
+        QTest::mouseRelease(timeline(), Qt::LeftButton, {}, target);
+        QVERIFY(std::chrono::abs(scene().scale.range.from - at(20)) < std::chrono::seconds(2));
+        QVERIFY(!m_history->cursor());
+        find<QToolButton>("overviewRange1")->click();
+        QCOMPARE(scene().scale.range.from, at(300));
+    }
+
+    void groupsByTheSelectedTag() {
+        auto* groupBy = find<QComboBox>("overviewGroupBy");
+        QCOMPARE(groupBy->currentText(), "Group by: zone");
+        QVERIFY(scene().findItem("group zone=a") >= 0);
+        QTest::keyClick(groupBy, Qt::Key_Up);
+        QCOMPARE(scene().rows.size(), 7U);
+    }
+
+    void forwardsTilesAndTheReportButton() {
+        QSignalSpy page(m_page.get(), &OverviewPage::pageRequested);
+        QSignalSpy report(m_page.get(), &OverviewPage::reportRequested);
+        QVERIFY(find<QWidget>("serversTile")->isHidden());
+        QTest::keyClick(find<QWidget>("suspicionsTile"), Qt::Key_Space);
+        QCOMPARE(page.at(0).at(0).toInt(), int(SideBar::Events));
+        find<QPushButton>("overviewExport")->click();
+        QCOMPARE(report.count(), 1);
+    }
+
+    void handlesInputWithoutARecording() {
+        m_history->clear();
+        QVERIFY(!find<QPushButton>("overviewExport")->isEnabled());
+        for (const Qt::Key key : {Qt::Key_Down, Qt::Key_Left, Qt::Key_Plus, Qt::Key_Return}) {
+            QTest::keyClick(timeline(), key);
+        }
+        QTest::mouseClick(timeline(), Qt::LeftButton);
+        QVERIFY(!grabImage(*m_page).isNull());
+        QVERIFY(!m_history->cursor());
+    }
+
+    void describesItemsForScreenReaders() {
+        QCOMPARE(findUnnamedWidgets(*m_page).join('\n'), QString());
+        const QAccessibleInterface* list = QAccessible::queryAccessibleInterface(timeline());
+        QCOMPARE(list->childCount(), scene().itemCount());
+        QVERIFY(list->child(scene().findItem("node a2"))->text(QAccessible::Name).contains("dead"));
+    }
+};
+
+SWIMSCOPE_GUI_TEST(OverviewPageTest)
+#include "overview_page_test.moc"
