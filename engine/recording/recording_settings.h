@@ -38,11 +38,16 @@ struct RecordingState {
     /// The argument for StoreReader::open(). Empty until the first commit. It changes when the
     /// cluster is identified, after a storage error and after a change of settings.
     std::string location{};
+    /// Increases with each database that the session opens. It distinguishes a cleared database
+    /// from the previous one at the same location.
+    std::uint32_t generation = 0;
     /// False if the database is in memory.
     bool isPersistent = false;
     std::uint64_t sizeBytes = 0;
     /// Why the recording is in memory although the settings name a file or folder. Otherwise empty.
     base::Phrase error{};
+
+    bool operator==(const RecordingState&) const = default;
 };
 
 }  // namespace swimscope::recording

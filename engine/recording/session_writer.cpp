@@ -147,6 +147,7 @@ base::Status SessionWriter::open(const std::string& location) {
     }
     m_store = *std::move(store);
     m_location = location;
+    ++m_generation;
     m_lastRetention = {};
     if (m_encoder) {
         m_store->beginSegment(m_segmentStart);
@@ -175,6 +176,7 @@ void SessionWriter::commit() {
     }
     if (stored) {
         m_state.location = m_location;
+        m_state.generation = m_generation;
         m_state.sizeBytes = m_store->sizeBytes();
     } else {
         openInMemory(stored.error().phrase());

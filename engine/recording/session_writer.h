@@ -45,6 +45,7 @@ private:
     RecordingState m_state;
     std::unique_ptr<StoreWriter> m_store;
     std::string m_location;
+    std::uint32_t m_generation = 0;
     std::optional<SegmentEncoder> m_encoder;
     /// The encoded entries of the current segment.
     base::Bytes m_segment;

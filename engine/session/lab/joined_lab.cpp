@@ -36,6 +36,9 @@ public:
     recording::RecordingState recordingState() const override {
         return m_session->recordingState();
     }
+    void configureRecording(const recording::RecordingSettings& settings, bool clear) override {
+        m_session->configureRecording(settings, clear);
+    }
 
     swim::CommandId submitLabCommand(LabCommand command) override {
         return kLabCommandOffset + m_lab->submitLabCommand(std::move(command));
