@@ -11,6 +11,8 @@ if(SWIMSCOPE_GUI)
   list(APPEND programs swimscope)
   install(FILES swimscope.desktop DESTINATION ${CMAKE_INSTALL_DATADIR}/applications)
   install(FILES org.swimscope.Swimscope.metainfo.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/metainfo)
+  install(FILES swimscope-mime.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/mime/packages
+    RENAME swimscope.xml)
   install(FILES ${PROJECT_SOURCE_DIR}/resources/icons/swimscope.svg
     DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps)
 endif()

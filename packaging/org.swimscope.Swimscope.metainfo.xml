@@ -32,6 +32,7 @@
   </categories>
   <provides>
     <binary>swimscope</binary>
+    <mediatype>application/x-swimscope-recording</mediatype>
   </provides>
   <content_rating type="oars-1.1"/>
 </component>

@@ -1,4 +1,5 @@
 #include <QApplication>
+#include <QFile>
 #include <QScopeGuard>
 #include <QSettings>
 #include <QTimer>
@@ -13,6 +14,7 @@
 #include <vector>
 
 #include "engine/session/descriptors.h"
+#include "gui/app/controllers/recording_controller.h"
 #include "gui/app/platform/command_line.h"
 #include "gui/app/platform/diagnostics.h"
 #include "gui/app/platform/termination_signals.h"
@@ -120,6 +122,10 @@ int run(const StartOptions& options) {
     sessionAtExit = &bridge;
     const auto guard = qScopeGuard([] { sessionAtExit = nullptr; });
     const bool takesScreenshots = !options.screenshotDirectory.isEmpty();
+    if (!takesScreenshots) {
+        bridge.recorder().setFolder(
+            QFile::decodeName(swimscope::recording::defaultHistoryFolder().c_str()));
+    }
     ProfileStore profiles(ProfileStore::defaultDirectory());
     KeyStore keyStore(makeKeyring());
     const QString profileId = findProfileId(profiles, options.profile);
@@ -155,7 +161,10 @@ int run(const StartOptions& options) {
                 return command_line::kExitUsage;
             }
             QTimer::singleShot(0, &window, [&window, &options, error] {
-                window.openConnectionDialog(*options.connection, error);
+                // A file manager does not show the standard error stream.
+                options.connection->recordingFile.isEmpty()
+                    ? window.openConnectionDialog(*options.connection, error)
+                    : RecordingController::showOpenError(window, error);
             });
         }
     }

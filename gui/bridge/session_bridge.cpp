@@ -1,5 +1,6 @@
 #include "gui/bridge/session_bridge.h"
 
+#include <QFileInfo>
 #include <system_error>
 #include <utility>
 #include <variant>
@@ -12,6 +13,7 @@
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/event_access.h"
 #include "gui/models/common/text_format.h"
+#include "gui/models/common/wall_clock.h"
 
 namespace swimscope::gui {
 
@@ -39,6 +41,9 @@ void unescapeNodeName(session::SessionCommand& command) {
 /// Checks `settings` without starting a session. Returns an error message, or an empty string if
 /// they are valid.
 QString validateSettings(const ConnectionSettings& settings) {
+    if (!settings.recordingFile.isEmpty()) {
+        return checkRecordingFile(settings.recordingFile);
+    }
     if (settings.lab) {
         const auto mapped = toLabSettings(*settings.lab);
         const base::Status usable =
@@ -80,6 +85,14 @@ SessionResult createSession(const ConnectionSettings& settings) {
     return session::startLive(*std::move(mapped), ignoreWakeUp);
 }
 
+/// Returns true if `command` neither acts on the cluster nor depends on what the pages show.
+bool isAllowedDuringReplay(const session::SessionCommand& command) {
+    return std::holds_alternative<session::LeaveCommand>(command) ||
+           std::holds_alternative<session::MembersCommand>(command) ||
+           std::holds_alternative<session::HealthCommand>(command) ||
+           std::holds_alternative<session::SetPollingCommand>(command);
+}
+
 const char* contentType(bool text) {
     return text ? "text/plain" : "application/octet-stream";
 }
@@ -94,16 +107,39 @@ SessionBridge::SessionBridge(SessionFactory factory, QObject* parent)
     m_leaveTimer.setSingleShot(true);
     m_leaveTimer.setInterval(kLeaveMilliseconds);
     connect(&m_leaveTimer, &QTimer::timeout, this, &SessionBridge::shutdownAsync);
-    m_memberViews.setTaskExecutor(m_tasks.executor());
+    m_models.memberViews.setTaskExecutor(m_tasks.executor());
     connect(&m_lab, &LabModel::frameChanged, this, [this] {
         if (m_status.isLabView() && m_lab.hasNodes()) {
-            m_memberViews.applyLabFrame(m_lab.sharedFrame());
-            m_nodes.setLabTime(m_lab.frame().now);
+            m_models.memberViews.applyLabFrame(m_lab.sharedFrame());
+            m_models.nodes.setLabTime(m_lab.frame().now);
         }
     });
     const auto nameOf = [this](events::ObserverId host) { return m_lab.nodeName(host); };
-    m_events.setObserverNameResolver(nameOf);
-    m_messages.setObserverNameResolver(nameOf);
+    m_models.eventLog.setObserverNameResolver(nameOf);
+    m_models.messages.setObserverNameResolver(nameOf);
+    connectHistory();
+}
+
+void SessionBridge::connectHistory() {
+    connect(&m_recorder, &RecordingBridge::databaseChanged, this,
+            [this] { m_historyBridge.open(m_recorder.state().location); });
+    connect(&m_history, &HistoryModel::cursorChanged, this, [this] {
+        if (const std::optional<recording::WallTime> cursor = m_history.cursor()) {
+            m_models.suspendLive();
+            return m_status.clock().setReplayTime(toEpochTime(*cursor));
+        }
+        // Rebuild the models first, so that no replayed finding is ever treated as live.
+        m_models.resumeLive();
+        m_status.clock().setReplayTime(std::nullopt);
+        Q_EMIT timeChanged();
+        Q_EMIT updated();
+    });
+    connect(&m_historyBridge, &HistoryBridge::replayed, this,
+            [this](const recording::ReplayStep& step) {
+                m_models.applyReplayed(step.records, step.isReset);
+                Q_EMIT timeChanged();
+                Q_EMIT updated();
+            });
 }
 
 SessionBridge::~SessionBridge() {
@@ -113,6 +149,9 @@ SessionBridge::~SessionBridge() {
 void SessionBridge::shutdown() {
     m_timer.stop();
     m_feed.clear();
+    // The window may already be gone.
+    const QSignalBlocker blocker(m_recorder);
+    m_recorder.detach();
     m_session.reset();
     if (m_shutdownThread.joinable()) {
         m_shutdownThread.join();
@@ -137,24 +176,27 @@ QString SessionBridge::start(const ConnectionSettings& settings) {
     return startSession(settings);
 }
 
-QString SessionBridge::startSession(const ConnectionSettings& settings) {
+QString SessionBridge::startSession(ConnectionSettings settings) {
+    if (!settings.recordingFile.isEmpty()) {
+        resetModels(settings);
+        m_history.setSource(HistoryModel::Source::File);
+        m_historyBridge.open(
+            QFile::encodeName(QFileInfo(settings.recordingFile).absoluteFilePath()).toStdString());
+        Q_EMIT started();
+        return {};
+    }
+    settings.recording = m_recorder.makeSettings(settings);
     auto session = m_factory(settings);
     if (!session) {
         return translatePhrase(session.error().phrase());
     }
-    m_labBridge.reset();
-    m_nodes.clear();
-    m_events.clear();
-    m_messages.clear();
-    m_memberViews.clear();
-    m_findings.clear();
-    m_connectivity.clear();
-    m_consoleCommands.clear();
-    m_feed.clear();
+    resetModels(settings);
     m_active = true;
     m_leaveRequested = false;
-    m_status.setStarting(settings);
     m_session = *std::move(session);
+    m_recorder.attach(*m_session, settings);
+    m_history.setSource(HistoryModel::Source::RunningSession);
+    m_historyBridge.setGrowing(!m_status.isLabView());
     if (m_status.hasLab()) {
         Q_EMIT labStarting();
         m_labBridge.attach(static_cast<session::Lab&>(*m_session));
@@ -162,6 +204,16 @@ QString SessionBridge::startSession(const ConnectionSettings& settings) {
     m_timer.start(kDrainMilliseconds);
     Q_EMIT started();
     return {};
+}
+
+void SessionBridge::resetModels(const ConnectionSettings& settings) {
+    m_labBridge.reset();
+    m_models.reset(/*isLabView=*/settings.lab.has_value());
+    m_recorder.reset();
+    m_historyBridge.open({});
+    m_consoleCommands.clear();
+    m_feed.clear();
+    m_status.setStarting(settings);
 }
 
 void SessionBridge::stop() {
@@ -263,7 +315,7 @@ void SessionBridge::submitLine(const QString& line) {
 
 ConsoleCompletion SessionBridge::completionsForLine(const QString& line) const {
     std::vector<std::string> names;
-    for (const QString& name : m_nodes.nodeNames()) {
+    for (const QString& name : m_models.nodes.nodeNames()) {
         names.push_back(name.toStdString());
     }
     const std::string typed = line.toStdString();
@@ -281,11 +333,19 @@ void SessionBridge::runConsoleCommand(session::SessionCommand command) {
         m_console.add(ConsoleModel::Failure, tr("Not connected. Connect to a cluster first."));
         return;
     }
+    if (m_status.clock().isReplaying() && !isAllowedDuringReplay(command)) {
+        m_console.add(ConsoleModel::Failure, m_status.clock().replayReason());
+        return;
+    }
     unescapeNodeName(command);
     m_consoleCommands.insert(submit(std::move(command)));
 }
 
 swim::CommandId SessionBridge::submit(session::SessionCommand command) {
+    if (m_status.clock().isReplaying() && !isAllowedDuringReplay(command)) {
+        Q_EMIT commandRefused(m_status.clock().replayReason());
+        return 0;
+    }
     if (!isRunning()) {
         return 0;
     }
@@ -293,16 +353,16 @@ swim::CommandId SessionBridge::submit(session::SessionCommand command) {
     const session::SessionCommand copy = command;
     const swim::CommandId id = m_session->submit(std::move(command));
     if (std::holds_alternative<session::ConnectivityCommand>(copy)) {
-        m_connectivity.beginMeasurement(id);
+        m_models.beginMeasurement(id);
     } else if (const auto* send = std::get_if<session::SendCommand>(&copy)) {
-        m_messages.addSentMessage(id, TextFormat::nodeName(send->node), send->reliable,
-                                  toByteArray(send->payload), send->envelope);
+        m_models.messages.addSentMessage(id, TextFormat::nodeName(send->node), send->reliable,
+                                         toByteArray(send->payload), send->envelope);
     } else if (const auto* broadcast = std::get_if<session::BroadcastCommand>(&copy)) {
-        m_messages.addSentMessage(id, {}, /*reliable=*/false, toByteArray(broadcast->payload),
-                                  broadcast->envelope);
+        m_models.messages.addSentMessage(id, {}, /*reliable=*/false,
+                                         toByteArray(broadcast->payload), broadcast->envelope);
     } else if (const auto* event = std::get_if<session::UserEventCommand>(&copy)) {
-        m_messages.addSentUserEvent(id, TextFormat::escapeForDisplay(event->name),
-                                    toByteArray(event->payload));
+        m_models.messages.addSentUserEvent(id, TextFormat::escapeForDisplay(event->name),
+                                           toByteArray(event->payload));
     }
     return id;
 }
@@ -328,19 +388,12 @@ void SessionBridge::processSessionEvents() {
 void SessionBridge::fetchEvents() {
     if (m_session) {
         m_feed.fetchEvents(*m_session);
+        m_recorder.poll();
     }
 }
 
 void SessionBridge::applyEvents(const std::vector<events::EventRecord>& records) {
-    m_nodes.apply(records);
-    m_events.apply(records);
-    m_messages.apply(records);
-    if (!m_status.isLabView()) {
-        // A lab supplies its member views in frames.
-        m_memberViews.apply(records);
-    }
-    m_findings.apply(records);
-    m_connectivity.apply(records);
+    m_models.applyLive(records);
     m_status.apply(records);
     for (const events::EventRecord& record : records) {
         handleEvent(record);
@@ -355,6 +408,8 @@ void SessionBridge::handleEvent(const events::EventRecord& record) {
     if (const auto* result = eventAs<swim::CommandResult>(record)) {
         m_labBridge.handleResult(*result);
         printResult(*result);
+    } else if (eventAs<diagnosis::Change>(record) || eventAs<diagnosis::SuspectedNode>(record)) {
+        m_historyBridge.noteChange(fromEpochTime(wallTime(record)));
     } else if (const auto* listing = eventAs<events::MemberListing>(record)) {
         if (m_consoleCommands.count(listing->id) > 0) {
             m_console.add(ConsoleModel::Output, formatMemberList(listing->members));
@@ -380,6 +435,7 @@ void SessionBridge::shutdownAsync() {
     m_labBridge.detach();
     m_leaving = false;
     fetchEvents();
+    m_recorder.detach();
     const auto notify = [this] {
         QMetaObject::invokeMethod(this, &SessionBridge::onShutdownFinished, Qt::QueuedConnection);
     };
@@ -400,6 +456,9 @@ void SessionBridge::onShutdownFinished() {
     if (m_shutdownThread.joinable()) {
         m_shutdownThread.join();
     }
+    m_historyBridge.setGrowing(false);
+    m_historyBridge.refresh();
+    m_history.setSource(HistoryModel::Source::EndedSession);
     Q_EMIT sessionDestroyed();
     maybeFinishShutdown();
 }
@@ -410,13 +469,11 @@ void SessionBridge::maybeFinishShutdown() {
     }
     m_active = false;
     m_timer.stop();
-    m_messages.markPendingAsUnknown();
-    m_connectivity.abortMeasurement();
     // A session that ended by itself has already reported the reason.
     if (m_status.phase() != SessionStatus::Phase::Ended) {
         m_status.setEnded({});
     }
-    m_findings.markEnded();
+    m_models.markEnded();
     Q_EMIT stopped();
     // A slot connected to stopped() may already have started a session.
     if (!m_pendingSettings || !isIdle()) {

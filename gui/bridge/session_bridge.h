@@ -13,26 +13,24 @@
 #include "engine/base/result.h"
 #include "engine/session/session.h"
 #include "gui/bridge/event_feed.h"
+#include "gui/bridge/history_bridge.h"
 #include "gui/bridge/lab_bridge.h"
+#include "gui/bridge/recording_bridge.h"
+#include "gui/bridge/session_models.h"
 #include "gui/bridge/task_runner.h"
 #include "gui/models/connection/connection_settings.h"
 #include "gui/models/connection/outgoing_message.h"
-#include "gui/models/connectivity/connectivity_model.h"
 #include "gui/models/history/history_model.h"
 #include "gui/models/lab/lab_model.h"
 #include "gui/models/logs/console_model.h"
-#include "gui/models/logs/event_log_model.h"
-#include "gui/models/logs/message_log_model.h"
-#include "gui/models/member_views/member_views_model.h"
-#include "gui/models/nodes/node_table_model.h"
-#include "gui/models/status/findings_model.h"
 #include "gui/models/status/session_status.h"
 
 namespace swimscope::gui {
 
 /// Connects the GUI to a session (see also `LabBridge`). It starts and stops the session, delivers
-/// its events to the models in batches, and turns requests from the views into commands. GUI thread
-/// only.
+/// its events to the models in batches, and turns requests from the views into commands. While the
+/// history has a cursor, the models show that instant, but status() and console() stay live. GUI
+/// thread only.
 class SessionBridge final : public QObject {
     Q_OBJECT
 
@@ -45,25 +43,29 @@ public:
     explicit SessionBridge(SessionFactory factory, QObject* parent = nullptr);
     ~SessionBridge() override;
 
-    NodeTableModel& nodes() { return m_nodes; }
-    EventLogModel& events() { return m_events; }
-    MessageLogModel& messages() { return m_messages; }
+    NodeTableModel& nodes() { return m_models.nodes; }
+    EventLogModel& events() { return m_models.eventLog; }
+    MessageLogModel& messages() { return m_models.messages; }
     ConsoleModel& console() { return m_console; }
     SessionStatus& status() { return m_status; }
-    MemberViewsModel& memberViews() { return m_memberViews; }
-    FindingsModel& findings() { return m_findings; }
-    ConnectivityModel& connectivity() { return m_connectivity; }
+    MemberViewsModel& memberViews() { return m_models.memberViews; }
+    FindingsModel& findings() { return m_models.findings; }
+    ConnectivityModel& connectivity() { return m_models.connectivity; }
     HistoryModel& history() { return m_history; }
+    HistoryBridge& historyBridge() { return m_historyBridge; }
+    RecordingBridge& recorder() { return m_recorder; }
+    /// Returns the headline of the live session, also while the models show a replay.
+    const ClusterHeadline& liveHeadline() const { return m_models.liveHeadline(); }
     LabModel& lab() { return m_lab; }
     LabBridge& labBridge() { return m_labBridge; }
 
     bool isRunning() const;
     /// Returns true if no session is running or shutting down.
     bool isIdle() const { return !m_session && !m_shutdownThread.joinable(); }
-    /// Validates `settings` and starts a session. A running session is stopped first, because it
-    /// may use the same port. The new one then starts asynchronously, and a failure appears in the
-    /// status. Returns an error message, or an empty string if the session has started or is
-    /// pending.
+    /// Validates `settings` and starts a session or opens a recording. A running session is stopped
+    /// first, because it may use the same port. The new one then starts asynchronously, and a
+    /// failure appears in the status. Returns an error message, or an empty string if the session
+    /// has started or is pending.
     QString start(const ConnectionSettings& settings);
     /// Leaves gracefully in the background. Emits sessionDestroyed(), and then stopped() once all
     /// events have reached the models.
@@ -98,11 +100,18 @@ Q_SIGNALS:
     void stopped();
     /// Emitted after a batch of events has been applied to all models.
     void updated();
+    /// Emitted after the models have moved to a replayed instant or back to the live session.
+    void timeChanged();
+    /// Emitted instead of submitting a command that acts on the cluster during a replay.
+    void commandRefused(const QString& reason);
     /// Emitted when the user enters "quit" in the console.
     void quitRequested();
 
 private:
-    QString startSession(const ConnectionSettings& settings);
+    void connectHistory();
+    QString startSession(ConnectionSettings settings);
+    /// Clears everything that belongs to the previous session or recording.
+    void resetModels(const ConnectionSettings& settings);
     /// Fetches new events from the session and applies one batch to the models.
     void processSessionEvents();
     void fetchEvents();
@@ -119,15 +128,12 @@ private:
     /// session's events have reached the models.
     void maybeFinishShutdown();
 
-    NodeTableModel m_nodes;
-    EventLogModel m_events;
-    MessageLogModel m_messages;
+    SessionModels m_models;
     ConsoleModel m_console;
     SessionStatus m_status;
-    MemberViewsModel m_memberViews;
-    FindingsModel m_findings;
-    ConnectivityModel m_connectivity;
     HistoryModel m_history;
+    HistoryBridge m_historyBridge{m_history};
+    RecordingBridge m_recorder;
     LabModel m_lab;
     LabBridge m_labBridge{m_lab};
     /// Declared after the models, so it is destroyed before them.

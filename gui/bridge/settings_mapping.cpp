@@ -1,9 +1,11 @@
 #include "gui/bridge/settings_mapping.h"
 
 #include <QCoreApplication>
+#include <QFileInfo>
 #include <algorithm>
 #include <optional>
 
+#include "engine/recording/store/store_reader.h"
 #include "engine/session/settings.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
@@ -90,6 +92,7 @@ base::Result<session::LiveSettings> toLiveSettings(const ConnectionSettings& set
     mapped.keys = collectKeys(settings);
     mapped.rateLimit = settings.rateLimit.value_or(mapped.rateLimit);
     mapped.stateFile = settings.stateFile.toStdString();
+    mapped.recording = settings.recording;
     mapped.allowServerTags = settings.allowServerTags;
     for (auto tag = settings.tags.begin(); tag != settings.tags.end(); ++tag) {
         mapped.tags.emplace(tag.key().toStdString(), tag.value().toStdString());
@@ -107,6 +110,15 @@ QString joinWarning(const ConnectionSettings& settings) {
     const auto mapped = toLiveSettings(settings);
     const auto warning = mapped ? session::consulCatalogWarning(*mapped) : std::nullopt;
     return warning ? translatePhrase(*warning) : QString();
+}
+
+QString checkRecordingFile(const QString& path) {
+    const auto store = recording::StoreReader::open(
+        QFile::encodeName(QFileInfo(path).absoluteFilePath()).toStdString());
+    const auto info = store ? (*store)->readInfo() : base::Error{store.error()};
+    return !info          ? translatePhrase(info.error().phrase())
+           : info->extent ? QString()
+                          : Mapping::tr("Cannot open %1: the recording is empty").arg(path);
 }
 
 base::Result<session::LabSettings> toLabSettings(const LabRequest& request) {

@@ -16,6 +16,9 @@ bool hasUnconfirmedServerRole(const ConnectionSettings& settings);
 /// Returns a translated warning if Consul would register the local node in its catalog, or an empty
 /// string otherwise. See session::consulCatalogWarning().
 QString joinWarning(const ConnectionSettings& settings);
+/// Returns a translated error if `path` is not a readable recording with data, or an empty string.
+/// Blocks on I/O.
+QString checkRecordingFile(const QString& path);
 /// Converts a lab request to lab settings. The session validates the script.
 base::Result<session::LabSettings> toLabSettings(const LabRequest& request);
 

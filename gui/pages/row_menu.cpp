@@ -162,7 +162,10 @@ void RowMenu::addAcknowledgeActions(QMenu& menu, const QStringList& members) {
             icon(acknowledge ? QStringLiteral("check") : QStringLiteral("undo")),
             acknowledge ? tr("Ackn&owledge") : tr("&Undo acknowledgment"), this,
             [this, nodes, acknowledge] { Q_EMIT acknowledgeRequested(nodes, acknowledge); });
-        action->setToolTip(acknowledgeToolTip());
+        setDisabledReason(*action, m_status.clock().replayReason());
+        if (action->isEnabled()) {
+            action->setToolTip(acknowledgeToolTip());
+        }
     }
 }
 
@@ -199,6 +202,9 @@ QString RowMenu::unknownAddressMessage() {
 }
 
 QString RowMenu::noSessionReason() const {
+    if (m_status.clock().isReplaying()) {
+        return m_status.clock().replayReason();
+    }
     switch (m_status.phase()) {
         case SessionStatus::Phase::Offline:
         case SessionStatus::Phase::Leaving:

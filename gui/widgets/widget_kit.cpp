@@ -1,5 +1,6 @@
 #include "gui/widgets/widget_kit.h"
 
+#include <QAbstractItemView>
 #include <QAbstractSpinBox>
 #include <QAction>
 #include <QButtonGroup>
@@ -11,6 +12,7 @@
 #include <QPushButton>
 #include <QScrollArea>
 #include <QSet>
+#include <QShortcut>
 #include <QStyle>
 #include <QToolButton>
 #include <utility>
@@ -151,6 +153,18 @@ void onLanguageChange(QWidget& widget, std::function<void()> retranslate) {
 void onWidgetEvents(QWidget& widget, const QList<QEvent::Type>& types,
                     std::function<void()> callback) {
     new EventCallbackFilter(widget, types, std::move(callback));
+}
+
+void onRowActivated(QAbstractItemView& view, const std::function<void()>& callback) {
+    QObject::connect(&view, &QAbstractItemView::doubleClicked, &view, callback);
+    auto* enter = new QShortcut(&view);
+    enter->setKeys({QKeySequence(Qt::Key_Return), QKeySequence(Qt::Key_Enter)});
+    enter->setContext(Qt::WidgetShortcut);
+    QObject::connect(enter, &QShortcut::activated, &view, [&view, callback] {
+        if (view.currentIndex().isValid()) {
+            callback();
+        }
+    });
 }
 
 void setDisabledReason(QAction& action, const QString& reason) {

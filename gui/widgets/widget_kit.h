@@ -14,6 +14,7 @@
 #include "gui/widgets/style/icons.h"
 #include "gui/widgets/style/type_scale.h"
 
+class QAbstractItemView;
 class QAbstractScrollArea;
 class QAction;
 class QComboBox;
@@ -33,6 +34,9 @@ void onLanguageChange(QWidget& widget, std::function<void()> retranslate);
 /// Calls `callback` whenever the widget receives an event of one of the given types.
 void onWidgetEvents(QWidget& widget, const QList<QEvent::Type>& types,
                     std::function<void()> callback);
+/// Calls `callback` when the user double-clicks a row or presses Enter on the current one. Unlike
+/// QAbstractItemView::activated(), it ignores single clicks on every desktop.
+void onRowActivated(QAbstractItemView& view, const std::function<void()>& callback);
 /// Disables the action and shows `reason` as its tooltip and status tip. An empty `reason` enables
 /// the action.
 void setDisabledReason(QAction& action, const QString& reason);

@@ -86,22 +86,25 @@ void ActionEnabler::refreshAccessModes() {
     const SessionStatus& status = m_bridge.status();
     const bool real = m_bridge.isRunning() && !status.isLabView();
     for (int level = 0; level < m_menus.accessModes.size(); ++level) {
-        setDisabledReason(
-            *m_menus.accessModes[level],
-            real ? QString() : tr("Available only while connected to a real cluster"));
+        setDisabledReason(*m_menus.accessModes[level],
+                          real ? status.clock().replayReason()
+                               : tr("Available only while connected to a real cluster"));
         m_menus.accessModes[level]->setChecked(
             real && level == static_cast<int>(status.connectionState().mode));
     }
 }
 
 void ActionEnabler::refreshPollActions() {
-    const bool polling = m_bridge.memberViews().isPolling() && m_bridge.isRunning();
+    const QString replaying = m_bridge.status().clock().replayReason();
+    const bool polling =
+        m_bridge.memberViews().isPolling() && m_bridge.isRunning() && replaying.isEmpty();
     SessionPages& pages = *m_widgets.pages;
     pages.memberViews().setPollEnabled(polling);
     pages.findings().setPollEnabled(polling);
     pages.connectivity().setUnavailableReason(
-        !polling ? tr("Connect to a cluster to measure connectivity between its nodes with "
-                      "indirect probes.")
+        !replaying.isEmpty() ? replaying
+        : !polling ? tr("Connect to a cluster to measure connectivity between its nodes with "
+                        "indirect probes.")
         : m_bridge.status().cluster().isTcpOnly
             ? tr("Measuring connectivity requires UDP, but this cluster "
                  "uses only TCP (as Loki and Mimir do).")
@@ -112,17 +115,20 @@ void ActionEnabler::refreshNodeActions() {
     const NodeRecord* record =
         m_layout.isSessionVisible() ? m_bridge.nodes().record(m_pages.selectedNode()) : nullptr;
     const bool simulated = m_bridge.status().labKind() == LabKind::Simulation;
-    const QString noTargetReason = !m_bridge.isRunning() ? tr("Not connected")
-                                   : record == nullptr   ? tr("Select a node first")
-                                   : record->isLocal     ? tr("Not available for the local node")
-                                                         : QString();
+    const QString noSessionReason = m_bridge.status().clock().isReplaying()
+                                        ? m_bridge.status().clock().replayReason()
+                                    : !m_bridge.isRunning() ? tr("Not connected")
+                                                            : QString();
+    const QString noTargetReason = !noSessionReason.isEmpty() ? noSessionReason
+                                   : record == nullptr        ? tr("Select a node first")
+                                   : record->isLocal ? tr("Not available for the local node")
+                                                     : QString();
     const QString locked = noTargetReason.isEmpty() && m_bridge.status().isObserving()
                                ? tr("Join the cluster to send pings or messages")
                                : noTargetReason;
     const QString noPing =
         simulated ? tr("Manual pings are not available in a simulation.") : QString();
-    m_widgets.details->setUnavailableReasons(noPing,
-                                             m_bridge.isRunning() ? QString() : noTargetReason);
+    m_widgets.details->setUnavailableReasons(noPing, noSessionReason);
     setDisabledReason(*m_menus.ping, simulated ? noPing : locked);
     setDisabledReason(*m_menus.message, locked);
     refreshKillAndRestart();
@@ -139,7 +145,7 @@ void ActionEnabler::refreshNodeActions() {
 void ActionEnabler::refreshKillAndRestart() {
     const LabModel& lab = m_bridge.lab();
     const std::optional<bool> isRunning = lab.isNodeRunning(m_pages.selectedNode());
-    const QString reason = isRunning               ? QString()
+    const QString reason = isRunning               ? m_bridge.status().clock().replayReason()
                            : lab.hasEnded()        ? tr("The lab has ended")
                            : !m_bridge.isRunning() ? tr("Not connected")
                            : m_pages.selectedNode().isEmpty()
@@ -148,7 +154,7 @@ void ActionEnabler::refreshKillAndRestart() {
     setDisabledReason(*m_menus.kill, isRunning == false ? tr("The node is not running") : reason);
     setDisabledReason(*m_menus.restart,
                       isRunning == true ? tr("The node is already running") : reason);
-    m_widgets.details->setLabNodeRunning(isRunning);
+    m_widgets.details->setLabNodeRunning(reason.isEmpty() ? isRunning : std::nullopt);
 }
 
 void ActionEnabler::refreshLabActions() {

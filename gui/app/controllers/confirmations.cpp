@@ -81,7 +81,7 @@ bool confirmLeave(const QString& cluster, bool joined, QWidget* window) {
         {Confirmations::tr("Return to start page"),
          Confirmations::tr("Disconnect from %1?").arg(cluster),
          joined ? Confirmations::tr("The local node will leave the cluster gracefully.")
-                : Confirmations::tr("The data from this session will be discarded."),
+                : Confirmations::tr("Swimscope stops monitoring and recording the cluster."),
          Confirmations::tr("Disconnect"),
          {}},
         window);

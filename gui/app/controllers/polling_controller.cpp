@@ -81,6 +81,9 @@ void PollingController::refresh() {
         setDisabledReason(
             *action, reported ? QString() : tr("Available only while connected to a real cluster"));
     }
+    if (m_bridge.status().clock().isReplaying()) {
+        setDisabledReason(*m_menus.refresh, m_bridge.status().clock().replayReason());
+    }
     m_menus.pausePolling->setChecked(state.isPaused);
     m_menus.refresh->setIconText(!reported ? tr("Refresh")
                                  : state.isPaused

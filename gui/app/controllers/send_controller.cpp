@@ -103,6 +103,9 @@ void SendController::refresh() {
     }
     MessageComposer& composer = m_widgets.pages->messages().composer();
     composer.setPayloadLimits(status.rawPayloadLimits(), status.envelopePayloadLimits());
+    if (status.clock().isReplaying()) {
+        return composer.setSendingAllowed(false, tr("Sending is off while viewing the past."), {});
+    }
     composer.setSendingAllowed(
         joined && noRecipients.isEmpty() && m_widgets.status->isSendingAllowed(),
         status.isObserving() ? tr("Join the cluster to send messages.")
@@ -200,6 +203,10 @@ void SendController::measureConnectivity(bool confirmed) {
 }
 
 void SendController::submitLine(const QString& line) {
+    if (m_bridge.status().clock().isReplaying()) {
+        // The bridge refuses every command that would need a confirmation.
+        return m_bridge.submitLine(line);
+    }
     const std::optional<session::SessionCommand> command = parseSessionCommand(line);
     if (const auto* links =
             command ? std::get_if<session::ConnectivityCommand>(&*command) : nullptr) {

@@ -29,6 +29,7 @@ struct ConnectionArguments {
     bool tcpOnly = false;
     bool live = false;
     std::string profile;
+    std::string recording;
     /// Empty if the option is absent or has no value.
     std::string demo;
     std::string simulate;
@@ -36,6 +37,8 @@ struct ConnectionArguments {
 
 void addConnectionOptions(CLI::App& app, ConnectionArguments& given,
                           const command_line::EnvironmentKeys& keys) {
+    app.add_option("recording", given.recording, "Open this recording instead of connecting")
+        ->type_name("FILE");
     app.add_option("--observe", given.observe,
                    "Observe the cluster through this node without joining; repeatable")
         ->type_name("HOST[:PORT]");
@@ -173,6 +176,18 @@ void readConnection(const CLI::App& app, const ConnectionArguments& given, Start
          "--label", "--app", "--timing", "--tag", "--meta", "--merge"});
     if (given.tcpOnly && given.observe.empty()) {
         reject("--tcp-only requires --observe");
+    }
+    if (app.count("recording") > 0) {
+        rejectCombination(
+            app, "recording",
+            {"--join", "--observe", "--demo", "--simulate", "--live", "--profile", "--bind"});
+        start.connection.emplace().recordingFile = QFile::decodeName(given.recording.c_str());
+        if (!QFile::exists(start.connection->recordingFile)) {
+            reject("Cannot open " + given.recording +
+                   ": no such file. To connect to a cluster, "
+                   "use --observe HOST[:PORT]");
+        }
+        return;
     }
     if (given.live || app.count("--simulate") > 0) {
         start.connection.emplace().lab = readLab(app, given);

@@ -39,7 +39,8 @@ DesktopAlerts::DesktopAlerts(const FindingsModel& findings, const SessionStatus&
       m_enabledAction(enabledAction),
       m_cluster(std::move(cluster)),
       m_persistent(persistent),
-      m_window(window) {
+      m_window(window),
+      m_timer(this) {
     m_enabledAction.setChecked(!persistent ||
                                QSettings().value(enabledSettingsKey(), true).toBool());
     connect(&m_enabledAction, &QAction::toggled, this, [this](bool on) {
@@ -68,7 +69,8 @@ void DesktopAlerts::resetForSession() {
 
 void DesktopAlerts::setMuted(const QString& findingKey, bool muted) {
     m_policy.mute(findingKey, muted);
-    if (m_persistent) {
+    // An opened recording has no session, and must not replace the settings of its cluster.
+    if (m_persistent && m_status.phase() != SessionStatus::Phase::Offline) {
         QSettings().setValue(mutedFindingsSettingsKey(m_cluster()),
                              QStringList(m_policy.mutedKeys().begin(), m_policy.mutedKeys().end()));
     }
@@ -82,7 +84,7 @@ QString DesktopAlerts::title() const {
 }
 
 void DesktopAlerts::evaluateAlerts() {
-    if (m_status.hasLab() || !m_findings.status()) {
+    if (m_status.hasLab() || m_status.clock().isReplaying() || !m_findings.status()) {
         return;
     }
     updateTray();

@@ -18,7 +18,7 @@ class FindingsModel;
 class SessionStatus;
 
 /// Alerts the user to serious problems while the window is inactive, using a desktop notification,
-/// the window's urgency hint and a tray icon. Labs never cause alerts. AlertPolicy
+/// the window's urgency hint and a tray icon. Labs and replays never cause alerts. AlertPolicy
 /// decides when to alert.
 class DesktopAlerts final : public QObject {
     Q_OBJECT

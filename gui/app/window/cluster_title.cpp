@@ -25,6 +25,7 @@ namespace {
 
 constexpr int kButtonSwatch = 10;
 constexpr int kMaxClusterNameWidth = 200;
+constexpr int kMaxRecordedNameLength = 48;
 
 struct Badge {
     int count = 0;
@@ -64,6 +65,10 @@ ClusterTitle::ClusterTitle(SessionBridge& bridge, const WindowWidgets& parts,
 }
 
 QString ClusterTitle::name() const {
+    if (m_bridge.history().source() == HistoryModel::Source::File) {
+        const QString recorded = TextFormat::nodeName(m_bridge.history().info().clusterName);
+        return recorded.isEmpty() ? tr("Recording") : recorded.left(kMaxRecordedNameLength);
+    }
     if (m_bridge.status().isLabView()) {
         const QString title = m_labs.title();
         return title.isEmpty() ? tr("Lab") : tr("Lab: %1").arg(title);
@@ -78,7 +83,8 @@ void ClusterTitle::refresh() {
     refreshLabSummary();
     const SessionStatus& status = m_bridge.status();
     const ClusterProfile& cluster = m_connections.clusterProfile();
-    const bool production = cluster.production && !status.hasLab();
+    const bool production = cluster.production && !status.hasLab() &&
+                            m_bridge.history().source() != HistoryModel::Source::File;
     m_widgets.toolBar->setProduction(production);
     const QString title = production ? tr("%1 (production)").arg(name()) : name();
     const QString brief = m_bridge.findings().headline().shortText();
@@ -86,7 +92,9 @@ void ClusterTitle::refresh() {
         brief.isEmpty()
             ? title
             : tr("%1, %2", "status summary and cluster name, e.g. 2 dead, prod").arg(brief, title);
-    m_window.setWindowTitle(m_layout.isSessionVisible() ? tr("%1 - Swimscope").arg(fullTitle)
+    const QString pattern =
+        status.clock().isReplaying() ? tr("Replay: %1 - Swimscope") : tr("%1 - Swimscope");
+    m_window.setWindowTitle(m_layout.isSessionVisible() ? pattern.arg(fullTitle)
                                                         : QStringLiteral("Swimscope"));
 }
 

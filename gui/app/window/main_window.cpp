@@ -8,7 +8,9 @@
 #include <QMenu>
 #include <QTimer>
 
+#include "gui/app/controllers/history_controller.h"
 #include "gui/app/controllers/polling_controller.h"
+#include "gui/app/controllers/recording_controller.h"
 #include "gui/app/controllers/row_export.h"
 #include "gui/app/platform/desktop_alerts.h"
 #include "gui/app/platform/diagnostics.h"
@@ -71,6 +73,9 @@ MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileSto
     connectRowActions();
     connectAlerts(persistence == Persistence::Enabled);
     connectHelp();
+    new HistoryController(bridge, m_menus, m_widgets, m_layout, m_navigator, this);
+    new RecordingController(bridge, m_menus, *m_widgets.status, m_title,
+                            persistence == Persistence::Enabled, *this);
     if (persistence == Persistence::Enabled) {
         m_appearance.restore(m_layout, m_widgets.pages->nodes(), bridge.console());
         m_connections.restore();
@@ -81,7 +86,13 @@ MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileSto
 
 /// Connects the signals that keep the window in sync with the session.
 void MainWindow::connectSession() {
-    connect(&m_bridge, &SessionBridge::started, this, [this] { m_layout.setSessionVisible(true); });
+    connect(&m_bridge, &SessionBridge::started, this, [this] {
+        m_layout.setSessionVisible(true);
+        if (m_bridge.history().source() == HistoryModel::Source::File) {
+            m_navigator.showPage(SideBar::Overview);
+        }
+    });
+    connect(&m_bridge, &SessionBridge::timeChanged, this, &MainWindow::tick);
     connect(&m_bridge, &SessionBridge::stopped, this, &MainWindow::refresh);
     connect(&m_bridge, &SessionBridge::quitRequested, this, &QWidget::close);
     connect(&m_bridge.status(), &SessionStatus::changed, this, &MainWindow::refresh);
@@ -231,6 +242,9 @@ QString MainWindow::startSession(const ConnectionSettings& settings) {
     if (settings.lab) {
         return startLab(*settings.lab);
     }
+    if (!settings.recordingFile.isEmpty()) {
+        return m_bridge.start(settings);
+    }
     ClusterProfile cluster;
     cluster.settings = settings;
     QString error = m_connections.start(cluster);
@@ -281,7 +295,7 @@ void MainWindow::updateRecentClusters() {
 }
 
 void MainWindow::tick() {
-    const qint64 now = m_bridge.status().referenceTime();
+    const qint64 now = m_bridge.status().clock().now();
     m_bridge.nodes().tick(now);
     const qint64 clock = m_bridge.nodes().referenceTime();
     if (m_widgets.detailsDock->isVisible()) {

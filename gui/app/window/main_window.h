@@ -30,8 +30,8 @@ public:
     MainWindow(SessionBridge& bridge, Translator& translator, ProfileStore& profiles,
                KeyStore& keyStore, Persistence persistence);
 
-    /// Starts a session without a saved profile. Returns an error message for the caller to show,
-    /// or an empty string.
+    /// Starts a session without a saved profile, or opens a recording. Returns an error message for
+    /// the caller to show, or an empty string.
     QString startSession(const ConnectionSettings& settings);
     /// Starts a lab. Returns an error message, with the line number for a script error, or an empty
     /// string.

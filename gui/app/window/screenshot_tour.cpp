@@ -267,11 +267,11 @@ QString ScreenshotTour::summary(SessionBridge& bridge) {
                     status.cluster().isEncrypted ? QStringLiteral("yes") : QStringLiteral("no"));
     text += formatField(QStringLiteral("health score"),
                         QString::number(status.metrics().healthScore()));
-    text +=
-        formatField(status.isLabView() ? QStringLiteral("packets/s") : QStringLiteral("bytes/s"),
-                    QStringLiteral("in %1, out %2")
-                        .arg(status.metrics().trafficRate(status.referenceTime()).in, 0, 'f', 1)
-                        .arg(status.metrics().trafficRate(status.referenceTime()).out, 0, 'f', 1));
+    text += formatField(
+        status.isLabView() ? QStringLiteral("packets/s") : QStringLiteral("bytes/s"),
+        QStringLiteral("in %1, out %2")
+            .arg(status.metrics().trafficRate(status.clock().liveTime()).in, 0, 'f', 1)
+            .arg(status.metrics().trafficRate(status.clock().liveTime()).out, 0, 'f', 1));
     text += formatField(QStringLiteral("dropped"),
                         QString::number(status.metrics().droppedEventCount()));
     text += formatField(QStringLiteral("rejected"),

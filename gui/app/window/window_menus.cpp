@@ -18,6 +18,7 @@ WindowMenus::WindowMenus(QMainWindow& window) : QObject(&window), m_window(windo
     makeEditMenu();
     makeViewMenu();
     makeClusterMenu();
+    makeHistoryMenu();
     makeHelpMenu();
     retranslate();
     QCoreApplication::instance()->installEventFilter(this);
@@ -81,6 +82,12 @@ void WindowMenus::makeFileMenu() {
     connectTo = createAction(menu, "actionConnect", QT_TR_NOOP("&Connect…"), "Ctrl+K", "connect");
     recent = addMenu(menu, "recentMenu", QT_TR_NOOP("&Recent connections"));
     startPage = createAction(menu, "actionStartPage", QT_TR_NOOP("Start &page"));
+    menu->addSeparator();
+    openRecording = createAction(menu, "actionOpenRecording", QT_TR_NOOP("Open recordin&g…"),
+                                 "Ctrl+Shift+O", "recording");
+    histories = addMenu(menu, "historiesMenu", QT_TR_NOOP("Open saved &history"));
+    exportRecording = createAction(menu, "actionExportRecording", QT_TR_NOOP("E&xport recording…"),
+                                   "Ctrl+Shift+S");
     menu->addSeparator();
     openDemo = createAction(menu, "actionDemo", QT_TR_NOOP("Open &demo cluster"), "", "nodes");
     openLab = createAction(menu, "actionOpenLab", QT_TR_NOOP("New &lab…"), "Ctrl+L", "lab");
@@ -199,6 +206,21 @@ void WindowMenus::makeClusterMenu() {
     menu->addSeparator();
     alerts = createAction(menu, "actionAlerts", QT_TR_NOOP("&Desktop notifications"));
     alerts->setCheckable(true);
+}
+
+void WindowMenus::makeHistoryMenu() {
+    QMenu* menu = addMenu(m_window.menuBar(), "historyMenu", QT_TR_NOOP("Hi&story"));
+    history.previousEvent = createAction(menu, "actionPreviousEvent", QT_TR_NOOP("&Previous event"),
+                                         "Alt+Left", "step-back");
+    history.nextEvent =
+        createAction(menu, "actionNextEvent", QT_TR_NOOP("&Next event"), "Alt+Right", "step");
+    history.play = createAction(menu, "actionPlay", QT_TR_NOOP("Pl&ay"), "Ctrl+P", "run");
+    history.goLive = createAction(menu, "actionGoLive", QT_TR_NOOP("&Go live"), "Alt+End");
+    menu->addSeparator();
+    history.compare = createAction(menu, "actionCompare", QT_TR_NOOP("&Compare…"));
+    menu->addSeparator();
+    historySettings = createAction(menu, "actionHistorySettings", QT_TR_NOOP("History &settings…"),
+                                   "", "settings");
 }
 
 void WindowMenus::makeHelpMenu() {

@@ -6,6 +6,8 @@
 #include <QObject>
 #include <utility>
 
+#include "gui/pages/history/history_bar.h"
+
 class QMainWindow;
 class QMenu;
 
@@ -30,6 +32,10 @@ public:
     /// Menu of recent clusters; filled by the window.
     QMenu* recent;
     QAction* startPage;
+    QAction* openRecording;
+    /// RecordingController fills this menu.
+    QMenu* histories;
+    QAction* exportRecording;
     QAction* openDemo;
     QAction* openLab;
     /// Lessons menu. The window inserts the lessons at the top.
@@ -78,6 +84,8 @@ public:
     QAction* copyAddress;
     /// Checkable action that enables desktop notifications.
     QAction* alerts;
+    HistoryActions history;
+    QAction* historySettings;
     QAction* help;
     QAction* shortcuts;
     QAction* copyDiagnostics;
@@ -99,6 +107,7 @@ private:
     void makeEditMenu();
     void makeViewMenu();
     void makeClusterMenu();
+    void makeHistoryMenu();
     void makeHelpMenu();
 
     QMainWindow& m_window;

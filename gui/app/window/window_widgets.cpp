@@ -116,6 +116,11 @@ void WindowWidgets::makeDocks(QMainWindow& window, SessionBridge& bridge) {
     window.resizeDocks({consoleDock}, {180}, Qt::Vertical);
 }
 
+void WindowWidgets::addBanner(QWidget* bar) const {
+    auto* column = static_cast<QBoxLayout*>(headline->parentWidget()->layout());
+    column->insertWidget(column->indexOf(headline), bar);
+}
+
 void WindowWidgets::retranslate() {
     const auto name = [](QWidget& dock, const QString& title) {
         dock.setWindowTitle(title);

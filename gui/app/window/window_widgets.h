@@ -6,6 +6,7 @@ class QDockWidget;
 class QMainWindow;
 class QStackedWidget;
 class QToolBar;
+class QWidget;
 
 namespace swimscope::gui {
 
@@ -32,6 +33,8 @@ public:
     WindowWidgets(QMainWindow& window, SessionBridge& bridge, const WindowMenus& menus,
                   ConnectionController& connections);
     void retranslate();
+    /// Inserts `bar` above the headline.
+    void addBanner(QWidget* bar) const;
 
     MainToolBar* toolBar;
     /// Second row, shown during a session: the connection banner and the cluster headline.

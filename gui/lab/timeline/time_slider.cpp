@@ -14,6 +14,7 @@
 #include "gui/lab/timeline/time_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/lab/lab_model.h"
+#include "gui/widgets/charts/slider_paint.h"
 #include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
@@ -27,12 +28,10 @@ namespace {
 constexpr int kHeight = 52;
 constexpr int kSliderMargin = 10;
 constexpr double kRailY = 23;
-constexpr double kRailHeight = 4;
 constexpr double kMarkY = 10;
 constexpr double kMarkSize = 10;
 constexpr double kMarkSpacing = 14;
 constexpr double kTickSpacing = 64;
-constexpr double kHandleRadius = 6.5;
 constexpr std::size_t kMaxToolTipMarks = 6;
 
 void paintMarkGlyph(QPainter& painter, const QRectF& rect, sim::TimelineMarkKind kind) {
@@ -127,22 +126,21 @@ void TimeSlider::paintEvent(QPaintEvent*) {
     paintTicks(painter);
     paintGroove(painter);
     paintMarks(painter);
-    paintHandle(painter);
-    paintPreview(painter);
+    paintSliderHandle(painter, *this, {handleX(), scaled(1) * kRailY});
+    if (m_hoverX && isEnabled()) {
+        const double x = std::clamp(*m_hoverX, m_scale.left(), m_scale.right());
+        paintSliderPreview(painter, *this, {x, scaled(1) * kRailY},
+                           TimeText::formatTime(m_scale.xToTime(x)), m_dragging);
+    }
 }
 
 void TimeSlider::paintGroove(QPainter& painter) const {
-    const double height = scaled(1) * kRailHeight;
-    const double top = scaled(1) * kRailY - height / 2;
-    const auto bar = [&](double from, double to, const QColor& color) {
-        painter.setPen(Qt::NoPen);
-        painter.setBrush(color);
-        painter.drawRoundedRect(QRectF(from, top, std::max(0.0, to - from), height), height / 2,
-                                height / 2);
+    const auto bar = [&](double to, const QColor& color) {
+        paintSliderGroove(painter, m_scale.left(), to, scaled(1) * kRailY, color);
     };
-    bar(m_scale.left(), m_scale.right(), theme().border);
-    bar(m_scale.left(), m_scale.timeToX(m_model.frame().end), theme().borderStrong);
-    bar(m_scale.left(), handleX(), isEnabled() ? theme().accent : theme().disabled);
+    bar(m_scale.right(), theme().border);
+    bar(m_scale.timeToX(m_model.frame().end), theme().borderStrong);
+    bar(handleX(), isEnabled() ? theme().accent : theme().disabled);
 }
 
 void TimeSlider::paintTicks(QPainter& painter) const {
@@ -188,37 +186,6 @@ void TimeSlider::paintMarks(QPainter& painter) const {
                 Qt::AlignLeft | Qt::AlignVCenter, count);
         }
     }
-}
-
-void TimeSlider::paintHandle(QPainter& painter) const {
-    const QPointF center(handleX(), scaled(1) * kRailY);
-    const double radius = scaled(1) * kHandleRadius;
-    if (hasFocus()) {
-        painter.setPen(QPen(theme().focus, 1.5));
-        painter.setBrush(Qt::NoBrush);
-        painter.drawEllipse(center, radius + 3.5, radius + 3.5);
-    }
-    painter.setPen(QPen(isEnabled() ? theme().accent : theme().disabled, 2.5));
-    painter.setBrush(theme().surface);
-    painter.drawEllipse(center, radius, radius);
-}
-
-void TimeSlider::paintPreview(QPainter& painter) const {
-    if (!m_hoverX || !isEnabled()) {
-        return;
-    }
-    const double x = std::clamp(*m_hoverX, m_scale.left(), m_scale.right());
-    const QString text = TimeText::formatTime(m_scale.xToTime(x));
-    const double w = painter.fontMetrics().horizontalAdvance(text) + scaled(10);
-    QRectF bubble(x - w / 2, 0, w, scaled(16));
-    bubble.moveLeft(std::clamp(bubble.left(), 0.0, std::max(0.0, width() - w)));
-    painter.setPen(QPen(m_dragging ? theme().accent : theme().tooltip, 1));
-    painter.drawLine(QPointF(x, bubble.bottom()), QPointF(x, scaled(1) * (kRailY + 8)));
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(m_dragging ? theme().accent : theme().tooltip);
-    painter.drawRoundedRect(bubble, 4, 4);
-    painter.setPen(m_dragging ? theme().onAccent : theme().tooltipText);
-    painter.drawText(bubble, Qt::AlignCenter, text);
 }
 
 QString TimeSlider::toolTipAt(double x) const {

@@ -49,8 +49,6 @@ private:
     void paintGroove(QPainter& painter) const;
     void paintTicks(QPainter& painter) const;
     void paintMarks(QPainter& painter) const;
-    void paintHandle(QPainter& painter) const;
-    void paintPreview(QPainter& painter) const;
 
     LabModel& m_model;
     TimeRequests m_requests;

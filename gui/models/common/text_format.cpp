@@ -29,6 +29,12 @@ QString formatOneDecimal(double value) {
     return QLocale().toString(value, 'f', 1);
 }
 
+QString formatDay(QDate day) {
+    return QLocale().toString(day, day.year() == QDate::currentDate().year()
+                                       ? TextFormat::tr("d MMM", "QDate format")
+                                       : TextFormat::tr("d MMM yyyy", "QDate format"));
+}
+
 }  // namespace
 
 QString TextFormat::duration(qint64 milliseconds) {
@@ -101,16 +107,13 @@ QString TextFormat::dateAndTime(qint64 millisecondsSinceEpoch) {
 }
 
 QString TextFormat::dayPrefix(qint64 millisecondsSinceEpoch) {
-    constexpr qint64 kWeek = 7;
     const QDate day = QDateTime::fromMSecsSinceEpoch(millisecondsSinceEpoch).date();
-    const qint64 ago = day.daysTo(QDate::currentDate());
-    if (ago == 0) {
-        return {};
-    }
-    const QLocale locale;
-    return (ago > 0 && ago < kWeek ? locale.standaloneDayName(day.dayOfWeek(), QLocale::ShortFormat)
-                                   : locale.toString(day, QLocale::ShortFormat)) +
-           QLatin1Char(' ');
+    return day == QDate::currentDate() ? QString() : formatDay(day) + QLatin1Char(' ');
+}
+
+QString TextFormat::dayAndTime(qint64 millisecondsSinceEpoch) {
+    return formatDay(QDateTime::fromMSecsSinceEpoch(millisecondsSinceEpoch).date()) +
+           QLatin1Char(' ') + timeOfDay(millisecondsSinceEpoch);
 }
 
 QString TextFormat::shortTime(qint64 millisecondsSinceEpoch) {

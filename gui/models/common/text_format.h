@@ -40,11 +40,12 @@ public:
     /// Formats local time as "14:06:41" or, with milliseconds, "14:06:41.250".
     static QString timeOfDay(qint64 millisecondsSinceEpoch, bool withMilliseconds = false);
     static QString dateAndTime(qint64 millisecondsSinceEpoch);
-    /// Returns the prefix for a time of day: empty for today, the weekday ("Thu ") within the last
-    /// week, otherwise the date.
+    /// Returns the prefix for a time of day: empty for today, otherwise the date ("26 Dec ").
     static QString dayPrefix(qint64 millisecondsSinceEpoch);
-    /// Formats a time as "03:12:05" for today or "Thu 03:12:05" for another day.
+    /// Formats a time as "03:12:05" for today or "26 Dec 03:12:05" for another day.
     static QString shortTime(qint64 millisecondsSinceEpoch);
+    /// Formats a time as "26 Dec 03:12:05", with the year unless it is the current one.
+    static QString dayAndTime(qint64 millisecondsSinceEpoch);
 
     /// Returns shortTime(). If `isStartTimeEstimated` is true, the actual start may be earlier, so
     /// the text has the form "before 03:12:05".

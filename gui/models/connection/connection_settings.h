@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "engine/events/connection_state.h"
+#include "engine/recording/recording_settings.h"
 #include "gui/models/lab/lab_request.h"
 
 namespace swimscope::gui {
@@ -45,6 +46,13 @@ struct ConnectionSettings {
     /// File that preserves the cluster's state between runs; empty for none. It is derived from the
     /// saved profile but not stored in it.
     QString stateFile;
+    /// Identify the cluster in the history. Like `stateFile`, they are derived from the profile.
+    QString profileId;
+    QString clusterName;
+    /// Where the session is recorded. The bridge sets this.
+    std::optional<recording::RecordingSettings> recording;
+    /// If not empty, shows this recording instead of connecting, and ignores the other settings.
+    QString recordingFile;
     /// If positive, starts a live lab with this many nodes on loopback and connects to it instead
     /// of `seeds`.
     int labNodes = 0;

@@ -37,8 +37,16 @@ void HistoryModel::goLive() {
     if (std::exchange(m_rangeEnd, std::nullopt)) {
         Q_EMIT selectionChanged();
     }
-    if (std::exchange(m_cursor, std::nullopt)) {
+    if (m_source == Source::File && isAvailable()) {
+        seek(m_info.extent->until);
+    } else if (std::exchange(m_cursor, std::nullopt)) {
         Q_EMIT cursorChanged();
+    }
+}
+
+void HistoryModel::seekToFinding(recording::WallTime since, const QString& key) {
+    if (isAvailable()) {
+        Q_EMIT findingRequested(since, key);
     }
 }
 
@@ -75,10 +83,15 @@ void HistoryModel::setFocusedNode(const std::string& node) {
     }
 }
 
+void HistoryModel::setSource(Source source) {
+    m_source = source;
+    Q_EMIT infoChanged();
+}
+
 void HistoryModel::setInfo(recording::RecordingInfo info, SummaryRef outline) {
     m_info = std::move(info);
     m_outline = std::move(outline);
-    if (!isAvailable()) {
+    if (!isAvailable() || (m_source == Source::File && !m_cursor)) {
         goLive();
     }
     Q_EMIT infoChanged();

@@ -10,6 +10,14 @@
 
 namespace swimscope::gui {
 
+/// Converts a recorded time to milliseconds since the epoch, and back.
+inline qint64 toEpochTime(recording::WallTime time) {
+    return time.time_since_epoch().count();
+}
+inline recording::WallTime fromEpochTime(qint64 milliseconds) {
+    return recording::WallTime(std::chrono::milliseconds(milliseconds));
+}
+
 /// The recorded history of the current cluster, and the time range and cursor that all pages share.
 /// Views move the cursor and the range, and the bridge supplies the data. GUI thread only.
 class HistoryModel final : public QObject {
@@ -17,15 +25,18 @@ class HistoryModel final : public QObject {
 
 public:
     using SummaryRef = std::shared_ptr<const recording::Summary>;
+    enum class Source { RunningSession, EndedSession, File };
 
     static constexpr std::chrono::milliseconds kMinRangeLength = std::chrono::seconds(10);
 
     using QObject::QObject;
 
+    Source source() const { return m_source; }
     /// Returns true once anything has been recorded.
     bool isAvailable() const { return m_info.extent.has_value(); }
     const recording::RecordingInfo& info() const { return m_info; }
-    /// Returns the instant that the pages show, or nullopt if they show the live session.
+    /// Returns the instant that the pages show, or nullopt if they show the live session. A file
+    /// always has a cursor.
     std::optional<recording::WallTime> cursor() const { return m_cursor; }
     /// Returns the visible time range. It follows the end of the recording until the user moves it.
     recording::TimeRange range() const;
@@ -41,7 +52,10 @@ public:
 
     /// Moves all pages to `time`, clamped to the recording, and scrolls the range to include it.
     void seek(recording::WallTime time);
-    /// Returns to the live session and makes the range follow it.
+    /// Seeks to the instant at which a finding was first reported, which can be later than its
+    /// start `since`. `key` is its findingKey(). The cursor moves asynchronously.
+    void seekToFinding(recording::WallTime since, const QString& key);
+    /// Returns to the live session, or to the end of a file, and makes the range follow it.
     void goLive();
     /// Sets the length of the range, keeping the cursor visible. Zero fits the recording.
     void setRangeLength(std::chrono::milliseconds length);
@@ -49,6 +63,7 @@ public:
     void setRange(recording::TimeRange range);
     void setFocusedNode(const std::string& node);
 
+    void setSource(Source source);
     void setInfo(recording::RecordingInfo info, SummaryRef outline);
     void setSummary(SummaryRef summary, std::vector<recording::RttRollup> focusedNodeRtt);
     /// Removes all data and the cursor. The range length stays.
@@ -58,15 +73,18 @@ Q_SIGNALS:
     void cursorChanged();
     /// Emitted when the user changes range() or focusedNode(), so that the summary must be loaded.
     void selectionChanged();
-    /// Emitted when info() and outline() were loaded.
+    /// Emitted when info() and outline() were loaded, or source() has changed.
     void infoChanged();
     /// Emitted when summary() and focusedNodeRtt() were loaded.
     void summaryChanged();
+    /// Emitted by seekToFinding() for the bridge.
+    void findingRequested(recording::WallTime since, const QString& key);
 
 private:
     /// Centers the range on the cursor if the cursor is outside it. Returns true if it moved.
     bool revealCursor();
 
+    Source m_source = Source::RunningSession;
     recording::RecordingInfo m_info;
     SummaryRef m_summary = std::make_shared<const recording::Summary>();
     SummaryRef m_outline = m_summary;

@@ -97,7 +97,7 @@ std::optional<EventLine> makeEventLine(const events::EventRecord& report, const 
     }
     EventLine line;
     line.instant = report.instant;
-    line.at = wallTime(report);
+    line.at = line.reportedAt = wallTime(report);
     line.severity = event->severity;
     line.group = toLogGroup(event->category);
     line.state = event->state;

@@ -28,6 +28,8 @@ public:
 
     /// Milliseconds since the epoch.
     qint64 at = 0;
+    /// When the session reported the event. A change can be reported later than `at`.
+    qint64 reportedAt = 0;
     base::Instant instant{};
     QString kind;
     /// `nodeNames`, separated by commas.

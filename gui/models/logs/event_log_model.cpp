@@ -102,6 +102,8 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
             return line.nodeNames;
         case TimeRole:
             return line.at;
+        case ReportedAtRole:
+            return line.reportedAt;
         case StateRole:
             return line.state ? QVariant(static_cast<int>(*line.state)) : QVariant();
         case GroupRole:

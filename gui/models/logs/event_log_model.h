@@ -35,6 +35,8 @@ public:
         /// QStringList: the nodes that the line refers to. A finding can name several.
         MembersRole,
         TimeRole,
+        /// qint64: see EventLine::reportedAt.
+        ReportedAtRole,
         StateRole,
         NumberRole,
         GroupRole,

@@ -157,6 +157,14 @@ void MemberViewsModel::clear() {
     Q_EMIT pollingChanged();
 }
 
+void MemberViewsModel::beginJump() {
+    m_suspicions.clear();
+    m_pollProgress = {};
+    scheduleBuild([] { return std::make_shared<const MemberViewsSnapshot>(); },
+                  kMinRefreshIntervalMs);
+    Q_EMIT pollProgressChanged();
+}
+
 void MemberViewsModel::startPendingBuild() {
     m_timer.stop();
     if (!m_pending.build || m_building) {
@@ -219,10 +227,7 @@ int MemberViewsModel::findRow(const QString& name) const {
 }
 
 qint64 MemberViewsModel::referenceTime(qint64 wall) const {
-    if (!isFromLab()) {
-        return wall;
-    }
-    qint64 latest = 0;
+    qint64 latest = isFromLab() ? 0 : wall;
     for (int column = 0; column < columnCount(); ++column) {
         latest = std::max(latest, m_snapshot->responseTime(column));
     }

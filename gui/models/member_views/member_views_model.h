@@ -68,6 +68,9 @@ public:
     bool isTruncated() const { return m_snapshot->isTruncated; }
     int labNodeCount() const { return static_cast<int>(m_snapshot->nodes); }
     void clear();
+    /// Like clear(), but shows the current cells until the next build, so that the page does not
+    /// flicker.
+    void beginJump();
     /// Starts the pending snapshot build without waiting for the timer, unless a build is already
     /// running.
     void startPendingBuild();
@@ -79,9 +82,8 @@ public:
     int findRow(const QString& name) const;
     /// Returns the displayed cells. The reference is valid until the next changed() signal.
     const MemberViewsSnapshot& snapshot() const { return *m_snapshot; }
-    /// Returns the time from which ages are measured, which is normally the wall-clock time `wall`.
-    /// A lab has its own clock, so in a lab this function returns the time of the latest member
-    /// view.
+    /// Returns the time from which ages are measured, which is the later of `wall` and the
+    /// latest member view. A lab has its own clock, so `wall` is ignored there.
     qint64 referenceTime(qint64 wall) const;
     ViewCellDetails cellDetails(int row, int column) const;
     /// Returns how many observers responded. The cluster summary (ClusterHeadline) uses the same

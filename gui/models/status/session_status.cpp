@@ -1,7 +1,5 @@
 #include "gui/models/status/session_status.h"
 
-#include <QDateTime>
-
 #include "engine/apps/user_state.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/event_access.h"
@@ -21,6 +19,7 @@ MessageSizeLimits toMessageSizeLimits(const swim::PayloadLimits& limits, const Q
 
 SessionStatus::SessionStatus(QObject* parent) : QObject(parent) {
     connect(&m_notices, &SessionNotices::failuresChanged, this, &SessionStatus::changed);
+    connect(&m_clock, &SessionClock::replayingChanged, this, &SessionStatus::changed);
 }
 
 bool SessionStatus::isMember() const {
@@ -41,13 +40,14 @@ void SessionStatus::setStarting(const ConnectionSettings& settings) {
     m_labKind = settings.labKind();
     m_isLabView = settings.lab.has_value();
     m_connectionState = {};
-    m_connectionState.mode = settings.mode;
+    const bool isFile = !settings.recordingFile.isEmpty();
+    m_connectionState.mode = isFile ? AccessMode::Observe : settings.mode;
     if (!isObserving() && !m_isLabView) {
         m_connectionState.kind = events::ConnectionState::Kind::Connecting;
     }
     m_connectionStateStartTime = 0;
-    m_endedAt.reset();
-    m_phase = Phase::Starting;
+    m_clock.start();
+    m_phase = isFile ? Phase::Offline : Phase::Starting;
     m_name = settings.name;
     m_address.clear();
     m_cluster = {};
@@ -69,10 +69,6 @@ void SessionStatus::setEnded(const QString& reason) {
         m_notices.setNotice([reason] { return reason; }, /*isError=*/true);
     }
     Q_EMIT changed();
-}
-
-qint64 SessionStatus::referenceTime() const {
-    return m_endedAt.value_or(QDateTime::currentMSecsSinceEpoch());
 }
 
 void SessionStatus::apply(const std::vector<events::EventRecord>& reports) {
@@ -171,7 +167,7 @@ void SessionStatus::advancePhase(Phase phase) {
 
 void SessionStatus::markEnded() {
     m_phase = Phase::Ended;
-    m_endedAt = QDateTime::currentMSecsSinceEpoch();
+    m_clock.stop();
     m_metrics.markEnded();
 }
 

@@ -9,6 +9,7 @@
 #include "gui/models/connection/connection_settings.h"
 #include "gui/models/connection/message_size_limits.h"
 #include "gui/models/lab/lab_request.h"
+#include "gui/models/status/session_clock.h"
 #include "gui/models/status/session_metrics.h"
 #include "gui/models/status/session_notices.h"
 
@@ -27,7 +28,8 @@ struct ClusterProperties {
     int skippedNodeCount = 0;
 };
 
-/// Summary of the session's state for the banners, the status bar and the window title.
+/// Summary of the session's state for the banners, the status bar and the window title. It always
+/// describes the live session, also while the pages show a replay.
 class SessionStatus final : public QObject {
     Q_OBJECT
 
@@ -65,13 +67,12 @@ public:
     const SessionMetrics& metrics() const { return m_metrics; }
     const SessionNotices& notices() const { return m_notices; }
     SessionNotices& notices() { return m_notices; }
+    const SessionClock& clock() const { return m_clock; }
+    SessionClock& clock() { return m_clock; }
 
     void setStarting(const ConnectionSettings& settings);
     void setLeaving();
     void setEnded(const QString& reason);
-    /// Returns the time from which ages are measured: the current time, or the end time of an ended
-    /// session.
-    qint64 referenceTime() const;
     void apply(const std::vector<events::EventRecord>& reports);
 
 Q_SIGNALS:
@@ -97,7 +98,7 @@ private:
     ClusterProperties m_cluster;
     LabKind m_labKind = LabKind::None;
     bool m_isLabView = false;
-    std::optional<qint64> m_endedAt;
+    SessionClock m_clock;
     events::PayloadLimitsByKind m_payloadLimits;
     SessionMetrics m_metrics;
     SessionNotices m_notices;

@@ -1,6 +1,5 @@
 #include "gui/pages/connectivity/connectivity_page.h"
 
-#include <QDateTime>
 #include <QLabel>
 #include <QListWidget>
 #include <QPainter>
@@ -224,12 +223,12 @@ TablePage::RowContext ConnectivityPage::rowContext() const {
 }
 
 void ConnectivityPage::tick(qint64 now) {
+    m_now = now;
     if (!isVisible()) {
         // Skip the update while the page is hidden, because the matrix selection may be out of
         // date. showEvent() refreshes the page.
         return;
     }
-    m_now = now;
     showLinkDetails();
 }
 
@@ -288,7 +287,6 @@ void ConnectivityPage::refresh() {
     if (!isVisible()) {
         return;
     }
-    m_now = QDateTime::currentMSecsSinceEpoch();
     const bool any = m_model.nodeCount() > 0 && m_model.failureReason().empty();
     m_stack->setCurrentIndex(any ? 1 : 0);
     m_legend->setVisible(any);

@@ -105,15 +105,19 @@ EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : QWidget(parent),
             [this] { m_inserting = true; });
     connect(&model, &QAbstractItemModel::rowsInserted, this,
             [this](const QModelIndex&, int first, int last) { onRowsInserted(last - first + 1); });
-    connect(&model, &QAbstractItemModel::modelReset, this, &EventsPage::refresh);
+    connect(&model, &QAbstractItemModel::modelReset, this,
+            [this] { m_model.totalCount() == 0 ? followTail() : refresh(); });
     connect(m_table->verticalScrollBar(), &QScrollBar::valueChanged, this, &EventsPage::onScrolled);
     connect(m_newEventsButton, &QPushButton::clicked, this, &EventsPage::followTail);
-    connect(m_table, &QTableView::doubleClicked, this, [this](const QModelIndex& index) {
+    onRowActivated(*m_table, [this] {
+        const QModelIndex index = m_table->currentIndex();
+        const qint64 time = index.data(EventLogModel::ReportedAtRole).toLongLong();
         if (index.data(EventLogModel::GroupRole).toInt() == EventLogModel::Findings) {
             Q_EMIT findingsRequested();
         } else {
             Q_EMIT nodeActivated(index.data(EventLogModel::NodeNameRole).toString());
         }
+        Q_EMIT timeRequested(time);
     });
     onLanguageChange(*this, [this] {
         retranslate();

@@ -32,6 +32,8 @@ public:
 Q_SIGNALS:
     void nodeActivated(const QString& name);
     void findingsRequested();
+    /// Emitted to go to the time of an activated event, in milliseconds since the epoch.
+    void timeRequested(qint64 time);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

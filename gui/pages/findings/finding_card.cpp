@@ -55,12 +55,16 @@ QWidget* FindingCard::makeBody() {
     for (QLabel* label : {m_title, m_evidence, m_candidates, m_advice}) {
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
+    QPushButton* start = makeButton(body, QStringLiteral("findingStart"), "link");
+    onLanguageChange(*start, [start] { start->setText(tr("Show the cluster at that time")); });
+    connect(start, &QPushButton::clicked, this, &FindingCard::startRequested);
     auto* header =
         makeRowLayout(nullptr, {{m_glyph, 0, Qt::AlignTop}, {m_title, 1}}, {.spacing = 10});
     makeColumnLayout(body,
                      {header,
                       m_since,
-                      Spacing{12},
+                      {start, 0, Qt::AlignLeft},
+                      Spacing{4},
                       m_evidenceTitle,
                       m_evidence,
                       m_candidates->parentWidget(),

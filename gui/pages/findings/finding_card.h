@@ -29,6 +29,7 @@ public:
 
 Q_SIGNALS:
     void nodeRequested(const QString& name);
+    void startRequested();
     void pollRequested();
     /// Emitted to request a new connectivity measurement. A finding about links emits this instead
     /// of pollRequested(), because polling member lists cannot verify links.

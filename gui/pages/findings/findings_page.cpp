@@ -2,7 +2,6 @@
 
 #include <QApplication>
 #include <QClipboard>
-#include <QDateTime>
 #include <QLabel>
 #include <QListView>
 #include <QPainter>
@@ -150,6 +149,14 @@ FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
                     showSelectedFinding();
                 }
             });
+    const auto requestStart = [this] {
+        if (const QModelIndex row = m_model.index(selectedRow(), 0); row.isValid()) {
+            Q_EMIT startRequested(row.data(FindingsModel::SinceRole).toLongLong(),
+                                  row.data(FindingsModel::KeyRole).toString());
+        }
+    };
+    onRowActivated(*m_list, requestStart);
+    connect(m_card, &FindingCard::startRequested, this, requestStart);
     connect(m_card, &FindingCard::nodeRequested, this, &FindingsPage::nodeRequested);
     connect(m_card, &FindingCard::pollRequested, this, &FindingsPage::pollRequested);
     connect(m_card, &FindingCard::measureRequested, this, &FindingsPage::measureRequested);
@@ -220,7 +227,7 @@ QString FindingsPage::selectedText() const {
 }
 
 void FindingsPage::tick(qint64 now) {
-    m_now = now;
+    m_now = std::max(now, m_model.updatedAt());
     m_checked->setText(
         m_model.updatedAt() == 0
             ? QString()
@@ -253,7 +260,7 @@ void FindingsPage::refresh() {
         m_counts[i]->setToolTip(m_counts[i]->accessibleName());
     }
     applyFilter();
-    tick(QDateTime::currentMSecsSinceEpoch());
+    tick(m_now);
 }
 
 /// Hides the rows that do not match the status filter. If the selected row is hidden, selects the

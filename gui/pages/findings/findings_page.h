@@ -39,6 +39,9 @@ public:
 
 Q_SIGNALS:
     void nodeRequested(const QString& name);
+    /// Emitted to go to the start of a finding. `since` is in milliseconds since the epoch, and
+    /// `key` is the finding's findingKey().
+    void startRequested(qint64 since, const QString& key);
     void pollRequested();
     void measureRequested();
     void acknowledgeRequested(const QStringList& nodes, bool acknowledged);

@@ -71,10 +71,14 @@ ConnectionBanner::Content ConnectionBanner::content() const {
                              "lab"}
                    : Content{tr("SIMULATION"), tr("No network traffic is sent."), "lab"};
     }
+    if (m_status.clock().isReplaying()) {
+        return {};
+    }
     if (m_status.phase() == Phase::Ended) {
-        return {tr("DISCONNECTED"),
-                tr("Showing data as of %1.").arg(TextFormat::shortTime(m_status.referenceTime())),
-                "disconnect"};
+        return {
+            tr("DISCONNECTED"),
+            tr("Showing data as of %1.").arg(TextFormat::shortTime(m_status.clock().liveTime())),
+            "disconnect"};
     }
     return m_status.phase() == Phase::Offline || m_status.isObserving() ? Content() : joinContent();
 }

@@ -44,6 +44,10 @@ void ModeSwitch::refresh() {
     m_join->setToolTip(tr("Run a local node as a cluster member"));
     for (QToolButton* button : {m_observe, m_join}) {
         button->setAccessibleName(tr("Mode: %1").arg(button->text()));
+        button->setEnabled(!m_status.clock().isReplaying());
+        if (m_status.clock().isReplaying()) {
+            button->setToolTip(m_status.clock().replayReason());
+        }
     }
     setVisible(!m_status.isLabView() && m_status.phase() != SessionStatus::Phase::Offline &&
                m_status.phase() != SessionStatus::Phase::Ended);

@@ -29,7 +29,7 @@ PollingBanner::PollingBanner(const SessionStatus& status, QWidget* parent)
 
 QString PollingBanner::pausedText() const {
     const qint64 polled = m_status.metrics().lastPollTime();
-    const qint64 age = std::max<qint64>(0, m_status.referenceTime() - polled);
+    const qint64 age = std::max<qint64>(0, m_status.clock().liveTime() - polled);
     return polled == 0 ? tr("Polling is paused.")
                        : tr("Polling is paused. The data is from %1 (%2 ago).")
                              .arg(TextFormat::shortTime(polled), TextFormat::duration(age));

@@ -90,6 +90,11 @@ void SessionPages::addPage(QWidget* view) {
     m_stack->addWidget(view);
 }
 
+void SessionPages::addTimeBar(QWidget* bar) {
+    layout()->addWidget(bar);
+    setTabOrderFromLayout(*this);
+}
+
 void SessionPages::setCurrentIndex(int view) {
     m_stack->setCurrentIndex(view);
 }

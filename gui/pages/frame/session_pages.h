@@ -63,6 +63,8 @@ public:
     QStackedWidget& pageStack() { return *m_stack; }
     /// Appends a page. Its index must be the next value of SideBar::View.
     void addPage(QWidget* view);
+    /// Inserts the time bar below the pages.
+    void addTimeBar(QWidget* bar);
     /// Shows a page. `view` is a value of SideBar::View.
     void setCurrentIndex(int view);
     int currentIndex() const;

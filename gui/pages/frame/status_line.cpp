@@ -153,7 +153,7 @@ QString StatusLine::observeHealthText() const {
     if (metrics.observerCount() == 0) {
         return tr("Waiting for a response");
     }
-    const qint64 age = std::max<qint64>(0, m_status.referenceTime() - metrics.lastPollTime());
+    const qint64 age = std::max<qint64>(0, m_status.clock().liveTime() - metrics.lastPollTime());
     return tr("%n member view(s), last poll %1 ago", nullptr, metrics.observerCount())
         .arg(TextFormat::duration(age));
 }
@@ -223,7 +223,7 @@ QString StatusLine::clusterText() const {
 
 QString StatusLine::trafficText() const {
     const SessionMetrics::TrafficRate flow =
-        m_status.metrics().trafficRate(m_status.referenceTime());
+        m_status.metrics().trafficRate(m_status.clock().liveTime());
     if (!m_status.isLabView()) {
         return tr("In %1/s, out %2/s")
             .arg(TextFormat::byteSize(qRound64(flow.in)), TextFormat::byteSize(qRound64(flow.out)));

@@ -1,7 +1,6 @@
 #include "gui/pages/member_views/member_views_page.h"
 
 #include <QCheckBox>
-#include <QDateTime>
 #include <QLabel>
 #include <QPushButton>
 #include <QStackedWidget>
@@ -126,12 +125,12 @@ TablePage::RowContext MemberViewsPage::rowContext() const {
 }
 
 void MemberViewsPage::tick(qint64 now) {
+    m_now = m_model.referenceTime(now);
     if (!isVisible()) {
         // Skip the update while the page is hidden, because the matrix selection may be out of
         // date. showEvent() refreshes the page.
         return;
     }
-    m_now = m_model.referenceTime(now);
     m_matrix->tick(m_now);
     showCellDetails();
 }
@@ -151,7 +150,7 @@ void MemberViewsPage::refresh() {
     if (!isVisible()) {
         return;
     }
-    m_now = m_model.referenceTime(QDateTime::currentMSecsSinceEpoch());
+    m_now = m_model.referenceTime(m_now);
     const bool any = m_model.columnCount() > 0;
     m_stack->setCurrentIndex(any ? 1 : 0);
     m_progress->setText(

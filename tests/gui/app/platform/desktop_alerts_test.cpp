@@ -141,6 +141,25 @@ private Q_SLOTS:
         QCOMPARE(m_service.notifications.size(), 1);
     }
 
+    void ignoresReplayButReportsWhatBeganMeanwhile() {
+        const auto statusWithDead = [](const char* node) {
+            return StatusBuilder()
+                .headline(diagnosis::Severity::Critical, base::phrase("node failure detected"))
+                .dead(node);
+        };
+        startSession();
+        m_status.clock().setReplayTime(1);
+        applyStatus(statusWithDead("old"));
+        // Without a replay, one of these evaluations would raise an alert.
+        QSignalSpy evaluations(m_alerts->findChild<QTimer*>(), &QTimer::timeout);
+        QTRY_VERIFY_WITH_TIMEOUT(evaluations.count() > AlertPolicy::kBatchDelayMs / 1000 + 1,
+                                 kNotifyTimeoutMs);
+        applyStatus(statusWithDead("new"));
+        m_status.clock().setReplayTime(std::nullopt);
+        QTRY_COMPARE_WITH_TIMEOUT(m_service.notifications.size(), 1, kNotifyTimeoutMs);
+        QCOMPARE(m_service.notifications.first().body, QStringLiteral("Node new is down"));
+    }
+
     void persistsMutesPerCluster() {
         startSession();
         m_alerts->setMuted(QStringLiteral("dead db-3"), /*muted=*/true);

@@ -1,0 +1,240 @@
+#include "gui/app/controllers/recording_controller.h"
+
+#include <QDropEvent>
+#include <QFileInfo>
+#include <QLabel>
+#include <QMainWindow>
+#include <QMenu>
+#include <QMessageBox>
+#include <QMimeData>
+#include <QStatusBar>
+
+#include "engine/recording/store/history_folder.h"
+#include "gui/app/window/cluster_title.h"
+#include "gui/app/window/window_menus.h"
+#include "gui/bridge/session_bridge.h"
+#include "gui/bridge/settings_mapping.h"
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
+#include "gui/pages/frame/status_line.h"
+#include "gui/pages/history/history_dialogs.h"
+#include "gui/widgets/confirm_dialog.h"
+#include "gui/widgets/file_dialogs.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr QLatin1String kRecordingSuffix(".swimscope");
+constexpr int kMaxHistoryNameWidth = 280;
+
+QStringList recordingFileFilters() {
+    return {RecordingController::tr("Swimscope recordings (*.swimscope)"),
+            RecordingController::tr("All files (*)")};
+}
+
+/// Returns the path of the single recording in `data`, or an empty string.
+QString droppedRecording(const QMimeData& data) {
+    const QString path = data.urls().size() == 1 ? data.urls().first().toLocalFile() : QString();
+    return path.endsWith(kRecordingSuffix) ? path : QString();
+}
+
+/// Shows `message` as plain text, because it can quote the contents of a file.
+void showRecordingError(QWidget& parent, const QString& title, const QString& message) {
+    QMessageBox box(QMessageBox::Warning, title, message, QMessageBox::Ok, &parent);
+    box.setTextFormat(Qt::PlainText);
+    box.exec();
+}
+
+}  // namespace
+
+RecordingController::RecordingController(SessionBridge& bridge, const WindowMenus& menus,
+                                         StatusLine& status, const ClusterTitle& title,
+                                         bool persistent, QMainWindow& window)
+    : QObject(&window),
+      m_bridge(bridge),
+      m_menus(menus),
+      m_status(status),
+      m_title(title),
+      m_persistent(persistent),
+      m_window(window),
+      m_statusItem(
+          makeLabel(&window, QStringLiteral("statusRecording"), FontRole::Small, "secondary")) {
+    if (persistent) {
+        bridge.recorder().setPreferences(HistoryPreferences::load());
+    }
+    m_statusItem->setContentsMargins(0, 0, 12, 0);
+    window.statusBar()->addPermanentWidget(m_statusItem);
+    window.setAcceptDrops(true);
+    window.installEventFilter(this);
+    connect(menus.openRecording, &QAction::triggered, this, [this] {
+        const QString path =
+            chooseFileToOpen(m_window, tr("Open recording"), recordingFileFilters());
+        if (!path.isEmpty()) {
+            openRecording(path);
+        }
+    });
+    connect(menus.histories, &QMenu::aboutToShow, this, &RecordingController::fillHistoriesMenu);
+    connect(menus.exportRecording, &QAction::triggered, this,
+            &RecordingController::exportRecording);
+    connect(menus.historySettings, &QAction::triggered, this, &RecordingController::editSettings);
+    connect(&bridge.recorder(), &RecordingBridge::stateChanged, this,
+            &RecordingController::refreshStatusItem);
+    onLanguageChange(*m_statusItem, [this] { refreshStatusItem(); });
+}
+
+bool RecordingController::eventFilter(QObject*, QEvent* event) {
+    if (event->type() != QEvent::DragEnter && event->type() != QEvent::Drop) {
+        return false;
+    }
+    auto& drop = static_cast<QDropEvent&>(*event);
+    const QString path = droppedRecording(*drop.mimeData());
+    if (path.isEmpty()) {
+        return false;
+    }
+    // A move would make the source delete the file.
+    drop.setDropAction(Qt::CopyAction);
+    drop.accept();
+    if (event->type() == QEvent::Drop) {
+        // A dialog must not block the source of the drag.
+        QTimer::singleShot(0, this, [this, path] { openRecording(path); });
+    }
+    return true;
+}
+
+void RecordingController::openRecording(const QString& path) {
+    QString error = checkRecordingFile(path);
+    if (error.isEmpty() && m_bridge.isRunning() && !m_bridge.status().hasLab() &&
+        !ConfirmDialog::confirm({tr("Open recording"),
+                                 tr("Disconnect from %1?").arg(m_title.name()),
+                                 tr("Swimscope stops monitoring and recording the cluster while it "
+                                    "shows a recording."),
+                                 tr("Disconnect"),
+                                 {}},
+                                &m_window)) {
+        return;
+    }
+    ConnectionSettings settings;
+    settings.recordingFile = path;
+    error = error.isEmpty() ? m_bridge.start(settings) : error;
+    if (!error.isEmpty()) {
+        showOpenError(m_window, error);
+    }
+}
+
+void RecordingController::showOpenError(QWidget& window, const QString& error) {
+    showRecordingError(window, tr("Cannot open recording"), error);
+}
+
+void RecordingController::fillHistoriesMenu() {
+    QMenu& menu = *m_menus.histories;
+    menu.clear();
+    for (const recording::StoredHistory& history : m_bridge.recorder().listHistories()) {
+        if (!history.info.extent) {
+            continue;
+        }
+        const QString name =
+            elideMiddle(TextFormat::escapeForDisplay(history.info.clusterName).simplified(),
+                        menu.font(), scaled(kMaxHistoryNameWidth))
+                .replace(QLatin1Char('&'), QLatin1String("&&"));
+        const QString text =
+            tr("%1 (until %2, %3)", "cluster, time, size")
+                .arg(name.isEmpty() ? tr("Cluster") : name,
+                     TextFormat::dayAndTime(toEpochTime(history.info.extent->until)),
+                     TextFormat::byteSize(static_cast<qint64>(history.info.sizeBytes)));
+        menu.addAction(text, this, [this, path = QFile::decodeName(history.path.c_str())] {
+            openRecording(path);
+        });
+    }
+    if (menu.isEmpty()) {
+        setDisabledReason(*menu.addAction(tr("No saved history")),
+                          tr("The history of a cluster is saved while Swimscope is connected"));
+    }
+}
+
+void RecordingController::exportRecording() {
+    ExportRecordingDialog dialog(m_bridge.history().info(), m_bridge.history().range(), &m_window);
+    const QString title = dialog.windowTitle();
+    const QString path =
+        dialog.exec() == QDialog::Accepted
+            ? chooseFileToSave(m_window, title, datedFileName({m_title.name()}) + kRecordingSuffix,
+                               recordingFileFilters())
+            : QString();
+    if (path.isEmpty()) {
+        return;
+    }
+    HistoryBridge& source = m_bridge.historyBridge();
+    if (QFileInfo::exists(path) &&
+        QFileInfo(path) == QFileInfo(QFile::decodeName(source.location().c_str()))) {
+        return showRecordingError(m_window, title,
+                                  tr("Cannot export to %1: the file is currently open").arg(path));
+    }
+    m_status.setProgress(tr("Exporting to %1…").arg(path));
+    source.read(
+        [range = dialog.range(), file = QFile::encodeName(path).toStdString()](
+            recording::StoreReader& store) { return store.exportRange(range, file); },
+        this,
+        [this, path](const base::Status& exported) {
+            if (exported) {
+                return m_status.showTemporaryMessage(tr("Recording exported to %1").arg(path));
+            }
+            m_status.setProgress({});
+            showRecordingError(m_window, tr("Export failed"),
+                               translatePhrase(exported.error().phrase()));
+        });
+}
+
+void RecordingController::editSettings() {
+    RecordingBridge& recorder = m_bridge.recorder();
+    HistorySettingsDialog dialog(recorder.preferences(), &m_window);
+    showStorage(dialog);
+    connect(&recorder, &RecordingBridge::stateChanged, &dialog, [&] { showStorage(dialog); });
+    connect(&dialog, &HistorySettingsDialog::clearRequested, &dialog, [&] {
+        const QString error = recorder.clearHistory();
+        showStorage(dialog);
+        if (!error.isEmpty()) {
+            showRecordingError(dialog, tr("Cannot clear history"), error);
+        }
+    });
+    if (dialog.exec() == QDialog::Accepted) {
+        recorder.setPreferences(dialog.preferences());
+        if (m_persistent) {
+            recorder.preferences().save();
+        }
+    }
+}
+
+void RecordingController::showStorage(HistorySettingsDialog& dialog) const {
+    const std::vector<recording::StoredHistory> histories = m_bridge.recorder().listHistories();
+    qint64 bytes = 0;
+    for (const recording::StoredHistory& history : histories) {
+        bytes += static_cast<qint64>(history.info.sizeBytes);
+    }
+    dialog.setStorage(m_bridge.recorder().folder(), static_cast<int>(histories.size()), bytes);
+}
+
+void RecordingController::refreshStatusItem() {
+    const RecordingBridge& recorder = m_bridge.recorder();
+    const recording::RecordingState& state = recorder.state();
+    const QString reason =
+        !state.error.empty()         ? translatePhrase(state.error)
+        : m_bridge.status().hasLab() ? tr("The history of a demo cluster stays in memory.")
+        : !recorder.preferences().isEnabled || recorder.folder().isEmpty()
+            ? tr("Saving is switched off. The history of this session stays in memory.")
+            : tr("The history is saved once a node has responded.");
+    m_statusItem->setText(
+        state.isPersistent
+            ? tr("Recording, %1").arg(TextFormat::byteSize(static_cast<qint64>(state.sizeBytes)))
+            : tr("History not saved"));
+    m_statusItem->setToolTip(TextFormat::toolTip(
+        state.isPersistent ? QFile::decodeName(state.location.c_str()) : reason));
+    m_statusItem->setAccessibleName(m_statusItem->text());
+    setStyleProperty(*m_statusItem, "tone",
+                     state.error.empty() ? QStringLiteral("secondary") : QStringLiteral("warning"));
+    m_statusItem->setVisible(recorder.isRecording() && !state.location.empty());
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_recording_controller.cpp"

@@ -1,0 +1,51 @@
+#pragma once
+
+#include <QObject>
+#include <QString>
+
+class QLabel;
+class QMainWindow;
+class QWidget;
+
+namespace swimscope::gui {
+
+class ClusterTitle;
+class HistorySettingsDialog;
+class SessionBridge;
+class StatusLine;
+class WindowMenus;
+
+/// Opens and exports recordings, edits the history settings, and shows in the status bar whether
+/// the session is recorded.
+class RecordingController final : public QObject {
+    Q_OBJECT
+
+public:
+    /// If `persistent` is false, the history preferences are neither loaded nor saved.
+    RecordingController(SessionBridge& bridge, const WindowMenus& menus, StatusLine& status,
+                        const ClusterTitle& title, bool persistent, QMainWindow& window);
+
+    /// Shows why a recording cannot be opened in a modal dialog.
+    static void showOpenError(QWidget& window, const QString& error);
+    /// Opens the recording that is dropped on the window.
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    /// Opens a recording or shows the error. Ending a running session requires confirmation.
+    void openRecording(const QString& path);
+    void fillHistoriesMenu();
+    void exportRecording();
+    void editSettings();
+    void showStorage(HistorySettingsDialog& dialog) const;
+    void refreshStatusItem();
+
+    SessionBridge& m_bridge;
+    const WindowMenus& m_menus;
+    StatusLine& m_status;
+    const ClusterTitle& m_title;
+    const bool m_persistent;
+    QMainWindow& m_window;
+    QLabel* m_statusItem;
+};
+
+}  // namespace swimscope::gui

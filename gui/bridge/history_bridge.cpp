@@ -1,0 +1,250 @@
+#include "gui/bridge/history_bridge.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "gui/models/common/engine_text.h"
+#include "gui/models/status/findings_model.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+using recording::StoreReader;
+using recording::TimeRange;
+using recording::WallTime;
+
+constexpr auto kHistoryRefreshInterval = std::chrono::seconds(2);
+/// A summary is reloaded when its range has grown by this fraction, which is less than a pixel.
+constexpr int kVisibleGrowthDivisor = 2000;
+/// Limits on the search for the instant at which a finding was first reported.
+constexpr auto kMaxDetectionDelay = std::chrono::minutes(15);
+constexpr std::size_t kMaxSearchedEvents = 10'000;
+
+/// Returns true if a summary of `loaded` no longer represents `wanted`.
+bool isOutdated(TimeRange loaded, TimeRange wanted, WallTime lastChange) {
+    const auto shift = std::max(std::chrono::abs(wanted.from - loaded.from),
+                                std::chrono::abs(wanted.until - loaded.until));
+    return shift > wanted.length() / kVisibleGrowthDivisor ||
+           (loaded.until <= lastChange && loaded.until < wanted.until);
+}
+
+/// Returns the first instant after `since` at which the finding was reported, or else `since`.
+base::Result<WallTime> findDetectionTime(StoreReader& store, WallTime since, const QString& key) {
+    const auto events = store.readEvents(
+        {since - std::chrono::milliseconds(10), since + kMaxDetectionDelay}, kMaxSearchedEvents);
+    if (!events) {
+        return base::Error{events.error()};
+    }
+    recording::Replayer replayer(store);
+    for (const recording::SummaryEvent& event : *events) {
+        if (event.kind == diagnosis::Change::Kind::FindingBegan && replayer.seek(event.at) &&
+            replayer.status() &&
+            std::ranges::count(replayer.status()->findings, key, findingKey) > 0) {
+            return event.at;
+        }
+    }
+    return since;
+}
+
+}  // namespace
+
+base::Status HistoryBridge::Source::open() {
+    if (!store) {
+        auto opened = StoreReader::open(location);
+        if (!opened) {
+            return base::Error{opened.error()};
+        }
+        store = *std::move(opened);
+    }
+    return {};
+}
+
+HistoryBridge::HistoryBridge(HistoryModel& model, QObject* parent)
+    : QObject(parent), m_model(model), m_source(std::make_shared<Source>()) {
+    m_timer.setInterval(kHistoryRefreshInterval);
+    connect(&m_timer, &QTimer::timeout, this, &HistoryBridge::refresh);
+    connect(&model, &HistoryModel::selectionChanged, this, &HistoryBridge::loadSummary);
+    connect(&model, &HistoryModel::cursorChanged, this, &HistoryBridge::replay);
+    connect(&model, &HistoryModel::findingRequested, this, &HistoryBridge::seekToFinding);
+}
+
+void HistoryBridge::open(const std::string& location) {
+    // The worker closes the previous database, because closing blocks on I/O.
+    m_worker.run(
+        [previous = std::exchange(m_source, std::shared_ptr<Source>(new Source{location}))] {},
+        [] {});
+    m_infoRequest = m_summaryRequest = m_replayRequest = m_stepRequest = {};
+    m_pendingSteps = 0;
+    m_canContinueReplay = false;
+    m_lastChange = {};
+    m_replayError = m_readError = {};
+    m_model.clear();
+    refresh();
+}
+
+const std::string& HistoryBridge::location() const {
+    return m_source->location;
+}
+
+void HistoryBridge::setGrowing(bool isGrowing) {
+    isGrowing ? m_timer.start() : m_timer.stop();
+}
+
+template <typename Job, typename Done>
+void HistoryBridge::submit(Request& request, void (HistoryBridge::*repeat)(), Job job, Done done) {
+    request.isRepeated = std::exchange(request.isRunning, true);
+    if (request.isRepeated) {
+        return;
+    }
+    read(std::move(job), this,
+         [this, &request, repeat, done, source = std::weak_ptr(m_source)](auto result) {
+             if (source.lock() != m_source) {
+                 return;
+             }
+             const bool isRepeated = std::exchange(request, {}).isRepeated;
+             done(std::move(result));
+             if (isRepeated) {
+                 (this->*repeat)();
+             }
+         });
+}
+
+void HistoryBridge::refresh() {
+    if (location().empty()) {
+        return;
+    }
+    using Loaded = base::Result<std::pair<recording::RecordingInfo, HistoryModel::SummaryRef>>;
+    const auto load = [outline = m_model.outline(),
+                       lastChange = m_lastChange](StoreReader& store) -> Loaded {
+        const auto info = store.readInfo();
+        if (!info) {
+            return base::Error{info.error()};
+        }
+        if (!info->extent || !isOutdated(outline->range, *info->extent, lastChange)) {
+            return std::pair(*info, outline);
+        }
+        auto loaded = store.readOutline(*info->extent);
+        if (!loaded) {
+            return base::Error{loaded.error()};
+        }
+        return std::pair(*info, std::make_shared<const recording::Summary>(*std::move(loaded)));
+    };
+    submit(m_infoRequest, &HistoryBridge::refresh, load, [this](Loaded loaded) {
+        if (!loaded) {
+            return reportError(loaded.error().phrase());
+        }
+        m_model.setInfo(std::move(loaded->first), std::move(loaded->second));
+        if (isOutdated(m_model.summary()->range, m_model.range(), m_lastChange)) {
+            loadSummary();
+        }
+    });
+}
+
+void HistoryBridge::loadSummary() {
+    if (!m_model.isAvailable()) {
+        return;
+    }
+    using Rtts = std::vector<recording::RttRollup>;
+    using Loaded = base::Result<std::pair<HistoryModel::SummaryRef, Rtts>>;
+    const std::string node = m_model.focusedNode();
+    // Selecting another node does not require a new summary.
+    const auto load = [summary = m_model.summary(), range = m_model.range(), node,
+                       lastChange = m_lastChange](StoreReader& store) mutable -> Loaded {
+        if (isOutdated(summary->range, range, lastChange)) {
+            auto loaded = store.readSummary(range);
+            if (!loaded) {
+                return base::Error{loaded.error()};
+            }
+            summary = std::make_shared<const recording::Summary>(*std::move(loaded));
+        }
+        auto rtts = node.empty() ? base::Result<Rtts>(Rtts()) : store.readNodeRtt(node, range);
+        return rtts ? Loaded(std::pair(summary, *std::move(rtts))) : base::Error{rtts.error()};
+    };
+    submit(m_summaryRequest, &HistoryBridge::loadSummary, load, [this, node](Loaded loaded) {
+        if (!loaded) {
+            return reportError(loaded.error().phrase());
+        }
+        m_model.setSummary(std::move(loaded->first),
+                           node == m_model.focusedNode() ? std::move(loaded->second) : Rtts());
+    });
+}
+
+void HistoryBridge::replay() {
+    if (!m_model.cursor()) {
+        m_canContinueReplay = false;
+        m_replayError = {};
+        return;
+    }
+    const auto seek = [source = m_source.get(), time = *m_model.cursor(),
+                       canContinue = m_canContinueReplay](StoreReader& store) {
+        if (!canContinue) {
+            source->replayer.emplace(store);
+        }
+        return source->replayer->seek(time);
+    };
+    submit(m_replayRequest, &HistoryBridge::replay, seek,
+           [this](const base::Result<recording::ReplayStep>& step) {
+               // The consumer may have gone live since the request.
+               if (!m_model.cursor() || (step && !step->isReset && !m_canContinueReplay)) {
+                   return;
+               }
+               m_canContinueReplay = static_cast<bool>(step);
+               m_replayError = step ? base::Phrase() : step.error().phrase();
+               const recording::ReplayStep empty{true, {}};
+               Q_EMIT replayed(step ? *step : empty);
+           });
+}
+
+void HistoryBridge::step(bool forward) {
+    m_pendingSteps += forward ? 1 : -1;
+    takeStep();
+}
+
+void HistoryBridge::takeStep() {
+    if (!m_model.isAvailable() || (m_pendingSteps > 0 && !m_model.cursor())) {
+        m_pendingSteps = 0;
+    }
+    if (m_pendingSteps == 0) {
+        return;
+    }
+    using Found = base::Result<std::optional<WallTime>>;
+    const int steps = m_pendingSteps;
+    const auto find = [steps, start = m_model.cursor().value_or(m_model.info().extent->until)](
+                          StoreReader& store) {
+        Found found = std::optional(start);
+        for (int i = 0; i < std::abs(steps) && found && *found; ++i) {
+            found = store.findAdjacentEvent(**found, steps > 0);
+        }
+        return found;
+    };
+    submit(m_stepRequest, &HistoryBridge::takeStep, find, [this, steps](const Found& found) {
+        m_pendingSteps -= steps;
+        if (!found) {
+            reportError(found.error().phrase());
+        } else if (*found || steps < 0) {
+            m_model.seek(found->value_or(WallTime{}));
+        } else {
+            m_model.goLive();
+        }
+    });
+}
+
+void HistoryBridge::seekToFinding(WallTime since, const QString& key) {
+    read([since, key](StoreReader& store) { return findDetectionTime(store, since, key); }, this,
+         [this, since, source = std::weak_ptr(m_source)](const base::Result<WallTime>& time) {
+             if (source.lock() == m_source) {
+                 m_model.seek(time ? *time : since);
+             }
+         });
+}
+
+void HistoryBridge::reportError(const base::Phrase& error) {
+    if (std::exchange(m_readError, error) != error) {
+        Q_EMIT failed(translatePhrase(error));
+    }
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_history_bridge.cpp"

@@ -1,0 +1,111 @@
+#pragma once
+
+#include <QObject>
+#include <QPointer>
+#include <QTimer>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "engine/recording/replayer.h"
+#include "engine/recording/store/store_reader.h"
+#include "gui/bridge/task_runner.h"
+#include "gui/models/history/history_model.h"
+
+namespace swimscope::gui {
+
+/// Connects a recording to a HistoryModel. It loads the summaries and replays to the cursor on a
+/// worker thread. At most one request of each kind is queued, and later ones are merged. GUI thread
+/// only.
+class HistoryBridge final : public QObject {
+    Q_OBJECT
+
+public:
+    explicit HistoryBridge(HistoryModel& model, QObject* parent = nullptr);
+
+    /// Switches to the database at `location`. An empty location clears the model.
+    void open(const std::string& location);
+    const std::string& location() const;
+    /// Calls refresh() periodically while `isGrowing` is true.
+    void setGrowing(bool isGrowing);
+    /// Loads what was recorded since the last call.
+    void refresh();
+    /// Makes refresh() reload the summaries until they include `time`. Otherwise they are reloaded
+    /// only when they have grown by a visible amount.
+    void noteChange(recording::WallTime time) { m_lastChange = time; }
+    /// Moves the cursor to the next or previous event. After the last event, it goes live.
+    void step(bool forward);
+    /// Returns why the instant at the cursor cannot be replayed, or an empty phrase.
+    const base::Phrase& replayError() const { return m_replayError; }
+
+    /// Runs `job` with the recording's reader on the worker thread, and passes its result to `done`
+    /// on the GUI thread unless `context` has been destroyed. `job` returns a base::Result or a
+    /// base::Status, and may create its own recording::Replayer. If the recording cannot be opened,
+    /// `done` receives that error.
+    template <typename Job, typename Done>
+    void read(Job job, QObject* context, Done done) {
+        using Result = std::invoke_result_t<Job&, recording::StoreReader&>;
+        const auto result = std::make_shared<std::optional<Result>>();
+        m_worker.run(
+            [source = m_source, job = std::move(job), result]() mutable {
+                const base::Status opened = source->open();
+                result->emplace(opened ? job(*source->store) : Result(base::Error{opened.error()}));
+            },
+            [guard = QPointer(context), done = std::move(done), result]() mutable {
+                if (guard) {
+                    done(std::move(**result));
+                }
+            });
+    }
+
+Q_SIGNALS:
+    /// Emitted with the events that lead to the cursor. After an error, `step` is an empty reset.
+    void replayed(const recording::ReplayStep& step);
+    /// Emitted when a summary cannot be read, unless the previous error was the same.
+    void failed(const QString& message);
+
+private:
+    /// One database. Only the worker thread uses the reader and the replayer.
+    struct Source {
+        base::Status open();
+
+        const std::string location;
+        std::unique_ptr<recording::StoreReader> store{};
+        std::optional<recording::Replayer> replayer{};
+    };
+    /// The state of one kind of request.
+    struct Request {
+        bool isRunning = false;
+        /// True if the request was made again while it was running.
+        bool isRepeated = false;
+    };
+
+    /// Like read(), but drops the result if the database has changed. If `request` is running
+    /// already, `repeat` is called after it instead.
+    template <typename Job, typename Done>
+    void submit(Request& request, void (HistoryBridge::*repeat)(), Job job, Done done);
+    void loadSummary();
+    void replay();
+    void takeStep();
+    void seekToFinding(recording::WallTime since, const QString& key);
+    void reportError(const base::Phrase& error);
+
+    HistoryModel& m_model;
+    std::shared_ptr<Source> m_source;
+    Request m_infoRequest;
+    Request m_summaryRequest;
+    Request m_replayRequest;
+    Request m_stepRequest;
+    /// Number of steps that remain to be taken. Negative values step backward.
+    int m_pendingSteps = 0;
+    /// True if the consumer has received all steps of the replayer since its last reset.
+    bool m_canContinueReplay = false;
+    recording::WallTime m_lastChange{};
+    base::Phrase m_replayError;
+    base::Phrase m_readError;
+    QTimer m_timer;
+    TaskRunner m_worker;
+};
+
+}  // namespace swimscope::gui

@@ -1,0 +1,103 @@
+#include "gui/pages/history/history_bar.h"
+
+#include <QAction>
+#include <QComboBox>
+#include <QLabel>
+#include <QPushButton>
+#include <QToolButton>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/history/history_model.h"
+#include "gui/pages/history/history_slider.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kHistoryBarHeight = 44;
+
+/// Makes `button` trigger `action` and follow its state. A button without an icon shows the text.
+QAbstractButton* bindToAction(QAbstractButton* button, QAction& action) {
+    const auto update = [button, &action] {
+        const QString keys = action.shortcut().toString(QKeySequence::NativeText);
+        setDisabledReason(*button, action.isEnabled() ? QString() : action.toolTip());
+        if (action.isEnabled() && !keys.isEmpty()) {
+            button->setToolTip(HistoryBar::tr("%1 (%2)").arg(action.iconText(), keys));
+        }
+        button->setAccessibleName(action.iconText());
+        button->icon().isNull() ? button->setText(action.iconText())
+                                : button->setIcon(action.icon());
+    };
+    QObject::connect(&action, &QAction::changed, button, update);
+    QObject::connect(button, &QAbstractButton::clicked, &action, &QAction::trigger);
+    update();
+    return button;
+}
+
+}  // namespace
+
+HistoryBar::HistoryBar(HistoryModel& history, const HistoryActions& actions, QWidget* parent)
+    : QFrame(parent), m_history(history) {
+    setObjectName(QStringLiteral("historyBar"));
+    setProperty("panel", QStringLiteral("chrome"));
+    setScaledHeight(*this, kHistoryBarHeight);
+    const auto iconButton = [this](const char* name, QAction* action) {
+        return bindToAction(makeIconButton(this, QLatin1String(name), QStringLiteral("run")),
+                            *action);
+    };
+    const auto textButton = [this](const char* name, const char* kind, QAction* action) {
+        return bindToAction(makeButton(this, QLatin1String(name), kind), *action);
+    };
+    m_time = makeLabel(this, QStringLiteral("historyTime"), FontRole::Heading);
+    m_speed = makeWidget<QComboBox>(this, QStringLiteral("historySpeed"));
+    for (const int speed : {1, 2, 5, 10, 60, 300}) {
+        m_speed->addItem(tr("%1×").arg(speed), speed);
+    }
+    auto* slider = new HistorySlider(history, this);
+    makeRowLayout(this,
+                  {iconButton("historyPrevious", actions.previousEvent),
+                   iconButton("historyPlay", actions.play),
+                   iconButton("historyNext", actions.nextEvent),
+                   m_speed,
+                   Spacing{6},
+                   m_time,
+                   {slider, 1},
+                   textButton("historyCompare", nullptr, actions.compare),
+                   textButton("historyGoLive", "primary", actions.goLive)},
+                  {.margins = {12, 1, 12, 0}, .spacing = 6});
+    connect(slider, &HistorySlider::playRequested, actions.play, &QAction::trigger);
+    connect(slider, &HistorySlider::stepRequested, this, [actions](bool forward) {
+        (forward ? actions.nextEvent : actions.previousEvent)->trigger();
+    });
+    connect(actions.compare, &QAction::triggered, this, &HistoryBar::compareRequested);
+    connect(m_speed, &QComboBox::currentIndexChanged, this,
+            [this] { Q_EMIT speedSelected(m_speed->currentData().toInt()); });
+    connect(&history, &HistoryModel::cursorChanged, this, &HistoryBar::updateTime);
+    connect(&history, &HistoryModel::infoChanged, this, &HistoryBar::updateTime);
+    onLanguageChange(*this, [this] { retranslate(); });
+}
+
+void HistoryBar::updateTime() {
+    const std::optional<recording::TimeRange>& extent = m_history.info().extent;
+    const qint64 end = extent ? toEpochTime(extent->until) : 0;
+    const QString endText = extent ? TextFormat::dayAndTime(end) : QString();
+    m_time->setText(m_history.cursor() ? TextFormat::dayAndTime(toEpochTime(*m_history.cursor()))
+                    : m_history.source() == HistoryModel::Source::RunningSession ? tr("Live")
+                                                                                 : endText);
+    m_time->setAccessibleName(tr("Displayed time: %1").arg(m_time->text()));
+    // The label never shrinks, so that the slider stays in place during a drag.
+    const int needed = m_time->fontMetrics().horizontalAdvance(endText + QLatin1Char('0'));
+    m_time->setMinimumWidth(std::max({m_time->minimumWidth(), needed, m_time->sizeHint().width()}));
+}
+
+void HistoryBar::retranslate() {
+    setAccessibleName(tr("Time bar"));
+    m_speed->setAccessibleName(tr("Playback speed"));
+    m_speed->setToolTip(m_speed->accessibleName());
+    updateTime();
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_history_bar.cpp"

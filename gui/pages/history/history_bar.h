@@ -1,0 +1,44 @@
+#pragma once
+
+#include <QFrame>
+
+class QAction;
+class QComboBox;
+class QLabel;
+
+namespace swimscope::gui {
+
+class HistoryModel;
+
+/// The actions that the time bar shares with the menu. They must outlive the bar.
+struct HistoryActions {
+    QAction* previousEvent = nullptr;
+    QAction* play = nullptr;
+    QAction* nextEvent = nullptr;
+    QAction* compare = nullptr;
+    QAction* goLive = nullptr;
+};
+
+/// The time bar below the pages: playback controls, the time at the cursor and a HistorySlider.
+class HistoryBar final : public QFrame {
+    Q_OBJECT
+
+public:
+    HistoryBar(HistoryModel& history, const HistoryActions& actions, QWidget* parent = nullptr);
+
+Q_SIGNALS:
+    /// Emitted with the number of recorded seconds per real second.
+    void speedSelected(int speed);
+    /// Emitted by the Compare button and its menu item.
+    void compareRequested();
+
+private:
+    void updateTime();
+    void retranslate();
+
+    HistoryModel& m_history;
+    QLabel* m_time;
+    QComboBox* m_speed;
+};
+
+}  // namespace swimscope::gui

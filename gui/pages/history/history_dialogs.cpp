@@ -1,0 +1,190 @@
+#include "gui/pages/history/history_dialogs.h"
+
+#include <QCheckBox>
+#include <QDateTimeEdit>
+#include <QFormLayout>
+#include <QLabel>
+#include <QPushButton>
+#include <QSpinBox>
+#include <algorithm>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/history/history_model.h"
+#include "gui/widgets/confirm_dialog.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kHistoryDialogWidth = 460;
+
+QLabel* makeHistoryNote(QDialog& dialog, const char* name, const QString& text,
+                        const char* tone = "secondary") {
+    QLabel* note = makeParagraph(&dialog, QLatin1String(name), FontRole::Body, tone);
+    note->setText(text);
+    return note;
+}
+
+QPushButton* makeHistoryButton(QDialog& dialog, const char* name, const QString& text,
+                               const char* kind = nullptr) {
+    QPushButton* button = makeButton(&dialog, QLatin1String(name), kind);
+    button->setText(text);
+    return button;
+}
+
+QFormLayout* makeHistoryForm(std::initializer_list<std::pair<QString, QWidget*>> rows) {
+    auto* form = new QFormLayout;
+    form->setHorizontalSpacing(12);
+    form->setVerticalSpacing(8);
+    form->setFieldGrowthPolicy(QFormLayout::ExpandingFieldsGrow);
+    for (const auto& [label, field] : rows) {
+        form->addRow(label, field);
+        field->setAccessibleName(label);
+    }
+    return form;
+}
+
+/// Lays out `content` above a row with `extra`, Cancel and the default button, which it returns.
+QPushButton* layOutHistoryDialog(QDialog& dialog, const QString& title,
+                                 std::initializer_list<LayoutItem> content, QPushButton* extra,
+                                 const QString& acceptText) {
+    dialog.setWindowTitle(title);
+    dialog.setAccessibleName(title);
+    QPushButton* cancel =
+        makeHistoryButton(dialog, "historyCancel", HistorySettingsDialog::tr("Cancel"));
+    QPushButton* accept = makeHistoryButton(dialog, "historyAccept", acceptText, "primary");
+    accept->setDefault(true);
+    QObject::connect(cancel, &QPushButton::clicked, &dialog, &QDialog::reject);
+    QObject::connect(accept, &QPushButton::clicked, &dialog, &QDialog::accept);
+    QVBoxLayout* column =
+        makeColumnLayout(&dialog, content, {.margins = {20, 16, 20, 16}, .spacing = 12});
+    column->addLayout(makeRowLayout(nullptr, {extra, Stretch{}, cancel, accept}, {.spacing = 8}));
+    column->addStrut(scaled(kHistoryDialogWidth));
+    column->setSizeConstraint(QLayout::SetFixedSize);
+    setTabOrderFromLayout(dialog);
+    return accept;
+}
+
+}  // namespace
+
+HistorySettingsDialog::HistorySettingsDialog(const HistoryPreferences& preferences, QWidget* parent)
+    : QDialog(parent) {
+    setObjectName(QStringLiteral("historySettingsDialog"));
+    const auto makeCheckBox = [this](const char* name, const QString& text, bool isChecked) {
+        auto* box = makeWidget<QCheckBox>(this, QLatin1String(name));
+        box->setText(text);
+        box->setChecked(isChecked);
+        return box;
+    };
+    const auto makeLimit = [this](const char* name, int minimum, int maximum, int value) {
+        auto* box = makeWidget<QSpinBox>(this, QLatin1String(name));
+        box->setRange(minimum, maximum);
+        box->setValue(value);
+        box->setMinimumWidth(scaled(100));
+        box->setEnabled(m_enabled->isChecked());
+        connect(m_enabled, &QCheckBox::toggled, box, &QWidget::setEnabled);
+        return box;
+    };
+    m_enabled = makeCheckBox("historyEnabled", tr("Save the history of each cluster"),
+                             preferences.isEnabled);
+    m_days = makeLimit("historyDays", 1, HistoryPreferences::kMaxDays, preferences.days);
+    m_megabytes = makeLimit("historyMegabytes", HistoryPreferences::kMinMegabytes,
+                            HistoryPreferences::kMaxMegabytes, preferences.megabytes);
+    m_payloads =
+        makeCheckBox("historyPayloads", tr("Store message payloads"), preferences.includePayloads);
+    m_size = makeLabel(this, QStringLiteral("historySize"));
+    m_location = makeHistoryNote(*this, "historyLocation", {});
+    m_location->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    QPushButton* clear = makeHistoryButton(*this, "historyClear", tr("Clear history…"));
+    connect(clear, &QPushButton::clicked, this, &HistorySettingsDialog::confirmClear);
+    layOutHistoryDialog(
+        *this, tr("History settings"),
+        {m_enabled,
+         makeHistoryForm({{tr("Maximum age (days)"), m_days},
+                          {tr("Maximum size per cluster (MB)"), m_megabytes}}),
+         m_payloads,
+         makeHistoryNote(*this, "historyNote",
+                         tr("The history contains node names, addresses and tags, but never "
+                            "encryption keys. Data beyond either limit is deleted, oldest first. "
+                            "If saving is off, a session's history stays in memory until Swimscope "
+                            "quits or connects again.")),
+         makeHairline(this), makeColumnLayout(nullptr, {m_size, m_location}, {.spacing = 4})},
+        clear, tr("Save"));
+}
+
+HistoryPreferences HistorySettingsDialog::preferences() const {
+    return {m_enabled->isChecked(), m_days->value(), m_megabytes->value(), m_payloads->isChecked()};
+}
+
+void HistorySettingsDialog::setStorage(const QString& folder, int clusters, qint64 bytes) {
+    m_size->setText(clusters == 0 ? tr("No history is saved.")
+                                  : tr("The history of %n cluster(s) takes %1.", nullptr, clusters)
+                                        .arg(TextFormat::byteSize(bytes)));
+    setTextOrHide(*m_location, folder.isEmpty() ? QString() : tr("Location: %1").arg(folder));
+}
+
+void HistorySettingsDialog::confirmClear() {
+    if (ConfirmDialog::confirm({tr("Clear history"),
+                                tr("Delete the history of all clusters?"),
+                                tr("This cannot be undone. Exported recordings are not affected."),
+                                tr("Delete history"),
+                                {}},
+                               this)) {
+        Q_EMIT clearRequested();
+    }
+}
+
+ExportRecordingDialog::ExportRecordingDialog(const recording::RecordingInfo& info,
+                                             recording::TimeRange initial, QWidget* parent)
+    : QDialog(parent), m_extent(*info.extent) {
+    setObjectName(QStringLiteral("exportRecordingDialog"));
+    m_from = makeWidget<QDateTimeEdit>(this, QStringLiteral("exportFrom"));
+    m_until = makeWidget<QDateTimeEdit>(this, QStringLiteral("exportUntil"));
+    QPushButton* all = makeHistoryButton(*this, "exportAll", tr("Select all"));
+    connect(all, &QPushButton::clicked, this, [this] { setRange(m_extent); });
+    QPushButton* accept = layOutHistoryDialog(
+        *this, tr("Export recording"),
+        {makeHistoryForm({{tr("From"), m_from}, {tr("To"), m_until}}),
+         makeHistoryNote(*this, "exportExtent",
+                         tr("The history covers %1 to %2. The file can extend up to 10 minutes "
+                            "beyond the selected range.")
+                             .arg(TextFormat::dayAndTime(toEpochTime(m_extent.from)),
+                                  TextFormat::dayAndTime(toEpochTime(m_extent.until)))),
+         makeHistoryNote(
+             *this, "exportContents",
+             tr("The file contains the names, addresses, tags and metadata of the "
+                "nodes, their member lists, and the RTTs, events and findings. It never "
+                "contains encryption keys."),
+             nullptr),
+         info.hasPayloads ? makeHistoryNote(*this, "exportPayloads",
+                                            tr("The file can contain message payloads."), "warning")
+                          : makeHistoryNote(*this, "exportPayloads",
+                                            tr("The file contains no message payloads."), nullptr)},
+        all, tr("Export…"));
+    for (QDateTimeEdit* edit : {m_from, m_until}) {
+        edit->setDisplayFormat(QStringLiteral("yyyy-MM-dd HH:mm:ss"));
+        connect(edit, &QDateTimeEdit::dateTimeChanged, this, [this, accept] {
+            const recording::TimeRange selected = range();
+            setDisabledReason(*accept, selected.from > selected.until
+                                           ? tr("Select a time range within the history")
+                                           : QString());
+        });
+    }
+    setRange({std::max(initial.from, m_extent.from), std::min(initial.until, m_extent.until)});
+}
+
+void ExportRecordingDialog::setRange(recording::TimeRange range) {
+    m_from->setDateTime(QDateTime::fromSecsSinceEpoch(toEpochTime(range.from) / 1000));
+    m_until->setDateTime(QDateTime::fromSecsSinceEpoch(toEpochTime(range.until) / 1000));
+}
+
+recording::TimeRange ExportRecordingDialog::range() const {
+    // The range includes the whole last second.
+    return {std::max(fromEpochTime(m_from->dateTime().toMSecsSinceEpoch()), m_extent.from),
+            std::min(fromEpochTime(m_until->dateTime().toMSecsSinceEpoch() + 999), m_extent.until)};
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_history_dialogs.cpp"

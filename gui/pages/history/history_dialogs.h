@@ -1,0 +1,59 @@
+#pragma once
+
+#include <QDialog>
+
+#include "engine/recording/summary.h"
+#include "gui/models/history/history_preferences.h"
+
+class QCheckBox;
+class QDateTimeEdit;
+class QLabel;
+class QSpinBox;
+
+namespace swimscope::gui {
+
+/// Edits the history preferences, and shows where the history is stored.
+class HistorySettingsDialog final : public QDialog {
+    Q_OBJECT
+
+public:
+    explicit HistorySettingsDialog(const HistoryPreferences& preferences,
+                                   QWidget* parent = nullptr);
+    HistoryPreferences preferences() const;
+    /// Shows the history folder and the total size of its `clusters` databases.
+    void setStorage(const QString& folder, int clusters, qint64 bytes);
+
+Q_SIGNALS:
+    /// Emitted after the user has confirmed the deletion.
+    void clearRequested();
+
+private:
+    void confirmClear();
+
+    QCheckBox* m_enabled;
+    QSpinBox* m_days;
+    QSpinBox* m_megabytes;
+    QCheckBox* m_payloads;
+    QLabel* m_location;
+    QLabel* m_size;
+};
+
+/// Asks for the time range of an exported recording, and describes what the file contains.
+class ExportRecordingDialog final : public QDialog {
+    Q_OBJECT
+
+public:
+    /// `info` must have an extent. `initial` is clamped to that extent.
+    ExportRecordingDialog(const recording::RecordingInfo& info, recording::TimeRange initial,
+                          QWidget* parent = nullptr);
+    recording::TimeRange range() const;
+
+private:
+    void setRange(recording::TimeRange range);
+
+    const recording::TimeRange m_extent;
+    QDateTimeEdit* m_from;
+    QDateTimeEdit* m_until;
+};
+
+}  // namespace swimscope::gui

@@ -1,0 +1,292 @@
+#include <QDir>
+#include <QDropEvent>
+#include <QLabel>
+#include <QListView>
+#include <QMimeData>
+#include <QPushButton>
+#include <QSpinBox>
+
+#include "gui/app/platform/command_line.h"
+#include "gui/pages/frame/session_pages.h"
+#include "gui/pages/frame/side_bar.h"
+#include "gui/pages/history/history_dialogs.h"
+#include "gui/pages/nodes/node_table_view.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/window_fixture.h"
+
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+#define WAIT_FOR_HISTORY(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, kTimeoutMs)
+
+/// Records real sessions, and replays them in the main window.
+class HistoryEndToEndTest : public QObject {
+    Q_OBJECT
+
+    using WallTime = swimscope::recording::WallTime;
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+    std::unique_ptr<WindowFixture> m_fixture;
+    /// Runs the cluster that observeCluster() connects to.
+    std::unique_ptr<SessionBridge> m_cluster;
+    /// A recorded instant at which all nodes were alive.
+    WallTime m_healthy;
+    QString m_killed;
+
+    SessionBridge& bridge() const { return *m_fixture->bridge; }
+    HistoryModel& history() const { return bridge().history(); }
+    int deadCount() const { return bridge().nodes().countByState(MemberState::Dead); }
+    bool isRecorded(WallTime time) const {
+        return history().isAvailable() && history().info().extent->until >= time;
+    }
+    WallTime now() const { return fromEpochTime(bridge().status().clock().liveTime()); }
+    bool hasActiveFinding(const QString& key) const {
+        const int row = bridge().findings().findRow(key);
+        return row >= 0 && row < bridge().findings().activeCount();
+    }
+
+    void recordHealthyDemo() {
+        QCOMPARE(m_fixture->startDemo(3), QString());
+        WAIT_FOR_HISTORY(m_fixture->aliveCount() == 4);
+        m_healthy = now();
+        m_killed = m_fixture->peer();
+        WAIT_FOR_HISTORY(isRecorded(m_healthy));
+    }
+    void recordIncident() {
+        recordHealthyDemo();
+        bridge().setLabNodeRunning(m_killed, /*running=*/false);
+        WAIT_FOR_HISTORY(deadCount() == 1 && bridge().findings().activeCount() > 0);
+        const WallTime detected = now();
+        WAIT_FOR_HISTORY(isRecorded(detected));
+    }
+    void seek(WallTime time) {
+        QSignalSpy moved(&bridge(), &SessionBridge::timeChanged);
+        history().seek(time);
+        QVERIFY(moved.wait(kTimeoutMs));
+    }
+    void observeCluster() {
+        if (!m_cluster) {
+            m_cluster = std::make_unique<SessionBridge>();
+            ConnectionSettings demo;
+            demo.bind = anyPort();
+            demo.labNodes = 2;
+            QCOMPARE(m_cluster->start(demo), QString());
+            WAIT_FOR_HISTORY(m_cluster->nodes().countByState(MemberState::Alive) == 3 &&
+                             m_cluster->status().isMember());
+        }
+        ConnectionSettings settings;
+        settings.mode = AccessMode::ObserveTcp;
+        settings.seeds = QStringList{m_cluster->status().address()};
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        WAIT_FOR_HISTORY(bridge().recorder().state().isPersistent && history().isAvailable());
+    }
+    void disconnectAndWait() {
+        QSignalSpy stopped(&bridge(), &SessionBridge::stopped);
+        m_fixture->action("actionDisconnect").trigger();
+        QVERIFY(stopped.wait(kTimeoutMs));
+    }
+
+private Q_SLOTS:
+    void init() {
+        m_folder = std::make_unique<QTemporaryDir>();
+        m_fixture = std::make_unique<WindowFixture>();
+        bridge().recorder().setFolder(m_folder->path());
+    }
+    void cleanup() {
+        m_fixture.reset();
+        m_cluster.reset();
+    }
+
+    void replaysThePastAndReturnsToLive() {
+        recordIncident();
+        m_fixture->window->showView(SideBar::Nodes);
+        m_fixture->window->selectNode(m_killed);
+        const int eventCount = bridge().events().totalCount();
+
+        seek(m_healthy);
+        QCOMPARE(deadCount(), 0);
+        QCOMPARE(bridge().nodes().record(m_killed)->state(), MemberState::Alive);
+        QCOMPARE(bridge().status().clock().now(), toEpochTime(m_healthy));
+        QVERIFY(bridge().events().totalCount() < eventCount);
+        QCOMPARE(m_fixture->find<NodeTableView>("nodeTable").selectedNode(), m_killed);
+        QCOMPARE(m_fixture->find<SessionPages>("sessionPages").currentIndex(), int{SideBar::Nodes});
+        QVERIFY(m_fixture->find<QWidget>("replayBanner").isVisible());
+        QCOMPARE(m_fixture->find<QLabel>("replayLive").text(), QStringLiteral("Now: 1 dead"));
+        QVERIFY(m_fixture->window->windowTitle().startsWith("Replay"));
+
+        const WallTime later = now();
+        WAIT_FOR_HISTORY(isRecorded(later));
+        QCOMPARE(deadCount(), 0);
+        m_fixture->find<QPushButton>("historyGoLive").click();
+        QCOMPARE(deadCount(), 1);
+        QVERIFY(bridge().events().totalCount() >= eventCount);
+        QVERIFY(!m_fixture->find<QWidget>("replayBanner").isVisible());
+        QVERIFY2(QDir(m_folder->path()).isEmpty(), "A demo must be recorded in memory");
+
+        const QString key = bridge().findings().keyAt(0);
+        m_fixture->window->showView(SideBar::Findings);
+        QSignalSpy moved(&bridge(), &SessionBridge::timeChanged);
+        m_fixture->find<QPushButton>("findingStart").click();
+        QVERIFY(moved.wait(kTimeoutMs));
+        QVERIFY(hasActiveFinding(key));
+        m_fixture->action("actionPreviousEvent").trigger();
+        QVERIFY(moved.wait(kTimeoutMs));
+        QVERIFY(!hasActiveFinding(key));
+        m_fixture->action("actionNextEvent").trigger();
+        QVERIFY(moved.wait(kTimeoutMs));
+        QVERIFY(hasActiveFinding(key));
+    }
+
+    void mergesSeeksDuringDrag() {
+        recordHealthyDemo();
+        const QSignalSpy moved(&bridge(), &SessionBridge::timeChanged);
+        for (int offset = 100; offset >= 0; --offset) {
+            history().seek(history().info().extent->from + std::chrono::milliseconds(offset));
+        }
+        history().goLive();
+        history().seek(m_healthy);
+        WAIT_FOR_HISTORY(moved.count() == 3);
+        QCOMPARE(bridge().nodes().countByState(MemberState::Alive), 4);
+    }
+
+    void refusesCommandsButLeavesGracefullyDuringReplay() {
+        recordHealthyDemo();
+        m_fixture->window->selectNode(m_killed);
+        seek(history().info().extent->from);
+        QCOMPARE(m_fixture->action("actionPing").toolTip(),
+                 QStringLiteral("Not available while viewing the past"));
+        const QSignalSpy refused(&bridge(), &SessionBridge::commandRefused);
+        bridge().ping(m_killed);
+        QCOMPARE(refused.count(), 1);
+        const ConsoleModel& console = bridge().console();
+        const auto lastLine = [&] { return console.index(console.rowCount() - 1, 0).data(); };
+        bridge().submitLine("broadcast hello");
+        QCOMPARE(lastLine().toString(), refused[0][0].toString());
+        bridge().submitLine("members");
+        WAIT_FOR_HISTORY(lastLine().toString().contains(m_killed));
+        QVERIFY(bridge().status().isMember());
+
+        disconnectAndWait();
+        QVERIFY(history().cursor());
+        seek(m_healthy);
+        QCOMPARE(bridge().nodes().countByState(MemberState::Alive), 4);
+        history().goLive();
+        QCOMPARE(bridge().nodes().record("scope")->state(), MemberState::Left);
+    }
+
+    void keepsMessagesAndMeasurementsAcrossReplay() {
+        recordHealthyDemo();
+        m_fixture->window->showView(SideBar::Nodes);
+        bridge().submitLine("connectivity --yes");
+        WAIT_FOR_HISTORY(!bridge().connectivity().isMeasuring());
+        const int measured = bridge().connectivity().nodeCount();
+        QVERIFY(measured > 0);
+        bridge().submitLine("send " + m_killed + " hello");
+        WAIT_FOR_HISTORY(bridge().messages().unreadCount() == 1);
+        bridge().messages().markRead();
+        const int messages = bridge().messages().rowCount();
+
+        seek(m_healthy);
+        QCOMPARE(bridge().messages().rowCount(), 0);
+        history().goLive();
+        QCOMPARE(bridge().messages().rowCount(), messages);
+        QCOMPARE(bridge().messages().unreadCount(), 0);
+        QCOMPARE(bridge().connectivity().nodeCount(), measured);
+        QVERIFY(!bridge().connectivity().isMeasuring());
+    }
+
+    void opensDroppedExportWithoutSession() {
+        recordIncident();
+        const QString path = m_folder->filePath("incident.swimscope");
+        std::optional<bool> isExported;
+        bridge().historyBridge().read(
+            [range = history().range(), path](swimscope::recording::StoreReader& store) {
+                return store.exportRange(range, path.toStdString());
+            },
+            this, [&](const swimscope::base::Status& status) { isExported = bool(status); });
+        WAIT_FOR_HISTORY(isExported == true);
+        m_fixture->close();
+        m_fixture->open();
+
+        QMimeData data;
+        data.setUrls({QUrl::fromLocalFile(path)});
+        QDragEnterEvent enter({}, Qt::CopyAction, &data, Qt::LeftButton, {});
+        QDropEvent drop({}, Qt::CopyAction, &data, Qt::LeftButton, {});
+        QCoreApplication::sendEvent(m_fixture->window.get(), &enter);
+        QCoreApplication::sendEvent(m_fixture->window.get(), &drop);
+        WAIT_FOR_HISTORY(deadCount() == 1 && !history().summary()->nodes.empty());
+        QVERIFY(bridge().isIdle());
+        QVERIFY(m_fixture->find<QWidget>("replayBanner").isVisible());
+        seek(m_healthy);
+        QCOMPARE(deadCount(), 0);
+
+        const auto parsed = parseCommandLine({path.toStdString()}, {});
+        QCOMPARE(parsed.options->connection->recordingFile, path);
+        QVERIFY(!parseCommandLine({path.toStdString(), "--observe", "a"}, {}).options);
+
+        QCOMPARE(m_fixture->startDemo(1), QString());
+        QVERIFY(!bridge().status().clock().isReplaying());
+        WAIT_FOR_HISTORY(m_fixture->aliveCount() == 2);
+    }
+
+    void invalidFileDoesNotEndSession() {
+        QCOMPARE(m_fixture->startDemo(1), QString());
+        QFile file(m_folder->filePath("text.swimscope"));
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write("text") == 4 && file.flush());
+        ConnectionSettings settings;
+        settings.recordingFile = file.fileName();
+        QVERIFY(!m_fixture->window->startSession(settings).isEmpty());
+        QVERIFY(bridge().isRunning());
+    }
+
+    void continuesAndClearsSavedHistory() {
+        observeCluster();
+        const QLabel& item = m_fixture->find<QLabel>("statusRecording");
+        QVERIFY(item.text().startsWith("Recording, "));
+        const WallTime start = history().info().extent->from;
+        disconnectAndWait();
+        observeCluster();
+        QVERIFY(history().info().extent->from == start);
+        QCOMPARE(bridge().recorder().listHistories().size(), 1U);
+
+        QCOMPARE(bridge().recorder().clearHistory(), QString());
+        WAIT_FOR_HISTORY(bridge().recorder().state().isPersistent && history().isAvailable() &&
+                         history().info().extent->from > start);
+        disconnectAndWait();
+        QCOMPARE(bridge().recorder().clearHistory(), QString());
+        QVERIFY(bridge().recorder().listHistories().empty());
+        QVERIFY(!history().isAvailable());
+    }
+
+    void settingsApplyImmediatelyAndPersist() {
+        observeCluster();
+        QTimer::singleShot(0, this, [this] {
+            m_fixture->find<QSpinBox>("historyDays").setValue(2);
+            m_fixture->find<QAbstractButton>("historyEnabled").click();
+            m_fixture->find<QPushButton>("historyAccept").click();
+        });
+        m_fixture->action("actionHistorySettings").trigger();
+        WAIT_FOR_HISTORY(m_fixture->find<QLabel>("statusRecording").text() == "History not saved" &&
+                         history().isAvailable());
+        m_fixture->close();
+        m_fixture->open();
+        QVERIFY(bridge().recorder().preferences() == (HistoryPreferences{false, 2, 500, false}));
+    }
+
+    void mapsPreferencesToRecordingSettings() {
+        ConnectionSettings connection;
+        connection.profileId = "id";
+        connection.label = "label";
+        connection.clusterName = "prod";
+        const swimscope::recording::RecordingSettings expected{
+            .folder = m_folder->path().toStdString(),
+            .profileId = "id",
+            .label = "label",
+            .clusterName = "prod"};
+        QVERIFY(bridge().recorder().makeSettings(connection) == expected);
+        QVERIFY(SessionBridge().recorder().makeSettings(connection).folder.empty());
+    }
+};
+
+SWIMSCOPE_GUI_TEST(HistoryEndToEndTest)
+#include "history_end_to_end_test.moc"
