@@ -42,9 +42,11 @@ bool confirmAllowSending(const ConfirmationContext& cluster, QWidget* window) {
 
 bool confirmJoin(const ConfirmationContext& cluster, QWidget* window) {
     const QString effect = Confirmations::tr(
-        "All nodes will add this host to their member lists, probe it and detect when it leaves. "
-        "The data collected so far will be kept.");
-    QStringList paragraphs{cluster.refusal, cluster.warning, effect};
+        "All nodes will add this host to their member lists, probe it and detect when it leaves.");
+    const QString dataNote = cluster.livePeers > 0
+                                 ? Confirmations::tr("The data collected so far will be kept.")
+                                 : QString();
+    QStringList paragraphs{cluster.refusal, cluster.warning, effect, dataNote};
     paragraphs.removeAll(QString());
     return ConfirmDialog::confirm(
         {Confirmations::tr("Join cluster"),

@@ -160,8 +160,7 @@ QWidget* WelcomePage::makeObserveCard() {
     QLabel* text = makeParagraph(card, QStringLiteral("observeText"), FontRole::Body, "secondary");
     onLanguageChange(*card, [title, text] {
         title->setText(tr("Connect to a cluster"));
-        text->setText(
-            tr("Observe a cluster without becoming a member, or join it to send messages."));
+        text->setText(tr("Observe it from outside, or join it as a member."));
     });
     m_seed = makeWidget<QLineEdit>(card, QStringLiteral("welcomeSeed"));
     m_seed->setMinimumHeight(32);

@@ -191,7 +191,7 @@ void paintChip(QPainter& painter, const QRect& chip, const QString& key, const Q
                {value, theme().text, fontForRole(FontRole::Tiny)}});
 }
 
-/// Paints as many tag chips as fit, followed by the count of the rest. If the first chip does not
+/// Paints the tag chips that fit, followed by the count of the rest. If the first chip does not
 /// fit, only its value is shown.
 void paintTags(QPainter& painter, const QRect& content, Record record) {
     const QFontMetrics metrics(fontForRole(FontRole::Tiny));
@@ -207,7 +207,7 @@ void paintTags(QPainter& painter, const QRect& content, Record record) {
             k.clear();
         }
         if (!fits()) {
-            break;
+            continue;
         }
         const int width = chipWidth(k, v);
         paintChip(painter,

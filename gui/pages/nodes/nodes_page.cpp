@@ -115,7 +115,9 @@ void NodesPage::refresh() {
                                : tr("%1 of %n node(s)", nullptr, total).arg(visibleCount));
     const int suspects = m_model.countByState(MemberState::Suspect);
     const int notAlive = total - m_model.countByState(MemberState::Alive);
-    m_notAlive->setText(tr("Not alive (%1)").arg(notAlive));
+    m_notAlive->setText(m_model.countByState(MemberState::Disputed) > 0
+                            ? tr("Disputed or not alive (%1)").arg(notAlive)
+                            : tr("Not alive (%1)").arg(notAlive));
     m_suspects->setText(tr("Suspect (%1)").arg(suspects));
     const QString stoppedViewpoint = m_model.stoppedViewpointName();
     m_emptyText->setText(

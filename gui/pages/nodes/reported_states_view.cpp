@@ -51,15 +51,19 @@ public:
         const QFont body = fontForRole(FontRole::Body);
         const QFont small = fontForRole(FontRole::Small);
         const QRect texts = row.adjusted(kReportIndent, 0, 0, 0);
-        const int name = texts.width() * 36 / 100;
         const QString age = index.data(ReportedStateModel::AgeRole).toString();
         const int ageWidth = QFontMetrics(small).horizontalAdvance(age) + 4;
+        const QString stateLabel = index.data(ReportedStateModel::StateTextRole).toString();
+        // A name that exceeds its column may use the space that the state and the age leave.
+        const int spare = texts.width() - ageWidth - kReportGap -
+                          QFontMetrics(body).horizontalAdvance(stateLabel);
+        const int needed = QFontMetrics(body).horizontalAdvance(report->observer) + kReportGap + 1;
+        const int name = qMax(texts.width() * 36 / 100, qMin(needed, spare));
         paintRuns(*painter, QRect(texts.left(), texts.top(), name - kReportGap, texts.height()),
                   {{elideMiddle(report->observer, body, name - kReportGap),
                     report->isResponding ? theme().text : theme().text3, body}});
         const int left = texts.left() + name;
         const int available = texts.right() - ageWidth - left;
-        const QString stateLabel = index.data(ReportedStateModel::StateTextRole).toString();
         const QString remark =
             QStringLiteral("  ") + index.data(ReportedStateModel::RemarkRole).toString();
         // Omit the remark if it does not fit completely; the tooltip shows it in full.

@@ -102,6 +102,14 @@ private Q_SLOTS:
         QVERIFY(narrow < wide);
         QVERIFY(paintedPixels(row, NodeTableModel::Tags, 40) < narrow);
     }
+
+    void longTagDoesNotHideTheOtherTags() {
+        EventBuilder builder;
+        const std::string id = "id=" + std::string(100, 'f');
+        m_model->apply(builder.joined("two", 1, id + " role=db").take());
+        QVERIFY(paintedPixels(m_model->findRow("two"), NodeTableModel::Tags, 200) >
+                paintedPixels(m_model->findRow("two"), NodeTableModel::Tags, 40));
+    }
 };
 
 SWIMSCOPE_GUI_TEST(NodeDelegateTest)
