@@ -56,7 +56,8 @@ public:
     base::Bytes saveState() const;
     /// Replaces the state with the result of saveState(). The same later calls then produce the
     /// same results as in the analyzer that saved it. `state` is untrusted. Fails and leaves the
-    /// analyzer unchanged if the state is malformed or comes from another version.
+    /// analyzer unchanged if the state is malformed or comes from another version. The views in
+    /// ClusterStatus::matrix are restored without their poller::MemberView::userState.
     base::Status loadState(base::BytesView state);
 
 private:

@@ -171,8 +171,20 @@ void transfer(Archive& archive, FindingTracker& tracker) {
 
 void transfer(Archive& archive, ClusterStatus& status) {
     archive.transferFields(status);
-    if (archive.require(areValidFindings(status.findings, status.resolvedFindings))) {
-        archive.require(haveSameRows(status.members, status.matrix));
+    // Analyzer::evaluate() can return this status to the front ends without recomputing it.
+    if (!archive.require(areValidFindings(status.findings, status.resolvedFindings))) {
+        return;
+    }
+    VerdictCounts counts;
+    for (const MemberStatus& member : status.members) {
+        counts.add(member.nodeVerdict());
+    }
+    archive.require(haveSameRows(status.members, status.matrix) && counts == status.counts);
+    const auto isObserver = [&status](const std::string& name) {
+        return status.matrix.findObserver(name).has_value();
+    };
+    for (const std::vector<std::string>& group : status.partitions) {
+        archive.require(!group.empty() && std::ranges::all_of(group, isObserver));
     }
 }
 

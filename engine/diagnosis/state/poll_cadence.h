@@ -18,6 +18,10 @@ public:
 
     void handleProgress(const poller::PollProgress& progress) {
         m_staleBefore = progress.staleBefore;
+        // The poller starts with Instant::min(), which recordings and saved states do not preserve.
+        if (m_staleBefore) {
+            m_staleBefore = std::max(*m_staleBefore, kDistantPast);
+        }
         // The rate limit can lengthen the interval. When the interval shrinks again, keep the
         // longer one until the round is complete. Otherwise the responses from the last slow round
         // would suddenly count as stale.
@@ -63,6 +67,7 @@ private:
     friend void transfer(Archive&, PollCadence&);
 
     static constexpr base::Duration kSlack = std::chrono::seconds(5);
+    static constexpr base::Instant kDistantPast{-std::chrono::years(10)};
 
     bool m_hasCompletedRound = false;
     bool m_isCoveringSkipped = false;

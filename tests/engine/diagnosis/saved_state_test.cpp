@@ -135,6 +135,15 @@ TEST(AnalyzerState, RestoredAnalyzerMatchesOriginalInSerfCluster) {
     EXPECT_GT(runRestoredIncidents(2, /*isSerf=*/true).size(), 10U);
 }
 
+TEST(AnalyzerState, KeepsUnlimitedViewAgeOfSampledRound) {
+    poller::PollProgress progress;
+    progress.staleBefore = base::Instant::min();
+    Analyzer original;
+    original.apply(base::Instant{}, progress);
+    original.evaluate(base::Instant{});
+    EXPECT_FALSE(test::restoreAnalyzer(original)->apply(base::Instant{}, progress));
+}
+
 TEST(AnalyzerState, OmitsUserState) {
     const base::Bytes state = saveWithUserState(base::toBytes("confidential payload"));
     EXPECT_EQ(base::asText(state).find("confidential"), std::string_view::npos);
