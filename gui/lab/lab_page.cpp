@@ -11,7 +11,6 @@
 
 #include "gui/lab/lessons/lesson_card.h"
 #include "gui/lab/lessons/lesson_cues.h"
-#include "gui/lab/map/lab_map.h"
 #include "gui/lab/map/map_view.h"
 #include "gui/lab/panels/invitation_button.h"
 #include "gui/lab/panels/message_panel.h"
@@ -180,8 +179,6 @@ QWidget* LabPage::makeHeader() {
 void LabPage::setView(View view) {
     m_tabs[view]->setChecked(true);
     m_stack->setCurrentIndex(view);
-    // Space runs and pauses the lab only while the map has the focus.
-    setFocusProxy(view == Map ? &m_map->map() : nullptr);
     updateLayout();
 }
 

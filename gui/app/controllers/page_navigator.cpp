@@ -7,6 +7,8 @@
 #include "gui/lab/lab_page.h"
 #include "gui/lab/lessons/lesson_card.h"
 #include "gui/lab/lessons/lesson_cues.h"
+#include "gui/lab/map/lab_map.h"
+#include "gui/lab/map/map_view.h"
 #include "gui/pages/connectivity/connectivity_page.h"
 #include "gui/pages/events/events_page.h"
 #include "gui/pages/findings/findings_page.h"
@@ -142,6 +144,12 @@ void PageNavigator::showPage(int page) {
     m_widgets.sideBar->setView(page);
     m_layout.updateDocks();
     m_widgets.pages->focusCurrentPage();
+    if (auto* view = qobject_cast<MapView*>(page == SideBar::Lab && m_widgets.lab != nullptr
+                                                ? &m_widgets.lab->currentView()
+                                                : nullptr)) {
+        // Space runs and pauses the lab while the map has the focus.
+        view->map().setFocus();
+    }
     if (page == SideBar::Messages) {
         m_bridge.messages().markRead();
         m_widgets.sideBar->setBadge(SideBar::Messages, 0);

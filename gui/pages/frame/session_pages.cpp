@@ -107,8 +107,6 @@ void SessionPages::focusCurrentPage() {
     const QWidget& page = *m_stack->currentWidget();
     if (&page == m_messages) {
         m_messages->composer().focusPayload();
-    } else if (page.focusProxy() != nullptr) {
-        page.focusProxy()->setFocus();
     } else if (!focusFirstVisible<MatrixView>(page) && !focusFirstVisible<QListView>(page)) {
         focusFirstVisible<QTableView>(page);
     }

@@ -140,9 +140,10 @@ bool ColumnFitter::eventFilter(QObject* watched, QEvent* event) {
 
 int ColumnFitter::measure(int column) {
     int& width = m_neededWidths[column];
-    const int bottom = m_table.rowAt(m_table.viewport()->height() - 1);
-    const int last = bottom < 0 ? m_table.model()->rowCount() - 1 : bottom;
-    for (int row = std::max(0, m_table.rowAt(0)); row <= last; ++row) {
+    const int first = std::max(0, m_table.rowAt(0));
+    const int rows = m_table.viewport()->height() / m_table.verticalHeader()->defaultSectionSize();
+    const int end = std::min(m_table.model()->rowCount(), first + rows + 1);
+    for (int row = first; row < end; ++row) {
         const QModelIndex cell = m_table.model()->index(row, column);
         width = std::max(width, m_table.sizeHintForIndex(cell).width());
     }

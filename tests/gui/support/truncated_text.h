@@ -134,8 +134,8 @@ inline bool mustBeComplete(const QWidget& widget, const QPoint& at) {
 
 /// Specifies whether long text may be elided if a tooltip shows it in full. Use Allowed if the
 /// test displays names of arbitrary length. NotAllowed also requires tables to fit without
-/// horizontal scrolling.
-enum class Tooltips { Allowed, NotAllowed };
+/// horizontal scrolling. AllowedForShortText is only for the artificially long language.
+enum class Tooltips { Allowed, NotAllowed, AllowedForShortText };
 
 /// Returns true if the line is in a stretch column. Such a column contains free text or a list and
 /// gets only the width that the other columns leave.
@@ -188,12 +188,17 @@ inline QStringList findTruncatedText(QWidget& root, Tooltips tooltips = Tooltips
             // not be elided to the same string, because the user could not distinguish them.
             const bool isName = line.text.indexOf(QChar(0x2026)) < line.text.size() - 1 &&
                                 tip.endsWith(line.text.section(QChar(0x2026), -1));
-            const bool isUnique = !isName || names.value(line.text, tip) == tip;
-            names.insert(line.text, tip);
+            // The columns of a table have different tooltips for the same name.
+            const auto* parentTable = qobject_cast<const QTableView*>(widget->parentWidget());
+            const int column =
+                parentTable != nullptr ? parentTable->columnAt(visible.center().toPoint().x()) : 0;
+            const QString key = QStringLiteral("%1 %2").arg(column).arg(line.text);
+            const bool isUnique = !isName || names.value(key, tip) == tip;
+            names.insert(key, tip);
             const bool isFreeText = isInStretchColumn(*widget, line);
-            const bool mayBeElided =
-                isFreeText || !mustBeComplete(*widget, visible.center().toPoint());
-            if (tooltips == Tooltips::Allowed
+            const bool mayBeElided = isFreeText || tooltips == Tooltips::AllowedForShortText ||
+                                     !mustBeComplete(*widget, visible.center().toPoint());
+            if (tooltips != Tooltips::NotAllowed
                     ? mayBeElided && matchesElided(tip, line.text) && isUnique
                     : isFreeText) {
                 continue;

@@ -18,6 +18,7 @@
 #include "gui/pages/row_menu.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
+#include "gui/widgets/tables/column_fitter.h"
 #include "tests/gui/support/addresses.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/images.h"
@@ -70,6 +71,9 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->action("actionDetails").isChecked(), kTimeoutMs);
         auto* header = m_fixture->find<NodeTableView>("nodeTable").horizontalHeader();
         header->resizeSection(NodeTableModel::Name, 222);
+        m_fixture->find<QWidget>("nodeTable")
+            .findChild<ColumnFitter*>()
+            ->setPinnedColumns({NodeTableModel::Name});
         header->hideSection(NodeTableModel::Loss);
         m_fixture->action("actionDetails").trigger();
         m_fixture->action("actionThemeDark").trigger();

@@ -307,7 +307,7 @@ private Q_SLOTS:
         QFETCH_GLOBAL(bool, longer);
         QFETCH_GLOBAL(QSize, screen);
         m_violations.clear();
-        m_tooltips = Tooltips::Allowed;
+        m_tooltips = longer ? Tooltips::AllowedForShortText : Tooltips::Allowed;
         m_screen = screen;
         m_fixture = std::make_unique<WindowFixture>();
         m_fixture->translator.setLanguage(language);

@@ -106,6 +106,8 @@ private Q_SLOTS:
             builder.died(names[i].toStdString(), names[(i + 1) % 3].toStdString());
         }
         m_model->apply(builder.take());
+        // The columns are fitted in the event loop.
+        QTRY_VERIFY(table().columnWidth(EventLogModel::Source) > 150);
         QHash<int, QSet<QString>> seen;
         for (const PaintedText& line : paintedTexts(*table().viewport())) {
             seen[table().columnAt(static_cast<int>(line.bounds.center().x()))].insert(line.text);
