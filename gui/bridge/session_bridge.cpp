@@ -5,6 +5,7 @@
 #include <utility>
 #include <variant>
 
+#include "engine/events/event_description.h"
 #include "engine/session/console.h"
 #include "engine/session/lab.h"
 #include "engine/session/settings.h"
@@ -95,6 +96,16 @@ bool isAllowedDuringReplay(const session::SessionCommand& command) {
 
 const char* contentType(bool text) {
     return text ? "text/plain" : "application/octet-stream";
+}
+
+QString formatQueryReply(const events::EventRecord& record) {
+    constexpr int kMaxChars = 1024;
+    const events::EventDescription reply = *events::describeEvent(record);
+    QStringList parts{TextFormat::nodeName(reply.node), translatePhrase(reply.text())};
+    if (reply.payload) {
+        parts << TextFormat::preview(*reply.payload, kMaxChars);
+    }
+    return parts.join(QStringLiteral(": "));
 }
 
 }  // namespace
@@ -243,17 +254,23 @@ void SessionBridge::stop() {
 }
 
 void SessionBridge::send(const OutgoingMessage& message) {
-    base::Bytes payload = base::toBytes(toBytesView(message.payload));
-    if (!message.eventName.isEmpty()) {
-        submit(session::UserEventCommand{message.eventName.toStdString(), std::move(payload),
-                                         message.coalesce});
-    } else if (message.node.isEmpty()) {
-        submit(session::BroadcastCommand{std::move(payload), contentType(message.isText),
-                                         message.envelope});
+    const base::Bytes payload = base::toBytes(toBytesView(message.payload));
+    const char* type = contentType(message.isText);
+    if (message.delivery == events::Delivery::Query) {
+        submit(session::QueryCommand{message.toQuery()});
+    } else if (message.delivery == events::Delivery::UserEvent) {
+        submit(session::UserEventCommand{message.name.toStdString(), payload, message.coalesce});
+    } else if (message.delivery == events::Delivery::Broadcast) {
+        submit(session::BroadcastCommand{payload, type, message.envelope});
     } else {
-        submit(session::SendCommand{TextFormat::unescapeNodeName(message.node), std::move(payload),
-                                    contentType(message.isText), message.reliable,
-                                    message.envelope});
+        const bool reliable = message.delivery == events::Delivery::Reliable;
+        swim::CommandId group = 0;
+        for (const QString& node : message.nodes) {
+            const swim::CommandId id =
+                submit(session::SendCommand{TextFormat::unescapeNodeName(node), payload, type,
+                                            reliable, message.envelope, group});
+            group = group == 0 ? id : group;
+        }
     }
 }
 
@@ -350,19 +367,10 @@ swim::CommandId SessionBridge::submit(session::SessionCommand command) {
         return 0;
     }
     m_leaveRequested = m_leaveRequested || std::holds_alternative<session::LeaveCommand>(command);
-    const session::SessionCommand copy = command;
+    const bool isMeasurement = std::holds_alternative<session::ConnectivityCommand>(command);
     const swim::CommandId id = m_session->submit(std::move(command));
-    if (std::holds_alternative<session::ConnectivityCommand>(copy)) {
+    if (isMeasurement) {
         m_models.beginMeasurement(id);
-    } else if (const auto* send = std::get_if<session::SendCommand>(&copy)) {
-        m_models.messages.addSentMessage(id, TextFormat::nodeName(send->node), send->reliable,
-                                         toByteArray(send->payload), send->envelope);
-    } else if (const auto* broadcast = std::get_if<session::BroadcastCommand>(&copy)) {
-        m_models.messages.addSentMessage(id, {}, /*reliable=*/false,
-                                         toByteArray(broadcast->payload), broadcast->envelope);
-    } else if (const auto* event = std::get_if<session::UserEventCommand>(&copy)) {
-        m_models.messages.addSentUserEvent(id, TextFormat::escapeForDisplay(event->name),
-                                           toByteArray(event->payload));
     }
     return id;
 }
@@ -414,6 +422,11 @@ void SessionBridge::handleEvent(const events::EventRecord& record) {
         if (m_consoleCommands.count(listing->id) > 0) {
             m_console.add(ConsoleModel::Output, formatMemberList(listing->members));
         }
+    } else if (const auto* reply =
+                   std::get_if<apps::QueryResponse>(eventAs<apps::AppEvent>(record))) {
+        if (m_consoleCommands.count(reply->id) > 0) {
+            m_console.add(ConsoleModel::Output, formatQueryReply(record));
+        }
     }
 }
 
@@ -422,7 +435,8 @@ void SessionBridge::printResult(const swim::CommandResult& result) {
         return;
     }
     if (!result.text.empty()) {
-        m_console.add(result.ok ? ConsoleModel::Output : ConsoleModel::Failure,
+        const bool isPartial = result.coverage && result.coverage->sentTo > 0;
+        m_console.add(result.ok || isPartial ? ConsoleModel::Output : ConsoleModel::Failure,
                       translatePhrase(result.text.phrase()));
     }
     if (result.final) {

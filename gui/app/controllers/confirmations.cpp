@@ -103,6 +103,16 @@ bool confirmBroadcast(const ConfirmationContext& cluster, QWidget* window) {
         window);
 }
 
+bool confirmSendToNodes(const ConfirmationContext& cluster, int count, QWidget* window) {
+    return ConfirmDialog::confirm(
+        {Confirmations::tr("Send message"),
+         Confirmations::tr("Send this message to %n node(s) in %1?", nullptr, count)
+             .arg(cluster.name),
+         Confirmations::tr("The message cannot be recalled."), Confirmations::tr("Send"),
+         cluster.production ? cluster.name : QString()},
+        window);
+}
+
 bool confirmMeasureConnectivity(const ConfirmationContext& cluster, QWidget* window) {
     const auto datagrams = static_cast<int>(
         events::connectivityPacketCount(static_cast<std::uint64_t>(cluster.livePeers)));

@@ -41,6 +41,8 @@ bool confirmLeave(const QString& cluster, bool joined, QWidget* window);
 /// Asks before a broadcast, which cannot be recalled. For a production cluster, the user must type
 /// its name.
 bool confirmBroadcast(const ConfirmationContext& cluster, QWidget* window);
+/// Like confirmBroadcast(), for a message or query with `count` named recipients.
+bool confirmSendToNodes(const ConfirmationContext& cluster, int count, QWidget* window);
 /// Asks before measuring connectivity, because it sends UDP packets from an otherwise read-only
 /// session.
 bool confirmMeasureConnectivity(const ConfirmationContext& cluster, QWidget* window);

@@ -1,11 +1,13 @@
 #include "gui/app/controllers/send_controller.h"
 
+#include <QDateTime>
 #include <optional>
 #include <utility>
 #include <variant>
 
 #include "engine/apps/delivery.h"
 #include "engine/session/console.h"
+#include "engine/session/sent_message.h"
 #include "gui/app/controllers/confirmations.h"
 #include "gui/app/controllers/connection_controller.h"
 #include "gui/app/window/window_widgets.h"
@@ -21,8 +23,6 @@
 namespace swimscope::gui {
 namespace {
 
-enum class Recipients { None, One, All };
-
 /// Parses a console line to determine whether it needs confirmation. Uses the session's own parser,
 /// so that unusual quoting or whitespace cannot bypass the confirmation. Returns nullopt for an
 /// invalid line, which is safe because the session rejects that line too.
@@ -30,19 +30,6 @@ std::optional<session::SessionCommand> parseSessionCommand(const QString& line) 
     auto parsed = session::parseConsoleLine(line.toStdString());
     auto* command = parsed ? std::get_if<session::SessionCommand>(&*parsed) : nullptr;
     return command == nullptr ? std::nullopt : std::optional(std::move(*command));
-}
-
-/// Returns whether a command sends a payload to no node, one node or all nodes.
-Recipients classifyRecipients(const std::optional<session::SessionCommand>& command) {
-    if (!command) {
-        return Recipients::None;
-    }
-    if (std::holds_alternative<session::BroadcastCommand>(*command) ||
-        std::holds_alternative<session::UserEventCommand>(*command)) {
-        return Recipients::All;
-    }
-    return std::holds_alternative<session::SendCommand>(*command) ? Recipients::One
-                                                                  : Recipients::None;
 }
 
 apps::Application detectNodeApplication(const NodeRecord& record, bool serf) {
@@ -65,7 +52,11 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
       m_widgets(parts),
       m_connections(connections),
       m_window(window) {
-    const MessageComposer& composer = parts.pages->messages().composer();
+    MessageComposer& composer = parts.pages->messages().composer();
+    composer.setNodeMatcher([&bridge](const NodeFilter& filter, const QString& name) {
+        const NodeRecord* record = bridge.nodes().record(name);
+        return record != nullptr && filter.matches(*record, QDateTime::currentMSecsSinceEpoch());
+    });
     connect(&composer, &MessageComposer::sendRequested, this, &SendController::send);
     connect(&composer, &MessageComposer::unlockRequested, this,
             &SendController::promptToEnableSending);
@@ -178,18 +169,19 @@ void SendController::promptToEnableSending() {
     }
 }
 
-bool SendController::confirmBroadcastIfNeeded() {
+bool SendController::confirmRecipients(qsizetype count) {
     const SessionStatus& status = m_bridge.status();
-    if (status.hasLab() || !m_bridge.isRunning()) {
+    if (count == 1 || status.hasLab() || !m_bridge.isRunning()) {
         return true;
     }
     ConfirmationContext cluster = m_connections.confirmationContext();
     cluster.serf = status.rawPayloadLimits().broadcastIsUserEvent;
-    return confirmBroadcast(cluster, &m_window);
+    return count == 0 ? confirmBroadcast(cluster, &m_window)
+                      : confirmSendToNodes(cluster, static_cast<int>(count), &m_window);
 }
 
 void SendController::send(const OutgoingMessage& message) {
-    if (!message.node.isEmpty() || confirmBroadcastIfNeeded()) {
+    if (confirmRecipients(message.nodes.size())) {
         m_bridge.send(message);
     }
 }
@@ -217,9 +209,9 @@ void SendController::submitLine(const QString& line) {
         !confirmJoin(m_connections.confirmationContext(), &m_window)) {
         return;
     }
-    const Recipients recipients = classifyRecipients(command);
+    const auto message = command ? session::describeSentMessage(0, *command) : std::nullopt;
     const QString blockedReason =
-        recipients == Recipients::None || !m_bridge.isRunning() ? QString()
+        !message || !m_bridge.isRunning() ? QString()
         : !m_widgets.status->isSendingAllowed()
             ? tr("Sending is locked. Click “Allow sending” in the status bar.")
             : noRecipientsReason();
@@ -228,7 +220,7 @@ void SendController::submitLine(const QString& line) {
         m_bridge.console().add(ConsoleModel::Failure, blockedReason);
         return;
     }
-    if (recipients != Recipients::All || confirmBroadcastIfNeeded()) {
+    if (!message || confirmRecipients(std::ssize(message->nodes))) {
         m_bridge.submitLine(line);
     }
 }

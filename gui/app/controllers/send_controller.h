@@ -13,7 +13,7 @@ class SessionBridge;
 class WindowWidgets;
 
 /// Handles messages from the composer and commands from the console. Blocks sending until the user
-/// has allowed it in the status bar, and asks for confirmation before a broadcast.
+/// has allowed it in the status bar, and asks for confirmation before sending to several nodes.
 class SendController final : public QObject {
     Q_OBJECT
 
@@ -37,8 +37,9 @@ private:
     void onSendingAllowedChanged(bool allowed);
     void updateRecipients();
     void measureConnectivity(bool confirmed);
-    /// Returns true if a broadcast may be sent. Asks for confirmation unless the cluster is a lab.
-    bool confirmBroadcastIfNeeded();
+    /// Returns true if a message may be sent to `count` nodes, where 0 means all nodes. Asks for
+    /// confirmation unless there is one recipient or the cluster is a lab.
+    bool confirmRecipients(qsizetype count);
 
     SessionBridge& m_bridge;
     const WindowWidgets& m_widgets;

@@ -157,12 +157,14 @@ void ScreenshotTour::runScenario() {
     }
     m_killedNode = peers.last();
     m_bridge.setLabNodeRunning(m_killedNode, /*running=*/false);
-    m_bridge.send({peers.first(), QByteArrayLiteral("{\"cmd\":\"flush\",\"cache\":\"sessions\"}"),
-                   /*reliable=*/true, /*text=*/true});
-    m_bridge.send({peers.first(), QByteArrayLiteral("\x01\x02\x2a\xff\x10"), /*reliable=*/false,
-                   /*text=*/false});
+    m_bridge.send(
+        {{peers.first()}, QByteArrayLiteral("{\"cmd\":\"flush\",\"cache\":\"sessions\"}")});
+    m_bridge.send({{peers.first()},
+                   QByteArrayLiteral("\x01\x02\x2a\xff\x10"),
+                   events::Delivery::BestEffort,
+                   /*isText=*/false});
     m_bridge.ping(peers.first());
-    m_bridge.send({{}, QByteArrayLiteral("deploy v42"), /*reliable=*/false, /*text=*/true});
+    m_bridge.send({{}, QByteArrayLiteral("deploy v42"), events::Delivery::Broadcast});
     m_bridge.submitLine(QStringLiteral("send no-such-node hello"));
 }
 

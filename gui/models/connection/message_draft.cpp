@@ -7,63 +7,89 @@
 #include "engine/apps/consul/consul_event.h"
 #include "engine/apps/limits.h"
 #include "engine/apps/serf/serf_codec.h"
+#include "engine/apps/serf/serf_query_tracker.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
 
-MessageDraft::DeliveryMode MessageDraft::deliveryMode() const {
-    if (isBroadcast) {
-        return limits.broadcastIsUserEvent ? DeliveryMode::Event : DeliveryMode::Gossip;
-    }
-    return reliable ? DeliveryMode::Stream : DeliveryMode::Packet;
+namespace {
+
+/// Returns the size of the query, assuming the largest header of a typical local node.
+std::size_t estimateQuerySize(const OutgoingMessage& message) {
+    apps::SerfQuery query = apps::toSerfQuery(message.toQuery());
+    query.ltime = query.id = UINT32_MAX;
+    query.addr.resize(16);
+    query.port = UINT16_MAX;
+    query.sourceNode.resize(64);
+    return apps::encode(query).size();
 }
 
+}  // namespace
+
 bool MessageDraft::isConsulEvent() const {
-    return deliveryMode() == DeliveryMode::Event &&
+    return message.delivery == events::Delivery::UserEvent &&
            std::find(applications.begin(), applications.end(), apps::Application::Consul) !=
                applications.end();
 }
 
 QString MessageDraft::error() const {
-    const DeliveryMode delivery = deliveryMode();
-    if (!isBroadcast && node.isEmpty()) {
-        return tr("There are no other nodes to send to.");
+    using events::Delivery;
+    const bool isDirect = isDirectDelivery(message.delivery);
+    if (isDirect && message.nodes.size() > kMaxRecipients) {
+        return tr("Too many recipients: %1 (maximum %2).")
+            .arg(TextFormat::number(message.nodes.size()), TextFormat::number(kMaxRecipients));
     }
     if (QString refusal = recipientError(); !refusal.isEmpty()) {
         return refusal;
     }
-    if (delivery == DeliveryMode::Event && eventName.isEmpty()) {
-        return tr("Enter a name for the user event.");
+    if (!isDirect && message.delivery != Delivery::Broadcast && message.name.isEmpty()) {
+        return message.delivery == Delivery::Query ? tr("Enter a name for the query.")
+                                                   : tr("Enter a name for the user event.");
     }
-    if (!payload) {
-        return tr("Invalid hex payload: expected pairs of digits (0-9, a-f).");
+    if (!payloadError.isEmpty()) {
+        return payloadError;
     }
-    if (payload->isEmpty() && delivery != DeliveryMode::Event) {
+    if (message.payload.isEmpty() && (isDirect || message.delivery == Delivery::Broadcast)) {
         return tr("The message is empty.");
     }
-    return isTooLong() ? tooLongError() : QString();
+    if (isTooLong()) {
+        return tooLongError();
+    }
+    if (message.payload.size() * message.nodes.size() > kMaxTotalBytes) {
+        return tr("The message is too large for this many recipients. Select fewer nodes.");
+    }
+    const base::Status status =
+        message.delivery == Delivery::Query ? apps::checkQuery(message.toQuery()) : base::Status();
+    return status ? QString() : translatePhrase(status.error().phrase());
 }
 
 QString MessageDraft::recipientError() const {
     using apps::Application;
-    const std::set<Application> recipients =
-        isBroadcast ? std::set<Application>(applications.begin(), applications.end())
-                    : std::set{applications.value(node)};
-    const QByteArray bytes = payload.value_or(QByteArray());
+    if (message.delivery == events::Delivery::Query) {
+        return {};
+    }
+    std::set<Application> recipients;
+    for (const QString& node : message.nodes) {
+        recipients.insert(applications.value(node));
+    }
+    if (!isDirectDelivery(message.delivery)) {
+        recipients.insert(applications.begin(), applications.end());
+    }
+    const bool isEvent = message.delivery == events::Delivery::UserEvent;
     for (const Application application : recipients) {
         // Do not report an empty message as a recipient error if the recipient accepts text.
         // error() has a separate message for an empty payload.
         const bool acceptsText = application == Application::Unknown ||
                                  application == Application::Swimscope ||
                                  application == Application::SwimscopeOnSerf;
-        if (deliveryMode() != DeliveryMode::Event && acceptsText && bytes.isEmpty()) {
+        if (!isEvent && acceptsText && message.payload.isEmpty()) {
             continue;
         }
         const base::Status status =
-            deliveryMode() == DeliveryMode::Event
+            isEvent
                 ? apps::checkUserEvent(application)
-                : apps::checkMessage(application, toBytesView(bytes), envelope);
+                : apps::checkMessage(application, toBytesView(message.payload), message.envelope);
         if (!status) {
             return translatePhrase(status.error().phrase());
         }
@@ -72,13 +98,14 @@ QString MessageDraft::recipientError() const {
 }
 
 int MessageDraft::encodedSize() const {
-    if (!payload) {
-        return 0;
+    if (message.delivery == events::Delivery::Query) {
+        return static_cast<int>(estimateQuerySize(message));
     }
-    if (deliveryMode() != DeliveryMode::Event) {
-        return static_cast<int>(payload->size());
+    if (message.delivery != events::Delivery::UserEvent) {
+        return static_cast<int>(message.payload.size());
     }
-    apps::SerfSlotEvent event{eventName.toStdString(), base::toBytes(toBytesView(*payload))};
+    apps::SerfSlotEvent event{message.name.toStdString(),
+                              base::toBytes(toBytesView(message.payload))};
     if (isConsulEvent()) {
         // The event is encoded only to measure its size. Every event ID has the same length, so any
         // random seed will do.
@@ -89,54 +116,53 @@ int MessageDraft::encodedSize() const {
 }
 
 int MessageDraft::sizeLimit() const {
-    switch (deliveryMode()) {
-        case DeliveryMode::Gossip:
+    switch (message.delivery) {
+        case events::Delivery::Broadcast:
             return limits.broadcast;
-        case DeliveryMode::Event:
+        case events::Delivery::UserEvent:
             return static_cast<int>(apps::kUserEventLimit);
-        case DeliveryMode::Packet:
+        case events::Delivery::Query:
+            return static_cast<int>(apps::kQueryLimit);
+        case events::Delivery::BestEffort:
             return limits.bestEffort;
-        case DeliveryMode::Stream:
+        case events::Delivery::Reliable:
             break;
     }
     return limits.reliable;
 }
 
 QString MessageDraft::tooLongError() const {
-    switch (deliveryMode()) {
-        case DeliveryMode::Gossip:
+    switch (message.delivery) {
+        case events::Delivery::Broadcast:
             return tr(
                 "The message is too large to broadcast. Shorten it or send it to individual "
                 "nodes.");
-        case DeliveryMode::Event:
+        case events::Delivery::UserEvent:
             return tr("The user event exceeds Serf's size limit. Shorten the name or payload.");
-        case DeliveryMode::Packet:
+        case events::Delivery::Query:
+            return tr(
+                "The query exceeds Serf's size limit. Shorten the payload or select fewer nodes.");
+        case events::Delivery::BestEffort:
             return tr(
                 "The message is too large for a UDP packet. Shorten it or use reliable delivery.");
-        case DeliveryMode::Stream:
+        case events::Delivery::Reliable:
             break;
     }
     return tr("The message is too large to send over TCP. Shorten it.");
 }
 
 QString MessageDraft::sizeText() const {
-    const int bytes = encodedSize();
-    const QString size = QLocale().toString(bytes);
-    const DeliveryMode delivery = deliveryMode();
-    if (delivery == DeliveryMode::Event) {
+    using events::Delivery;
+    const QString size = QLocale().toString(encodedSize());
+    if (message.delivery == Delivery::UserEvent || message.delivery == Delivery::Query) {
         return tr("%1 of %2 B (including name and header)")
             .arg(size, QLocale().toString(sizeLimit()));
     }
-    if (limits.bestEffort == 0) {
-        return tr("%1 B").arg(size);
-    }
-    if (delivery == DeliveryMode::Packet || delivery == DeliveryMode::Gossip) {
+    if (limits.bestEffort > 0 && message.delivery != Delivery::Reliable) {
         return tr("%1 of %2 B (packet limit)").arg(size, QLocale().toString(sizeLimit()));
     }
-    const QString maximum = QLocale().toString(limits.bestEffort);
-    return bytes <= limits.bestEffort
-               ? tr("%1 B (UDP limit: %2 B)").arg(size, maximum)
-               : tr("%1 B (exceeds the UDP limit of %2 B)").arg(size, maximum);
+    return message.envelope ? tr("%1 B, wrapped in an envelope").arg(size)
+                            : tr("%1 B, sent exactly as entered").arg(size);
 }
 
 }  // namespace swimscope::gui

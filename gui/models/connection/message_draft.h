@@ -2,10 +2,10 @@
 
 #include <QCoreApplication>
 #include <QHash>
-#include <optional>
 
 #include "engine/apps/delivery.h"
 #include "gui/models/connection/message_size_limits.h"
+#include "gui/models/connection/outgoing_message.h"
 
 namespace swimscope::gui {
 
@@ -18,20 +18,16 @@ struct MessageDraft {
     Q_DECLARE_TR_FUNCTIONS(MessageDraft)
 
 public:
-    enum class DeliveryMode { Stream, Packet, Gossip, Event };
+    /// Limits for a direct message, which is sent to all its recipients at the same time.
+    static constexpr qsizetype kMaxRecipients = 256;
+    static constexpr qsizetype kMaxTotalBytes = 64 << 20;
 
-    bool isBroadcast = false;
-    /// `node` and `reliable` are ignored for a broadcast.
-    QString node;
-    bool reliable = true;
-    bool envelope = false;
-    QString eventName;
-    /// Unset if the input is not valid hexadecimal.
-    std::optional<QByteArray> payload;
+    OutgoingMessage message;
+    /// Why the payload could not be read from the editor, or an empty string.
+    QString payloadError;
     MessageSizeLimits limits;
     NodeApplicationMap applications;
 
-    DeliveryMode deliveryMode() const;
     bool isConsulEvent() const;
     bool isTooLong() const { return encodedSize() > sizeLimit(); }
     /// Returns why the message cannot be sent, or an empty string if it can.

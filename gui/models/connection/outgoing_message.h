@@ -1,27 +1,38 @@
 #pragma once
 
 #include <QByteArray>
-#include <QString>
+#include <QStringList>
+
+#include "engine/events/event_record.h"
 
 namespace swimscope::gui {
 
-/// A message that the user sends to one node or broadcasts.
+/// Returns true if a message with this delivery method is sent to each recipient separately.
+inline bool isDirectDelivery(events::Delivery delivery) {
+    return delivery == events::Delivery::Reliable || delivery == events::Delivery::BestEffort;
+}
+
+/// A message, user event or query that the user sends.
 struct OutgoingMessage {
-    /// Recipient. Empty for a broadcast.
-    QString node;
-    QByteArray payload;
-    /// True to send over TCP, false for a single UDP packet. Broadcasts always use gossip.
-    bool reliable = true;
+    /// Display names of the recipients. Empty if the message is gossiped to all nodes.
+    QStringList nodes{};
+    QByteArray payload{};
+    events::Delivery delivery = events::Delivery::Reliable;
     /// True if the payload is text rather than binary data.
     bool isText = true;
-    /// Name of the Serf user event used for a broadcast. Empty in clusters without user events.
-    QString eventName = {};
+    /// Name of the Serf user event or query.
+    QString name{};
     /// Serf's coalesce flag. If several events with this flag and the same name arrive in quick
     /// succession, handlers receive only the last one.
     bool coalesce = false;
     /// True to wrap the payload in Swimscope's own message format (the envelope). If false, the
     /// payload is sent unchanged.
     bool envelope = false;
+    /// Tag filter and timeout of a query.
+    apps::Tags tags{};
+    base::Duration timeout = apps::UserQuery().timeout;
+
+    apps::UserQuery toQuery() const;
 };
 
 }  // namespace swimscope::gui

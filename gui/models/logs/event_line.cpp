@@ -36,7 +36,9 @@ EventLogModel::Group toLogGroup(EventDescription::Category category) {
 bool isOmittedFromLog(const events::SessionEvent& event) {
     const auto* pollerEvent = std::get_if<poller::PollerEvent>(&event);
     const auto* failure = std::get_if<poller::FetchFailed>(pollerEvent);
+    // The Messages page lists the replies to a query, of which there can be thousands.
     return std::holds_alternative<events::ConnectionState>(event) ||
+           std::get_if<apps::QueryResponse>(std::get_if<apps::AppEvent>(&event)) != nullptr ||
            std::get_if<poller::InputRejected>(pollerEvent) != nullptr ||
            (failure != nullptr && failure->presumedDown);
 }

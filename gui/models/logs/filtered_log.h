@@ -54,6 +54,15 @@ public:
         const std::size_t index = lowerBound(number);
         return hasLineNumberAt(index, number) ? &m_lines[index].line : nullptr;
     }
+    /// Applies `update` to the line with this number, if it exists, and adjusts the total size.
+    template <typename Update>
+    void updateLine(std::uint64_t number, const Update& update) {
+        if (Line* line = find(number)) {
+            m_bytes -= line->memoryUsage();
+            update(*line);
+            m_bytes += line->memoryUsage();
+        }
+    }
     /// Applies `update` to every line, oldest first, and recomputes the total size. The filter is
     /// not reevaluated until the next setFilter().
     template <typename Update>

@@ -1,171 +1,143 @@
 #include "gui/pages/messages/message_composer.h"
 
 #include <QCheckBox>
-#include <QComboBox>
-#include <QEvent>
 #include <QGridLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QRadioButton>
 #include <QToolButton>
 #include <utility>
 
 #include "gui/pages/messages/payload_editor.h"
-#include "gui/pages/messages/user_event_fields.h"
+#include "gui/pages/messages/serf_fields.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 namespace {
 
-using DeliveryMode = MessageDraft::DeliveryMode;
+enum ComposerRow { kRecipientRow, kNameRow, kPayloadRow, kFooterRow };
+enum DeliveryButton { kReliableButton, kBestEffortButton, kGossipButton, kQueryButton };
 
-constexpr int kEditorHeight = 112;
-constexpr int kCompactEditorHeight = 52;
-constexpr int kMinEditorHeight = 40;
-constexpr int kLabelWidth = 72;
-/// Page height thresholds, in pixels at 100% zoom. The large payload editor needs at least
-/// kTallPageHeight. A separate row for the delivery options needs at least kShortPageHeight.
-constexpr int kTallPageHeight = 560;
-constexpr int kShortPageHeight = 340;
-
-QWidget* makeRowWidget(QWidget* parent, const QString& name, const QList<QWidget*>& widgets,
-                       int spacing) {
-    auto* row = makeWidget<QWidget>(parent, name);
-    auto* layout = makeRowLayout(row, {}, {.spacing = spacing});
-    for (QWidget* widget : widgets) {
-        layout->addWidget(widget);
-    }
-    layout->addStretch(1);
-    return row;
-}
+/// Sizes in pixels at 100% zoom. The editor takes a seventh of the page height, up to
+/// kMaxEditorHeight. All options fit in its first row if the page is kWidePageWidth wide.
+constexpr int kMaxEditorHeight = 124;
+constexpr int kShortPageHeight = 480;
+constexpr int kWidePageWidth = 1240;
+/// Index in the footer at which the options are inserted, after the size label.
+constexpr int kFooterOptionsIndex = 1;
 
 }  // namespace
 
 MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("messageComposer"));
-    setProperty("panel", QStringLiteral("bar"));
-    QLabel* to = makeLabel(this, QStringLiteral("toLabel"), FontRole::Body, "secondary");
-    m_deliveryLabel = makeLabel(this, QStringLiteral("deliveryLabel"), FontRole::Body, "secondary");
-    QLabel* payload = makeLabel(this, QStringLiteral("payloadLabel"), FontRole::Body, "secondary");
-    to->setMinimumWidth(kLabelWidth);
-    onLanguageChange(*this, [to, payload] {
-        to->setText(tr("To"));
-        payload->setText(tr("Payload"));
-    });
-    auto* grid = new QGridLayout(this);
-    grid->setHorizontalSpacing(12);
-    grid->setColumnStretch(2, 1);
-    grid->addWidget(to, 0, 0);
-    grid->addWidget(makeTargetRow(), 0, 1);
-    grid->addWidget(m_deliveryLabel, 1, 0);
-    makeDeliveryRow();
-    m_event = new UserEventFields(this);
-    m_event->focusProxy()->installEventFilter(this);
-    connect(m_event, &UserEventFields::changed, this, &MessageComposer::refresh);
-    grid->addWidget(payload, 2, 0, Qt::AlignTop);
+    setProperty("panel", QStringLiteral("foot"));
+    // The wide layout must not prevent the window from shrinking to the narrow one.
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_recipients = new RecipientField(this);
+    m_deliveryButtons = makeSegmentButtons(this, QStringLiteral("how"), 4);
+    m_serfFields = new SerfFields(this);
     m_editor = new PayloadEditor(this);
-    m_editor->textEdit().setMinimumHeight(kMinEditorHeight);
-    m_editor->textEdit().installEventFilter(this);
+    m_options = makeWidget<QWidget>(this, QStringLiteral("payloadOptions"));
+    m_envelope = makeWidget<QCheckBox>(m_options, QStringLiteral("envelope"));
+    const QList<QToolButton*>& format = m_editor->formatButtons();
+    makeRowLayout(m_options, {format[0], format[1], format[2], Spacing{16}, m_envelope});
+    QLayout* how = makeRowLayout(nullptr, {m_deliveryButtons[0], m_deliveryButtons[1],
+                                           m_deliveryButtons[2], m_deliveryButtons[3]});
+    const auto makeRowLabel = [this](const char* name) {
+        return makeLabel(this, QLatin1String(name), FontRole::Body, "secondary");
+    };
+    QLabel* to = makeRowLabel("toLabel");
+    QLabel* name = makeRowLabel("nameLabel");
+    QLabel* payload = makeRowLabel("payloadLabel");
+    payload->setContentsMargins(0, 4, 0, 0);
+    auto* grid = new QGridLayout(this);
+    grid->setHorizontalSpacing(16);
+    grid->setColumnStretch(1, 1);
+    grid->setRowStretch(kPayloadRow, 1);
+    grid->addWidget(to, kRecipientRow, 0);
+    grid->addLayout(makeRowLayout(nullptr, {{m_recipients, 1}, how, m_options}, {.spacing = 16}),
+                    kRecipientRow, 1);
+    grid->addWidget(name, kNameRow, 0);
+    grid->addWidget(m_serfFields, kNameRow, 1);
+    grid->addWidget(payload, kPayloadRow, 0, Qt::AlignTop);
+    grid->addWidget(m_editor, kPayloadRow, 1);
+    grid->addLayout(makeFooter(), kFooterRow, 1);
+
+    for (QWidget* field : findChildren<QWidget*>()) {
+        field->installEventFilter(this);
+    }
+    for (QToolButton* button : std::as_const(m_deliveryButtons)) {
+        connect(button, &QToolButton::toggled, this, &MessageComposer::refresh);
+    }
+    connect(m_recipients, &RecipientField::changed, this, &MessageComposer::refresh);
+    connect(m_serfFields, &SerfFields::changed, this, &MessageComposer::refresh);
     connect(m_editor, &PayloadEditor::changed, this, &MessageComposer::refresh);
-    grid->addWidget(m_editor, 2, 1, 1, 2);
-    m_envelope = makeWidget<QCheckBox>(this, QStringLiteral("envelope"));
     connect(m_envelope, &QCheckBox::toggled, this, &MessageComposer::refresh);
+    onLanguageChange(*this, [this, to, name, payload] {
+        setAccessibleName(tr("New message"));
+        to->setText(tr("To"));
+        name->setText(tr("Name"));
+        payload->setText(tr("Payload"));
+        m_envelope->setToolTip(
+            tr("Wrap the payload in an envelope with the sender, a timestamp and an ID. Only "
+               "Swimscope nodes can decode it. If unchecked, the payload is sent unchanged."));
+        m_envelope->setAccessibleDescription(m_envelope->toolTip());
+        refresh();
+    });
+}
+
+QLayout* MessageComposer::makeFooter() {
+    m_size = makeParagraph(this, QStringLiteral("sizeMeter"), FontRole::Small, "secondary");
     QLabel* shortcut = makeLabel(this, QStringLiteral("sendShortcut"), FontRole::Small, "hint");
     onLanguageChange(*shortcut, [shortcut] { shortcut->setText(tr("Ctrl+Enter")); });
-    m_send = makeButton(this, QStringLiteral("sendButton"), "primary", QStringLiteral("send"));
     m_unlock = makeButton(this, QStringLiteral("unlockButton"));
-    m_unlock->hide();
+    m_send = makeButton(this, QStringLiteral("sendButton"), "primary", QStringLiteral("send"));
+    connect(m_send, &QPushButton::clicked, this, &MessageComposer::sendDraft);
     connect(m_unlock, &QPushButton::clicked, this, [this] {
         if (m_sendLock) {
             return Q_EMIT unlockRequested();
         }
-        m_toAll->setChecked(true);
-        m_event->setFocus();
+        setDelivery(events::Delivery::UserEvent);
+        m_serfFields->setFocus();
     });
-    const QList<QToolButton*>& format = m_editor->formatButtons();
-    auto* footer =
-        makeRowLayout(nullptr,
-                      {makeRowWidget(this, QStringLiteral("formatRow"), {format[0], format[1]}, 0),
-                       m_envelope, m_unlock, Stretch{}, shortcut, m_send},
-                      {.spacing = 8});
-    grid->addLayout(footer, 3, 1, 1, 2);
-    adaptToHeight(kShortPageHeight);
-    for (QToolButton* button : m_deliveryButtons) {
-        connect(button, &QToolButton::toggled, this, &MessageComposer::refresh);
-    }
-    connect(m_send, &QPushButton::clicked, this, &MessageComposer::send);
-    onLanguageChange(*this, [this] { retranslate(); });
-}
-
-QWidget* MessageComposer::makeTargetRow() {
-    m_toNode = makeWidget<QRadioButton>(this, QStringLiteral("toNode"));
-    m_toNode->setChecked(true);
-    m_toAll = makeWidget<QRadioButton>(this, QStringLiteral("toAllNodes"));
-    m_nodes = makeWidget<QComboBox>(this, QStringLiteral("targetNode"));
-    m_nodes->setMinimumWidth(200);
-    m_nodes->setMaxVisibleItems(16);
-    connect(m_toAll, &QRadioButton::toggled, this,
-            [this, wasReliable = true](bool everyone) mutable {
-                // Broadcasts are always best effort. Restore the previous choice when switching
-                // back to a single node.
-                wasReliable = everyone ? m_deliveryButtons[0]->isChecked() : wasReliable;
-                m_deliveryButtons[everyone || !wasReliable ? 1 : 0]->setChecked(true);
-                refresh();
-            });
-    connect(m_nodes, &QComboBox::currentTextChanged, this, &MessageComposer::refresh);
-    return makeRowWidget(this, QStringLiteral("targetRow"), {m_toNode, m_nodes, m_toAll}, 12);
-}
-
-QWidget* MessageComposer::makeDeliveryRow() {
-    m_deliveryButtons = makeSegmentButtons(this, QStringLiteral("how"), 2);
-    m_deliveryHint = makeLabel(this, QStringLiteral("deliveryHint"), FontRole::Small, "secondary");
-    m_deliveryHint->setContentsMargins(12, 0, 0, 0);
-    return makeRowWidget(this, QStringLiteral("deliveryRow"),
-                         {m_deliveryButtons[0], m_deliveryButtons[1], m_deliveryHint}, 0);
+    return makeRowLayout(nullptr, {{m_size, 1}, m_unlock, shortcut, m_send}, {.spacing = 12});
 }
 
 void MessageComposer::setNodes(const QStringList& names, const NodeApplicationMap& applications) {
-    const bool sameApplications = std::exchange(m_applications, applications) == applications;
-    const QString selected = m_nodes->currentText();
-    QStringList present;
-    for (int i = 0; i < m_nodes->count(); ++i) {
-        present << m_nodes->itemText(i);
-    }
-    if (present == names && sameApplications) {
-        return;
-    }
-    const QSignalBlocker blocker(m_nodes);
-    m_nodes->clear();
-    m_nodes->addItems(names);
-    m_nodes->setCurrentIndex(qMax(names.isEmpty() ? -1 : 0, int(names.indexOf(selected))));
+    m_applications = applications;
+    m_recipients->setKnownNodes(names);
     refresh();
+    Q_EMIT conditionsChanged();
 }
 
-void MessageComposer::setTarget(const QString& node, const QString& event) {
-    if (node.isEmpty() || !event.isEmpty()) {
-        m_toAll->setChecked(true);
-        m_event->setName(event);
-        return;
-    }
-    m_toNode->setChecked(true);
-    const int index = m_nodes->findText(node);
-    if (index >= 0) {
-        m_nodes->setCurrentIndex(index);
-    }
-    refresh();
+void MessageComposer::setNodeMatcher(NodeMatcher matcher) {
+    m_recipients->setMatcher(std::move(matcher));
 }
 
-void MessageComposer::setPayload(const QByteArray& bytes) {
-    m_editor->setPayload(bytes);
+void MessageComposer::setTarget(const QString& node) {
+    if (m_deliveryButtons[kGossipButton]->isChecked()) {
+        setDelivery(events::Delivery::Reliable);
+    }
+    m_recipients->setRecipients({node});
+}
+
+void MessageComposer::setMessage(const OutgoingMessage& message) {
+    setDelivery(message.delivery);
+    m_recipients->setRecipients(message.nodes);
+    m_serfFields->load(message);
+    m_envelope->setChecked(message.envelope);
+    m_editor->setPayload(message.payload);
 }
 
 void MessageComposer::setSendingAllowed(bool allowed, const QString& reason,
                                         const QString& unlockLabel) {
-    m_sendLock = allowed ? std::nullopt : std::optional(SendLock{reason, unlockLabel});
-    refresh();
+    const auto lock = allowed ? std::nullopt : std::optional(SendLock{reason, unlockLabel});
+    if (std::exchange(m_sendLock, lock) != lock) {
+        refresh();
+        Q_EMIT conditionsChanged();
+    }
 }
 
 void MessageComposer::setPayloadLimits(const MessageSizeLimits& raw,
@@ -175,125 +147,172 @@ void MessageComposer::setPayloadLimits(const MessageSizeLimits& raw,
     }
     m_rawLimits = raw;
     m_envelopeLimits = envelope;
+    if (!raw.broadcastIsUserEvent && delivery() == events::Delivery::Query) {
+        setDelivery(events::Delivery::Reliable);
+    }
     refresh();
+    Q_EMIT conditionsChanged();
 }
 
 void MessageComposer::focusPayload() {
     m_editor->textEdit().setFocus();
 }
 
-void MessageComposer::adaptToHeight(int pageHeight) {
-    const bool low = pageHeight < scaled(kShortPageHeight);
-    m_editor->textEdit().setMaximumHeight(low ? kMinEditorHeight
-                                          : pageHeight < scaled(kTallPageHeight)
-                                              ? kCompactEditorHeight
-                                              : kEditorHeight);
+void MessageComposer::adaptToPage(const QSize& page) {
     auto& grid = static_cast<QGridLayout&>(*layout());
-    for (QWidget* delivery : {m_deliveryHint->parentWidget(), static_cast<QWidget*>(m_event)}) {
-        grid.removeWidget(delivery);
-        low ? grid.addWidget(delivery, 0, 2) : grid.addWidget(delivery, 1, 1, 1, 2);
+    const int gap = page.height() < scaled(kShortPageHeight) ? 6 : 10;
+    grid.setVerticalSpacing(gap);
+    grid.setContentsMargins(16, gap + 2, 16, gap);
+    grid.setRowMinimumHeight(kPayloadRow, std::min(scaled(kMaxEditorHeight), page.height() / 7));
+    const bool isNarrow = page.width() < scaled(kWidePageWidth);
+    if (std::exchange(m_isNarrow, isNarrow) == isNarrow) {
+        return;
     }
-    // Fix the row height so that the widgets below do not move when the event fields replace the
-    // delivery buttons.
-    grid.setRowMinimumHeight(1, low ? 0 : m_deliveryButtons[0]->sizeHint().height());
-    grid.setVerticalSpacing(low ? 6 : 10);
-    grid.setContentsMargins(16, low ? 6 : 12, 16, low ? 6 : 12);
-    m_deliveryLabel->setVisible(!low);
-    m_deliveryHint->setVisible(!low);
-    m_event->setHintVisible(!low);
+    const auto rowAt = [&grid](int row) {
+        return static_cast<QBoxLayout*>(grid.itemAtPosition(row, 1)->layout());
+    };
+    rowAt(isNarrow ? kRecipientRow : kFooterRow)->removeWidget(m_options);
+    rowAt(isNarrow ? kFooterRow : kRecipientRow)
+        ->insertWidget(isNarrow ? kFooterOptionsIndex : -1, m_options);
+    setTabOrderFromLayout(*this);
+    refresh();
+}
+
+events::Delivery MessageComposer::delivery() const {
+    using events::Delivery;
+    return m_deliveryButtons[kReliableButton]->isChecked()     ? Delivery::Reliable
+           : m_deliveryButtons[kBestEffortButton]->isChecked() ? Delivery::BestEffort
+           : m_deliveryButtons[kQueryButton]->isChecked()      ? Delivery::Query
+           : m_rawLimits.broadcastIsUserEvent                  ? Delivery::UserEvent
+                                                               : Delivery::Broadcast;
+}
+
+void MessageComposer::setDelivery(events::Delivery method) {
+    using events::Delivery;
+    m_deliveryButtons[method == Delivery::Reliable     ? kReliableButton
+                      : method == Delivery::BestEffort ? kBestEffortButton
+                      : method == Delivery::Query      ? kQueryButton
+                                                       : kGossipButton]
+        ->setChecked(true);
+}
+
+MessageDraft MessageComposer::toDraft(const OutgoingMessage& message) const {
+    return {message, {}, message.envelope ? m_envelopeLimits : m_rawLimits, m_applications};
 }
 
 MessageDraft MessageComposer::draft() const {
-    const bool envelope = m_envelope->isChecked();
-    return {.isBroadcast = m_toAll->isChecked(),
-            .node = m_nodes->currentText(),
-            .reliable = m_deliveryButtons[0]->isChecked(),
-            .envelope = envelope,
-            .eventName = m_event->name(),
-            .payload = m_editor->payload(),
-            .limits = envelope ? m_envelopeLimits : m_rawLimits,
-            .applications = m_applications};
+    const std::optional<QByteArray> payload = m_editor->payload();
+    OutgoingMessage message{{}, payload.value_or(QByteArray()), delivery(), m_editor->isText()};
+    const bool isQuery = message.delivery == events::Delivery::Query;
+    if (isQuery || message.delivery == events::Delivery::UserEvent) {
+        m_serfFields->store(message);
+    } else {
+        message.envelope = m_envelope->isChecked();
+    }
+    if (isQuery || isDirectDelivery(message.delivery)) {
+        const RecipientField::Recipients recipients = m_recipients->recipients();
+        message.nodes = isQuery && recipients.isAll ? QStringList() : recipients.nodes;
+    }
+    MessageDraft result = toDraft(message);
+    result.payloadError = payload ? QString() : m_editor->inputError();
+    return result;
 }
 
 QString MessageComposer::validationError() const {
-    return m_sendLock ? m_sendLock->reason : draft().error();
+    if (m_sendLock) {
+        return m_sendLock->reason;
+    }
+    const bool isGossip = m_deliveryButtons[kGossipButton]->isChecked();
+    const QString error = isGossip ? QString() : m_recipients->recipients().error;
+    return error.isEmpty() ? draft().error() : error;
 }
 
-void MessageComposer::send() {
-    if (!validationError().isEmpty()) {
-        return;
+QString MessageComposer::checkMessage(const OutgoingMessage& message) const {
+    return m_sendLock ? m_sendLock->reason : toDraft(message).error();
+}
+
+void MessageComposer::send(const OutgoingMessage& message) {
+    if (!m_sendLock && checkMessage(message).isEmpty()) {
+        Q_EMIT sendRequested(message);
     }
-    const MessageDraft message = draft();
-    const bool event = message.deliveryMode() == DeliveryMode::Event;
-    Q_EMIT sendRequested({message.isBroadcast ? QString() : message.node, *message.payload,
-                          message.deliveryMode() == DeliveryMode::Stream, !m_editor->isHex(),
-                          event ? message.eventName : QString(),
-                          event && m_event->isCoalesceEnabled(), !event && message.envelope});
+}
+
+void MessageComposer::sendDraft() {
+    if (validationError().isEmpty()) {
+        send(draft().message);
+    }
 }
 
 void MessageComposer::refresh() {
-    const MessageDraft message = draft();
+    const bool isGossip = m_deliveryButtons[kGossipButton]->isChecked();
+    m_recipients->setBroadcast(isGossip);
+    const MessageDraft current = draft();
+    const OutgoingMessage& message = current.message;
     const QString error = validationError();
-    const bool everyone = m_toAll->isChecked();
-    m_nodes->setEnabled(!everyone);
-    m_deliveryButtons[0]->setEnabled(!everyone);
-    const DeliveryMode delivery = message.deliveryMode();
-    m_event->setVisible(delivery == DeliveryMode::Event);
-    m_deliveryHint->parentWidget()->setVisible(delivery != DeliveryMode::Event);
-    m_deliveryLabel->setText(delivery == DeliveryMode::Event ? tr("Event") : tr("Delivery"));
-    const bool refused = !message.recipientError().isEmpty();
-    m_event->setConsulMode(message.isConsulEvent());
-    m_envelope->setVisible(delivery != DeliveryMode::Event);
-    m_deliveryHint->setText(
-        refused                            ? tr("Not supported by the recipient")
-        : delivery == DeliveryMode::Stream ? tr("Uses TCP. Send failures are reported.")
-        : delivery == DeliveryMode::Packet ? tr("Uses UDP. Delivery is not confirmed.")
-        : m_envelope->isChecked() ? tr("Relayed only by Swimscope nodes. May not reach all nodes.")
-                                  : tr("Uses gossip. Not relayed by other nodes."));
-    m_deliveryHint->parentWidget()->setToolTip(m_deliveryHint->text());
+    const bool hasName = message.delivery == events::Delivery::UserEvent ||
+                         message.delivery == events::Delivery::Query;
+    refreshDeliveryButtons();
+    m_serfFields->refresh(current, !m_isNarrow);
+    m_serfFields->setVisible(hasName);
+    static_cast<QGridLayout*>(layout())->itemAtPosition(kNameRow, 0)->widget()->setVisible(hasName);
+    m_envelope->setEnabled(!hasName);
+    m_envelope->setText(m_isNarrow ? tr("Envelope") : tr("Wrap in Swimscope envelope"));
+    const bool refused = !current.recipientError().isEmpty();
     m_unlock->setText(m_sendLock ? m_sendLock->unlockLabel : tr("Send user event…"));
     m_unlock->setAccessibleDescription(error);
     m_unlock->setVisible(m_sendLock ? !m_sendLock->unlockLabel.isEmpty()
-                                    : refused && !everyone && message.limits.broadcastIsUserEvent);
-    // Do not style the text as an error if the user has not typed anything yet or sending is
+                                    : refused && !isGossip && m_rawLimits.broadcastIsUserEvent);
+    // Do not style the text as an error if the user has not entered a payload yet or sending is
     // locked.
     const bool isInputError =
-        !m_sendLock && !error.isEmpty() && (refused || !m_editor->textEdit().document()->isEmpty());
+        !m_sendLock && !error.isEmpty() &&
+        (refused || !message.payload.isEmpty() || !current.payloadError.isEmpty());
     m_editor->setError(error, isInputError);
-    m_editor->setSize(message.sizeText(), isInputError && message.isTooLong());
+    m_size->setText(current.sizeText());
+    setStyleProperty(*m_size, "tone",
+                     QLatin1String(isInputError && current.isTooLong() ? "error" : "secondary"));
     setDisabledReason(*m_send, error);
-    const QString recipient = m_nodes->currentText();
-    m_send->setText(everyone              ? tr("Send to all nodes")
-                    : recipient.isEmpty() ? tr("Send")
-                                          : tr("Send to %1").arg(recipient));
+    constexpr qsizetype kMaxButtonName = 24;
+    const auto count = static_cast<int>(message.nodes.size());
+    QString name = message.nodes.value(0);
+    m_send->setText(count == 1 && name.size() <= kMaxButtonName
+                        ? tr("Send to %1").arg(name.replace(u'&', QLatin1String("&&")))
+                    : count > 0 ? tr("Send to %n node(s)", nullptr, count)
+                    : isGossip || m_recipients->recipients().isAll ? tr("Send to all nodes")
+                                                                   : tr("Send"));
 }
 
-/// Sends the message when Ctrl+Enter is pressed in any text field.
+void MessageComposer::refreshDeliveryButtons() {
+    const bool isSerf = m_rawLimits.broadcastIsUserEvent;
+    const auto label = [this](DeliveryButton button, const QString& text, const QString& tip) {
+        m_deliveryButtons[button]->setText(text);
+        m_deliveryButtons[button]->setToolTip(tip);
+        m_deliveryButtons[button]->setAccessibleDescription(tip);
+    };
+    label(kReliableButton, tr("Reliable (TCP)"), tr("Uses TCP. Send failures are reported."));
+    label(kBestEffortButton, tr("Best effort (UDP)"), tr("Uses UDP. Delivery is not confirmed."));
+    label(kGossipButton, isSerf ? tr("User event") : tr("Broadcast (gossip)"),
+          isSerf ? tr("Uses gossip. Relayed by all agents.")
+          : m_envelope->isChecked()
+              ? tr("Relayed only by Swimscope nodes. May not reach all nodes.")
+              : tr("Uses gossip. Not relayed by other nodes."));
+    label(kQueryButton, tr("Query"), tr("Uses gossip. Agents send acks and responses over UDP."));
+    m_deliveryButtons[kQueryButton]->setVisible(isSerf);
+    setStyleProperty(*m_deliveryButtons[kGossipButton], "segment",
+                     QLatin1String(isSerf ? "middle" : "last"));
+}
+
+/// Sends the message when Ctrl+Enter is pressed in any field.
 bool MessageComposer::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::KeyPress) {
         const auto* key = static_cast<QKeyEvent*>(event);
         const bool enter = key->key() == Qt::Key_Return || key->key() == Qt::Key_Enter;
         if (enter && key->modifiers().testFlag(Qt::ControlModifier)) {
-            send();
+            sendDraft();
             return true;
         }
     }
     return QFrame::eventFilter(watched, event);
-}
-
-void MessageComposer::retranslate() {
-    setAccessibleName(tr("New message"));
-    m_toNode->setText(tr("One node"));
-    m_toAll->setText(tr("All nodes"));
-    m_nodes->setAccessibleName(tr("Recipient node"));
-    m_deliveryButtons[0]->setText(tr("Reliable"));
-    m_deliveryButtons[1]->setText(tr("Best effort"));
-    m_envelope->setText(tr("Envelope"));
-    m_envelope->setToolTip(
-        tr("Wrap the payload in an envelope with the sender, a timestamp and an ID. Only Swimscope "
-           "nodes can decode it. If unchecked, the payload is sent unchanged."));
-    m_envelope->setAccessibleDescription(m_envelope->toolTip());
-    refresh();
 }
 
 }  // namespace swimscope::gui

@@ -1,40 +1,38 @@
 #pragma once
 
-#include <QByteArray>
 #include <QFrame>
 #include <QList>
 #include <QStringList>
 #include <optional>
 
 #include "gui/models/connection/message_draft.h"
-#include "gui/models/connection/outgoing_message.h"
+#include "gui/pages/messages/recipient_field.h"
 
 class QCheckBox;
-class QComboBox;
 class QLabel;
 class QPushButton;
-class QRadioButton;
 class QToolButton;
 
 namespace swimscope::gui {
 
 class PayloadEditor;
-class UserEventFields;
+class SerfFields;
 
-/// Form for composing a message: recipient, delivery mode and payload. If the message cannot be
-/// sent, the form shows the reason before the user tries. In a Serf cluster, a broadcast is sent as
-/// a user event.
+/// Form for composing a message: recipients, delivery method and payload. If the message cannot be
+/// sent, the form shows the reason before the user tries. In a Serf cluster, user events and
+/// queries replace broadcasts.
 class MessageComposer final : public QFrame {
     Q_OBJECT
 
 public:
     explicit MessageComposer(QWidget* parent = nullptr);
-    /// Sets the possible recipients. The selected node stays selected if it is among them.
+    /// Sets the possible recipients.
     void setNodes(const QStringList& names, const NodeApplicationMap& applications = {});
-    /// Sets the recipient. An empty `node` selects a broadcast. `event` is the name of a user
-    /// event, which is always broadcast.
-    void setTarget(const QString& node, const QString& event = {});
-    void setPayload(const QByteArray& payload);
+    void setNodeMatcher(NodeMatcher matcher);
+    /// Addresses the draft to `node` and keeps its payload.
+    void setTarget(const QString& node);
+    /// Replaces the whole draft.
+    void setMessage(const OutgoingMessage& message);
     /// Enables or disables sending. `reason` explains why sending is disabled: either it is locked
     /// in the status bar, or there is no session. `unlockLabel` is the text of the button
     /// that enables sending. An empty label hides the button.
@@ -43,15 +41,21 @@ public:
     /// wrapper).
     void setPayloadLimits(const MessageSizeLimits& raw, const MessageSizeLimits& envelope);
     void focusPayload();
-    /// Adapts the layout to the page height so that the message history keeps enough space.
-    void adaptToHeight(int pageHeight);
-    /// Returns why the message cannot be sent, or an empty string if it can.
+    /// Adapts the layout to the page size so that the message log keeps enough space.
+    void adaptToPage(const QSize& page);
+    /// Returns why the draft cannot be sent, or an empty string if it can.
     QString validationError() const;
+    /// Like validationError(), for a message other than the draft.
+    QString checkMessage(const OutgoingMessage& message) const;
+    /// Emits sendRequested() if checkMessage() accepts the message. The draft is not changed.
+    void send(const OutgoingMessage& message);
 
 Q_SIGNALS:
     /// Emitted when the user clicks the unlock button.
     void unlockRequested();
     void sendRequested(const OutgoingMessage& message);
+    /// Emitted when the result of checkMessage() may have changed.
+    void conditionsChanged();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -61,31 +65,35 @@ private:
     struct SendLock {
         QString reason;
         QString unlockLabel;
+
+        bool operator==(const SendLock&) const = default;
     };
 
-    QWidget* makeTargetRow();
-    QWidget* makeDeliveryRow();
+    QLayout* makeFooter();
+    events::Delivery delivery() const;
+    void setDelivery(events::Delivery method);
+    MessageDraft toDraft(const OutgoingMessage& message) const;
     MessageDraft draft() const;
-    void send();
+    void sendDraft();
     void refresh();
-    void retranslate();
+    void refreshDeliveryButtons();
 
-    QRadioButton* m_toNode;
-    QRadioButton* m_toAll;
-    QComboBox* m_nodes;
-    QLabel* m_deliveryLabel;
+    RecipientField* m_recipients;
     QList<QToolButton*> m_deliveryButtons;
-    QLabel* m_deliveryHint;
-    UserEventFields* m_event;
+    /// The format buttons and the envelope check box, which move to the footer in a narrow window.
+    QWidget* m_options;
+    QCheckBox* m_envelope;
+    SerfFields* m_serfFields;
     PayloadEditor* m_editor;
+    QLabel* m_size;
     QPushButton* m_unlock;
     QPushButton* m_send;
-    QCheckBox* m_envelope;
 
     MessageSizeLimits m_rawLimits;
     MessageSizeLimits m_envelopeLimits;
     NodeApplicationMap m_applications;
     std::optional<SendLock> m_sendLock = SendLock();
+    bool m_isNarrow = false;
 };
 
 }  // namespace swimscope::gui

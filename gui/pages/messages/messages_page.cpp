@@ -3,71 +3,72 @@
 #include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
-#include <QPainter>
-#include <QPushButton>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QSplitter>
 #include <QTableView>
+#include <QToolButton>
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/message_log_model.h"
 #include "gui/pages/messages/message_composer.h"
-#include "gui/widgets/style/state_glyph.h"
+#include "gui/pages/messages/message_inspector.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/cell_paint.h"
+#include "gui/widgets/tables/column_fitter.h"
 #include "gui/widgets/tables/selection_keeper.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 namespace {
 
-constexpr int kMessagesBarHeight = 36;
-constexpr int kMessageGlyphSize = 14;
+/// Widths in pixels at 100% zoom. A narrower table hides the Delivery and Bytes columns, which the
+/// inspector repeats.
+constexpr int kFullMessageTableWidth = 720;
+constexpr int kMinInspectorWidth = 384;
 
-/// Paints a message row: the direction as an arrow and a label, an error glyph for failed sends,
-/// and the payload in a monospace font.
+/// Paints a message row: the direction as an arrow, the payload in a monospace font and the result
+/// in the color of its status.
 class MessageDelegate final : public RowDelegate {
 public:
     using RowDelegate::RowDelegate;
+    QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        return index.column() == MessageLogModel::Preview
+                   ? textCellSize(index.data().toString(), fontForRole(FontRole::Mono))
+                   : RowDelegate::sizeHint(option, index);
+    }
 
 protected:
     void paintContent(QPainter& painter, const QRect& content,
                       const QModelIndex& index) const override {
         const QString text = index.data(Qt::DisplayRole).toString();
-        const bool out = index.data(MessageLogModel::OutgoingRole).toBool();
         const QFont body = fontForRole(FontRole::Body);
         switch (index.column()) {
+            case MessageLogModel::Time:
+                return paintRuns(painter, content, {{text, theme().text2, body}});
             case MessageLogModel::Direction:
                 return paintRuns(painter, content,
-                                 {{out ? QStringLiteral("→ ") : QStringLiteral("← "),
-                                   out ? theme().s2 : theme().s3, body},
-                                  {text, theme().text2, body}});
+                                 {index.data(MessageLogModel::OutgoingRole).toBool()
+                                      ? TextRun{QStringLiteral("→"), theme().s2, body}
+                                      : TextRun{QStringLiteral("←"), theme().s3, body}});
             case MessageLogModel::Bytes:
                 return paintRunsRightAligned(painter, content, {{text, theme().text, body}});
-            case MessageLogModel::Result:
-                return paintDeliveryResult(painter, content, index, text);
-            case MessageLogModel::Preview:
+            case MessageLogModel::Preview: {
+                // paintRuns() would elide the middle of a single word, as it does for names.
+                const QFont mono = fontForRole(FontRole::Mono);
+                const QString start =
+                    QFontMetrics(mono).elidedText(text, Qt::ElideRight, content.width());
+                return paintRuns(painter, content, {{start, theme().text, mono}});
+            }
+            case MessageLogModel::Result: {
+                const int status = index.data(MessageLogModel::StatusRole).toInt();
                 return paintRuns(painter, content,
-                                 {{text, theme().text2, fontForRole(FontRole::Mono)}});
-            case MessageLogModel::Peer:
-                return paintRuns(painter, content, {{text, theme().text, body}});
+                                 {makeResultRun(text, static_cast<SendStatus>(status))});
+            }
             default:
-                return paintRuns(painter, content, {{text, theme().text2, body}});
+                return paintRuns(painter, content, {{text, theme().text, body}});
         }
-    }
-
-private:
-    static void paintDeliveryResult(QPainter& painter, const QRect& content,
-                                    const QModelIndex& index, const QString& text) {
-        if (!index.data(MessageLogModel::FailedRole).toBool()) {
-            return paintRuns(painter, content,
-                             {{text, theme().text2, fontForRole(FontRole::Body)}});
-        }
-        paintGlyph(painter,
-                   QRectF(content.left(), content.center().y() - kMessageGlyphSize / 2.0 + 1,
-                          kMessageGlyphSize, kMessageGlyphSize),
-                   Glyph::Error);
-        paintRuns(painter, content.adjusted(kMessageGlyphSize + 6, 0, 0, 0),
-                  {{text, theme().text, fontForRole(FontRole::Body)}});
     }
 };
 
@@ -76,55 +77,76 @@ private:
 MessagesPage::MessagesPage(MessageLogModel& model, QWidget* parent)
     : QWidget(parent), m_model(model) {
     setObjectName(QStringLiteral("messagesView"));
+    auto* splitter = makeWidget<QSplitter>(this, QStringLiteral("messagesSplitter"));
     m_composer = new MessageComposer(this);
-    m_table = new QTableView(this);
-    setUpTable(*m_table, QStringLiteral("messageTable"));
-    m_table->setModel(&model);
-    m_table->setItemDelegate(new MessageDelegate(m_table));
-    m_table->setSelectionMode(QAbstractItemView::SingleSelection);
-    new SelectionKeeper(*m_table, MessageLogModel::NumberRole,
-                        [&model](quint64 number) { return model.findRow(number); });
-    int column = 0;
-    for (const int width : {86, 62, 118, 96, 62, 400}) {
-        m_table->setColumnWidth(column++, width);
-    }
-    // In a short window, let the message history table shrink before the composer does.
-    m_table->setMinimumHeight(1);
-    m_empty = makePlaceholderLabel(*m_table, QStringLiteral("messagesEmpty"));
-    makeColumnLayout(this, {m_composer, makeHistoryBar(), {m_table, 1}});
-    connect(&model, &QAbstractItemModel::rowsInserted, this, [this] {
-        m_table->scrollToBottom();
-        refresh();
+    QFrame* side = makePanel(splitter, QStringLiteral("inspectorPane"), "side");
+    m_inspector = new MessageInspector(*m_composer, side);
+    makeColumnLayout(side, {makeScrollArea(side, QStringLiteral("inspectorScroll"), m_inspector)});
+    side->setMinimumWidth(scaled(kMinInspectorWidth));
+    splitter->addWidget(makeLogPane());
+    splitter->addWidget(side);
+    splitter->setHandleWidth(0);
+    splitter->setCollapsible(0, false);
+    // The sizes act as weights.
+    splitter->setSizes({6400, 3600});
+    // In a short window, let the log shrink before the composer does.
+    splitter->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    makeColumnLayout(this, {{splitter, 1}, m_composer});
+
+    connect(&model, &QAbstractItemModel::rowsAboutToBeInserted, this, [this] {
+        m_isAtEnd =
+            m_table->verticalScrollBar()->value() == m_table->verticalScrollBar()->maximum();
     });
+    connect(&model, &QAbstractItemModel::rowsInserted, this,
+            [this](const QModelIndex&, int first, int last) { handleNewRows(first, last); });
     connect(&model, &QAbstractItemModel::modelReset, this, &MessagesPage::refresh);
+    connect(&model, &QAbstractItemModel::rowsRemoved, this, &MessagesPage::refresh);
+    connect(&model, &QAbstractItemModel::dataChanged, this, &MessagesPage::refresh);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
-            &MessagesPage::refresh);
-    connect(m_table, &QTableView::doubleClicked, this, &MessagesPage::editAsNewMessage);
+            &MessagesPage::inspectCurrentRow);
+    connect(m_table, &QTableView::doubleClicked, m_inspector, &MessageInspector::reply);
+    connect(m_composer, &MessageComposer::sendRequested, this,
+            [this] { m_isAwaitingSentRow = true; });
+    onWidgetEvents(*m_table, {QEvent::Resize}, [this] {
+        for (const int column : {MessageLogModel::Delivery, MessageLogModel::Bytes}) {
+            m_table->setColumnHidden(column, m_table->width() < scaled(kFullMessageTableWidth));
+        }
+    });
     onLanguageChange(*this, [this] {
         retranslate();
         m_table->horizontalHeader()->viewport()->update();
     });
 }
 
-QWidget* MessagesPage::makeHistoryBar() {
-    QFrame* bar = makePanel(this, QStringLiteral("historyBar"), "surface");
-    setScaledHeight(*bar, kMessagesBarHeight);
-    m_title = makeLabel(bar, QStringLiteral("historyTitle"), FontRole::Heading);
-    m_filter = makeWidget<QLineEdit>(bar, QStringLiteral("historyFilter"));
-    m_filter->setFixedWidth(260);
+QWidget* MessagesPage::makeLogPane() {
+    QFrame* pane = makePanel(this, QStringLiteral("historyPane"), "surface");
+    m_filter = makeWidget<QLineEdit>(pane, QStringLiteral("historyFilter"));
+    m_filter->setMaximumWidth(320);
     addClearButton(*m_filter);
     m_filter->addAction(icon(QStringLiteral("filter"), IconTone::Secondary),
                         QLineEdit::LeadingPosition);
-    m_truncatedNote = makeLabel(bar, QStringLiteral("historyOlder"), FontRole::Small, "secondary");
-    m_edit = makeButton(bar, QStringLiteral("editAsNewButton"), "flat", QStringLiteral("copy"));
-    makeRowLayout(bar, {m_title, m_filter, m_truncatedNote, Stretch{}, m_edit},
-                  {.margins = {12, 0, 12, 0}, .spacing = 8});
-    connect(m_filter, &QLineEdit::textChanged, this, [this](const QString& text) {
-        m_model.setFilter(text);
-        refresh();
-    });
-    connect(m_edit, &QPushButton::clicked, this, &MessagesPage::editAsNewMessage);
-    return bar;
+    connect(m_filter, &QLineEdit::textChanged, this, &MessagesPage::applyFilter);
+    m_scopes = makeSegmentButtons(pane, QStringLiteral("messageScope"), 3);
+    for (QToolButton* scope : std::as_const(m_scopes)) {
+        connect(scope, &QToolButton::clicked, this, &MessagesPage::applyFilter);
+    }
+    m_truncatedNote = makeLabel(pane, QStringLiteral("historyOlder"), FontRole::Small, "secondary");
+    m_truncatedNote->setContentsMargins(16, 0, 16, 4);
+    m_table = new QTableView(pane);
+    setUpTable(*m_table, QStringLiteral("messageTable"));
+    m_table->setModel(&m_model);
+    m_table->setItemDelegate(new MessageDelegate(m_table));
+    m_table->setSelectionMode(QAbstractItemView::SingleSelection);
+    new ColumnFitter(*m_table, [](int column) { return column >= MessageLogModel::Preview; });
+    m_table->setMinimumHeight(1);
+    new SelectionKeeper(*m_table, MessageLogModel::NumberRole,
+                        [this](quint64 number) { return m_model.findRow(number); });
+    m_empty = makePlaceholderLabel(*m_table, QStringLiteral("messagesEmpty"));
+    QLayout* bar = makeRowLayout(
+        nullptr, {{m_filter, 10}, Spacing{12}, m_scopes[0], m_scopes[1], m_scopes[2], Stretch{}},
+        {.margins = {16, 10, 16, 10}});
+    makeColumnLayout(pane, {bar, m_truncatedNote, {m_table, 1}});
+    return pane;
 }
 
 void MessagesPage::focusFilter() {
@@ -138,8 +160,12 @@ ExportTable MessagesPage::exportRows(RowScope which) const {
 
 TablePage::RowContext MessagesPage::rowContext() const {
     const QModelIndex cell = m_table->currentIndex();
-    QStringList members{cell.data(MessageLogModel::PeerRole).toString(),
-                        cell.data(MessageLogModel::ReceiverRole).toString()};
+    QStringList members;
+    if (cell.isValid()) {
+        const LoggedMessage& message = m_model.message(cell.row());
+        members = message.content.nodes.size() == 1 ? message.content.nodes : QStringList();
+        members << message.receiver;
+    }
     members.removeAll(QString());
     const QString text = cell.data().toString();
     return {members, text == TextFormat::placeholder() ? QString() : text};
@@ -149,42 +175,55 @@ void MessagesPage::addFilterTerm(const QString& term) {
     m_filter->setText(term);
 }
 
-void MessagesPage::editAsNewMessage() {
-    const QModelIndex index = m_table->currentIndex();
-    if (!index.isValid() || index.data(MessageLogModel::TruncatedRole).toBool()) {
-        return;
+void MessagesPage::handleNewRows(int first, int last) {
+    for (int row = first; row <= last && m_isAwaitingSentRow; ++row) {
+        if (m_model.message(row).outgoing) {
+            m_isAwaitingSentRow = false;
+            m_isAtEnd = true;
+            m_table->selectRow(row);
+        }
     }
-    m_composer->setTarget(index.data(MessageLogModel::PeerRole).toString(),
-                          index.data(MessageLogModel::EventNameRole).toString());
-    m_composer->setPayload(index.data(MessageLogModel::PayloadRole).toByteArray());
-    m_composer->focusPayload();
+    if (m_isAtEnd) {
+        m_table->scrollToBottom();
+    }
+    refresh();
+}
+
+void MessagesPage::applyFilter() {
+    using Scope = MessageLogModel::Scope;
+    m_model.setFilter(m_filter->text(), m_scopes[1]->isChecked()   ? Scope::Sent
+                                        : m_scopes[2]->isChecked() ? Scope::Received
+                                                                   : Scope::All);
+}
+
+void MessagesPage::inspectCurrentRow() {
+    const QModelIndex cell = m_table->selectionModel()->selectedIndexes().value(0);
+    m_inspector->setMessage(cell.isValid() ? &m_model.message(cell.row()) : nullptr,
+                            cell.siblingAtColumn(MessageLogModel::Time).data().toString());
 }
 
 void MessagesPage::refresh() {
-    // A truncated message cannot be resent, because its content would differ.
-    const bool truncated = m_table->currentIndex().data(MessageLogModel::TruncatedRole).toBool();
-    m_edit->setEnabled(m_table->selectionModel()->hasSelection() && !truncated);
-    m_edit->setToolTip(truncated ? tr("This message was truncated and cannot be resent")
-                                 : tr("Copy the selected message into the editor"));
+    inspectCurrentRow();
     m_truncatedNote->setVisible(m_model.hasDroppedLines());
     m_empty->setVisible(m_model.rowCount() == 0);
-    m_empty->setText(m_filter->text().isEmpty() ? tr("No messages yet.")
-                                                : tr("No messages match the filter."));
+    m_empty->setText(m_filter->text().isEmpty() && m_scopes[0]->isChecked()
+                         ? tr("No messages yet.")
+                         : tr("No messages match the filter."));
 }
 
 void MessagesPage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    m_composer->adaptToHeight(height());
+    m_composer->adaptToPage(size());
 }
 
 void MessagesPage::retranslate() {
     setAccessibleName(tr("Messages"));
-    m_title->setText(tr("History"));
-    m_filter->setPlaceholderText(tr("Filter"));
+    m_filter->setPlaceholderText(tr("Filter, e.g. from:db-1 flush"));
+    m_scopes[0]->setText(tr("All"));
+    m_scopes[1]->setText(tr("Sent"));
+    m_scopes[2]->setText(tr("Received"));
     m_filter->setAccessibleName(tr("Filter message history"));
     m_truncatedNote->setText(tr("Older messages were discarded"));
-    m_edit->setText(tr("Edit as new"));
-    m_edit->setAccessibleName(tr("Edit the selected message as a new message"));
     m_table->setAccessibleName(tr("Sent and received messages, oldest first"));
     refresh();
 }

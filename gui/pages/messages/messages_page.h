@@ -6,16 +6,16 @@
 
 class QLabel;
 class QLineEdit;
-class QPushButton;
 class QTableView;
+class QToolButton;
 
 namespace swimscope::gui {
 
 class MessageComposer;
+class MessageInspector;
 class MessageLogModel;
 
-/// The Messages page, with the composer above the message history. The history shows a message as
-/// delivered only if the delivery was confirmed.
+/// The Messages page, with the message log and the inspector above the composer.
 class MessagesPage final : public QWidget, public TablePage {
     Q_OBJECT
 
@@ -32,19 +32,25 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    QWidget* makeHistoryBar();
-    void editAsNewMessage();
+    QWidget* makeLogPane();
+    void handleNewRows(int first, int last);
+    void applyFilter();
+    void inspectCurrentRow();
     void refresh();
     void retranslate();
 
     MessageLogModel& m_model;
     MessageComposer* m_composer;
-    QLabel* m_title;
+    MessageInspector* m_inspector;
     QLineEdit* m_filter;
+    QList<QToolButton*> m_scopes;
     QLabel* m_truncatedNote;
-    QPushButton* m_edit;
     QTableView* m_table;
     QLabel* m_empty;
+    /// True from a send until its row appears. That row is then selected to show its results.
+    bool m_isAwaitingSentRow = false;
+    /// True if the last row was visible before the latest insertion.
+    bool m_isAtEnd = true;
 };
 
 }  // namespace swimscope::gui

@@ -1,14 +1,24 @@
 #include "gui/pages/messages/payload_editor.h"
 
+#include <QFileInfo>
 #include <QLabel>
 #include <QPlainTextEdit>
 #include <QToolButton>
 
 #include "engine/base/bytes.h"
 #include "gui/models/common/text_format.h"
+#include "gui/widgets/file_dialogs.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
+
+namespace {
+
+constexpr int kMinEditorHeight = 28;
+/// memberlist's limit for a TCP message.
+constexpr qint64 kMaxPayloadFileBytes = 20 << 20;
+
+}  // namespace
 
 std::optional<QByteArray> parseHex(const QString& text) {
     base::Bytes bytes;
@@ -26,53 +36,102 @@ PayloadEditor::PayloadEditor(QWidget* parent) : QFrame(parent) {
     m_text->setFont(fontForRole(FontRole::Mono));
     m_text->setTabChangesFocus(true);
     m_text->viewport()->setAutoFillBackground(false);
+    m_text->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    m_text->setMinimumHeight(kMinEditorHeight);
+    m_fileLabel = makeParagraph(this, QStringLiteral("payloadFile"));
+    m_fileLabel->setContentsMargins(10, 4, 10, 4);
+    m_fileLabel->setAlignment(Qt::AlignTop);
     QFrame* footer = makePanel(this, QStringLiteral("payloadFooter"), "editorFooter");
     m_errorLabel = makeParagraph(footer, QStringLiteral("payloadVerdict"), FontRole::Small, "hint");
-    m_size = makeLabel(footer, QStringLiteral("sizeMeter"), FontRole::Small, "secondary");
-    makeRowLayout(footer, {{m_errorLabel, 1}, m_size},
-                  {.margins = {10, 5, 10, 5}, .spacing = kInheritedSpacing});
-    makeColumnLayout(this, {{m_text, 1}, footer}, {.margins = {1, 1, 1, 1}});
+    makeRowLayout(footer, {m_errorLabel}, {.margins = {10, 3, 10, 3}});
+    makeColumnLayout(this, {{m_text, 1}, {m_fileLabel, 1}, footer}, {.margins = {1, 1, 1, 1}});
     connect(m_text, &QPlainTextEdit::textChanged, this, &PayloadEditor::changed);
-    m_format = makeSegmentButtons(parent, QStringLiteral("format"), 2);
-    connect(m_format[1], &QToolButton::toggled, this, &PayloadEditor::changed);
+    m_format = makeSegmentButtons(parent, QStringLiteral("format"), 3);
+    for (const Format format : {Text, Hex}) {
+        connect(m_format[format], &QToolButton::toggled, this, [this, format](bool checked) {
+            if (checked) {
+                m_lastFormat = format;
+                refresh();
+            }
+        });
+    }
+    connect(m_format[File], &QToolButton::clicked, this, &PayloadEditor::chooseFile);
     onLanguageChange(*this, [this] {
-        m_format[0]->setText(tr("Text"));
-        m_format[1]->setText(tr("Hex"));
+        m_format[Text]->setText(tr("Text"));
+        m_format[Hex]->setText(tr("Hex"));
+        m_format[File]->setText(tr("File…"));
         m_text->setAccessibleName(tr("Message payload"));
         m_text->setPlaceholderText(tr("Enter a message"));
+        refresh();
     });
 }
 
-bool PayloadEditor::isHex() const {
-    return m_format[1]->isChecked();
+bool PayloadEditor::isText() const {
+    return m_lastFormat == Text;
+}
+
+void PayloadEditor::chooseFile() {
+    const QString path = chooseFileToOpen(*this, tr("Send file"), {tr("All files (*)")});
+    if (path.isEmpty()) {
+        m_format[m_lastFormat]->setChecked(true);
+    } else {
+        loadFile(path);
+    }
+}
+
+void PayloadEditor::loadFile(const QString& path) {
+    const QFileInfo info(path);
+    QFile file(path);
+    m_fileName = info.fileName();
+    // Opening a FIFO would block the GUI.
+    const bool isOpen = info.isFile() && file.open(QIODevice::ReadOnly);
+    m_fileContent = isOpen ? file.read(kMaxPayloadFileBytes + 1) : QByteArray();
+    m_fileError = !info.isFile()                                ? tr("not a regular file")
+                  : file.error() != QFile::NoError              ? file.errorString()
+                  : m_fileContent.size() > kMaxPayloadFileBytes ? tr("the file is too large")
+                                                                : QString();
+    m_lastFormat = File;
+    m_format[File]->setChecked(true);
+    refresh();
+}
+
+void PayloadEditor::refresh() {
+    m_text->setVisible(m_lastFormat != File);
+    m_fileLabel->setVisible(m_lastFormat == File);
+    m_fileLabel->setText(tr("File: %1").arg(m_fileName));
+    Q_EMIT changed();
+}
+
+QString PayloadEditor::inputError() const {
+    return m_lastFormat == File ? tr("Cannot read %1: %2").arg(m_fileName, m_fileError)
+                                : tr("Invalid hex payload: expected pairs of digits (0-9, a-f).");
 }
 
 std::optional<QByteArray> PayloadEditor::payload() const {
+    if (m_lastFormat == File) {
+        return m_fileError.isEmpty() ? std::optional(m_fileContent) : std::nullopt;
+    }
     // Use toRawText(), because toPlainText() would replace non-breaking spaces with ordinary ones.
     QString text = m_text->document()->toRawText();
     text.replace(QChar::ParagraphSeparator, u'\n').replace(QChar::LineSeparator, u'\n');
-    return isHex() ? parseHex(text) : std::optional(text.toUtf8());
+    return m_lastFormat == Hex ? parseHex(text) : std::optional(text.toUtf8());
 }
 
 void PayloadEditor::setPayload(const QByteArray& bytes) {
-    m_format[0]->setChecked(true);
+    m_format[Text]->setChecked(true);
     m_text->setPlainText(QString::fromUtf8(bytes));
     // Switch to hex if the bytes are not printable or the editor altered them. The editor
     // normalizes line endings, which would change the payload.
     if (!base::isPrintableUtf8(toBytesView(bytes)) || payload() != bytes) {
-        m_format[1]->setChecked(true);
+        m_format[Hex]->setChecked(true);
         m_text->setPlainText(QString::fromLatin1(bytes.toHex(' ')));
     }
 }
 
 void PayloadEditor::setError(const QString& text, bool highlighted) {
     m_errorLabel->setText(text);
+    m_errorLabel->parentWidget()->setVisible(!text.isEmpty());
     setStyleProperty(*m_errorLabel, "tone", QLatin1String(highlighted ? "error" : "secondary"));
-}
-
-void PayloadEditor::setSize(const QString& text, bool highlighted) {
-    m_size->setText(text);
-    setStyleProperty(*m_size, "tone", QLatin1String(highlighted ? "error" : "secondary"));
 }
 
 }  // namespace swimscope::gui

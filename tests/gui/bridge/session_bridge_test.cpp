@@ -95,22 +95,17 @@ private Q_SLOTS:
     void tracksMessageResults() {
         QCOMPARE(m_bridge->start(demo(2)), QString());
         QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 3, kTimeoutMs);
-        const QString pendingText = [&] {
-            m_bridge->send({peer(), "hello", /*reliable=*/true, /*text=*/true});
-            return lastResult();
-        }();
-        QTRY_VERIFY_WITH_TIMEOUT(lastResult() != pendingText, kTimeoutMs);
-        QVERIFY2(lastResult().contains(peer()), qPrintable(lastResult()));
-        m_bridge->send({{}, "to all nodes", /*reliable=*/false, /*text=*/true});
-        QTRY_VERIFY_WITH_TIMEOUT(lastResult() != pendingText, kTimeoutMs);
-        m_bridge->send({"no-such-node", "hello", /*reliable=*/true, /*text=*/true});
-        QTRY_VERIFY_WITH_TIMEOUT(lastResult() != pendingText, kTimeoutMs);
+        m_bridge->send({{peer()}, "hello"});
+        QTRY_VERIFY_WITH_TIMEOUT(lastResult().startsWith("Sent"), kTimeoutMs);
+        m_bridge->send({{}, "to all nodes", swimscope::events::Delivery::Broadcast});
+        m_bridge->send({{peer(), "no-such-node"}, "hello"});
+        QTRY_COMPARE_WITH_TIMEOUT(lastResult(), "1 of 2 sent; no-such-node failed", kTimeoutMs);
         const QModelIndexList sent = sentMessages();
         QCOMPARE(sent.size(), 3);
-        QVERIFY(sent[2].data(MessageLogModel::FailedRole).toBool());
-        QVERIFY(!sent[0].data(MessageLogModel::FailedRole).toBool());
+        QCOMPARE(m_bridge->messages().message(sent[2].row()).status(), SendStatus::Failed);
+        QCOMPARE(m_bridge->messages().message(sent[0].row()).status(), SendStatus::Done);
         QTRY_VERIFY_WITH_TIMEOUT(
-            rows(m_bridge->messages(), {MessageLogModel::Preview}).contains("text: echo: hello"),
+            rows(m_bridge->messages(), {MessageLogModel::Preview}).contains("echo: hello"),
             kTimeoutMs);
     }
 
@@ -150,7 +145,7 @@ private Q_SLOTS:
     }
 
     void ignoresRequestsWithoutSession() {
-        m_bridge->send({"a", "x", /*reliable=*/true, /*text=*/true});
+        m_bridge->send({{"a"}, "x"});
         m_bridge->ping("a");
         m_bridge->stop();
         QCOMPARE(m_bridge->messages().rowCount(), 0);
@@ -162,10 +157,10 @@ private Q_SLOTS:
         QCOMPARE(m_bridge->start(demo(1)), QString());
         QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
         const QString other = peer();
-        m_bridge->send({other, "final message", /*reliable=*/true, /*text=*/true});
+        m_bridge->send({{other}, "final message"});
         m_bridge->stop();
         // Requests made while leaving are ignored.
-        m_bridge->send({other, "too late", /*reliable=*/true, /*text=*/true});
+        m_bridge->send({{other}, "too late"});
         m_bridge->stop();
         QTRY_COMPARE_WITH_TIMEOUT(stopped.count(), 1, kTimeoutMs);
         const QStringList events =
@@ -173,7 +168,7 @@ private Q_SLOTS:
         QVERIFY2(events.contains("leave scope"), qPrintable(events.join('\n')));
         QCOMPARE(m_bridge->nodes().record("scope")->state(), MemberState::Left);
         QCOMPARE(sentMessages().size(), 1);
-        QVERIFY2(!lastResult().contains("sending"), qPrintable(lastResult()));
+        QVERIFY2(!lastResult().contains("Sending"), qPrintable(lastResult()));
     }
 
     void invalidSettingsKeepRunningSession() {
@@ -222,17 +217,12 @@ private Q_SLOTS:
         const MessageSizeLimits limits = m_bridge->status().envelopePayloadLimits();
         QVERIFY(limits.broadcastIsUserEvent);
         QVERIFY(m_bridge->status().rawPayloadLimits().bestEffort > limits.bestEffort);
-        m_bridge->send({peer(),
-                        QByteArray(limits.bestEffort, 'x'),
-                        /*reliable=*/false,
-                        /*text=*/true,
-                        {},
-                        /*coalesce=*/false,
-                        /*envelope=*/true});
-        QTRY_VERIFY_WITH_TIMEOUT(!lastResult().contains("sending"), kTimeoutMs);
+        m_bridge->send({.nodes = {peer()},
+                        .payload = QByteArray(limits.bestEffort, 'x'),
+                        .delivery = swimscope::events::Delivery::BestEffort,
+                        .envelope = true});
+        QTRY_COMPARE_WITH_TIMEOUT(lastResult(), "Sent, unacknowledged", kTimeoutMs);
         const auto& log = m_bridge->messages();
-        QVERIFY2(!log.index(0, 0).data(MessageLogModel::FailedRole).toBool(),
-                 qPrintable(lastResult()));
         m_bridge->submitLine("event deploy v42");
         QTRY_COMPARE_WITH_TIMEOUT(log.rowCount(), 2, kTimeoutMs);
         QCOMPARE(log.index(1, MessageLogModel::Preview).data().toString(),

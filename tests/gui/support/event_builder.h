@@ -107,6 +107,18 @@ public:
         event.bytes = base::toBytes(std::string_view(text));
         return addAppEvent(std::move(event));
     }
+    /// Adds a sent message. An empty `node` stands for all nodes. A `group` of 0 starts a group.
+    EventBuilder& sent(swim::CommandId id, const std::string& node, const std::string& text,
+                       events::Delivery delivery = events::Delivery::Reliable,
+                       const std::string& name = {}, swim::CommandId group = 0) {
+        return add(events::MessageSent{
+            .id = id,
+            .group = group == 0 ? id : group,
+            .delivery = delivery,
+            .nodes = node.empty() ? std::vector<std::string>() : std::vector{node},
+            .name = name,
+            .payload = base::toBytes(std::string_view(text))});
+    }
     EventBuilder& userEvent(const std::string& name, const std::string& payload) {
         return addAppEvent(
             apps::UserEvent{name, base::toBytes(std::string_view(payload)), 1, false});

@@ -1,4 +1,4 @@
-#include <QComboBox>
+#include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QProcess>
 #include <QPushButton>
@@ -65,7 +65,7 @@ private Q_SLOTS:
     void deliversATypedMessageUnchanged() {
         m_fixture->window->showView(SideBar::Messages);
         m_fixture->find<QToolButton>("sendingPill").click();
-        m_fixture->find<QComboBox>("targetNode").setCurrentText("go");
+        m_fixture->find<QLineEdit>("recipientText").setText("go");
         auto& editor = m_fixture->find<QPlainTextEdit>("payloadText");
         auto& send = m_fixture->find<QPushButton>("sendButton");
         for (const char* mode : {"how0", "how1"}) {

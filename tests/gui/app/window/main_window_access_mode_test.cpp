@@ -228,7 +228,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(kind(), Kind::Alone, kTimeoutMs);
         press(m_fixture->find<StatusLine>("statusLine"), "sendingPill");
         m_fixture->window->showView(SideBar::Messages);
-        m_fixture->find<QAbstractButton>("toAllNodes").click();
+        m_fixture->find<QAbstractButton>("how2").click();
         const auto& send = m_fixture->find<QPushButton>("sendButton");
         QVERIFY(!send.isEnabled());
         QVERIFY2(send.toolTip().contains("only cluster member"), qPrintable(send.toolTip()));

@@ -8,6 +8,7 @@
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
+using swimscope::events::Delivery;
 using swimscope::gui::test::EventBuilder;
 using swimscope::gui::test::rows;
 namespace swim = swimscope::swim;
@@ -20,6 +21,10 @@ class MessageLogModelTest : public QObject {
     std::unique_ptr<QAbstractItemModelTester> m_tester;
 
     void applyEvents(EventBuilder& events) { m_model->apply(events.take()); }
+    void addSent(swim::CommandId id, const std::string& node, const std::string& text,
+                 Delivery delivery = Delivery::Reliable, const std::string& name = {}) {
+        applyEvents(EventBuilder().sent(id, node, text, delivery, name));
+    }
     QString result(int row) { return m_model->index(row, Log::Result).data().toString(); }
 
 private Q_SLOTS:
@@ -32,18 +37,18 @@ private Q_SLOTS:
     }
 
     void showsSentMessagesWithDelivery() {
-        m_model->addSentMessage(1, "web-1", /*reliable=*/true, "hello");
-        m_model->addSentMessage(2, "web-1", /*reliable=*/false, QByteArray("\x01\x02", 2));
-        m_model->addSentMessage(3, "", /*reliable=*/false, "all");
+        addSent(1, "web-1", "hello");
+        addSent(2, "web-1", "\x01\x02", Delivery::BestEffort);
+        addSent(3, "", "all", Delivery::Broadcast);
         QCOMPARE(
             rows(*m_model, {Log::Direction, Log::Peer, Log::Delivery, Log::Bytes, Log::Preview}),
-            (QStringList{"out web-1 TCP 5 hello", "out web-1 UDP 2 01 02",
-                         "out all nodes gossip 3 all"}));
+            (QStringList{"out web-1 Reliable 5 hello", "out web-1 Best effort 2 01 02",
+                         "out all nodes Broadcast 3 all"}));
         QCOMPARE(m_model->unreadCount(), 0);
     }
 
     void exportsRawValues() {
-        m_model->addSentMessage(1, "web-1", /*reliable=*/true, QByteArray(300, 'x'));
+        addSent(1, "web-1", std::string(300, 'x'));
         EventBuilder events;
         applyEvents(events.message("db-1", "\x01"));
         const ExportTable table = m_model->exportRows({0, 1});
@@ -64,16 +69,16 @@ private Q_SLOTS:
         swimscope::apps::UserEvent deploy{"deploy", {}, 1, /*coalesce=*/false};
         deploy.historical = true;
         applyEvents(events.addAppEvent(deploy));
-        QCOMPARE(result(0), QStringLiteral("sent before this session"));
+        QCOMPARE(result(0), QStringLiteral("Sent before this session"));
     }
 
     void showsPendingUntilResult() {
-        m_model->addSentMessage(1, "web-1", /*reliable=*/true, "x");
-        QCOMPARE(result(0), QStringLiteral("sending"));
+        addSent(1, "web-1", "x");
+        QCOMPARE(result(0), QStringLiteral("Sending"));
     }
 
     void updatesRowFromCommandResults() {
-        m_model->addSentMessage(41, "", /*reliable=*/false, "x");
+        addSent(41, "", "x", Delivery::Broadcast);
         QSignalSpy changed(m_model.get(), &QAbstractItemModel::dataChanged);
         EventBuilder events;
         applyEvents(events.commandResult(41, true, "queued, transmitted 3 times", /*final=*/false)
@@ -83,25 +88,25 @@ private Q_SLOTS:
         applyEvents(events.commandResult(41, true, "transmitted 8 of 8 times")
                         .commandResult(41, false, "too late"));
         QCOMPARE(result(0), QStringLiteral("transmitted 8 of 8 times"));
-        QVERIFY(!m_model->index(0, 0).data(Log::FailedRole).toBool());
+        QCOMPARE(m_model->message(0).status(), SendStatus::Done);
     }
 
     void showsSendFailureReason() {
-        m_model->addSentMessage(1, "web-1", /*reliable=*/true, "x");
-        m_model->addSentMessage(2, "web-1", /*reliable=*/true, "x");
+        addSent(1, "web-1", "x");
+        addSent(2, "web-1", "x");
         EventBuilder events;
         applyEvents(events.commandResult(1, false, "Cannot send: web-1 has left")
                         .commandResult(2, false, ""));
         QCOMPARE(result(0), QStringLiteral("Cannot send: web-1 has left"));
-        QCOMPARE(result(1), QStringLiteral("not sent"));
-        QVERIFY(m_model->index(0, 0).data(Log::FailedRole).toBool());
+        QCOMPARE(result(1), QStringLiteral("Not sent"));
+        QCOMPARE(m_model->message(0).status(), SendStatus::Failed);
     }
 
     void doesNotClaimDeliveryWithoutReceipt() {
-        m_model->addSentMessage(1, "web-1", /*reliable=*/false, "x");
+        addSent(1, "web-1", "x", Delivery::BestEffort);
         EventBuilder events;
         applyEvents(events.commandResult(1, true, ""));
-        QCOMPARE(result(0), QStringLiteral("sent (unacknowledged)"));
+        QCOMPARE(result(0), QStringLiteral("Sent, unacknowledged"));
     }
 
     void showsReceivedMessages() {
@@ -115,8 +120,9 @@ private Q_SLOTS:
                         .addAppEvent(silence));
         QCOMPARE(
             rows(*m_model, {Log::Direction, Log::Peer, Log::Delivery, Log::Result, Log::Preview}),
-            (QStringList{"in web-1 UDP – hi", "in 10.0.0.7:7946 TCP – raw",
-                         "in – event – deploy: v42", "in ?:0 UDP – Alertmanager silence: 0a ff"}));
+            (QStringList{"in web-1 Best effort – hi", "in 10.0.0.7:7946 Reliable – raw",
+                         "in – User event – deploy: v42",
+                         "in ?:0 Best effort – Alertmanager silence: 0a ff"}));
     }
 
     void escapesMarkupInToolTips() {
@@ -129,13 +135,12 @@ private Q_SLOTS:
     }
 
     void abandonsPendingMessagesAtSessionEnd() {
-        m_model->addSentMessage(1, "web-1", /*reliable=*/true, "one");
-        m_model->addSentMessage(2, "web-1", /*reliable=*/true, "two");
+        addSent(1, "web-1", "one");
+        addSent(2, "web-1", "two");
         EventBuilder events;
         applyEvents(events.commandResult(1, true, "written to web-1"));
-        m_model->markPendingAsUnknown();
-        QCOMPARE(rows(*m_model, {Log::Result}),
-                 (QStringList{"written to web-1", "unknown (session ended)"}));
+        applyEvents(events.add(swimscope::events::SessionEnded{}));
+        QCOMPARE(rows(*m_model, {Log::Result}), (QStringList{"Sent", "Unknown (session ended)"}));
     }
 
     void countsUnreadMessages() {
@@ -157,23 +162,23 @@ private Q_SLOTS:
     }
 
     void updatesResultsWhileFiltered() {
-        m_model->addSentMessage(1, "web-1", /*reliable=*/true, "first");
-        m_model->addSentMessage(2, "db-1", /*reliable=*/true, "second");
+        addSent(1, "web-1", "first");
+        addSent(2, "db-1", "second");
         m_model->setFilter("DB");
         QCOMPARE(rows(*m_model, {Log::Preview}), QStringList{"second"});
         EventBuilder events;
         applyEvents(events.commandResult(1, true, "written to web-1 in 1.2 ms")
                         .commandResult(2, true, "written to db-1 in 1.2 ms")
                         .message("other", "x"));
-        QCOMPARE(rows(*m_model, {Log::Result}), QStringList{"written to db-1 in 1.2 ms"});
+        QCOMPARE(rows(*m_model, {Log::Result}), QStringList{"Sent"});
         m_model->setFilter("");
-        QCOMPARE(result(0), QStringLiteral("written to web-1 in 1.2 ms"));
+        QCOMPARE(result(0), QStringLiteral("Sent"));
         QCOMPARE(m_model->rowCount(), 3);
     }
 
     void dropsOldestMessagesAtLimit() {
         m_tester.reset();
-        m_model->addSentMessage(1, "web-1", /*reliable=*/true, "first");
+        addSent(1, "web-1", "first");
         EventBuilder events;
         for (int i = 0; i < Log::kMaxRows; ++i) {
             events.message("a", "x");
@@ -183,29 +188,29 @@ private Q_SLOTS:
         QCOMPARE(m_model->index(0, Log::Direction).data().toString(), QStringLiteral("in"));
         applyEvents(events.commandResult(1, true, "late"));
         QCOMPARE(result(0), QStringLiteral("–"));
-        m_model->addSentMessage(2, "web-2", /*reliable=*/true, "last");
+        addSent(2, "web-2", "last");
         applyEvents(events.commandResult(2, true, "written to web-2 in 1.2 ms"));
         QCOMPARE(m_model->rowCount(), Log::kMaxRows);
-        QCOMPARE(result(Log::kMaxRows - 1), QStringLiteral("written to web-2 in 1.2 ms"));
+        QCOMPARE(result(Log::kMaxRows - 1), QStringLiteral("Sent"));
     }
 
     void showsSentUserEvents() {
-        m_model->addSentUserEvent(1, "deploy", "v42");
+        addSent(1, "", "v42", Delivery::UserEvent, "deploy");
         QCOMPARE(rows(*m_model, {Log::Direction, Log::Peer, Log::Delivery, Log::Preview}),
-                 QStringList{"out all nodes event deploy: v42"});
+                 QStringList{"out all nodes User event deploy: v42"});
         EventBuilder events;
         applyEvents(events.commandResult(1, true, "event deploy is queued for gossip"));
         QCOMPARE(result(0), QStringLiteral("event deploy is queued for gossip"));
     }
 
     void truncatesLargePayload() {
-        const std::string huge(std::size_t(Log::kMaxPayload) + 100, 'x');
+        const std::string huge(std::size_t(LoggedMessage::kMaxPayload) + 100, 'x');
         EventBuilder events;
         applyEvents(events.message("a", huge).message("a", "small"));
-        const QModelIndex first = m_model->index(0, 0);
-        QCOMPARE(first.data(Log::PayloadRole).toByteArray().size(), Log::kMaxPayload);
-        QVERIFY(first.data(Log::TruncatedRole).toBool());
-        QVERIFY(!m_model->index(1, 0).data(Log::TruncatedRole).toBool());
+        const LoggedMessage& first = m_model->message(0);
+        QCOMPARE(first.content.payload.size(), LoggedMessage::kMaxPayload);
+        QVERIFY(first.isTruncated());
+        QVERIFY(!m_model->message(1).isTruncated());
         QCOMPARE(m_model->index(0, Log::Bytes).data().toString(), QStringLiteral("262,244"));
     }
 
@@ -216,17 +221,95 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(events.addAppEvent(cut));
         QCOMPARE(m_model->index(0, Log::Bytes).data().toString(), QStringLiteral("1,000"));
-        QVERIFY(m_model->index(0, 0).data(Log::TruncatedRole).toBool());
+        QVERIFY(m_model->message(0).isTruncated());
     }
 
     void enforcesByteLimit() {
-        const std::string large(std::size_t(Log::kMaxPayload), 'x');
+        const std::string large(std::size_t(LoggedMessage::kMaxPayload), 'x');
         EventBuilder events;
         for (int i = 0; i < 400; ++i) {
             applyEvents(events.message("a", large));
         }
         QVERIFY(m_model->rowCount() < 256);
         QVERIFY(m_model->rowCount() > 200);
+    }
+
+    void groupsSendsToSeveralNodesRegardlessOfBatching() {
+        EventBuilder events;
+        events.sent(5, "a", "deploy").commandResult(5, true, "Sent to a").message("x", "between");
+        events.sent(6, "b", "", Delivery::Reliable, {}, 5)
+            .sent(7, "c", "", Delivery::Reliable, {}, 5);
+        events.commandResult(7, false, "connection refused").commandResult(6, true, "Sent to b");
+        const auto records = events.take();
+        for (const bool isOneBatch : {true, false}) {
+            m_model->clear();
+            for (std::size_t i = 0; i < (isOneBatch ? 1 : records.size()); ++i) {
+                m_model->apply(isOneBatch ? records : std::vector{records[i]});
+            }
+            QCOMPARE(rows(*m_model, {Log::Preview, Log::Result}),
+                     (QStringList{"deploy 2 of 3 sent; c failed", "between –"}));
+            QCOMPARE(m_model->message(0).at, events.now());
+            QCOMPARE(m_model->message(0).content.nodes, (QStringList{"a", "b", "c"}));
+            QVERIFY(m_model->message(0).nodeResults["c"].text.english() == "connection refused");
+        }
+    }
+
+    void measuresSendTimeFromEvents() {
+        applyEvents(EventBuilder().sent(1, "a", "x").after(12).commandResult(1, true, "Sent to a"));
+        QCOMPARE(result(0), QStringLiteral("Sent, 12.0 ms"));
+    }
+
+    void showsPartialBroadcastAsPartial() {
+        addSent(1, "", "x", Delivery::Broadcast);
+        applyEvents(
+            EventBuilder().addSwimEvent(swim::CommandResult{1,
+                                                            true,
+                                                            false,
+                                                            swimscope::base::verbatim("4 of 9"),
+                                                            {},
+                                                            swim::BroadcastCoverage{4, 9}}));
+        QCOMPARE(m_model->message(0).status(), SendStatus::Partial);
+    }
+
+    void listsQueryRepliesPerNode() {
+        using namespace swimscope::apps;
+        addSent(1, "", "", Delivery::Query, "load");
+        applyEvents(EventBuilder()
+                        .addAppEvent(QueryResponse{1, "a", false, {}, {'4', '2'}})
+                        .addAppEvent(QueryResponse{1, "a", true})
+                        .addAppEvent(QueryResponse{1, "b", true})
+                        .addAppEvent(QueryFinished{1, 1, {"b"}, {"c"}})
+                        .commandResult(1, false, "1 of 3"));
+        QCOMPARE(rows(*m_model, {Log::Peer, Log::Delivery, Log::Preview}),
+                 (QStringList{"all nodes Query load", "a Response 42"}));
+        const auto& results = m_model->message(0).nodeResults;
+        QCOMPARE(results["a"].preview, QStringLiteral("42"));
+        QCOMPARE(results["b"].status, SendStatus::Partial);
+        QCOMPARE(results["c"].status, SendStatus::Failed);
+    }
+
+    void filtersByNodeTextAndDirection() {
+        applyEvents(EventBuilder()
+                        .sent(1, "db-1", "flush 1")
+                        .message("db-1", "flush 2")
+                        .message("db-10", "flush 3")
+                        .message("", std::string(500, ' ') + "needle"));
+        const auto matching = [this](const char* text, Log::Scope scope = Log::Scope::All) {
+            m_model->setFilter(text, scope);
+            return rows(*m_model, {Log::Direction, Log::Peer}).join(", ");
+        };
+        QCOMPARE(matching("from:db-1 FLUSH"), "in db-1");
+        QCOMPARE(matching("to:db-1"), "out db-1");
+        QCOMPARE(matching("from:10.0.0.7 needle"), "in 10.0.0.7:7946");
+        QCOMPARE(matching("", Log::Scope::Sent), "out db-1");
+        QCOMPARE(matching("flush", Log::Scope::Received), "in db-1, in db-10");
+    }
+
+    void marksPayloadThatWasNotRecorded() {
+        applyEvents(
+            EventBuilder().add(swimscope::events::MessageSent{.nodes = {"a"}, .omitted = 7}));
+        QCOMPARE(rows(*m_model, {Log::Bytes, Log::Preview}),
+                 QStringList{"7 (payload not recorded)"});
     }
 
     void clears() {
@@ -236,8 +319,9 @@ private Q_SLOTS:
         QCOMPARE(m_model->rowCount(), 0);
         QCOMPARE(m_model->unreadCount(), 0);
         for (int column = 0; column < Log::ColumnCount; ++column) {
-            QVERIFY(
-                !m_model->headerData(column, Qt::Horizontal, Qt::DisplayRole).toString().isEmpty());
+            QVERIFY(!m_model->headerData(column, Qt::Horizontal, Qt::AccessibleTextRole)
+                         .toString()
+                         .isEmpty());
         }
     }
 };

@@ -1,13 +1,12 @@
 #include "gui/pages/messages/message_composer.h"
 
 #include <QCheckBox>
-#include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QRadioButton>
 #include <QSignalSpy>
+#include <QTemporaryFile>
 #include <QToolButton>
 
 #include "gui/pages/messages/payload_editor.h"
@@ -16,6 +15,7 @@
 
 using namespace swimscope::gui;
 using swimscope::apps::Application;
+using swimscope::events::Delivery;
 using swimscope::gui::test::findUnnamedWidgets;
 
 class MessageComposerTest : public QObject {
@@ -29,11 +29,12 @@ class MessageComposerTest : public QObject {
     void clickSegment(const char* segment) {
         m_composer->findChild<QToolButton*>(segment)->click();
     }
-    void selectBroadcast() { m_composer->findChild<QRadioButton*>("toAllNodes")->click(); }
+    void selectBroadcast() { clickSegment("how2"); }
+    QLineEdit& recipients() { return *m_composer->findChild<QLineEdit*>("recipientText"); }
     static OutgoingMessage first(const QSignalSpy& sent) {
         return sent.at(0).at(0).value<OutgoingMessage>();
     }
-    QWidget& fields() { return *m_composer->findChild<QWidget*>("userEventFields"); }
+    QWidget& fields() { return *m_composer->findChild<QWidget*>("serfFields"); }
     QLineEdit& eventName() { return *m_composer->findChild<QLineEdit*>("eventName"); }
     void useSerfLimits() {
         MessageSizeLimits limits;
@@ -48,6 +49,7 @@ private Q_SLOTS:
         m_composer = std::make_unique<MessageComposer>();
         m_composer->setNodes({"db-1", "web-1"});
         m_composer->setSendingAllowed(true, {});
+        m_composer->setTarget("db-1");
         m_composer->show();
     }
 
@@ -59,7 +61,7 @@ private Q_SLOTS:
         eventName().setText(" deploy ");
         QTest::keyClick(&eventName(), Qt::Key_Return, Qt::ControlModifier);
         QCOMPARE(sent.count(), 1);
-        QCOMPARE(first(sent).eventName, QStringLiteral("deploy"));
+        QCOMPARE(first(sent).name, QStringLiteral("deploy"));
     }
 
     void sendsByCtrlEnter() {
@@ -69,9 +71,9 @@ private Q_SLOTS:
         pressCtrlEnter();
         QCOMPARE(sent.count(), 1);
         const auto message = first(sent);
-        QCOMPARE(message.node, QStringLiteral("web-1"));
+        QCOMPARE(message.nodes, QStringList{"web-1"});
         QCOMPARE(message.payload, QByteArray("hello"));
-        QVERIFY(message.reliable);
+        QCOMPARE(message.delivery, Delivery::Reliable);
         QVERIFY(message.isText);
         QVERIFY(!message.envelope);
     }
@@ -91,7 +93,7 @@ private Q_SLOTS:
     void preservesWhitespace() {
         for (const QByteArray bytes : {" a\xc2\xa0z\n\t", "a\r\nz"}) {
             QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
-            m_composer->setPayload(bytes);
+            m_composer->setMessage({{"db-1"}, bytes});
             pressCtrlEnter();
             QCOMPARE(first(sent).payload, bytes);
         }
@@ -117,10 +119,10 @@ private Q_SLOTS:
         editor().setPlainText("x");
         selectBroadcast();
         sendButton().click();
-        QCOMPARE(first(sent).node, QString());
-        QVERIFY(!first(sent).reliable);
-        QVERIFY2(text("deliveryHint").contains("Not relayed"), qPrintable(text("deliveryHint")));
-        QVERIFY(!m_composer->findChild<QComboBox*>("targetNode")->isEnabled());
+        QCOMPARE(first(sent).nodes, QStringList());
+        QCOMPARE(first(sent).delivery, Delivery::Broadcast);
+        QVERIFY(m_composer->findChild<QToolButton*>("how2")->toolTip().contains("Not relayed"));
+        QVERIFY(!recipients().isEnabled());
     }
 
     void validatesHex() {
@@ -156,7 +158,7 @@ private Q_SLOTS:
                  QStringLiteral("error"));
         clickSegment("how0");
         QCOMPARE(m_composer->validationError(), QString());
-        QVERIFY(text("sizeMeter").contains("exceeds the UDP limit"));
+        QVERIFY(text("sizeMeter").contains("sent exactly as entered"));
     }
 
     void broadcastsUserEventInSerfCluster() {
@@ -164,7 +166,6 @@ private Q_SLOTS:
         editor().setPlainText("v42");
         selectBroadcast();
         QVERIFY(!fields().isHidden());
-        QVERIFY(m_composer->findChild<QWidget*>("deliveryRow")->isHidden());
         QVERIFY2(m_composer->validationError().contains("name"),
                  qPrintable(m_composer->validationError()));
         eventName().setText("deploy");
@@ -174,7 +175,7 @@ private Q_SLOTS:
         pressCtrlEnter();
         QCOMPARE(sent.count(), 1);
         const auto message = first(sent);
-        QCOMPARE(message.eventName, QStringLiteral("deploy"));
+        QCOMPARE(message.name, QStringLiteral("deploy"));
         QCOMPARE(message.payload, QByteArray("v42"));
         QVERIFY(message.coalesce);
         editor().clear();
@@ -215,13 +216,71 @@ private Q_SLOTS:
         QCOMPARE(editor().toPlainText(), QStringLiteral("hello"));
     }
 
-    void restoresDeliveryModeAfterBroadcast() {
-        auto* reliable = m_composer->findChild<QAbstractButton*>("how0");
-        QVERIFY(reliable && reliable->isChecked());
-        m_composer->setTarget({});
-        QVERIFY(!reliable->isChecked());
+    void targetEndsBroadcast() {
+        selectBroadcast();
         m_composer->setTarget("db-1");
-        QVERIFY(reliable->isChecked());
+        QVERIFY(m_composer->findChild<QAbstractButton*>("how0")->isChecked());
+    }
+
+    void combinesNamesAndFilters() {
+        m_composer->setNodes({"db-1", "db-10", "web-1", "web-2"});
+        m_composer->setNodeMatcher([](const NodeFilter& filter, const QString& name) {
+            NodeRecord record;
+            record.tags = {{"role", name.section('-', 0, 0).toStdString()}};
+            return filter.matches(record, 0);
+        });
+        editor().setPlainText("x");
+        QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
+        recipients().setText("web");
+        QCOMPARE(m_composer->validationError(), "Unknown node: web");
+        recipients().setText("tag.role:cache");
+        QVERIFY(m_composer->validationError().contains("No node matches"));
+        recipients().setText("tag.role:web");
+        pressCtrlEnter();
+        QCOMPARE(first(sent).nodes, (QStringList{"db-1", "web-1", "web-2"}));
+        recipients().clear();
+        QTest::keyClick(&recipients(), Qt::Key_Backspace);
+        QCOMPARE(m_composer->validationError(), "Enter a recipient.");
+    }
+
+    void limitsTheNumberOfRecipients() {
+        QStringList names;
+        for (int i = 0; i <= MessageDraft::kMaxRecipients; ++i) {
+            names << QString::number(i);
+        }
+        m_composer->setNodes(names);
+        m_composer->setMessage({{}, "x"});
+        QVERIFY(m_composer->validationError().contains("Too many recipients"));
+    }
+
+    void sendsQueries() {
+        useSerfLimits();
+        clickSegment("how3");
+        recipients().setText("all");
+        eventName().setText("_serf_list-keys");
+        QVERIFY(m_composer->validationError().contains("reserved"));
+        eventName().setText("load");
+        QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
+        pressCtrlEnter();
+        QCOMPARE(first(sent).delivery, Delivery::Query);
+        QCOMPARE(first(sent).nodes, QStringList());
+    }
+
+    void sendsFileAndKeepsTypedText() {
+        QTemporaryFile file;
+        QVERIFY(file.open());
+        file.write(QByteArray("\0\xff", 2));
+        file.close();
+        editor().setPlainText("typed");
+        auto& payload = *m_composer->findChild<PayloadEditor*>();
+        payload.loadFile(file.fileName());
+        QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
+        sendButton().click();
+        QCOMPARE(first(sent).payload, QByteArray("\0\xff", 2));
+        payload.loadFile("/dev/zero");
+        QVERIFY(m_composer->validationError().contains("not a regular file"));
+        clickSegment("format0");
+        QCOMPARE(*payload.payload(), QByteArray("typed"));
     }
 
     void blocksMessagesThatWouldBeDiscarded() {
@@ -234,7 +293,7 @@ private Q_SLOTS:
         QVERIFY2(m_composer->validationError().contains("Alertmanager discards"),
                  qPrintable(m_composer->validationError()));
         QVERIFY(m_composer->findChild<QPushButton*>("unlockButton")->isHidden());
-        m_composer->setTarget({});
+        selectBroadcast();
         QVERIFY(!m_composer->validationError().isEmpty());
         m_composer->setNodes({"program"});
         QCOMPARE(m_composer->validationError(), QString());
@@ -273,7 +332,7 @@ private Q_SLOTS:
         m_composer->setSendingAllowed(false, "Observe mode is read-only.", "Join…");
         m_composer->setPayloadLimits({0, 0, 0, false}, {0, 0, 0, false});
         QCOMPARE(editor().toPlainText(), QStringLiteral("hello"));
-        QCOMPARE(text("sizeMeter"), QStringLiteral("5 B"));
+        QCOMPARE(text("sizeMeter"), QStringLiteral("5 B, sent exactly as entered"));
         QCOMPARE(text("payloadVerdict"), QStringLiteral("Observe mode is read-only."));
         QCOMPARE(tone("sizeMeter"), QStringLiteral("secondary"));
         QCOMPARE(tone("payloadVerdict"), QStringLiteral("secondary"));
@@ -282,18 +341,16 @@ private Q_SLOTS:
     void keepsRecipientWhenNodesChange() {
         m_composer->setTarget("web-1");
         m_composer->setNodes({"a", "db-1", "web-1"});
-        QCOMPARE(m_composer->findChild<QComboBox*>("targetNode")->currentText(),
-                 QStringLiteral("web-1"));
+        QCOMPARE(sendButton().text(), "Send to web-1");
         m_composer->setNodes({"a"});
-        QCOMPARE(m_composer->findChild<QComboBox*>("targetNode")->currentText(),
-                 QStringLiteral("a"));
+        QCOMPARE(m_composer->validationError(), "Unknown node: web-1");
     }
 
     void showsBinaryPayloadAsHex() {
-        m_composer->setPayload(QByteArray("\x01\xff", 2));
+        m_composer->setMessage({{"db-1"}, QByteArray("\x01\xff", 2)});
         QCOMPARE(editor().toPlainText(), QStringLiteral("01 ff"));
         QVERIFY(m_composer->findChild<QToolButton*>("format1")->isChecked());
-        m_composer->setPayload("plain");
+        m_composer->setMessage({{"db-1"}, "plain"});
         QCOMPARE(editor().toPlainText(), QStringLiteral("plain"));
     }
 

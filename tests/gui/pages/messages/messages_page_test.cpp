@@ -4,7 +4,9 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QSignalSpy>
 #include <QTableView>
+#include <QToolButton>
 
 #include "gui/models/logs/message_log_model.h"
 #include "gui/pages/messages/message_composer.h"
@@ -22,6 +24,11 @@ class MessagesPageTest : public QObject {
     std::unique_ptr<MessagesPage> m_view;
 
     QTableView& table() { return *m_view->findChild<QTableView*>("messageTable"); }
+    QPlainTextEdit& editor() { return *m_view->findChild<QPlainTextEdit*>("payloadText"); }
+    QPushButton& replyButton() { return *m_view->findChild<QPushButton*>("replyButton"); }
+    QString inspected() {
+        return m_view->findChild<QPlainTextEdit*>("inspectorPayload")->toPlainText();
+    }
     bool showsPlaceholder() { return !m_view->findChild<QLabel*>("messagesEmpty")->isHidden(); }
 
 private Q_SLOTS:
@@ -36,16 +43,16 @@ private Q_SLOTS:
 
     void explainsEmptyHistory() {
         QVERIFY(showsPlaceholder());
-        m_model->addSentMessage(1, "web-1", true, "hello");
+        m_model->apply(EventBuilder().sent(1, "web-1", "hello").take());
         QVERIFY(!showsPlaceholder());
         m_view->findChild<QLineEdit*>("historyFilter")->setText("nothing like it");
         QVERIFY(showsPlaceholder());
     }
 
     void editsMessageAsNew() {
-        m_model->addSentMessage(1, "web-1", true, "hello");
+        m_model->apply(EventBuilder().sent(1, "web-1", "hello").take());
         auto* edit = m_view->findChild<QPushButton*>("editAsNewButton");
-        QVERIFY(!edit->isEnabled());
+        QVERIFY(!edit->isVisible());
         table().selectRow(0);
         QVERIFY(edit->isEnabled());
         edit->click();
@@ -53,9 +60,69 @@ private Q_SLOTS:
                  QStringLiteral("hello"));
     }
 
+    void doubleClickRepliesAndKeepsTheDraft() {
+        m_model->apply(EventBuilder().message("web-1", "pong").take());
+        editor().setPlainText("my draft");
+        const QPoint row = table().visualRect(m_model->index(0, 0)).center();
+        QTest::mouseClick(table().viewport(), Qt::LeftButton, {}, row);
+        QTest::mouseDClick(table().viewport(), Qt::LeftButton, {}, row);
+        QCOMPARE(editor().toPlainText(), QStringLiteral("my draft"));
+        QCOMPARE(m_view->findChild<QPushButton*>("sendButton")->text(), "Send to web-1");
+    }
+
+    void cannotReplyToUnknownSender() {
+        m_model->apply(EventBuilder().message("", "pong").take());
+        table().selectRow(0);
+        QVERIFY(!replyButton().isEnabled());
+    }
+
+    void resendsOnlyCompleteMessagesWhileAllowed() {
+        m_model->apply(EventBuilder()
+                           .sent(1, "web-1", "hello")
+                           .add(swimscope::events::MessageSent{.nodes = {"db-1"}, .omitted = 7})
+                           .take());
+        QSignalSpy sent(&m_view->composer(), &MessageComposer::sendRequested);
+        table().selectRow(0);
+        QVERIFY(!replyButton().isEnabled());
+        m_view->composer().setSendingAllowed(true, {});
+        replyButton().click();
+        QCOMPARE(sent.count(), 1);
+        QCOMPARE(sent[0][0].value<OutgoingMessage>().payload, QByteArray("hello"));
+        QCOMPARE(editor().toPlainText(), QString());
+        table().selectRow(1);
+        QVERIFY(!replyButton().isEnabled());
+    }
+
+    void inspectsPayloadInEachFormat() {
+        m_model->apply(EventBuilder()
+                           .message("a", R"({"z": [], "a,\"": [9007199254740993]})")
+                           .message("a", "\x81\xa1k\x01")
+                           .message("a", "plain")
+                           .take());
+        table().selectRow(0);
+        QCOMPARE(inspected(), "{\n  \"z\": [],\n  \"a,\\\"\": [\n    9007199254740993\n  ]\n}");
+        table().selectRow(1);
+        QCOMPARE(inspected(), "{\n  \"k\": 1\n}");
+        m_view->findChild<QToolButton*>("payloadView2")->click();
+        QCOMPARE(inspected().simplified(), "0000 81 a1 6b 01 ..k.");
+        table().selectRow(2);
+        QCOMPARE(inspected(), "plain");
+    }
+
+    void listsFailedNodesFirst() {
+        EventBuilder events;
+        events.sent(1, "a", "x").sent(2, "b", "", swimscope::events::Delivery::Reliable, {}, 1);
+        m_model->apply(events.take());
+        table().selectRow(0);
+        m_model->apply(
+            events.commandResult(1, true, "sent").commandResult(2, false, "refused").take());
+        QCOMPARE(rows(*m_view->findChild<QTableView*>("sendResultTable")->model(), {0, 2}),
+                 (QStringList{"b refused", "a sent"}));
+    }
+
     void paintsItsRows() {
         const QImage before = grabImage(table());
-        m_model->addSentMessage(1, "web-1", true, "hello");
+        m_model->apply(EventBuilder().sent(1, "web-1", "hello").take());
         EventBuilder builder;
         m_model->apply(builder.message("db-1", "hi")
                            .commandResult(1, false, "the node is not responding")
@@ -66,7 +133,7 @@ private Q_SLOTS:
 
     void indicatesTruncatedHistory() {
         const auto& older = *m_view->findChild<QLabel*>("historyOlder");
-        m_model->addSentMessage(1, "web-1", true, "hello");
+        m_model->apply(EventBuilder().sent(1, "web-1", "hello").take());
         EventBuilder builder;
         for (int i = 1; i < MessageLogModel::kMaxRows; ++i) {
             builder.message("db-1", "hi");

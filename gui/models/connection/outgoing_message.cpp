@@ -1,0 +1,16 @@
+#include "gui/models/connection/outgoing_message.h"
+
+#include "gui/models/common/text_format.h"
+
+namespace swimscope::gui {
+
+apps::UserQuery OutgoingMessage::toQuery() const {
+    apps::UserQuery query{
+        name.toStdString(), base::toBytes(toBytesView(payload)), {}, tags, timeout};
+    for (const QString& node : nodes) {
+        query.nodes.push_back(TextFormat::unescapeNodeName(node));
+    }
+    return query;
+}
+
+}  // namespace swimscope::gui

@@ -1,0 +1,256 @@
+#include "gui/models/logs/logged_message.h"
+
+#include <algorithm>
+
+#include "gui/models/common/event_access.h"
+#include "gui/models/common/text_format.h"
+#include "gui/models/common/wall_clock.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+constexpr int kPreviewChars = 200;
+/// Estimated size of a SendResult with its strings.
+constexpr std::size_t kSendResultBytes = 512;
+
+QString previewPayload(base::BytesView stored, qsizetype size) {
+    return stored.empty() && size > 0 ? LoggedMessage::tr("(payload not recorded)")
+                                      : TextFormat::preview(stored, kPreviewChars);
+}
+
+SendStatus toSendStatus(const swim::CommandResult& result) {
+    if (!result.ok) {
+        return result.coverage && result.coverage->sentTo > 0 ? SendStatus::Partial
+                                                              : SendStatus::Failed;
+    }
+    return result.final ? SendStatus::Done : SendStatus::Pending;
+}
+
+base::Phrase describeSendResult(const SendResult& result) {
+    if (result.status == SendStatus::Unknown) {
+        return base::phrase("Unknown (session ended)");
+    }
+    if (!result.text.empty()) {
+        return result.text;
+    }
+    return result.status == SendStatus::Pending ? base::phrase("Sending")
+           : result.status == SendStatus::Done  ? base::phrase("Sent")
+                                                : base::phrase("Not sent");
+}
+
+base::Phrase summarizeGroup(const QMap<QString, SendResult>& results) {
+    std::size_t sent = 0;
+    std::vector<std::string> failed;
+    for (const SendResult& result : results) {
+        sent += result.status == SendStatus::Done ? 1 : 0;
+        if (result.status == SendStatus::Failed) {
+            failed.push_back(TextFormat::unescapeNodeName(result.node));
+        }
+    }
+    const auto total = static_cast<std::size_t>(results.size());
+    return failed.empty()
+               ? base::phrase("{0} of {1} sent", sent, total)
+               : base::phrase("{0} of {1} sent; {2} failed", sent, total, base::formatList(failed));
+}
+
+}  // namespace
+
+std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord& record) {
+    using events::Delivery;
+    const auto* appEvent = eventAs<apps::AppEvent>(record);
+    const auto* sent = eventAs<events::MessageSent>(record);
+    if (appEvent == nullptr && sent == nullptr) {
+        return std::nullopt;
+    }
+    LoggedMessage row;
+    row.at = wallTime(record);
+    row.instant = record.instant;
+    row.outgoing = sent != nullptr;
+    row.result.status = sent ? SendStatus::Pending : SendStatus::Done;
+    if (sent != nullptr) {
+        row.content = {.delivery = sent->delivery,
+                       .name = QString::fromStdString(sent->name),
+                       .coalesce = sent->coalesce,
+                       .envelope = sent->envelope,
+                       .tags = *sent->tags};
+        row.setPayload(sent->payload, sent->omitted);
+        for (const QString& node : TextFormat::nodeNames(sent->nodes)) {
+            row.addRecipient(node);
+        }
+    } else if (const auto* message = std::get_if<apps::AppMessage>(appEvent)) {
+        if (message->bytes.empty() && message->omitted == 0 && !message->hasEnvelope) {
+            // Empty messages have nothing to display. The event log counts them instead.
+            return std::nullopt;
+        }
+        const bool isTcp = message->via == swim::MessageTransport::Stream;
+        row.content.delivery = isTcp ? Delivery::Reliable : Delivery::BestEffort;
+        row.content.envelope = message->hasEnvelope;
+        if (!message->sender.empty()) {
+            row.content.nodes << TextFormat::nodeName(message->sender);
+        }
+        row.address = QString::fromStdString(message->from.toString());
+        row.setPayload(message->bytes, message->omitted);
+        if (!message->hasEnvelope && message->kind != "text" && message->kind != "bytes") {
+            row.kind = TextFormat::escapeForDisplay(message->kind);
+        }
+    } else if (const auto* user = std::get_if<apps::UserEvent>(appEvent)) {
+        row.content = {.delivery = Delivery::UserEvent,
+                       .name = QString::fromStdString(user->name),
+                       .coalesce = user->coalesce};
+        row.setPayload(user->payload, user->omitted);
+        const std::string filters = user->consul ? user->consul->formatFilters() : "";
+        row.result.text = user->historical  ? base::phrase("Sent before this session")
+                          : !user->consul   ? base::Phrase()
+                          : filters.empty() ? base::phrase("Consul event")
+                                            : base::phrase("Consul event ({0})", filters);
+    } else if (const auto* reply = std::get_if<apps::QueryResponse>(appEvent);
+               reply != nullptr && !reply->isAck) {
+        row.content = {.nodes = {TextFormat::nodeName(reply->node)}, .delivery = Delivery::Query};
+        row.setPayload(reply->payload, reply->omitted);
+        row.result.text =
+            base::phrase("Response after {0}", base::formatMilliseconds(reply->elapsed));
+    } else {
+        return std::nullopt;
+    }
+    return row;
+}
+
+void LoggedMessage::setPayload(base::BytesView bytes, std::size_t omitted) {
+    const base::BytesView stored =
+        bytes.first(std::min(bytes.size(), static_cast<std::size_t>(kMaxPayload)));
+    size = static_cast<qsizetype>(bytes.size() + omitted);
+    content.payload = toByteArray(stored);
+    content.isText = base::isPrintableUtf8(stored);
+}
+
+void LoggedMessage::addRecipient(const QString& node) {
+    content.nodes << node;
+    nodeResults.insert(node, {node});
+}
+
+void LoggedMessage::applyResult(const QString& node, const swim::CommandResult& commandResult,
+                                base::Instant now) {
+    const SendResult update{node, toSendStatus(commandResult), commandResult.text.phrase(),
+                            now - instant};
+    if (isDirectDelivery(content.delivery)) {
+        nodeResults.insert(node, update);
+        return;
+    }
+    result = update;
+    // A query that was refused or aborted leaves nodes without a result of their own.
+    nodeResults.removeIf([&](const auto& entry) {
+        return commandResult.final && entry.value().status == SendStatus::Pending;
+    });
+}
+
+void LoggedMessage::applyReply(const apps::QueryResponse& reply) {
+    const QString node = TextFormat::nodeName(reply.node);
+    const auto bytes = static_cast<qsizetype>(reply.payload.size() + reply.omitted);
+    if (!reply.isAck) {
+        nodeResults.insert(node, {node, SendStatus::Done, base::phrase("Response"), reply.elapsed,
+                                  previewPayload(reply.payload, bytes)});
+    } else if (nodeResults.value(node).status == SendStatus::Pending) {
+        nodeResults.insert(
+            node, {node, SendStatus::Partial, base::phrase("Ack, no response"), reply.elapsed});
+    }
+}
+
+void LoggedMessage::applySummary(const apps::QueryFinished& summary) {
+    for (const QString& node : TextFormat::nodeNames(summary.noReply)) {
+        nodeResults.insert(node, {node, SendStatus::Failed, base::phrase("No reply")});
+    }
+}
+
+void LoggedMessage::abandon() {
+    const auto abandonResult = [](SendResult& pending) {
+        if (pending.status == SendStatus::Pending) {
+            pending.status = SendStatus::Unknown;
+            pending.text = describeSendResult(pending);
+        }
+    };
+    abandonResult(result);
+    std::ranges::for_each(nodeResults, abandonResult);
+}
+
+SendStatus LoggedMessage::status() const {
+    if (!isDirectDelivery(content.delivery)) {
+        return result.status;
+    }
+    SendStatus worst = SendStatus::Done;
+    for (const SendResult& nodeResult : nodeResults) {
+        worst = std::min(worst, nodeResult.status);
+    }
+    return worst;
+}
+
+QString LoggedMessage::nodeText() const {
+    const QStringList& nodes = content.nodes;
+    if (nodes.size() > 1) {
+        return tr("%n node(s)", nullptr, static_cast<int>(nodes.size()));
+    }
+    const QString peer = !nodes.isEmpty()        ? nodes.first()
+                         : !content.tags.empty() ? TextFormat::tags(content.tags)
+                         : outgoing              ? tr("all nodes")
+                         : !address.isEmpty()    ? address
+                                                 : TextFormat::placeholder();
+    return receiver.isEmpty() ? peer : tr("%1 → %2").arg(peer, receiver);
+}
+
+QString LoggedMessage::deliveryText() const {
+    switch (content.delivery) {
+        case events::Delivery::Reliable:
+            return tr("Reliable");
+        case events::Delivery::BestEffort:
+            return tr("Best effort");
+        case events::Delivery::Broadcast:
+            return tr("Broadcast");
+        case events::Delivery::UserEvent:
+            return tr("User event");
+        case events::Delivery::Query:
+            break;
+    }
+    return outgoing ? tr("Query") : tr("Response");
+}
+
+QString LoggedMessage::payloadPreview() const {
+    const QString text = previewPayload(toBytesView(content.payload), size);
+    const QString title =
+        kind.isEmpty() ? QString::fromStdString(base::printable(content.name.toStdString())) : kind;
+    return title.isEmpty() || text.isEmpty() ? title + text : tr("%1: %2").arg(title, text);
+}
+
+base::Phrase LoggedMessage::summarizeResult() const {
+    if (!isDirectDelivery(content.delivery) || nodeResults.size() != 1 ||
+        status() != SendStatus::Done) {
+        return describeResult();
+    }
+    // In a simulation, the result is immediate and precedes the transfer.
+    const base::Duration elapsed = nodeResults.first().elapsed.value_or(base::Duration::zero());
+    return content.delivery == events::Delivery::BestEffort ? base::phrase("Sent, unacknowledged")
+           : elapsed > base::Duration::zero()
+               ? base::phrase("Sent, {0}", base::formatMilliseconds(elapsed))
+               : base::phrase("Sent");
+}
+
+base::Phrase LoggedMessage::describeResult() const {
+    if (!outgoing) {
+        return result.text;
+    }
+    if (content.delivery == events::Delivery::Query && result.status == SendStatus::Pending) {
+        return base::phrase("Waiting for responses");
+    }
+    if (!isDirectDelivery(content.delivery) || nodeResults.isEmpty()) {
+        return describeSendResult(result);
+    }
+    return nodeResults.size() == 1 ? describeSendResult(nodeResults.first())
+                                   : summarizeGroup(nodeResults);
+}
+
+std::size_t LoggedMessage::memoryUsage() const {
+    return sizeof(LoggedMessage) +
+           static_cast<std::size_t>(content.payload.size() + 2 * content.name.size()) +
+           static_cast<std::size_t>(nodeResults.size()) * kSendResultBytes;
+}
+
+}  // namespace swimscope::gui

@@ -1,0 +1,297 @@
+#include "gui/pages/messages/message_inspector.h"
+
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QLabel>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QTableView>
+#include <QToolButton>
+#include <algorithm>
+
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
+#include "gui/pages/messages/message_composer.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/tables/cell_paint.h"
+#include "gui/widgets/tables/column_fitter.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+/// Laying out more text would block the GUI noticeably.
+constexpr qsizetype kMaxShownChars = 100'000;
+/// Characters in a line of a hex dump with 16 bytes, plus a margin for the scroll bar.
+constexpr int kWideHexDumpChars = 75;
+
+/// The results of one message per node, worst first.
+class SendResultModel final : public QAbstractTableModel {
+public:
+    enum Column { Node, Elapsed, Result, ColumnCount };
+    using QAbstractTableModel::QAbstractTableModel;
+
+    void setResults(QList<SendResult> results) {
+        std::ranges::stable_sort(results, {}, &SendResult::status);
+        if (results != m_results) {
+            beginResetModel();
+            m_results = std::move(results);
+            endResetModel();
+        }
+    }
+    int rowCount(const QModelIndex& parent) const override {
+        return parent.isValid() ? 0 : static_cast<int>(m_results.size());
+    }
+    int columnCount(const QModelIndex&) const override { return ColumnCount; }
+    QVariant headerData(int section, Qt::Orientation, int role) const override {
+        const QStringList titles{MessageInspector::tr("Node"), MessageInspector::tr("Time"),
+                                 MessageInspector::tr("Result")};
+        return role == Qt::DisplayRole ? titles.value(section) : QVariant();
+    }
+    QVariant data(const QModelIndex& index, int role) const override {
+        const SendResult& result = m_results.at(index.row());
+        if (role == Qt::UserRole) {
+            return static_cast<int>(index.column() == Result ? result.status : SendStatus::Done);
+        }
+        if (role != Qt::DisplayRole && role != Qt::ToolTipRole) {
+            return {};
+        }
+        const QString text = displayText(result, index.column());
+        return role == Qt::DisplayRole ? text : TextFormat::toolTip(text);
+    }
+
+private:
+    static QString displayText(const SendResult& result, int column) {
+        if (column == Node) {
+            return result.node;
+        }
+        if (column == Elapsed) {
+            return result.elapsed ? TextFormat::rtt(base::toMilliseconds(*result.elapsed))
+                                  : TextFormat::placeholder();
+        }
+        return !result.preview.isEmpty() ? MessageInspector::tr("Response: %1").arg(result.preview)
+               : result.text.empty()     ? MessageInspector::tr("Pending")
+                                         : translatePhrase(result.text);
+    }
+
+    QList<SendResult> m_results;
+};
+
+class SendResultDelegate final : public RowDelegate {
+public:
+    using RowDelegate::RowDelegate;
+
+protected:
+    void paintContent(QPainter& painter, const QRect& content,
+                      const QModelIndex& index) const override {
+        const auto status = static_cast<SendStatus>(index.data(Qt::UserRole).toInt());
+        paintRuns(painter, content, {makeResultRun(index.data().toString(), status)});
+    }
+};
+
+}  // namespace
+
+TextRun makeResultRun(const QString& text, SendStatus status) {
+    const QColor color = status == SendStatus::Failed    ? theme().error
+                         : status == SendStatus::Partial ? theme().warn
+                                                         : theme().text2;
+    return {text, color, fontForRole(FontRole::Body)};
+}
+
+MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
+    : QFrame(parent), m_composer(composer) {
+    setObjectName(QStringLiteral("messageInspector"));
+    setProperty("panel", QStringLiteral("surface"));
+    m_title = makeParagraph(this, QStringLiteral("inspectorTitle"), FontRole::Heading);
+    m_details =
+        makeParagraph(this, QStringLiteral("inspectorDetails"), FontRole::Small, "secondary");
+    m_result = makeParagraph(this, QStringLiteral("inspectorResult"), FontRole::Small, "secondary");
+    m_edit = makeButton(this, QStringLiteral("editAsNewButton"), "flat");
+    m_toolBar = makeWidget<QWidget>(this, QStringLiteral("inspectorToolBar"));
+    m_formats = makeSegmentButtons(m_toolBar, QStringLiteral("payloadView"), 3);
+    m_copy = makeButton(m_toolBar, QStringLiteral("copyPayloadButton"));
+    m_send = makeButton(m_toolBar, QStringLiteral("replyButton"));
+    makeRowLayout(m_toolBar, {m_formats[Json], m_formats[Text], m_formats[Hex], Stretch{},
+                              Spacing{8}, m_copy, Spacing{8}, m_send});
+    m_payload = makeWidget<QPlainTextEdit>(this, QStringLiteral("inspectorPayload"));
+    m_payload->setReadOnly(true);
+    m_payload->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    m_payload->setTabChangesFocus(true);
+    m_payload->setFont(fontForRole(FontRole::Mono));
+    m_nodeTable = new QTableView(this);
+    setUpTable(*m_nodeTable, QStringLiteral("sendResultTable"));
+    m_nodeTable->setModel(new SendResultModel(m_nodeTable));
+    m_nodeTable->setItemDelegate(new SendResultDelegate(m_nodeTable));
+    m_nodeTable->setSelectionMode(QAbstractItemView::SingleSelection);
+    new ColumnFitter(*m_nodeTable, [](int column) { return column == SendResultModel::Result; });
+    m_payload->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    m_payload->setMinimumHeight(kRowHeight + 4);
+    m_nodeTable->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    m_nodeTable->setMinimumHeight(4 * kRowHeight);
+    makeColumnLayout(this,
+                     {makeRowLayout(nullptr, {{m_title, 1}, m_edit}),
+                      m_details,
+                      m_result,
+                      m_toolBar,
+                      {m_payload, 10},
+                      {m_nodeTable, 30},
+                      Stretch{}},
+                     {.margins = {16, 10, 16, 6}, .spacing = 6});
+    for (QToolButton* format : std::as_const(m_formats)) {
+        connect(format, &QToolButton::clicked, this, &MessageInspector::showPayload);
+    }
+    connect(m_copy, &QPushButton::clicked, this, &MessageInspector::copyPayload);
+    connect(m_edit, &QPushButton::clicked, this, [this] {
+        m_composer.setMessage(m_message->content);
+        m_composer.focusPayload();
+    });
+    connect(m_send, &QPushButton::clicked, this, [this] {
+        // Pass a copy, because the selection can change while the confirmation dialog is open.
+        m_message->outgoing ? m_composer.send(OutgoingMessage(m_message->content)) : reply();
+    });
+    connect(&composer, &MessageComposer::conditionsChanged, this,
+            &MessageInspector::refreshButtons);
+    onLanguageChange(*this, [this] {
+        setAccessibleName(tr("Message details"));
+        m_formats[Json]->setText(QStringLiteral("JSON"));
+        m_formats[Text]->setText(tr("Text"));
+        m_formats[Hex]->setText(tr("Hex"));
+        m_copy->setText(tr("Copy"));
+        m_edit->setText(tr("Edit as new"));
+        m_payload->setAccessibleName(tr("Payload of the selected message"));
+        m_nodeTable->setAccessibleName(tr("Result per node"));
+        refresh();
+        showPayload();
+    });
+}
+
+void MessageInspector::setMessage(const LoggedMessage* message, const QString& time) {
+    const bool isSamePayload = message && m_message && message->size == m_message->size &&
+                               message->content.payload == m_message->content.payload;
+    m_message = message ? std::optional(*message) : std::nullopt;
+    m_time = time;
+    if (message != nullptr && !isSamePayload) {
+        m_json = formatPayloadAsJson(message->content.payload);
+        m_formats[m_json ? Json : message->content.isText ? Text : Hex]->setChecked(true);
+    }
+    refresh();
+    if (!isSamePayload) {
+        showPayload();
+    }
+}
+
+QString MessageInspector::replyError() const {
+    const OutgoingMessage& content = m_message->content;
+    return !isDirectDelivery(content.delivery) ? tr("Only direct messages can be replied to")
+           : content.nodes.isEmpty()           ? tr("The source address does not identify one node")
+                                               : QString();
+}
+
+void MessageInspector::reply() {
+    if (m_message && !m_message->outgoing && replyError().isEmpty()) {
+        m_composer.setTarget(m_message->content.nodes.first());
+        m_composer.focusPayload();
+    }
+}
+
+QString MessageInspector::describeOrigin() const {
+    const LoggedMessage& message = *m_message;
+    const bool isTcp = message.content.delivery == events::Delivery::Reliable;
+    QStringList parts{m_time,
+                      message.address.isEmpty() ? message.deliveryText()
+                      : isTcp                   ? tr("TCP from %1").arg(message.address)
+                                                : tr("UDP from %1").arg(message.address),
+                      QString::fromStdString(base::printable(message.content.name.toStdString())),
+                      tr("%1 B").arg(TextFormat::number(message.size))};
+    if (message.isTruncated() && !message.content.payload.isEmpty()) {
+        parts << tr("truncated to %1 B").arg(TextFormat::number(message.content.payload.size()));
+    }
+    parts << (message.content.envelope ? tr("Swimscope envelope") : QString())
+          << (m_json ? m_json->format : message.kind);
+    parts.removeAll(QString());
+    return parts.join(QStringLiteral(" · "));
+}
+
+void MessageInspector::showPayload() {
+    if (!m_message) {
+        return m_payload->clear();
+    }
+    const QByteArray& bytes = m_message->content.payload;
+    const bool isWide =
+        m_payload->width() >= kWideHexDumpChars * m_payload->fontMetrics().horizontalAdvance(u'0');
+    const bool isHex = m_formats[Hex]->isChecked();
+    QString text = isHex ? formatHexDump(bytes, isWide ? 16 : 8)
+                   : m_json && m_formats[Json]->isChecked()
+                       ? m_json->text
+                       : TextFormat::escapeForDisplay(bytes.toStdString());
+    if (text.size() > kMaxShownChars) {
+        text =
+            text.first(kMaxShownChars) + u'\n' + tr("Click Copy to get the rest of the payload.");
+    }
+    m_payload->setLineWrapMode(isHex ? QPlainTextEdit::NoWrap : QPlainTextEdit::WidgetWidth);
+    m_payload->setPlaceholderText(
+        m_message->size == 0 ? tr("The payload is empty.")
+                             : tr("The payload was not recorded. Only its size is known."));
+    m_payload->setPlainText(text);
+}
+
+void MessageInspector::copyPayload() {
+    const QByteArray& bytes = m_message->content.payload;
+    QGuiApplication::clipboard()->setText(
+        m_formats[Hex]->isChecked()              ? QString::fromLatin1(bytes.toHex(' '))
+        : m_json && m_formats[Json]->isChecked() ? m_json->text
+                                                 : QString::fromUtf8(bytes));
+}
+
+void MessageInspector::refresh() {
+    m_title->setVisible(m_message.has_value());
+    m_toolBar->setVisible(m_message.has_value());
+    const bool isQuery = m_message && m_message->content.delivery == events::Delivery::Query;
+    const bool hasNodeResults = m_message && m_message->nodeResults.size() > (isQuery ? 0 : 1);
+    m_nodeTable->setVisible(hasNodeResults);
+    m_payload->setVisible(m_message && (m_message->size > 0 || !hasNodeResults));
+    setTextOrHide(*m_result, m_message ? translatePhrase(m_message->describeResult()) : QString());
+    refreshButtons();
+    if (!m_message) {
+        return m_details->setText(tr("Select a message to inspect its payload."));
+    }
+    const bool hasSender = !m_message->content.nodes.isEmpty() || !m_message->address.isEmpty();
+    m_title->setText(m_message->outgoing ? tr("Sent to %1").arg(m_message->nodeText())
+                     : hasSender         ? tr("Received from %1").arg(m_message->nodeText())
+                                         : tr("Received by gossip"));
+    m_details->setText(describeOrigin());
+    const SendStatus status = m_message->status();
+    setStyleProperty(*m_result, "tone",
+                     QLatin1String(status == SendStatus::Failed    ? "error"
+                                   : status == SendStatus::Partial ? "warning"
+                                                                   : "secondary"));
+    static_cast<SendResultModel*>(m_nodeTable->model())
+        ->setResults(m_message->nodeResults.values());
+}
+
+void MessageInspector::refreshButtons() {
+    m_send->setText(m_message && m_message->outgoing ? tr("Resend") : tr("Reply"));
+    if (!m_message) {
+        return m_edit->hide();
+    }
+    const OutgoingMessage& content = m_message->content;
+    const QString incomplete =
+        m_message->isTruncated() ? tr("The complete payload is not available") : QString();
+    // The composer has no field for the tag filter of a console query, or for an unknown sender.
+    const bool isEditable =
+        m_message->outgoing
+            ? content.tags.empty()
+            : replyError().isEmpty() || content.delivery == events::Delivery::UserEvent;
+    m_edit->setVisible(isEditable);
+    setDisabledReason(*m_edit, incomplete);
+    setDisabledReason(*m_send, !m_message->outgoing    ? replyError()
+                               : !incomplete.isEmpty() ? incomplete
+                                                       : m_composer.checkMessage(content));
+    setDisabledReason(*m_formats[Json],
+                      m_json ? QString() : tr("The payload is not in a known format"));
+    m_copy->setEnabled(!content.payload.isEmpty());
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_message_inspector.cpp"

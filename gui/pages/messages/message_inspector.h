@@ -1,0 +1,64 @@
+#pragma once
+
+#include <QFrame>
+#include <optional>
+
+#include "gui/models/logs/logged_message.h"
+#include "gui/models/logs/payload_text.h"
+
+class QLabel;
+class QPlainTextEdit;
+class QPushButton;
+class QTableView;
+class QToolButton;
+
+namespace swimscope::gui {
+
+class MessageComposer;
+struct TextRun;
+
+/// Returns the result text in the color of `status`.
+TextRun makeResultRun(const QString& text, SendStatus status);
+
+/// Shows one message: its origin, its payload as JSON, text or hex, and its result per node.
+class MessageInspector final : public QFrame {
+    Q_OBJECT
+
+public:
+    /// Replies and resends go through `composer`, which must outlive the inspector.
+    MessageInspector(MessageComposer& composer, QWidget* parent);
+    /// Shows `message`, or a placeholder for null. `time` is its formatted time. The format and the
+    /// scroll position are kept if the payload is unchanged.
+    void setMessage(const LoggedMessage* message, const QString& time);
+    /// Addresses the draft to the sender and keeps its payload. Does nothing unless the message was
+    /// received from a known node.
+    void reply();
+
+private:
+    enum Format { Json, Text, Hex };
+
+    QString replyError() const;
+    QString describeOrigin() const;
+    void showPayload();
+    void copyPayload();
+    void refresh();
+    void refreshButtons();
+
+    MessageComposer& m_composer;
+    QLabel* m_title;
+    QLabel* m_details;
+    QLabel* m_result;
+    QWidget* m_toolBar;
+    QList<QToolButton*> m_formats;
+    QPushButton* m_copy;
+    QPushButton* m_edit;
+    /// Replies to a received message or resends a sent one.
+    QPushButton* m_send;
+    QPlainTextEdit* m_payload;
+    QTableView* m_nodeTable;
+    std::optional<LoggedMessage> m_message;
+    std::optional<PayloadJson> m_json;
+    QString m_time;
+};
+
+}  // namespace swimscope::gui

@@ -1,0 +1,209 @@
+#include "gui/pages/messages/recipient_field.h"
+
+#include <QAbstractItemView>
+#include <QCompleter>
+#include <QKeyEvent>
+#include <QLineEdit>
+#include <QStringListModel>
+#include <QToolButton>
+#include <algorithm>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/filter/filter_tokens.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+/// Further entries share the last chip.
+constexpr int kMaxRecipientChips = 3;
+/// Width of the text of all chips together, in average characters.
+constexpr int kRecipientChipChars = 30;
+constexpr QLatin1String kAllNodesKeyword("all");
+
+}  // namespace
+
+RecipientField::RecipientField(QWidget* parent) : QFrame(parent) {
+    setObjectName(QStringLiteral("recipientField"));
+    setProperty("panel", QStringLiteral("editor"));
+    auto* row = makeRowLayout(this, {}, {.margins = {4, 1, 4, 1}, .spacing = 4});
+    for (int i = 0; i < kMaxRecipientChips; ++i) {
+        auto* chip = makeWidget<QToolButton>(this, QStringLiteral("recipient%1").arg(i));
+        chip->setProperty("kind", QStringLiteral("recipient"));
+        chip->setFocusPolicy(Qt::NoFocus);
+        connect(chip, &QToolButton::clicked, this, [this, i] {
+            m_entries.remove(i, i + 1 < kMaxRecipientChips ? 1 : m_entries.size() - i);
+            updateChips();
+            Q_EMIT changed();
+        });
+        row->addWidget(m_chips.emplace_back(chip));
+    }
+    m_text = makeWidget<QLineEdit>(this, QStringLiteral("recipientText"));
+    row->addWidget(m_text, 1);
+    setFocusProxy(m_text);
+    m_completions = new QStringListModel(this);
+    auto* completer = new QCompleter(m_completions, this);
+    completer->setCaseSensitivity(Qt::CaseInsensitive);
+    completer->setFilterMode(Qt::MatchContains);
+    m_text->setCompleter(completer);
+    m_text->installEventFilter(this);
+    // Queued, because the line edit inserts the completion after this signal.
+    connect(completer, qOverload<const QString&>(&QCompleter::activated), this,
+            &RecipientField::commitText, Qt::QueuedConnection);
+    connect(m_text, &QLineEdit::returnPressed, this, &RecipientField::commitText,
+            Qt::QueuedConnection);
+    connect(m_text, &QLineEdit::textChanged, this, &RecipientField::changed);
+    onLanguageChange(*this, [this] {
+        m_text->setAccessibleName(tr("Recipients"));
+        setToolTip(
+            tr("Enter a node name, a node filter such as tag.role:db, or all. Press Enter to add "
+               "another recipient."));
+        m_text->completer()->popup()->setAccessibleName(tr("Nodes"));
+        updateChips();
+    });
+}
+
+void RecipientField::setKnownNodes(const QStringList& names) {
+    if (names != m_known) {
+        m_known = names;
+        m_completions->setStringList(QStringList{kAllNodesKeyword} + names);
+    }
+}
+
+void RecipientField::setRecipients(const QStringList& names) {
+    m_entries.clear();
+    for (const QString& name : names) {
+        m_entries.append({Entry::Kind::Node, name});
+    }
+    if (names.isEmpty()) {
+        m_entries.append({Entry::Kind::All, kAllNodesKeyword});
+    }
+    m_text->clear();
+    updateChips();
+    Q_EMIT changed();
+}
+
+RecipientField::Entry RecipientField::parseEntry(const QString& text) const {
+    if (text == kAllNodesKeyword) {
+        return {Entry::Kind::All, text};
+    }
+    // Free text is not accepted as a filter, because "db-1" would also select db-10.
+    const FilterTokens parsed = tokenizeFilter(text);
+    const bool isFilter =
+        !parsed.error.isEmpty() || std::ranges::any_of(parsed.tokens, [](const FilterToken& token) {
+            return !token.field.isEmpty();
+        });
+    return {isFilter && !m_known.contains(text) ? Entry::Kind::Filter : Entry::Kind::Node, text};
+}
+
+QString RecipientField::resolve(const Entry& entry, QStringList& nodes) const {
+    if (entry.kind == Entry::Kind::All) {
+        nodes << m_known;
+        return {};
+    }
+    if (entry.kind == Entry::Kind::Node) {
+        nodes << entry.text;
+        return m_known.contains(entry.text) ? QString() : tr("Unknown node: %1").arg(entry.text);
+    }
+    const NodeFilter::Parsed parsed = NodeFilter::parse(entry.text);
+    if (!parsed.error.isEmpty()) {
+        return parsed.error;
+    }
+    const qsizetype before = nodes.size();
+    for (const QString& name : m_known) {
+        if (m_matcher && m_matcher(parsed.filter, name)) {
+            nodes << name;
+        }
+    }
+    return nodes.size() > before ? QString() : tr("No node matches %1.").arg(entry.text);
+}
+
+RecipientField::Recipients RecipientField::recipients() const {
+    QList<Entry> entries = m_entries;
+    if (const QString typed = m_text->text().trimmed(); !typed.isEmpty()) {
+        entries << parseEntry(typed);
+    }
+    if (m_known.isEmpty() || entries.isEmpty()) {
+        return {{},
+                false,
+                m_known.isEmpty() ? tr("There are no other nodes to send to.")
+                                  : tr("Enter a recipient.")};
+    }
+    Recipients result;
+    for (const Entry& entry : std::as_const(entries)) {
+        if (QString error = resolve(entry, result.nodes); !error.isEmpty()) {
+            return {{}, false, std::move(error)};
+        }
+        result.isAll = result.isAll || entry.kind == Entry::Kind::All;
+    }
+    result.nodes.sort();
+    result.nodes.erase(std::unique(result.nodes.begin(), result.nodes.end()), result.nodes.end());
+    return result;
+}
+
+void RecipientField::setBroadcast(bool isBroadcast) {
+    if (isBroadcast != testAttribute(Qt::WA_ForceDisabled)) {
+        commitText();
+        setDisabled(isBroadcast);
+        updateChips();
+    }
+}
+
+void RecipientField::commitText() {
+    const Entry entry = parseEntry(m_text->text().trimmed());
+    QStringList nodes;
+    if (entry.text.isEmpty() || !resolve(entry, nodes).isEmpty()) {
+        return;
+    }
+    m_entries.removeAll(entry);
+    m_entries << entry;
+    updateChips();
+    m_text->clear();
+}
+
+void RecipientField::updateChips() {
+    const bool isBroadcast = testAttribute(Qt::WA_ForceDisabled);
+    QStringList texts;
+    for (const Entry& entry : std::as_const(m_entries)) {
+        texts << (entry.kind == Entry::Kind::All ? tr("all nodes") : entry.text);
+    }
+    if (isBroadcast) {
+        texts = QStringList{tr("all nodes")};
+    }
+    const auto shown = static_cast<int>(std::min(texts.size(), m_chips.size()));
+    const int width = kRecipientChipChars * fontMetrics().averageCharWidth() / std::max(shown, 1);
+    for (int i = 0; i < kMaxRecipientChips; ++i) {
+        const QStringList entries = texts.mid(i, i + 1 < kMaxRecipientChips ? 1 : -1);
+        const QString names = TextFormat::joinList(entries);
+        QString label = entries.size() > 1
+                            ? QStringLiteral("+%1").arg(entries.size())
+                            : fontMetrics().elidedText(names, Qt::ElideMiddle, width);
+        m_chips[i]->setText(label.replace(u'&', QLatin1String("&&")) +
+                            (isBroadcast ? QString() : QStringLiteral("  ×")));
+        m_chips[i]->setAccessibleName(tr("Remove %1").arg(names));
+        m_chips[i]->setToolTip(TextFormat::toolTip(m_chips[i]->accessibleName()));
+        m_chips[i]->setVisible(i < shown);
+    }
+    m_text->setPlaceholderText(shown > 0 ? QString() : tr("Node, tag.role:db or all"));
+    m_text->setAccessibleDescription(TextFormat::joinList(texts));
+}
+
+bool RecipientField::eventFilter(QObject* watched, QEvent* event) {
+    const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
+    if (event->type() == QEvent::FocusIn || event->type() == QEvent::FocusOut) {
+        setStyleProperty(*this, "focused", event->type() == QEvent::FocusIn);
+    } else if (key == Qt::Key_Backspace && m_text->text().isEmpty() && !m_entries.isEmpty()) {
+        m_entries.removeLast();
+        updateChips();
+        Q_EMIT changed();
+    } else if (key == Qt::Key_Down ||
+               (event->type() == QEvent::MouseButtonRelease && m_text->isEnabled())) {
+        m_text->completer()->setCompletionPrefix(m_text->text());
+        m_text->completer()->complete();
+    }
+    return QFrame::eventFilter(watched, event);
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_recipient_field.cpp"

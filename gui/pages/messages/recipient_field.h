@@ -1,0 +1,71 @@
+#pragma once
+
+#include <QFrame>
+#include <QStringList>
+#include <functional>
+
+#include "gui/models/filter/node_filter.h"
+
+class QLineEdit;
+class QStringListModel;
+class QToolButton;
+
+namespace swimscope::gui {
+
+/// Returns true if the node with this display name matches the filter.
+using NodeMatcher = std::function<bool(const NodeFilter&, const QString&)>;
+
+/// The To field of a message. An entry is a node name, a node filter such as "tag.role:db", or
+/// "all". Enter turns the typed entry into a chip, and Backspace or a click removes a chip.
+class RecipientField final : public QFrame {
+    Q_OBJECT
+
+public:
+    struct Recipients {
+        /// The nodes that any entry selects, including the entry that is being typed. Sorted.
+        QStringList nodes;
+        bool isAll = false;
+        /// Why the entries are invalid or select no node, or an empty string.
+        QString error;
+    };
+
+    explicit RecipientField(QWidget* parent = nullptr);
+    /// Sets the nodes that can be selected. Entries are kept even if their node is gone.
+    void setKnownNodes(const QStringList& names);
+    void setMatcher(NodeMatcher matcher) { m_matcher = std::move(matcher); }
+    /// Replaces the entries with these nodes, or with "all" if `names` is empty.
+    void setRecipients(const QStringList& names);
+    Recipients recipients() const;
+    /// Disables the field and shows all nodes as the recipients, without discarding the entries.
+    void setBroadcast(bool isBroadcast);
+
+Q_SIGNALS:
+    void changed();
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    struct Entry {
+        enum class Kind { Node, Filter, All };
+        Kind kind = Kind::Node;
+        QString text;
+
+        bool operator==(const Entry&) const = default;
+    };
+
+    Entry parseEntry(const QString& text) const;
+    /// Appends the nodes of `entry` to `nodes`. Returns an error message or an empty string.
+    QString resolve(const Entry& entry, QStringList& nodes) const;
+    void commitText();
+    void updateChips();
+
+    QLineEdit* m_text;
+    QList<QToolButton*> m_chips;
+    QStringListModel* m_completions;
+    QList<Entry> m_entries;
+    QStringList m_known;
+    NodeMatcher m_matcher;
+};
+
+}  // namespace swimscope::gui

@@ -1,0 +1,71 @@
+#include "gui/pages/messages/serf_fields.h"
+
+#include <QCheckBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QSpinBox>
+
+#include "engine/apps/limits.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+
+SerfFields::SerfFields(QWidget* parent) : QWidget(parent) {
+    setObjectName(QStringLiteral("serfFields"));
+    m_name = makeWidget<QLineEdit>(this, QStringLiteral("eventName"));
+    m_name->setMinimumWidth(100);
+    m_name->setMaximumWidth(240);
+    setFocusProxy(m_name);
+    m_coalesce = makeWidget<QCheckBox>(this, QStringLiteral("coalesce"));
+    m_timeoutLabel = makeLabel(this, QStringLiteral("timeoutLabel"), FontRole::Body, "secondary");
+    m_timeout = makeWidget<QSpinBox>(this, QStringLiteral("queryTimeout"));
+    m_timeout->setRange(1, static_cast<int>(apps::kMaxQueryTimeout.count()));
+    m_hint = makeLabel(this, QStringLiteral("eventHint"), FontRole::Small, "secondary");
+    makeRowLayout(this, {{m_name, 10}, m_coalesce, m_timeoutLabel, m_timeout, m_hint, Stretch{}},
+                  {.spacing = 12});
+    load({});
+    connect(m_name, &QLineEdit::textChanged, this, &SerfFields::changed);
+    onLanguageChange(*this, [this] {
+        m_coalesce->setText(tr("Coalesce"));
+        m_coalesce->setToolTip(
+            tr("If several events with this name arrive in quick succession, handlers receive only "
+               "the last one"));
+        m_coalesce->setAccessibleDescription(m_coalesce->toolTip());
+        m_timeoutLabel->setText(tr("Timeout"));
+        m_timeout->setAccessibleName(tr("Query timeout"));
+        m_timeout->setSuffix(tr(" s", "unit of a time in seconds"));
+    });
+}
+
+void SerfFields::store(OutgoingMessage& message) const {
+    // Trim the name. Serf handlers match the exact name, and the user would not notice a stray
+    // space.
+    message.name = m_name->text().trimmed();
+    message.coalesce = m_coalesce->isChecked();
+    message.timeout = std::chrono::seconds(m_timeout->value());
+}
+
+void SerfFields::load(const OutgoingMessage& message) {
+    m_name->setText(message.name);
+    m_coalesce->setChecked(message.coalesce);
+    m_timeout->setValue(static_cast<int>(base::toSeconds(message.timeout)));
+}
+
+void SerfFields::refresh(const MessageDraft& draft, bool showHint) {
+    const bool isQuery = draft.message.delivery == events::Delivery::Query;
+    m_coalesce->setVisible(!isQuery);
+    m_timeoutLabel->setVisible(isQuery);
+    m_timeout->setVisible(isQuery);
+    m_hint->setVisible(showHint);
+    m_name->setPlaceholderText(isQuery ? tr("Name, e.g. uptime") : tr("Name, e.g. deploy"));
+    m_name->setAccessibleName(isQuery ? tr("Query name") : tr("User event name"));
+    m_hint->setText(
+        isQuery ? tr("Each recipient sends an ack and the output of its handler for this query")
+        : draft.isConsulEvent()
+            ? tr("The event will be sent in Consul's format")
+            : tr("Each agent runs its handlers for this event and gossips it to other agents"));
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_serf_fields.cpp"

@@ -1,0 +1,38 @@
+#pragma once
+
+#include <QWidget>
+
+#include "gui/models/connection/message_draft.h"
+
+class QCheckBox;
+class QLabel;
+class QLineEdit;
+class QSpinBox;
+
+namespace swimscope::gui {
+
+/// Input fields for a Serf user event or query besides its payload: the name, which selects the
+/// agents' handlers, and the coalesce flag or the timeout.
+class SerfFields final : public QWidget {
+    Q_OBJECT
+
+public:
+    explicit SerfFields(QWidget* parent = nullptr);
+    /// Copies the fields into or from `message`.
+    void store(OutgoingMessage& message) const;
+    void load(const OutgoingMessage& message);
+    /// Shows the fields and the texts for the delivery method of `draft`.
+    void refresh(const MessageDraft& draft, bool showHint);
+
+Q_SIGNALS:
+    void changed();
+
+private:
+    QLineEdit* m_name;
+    QCheckBox* m_coalesce;
+    QLabel* m_timeoutLabel;
+    QSpinBox* m_timeout;
+    QLabel* m_hint;
+};
+
+}  // namespace swimscope::gui
