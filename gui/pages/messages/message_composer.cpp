@@ -30,7 +30,8 @@ constexpr int kFooterOptionsIndex = 1;
 
 }  // namespace
 
-MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
+MessageComposer::MessageComposer(QWidget* parent)
+    : QFrame(parent), m_sendLock(SendLock{tr("Connect to a cluster to send messages."), {}}) {
     setObjectName(QStringLiteral("messageComposer"));
     setProperty("panel", QStringLiteral("foot"));
     // The wide layout must not prevent the window from shrinking to the narrow one.

@@ -92,7 +92,7 @@ private:
     MessageSizeLimits m_rawLimits;
     MessageSizeLimits m_envelopeLimits;
     NodeApplicationMap m_applications;
-    std::optional<SendLock> m_sendLock = SendLock();
+    std::optional<SendLock> m_sendLock;
     bool m_isNarrow = false;
 };
 
