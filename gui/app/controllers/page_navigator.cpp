@@ -84,19 +84,24 @@ void PageNavigator::connectOverview() {
     connect(timeline, &OverviewTimeline::nodeSelected, this, &PageNavigator::selectNode);
     connect(timeline, &OverviewTimeline::nodeActivated, this, &PageNavigator::showNode);
     const auto selectSoughtFinding = [this] {
-        if (const int row = m_bridge.findings().findRow(m_soughtFinding); row >= 0) {
+        const int row = m_bridge.findings().findRow(m_soughtFinding);
+        if (row >= 0) {
             m_widgets.pages->findings().select(row);
         }
+        return row >= 0;
     };
     connect(timeline, &OverviewTimeline::findingActivated, this,
             [this, selectSoughtFinding](const QString& key) {
-                m_soughtFinding = key;
                 showPage(SideBar::Findings);
+                m_soughtFinding = key;
                 selectSoughtFinding();
             });
-    connect(&m_bridge.findings(), &FindingsModel::statusUpdated, this, selectSoughtFinding);
-    connect(&m_bridge.history(), &HistoryModel::cursorChanged, this,
-            [this] { m_soughtFinding.clear(); });
+    connect(&m_bridge.findings(), &FindingsModel::statusUpdated, this, [this, selectSoughtFinding] {
+        if (m_bridge.history().cursor() && selectSoughtFinding()) {
+            m_soughtFinding.clear();
+            m_widgets.pages->focusCurrentPage();
+        }
+    });
 }
 
 void PageNavigator::connectLab() {
@@ -140,6 +145,7 @@ void PageNavigator::connectSession() {
 }
 
 void PageNavigator::showPage(int page) {
+    m_soughtFinding.clear();
     m_widgets.pages->setCurrentIndex(page);
     m_widgets.sideBar->setView(page);
     m_layout.updateDocks();

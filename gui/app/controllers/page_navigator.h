@@ -56,8 +56,8 @@ private:
     const WindowWidgets& m_widgets;
     WindowLayout& m_layout;
     QString m_node;
-    /// The key of the finding that was opened from the Overview. The status at the new cursor
-    /// arrives asynchronously, so the finding is selected on each update until the cursor moves.
+    /// The key of the finding that was opened from the Overview. It is selected when the status at
+    /// the new cursor arrives.
     QString m_soughtFinding;
 };
 

@@ -18,7 +18,7 @@ void addRecordedRtt(NodeHistory& node, const std::vector<recording::RttRollup>& 
         }
         const recording::WallTime middle = rollup.time.from + rollup.time.length() / 2;
         RttSample& sample = node.rtt.emplace_back();
-        sample.at = toEpochMs(std::clamp(middle, node.range.from, node.range.until));
+        sample.at = toEpochTime(std::clamp(middle, node.range.from, node.range.until));
         summary.samples += std::size_t{rollup.answered} + rollup.lost;
         lost += rollup.lost;
         if (rollup.answered > 0) {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <map>
 #include <tuple>
+#include <utility>
 
-#include "gui/models/common/engine_text.h"
 #include "gui/models/overview/overview_text.h"
 #include "gui/models/status/findings_model.h"
 
@@ -12,7 +12,7 @@ namespace swimscope::gui {
 namespace {
 
 constexpr double kMinBandWidth = 6;
-constexpr double kBandSpacing = 2;
+constexpr double kBandSpacing = 10;
 /// Limits the number of titles that are translated and measured.
 constexpr std::size_t kMaxLabeledBands = 200;
 /// A finding that is diagnosed again within this time after a gap continues its band.
@@ -60,10 +60,31 @@ auto bandPriority(const FindingBand& band) {
                       !finding.supersededBy, finding.severity, band.time.length());
 }
 
+/// Removes and returns the bands that are not candidates for a label. `bands` must be sorted by
+/// priority.
+std::vector<FindingBand> takeMinorBands(std::vector<FindingBand>& bands) {
+    std::vector<FindingBand> minor;
+    for (const FindingBand& band : std::exchange(bands, {})) {
+        const diagnosis::Finding& finding = band.span->finding;
+        const auto similar = std::ranges::find_if(bands, [&](const FindingBand& other) {
+            return finding.severity != diagnosis::Severity::Critical &&
+                   other.span->finding.cause == finding.cause && overlaps(other.time, band.time);
+        });
+        const bool isShared = similar != bands.end();
+        if (isShared) {
+            ++similar->similarCount;
+        }
+        const bool isMinor =
+            isShared || isSupersededSymptom(finding) || bands.size() >= kMaxLabeledBands;
+        (isMinor ? minor : bands).push_back(band);
+    }
+    return minor;
+}
+
 /// Returns copies of `band` with each possible label position, best first.
 std::vector<FindingBand> proposeLabels(FindingBand band, const WallTimeScale& scale,
                                        const BandLabelWidth& labelWidth) {
-    band.title = translateCapitalized(band.span->finding.text);
+    band.title = OverviewText::bandTitle(band);
     std::vector<FindingBand> proposals;
     const QString timeText = OverviewText::bandTime(band, scale.range);
     const double inside = band.right - band.left;
@@ -117,13 +138,7 @@ bool placeBand(BandRows& rows, const std::vector<FindingBand>& proposals, std::s
 }  // namespace
 
 QString FindingBand::key() const {
-    return findingKey(span->finding) + QLatin1Char(' ') + QString::number(toEpochMs(time.from));
-}
-
-recording::WallTime FindingBand::activeTime() const {
-    // A span starts with the condition, but the diagnosis can follow at any time before the end.
-    constexpr std::chrono::milliseconds kMargin{500};
-    return span->time.until - std::min(kMargin, span->time.length() / 2);
+    return findingKey(span->finding) + QLatin1Char(' ') + QString::number(toEpochTime(time.from));
 }
 
 FindingBands layOutFindings(const recording::Summary& summary, const WallTimeScale& scale,
@@ -131,16 +146,14 @@ FindingBands layOutFindings(const recording::Summary& summary, const WallTimeSca
     std::vector<FindingBand> bands = collectBands(summary, scale);
     std::ranges::stable_sort(bands, std::greater(), bandPriority);
     BandRows rows;
-    std::vector<FindingBand> unlabeled;
+    std::vector<FindingBand> unlabeled = takeMinorBands(bands);
     std::size_t incidentRows = 0;
-    for (std::size_t i = 0; i < bands.size(); ++i) {
-        const diagnosis::Finding& finding = bands[i].span->finding;
-        const bool isInfo = finding.severity == diagnosis::Severity::Info;
+    for (const FindingBand& band : bands) {
+        const bool isInfo = band.span->finding.severity == diagnosis::Severity::Info;
         const std::size_t limit =
             std::min(static_cast<std::size_t>(maxRows), isInfo ? incidentRows + 1 : bands.size());
-        if (i >= kMaxLabeledBands || isSupersededSymptom(finding) ||
-            !placeBand(rows, proposeLabels(bands[i], scale, labelWidth), limit)) {
-            unlabeled.push_back(bands[i]);
+        if (!placeBand(rows, proposeLabels(band, scale, labelWidth), limit)) {
+            unlabeled.push_back(band);
         } else if (!isInfo) {
             incidentRows = rows.size();
         }

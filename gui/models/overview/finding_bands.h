@@ -14,6 +14,8 @@ struct FindingBand {
     const recording::FindingSpan* span = nullptr;
     /// Starts before `span` if the finding was also active before a gap.
     recording::TimeRange time;
+    /// The number of concurrent findings with the same cause that have no label of their own.
+    int similarCount = 0;
     int row = 0;
     double left = 0;
     double right = 0;
@@ -26,8 +28,6 @@ struct FindingBand {
 
     /// Identifies the band across layouts.
     QString key() const;
-    /// Returns an instant at which the cluster status contains the finding.
-    recording::WallTime activeTime() const;
 };
 
 struct FindingBands {
@@ -42,7 +42,8 @@ using BandLabelWidth = std::function<double(const QString& title, const QString&
 
 /// Arranges the findings that overlap the scale in at most `maxRows` labeled rows, so that neither
 /// bands nor labels overlap. Severe and long findings are labeled first. Info findings add at most
-/// one row, and superseded symptoms get no label.
+/// one row, and superseded symptoms get no label. Concurrent findings with the same cause share one
+/// label unless they are critical.
 FindingBands layOutFindings(const recording::Summary& summary, const WallTimeScale& scale,
                             int maxRows, const BandLabelWidth& labelWidth);
 

@@ -31,8 +31,8 @@ QString OverviewText::stateLabel(recording::LaneState state) {
 
 QString OverviewText::period(const recording::TimeRange& time) {
     return tr("%1 to %2 (%3)")
-        .arg(TextFormat::shortTime(toEpochMs(time.from)),
-             TextFormat::shortTime(toEpochMs(time.until)),
+        .arg(TextFormat::shortTime(toEpochTime(time.from)),
+             TextFormat::shortTime(toEpochTime(time.until)),
              TextFormat::duration(time.length().count()));
 }
 
@@ -46,7 +46,7 @@ QString OverviewText::describeGap(const recording::TimeRange& gap) {
 
 QString OverviewText::describeSuspicion(const recording::SummarySuspicion& suspicion) {
     const QString node = TextFormat::nodeName(suspicion.node);
-    const QString time = TextFormat::shortTime(toEpochMs(suspicion.at));
+    const QString time = TextFormat::shortTime(toEpochTime(suspicion.at));
     return suspicion.suspectedBy.empty()
                ? tr("%1 suspected at %2").arg(node, time)
                : tr("%1 suspected by %2 at %3")
@@ -67,8 +67,15 @@ QString OverviewText::describeRtt(const recording::RttRollup& rollup) {
     return lines.join(QLatin1Char('\n'));
 }
 
+QString OverviewText::bandTitle(const FindingBand& band) {
+    const QString title = translateCapitalized(band.span->finding.text);
+    return band.similarCount > 0 ? tr("%1 (+%2 similar)", "finding title and count")
+                                       .arg(title, TextFormat::number(band.similarCount))
+                                 : title;
+}
+
 QString OverviewText::bandTime(const FindingBand& band, const recording::TimeRange& range) {
-    const qint64 from = toEpochMs(band.time.from);
+    const qint64 from = toEpochTime(band.time.from);
     const QString start =
         range.contains(band.time.from) ? TextFormat::timeOfDay(from) : TextFormat::shortTime(from);
     return band.span->isResolved ? tr("%1 for %2", "start time and duration")

@@ -45,13 +45,13 @@ recording::WallTime WallTimeScale::toTime(double x) const {
 std::vector<WallTimeScale::Tick> WallTimeScale::ticks(double minDistance) const {
     const double seconds = std::chrono::duration<double>(range.length()).count();
     const qint64 step = chooseTickSeconds(seconds * minDistance / std::max(right - left, 1.0));
-    const qint64 offset = QDateTime::fromMSecsSinceEpoch(toEpochMs(range.from)).offsetFromUtc();
-    const qint64 first = ((toEpochMs(range.from) + 999) / 1000 + offset + step - 1) / step * step;
+    const qint64 offset = QDateTime::fromMSecsSinceEpoch(toEpochTime(range.from)).offsetFromUtc();
+    const qint64 first = ((toEpochTime(range.from) + 999) / 1000 + offset + step - 1) / step * step;
     std::vector<Tick> result;
-    for (qint64 at = first - offset; at * 1000 <= toEpochMs(range.until); at += step) {
+    for (qint64 at = first - offset; at * 1000 <= toEpochTime(range.until); at += step) {
         const QDateTime local = QDateTime::fromSecsSinceEpoch(at);
         const bool showsDate = step >= kSecondsPerDay || local.time() == QTime(0, 0);
-        result.push_back({fromEpochMs(at * 1000),
+        result.push_back({fromEpochTime(at * 1000),
                           showsDate
                               ? local.date().toString(Qt::ISODate)
                               : local.toString(QLatin1String(step < 60 ? "HH:mm:ss" : "HH:mm"))});

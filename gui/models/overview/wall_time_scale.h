@@ -3,17 +3,9 @@
 #include <QString>
 #include <vector>
 
-#include "engine/recording/summary.h"
+#include "gui/models/history/history_model.h"
 
 namespace swimscope::gui {
-
-/// Converts between recording times and the GUI's milliseconds since the epoch.
-inline qint64 toEpochMs(recording::WallTime time) {
-    return time.time_since_epoch().count();
-}
-inline recording::WallTime fromEpochMs(qint64 milliseconds) {
-    return recording::WallTime(std::chrono::milliseconds(milliseconds));
-}
 
 /// Returns true if the ranges share at least one instant.
 inline bool overlaps(const recording::TimeRange& a, const recording::TimeRange& b) {

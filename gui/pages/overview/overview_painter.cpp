@@ -82,7 +82,7 @@ void OverviewPainter::paintTimeAxis() {
     const QRectF& area = m_scene.axisArea;
     const QFont font = fontForRole(FontRole::Tiny);
     const QFontMetrics metrics(font);
-    const QString date = QDateTime::fromMSecsSinceEpoch(toEpochMs(m_scene.scale.range.from))
+    const QString date = QDateTime::fromMSecsSinceEpoch(toEpochTime(m_scene.scale.range.from))
                              .date()
                              .toString(Qt::ISODate);
     paintText(gutter(area.top(), area.height()), date, font, theme().axis);
@@ -183,6 +183,14 @@ void OverviewPainter::paintRows() {
             m_painter.drawRoundedRect(label.adjusted(-4, 0, 2, 0), 4, 4);
         }
         paintRowLabel(row, label);
+        if (!row.intervals.empty()) {
+            // Leads from the label to a lane that starts later.
+            const double length =
+                m_scene.scale.toX(row.intervals.front().time.from) - m_scene.scale.left;
+            m_painter.fillRect(
+                QRectF(m_scene.scale.left, std::floor(box.center().y()), std::floor(length), 1),
+                theme().grid);
+        }
         const int margin = (m_scene.rowHeight - barHeight) / 2;
         paintLane(m_painter, m_scene.scale, box.top() + margin, barHeight, row.intervals,
                   row.suspicions);
@@ -331,7 +339,7 @@ void OverviewPainter::paintTimeMarker(recording::WallTime time, const QColor& co
     const double x = std::round(m_scene.scale.toX(time));
     m_painter.fillRect(QRectF(x, 0, 1, axis.center().y()), color);
     const QFont font = fontForRole(FontRole::Tiny);
-    const QString text = TextFormat::timeOfDay(toEpochMs(time));
+    const QString text = TextFormat::timeOfDay(toEpochTime(time));
     const double width = QFontMetrics(font).horizontalAdvance(text) + scaled(14);
     const QRectF pill(std::min(x - width / 2, axis.right() - width - 2), axis.top() + 2, width,
                       axis.height() - 4);

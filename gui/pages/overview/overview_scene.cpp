@@ -17,7 +17,7 @@ namespace {
 // Heights and widths in pixels at normal zoom.
 constexpr int kBandRowHeight = 23;
 constexpr int kUnlabeledRowHeight = 14;
-constexpr int kMinLaneHeight = 15;
+constexpr int kMinLaneHeight = 14;
 constexpr int kMaxLaneHeight = 30;
 constexpr int kLaneLegendHeight = 24;
 constexpr int kTimeAxisHeight = 22;

@@ -284,10 +284,10 @@ void OverviewTimeline::setCurrentItem(int item) {
 }
 
 void OverviewTimeline::activate(int item) {
-    // Seeking and the signals can rebuild the scene, so their arguments are copies.
+    // The signals can rebuild the scene, so their arguments are copies.
     if (const FindingBand* band = m_scene.band(item)) {
         const QString key = findingKey(band->span->finding);
-        m_history.seek(band->activeTime());
+        m_history.seekToFinding(band->time.from, key);
         Q_EMIT findingActivated(key);
     } else if (const LaneRow* row = m_scene.row(item); row && row->kind == LaneRow::Kind::Node) {
         Q_EMIT nodeActivated(QString(row->name));

@@ -24,7 +24,7 @@ public:
     int currentItem() const { return m_currentItem; }
 
 Q_SIGNALS:
-    /// Emitted with the findingKey() after the cursor has moved into the finding.
+    /// Emitted with the findingKey() after a seek to the finding was requested.
     void findingActivated(const QString& key);
     void nodeSelected(const QString& name);
     /// Emitted to show the details of a node.

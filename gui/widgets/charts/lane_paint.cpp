@@ -48,7 +48,7 @@ LaneStyle laneStyle(LaneState state) {
         case LaneState::Partitioned:
             return {t.confF, Qt::NoPen, onFill};
         case LaneState::Disputed:
-            return {t.confB, QPen(t.confO, 1), t.confT};
+            return {t.confB, QPen(t.isDark ? t.confF : t.confO, 1), t.confT};
         case LaneState::Left:
             return {t.leftB, QPen(t.control, 1), t.leftT};
         case LaneState::Unknown:

@@ -78,7 +78,7 @@ void RttChart::setSamples(const std::vector<RttSample>& samples, qint64 now) {
 }
 
 void RttChart::setRecording(const NodeHistory& history) {
-    m_now = toEpochMs(history.range.until);
+    m_now = toEpochTime(history.range.until);
     m_span = history.range.length().count();
     m_samples = history.rtt;
     m_recording = history;

@@ -52,13 +52,13 @@ StateHistoryBar::StateHistoryBar(QWidget* parent) : QWidget(parent) {
 }
 
 void StateHistoryBar::setHistory(const std::vector<StateSpan>& history, qint64 now) {
-    m_history = {{fromEpochMs(history.empty() ? now : history.front().at), fromEpochMs(now)}};
+    m_history = {{fromEpochTime(history.empty() ? now : history.front().at), fromEpochTime(now)}};
     m_incarnations.clear();
     m_isRecording = false;
     for (std::size_t i = 0; i < history.size(); ++i) {
         const qint64 end = i + 1 < history.size() ? history[i + 1].at : now;
         m_history.intervals.push_back(
-            {{fromEpochMs(history[i].at), fromEpochMs(end)}, toLaneState(history[i].state())});
+            {{fromEpochTime(history[i].at), fromEpochTime(end)}, toLaneState(history[i].state())});
         m_incarnations.push_back(history[i].incarnation);
     }
     setAccessibleDescription(accessibleSummary());
@@ -79,7 +79,7 @@ QString StateHistoryBar::describeInterval(std::size_t i) const {
     }
     return tr("%1 for %3 starting at %2, incarnation %4")
         .arg(OverviewText::stateLabel(interval.state),
-             TextFormat::timeOfDay(toEpochMs(interval.time.from)),
+             TextFormat::timeOfDay(toEpochTime(interval.time.from)),
              TextFormat::duration(interval.time.length().count()))
         .arg(m_incarnations[i]);
 }
@@ -125,10 +125,10 @@ void StateHistoryBar::paintEvent(QPaintEvent*) {
     const recording::TimeRange& range = mapping.range;
     painter.drawText(footer, Qt::AlignLeft | Qt::AlignBottom,
                      m_isRecording
-                         ? TextFormat::shortTime(toEpochMs(range.from))
+                         ? TextFormat::shortTime(toEpochTime(range.from))
                          : tr("%1 ago").arg(TextFormat::duration(range.length().count())));
     painter.drawText(footer, Qt::AlignRight | Qt::AlignBottom,
-                     m_isRecording ? TextFormat::shortTime(toEpochMs(range.until)) : tr("now"));
+                     m_isRecording ? TextFormat::shortTime(toEpochTime(range.until)) : tr("now"));
     if (hasFocus()) {
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setPen(QPen(theme().focus, 2));

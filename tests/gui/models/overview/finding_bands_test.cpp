@@ -30,9 +30,9 @@ class FindingBandsTest : public QObject {
 private Q_SLOTS:
     void labelsShortBandsOnTheSideThatHasRoom() {
         SummaryBuilder builder;
-        builder.finding(Cause::Dead, "a", Level::Warning, 10, 11)
-            .finding(Cause::Dead, "b", Level::Warning, 20, 400)
-            .finding(Cause::Dead, "c", Level::Warning, 599, 600);
+        builder.finding(Cause::Dead, "a", Level::Critical, 10, 11)
+            .finding(Cause::Dead, "b", Level::Critical, 20, 400)
+            .finding(Cause::Dead, "c", Level::Critical, 599, 600);
         const FindingBands result = layOut(builder);
         QCOMPARE(labeledSubjects(result), "a c b");
         QCOMPARE(result.labeledRowCount, 2);
@@ -46,24 +46,33 @@ private Q_SLOTS:
         builder.finding(Cause::Suspected, "symptom", Level::Critical, 0, 500)
             .supersededBy(Cause::Dead)
             .finding(Cause::Restarting, "info1", Level::Info, 0, 600)
-            .finding(Cause::Restarting, "info2", Level::Info, 10, 600)
+            .finding(Cause::Replaced, "info2", Level::Info, 10, 600)
             .finding(Cause::Dead, "incident", Level::Warning, 300, 310);
         QCOMPARE(labeledSubjects(layOut(builder)), "incident info1");
         QCOMPARE(layOut(builder).unlabeledCount, 2);
         QCOMPARE(labeledSubjects(layOut(builder, 1)), "incident");
     }
 
+    void sharesALabelBetweenConcurrentWarningsWithOneCause() {
+        SummaryBuilder builder;
+        builder.finding(Cause::PacketLoss, "a", Level::Warning, 10, 100)
+            .finding(Cause::PacketLoss, "b", Level::Warning, 20, 90)
+            .finding(Cause::PacketLoss, "c", Level::Warning, 350, 360);
+        const FindingBands result = layOut(builder);
+        QCOMPARE(labeledSubjects(result), "a c");
+        QVERIFY(result.bands[0].title.endsWith("(+1 similar)"));
+    }
+
     void continuesABandAcrossAGap() {
         SummaryBuilder builder;
-        builder.finding(Cause::Dead, "a", Level::Warning, 50, 100)
-            .finding(Cause::Dead, "b", Level::Warning, 60, 100)
+        builder.finding(Cause::Dead, "a", Level::Critical, 50, 100)
+            .finding(Cause::Dead, "b", Level::Critical, 60, 100)
             .gap(100, 200)
-            .finding(Cause::Dead, "a", Level::Warning, 205, 600)
-            .finding(Cause::Dead, "b", Level::Warning, 500, 600);
+            .finding(Cause::Dead, "a", Level::Critical, 205, 600)
+            .finding(Cause::Dead, "b", Level::Critical, 500, 600);
         const FindingBands result = layOut(builder);
         QCOMPARE(labeledSubjects(result), "a b b");
         QCOMPARE(result.bands[0].time.length(), std::chrono::seconds(550));
-        QVERIFY(result.bands[0].activeTime() > SummaryBuilder::at(205));
     }
 };
 

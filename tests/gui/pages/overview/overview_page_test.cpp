@@ -71,8 +71,10 @@ private Q_SLOTS:
     }
 
     void hidesMinorControlsInANarrowWindow() {
+        // As a window, the page would take its minimum width from its layout.
+        m_page->setMinimumWidth(1);
         m_page->resize(560, 396);
-        QVERIFY(find<QWidget>("overviewSortBy")->isHidden());
+        QTRY_VERIFY(find<QWidget>("overviewSortBy")->isHidden());
         QVERIFY(find<QWidget>("overviewExport")->isVisible());
     }
 
@@ -86,9 +88,11 @@ private Q_SLOTS:
 
     void clickingABandSeeksIntoTheFinding() {
         QSignalSpy activated(timeline(), &OverviewTimeline::findingActivated);
+        connect(m_history.get(), &HistoryModel::findingRequested, m_history.get(),
+                &HistoryModel::seek);
         QTest::mouseClick(timeline(), Qt::LeftButton, {}, position(0, 90));
         QCOMPARE(activated.at(0).at(0).toString(), "partition b1");
-        QVERIFY(at(60) < m_history->cursor() && m_history->cursor() < at(120));
+        QCOMPARE(m_history->cursor(), at(60));
     }
 
     void clickingALaneSelectsTheNodeAndSeeks() {
@@ -111,7 +115,9 @@ private Q_SLOTS:
         for (int i = 0; i < 4; ++i) {
             QTest::keyClick(timeline(), Qt::Key_Down);
         }
-        QTest::keyClick(timeline(), Qt::Key_Right);
+        QTest::keyClick(timeline(), Qt::Key_Left);
+        QTest::keyClick(timeline(), Qt::Key_Left);
+        QTest::keyClick(timeline(), Qt::Key_Left);
         QCOMPARE(m_history->cursor(), at(190));
         QTest::keyClick(timeline(), Qt::Key_Right);
         QCOMPARE(m_history->cursor(), at(200));
