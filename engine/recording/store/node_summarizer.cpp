@@ -94,7 +94,7 @@ void NodeSummarizer::writeIdentity(const diagnosis::MemberStatus& member) {
     apps::Tags tags = apps::readTags(member.identity()->meta());
     tags.insert(member.ringTags()->begin(), member.ringTags()->end());
     // A reaped node that only the application still lists keeps its last recorded tags.
-    if (hasAddress || !tags.empty()) {
+    if (member.wasEverListed() || !tags.empty()) {
         m_batch.push_back({"DELETE FROM node_tags WHERE node = ?", {member.name()}});
     }
     for (const auto& [key, value] : tags) {

@@ -79,6 +79,14 @@ TEST_F(SummaryTables, KeepsTheLastMetadataAndRingTags) {
     EXPECT_EQ(lane.intervals.size(), 1U);
 }
 
+TEST_F(SummaryTables, KeepsTheTagsOfANodeThatNoMemberListContains) {
+    startSession();
+    emit(0s, makeStatus({makeMember("a", Verdict::Alive, "dc=eu")}));
+    emit(5s, makeStatus({makeMember("a", Verdict::Dead)}));
+    commit(10s);
+    EXPECT_EQ(readAll().nodes.at(0).tags, (apps::Tags{{"dc", "eu"}}));
+}
+
 TEST_F(SummaryTables, FindingKeepsItsStartLastTextAndHighestSeverity) {
     startSession();
     auto status = makeStatus({makeMember("a")});
