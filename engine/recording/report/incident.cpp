@@ -1,0 +1,135 @@
+#include "engine/recording/report/incident.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <tuple>
+
+namespace swimscope::recording::report {
+
+namespace {
+
+/// Returns the findings in report order, without the early symptoms of other findings.
+std::vector<const FindingSpan*> selectFindings(const Summary& summary) {
+    std::vector<const FindingSpan*> findings;
+    for (const FindingSpan& span : summary.findings) {
+        if (span.finding.severity != diagnosis::Severity::Info || !span.finding.supersededBy ||
+            span.time.until > summary.range.until) {
+            findings.push_back(&span);
+        }
+    }
+    std::ranges::stable_sort(findings, std::greater(),
+                             [](const FindingSpan* span) { return span->finding.severity; });
+    return findings;
+}
+
+std::vector<TimeRange> findGaps(const Summary& summary) {
+    std::vector<TimeRange> gaps;
+    WallTime covered = summary.range.from;
+    for (const TimeRange& period : summary.observed) {
+        if (period.from > covered) {
+            gaps.push_back({covered, period.from});
+        }
+        covered = std::max(covered, period.until);
+    }
+    if (covered < summary.range.until) {
+        gaps.push_back({covered, summary.range.until});
+    }
+    // A session needs a moment for its first status, which is not worth reporting.
+    std::erase_if(gaps, [](TimeRange gap) { return gap.length() < std::chrono::seconds(1); });
+    return gaps;
+}
+
+std::vector<StateInterval> findProblems(const NodeLane& lane) {
+    std::vector<StateInterval> problems;
+    LaneState previous = LaneState::Left;
+    for (const StateInterval& interval : lane.intervals) {
+        const bool isOldLeave = interval.state == LaneState::Left && previous == LaneState::Left;
+        if (interval.state != LaneState::Unknown) {
+            previous = interval.state;
+            if (interval.state != LaneState::Alive && !isOldLeave) {
+                problems.push_back(interval);
+            }
+        }
+    }
+    return problems;
+}
+
+auto rankNode(const NodeHistory& node) {
+    int worst = 0;
+    for (const StateInterval& interval : node.problems) {
+        worst = std::max(worst, rankState(interval.state));
+    }
+    return std::tuple(worst, node.hasFinding, node.suspicions.size());
+}
+
+}  // namespace
+
+Incident::Incident(const Summary& source)
+    : summary(source), findings(selectFindings(source)), gaps(findGaps(source)) {
+    for (const NodeLane& lane : summary.nodes) {
+        nodes.push_back({&lane, findProblems(lane)});
+    }
+    std::map<std::string_view, NodeHistory*> byName;
+    for (NodeHistory& node : nodes) {
+        byName[node.lane->name] = &node;
+    }
+    for (const SummarySuspicion& suspicion : summary.suspicions) {
+        if (const auto node = byName.find(suspicion.node); node != byName.end()) {
+            node->second->suspicions.push_back(suspicion.at);
+        }
+    }
+    findingCount = findings.size();
+    supersededCount = summary.findings.size() - findingCount;
+    for (std::size_t i = 0; i < findingCount; ++i) {
+        for (const std::string& name : findings[i]->finding.nodes) {
+            if (const auto node = byName.find(name); node != byName.end()) {
+                node->second->hasFinding = true;
+                if (i < kMaxReportedFindings) {
+                    node->second->findings.push_back(i + 1);
+                }
+            }
+        }
+    }
+    findings.resize(std::min(findingCount, kMaxReportedFindings));
+    std::ranges::stable_sort(nodes, std::greater(), rankNode);
+    affectedCount =
+        static_cast<std::size_t>(std::ranges::count_if(nodes, &NodeHistory::isAffected));
+}
+
+int rankState(LaneState state) {
+    using enum LaneState;
+    constexpr std::array kOrder{Alive, Unknown, Left, Suspect, Disputed, Partitioned, Dead};
+    return static_cast<int>(std::ranges::find(kOrder, state) - kOrder.begin());
+}
+
+base::Phrase describeLaneState(LaneState state) {
+    switch (state) {
+        case LaneState::Alive:
+            return base::phrase("alive");
+        case LaneState::Suspect:
+            return base::phrase("suspect");
+        case LaneState::Dead:
+            return base::phrase("dead");
+        case LaneState::Left:
+            return base::phrase("left");
+        case LaneState::Partitioned:
+            return base::phrase("partitioned");
+        case LaneState::Disputed:
+            return base::phrase("disputed");
+        case LaneState::Unknown:
+            break;
+    }
+    return base::phrase("unknown");
+}
+
+TimeRange clip(TimeRange time, TimeRange range) {
+    return {std::clamp(time.from, range.from, range.until),
+            std::clamp(time.until, range.from, range.until)};
+}
+
+std::string findingAnchor(std::size_t number) {
+    return "finding-" + std::to_string(number);
+}
+
+}  // namespace swimscope::recording::report

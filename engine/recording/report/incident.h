@@ -1,0 +1,58 @@
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "engine/recording/summary.h"
+
+namespace swimscope::recording::report {
+
+/// Limits on the size of a report.
+inline constexpr std::size_t kMaxReportedFindings = 100;
+inline constexpr std::size_t kMaxReportedNodes = 200;
+inline constexpr std::size_t kMaxLanes = 40;
+
+/// What happened to one node in the time range.
+struct NodeHistory {
+    const NodeLane* lane = nullptr;
+    /// The periods in which the node was not alive, except those in which its state is unknown and
+    /// a leave that precedes the range.
+    std::vector<StateInterval> problems{};
+    std::vector<WallTime> suspicions{};
+    /// The numbers of the reported findings that list the node.
+    std::vector<std::size_t> findings{};
+    /// True if any finding lists the node, including a finding that the report omits.
+    bool hasFinding = false;
+
+    bool isAffected() const { return !problems.empty() || !suspicions.empty() || hasFinding; }
+};
+
+/// The selection and order of a report's contents. It points into the summary.
+struct Incident {
+    explicit Incident(const Summary& source);
+
+    const Summary& summary;
+    /// The reported findings, most severe first and then oldest first. A finding's number is its
+    /// index plus 1.
+    std::vector<const FindingSpan*> findings;
+    /// Number of info findings that are omitted because another finding superseded them.
+    std::size_t supersededCount = 0;
+    /// Number of all other findings, including those beyond kMaxReportedFindings.
+    std::size_t findingCount = 0;
+    /// All nodes, the most severely affected first.
+    std::vector<NodeHistory> nodes;
+    std::size_t affectedCount = 0;
+    /// The parts of the range that were not observed.
+    std::vector<TimeRange> gaps;
+};
+
+/// Returns a higher number for a more severe state.
+int rankState(LaneState state);
+base::Phrase describeLaneState(LaneState state);
+/// Returns the part of `time` that is in `range`.
+TimeRange clip(TimeRange time, TimeRange range);
+/// Returns the ID of the element that has the details of the finding with this number.
+std::string findingAnchor(std::size_t number);
+
+}  // namespace swimscope::recording::report

@@ -1,0 +1,33 @@
+#include "engine/recording/report/markup.h"
+
+#include "engine/base/bytes.h"
+
+namespace swimscope::recording::report {
+
+Markup::Markup(std::string_view text) {
+    for (const char c : base::printable(text)) {
+        m_source += c == '&'   ? "&amp;"
+                    : c == '<' ? "&lt;"
+                    : c == '>' ? "&gt;"
+                    : c == '"' ? "&quot;"
+                               : std::string_view(&c, 1);
+    }
+}
+
+Markup Markup::element(const char* tag, Attributes attributes, const Markup& content) {
+    Markup result;
+    std::string& source = result.m_source;
+    source.append("<").append(tag);
+    for (const auto& [name, value] : attributes) {
+        source.append(" ").append(name).append("=\"").append(Markup(value).m_source).append("\"");
+    }
+    source.append(">").append(content.m_source).append("</").append(tag).append(">");
+    return result;
+}
+
+Markup& Markup::operator+=(const Markup& other) {
+    m_source += other.m_source;
+    return *this;
+}
+
+}  // namespace swimscope::recording::report

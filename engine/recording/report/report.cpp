@@ -1,0 +1,343 @@
+#include "engine/recording/report/report.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <span>
+
+#include "engine/diagnosis/formatting.h"
+#include "engine/platform/file.h"
+#include "engine/recording/local_time.h"
+#include "engine/recording/report/style_sheet.h"
+#include "engine/recording/report/timeline_svg.h"
+#include "engine/recording/store/files.h"
+
+namespace swimscope::recording {
+
+namespace report {
+namespace {
+
+using base::counted;
+using base::phrase;
+using base::Phrase;
+using diagnosis::Severity;
+
+/// Limits on the lists in one table cell or finding.
+constexpr std::size_t kMaxListedItems = 8;
+constexpr std::size_t kMaxListedNames = 20;
+constexpr std::size_t kMaxTagBytes = 300;
+
+Phrase describeLength(std::chrono::milliseconds length) {
+    const auto seconds = std::chrono::round<std::chrono::seconds>(length).count();
+    return seconds < 1      ? phrase("{0} ms", length.count())
+           : seconds < 60   ? phrase("{0} s", seconds)
+           : seconds < 3600 ? phrase("{0} min {1} s", seconds / 60, seconds % 60)
+                            : phrase("{0} h {1} min", seconds / 3600, seconds / 60 % 60);
+}
+
+Phrase describeSeverity(Severity severity) {
+    return severity == Severity::Critical  ? phrase("Critical")
+           : severity == Severity::Warning ? phrase("Warning")
+                                           : phrase("Info");
+}
+
+Markup makeCell(const char* style, const Markup& content) {
+    return element("td", {{"class", style}}, content);
+}
+
+Markup linkToFinding(std::size_t number, const Markup& content) {
+    return element("a", {{"href", "#" + findingAnchor(number)}}, content);
+}
+
+class ReportWriter {
+public:
+    ReportWriter(const Summary& summary, const ReportLanguage& language)
+        : m_summary(summary), m_incident(summary), m_language(language) {}
+
+    Markup write(const RecordingInfo& info) const;
+
+private:
+    Markup text(const Phrase& content) const { return Markup(m_language.render(content)); }
+    Markup note(const Phrase& content) const {
+        return element("p", {{"class", "note"}}, text(content));
+    }
+    /// Omits the date and the time zone if they are the same for the whole range and for `time`.
+    std::string formatTime(WallTime time) const;
+    Phrase describePeriod(TimeRange time) const;
+    Phrase describeEnd(const FindingSpan& span) const;
+    Markup writeBadge(Severity severity) const;
+    Markup writeTable(const std::vector<Phrase>& titles, const Markup& rows) const;
+    /// Returns the first kMaxListedItems items in elements of this type, and the number of others.
+    template <typename Item, typename Format>
+    Markup writeItems(const char* tag, const std::vector<Item>& items, Format format) const;
+    Markup writeTile(const Phrase& title, const Phrase& value, const Phrase& detail,
+                     const char* style = "") const;
+    Markup writeRttTile() const;
+    Markup writeTiles() const;
+    Markup writeFindingTable() const;
+    Markup writeFinding(std::size_t number, const FindingSpan& span) const;
+    Markup writeNode(const NodeHistory& node) const;
+    Markup writeNodes() const;
+
+    const Summary& m_summary;
+    const Incident m_incident;
+    const ReportLanguage& m_language;
+};
+
+std::string ReportWriter::formatTime(WallTime time) const {
+    const auto isConstant = [&](const char* pattern) {
+        const std::string value = formatLocalTime(time, pattern);
+        return value == formatLocalTime(m_summary.range.from, pattern) &&
+               value == formatLocalTime(m_summary.range.until, pattern);
+    };
+    return !isConstant("%z") ? formatDateTime(time)
+                             : formatLocalTime(time, isConstant("%F") ? "%T" : "%F %T");
+}
+
+Phrase ReportWriter::describePeriod(TimeRange time) const {
+    return phrase("{0} to {1} ({2})", formatTime(time.from), formatTime(time.until),
+                  describeLength(time.length()));
+}
+
+Phrase ReportWriter::describeEnd(const FindingSpan& span) const {
+    if (span.isResolved) {
+        const auto& successor = span.finding.supersededBy;
+        return successor ? phrase("Superseded by {0}", std::string(causeName(*successor)))
+                         : phrase("Resolved");
+    }
+    return phrase("Active when last observed");
+}
+
+Markup ReportWriter::writeBadge(Severity severity) const {
+    return element("span", {{"class", std::string("badge ") + severityName(severity)}},
+                   text(describeSeverity(severity)));
+}
+
+Markup ReportWriter::writeTable(const std::vector<Phrase>& titles, const Markup& rows) const {
+    Markup header;
+    for (const Phrase& title : titles) {
+        header += element("th", text(title));
+    }
+    return element("table", element("thead", element("tr", header)) + element("tbody", rows));
+}
+
+template <typename Item, typename Format>
+Markup ReportWriter::writeItems(const char* tag, const std::vector<Item>& items,
+                                Format format) const {
+    Markup list;
+    for (std::size_t i = 0; i < std::min(items.size(), kMaxListedItems); ++i) {
+        list += element(tag, format(items[i])) + Markup(" ");
+    }
+    return items.size() <= kMaxListedItems
+               ? list
+               : list + element(tag, text(phrase("{0} more", items.size() - kMaxListedItems)));
+}
+
+Markup ReportWriter::writeTile(const Phrase& title, const Phrase& value, const Phrase& detail,
+                               const char* style) const {
+    return element("div",
+                   element("dt", text(title)) +
+                       element("dd", {{"class", std::string("value ") + style}}, text(value)) +
+                       element("dd", {{"class", "note"}}, text(detail)));
+}
+
+Markup ReportWriter::writeRttTile() const {
+    std::vector<base::Duration> medians;
+    base::Duration highest{};
+    for (const RttRollup& bucket : m_summary.rtt) {
+        if (bucket.answered > 0) {
+            medians.push_back(bucket.p50);
+            highest = std::max(highest, bucket.p99);
+        }
+    }
+    if (medians.empty()) {
+        return {};
+    }
+    std::ranges::sort(medians);
+    return writeTile(phrase("Median RTT"), base::formatMilliseconds(medians[medians.size() / 2]),
+                     phrase("highest p99: {0}", base::formatMilliseconds(highest)));
+}
+
+Markup ReportWriter::writeTiles() const {
+    const auto count = [this](Severity severity) {
+        return std::ranges::count(m_summary.findings, severity,
+                                  [](const FindingSpan& span) { return span.finding.severity; });
+    };
+    const auto critical = count(Severity::Critical);
+    const auto warning = count(Severity::Warning);
+    std::chrono::milliseconds observed{};
+    for (const TimeRange& period : m_summary.observed) {
+        observed += clip(period, m_summary.range).length();
+    }
+    const auto suspected = std::ranges::count_if(
+        m_incident.nodes, [](const NodeHistory& node) { return !node.suspicions.empty(); });
+    return element("dl", {{"class", "tiles"}},
+                   writeTile(phrase("Findings"), phrase("{0}", m_incident.findingCount),
+                             phrase("{0} critical, {1} warning", critical, warning),
+                             critical > 0  ? "critical"
+                             : warning > 0 ? "warning"
+                                           : "") +
+                       writeTile(phrase("Affected nodes"), phrase("{0}", m_incident.affectedCount),
+                                 counted(m_incident.nodes.size(), "of {0} node", "of {0} nodes")) +
+                       writeTile(phrase("Suspicions"), phrase("{0}", m_summary.suspicions.size()),
+                                 counted(static_cast<std::size_t>(suspected), "{0} suspected node",
+                                         "{0} suspected nodes")) +
+                       writeRttTile() +
+                       writeTile(phrase("Observed time"), describeLength(observed),
+                                 counted(m_incident.gaps.size(), "{0} gap", "{0} gaps")));
+}
+
+Markup ReportWriter::writeFindingTable() const {
+    if (m_incident.findings.empty()) {
+        return element("p", text(m_summary.observed.empty()
+                                     ? phrase("The cluster was not observed in this time range.")
+                                     : phrase("No finding was active in the observed time.")));
+    }
+    Markup rows;
+    std::size_t number = 0;
+    for (const FindingSpan* span : m_incident.findings) {
+        const Markup title = text(phrase("{0}. {1}", ++number, span->finding.text));
+        rows += element("tr", makeCell("name", linkToFinding(number, title)) +
+                                  makeCell("", writeBadge(span->finding.severity)) +
+                                  makeCell("nowrap", Markup(formatTime(span->time.from))) +
+                                  makeCell("nowrap", text(describeLength(span->time.length()))) +
+                                  makeCell("", text(describeEnd(*span))));
+    }
+    const Markup table = writeTable({phrase("Finding"), phrase("Severity"), phrase("Start"),
+                                     phrase("Duration"), phrase("Status")},
+                                    rows);
+    return number == m_incident.findingCount
+               ? table
+               : table + note(phrase("The report lists the {0} most severe of {1} findings.",
+                                     number, m_incident.findingCount));
+}
+
+Markup ReportWriter::writeFinding(std::size_t number, const FindingSpan& span) const {
+    const diagnosis::Finding& finding = span.finding;
+    Markup fields;
+    const auto add = [&](const Phrase& title, const Markup& value) {
+        fields += value.empty() ? Markup() : element("dt", text(title)) + element("dd", value);
+    };
+    const auto list = [this](const std::vector<Phrase>& lines) {
+        Markup items;
+        for (const Phrase& line : lines) {
+            items += element("li", text(line));
+        }
+        return items.empty() ? items : element("ul", items);
+    };
+    Markup period = text(describePeriod(span.time)) + Markup(" · ") + text(describeEnd(span));
+    if (finding.isStartTimeEstimated) {
+        period += element("div", {{"class", "note"}},
+                          text(phrase("The condition may have begun before it was observed.")));
+    }
+    add(phrase("Time"), period);
+    add(phrase("Code"), element("code", Markup(causeName(finding.cause))));
+    add(phrase("Nodes"), text(base::formatList(finding.nodes, kMaxListedNames)));
+    add(phrase("Evidence"), list(finding.evidence));
+    add(phrase("Possible causes"), list(diagnosis::formatCandidates(finding.candidates)));
+    add(phrase("Advice"), text(finding.advice));
+    return element("article",
+                   {{"id", findingAnchor(number)}, {"class", severityName(finding.severity)}},
+                   element("h3", text(phrase("{0}. {1}", number, finding.text)) + Markup(" ") +
+                                     writeBadge(finding.severity)) +
+                       element("dl", fields));
+}
+
+Markup ReportWriter::writeNode(const NodeHistory& node) const {
+    std::string tags;
+    for (const auto& [key, value] : node.lane->tags) {
+        tags += (tags.empty() ? "" : ", ") + key + "=" + value;
+    }
+    const Markup states = writeItems("div", node.problems, [this](const StateInterval& interval) {
+        return text(
+            phrase("{0}: {1}", describeLaneState(interval.state), describePeriod(interval.time)));
+    });
+    const Markup findings = writeItems("span", node.findings, [](std::size_t number) {
+        return linkToFinding(number, Markup(std::to_string(number)));
+    });
+    return element("tr",
+                   makeCell("name", element("b", Markup(base::printableName(node.lane->name))) +
+                                        element("div", {{"class", "tags"}},
+                                                Markup(base::truncateText(tags, kMaxTagBytes)))) +
+                       makeCell("nowrap", Markup(node.lane->address)) + makeCell("", states) +
+                       makeCell("", Markup(std::to_string(node.suspicions.size()))) +
+                       makeCell("", findings));
+}
+
+Markup ReportWriter::writeNodes() const {
+    const std::size_t count = std::min(m_incident.affectedCount, kMaxReportedNodes);
+    if (count == 0) {
+        return {};
+    }
+    Markup rows;
+    for (const NodeHistory& node : std::span(m_incident.nodes).first(count)) {
+        rows += writeNode(node);
+    }
+    const Markup section = element("h2", text(phrase("Affected nodes"))) +
+                           writeTable({phrase("Node"), phrase("Address"), phrase("States"),
+                                       phrase("Suspicions"), phrase("Findings")},
+                                      rows);
+    return count == m_incident.affectedCount
+               ? section
+               : section + note(phrase("The table lists the {0} most affected of {1} nodes.", count,
+                                       m_incident.affectedCount));
+}
+
+Markup ReportWriter::write(const RecordingInfo& info) const {
+    const Markup title =
+        text(info.clusterName.empty() ? phrase("Incident report")
+                                      : phrase("Incident report: {0}", info.clusterName));
+    const TimeRange range = m_summary.range;
+    Markup body = element("h1", title) +
+                  note(phrase("{0} to {1} ({2})", formatDateTime(range.from),
+                              formatDateTime(range.until), describeLength(range.length()))) +
+                  element("h2", text(phrase("Summary"))) + writeTiles() + writeFindingTable();
+    if (m_incident.supersededCount > 0) {
+        body += note(counted(m_incident.supersededCount, "{0} superseded info finding is omitted.",
+                             "{0} superseded info findings are omitted."));
+    }
+    if (m_summary.isTruncated) {
+        body += note(phrase("The time range has too many entries, so the oldest are omitted."));
+    }
+    body += element("h2", text(phrase("Timeline"))) + drawTimeline(m_incident, m_language) +
+            element("div", {{"class", "note"}},
+                    writeItems("div", m_incident.gaps, [this](TimeRange gap) {
+                        return text(phrase("Not observed: {0}", describePeriod(gap)));
+                    }));
+    body += m_incident.findings.empty() ? Markup() : element("h2", text(phrase("Findings")));
+    for (std::size_t i = 0; i < m_incident.findings.size(); ++i) {
+        body += writeFinding(i + 1, *m_incident.findings[i]);
+    }
+    body += writeNodes() +
+            element("footer", text(phrase("Recorded with Swimscope {0}.", info.writerVersion)));
+    const Markup head =
+        Markup::literal(R"(<meta charset="utf-8">)"
+                        R"(<meta name="viewport" content="width=device-width,initial-scale=1">)"
+                        R"(<meta http-equiv="Content-Security-Policy" )"
+                        R"(content="default-src 'none'; style-src 'unsafe-inline'">)") +
+        element("title", title) + element("style", Markup::literal(kStyleSheet));
+    return element("html", {{"lang", m_language.tag}},
+                   element("head", head) + element("body", body));
+}
+
+}  // namespace
+}  // namespace report
+
+std::string renderReport(const RecordingInfo& info, const Summary& summary,
+                         const ReportLanguage& language) {
+    return "<!DOCTYPE html>\n" + report::ReportWriter(summary, language).write(info).source() +
+           "\n";
+}
+
+base::Status saveReport(const std::string& path, const std::string& html) {
+    std::error_code error;
+    const auto status = std::filesystem::status(path, error);
+    // Replacing a device or a symbolic link, such as /dev/stdout, would damage the system.
+    if (exists(status) && !is_regular_file(status)) {
+        return base::Error{base::phrase("Cannot write {0}: it is not a regular file", path)};
+    }
+    const std::string target = std::filesystem::weakly_canonical(path, error).string();
+    error = error ? error : platform::replacePrivateFile(target, html);
+    return error ? base::Status(storage::makeWriteError(path, error)) : base::Status();
+}
+
+}  // namespace swimscope::recording

@@ -1,0 +1,73 @@
+#pragma once
+
+namespace swimscope::recording::report {
+
+/// The colors are those of the GUI's themes. Lane heights differ, so that a grayscale print still
+/// shows the problems.
+inline constexpr char kStyleSheet[] = R"css(
+:root{color-scheme:light;--page:#fff;--tile:#f8f9fb;--text:#1a1e26;--text2:#535c6a;--line:#dfe2e8;
+--link:#2a4cc2;--alive:#bfe6d9;--left:#c4cad4;--critical:#b3261e;--critical-back:#fce9e7;
+--warning:#7a4f00;--warning-back:#fdf2db;--info-back:#e8eefd}
+@media screen and (prefers-color-scheme:dark){
+:root{color-scheme:dark;--page:#1b1f26;--tile:#242932;--text:#e5e8ed;--text2:#a3acba;--line:#333a46;
+--link:#93acff;--alive:#1f5546;--left:#5f6876;--critical:#ff8d82;--critical-back:#43211f;
+--warning:#f5bc4b;--warning-back:#3a2e14;--info-back:#212c4b}}
+*{box-sizing:border-box;print-color-adjust:exact;-webkit-print-color-adjust:exact}
+body{max-width:1048px;margin:0 auto;padding:32px 24px;background:var(--page);color:var(--text);
+font:14px/1.5 system-ui,sans-serif;overflow-wrap:break-word}
+h1{margin:0;font-size:24px}
+h2{margin:32px 0 12px;font-size:18px;break-after:avoid}
+h3{margin:0;font-size:15px}
+p,ul{margin:6px 0}
+ul{padding-left:20px}
+a{color:var(--link);text-decoration:none}
+a:hover{text-decoration:underline}
+.note,dt,th,footer{color:var(--text2)}
+footer{margin-top:32px;font-size:12px}
+.critical{--color:var(--critical);--back:var(--critical-back)}
+.warning{--color:var(--warning);--back:var(--warning-back)}
+.info{--color:var(--link);--back:var(--info-back)}
+.badge{padding:1px 8px;border-radius:4px;background:var(--back);color:var(--color);font-size:12px;
+font-weight:600;white-space:nowrap}
+.tiles{display:flex;flex-wrap:wrap;gap:10px;margin:0 0 16px}
+.tiles div{flex:1 1 120px;padding:10px 14px;border:1px solid var(--line);border-radius:6px;
+background:var(--tile)}
+.tiles dd{margin:0}
+.tiles dt,.tiles .note{font-size:12px}
+.value{color:var(--color);font-size:20px;font-weight:700}
+table{width:100%;border-collapse:collapse}
+th,td{padding:5px 14px 5px 0;border-bottom:1px solid var(--line);text-align:start;
+vertical-align:top}
+th{font-size:12px;white-space:nowrap}
+.nowrap{white-space:nowrap;font-variant-numeric:tabular-nums}
+.name,.tags{min-width:8em;overflow-wrap:anywhere}
+.tags{font-size:12px;color:var(--text2)}
+article{margin:12px 0;padding:12px 16px;border:1px solid var(--line);
+border-left:4px solid var(--color);border-radius:6px}
+article dl{display:grid;grid-template-columns:8.5em minmax(0,1fr);gap:6px 12px;margin:10px 0 0}
+article dd,article ul{margin:0}
+article,tr,svg,.tiles{break-inside:avoid}
+svg{display:block;width:100%;font-size:12px}
+text{fill:var(--color,var(--text2))}
+.heading{fill:var(--text);font-weight:600}
+.end{text-anchor:end}
+.middle{text-anchor:middle}
+.band{fill:var(--back);stroke:var(--color);rx:3px}
+.lane{stroke-width:14}
+.lane.alive{stroke:var(--alive);stroke-width:9}
+.lane.suspect{stroke:#e69f00}
+.lane.dead{stroke:#d55e00}
+.lane.partitioned{stroke:#cc79a7}
+.lane.disputed{stroke:#8f6fd8}
+.lane.left{stroke:var(--left);stroke-width:9}
+.lane.unknown{stroke:var(--text2);stroke-width:2}
+.grid{stroke:var(--line)}
+pattern path{stroke:var(--left)}
+.gap{fill:url(#hatch)}
+.p99{fill:var(--link);opacity:.2}
+.p50{fill:none;stroke:var(--link);stroke-width:1.5}
+@media print{body{max-width:none;padding:0;font-size:11px}}
+@page{margin:15mm}
+)css";
+
+}  // namespace swimscope::recording::report

@@ -1,0 +1,14 @@
+#pragma once
+
+#include "engine/recording/report/incident.h"
+#include "engine/recording/report/markup.h"
+#include "engine/recording/report/report.h"
+
+namespace swimscope::recording::report {
+
+/// Returns an SVG element with the finding bands, the node lanes, the RTT chart and the gaps. Nodes
+/// beyond kMaxLanes share a lane that shows their most severe state. Colors come from the classes
+/// in the report's style sheet.
+Markup drawTimeline(const Incident& incident, const ReportLanguage& language);
+
+}  // namespace swimscope::recording::report

@@ -1,0 +1,145 @@
+#include "engine/recording/report/report.h"
+
+#include <filesystem>
+#include <random>
+
+#include <gtest/gtest.h>
+
+#include "engine/base/text_file.h"
+
+namespace swimscope::recording {
+namespace {
+
+using namespace std::chrono_literals;
+
+class IncidentReport : public testing::Test {
+protected:
+    IncidentReport() {
+        summary.range = between(0s, 1h);
+        summary.observed = {summary.range};
+    }
+
+    static TimeRange between(std::chrono::seconds from, std::chrono::seconds until) {
+        const WallTime start = std::chrono::sys_days(std::chrono::January / 31 / 2026) + 12h;
+        return {start + from, start + until};
+    }
+    /// Adds a node that dies after 10 minutes, and its finding.
+    diagnosis::Finding& addDeadNode(const std::string& name) {
+        summary.nodes.push_back(
+            {name,
+             "10.0.0.1:7946",
+             {},
+             {{between(0s, 10min), LaneState::Alive}, {between(10min, 1h), LaneState::Dead}}});
+        diagnosis::Finding finding;
+        finding.cause = diagnosis::CauseCode::Dead;
+        finding.text = base::verbatim("Node down: " + name);
+        finding.nodes = {name};
+        return summary.findings.emplace_back(FindingSpan{between(10min, 1h), false, finding})
+            .finding;
+    }
+    void render(const ReportLanguage& language = {}) {
+        html = renderReport(info, summary, language);
+    }
+    bool has(const std::string& text) const { return html.find(text) != std::string::npos; }
+
+    RecordingInfo info;
+    Summary summary;
+    std::string html;
+};
+
+TEST_F(IncidentReport, ContainsFindingsAffectedNodesAndGaps) {
+    diagnosis::Finding& finding = addDeadNode("web-1");
+    finding.evidence = {base::verbatim("Connection refused")};
+    finding.advice = base::verbatim("Restart the agent.");
+    summary.nodes.push_back({"web-2", "10.0.0.2:7946", {}, {{summary.range, LaneState::Alive}}});
+    summary.nodes.push_back({"web-3", "10.0.0.3:7946", {}, {{summary.range, LaneState::Left}}});
+    summary.observed = {between(0s, 20min), between(25min, 1h)};
+    summary.rtt = {{between(0s, 10s), 5, 0, 2ms, 7ms, "web-2"}};
+    render();
+    for (const char* text :
+         {"2026-01-31 12:00:00 UTC to 2026-01-31 13:00:00 UTC", "<svg", "1. Node down: web-1",
+          "<li>Connection refused</li>", "Restart the agent.",
+          "dead: 12:10:00 to 13:00:00 (50 min 0 s)", "Not observed: 12:20:00 to 12:25:00",
+          "highest p99: 7.0 ms", "web-2"}) {
+        EXPECT_TRUE(has(text)) << text;
+    }
+    EXPECT_FALSE(has("10.0.0.2")) << "a healthy node is not affected";
+    EXPECT_FALSE(has("10.0.0.3")) << "a node that left before the range is not affected";
+}
+
+TEST_F(IncidentReport, EscapesAllTextFromPeersAndFiles) {
+    const std::string hostile = "\"></title><script src=//x>&amp;\xff\x1b\xe2\x80\xae";
+    diagnosis::Finding& finding = addDeadNode(hostile);
+    finding.evidence = {base::verbatim(hostile)};
+    finding.candidates = {{diagnosis::CauseCode::Dead, base::verbatim(hostile)}};
+    finding.advice = base::verbatim(hostile);
+    summary.nodes[0].address = info.clusterName = info.writerVersion = hostile;
+    summary.nodes[0].tags = {{hostile, hostile}};
+    render();
+    EXPECT_TRUE(has("&quot;&gt;&lt;/title&gt;&lt;script src=//x&gt;&amp;amp;\\xff\\x1b"));
+    for (const char* text : {"<script", "\"></title>", "\xff", "\x1b", "\xe2\x80\xae", "http:"}) {
+        EXPECT_FALSE(has(text)) << text;
+    }
+}
+
+TEST_F(IncidentReport, SizeIsLimitedForALargeCluster) {
+    for (int i = 0; i < 1'000; ++i) {
+        addDeadNode("dead-" + std::to_string(i));
+    }
+    addDeadNode("last").severity = diagnosis::Severity::Critical;
+    for (int i = 0; i < 3'999; ++i) {
+        summary.nodes.push_back({std::to_string(i), "", {}, {{summary.range, LaneState::Alive}}});
+    }
+    render();
+    EXPECT_LT(html.size(), 200'000u);
+    for (const char* text : {">1. Node down: last", "100 most severe of 1001 findings",
+                             "200 most affected of 1001 nodes", "963 more affected",
+                             "3999 unaffected", "991 findings are not drawn"}) {
+        EXPECT_TRUE(has(text)) << text;
+    }
+}
+
+TEST_F(IncidentReport, OmitsSupersededInfoFindings) {
+    addDeadNode("warning").supersededBy = diagnosis::CauseCode::Partition;
+    diagnosis::Finding& symptom = addDeadNode("info");
+    symptom.severity = diagnosis::Severity::Info;
+    symptom.supersededBy = diagnosis::CauseCode::Partition;
+    render();
+    EXPECT_TRUE(has("Node down: warning") && has("1 superseded info finding is omitted."));
+    EXPECT_FALSE(has("Node down: info"));
+    summary.range = between(0s, 30min);
+    render();
+    EXPECT_TRUE(has("Node down: info")) << "the successor is outside the range";
+}
+
+TEST_F(IncidentReport, AcceptsAnEmptyRangeAndDoesNotCallItHealthy) {
+    summary.range = between(0s, 0s);
+    summary.observed.clear();
+    render();
+    EXPECT_TRUE(has("The cluster was not observed in this time range."));
+}
+
+TEST_F(IncidentReport, UsesTheGivenLanguage) {
+    addDeadNode("web-1").advice = base::verbatim("Restart");
+    render({"zh-CN", [](const base::Phrase&) { return "<译>"; }});
+    EXPECT_TRUE(has("lang=\"zh-CN\"") && has("&lt;译&gt;"));
+    for (const char* text : {"Incident report", "Timeline", "Node down", "Restart", "Address"}) {
+        EXPECT_FALSE(has(text)) << text;
+    }
+}
+
+TEST_F(IncidentReport, SavingFollowsALinkAndRefusesAFolder) {
+    const std::string folder =
+        testing::TempDir() + "swimscope-report-" + std::to_string(std::random_device()());
+    std::filesystem::create_directory(folder);
+    ASSERT_TRUE(saveReport(folder + "/report.html", "old"));
+    std::filesystem::create_symlink("report.html", folder + "/link");
+    ASSERT_TRUE(saveReport(folder + "/link", "new"));
+    EXPECT_EQ(*base::readFile(folder + "/report.html", 100), "new");
+    EXPECT_FALSE(saveReport(folder, "new"));
+    EXPECT_FALSE(saveReport(folder + "/missing/report.html", "new"));
+    std::filesystem::remove_all(folder);
+}
+
+}  // namespace
+}  // namespace swimscope::recording
