@@ -7,6 +7,7 @@
 #include "engine/cli/commands/lab_program.h"
 #include "engine/cli/commands/node_program.h"
 #include "engine/cli/commands/poll_program.h"
+#include "engine/cli/commands/recording_program.h"
 #include "engine/cli/commands/subcommands.h"
 #include "engine/cli/simulation/simulate_program.h"
 #include "engine/cli/simulation/study_program.h"
@@ -44,6 +45,12 @@ constexpr std::array<int (*)(Arguments), cli::kSubcommands.size()> kPrograms{
     runPollSubcommand<cli::PollSubcommand::Status>,
     runPollSubcommand<cli::PollSubcommand::Connectivity>,
     runPollSubcommand<cli::PollSubcommand::Doctor>,
+    [](Arguments arguments) {
+        return run(cli::parseReplayOptions(std::move(arguments)), cli::runReplay);
+    },
+    [](Arguments arguments) {
+        return run(cli::parseReportOptions(std::move(arguments)), cli::runReport);
+    },
     [](Arguments arguments) {
         return run(cli::parseLabOptions(std::move(arguments), readEnvironmentKeys()), cli::runLab);
     },

@@ -9,6 +9,10 @@ def subcommand_name(program):
     return program.name.split()[-1]
 
 
+def takes_file(program):
+    return any(positional.is_file for positional in program.positionals)
+
+
 def bash_cases(program, indent):
     """Completes the value after an option (a choice, a file or free text), and otherwise
     subcommands and options."""
@@ -21,7 +25,12 @@ def bash_cases(program, indent):
     words = [subcommand_name(subcommand) for subcommand in program.subcommands]
     words += [choice for positional in program.positionals for choice in positional.choices]
     words += [name for option in program.options for name in option.names]
-    lines += [f'*) suggest "{" ".join(words)}" ;;', "esac"]
+    if takes_file(program):
+        lines.append('*) if [[ $word == -* ]]; then suggest "' + " ".join(words) +
+                     '"; else compopt -o default; fi ;;')
+    else:
+        lines.append(f'*) suggest "{" ".join(words)}" ;;')
+    lines.append("esac")
     return "".join(f"{indent}{line}\n" for line in lines)
 
 
@@ -83,6 +92,8 @@ def fish_options(program, prefix):
         lines.append(f"{prefix}{names}{value} -d {quote(option.description)}\n")
     lines += [f"{prefix} -a {quote(' '.join(positional.choices))}\n"
               for positional in program.positionals if positional.choices]
+    if takes_file(program):
+        lines.append(f"{prefix} -F\n")
     return "".join(lines)
 
 

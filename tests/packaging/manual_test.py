@@ -30,8 +30,8 @@ class ManualTest(unittest.TestCase):
         pages = sorted(path.stem for path in (self.share / "man/man1").iterdir())
         self.assertEqual(pages, ["swimscope", "swimscope-node"] + [
             f"swimscope-node-{subcommand}"
-            for subcommand in ("connectivity", "doctor", "lab", "members", "simulate", "status",
-                               "study")])
+            for subcommand in ("connectivity", "doctor", "lab", "members", "replay", "report",
+                               "simulate", "status", "study")])
         for name in pages:
             result = run("man", "--warnings", "--encoding=UTF-8", "--local-file", "-Tutf8", "-Z",
                          str(self.share / f"man/man1/{name}.1"))
@@ -70,6 +70,7 @@ class ManualTest(unittest.TestCase):
         self.assertCountEqual(self.bash("swimscope-node", "status", "--ra"),
                               ["--rate", "--rate-limit"])
         self.assertEqual(self.bash("swimscope-node", "--ra"), ["--rate-limit"])
+        self.assertEqual(self.bash("swimscope-node", "replay", "--a"), ["--at"])
         self.assertEqual(self.bash("swimscope-node", "study", "l"), ["lifeguard"])
         self.assertEqual(self.bash("swimscope", "--timing", "l"), ["lan", "local"])
 

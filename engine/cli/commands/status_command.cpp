@@ -2,6 +2,7 @@
 
 #include "engine/cli/commands/poll_command.h"
 #include "engine/cli/commands/time_limit.h"
+#include "engine/recording/store/store_writer.h"
 
 namespace swimscope::cli {
 
@@ -22,12 +23,31 @@ void addStatusOptions(CLI::App& app, PollProgramOptions& options) {
                    "Set the total pings per second, up to 50 (default: 4 with --watch, "
                    "otherwise 4 per node)")
         ->type_name("N");
+    app.add_option_function<std::string>(
+           "--record",
+           [&options](const std::string& file) {
+               if (file.empty()) {
+                   command_line::reject("Invalid --record: expected a file name");
+               }
+               options.settings.recording = {.file = file, .retention = {{}, 0}};
+           },
+           "Record the session to this file, or continue the recording in it")
+        ->type_name("FILE");
+    app.add_flag("--record-payloads",
+                 "Also record the payloads of messages and user events (default: only their size)")
+        ->needs("--record");
 }
 
 void configureStatus(const CLI::App& app, PollProgramOptions& options) {
     command_line::rejectCombination(app, "--tcp-only", {"--gossip", "--rate"});
     options.settings.mode =
         options.tcpOnly ? session::AccessMode::ObserveTcp : session::AccessMode::Observe;
+    session::LiveSettings& settings = options.settings;
+    if (settings.recording) {
+        settings.recording->clusterName =
+            settings.label.empty() ? settings.seeds.front() : settings.label;
+        settings.recording->includePayloads = app.count("--record-payloads") > 0;
+    }
 }
 
 /// Reports on an Observe session, which polls, pings and diagnoses the seeds as it does in the GUI.
@@ -86,6 +106,19 @@ void StatusCommand::awaitReport() {
     after(kReportCheckInterval, [this] { awaitReport(); });
 }
 
+int runStatus(const PollProgramOptions& options, const Stdio& stdio) {
+    // A session continues in memory after a storage error, which must not hide a wrong path.
+    if (const auto& target = options.settings.recording) {
+        const auto store = recording::StoreWriter::open(target->file, target->clusterName,
+                                                        target->includePayloads);
+        if (!store) {
+            printError(stdio.errors, store.error().phrase().english());
+            return kExitUnreachable;
+        }
+    }
+    return runPollCommand<StatusCommand>(options, stdio);
+}
+
 }  // namespace
 
 const PollCommandDefinition kStatusCommand{
@@ -98,6 +131,6 @@ const PollCommandDefinition kStatusCommand{
     "While\n"
     "the cause of a symptom is undecided, it runs for up to 35 seconds. Each ack consumes one\n"
     "retransmission of every broadcast that it carries.\n",
-    addStatusOptions, configureStatus, runPollCommand<StatusCommand>};
+    addStatusOptions, configureStatus, runStatus};
 
 }  // namespace swimscope::cli

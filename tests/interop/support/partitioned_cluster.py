@@ -23,12 +23,12 @@ RIGHT = ("cache-1", "web-2", "web-3")
 class PartitionedCluster:
     """The agents, in address order. They are connected until partition() is called."""
 
-    def __init__(self, network, timing="lan"):
+    def __init__(self, network, timing="lan", key=None):
         self._network = network
         self.agents = []
         for name in LEFT + RIGHT:
             seeds = [self.agents[0].address] if self.agents else []
-            self.agents.append(SerfAgent(name, network.address(), seeds, timing=timing,
+            self.agents.append(SerfAgent(name, network.address(), seeds, key, timing=timing,
                                          tags={"role": name.split("-")[0]}))
         wait_converged(self.agents, LEFT + RIGHT)
 

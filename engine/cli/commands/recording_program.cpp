@@ -1,0 +1,233 @@
+#include "engine/cli/commands/recording_program.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <memory>
+#include <utility>
+
+#include "engine/cli/commands/subcommands.h"
+#include "engine/cli/output/event_text.h"
+#include "engine/cli/output/replay_printer.h"
+#include "engine/command_line/shared_options.h"
+#include "engine/platform/terminal.h"
+#include "engine/recording/local_time.h"
+#include "engine/recording/replayer.h"
+#include "engine/recording/report/report.h"
+
+namespace swimscope::cli {
+
+namespace {
+
+using recording::formatDateTime;
+using recording::TimeRange;
+
+constexpr const char* kRecordingFooter =
+    "A TIME is a date and time (2026-01-31T12:00:00Z), a time of day (12:00:00), or an offset\n"
+    "from the start (+90s) or the end (-5m) of the recording. A time without a zone is local.\n"
+    "\nExit status: 0 success, 1 error, 2 invalid arguments.";
+
+void addRecordingFile(CLI::App& app, std::string& file) {
+    app.add_option("recording", file, "Read this recording or history database")
+        ->type_name("FILE")
+        ->required();
+    app.footer(kRecordingFooter);
+}
+
+void addTime(CLI::App& app, const std::string& name, std::optional<TimeArgument>& time,
+             const std::string& help) {
+    const auto store = [name, &time](const std::string& text) {
+        time = TimeArgument::parse(text);
+        if (!time) {
+            command_line::reject("Invalid " + name + " \"" + base::printable(text) +
+                                 "\": expected a time such as 2026-01-31T12:00:00Z, 12:00:00, "
+                                 "+90s or -5m");
+        }
+    };
+    app.add_option_function<std::string>(name, store, help)->type_name("TIME");
+}
+
+struct OpenRecording {
+    std::unique_ptr<recording::StoreReader> store;
+    recording::RecordingInfo info;
+    /// Never empty.
+    std::vector<TimeRange> observed;
+
+    TimeRange extent() const { return {observed.front().from, observed.back().until}; }
+};
+
+base::Error makeError(const std::string& text) {
+    return {base::verbatim(text)};
+}
+
+std::string formatRange(TimeRange range) {
+    return formatDateTime(range.from) + " to " + formatDateTime(range.until);
+}
+
+base::Result<OpenRecording> openRecording(const std::string& file) {
+    auto store = recording::StoreReader::open(file);
+    auto info = store ? (*store)->readInfo() : base::Error{store.error()};
+    auto outline = info ? (*store)->readOutline(info->extent.value_or(TimeRange{}))
+                        : base::Error{info.error()};
+    if (!outline) {
+        return base::Error{outline.error()};
+    }
+    if (outline->observed.empty()) {
+        return makeError("Cannot read " + file + ": the recording is empty");
+    }
+    return OpenRecording{*std::move(store), *std::move(info), std::move(outline->observed)};
+}
+
+/// Returns `time` if it was observed. Messages omit the milliseconds, so the second in which a
+/// period starts selects that start.
+base::Result<recording::WallTime> findObservedTime(const OpenRecording& source,
+                                                   recording::WallTime time) {
+    const auto period = std::ranges::partition_point(
+        source.observed, [time](const TimeRange& range) { return range.until < time; });
+    if (period != source.observed.end() &&
+        time >= std::chrono::floor<std::chrono::seconds>(period->from)) {
+        return std::max(time, period->from);
+    }
+    const bool isOutside = period == source.observed.begin() || period == source.observed.end();
+    return makeError("Cannot show the status at " + formatDateTime(time) + ": " +
+                     (isOutside ? "the recording covers " + formatRange(source.extent())
+                                : "the cluster was not observed from " +
+                                      formatRange({period[-1].until, period->from})));
+}
+
+/// Writes to standard output until a write fails.
+struct OutputWriter {
+    int descriptor = 1;
+    int error = 0;
+
+    void write(const std::string& text) {
+        error = error != 0 || text.empty() ? error : platform::writeAll(descriptor, text);
+    }
+};
+
+base::Status printStatusAt(const OpenRecording& source, const ReplayOptions& options,
+                           const Stdio& stdio, OutputWriter& output) {
+    const auto time = findObservedTime(source, options.at->resolve(source.extent()));
+    recording::Replayer replayer(*source.store);
+    const auto step = time ? replayer.seek(*time) : base::Error{time.error()};
+    if (!step) {
+        return base::Error{step.error()};
+    }
+    if (!replayer.status() || replayer.status()->members.empty()) {
+        return makeError("Cannot show the status at " + formatDateTime(*time) +
+                         ": no node had responded yet");
+    }
+    for (const events::EventRecord& record : step->records) {
+        if (std::holds_alternative<events::SessionNotice>(record.event)) {
+            writeText(stdio.errors, eventText(record));
+        }
+    }
+    output.write(
+        formatReplayedStatus(step->records, *time, options.json, detectTextStyle(stdio.output)));
+    return {};
+}
+
+base::Status printWholeRecording(const OpenRecording& source, bool json, OutputWriter& output) {
+    const auto segments = source.store->listSegments();
+    if (!segments) {
+        return base::Error{segments.error()};
+    }
+    recording::Replayer replayer(*source.store);
+    ReplayPrinter printer(source.info.extent.value_or(TimeRange{}).from, source.observed, json,
+                          detectTextStyle(output.descriptor));
+    const auto print = [&](const auto& record) { output.write(printer.handle(record)); };
+    for (auto segment = segments->begin(); segment != segments->end() && output.error == 0;) {
+        const recording::WallTime until = segment->time.until;
+        const bool isLast = ++segment == segments->end();
+        if (base::Status played = replayer.play(
+                isLast ? until : segment->time.from - std::chrono::milliseconds(1), print);
+            !played) {
+            return played;
+        }
+        if (isLast || segment->startsSession) {
+            output.write(printer.finishSession());
+        }
+    }
+    return {};
+}
+
+base::Status writeReport(const OpenRecording& source, const ReportOptions& options,
+                         OutputWriter& output) {
+    const TimeRange extent = source.extent();
+    const recording::WallTime from = options.from ? options.from->resolve(extent) : extent.from;
+    const recording::WallTime until = options.until ? options.until->resolve(extent) : extent.until;
+    if (from > extent.until || until < extent.from) {
+        return makeError("Cannot report on this time range: the recording covers " +
+                         formatRange(extent));
+    }
+    if (from > until) {
+        return makeError("Invalid time range: --from is after --until");
+    }
+    if (std::error_code ignored;
+        std::filesystem::equivalent(options.file, options.output, ignored)) {
+        return makeError("Cannot write " + options.output + ": it is the recording");
+    }
+    const auto summary =
+        source.store->readSummary({std::max(from, extent.from), std::min(until, extent.until)});
+    if (!summary) {
+        return base::Error{summary.error()};
+    }
+    const std::string html = recording::renderReport(source.info, *summary);
+    if (!options.output.empty()) {
+        return recording::saveReport(options.output, html);
+    }
+    output.write(html);
+    return {};
+}
+
+/// Opens the recording, runs `work` and returns the exit code.
+template <typename Work>
+int runOnRecording(const std::string& file, const Stdio& stdio, Work work) {
+    OutputWriter output{stdio.output};
+    const auto source = openRecording(file);
+    const base::Status done = source ? work(*source, output) : base::Error{source.error()};
+    if (!done) {
+        printError(stdio.errors, done.error().phrase().english());
+    }
+    return exitCodeAfterWrite(output.error, stdio.errors, done ? EXIT_SUCCESS : EXIT_FAILURE);
+}
+
+}  // namespace
+
+command_line::Parsed<ReplayOptions> parseReplayOptions(command_line::Arguments arguments) {
+    CLI::App app(kReplay.description, kReplay.programName());
+    ReplayOptions options;
+    addRecordingFile(app, options.file);
+    addTime(app, "--at", options.at,
+            "Print the status at this time (default: print all findings and changes)");
+    command_line::addJson(app, options.json);
+    return command_line::parse(app, std::move(arguments), options, [] {});
+}
+
+int runReplay(const ReplayOptions& options, const Stdio& stdio) {
+    return runOnRecording(options.file, stdio, [&](const auto& source, OutputWriter& output) {
+        return options.at ? printStatusAt(source, options, stdio, output)
+                          : printWholeRecording(source, options.json, output);
+    });
+}
+
+command_line::Parsed<ReportOptions> parseReportOptions(command_line::Arguments arguments) {
+    CLI::App app(kReport.description, kReport.programName());
+    ReportOptions options;
+    addRecordingFile(app, options.file);
+    addTime(app, "--from", options.from,
+            "Start at this time (default: the start of the recording)");
+    addTime(app, "--until", options.until, "End at this time (default: the end of the recording)");
+    app.add_option("-o,--output", options.output,
+                   "Write the report to this file (default: standard output)")
+        ->type_name("FILE");
+    return command_line::parse(app, std::move(arguments), options, [] {});
+}
+
+int runReport(const ReportOptions& options, const Stdio& stdio) {
+    return runOnRecording(options.file, stdio, [&](const auto& source, OutputWriter& output) {
+        return writeReport(source, options, output);
+    });
+}
+
+}  // namespace swimscope::cli

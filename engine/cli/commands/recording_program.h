@@ -1,0 +1,37 @@
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "engine/cli/commands/time_argument.h"
+#include "engine/cli/terminal/write_text.h"
+#include "engine/command_line/parsed.h"
+
+/// The subcommands that read a recording. They return the exit code: 0, or 1 after an error.
+namespace swimscope::cli {
+
+struct ReplayOptions {
+    std::string file;
+    std::optional<TimeArgument> at;
+    bool json = false;
+};
+
+struct ReportOptions {
+    std::string file;
+    std::optional<TimeArgument> from;
+    std::optional<TimeArgument> until;
+    /// Empty selects standard output.
+    std::string output;
+};
+
+/// Parses the arguments that follow "replay".
+command_line::Parsed<ReplayOptions> parseReplayOptions(command_line::Arguments arguments);
+/// Prints what `status --watch` printed, or the status at one time.
+int runReplay(const ReplayOptions& options, const Stdio& stdio);
+
+/// Parses the arguments that follow "report".
+command_line::Parsed<ReportOptions> parseReportOptions(command_line::Arguments arguments);
+/// Writes the incident report.
+int runReport(const ReportOptions& options, const Stdio& stdio);
+
+}  // namespace swimscope::cli

@@ -1,0 +1,93 @@
+#include "engine/cli/output/replay_printer.h"
+
+#include <utility>
+
+#include "engine/cli/output/event_json.h"
+#include "engine/cli/output/event_text.h"
+#include "engine/cli/output/json_line.h"
+#include "engine/cli/output/poll_text.h"
+#include "engine/recording/local_time.h"
+
+namespace swimscope::cli {
+
+namespace {
+
+PollProgramOptions makeStatusOptions(bool json, bool isWatch) {
+    PollProgramOptions options;
+    options.subcommand = PollSubcommand::Status;
+    options.json = json;
+    if (isWatch) {
+        options.interval = base::Duration{};
+    }
+    return options;
+}
+
+std::string formatDateLine(recording::WallTime time) {
+    return recording::formatLocalTime(time, "Date: %Y-%m-%d (UTC%z)\n");
+}
+
+}  // namespace
+
+std::string ReplayPrinter::handle(const events::EventRecord& record) {
+    const auto time = std::chrono::floor<std::chrono::milliseconds>(record.wallTime);
+    std::string text = formatGapsBefore(time);
+    const std::string lines = formatEvent(record);
+    // The first keyframe of an exported range repeats events from before that range.
+    if (lines.empty() || time < m_start) {
+        return text;
+    }
+    if (!m_json && formatDateLine(time) != m_date) {
+        text += m_date = formatDateLine(time);
+    }
+    return text + lines;
+}
+
+std::string ReplayPrinter::formatGapsBefore(recording::WallTime time) {
+    std::string text;
+    for (; m_periods.size() > 1 && time > m_periods[0].until; m_periods = m_periods.subspan(1)) {
+        const recording::TimeRange gap{m_periods[0].until, m_periods[1].from};
+        text += m_json ? beginLine("gap", gap.from).add("until", isoTime(gap.until)).finish()
+                       : timeOfDay(gap.from) + " Not observed until " +
+                             recording::formatDateTime(gap.until) + "\n";
+    }
+    return text;
+}
+
+std::string ReplayPrinter::formatEvent(const events::EventRecord& record) {
+    if (!m_session) {
+        m_session.emplace(makeStatusOptions(m_json, /*isWatch=*/true), m_style);
+    }
+    std::string text = m_session->handle(record);
+    const auto* polled = std::get_if<poller::PollerEvent>(&record.event);
+    if (const auto* progress = std::get_if<poller::PollProgress>(polled)) {
+        m_isReportDue = m_isReportDue || progress->done;
+    } else if (const auto* update = std::get_if<events::StatusUpdated>(&record.event)) {
+        if (std::exchange(m_isReportDue, false) && !update->status->members.empty()) {
+            text += m_session->finishRound();
+        }
+    } else if (const auto* diagnosed = std::get_if<events::EndpointDiagnosed>(&record.event)) {
+        text += m_json ? eventJson(record, {}) : diagnosisText(*diagnosed->finding);
+    } else if (std::holds_alternative<events::SessionNotice>(record.event)) {
+        text += m_json ? eventJson(record, {}) : eventText(record);
+    }
+    return text;
+}
+
+std::string ReplayPrinter::finishSession() {
+    const std::string text = m_session ? m_session->finish() : "";
+    m_session.reset();
+    m_isReportDue = false;
+    return text;
+}
+
+std::string formatReplayedStatus(std::span<const events::EventRecord> records,
+                                 recording::WallTime time, bool json, TextStyle style) {
+    // The JSON report of a watch has no findings, and the text of a single run advises --watch.
+    PollPrinter printer(makeStatusOptions(json, /*isWatch=*/!json), style);
+    for (const events::EventRecord& record : records) {
+        printer.handle(record);
+    }
+    return (json ? "" : formatDateLine(time)) + printer.finish();
+}
+
+}  // namespace swimscope::cli

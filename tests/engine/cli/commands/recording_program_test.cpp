@@ -1,0 +1,153 @@
+#include "engine/cli/commands/recording_program.h"
+
+#include <cstdio>
+#include <filesystem>
+#include <map>
+#include <random>
+#include <set>
+#include <sstream>
+
+#include <gtest/gtest.h>
+#include <nlohmann/json.hpp>
+
+#include "engine/base/text_file.h"
+#include "engine/cli/commands/poll_program.h"
+#include "tests/support/recorded_cluster.h"
+
+namespace swimscope::cli {
+namespace {
+
+using namespace std::chrono_literals;
+
+class RecordingProgram : public testing::Test {
+protected:
+    RecordingProgram() { std::filesystem::create_directory(folder); }
+    ~RecordingProgram() override { std::filesystem::remove_all(folder); }
+
+    /// Runs a program, stores its output and returns its exit code.
+    template <typename Parsed, typename Program>
+    int capture(const Parsed& parsed, Program program) {
+        if (!parsed.options) {
+            errors = parsed.error;
+            return parsed.exitCode;
+        }
+        std::FILE* const out = std::fopen((folder + "/out").c_str(), "w");
+        std::FILE* const err = std::fopen((folder + "/err").c_str(), "w");
+        const int code = program(*parsed.options, {-1, fileno(out), fileno(err)});
+        std::fclose(out);
+        std::fclose(err);
+        output = *base::readFile(folder + "/out", 100'000'000);
+        errors = *base::readFile(folder + "/err", 100'000);
+        return code;
+    }
+    int replay(const command_line::Arguments& arguments) {
+        return capture(parseReplayOptions(arguments), runReplay);
+    }
+    int report(const command_line::Arguments& arguments) {
+        return capture(parseReportOptions(arguments), runReport);
+    }
+    std::vector<nlohmann::json> linesOf(const std::string& event) const {
+        std::vector<nlohmann::json> lines;
+        std::istringstream in(output);
+        for (std::string line; std::getline(in, line);) {
+            if (line.find(R"("event":")" + event + '"') != std::string::npos) {
+                lines.push_back(nlohmann::json::parse(line));
+            }
+        }
+        return lines;
+    }
+    static bool has(const std::string& text, const std::string& part) {
+        return text.find(part) != std::string::npos;
+    }
+    /// Records two sessions of 10 s with 60 s between them, starting at the epoch.
+    void recordTwoSessions() const {
+        test::RecordedCluster recorded(3);
+        recorded.connect({.file = file, .clusterName = "prod"});
+        recorded.run(10s);
+        recorded.hosts.back()->entrySink = nullptr;
+        recorded.cluster.runFor(60s);
+        recorded.connect({.file = file, .clusterName = "prod"});
+        recorded.run(10s);
+        recorded.hosts.back()->entrySink = nullptr;
+    }
+
+    const std::string folder =
+        testing::TempDir() + "swimscope-replay-" + std::to_string(std::random_device()());
+    const std::string file = folder + "/a.swimscope";
+    std::string output;
+    std::string errors;
+};
+
+TEST_F(RecordingProgram, ReplayStatesGapsAndTheExtent) {
+    recordTwoSessions();
+    ASSERT_EQ(replay({file}), 0) << errors;
+    EXPECT_TRUE(has(output, "Date: 1970-01-01") && has(output, "Not observed until")) << output;
+    EXPECT_NE(output.find("3 nodes: 3 alive"), output.rfind("3 nodes: 3 alive")) << output;
+    ASSERT_EQ(replay({file, "--json"}), 0);
+    EXPECT_EQ(linesOf("gap").size(), 1u);
+
+    for (const char* time : {"+2s", "00:00:05", "-2s", "-0s"}) {
+        EXPECT_EQ(replay({file, "--at", time}), 0) << time << errors;
+    }
+    EXPECT_TRUE(has(output, "3 nodes: 3 alive")) << output;
+    EXPECT_EQ(replay({file, "--at", "+40s"}), 1);
+    EXPECT_TRUE(has(errors, "the cluster was not observed from 1970-01-01 00:00:")) << errors;
+    EXPECT_EQ(replay({file, "--at", "+1h"}), 1);
+    EXPECT_TRUE(has(errors, "the recording covers 1970-01-01 00:00:00 UTC to")) << errors;
+    EXPECT_EQ(replay({file, "--at", "noon"}), command_line::kExitUsage);
+}
+
+TEST_F(RecordingProgram, ReportCoversTheRequestedRange) {
+    recordTwoSessions();
+    ASSERT_EQ(report({file}), 0) << errors;
+    EXPECT_TRUE(has(output, "Incident report: prod") && has(output, "Not observed: "));
+    ASSERT_EQ(report({file, "--from", "-5s", "-o", folder + "/a.html"}), 0) << errors;
+    EXPECT_FALSE(has(*base::readFile(folder + "/a.html", 1'000'000), "Not observed: "));
+
+    EXPECT_EQ(report({file, "--from", "+1h"}), 1);
+    EXPECT_EQ(report({file, "--from", "+5s", "--until", "+2s"}), 1);
+    EXPECT_EQ(report({file, "-o", file}), 1);
+    EXPECT_EQ(replay({file}), 0) << "the recording is intact";
+    EXPECT_EQ(report({folder + "/a.html"}), 1);
+    EXPECT_TRUE(has(errors, "not a Swimscope recording")) << errors;
+}
+
+TEST_F(RecordingProgram, StatusFailsAtTheStartIfItCannotRecord) {
+    const auto parse = [](const command_line::Arguments& arguments) {
+        return parsePollOptions(PollSubcommand::Status, arguments, std::nullopt);
+    };
+    const auto parsed = parse({"127.0.0.1", "--record", folder + "/missing/a.swimscope"});
+    EXPECT_EQ(parsed.options->settings.recording->retention, (recording::Retention{0s, 0}));
+    EXPECT_EQ(capture(parsed, runPoll), kExitUnreachable);
+    EXPECT_TRUE(has(errors, "Cannot write") && output.empty()) << errors;
+    EXPECT_FALSE(parse({"127.0.0.1", "--record-payloads"}).options);
+    EXPECT_FALSE(parse({"127.0.0.1", "--record", ""}).options);
+}
+
+// The file must never be regenerated. See tests/vectors/README.md.
+TEST_F(RecordingProgram, ReadsARealRecordingInFormatVersion1) {
+    const std::string fixture = SWIMSCOPE_VECTORS "/recording_v1.swimscope";
+    ASSERT_EQ(replay({fixture, "--json"}), 0) << errors;
+    std::set<std::string> causes;
+    for (const nlohmann::json& line : linesOf("finding")) {
+        causes.insert(line["cause"].get<std::string>());
+    }
+    for (const char* cause : {"partition", "dead", "hung"}) {
+        EXPECT_TRUE(causes.contains(cause)) << cause;
+    }
+    std::map<std::string, std::string> verdicts;
+    for (const nlohmann::json& line : linesOf("verdict")) {
+        verdicts[line["node"].get<std::string>()] = line["verdict"].get<std::string>();
+    }
+    EXPECT_EQ(verdicts.size(), 7u);
+    EXPECT_EQ(verdicts["web-3"], "dead");
+    EXPECT_NE(verdicts["db-3"], "alive");
+    for (const char* node : {"cache-1", "db-1", "db-2", "web-1", "web-2"}) {
+        EXPECT_EQ(verdicts[node], "alive") << node;
+    }
+    ASSERT_EQ(report({fixture}), 0) << errors;
+    EXPECT_TRUE(has(output, "<code>partition</code>") && has(output, "role=cache"));
+}
+
+}  // namespace
+}  // namespace swimscope::cli

@@ -1,0 +1,160 @@
+"""A recording of real incidents must replay to the live findings and contain no secrets.
+
+If SWIMSCOPE_KEEP_RECORDING names a file, the recording of the incidents is copied there."""
+# runs: hosts
+# cost: 100
+
+import base64
+import contextlib
+import ctypes
+import json
+import os
+import shutil
+import signal
+import sqlite3
+import subprocess
+from datetime import datetime
+from pathlib import Path
+
+from support.cli_runs import Poller
+from support.diagnosis_case import DiagnosisCase, active_findings, active_problems, last_verdicts
+from support.harness import TIMEOUT, built, wait_until
+from support.partitioned_cluster import LEFT, RIGHT, PartitionedCluster
+from support.peers import wait_converged
+
+KEY = b"thirty-two bytes of a gossip key"
+KEY_TEXT = base64.b64encode(KEY).decode()
+PAYLOAD = "confidential-payload"
+ZSTD_MAGIC = b"\x28\xb5\x2f\xfd"
+TIME_KEYS = ("at", "since", "until", "occurredAt")
+
+
+def seconds(text):
+    return datetime.fromisoformat(text.replace("Z", "+00:00")).timestamp()
+
+
+def decompress(frame):
+    zstd = ctypes.CDLL("libzstd.so.1")
+    zstd.ZSTD_decompress.restype = ctypes.c_ssize_t
+    output = ctypes.create_string_buffer(1 << 24)
+    size = zstd.ZSTD_decompress(output, ctypes.c_size_t(len(output)), frame,
+                                ctypes.c_size_t(len(frame)))
+    assert size >= 0, "invalid zstd frame"
+    return output.raw[:size]
+
+
+def all_contents(path):
+    """Returns the bytes of the file, followed by every blob in decompressed form."""
+    contents = path.read_bytes()
+    with contextlib.closing(sqlite3.connect(f"{path.as_uri()}?mode=ro", uri=True)) as database:
+        tables = database.execute("SELECT name FROM sqlite_master WHERE type = 'table'").fetchall()
+        for (table,) in tables:
+            for row in database.execute(f"SELECT * FROM {table}"):
+                for blob in (value for value in row if isinstance(value, bytes)):
+                    contents += decompress(blob) if blob.startswith(ZSTD_MAGIC) else blob
+    return contents
+
+
+def replay(path, *options):
+    done = subprocess.run([built("SWIMSCOPE_NODE", "swimscope-node"), "replay", path, "--json",
+                           *options], capture_output=True, text=True, timeout=TIMEOUT, check=False)
+    assert done.returncode == 0, done.stderr
+    return [json.loads(line) for line in done.stdout.splitlines()]
+
+
+class RecordingTest(DiagnosisCase):
+    def start_recording(self, agent, name, *more):
+        folder = Path(self.scratch, name)
+        folder.mkdir(exist_ok=True)
+        path = folder / f"{name}.swimscope"
+        poller = Poller("status", agent.address, every="2s",
+                        more=["--key", KEY_TEXT, "--record", path, *more])
+        poller.wait_event("verdict")
+        return poller, path
+
+    def interrupt(self, poller, path):
+        poller.signal(signal.SIGINT)
+        self.assertIn(poller.wait_exit(), (0, 1))
+        self.assertEqual(list(path.parent.iterdir()), [path])
+
+    def assert_same_lines(self, live, replayed, event):
+        """Compares all keys. Times may differ slightly, because the clocks are read separately."""
+        def split(objects):
+            lines = [dict(line) for line in objects if line["event"] == event]
+            return lines, [seconds(line.pop(key)) for line in lines for key in TIME_KEYS
+                           if key in line]
+        (live_lines, live_times), (lines, times) = split(live), split(replayed)
+        self.assertTrue(live_lines, event)
+        self.assertEqual(lines, live_lines)
+        for time, live_time in zip(times, live_times):
+            self.assertAlmostEqual(time, live_time, delta=1)
+
+    def wait_cause(self, poller, cause, node):
+        return poller.wait(lambda e: e["event"] == "finding" and e["cause"] == cause and
+                           node in e["nodes"], f"{cause} of {node}", timeout=120)[1]
+
+    def test_replay_gives_the_live_findings(self):
+        cluster = PartitionedCluster(self.hosts(), key=KEY_TEXT)
+        agents = {agent.name: agent for agent in cluster.agents}
+        poller, path = self.start_recording(agents["db-1"], "incidents")
+        agents["db-1"].rpc("event", "deploy", PAYLOAD)
+        poller.wait_event("userEvent", text=PAYLOAD)
+        cluster.partition()
+        partition = self.wait_cause(poller, "partition", "web-2")
+        for observer, others in (("db-1", RIGHT), ("cache-1", LEFT)):
+            for node in others:
+                poller.wait_event("member", observer=observer, node=node, state="dead", timeout=120)
+        for _ in range(3):
+            poller.wait_event("poll", since=poller.mark())
+        cluster.heal()
+        for agent in cluster.agents:
+            agent.try_rpc("join", agents["db-1"].address, agents["cache-1"].address)
+        wait_converged(cluster.agents, LEFT + RIGHT, 120)
+        wait_until(lambda: not active_problems(active_findings(poller.seen(bool))),
+                   "no problem is active", 120)
+        agents["web-3"].kill()
+        self.wait_cause(poller, "dead", "web-3")
+        agents["db-3"].stop()
+        self.wait_cause(poller, "hung", "db-3")
+        self.interrupt(poller, path)
+        if keep := os.environ.get("SWIMSCOPE_KEEP_RECORDING"):
+            shutil.copy(path, keep)
+
+        self.maxDiff = None
+        live, replayed = poller.seen(bool), replay(path)
+        for event in ("finding", "findingResolved", "change"):
+            self.assert_same_lines(live, replayed, event)
+        self.assertEqual({node: line["verdict"] for node, line in last_verdicts(replayed).items()},
+                         {node: line["verdict"] for node, line in last_verdicts(live).items()})
+        during = f"+{seconds(partition['at']) - seconds(live[0]['at']) + 0.5:.3f}s"
+        self.assertIn("partition", [f["cause"] for f in active_findings(replay(path, "--at", during))])
+
+        contents = all_contents(path)
+        self.assertIn(b"deploy", contents)
+        for secret in (KEY, KEY_TEXT.encode(), KEY.hex().encode(), PAYLOAD.encode()):
+            self.assertFalse(secret in contents, secret)
+        self.record(f"{path.stat().st_size} bytes")
+
+    def test_payloads_are_recorded_on_request(self):
+        agent = self.agents(key=KEY_TEXT)[0]
+        poller, path = self.start_recording(agent, "payloads", "--record-payloads")
+        agent.rpc("event", "deploy", PAYLOAD)
+        poller.wait_event("userEvent", text=PAYLOAD)
+        self.interrupt(poller, path)
+        contents = all_contents(path)
+        self.assertTrue(PAYLOAD.encode() in contents)
+        self.assertFalse(KEY in contents)
+
+    def test_sigkill_loses_only_the_last_seconds(self):
+        agent = self.agents(key=KEY_TEXT)[0]
+        poller, path = self.start_recording(agent, "killed")
+        poller.wait_event("poll", round=7)
+        poller.kill()
+        poller.wait_exit()
+        lost = seconds(poller.events("poll")[-1]["at"]) - seconds(
+            [line for line in replay(path) if line["event"] == "poll"][-1]["at"])
+        self.assertLess(lost, 5)
+        self.record(f"lost {lost:.1f} s")
+
+        self.interrupt(*self.start_recording(agent, "killed"))
+        self.assertEqual([line["event"] for line in replay(path)].count("gap"), 1)
