@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "gui/app/controllers/comparison_window.h"
 #include "gui/app/controllers/page_navigator.h"
 #include "gui/app/window/window_layout.h"
 #include "gui/app/window/window_menus.h"
@@ -16,6 +17,7 @@
 #include "gui/pages/frame/status_line.h"
 #include "gui/pages/history/history_bar.h"
 #include "gui/pages/history/replay_banner.h"
+#include "gui/pages/overview/overview_page.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
@@ -43,6 +45,10 @@ HistoryController::HistoryController(SessionBridge& bridge, const WindowMenus& m
     }
     connect(menus.history.play, &QAction::triggered, this, &HistoryController::togglePlayback);
     connect(menus.history.goLive, &QAction::triggered, &history, &HistoryModel::goLive);
+    connect(menus.history.compare, &QAction::triggered, this, [this] {
+        m_player.pause();
+        openComparison(m_bridge, *m_timeBar->window());
+    });
     connect(m_timeBar, &HistoryBar::speedSelected, &m_player, &HistoryPlayer::setSpeed);
     connect(&m_player, &HistoryPlayer::playingChanged, this, &HistoryController::refresh);
     connect(&history, &HistoryModel::cursorChanged, this, &HistoryController::refresh);
@@ -68,6 +74,8 @@ HistoryController::HistoryController(SessionBridge& bridge, const WindowMenus& m
 }
 
 void HistoryController::connectPages() {
+    connect(&m_widgets.pages->overview(), &OverviewPage::reportRequested, m_menus.exportReport,
+            &QAction::trigger);
     connect(&m_widgets.pages->events(), &EventsPage::timeRequested, this, [this](qint64 time) {
         m_player.pause();
         m_bridge.history().seek(fromEpochTime(time));
@@ -111,8 +119,8 @@ void HistoryController::refresh() {
                                 : isRunning ? tr("The pages already show the live cluster")
                                             : tr("The pages already show the end of the recording");
     const HistoryActions& actions = m_menus.history;
-    for (QAction* action :
-         {actions.previousEvent, actions.play, actions.compare, m_menus.exportRecording}) {
+    for (QAction* action : {actions.previousEvent, actions.play, actions.compare,
+                            m_menus.exportRecording, m_menus.exportReport}) {
         setDisabledReason(*action, unavailable);
     }
     setDisabledReason(*actions.nextEvent, noLaterTime);

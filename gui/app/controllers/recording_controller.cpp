@@ -9,6 +9,7 @@
 #include <QMimeData>
 #include <QStatusBar>
 
+#include "engine/recording/report/report.h"
 #include "engine/recording/store/history_folder.h"
 #include "gui/app/window/cluster_title.h"
 #include "gui/app/window/window_menus.h"
@@ -78,6 +79,7 @@ RecordingController::RecordingController(SessionBridge& bridge, const WindowMenu
     connect(menus.histories, &QMenu::aboutToShow, this, &RecordingController::fillHistoriesMenu);
     connect(menus.exportRecording, &QAction::triggered, this,
             &RecordingController::exportRecording);
+    connect(menus.exportReport, &QAction::triggered, this, &RecordingController::exportReport);
     connect(menus.historySettings, &QAction::triggered, this, &RecordingController::editSettings);
     connect(&bridge.recorder(), &RecordingBridge::stateChanged, this,
             &RecordingController::refreshStatusItem);
@@ -155,29 +157,65 @@ void RecordingController::fillHistoriesMenu() {
 
 void RecordingController::exportRecording() {
     ExportRecordingDialog dialog(m_bridge.history().info(), m_bridge.history().range(), &m_window);
-    const QString title = dialog.windowTitle();
-    const QString path =
-        dialog.exec() == QDialog::Accepted
-            ? chooseFileToSave(m_window, title, datedFileName({m_title.name()}) + kRecordingSuffix,
-                               recordingFileFilters())
-            : QString();
+    const QString path = dialog.exec() == QDialog::Accepted
+                             ? chooseExportFile(dialog.windowTitle(),
+                                                datedFileName({m_title.name()}) + kRecordingSuffix,
+                                                recordingFileFilters())
+                             : QString();
+    if (!path.isEmpty()) {
+        runExport(path, tr("Recording exported to %1").arg(path),
+                  [range = dialog.range()](recording::StoreReader& store, const std::string& file) {
+                      return store.exportRange(range, file);
+                  });
+    }
+}
+
+void RecordingController::exportReport() {
+    const recording::RecordingInfo info = m_bridge.history().info();
+    recording::TimeRange range = m_bridge.history().range();
+    range.from = std::clamp(info.extent->from, range.from, range.until);
+    const QString path = chooseExportFile(
+        tr("Export report"),
+        datedFileName({m_title.name(), QStringLiteral("report")}) + QStringLiteral(".html"),
+        {tr("HTML files (*.html)"), tr("All files (*)")});
     if (path.isEmpty()) {
         return;
     }
-    HistoryBridge& source = m_bridge.historyBridge();
-    if (QFileInfo::exists(path) &&
-        QFileInfo(path) == QFileInfo(QFile::decodeName(source.location().c_str()))) {
-        return showRecordingError(m_window, title,
-                                  tr("Cannot export to %1: the file is currently open").arg(path));
+    const recording::ReportLanguage language{
+        QLocale().language() == QLocale::Chinese ? "zh-CN" : "en",
+        [](const base::Phrase& phrase) { return translatePhrase(phrase).toStdString(); }};
+    runExport(path, tr("Report exported to %1").arg(path),
+              [=](recording::StoreReader& store, const std::string& file) {
+                  const auto summary = store.readSummary(range);
+                  return summary ? recording::saveReport(
+                                       file, recording::renderReport(info, *summary, language))
+                                 : base::Error{summary.error()};
+              });
+}
+
+QString RecordingController::chooseExportFile(const QString& title, const QString& name,
+                                              const QStringList& filters) {
+    const QString path = chooseFileToSave(m_window, title, name, filters);
+    const QFileInfo source(QFile::decodeName(m_bridge.historyBridge().location().c_str()));
+    if (QFileInfo::exists(path) && QFileInfo(path) == source) {
+        showRecordingError(m_window, title,
+                           tr("Cannot export to %1: the file is currently open").arg(path));
+        return {};
     }
+    return path;
+}
+
+void RecordingController::runExport(
+    const QString& path, const QString& success,
+    std::function<base::Status(recording::StoreReader&, const std::string&)> write) {
     m_status.setProgress(tr("Exporting to %1…").arg(path));
-    source.read(
-        [range = dialog.range(), file = QFile::encodeName(path).toStdString()](
-            recording::StoreReader& store) { return store.exportRange(range, file); },
+    m_bridge.historyBridge().read(
+        [write = std::move(write), file = QFile::encodeName(path).toStdString()](
+            recording::StoreReader& store) { return write(store, file); },
         this,
-        [this, path](const base::Status& exported) {
+        [this, success](const base::Status& exported) {
             if (exported) {
-                return m_status.showTemporaryMessage(tr("Recording exported to %1").arg(path));
+                return m_status.showTemporaryMessage(success);
             }
             m_status.setProgress({});
             showRecordingError(m_window, tr("Export failed"),

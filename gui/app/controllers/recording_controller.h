@@ -2,6 +2,9 @@
 
 #include <QObject>
 #include <QString>
+#include <functional>
+
+#include "engine/recording/store/store_reader.h"
 
 class QLabel;
 class QMainWindow;
@@ -15,8 +18,8 @@ class SessionBridge;
 class StatusLine;
 class WindowMenus;
 
-/// Opens and exports recordings, edits the history settings, and shows in the status bar whether
-/// the session is recorded.
+/// Opens and exports recordings, exports reports, edits the history settings, and shows in the
+/// status bar whether the session is recorded.
 class RecordingController final : public QObject {
     Q_OBJECT
 
@@ -35,6 +38,14 @@ private:
     void openRecording(const QString& path);
     void fillHistoriesMenu();
     void exportRecording();
+    /// Writes the incident report of the visible time range.
+    void exportReport();
+    /// Returns the path for an export, or an empty string if the user cancels or selects the
+    /// database that is open.
+    QString chooseExportFile(const QString& title, const QString& name, const QStringList& filters);
+    /// Runs `write` on the history's worker thread, and shows `success` or the error.
+    void runExport(const QString& path, const QString& success,
+                   std::function<base::Status(recording::StoreReader&, const std::string&)> write);
     void editSettings();
     void showStorage(HistorySettingsDialog& dialog) const;
     void refreshStatusItem();

@@ -88,6 +88,7 @@ void WindowMenus::makeFileMenu() {
     histories = addMenu(menu, "historiesMenu", QT_TR_NOOP("Open saved &history"));
     exportRecording = createAction(menu, "actionExportRecording", QT_TR_NOOP("E&xport recording…"),
                                    "Ctrl+Shift+S");
+    exportReport = createAction(menu, "actionExportReport", QT_TR_NOOP("Export repor&t…"));
     menu->addSeparator();
     openDemo = createAction(menu, "actionDemo", QT_TR_NOOP("Open &demo cluster"), "", "nodes");
     openLab = createAction(menu, "actionOpenLab", QT_TR_NOOP("New &lab…"), "Ctrl+L", "lab");
@@ -103,7 +104,7 @@ void WindowMenus::makeFileMenu() {
                                "Ctrl+Shift+E", "export");
     exportRows = createAction(menu, "actionExportRows", QT_TR_NOOP("Export ta&ble…"), "Ctrl+E");
     exportCounters =
-        createAction(menu, "actionExportCounters", QT_TR_NOOP("Export lab coun&ters…"));
+        createAction(menu, "actionExportCounters", QT_TR_NOOP("Export lab co&unters…"));
     disconnect = createAction(menu, "actionDisconnect", QT_TR_NOOP("D&isconnect"), "Ctrl+Shift+K",
                               "disconnect");
     menu->addSeparator();

@@ -36,6 +36,7 @@ public:
     /// RecordingController fills this menu.
     QMenu* histories;
     QAction* exportRecording;
+    QAction* exportReport;
     QAction* openDemo;
     QAction* openLab;
     /// Lessons menu. The window inserts the lessons at the top.
