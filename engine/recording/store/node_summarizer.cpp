@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "engine/apps/app_protocol.h"
+#include "engine/apps/display_tags.h"
 #include "engine/recording/store/schema.h"
 
 namespace swimscope::recording::storage {
@@ -91,7 +91,7 @@ void NodeSummarizer::writeIdentity(const diagnosis::MemberStatus& member) {
         {"INSERT INTO nodes (name, address) VALUES (?1, ?2) "
          "ON CONFLICT (name) DO UPDATE SET address = ?2 WHERE ?2 != ''",
          {member.name(), hasAddress ? member.address().toString() : std::string()}});
-    apps::Tags tags = apps::readTags(member.identity()->meta());
+    apps::Tags tags = apps::readDisplayTags(member.identity()->meta());
     tags.insert(member.ringTags()->begin(), member.ringTags()->end());
     // A reaped node that only the application still lists keeps its last recorded tags.
     if (member.wasEverListed() || !tags.empty()) {

@@ -73,8 +73,8 @@ struct NodeRecord {
     qint64 since = 0;
     bool isStartTimeEstimated = false;
     base::Bytes meta;
-    /// Tags parsed from `meta`. For products such as Loki, the tags also describe the node's
-    /// membership in the product's hash rings.
+    /// Tags or fields of `meta` (see apps::readDisplayTags()). For products such as Loki, the tags
+    /// also describe the node's membership in the product's hash rings.
     apps::Tags tags;
     swim::Versions versions;
     /// Nodes that suspect this node or declared it dead, most reliable source first. At most

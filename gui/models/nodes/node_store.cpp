@@ -4,7 +4,7 @@
 #include <numeric>
 #include <utility>
 
-#include "engine/apps/app_protocol.h"
+#include "engine/apps/display_tags.h"
 #include "gui/models/common/event_access.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_order.h"
@@ -55,7 +55,7 @@ unsigned copyIdentity(NodeRecord& record, const diagnosis::MemberStatus& status)
 /// Products such as Loki publish their properties in hash rings instead of node metadata, so ring
 /// data is merged into the tags.
 void updateTags(NodeRecord& record, const diagnosis::MemberStatus& status) {
-    record.tags = apps::readTags(record.meta);
+    record.tags = apps::readDisplayTags(record.meta);
     record.tags.insert(status.ringTags()->begin(), status.ringTags()->end());
 }
 

@@ -1,0 +1,183 @@
+#include "engine/apps/display_tags.h"
+
+#include <algorithm>
+#include <charconv>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "engine/apps/app_protocol.h"
+#include "engine/apps/limits.h"
+#include "engine/apps/msgpack_json.h"
+
+namespace swimscope::apps {
+
+namespace {
+
+void appendUtf8(std::string& text, std::uint32_t code) {
+    constexpr std::uint32_t kLeadBits[] = {0x00, 0xc0, 0xe0, 0xf0};
+    const int trailing = code < 0x80 ? 0 : code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
+    text += static_cast<char>(kLeadBits[trailing] | code >> (6 * trailing));
+    for (int i = trailing - 1; i >= 0; --i) {
+        text += static_cast<char>(0x80 | (code >> (6 * i) & 0x3f));
+    }
+}
+
+/// Flattens a JSON object (RFC 8259) into fields.
+class JsonFieldReader {
+public:
+    explicit JsonFieldReader(std::string_view json) : m_rest(json) {}
+
+    /// Returns no fields unless the whole input is one object within the limits.
+    Tags read() {
+        const bool ok = accept('{') && readObject("", 1);
+        skipWhitespace();
+        return ok && m_rest.empty() && m_fields.size() <= kMaxMetaFields ? std::move(m_fields)
+                                                                         : Tags{};
+    }
+
+private:
+    void skipWhitespace() {
+        m_rest.remove_prefix(std::min(m_rest.find_first_not_of(" \t\r\n"), m_rest.size()));
+    }
+
+    bool accept(char token) {
+        skipWhitespace();
+        const bool found = m_rest.starts_with(token);
+        m_rest.remove_prefix(found ? 1 : 0);
+        return found;
+    }
+
+    /// Reads the rest of an object. Without a `prefix`, its members do not become fields.
+    bool readObject(const std::optional<std::string>& prefix, std::size_t depth) {
+        if (accept('}')) {
+            return true;
+        }
+        do {
+            std::string key;
+            if (!accept('"') || !readString(key) || !accept(':') ||
+                !readValue(prefix ? std::optional(*prefix + key) : std::nullopt, depth)) {
+                return false;
+            }
+        } while (accept(','));
+        return accept('}');
+    }
+
+    bool readArray(std::size_t depth) {
+        if (accept(']')) {
+            return true;
+        }
+        do {
+            if (!readValue(std::nullopt, depth)) {
+                return false;
+            }
+        } while (accept(','));
+        return accept(']');
+    }
+
+    bool readValue(const std::optional<std::string>& field, std::size_t depth) {
+        if (depth > kMaxMetaDepth) {
+            return false;
+        }
+        if (accept('{')) {
+            return readObject(field ? std::optional(*field + '.') : std::nullopt, depth + 1);
+        }
+        const std::string_view start = m_rest;
+        std::string value;
+        bool ok = false;
+        if (accept('"')) {
+            ok = readString(value);
+        } else {
+            ok = accept('[') ? readArray(depth + 1) : readLiteral();
+            value = start.substr(0, start.size() - m_rest.size());
+        }
+        if (field) {
+            m_fields.insert_or_assign(*field, std::move(value));
+        }
+        return ok;
+    }
+
+    /// Checks only the characters of a number, because the number is displayed unchanged.
+    bool readLiteral() {
+        const std::string_view word = m_rest.substr(0, m_rest.find_first_of(",]} \t\r\n"));
+        m_rest.remove_prefix(word.size());
+        return word == "true" || word == "false" || word == "null" ||
+               (!word.empty() && word.find_first_not_of("+-.0123456789Ee") == word.npos);
+    }
+
+    /// Reads the rest of a string, including the closing quote.
+    bool readString(std::string& text) {
+        while (!m_rest.empty()) {
+            const char letter = m_rest.front();
+            if (letter == '\\') {
+                if (!readEscape(text)) {
+                    return false;
+                }
+                continue;
+            }
+            m_rest.remove_prefix(1);
+            if (letter == '"') {
+                return true;
+            }
+            text += letter;
+        }
+        return false;
+    }
+
+    bool readEscape(std::string& text) {
+        if (const auto unit = readCodeUnit(0, 0xffff)) {
+            const bool isSurrogate = *unit >= 0xd800 && *unit <= 0xdfff;
+            const auto low =
+                isSurrogate && *unit < 0xdc00 ? readCodeUnit(0xdc00, 0xdfff) : std::nullopt;
+            appendUtf8(text, low           ? 0x10000 + ((*unit - 0xd800) << 10) + (*low - 0xdc00)
+                             : isSurrogate ? 0xfffd
+                                           : *unit);
+            return true;
+        }
+        const std::size_t escape =
+            m_rest.size() < 2 ? m_rest.npos : std::string_view("\"\\/bfnrt").find(m_rest[1]);
+        if (escape == m_rest.npos) {
+            return false;
+        }
+        text += "\"\\/\b\f\n\r\t"[escape];
+        m_rest.remove_prefix(2);
+        return true;
+    }
+
+    /// Consumes a UTF-16 escape sequence if its value is in the given range.
+    std::optional<std::uint32_t> readCodeUnit(std::uint32_t min, std::uint32_t max) {
+        constexpr std::size_t kLength = 6;
+        if (m_rest.size() < kLength || !m_rest.starts_with("\\u")) {
+            return std::nullopt;
+        }
+        std::uint32_t unit = 0;
+        const char* end = m_rest.data() + kLength;
+        if (std::from_chars(m_rest.data() + 2, end, unit, 16).ptr != end || unit < min ||
+            unit > max) {
+            return std::nullopt;
+        }
+        m_rest.remove_prefix(kLength);
+        return unit;
+    }
+
+    std::string_view m_rest;
+    Tags m_fields;
+};
+
+}  // namespace
+
+Tags readDisplayTags(base::BytesView meta) {
+    if (meta.size() <= kMaxMetaBytes) {
+        // Fields take precedence, because JSON that contains "=" can also be valid tag text.
+        const std::optional<std::string> converted = msgpackToJson(meta);
+        Tags fields =
+            JsonFieldReader(converted ? std::string_view(*converted) : base::asText(meta)).read();
+        if (!fields.empty()) {
+            return fields;
+        }
+    }
+    return readTags(meta);
+}
+
+}  // namespace swimscope::apps

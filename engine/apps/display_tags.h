@@ -1,0 +1,22 @@
+#pragma once
+
+#include <cstddef>
+
+#include "engine/apps/event.h"
+#include "engine/base/bytes.h"
+
+namespace swimscope::apps {
+
+/// Maximum number of fields and maximum nesting depth of JSON or msgpack metadata.
+inline constexpr std::size_t kMaxMetaFields = 64;
+inline constexpr std::size_t kMaxMetaDepth = 8;
+
+/// Returns the tags by which a node is displayed, filtered and grouped: the fields of a JSON object
+/// or msgpack map, or else readTags(). Nested keys are joined with dots, and a value other than a
+/// string keeps its JSON form. Metadata that is malformed or exceeds kMaxMetaBytes, kMaxMetaFields
+/// or kMaxMetaDepth has no fields. Callable from any thread.
+///
+/// The diagnosis uses readTags(), because a field such as `role` has no meaning to Serf or Consul.
+Tags readDisplayTags(base::BytesView meta);
+
+}  // namespace swimscope::apps
