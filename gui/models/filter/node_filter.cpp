@@ -252,15 +252,9 @@ private:
 
     Predicate parseTag(const FilterToken& token) {
         const QString key = token.field.mid(4);
-        return requireSupportedOperator(
-            token, makeTextTerm(token, [key](const NodeRecord& record) {
-                for (const auto& [name, value] : record.tags) {
-                    if (TextFormat::escapeForDisplay(name).compare(key, Qt::CaseInsensitive) == 0) {
-                        return TextFormat::escapeForDisplay(value);
-                    }
-                }
-                return QString();
-            }));
+        return requireSupportedOperator(token, makeTextTerm(token, [key](const NodeRecord& record) {
+                                            return tagValueText(record, key, Qt::CaseInsensitive);
+                                        }));
     }
 
     Predicate parseNumber(const FilterToken& token, const NumberField& field) {

@@ -395,4 +395,27 @@ QVariant nodeHeaderData(int column, int role) {
     }
 }
 
+QVariant tagCellData(const NodeRecord& record, const QString& key, int role) {
+    switch (role) {
+        case Qt::DisplayRole:
+        case Qt::AccessibleTextRole:
+            return tagValueText(record, key);
+        case Qt::ToolTipRole:
+            return TextFormat::toolTip(tagValueText(record, key));
+        default:
+            return nodeCellData(record, Model::Tags, role, /*now=*/0);
+    }
+}
+
+QVariant tagHeaderData(const QString& key, int role) {
+    switch (role) {
+        case Qt::DisplayRole:
+            return key;
+        case Qt::ToolTipRole:
+            return TextFormat::toolTip(NodeColumns::tr("Tag or metadata field “%1”").arg(key));
+        default:
+            return nodeHeaderData(Model::Tags, role);
+    }
+}
+
 }  // namespace swimscope::gui

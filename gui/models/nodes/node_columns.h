@@ -56,5 +56,8 @@ const NodeColumn& nodeColumn(int column);
 QVariant nodeCellData(const NodeRecord& record, int column, int role, qint64 now);
 /// Returns a column's title, alignment or tool tip, depending on `role`.
 QVariant nodeHeaderData(int column, int role);
+/// Like nodeCellData() and nodeHeaderData(), for the column of the tag `key`.
+QVariant tagCellData(const NodeRecord& record, const QString& key, int role);
+QVariant tagHeaderData(const QString& key, int role);
 
 }  // namespace swimscope::gui

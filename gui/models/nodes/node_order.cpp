@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "gui/models/nodes/node_columns.h"
+#include "gui/models/nodes/node_text.h"
 
 namespace swimscope::gui {
 
@@ -81,9 +82,10 @@ int stateRank(MemberState state) {
 }
 
 std::vector<int> sortNodes(const NodeStore& store, std::vector<int> indexes, int column,
-                           Qt::SortOrder order) {
+                           Qt::SortOrder order, const QString& tag) {
     const bool descending = order == Qt::DescendingOrder;
-    const NodeColumn& spec = nodeColumn(column);
+    const bool byTag = column >= NodeTableModel::ColumnCount;
+    const NodeColumn& spec = nodeColumn(byTag ? NodeTableModel::Tags : column);
     const bool byName = column == NodeTableModel::Name;
     const bool byText = !byName && spec.sortKey == nullptr;
     const std::vector<int>& ranks = store.nameRanks();
@@ -96,7 +98,8 @@ std::vector<int> sortNodes(const NodeStore& store, std::vector<int> indexes, int
         const double number = byName ? rank : spec.sortKey != nullptr ? spec.sortKey(record) : 0;
         keys.push_back({number, rank, index});
         if (byText) {
-            texts[static_cast<std::size_t>(index)] = spec.text(record, /*now=*/0);
+            texts[static_cast<std::size_t>(index)] =
+                byTag ? tagValueText(record, tag) : spec.text(record, /*now=*/0);
         }
     }
     std::sort(keys.begin(), keys.end(), [&](const NodeSortKey& a, const NodeSortKey& b) {

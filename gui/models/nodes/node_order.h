@@ -17,8 +17,8 @@ int compareNatural(QStringView a, QStringView b);
 int stateRank(MemberState state);
 
 /// Sorts record indexes by a NodeTableModel column. Ties are always broken by ascending name, so
-/// the result does not depend on the previous order.
+/// the result does not depend on the previous order. `tag` is the key that a tag column shows.
 std::vector<int> sortNodes(const NodeStore& store, std::vector<int> indexes, int column,
-                           Qt::SortOrder order);
+                           Qt::SortOrder order, const QString& tag = {});
 
 }  // namespace swimscope::gui

@@ -18,7 +18,7 @@ int NodeTableModel::rowCount(const QModelIndex& parent) const {
 }
 
 int NodeTableModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
+    return parent.isValid() ? 0 : ColumnCount + static_cast<int>(m_tagColumns.size());
 }
 
 QVariant NodeTableModel::data(const QModelIndex& index, int role) const {
@@ -26,25 +26,47 @@ QVariant NodeTableModel::data(const QModelIndex& index, int role) const {
         return {};
     }
     const NodeRecord& node = m_store.at(m_order[static_cast<std::size_t>(index.row())]);
+    const bool isTag = index.column() >= ColumnCount;
     if (role == HighlightRole) {
         const int record = m_order[static_cast<std::size_t>(index.row())];
         return ((m_highlighted.value(record) | m_fading.value(record)) &
-                nodeColumn(index.column()).changeFlag) != 0;
+                nodeColumn(isTag ? Tags : index.column()).changeFlag) != 0;
     }
     if (role == RecordRole) {
         return QVariant::fromValue(static_cast<void*>(const_cast<NodeRecord*>(&node)));
     }
-    return nodeCellData(node, index.column(), role, m_now);
+    return isTag ? tagCellData(node, m_tagColumns[index.column() - ColumnCount], role)
+                 : nodeCellData(node, index.column(), role, m_now);
 }
 
 QVariant NodeTableModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    return orientation == Qt::Horizontal && section >= 0 && section < ColumnCount
-               ? nodeHeaderData(section, role)
-               : QVariant();
+    if (orientation != Qt::Horizontal || section < 0 || section >= columnCount()) {
+        return {};
+    }
+    return section < ColumnCount ? nodeHeaderData(section, role)
+                                 : tagHeaderData(m_tagColumns[section - ColumnCount], role);
+}
+
+void NodeTableModel::setTagColumnShown(const QString& key, bool shown) {
+    const auto position = static_cast<int>(m_tagColumns.indexOf(key));
+    if (shown && position < 0) {
+        beginInsertColumns({}, columnCount(), columnCount());
+        m_tagColumns.append(key);
+        endInsertColumns();
+    } else if (!shown && position >= 0) {
+        const int column = ColumnCount + position;
+        if (m_sortColumn == column) {
+            sort(StateColumn, Qt::AscendingOrder);
+        }
+        beginRemoveColumns({}, column, column);
+        m_tagColumns.removeAt(position);
+        m_sortColumn -= m_sortColumn > column ? 1 : 0;
+        endRemoveColumns();
+    }
 }
 
 void NodeTableModel::sort(int column, Qt::SortOrder order) {
-    m_sortColumn = column >= 0 && column < ColumnCount ? column : StateColumn;
+    m_sortColumn = column >= 0 && column < columnCount() ? column : StateColumn;
     m_sortOrder = column >= 0 ? order : Qt::AscendingOrder;
     m_orderStale = false;
     setRows(sortRecords(m_order));
@@ -110,7 +132,7 @@ void NodeTableModel::emitHighlightsChanged(const ChangedCells& cells) {
     for (auto cell = cells.begin(); cell != cells.end(); ++cell) {
         const int row = m_rows[static_cast<std::size_t>(cell.key())];
         if (row >= 0) {
-            Q_EMIT dataChanged(index(row, 0), index(row, ColumnCount - 1), {HighlightRole});
+            Q_EMIT dataChanged(index(row, 0), index(row, columnCount() - 1), {HighlightRole});
         }
     }
 }
@@ -237,7 +259,7 @@ void NodeTableModel::applyStoreChanges() {
     addHighlights(changes.changedFields);
     emitRowsChanged(changes.touched);
     if (changes.connectionChanged && !m_order.empty()) {
-        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
+        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1));
     }
     // Collect the names for nodeChanged() now. Record indexes could become invalid, because a slot
     // connected to the signals below may modify the records.
@@ -290,7 +312,8 @@ bool NodeTableModel::matchesFilter(int record) const {
 }
 
 std::vector<int> NodeTableModel::sortRecords(std::vector<int> indexes) const {
-    return sortNodes(m_store, std::move(indexes), m_sortColumn, m_sortOrder);
+    return sortNodes(m_store, std::move(indexes), m_sortColumn, m_sortOrder,
+                     m_tagColumns.value(m_sortColumn - ColumnCount));
 }
 
 void NodeTableModel::updateCounts() {

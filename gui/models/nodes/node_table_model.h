@@ -23,7 +23,8 @@ class NodeTableModel final : public QAbstractTableModel {
     Q_OBJECT
 
 public:
-    /// Each column is defined by an entry of the table in node_columns.cpp.
+    /// Each column is defined by an entry of the table in node_columns.cpp. The tag columns
+    /// follow, starting at ColumnCount.
     enum Column {
         StateColumn,
         Name,
@@ -62,6 +63,11 @@ public:
     QVariant data(const QModelIndex& index, int role) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
     void sort(int column, Qt::SortOrder order) override;
+
+    /// Returns the keys of the tags that have their own column, in column order.
+    const QStringList& tagColumns() const { return m_tagColumns; }
+    /// Appends or removes the column of a tag. `key` is escaped for display.
+    void setTagColumnShown(const QString& key, bool shown);
 
     /// Applies a batch of events and emits one change signal per contiguous range of affected rows.
     void apply(const std::vector<events::EventRecord>& reports);
@@ -151,6 +157,7 @@ private:
     void removeRecords(const std::vector<bool>& marked);
 
     NodeStore m_store;
+    QStringList m_tagColumns;
     NodeFilter m_filter;
     bool m_filterIncomplete = false;
     /// Record index by row, and row by record index (-1 if hidden).

@@ -90,7 +90,7 @@ void NodeTableModel::emitRowsChanged(const std::vector<int>& touched) {
         while (last + 1 < rows.size() && rows[last + 1] == rows[last] + 1) {
             ++last;
         }
-        Q_EMIT dataChanged(index(rows[first], 0), index(rows[last], ColumnCount - 1));
+        Q_EMIT dataChanged(index(rows[first], 0), index(rows[last], columnCount() - 1));
         first = last + 1;
     }
 }

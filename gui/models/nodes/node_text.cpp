@@ -60,6 +60,16 @@ QString suspectedByText(const NodeRecord& record) {
            (unnamed > 0 ? QStringLiteral(" +%1").arg(unnamed) : QString());
 }
 
+QString tagValueText(const NodeRecord& record, const QString& key,
+                     Qt::CaseSensitivity sensitivity) {
+    for (const auto& [name, value] : record.tags) {
+        if (TextFormat::escapeForDisplay(name).compare(key, sensitivity) == 0) {
+            return TextFormat::escapeForDisplay(value);
+        }
+    }
+    return {};
+}
+
 QString tagsText(const NodeRecord& record) {
     return record.tags.empty() ? TextFormat::metadata(record.meta, kTagsChars)
                                : TextFormat::tags(record.tags);

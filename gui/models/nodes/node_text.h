@@ -9,6 +9,10 @@ namespace swimscope::gui {
 
 /// Returns the translated state. Serf's "leaving" status is shown instead of "alive".
 QString stateText(const NodeRecord& record);
+/// Returns the value of a tag, or an empty string if the node lacks it. `key` and the result are
+/// escaped for display.
+QString tagValueText(const NodeRecord& record, const QString& key,
+                     Qt::CaseSensitivity sensitivity = Qt::CaseSensitive);
 /// Formats tags as "k=v k=v". Other metadata is shown as text if printable, or else as hex.
 QString tagsText(const NodeRecord& record);
 /// Lists the suspecters known by name and counts the rest, as in "db-1, db-2 +7".

@@ -274,7 +274,8 @@ void NodeDelegate::paintContent(QPainter& painter, const QRect& content,
         case NodeTableModel::Tags:
             return paintMeta(painter, content, *record);
         default:
-            return nodeColumn(index.column()).isNumber
+            return index.column() < NodeTableModel::ColumnCount &&
+                           nodeColumn(index.column()).isNumber
                        ? paintNumber(painter, content, index, theme().text2)
                        : RowDelegate::paintContent(painter, content, index);
     }

@@ -23,6 +23,11 @@ constexpr int kUnfreezeDelayMs = 4000;
 /// Interval of the highlight timer. A changed value stays highlighted for between one and two
 /// intervals.
 constexpr int kHighlightIntervalMs = 250;
+/// Limits of the menu of tag columns: the number of keys, and the width of a key in pixels.
+constexpr int kMaxOfferedTags = 100;
+constexpr int kMaxTagMenuWidth = 320;
+/// Key of the tag columns in columnStates(). All column layouts share the tag columns.
+constexpr QLatin1String kTagColumnsKey("tags");
 
 }  // namespace
 
@@ -59,7 +64,9 @@ void NodeTableView::setNodeModel(NodeTableModel* model) {
     // order (unhealthy nodes first) before calling it.
     setSortingEnabled(false);
     setModel(model);
-    m_fitter = new ColumnFitter(*this, [](int column) { return nodeColumn(column).isFreeText; });
+    m_fitter = new ColumnFitter(*this, [](int column) {
+        return column < NodeTableModel::ColumnCount && nodeColumn(column).isFreeText;
+    });
     horizontalHeader()->setSortIndicator(NodeTableModel::StateColumn, Qt::AscendingOrder);
     setSortingEnabled(true);
     resetColumns();
@@ -125,9 +132,12 @@ void NodeTableView::restoreColumns() {
     const int sorted = horizontalHeader()->sortIndicatorSection();
     const Qt::SortOrder order = horizontalHeader()->sortIndicatorOrder();
     if (state.isEmpty() || !horizontalHeader()->restoreState(state)) {
-        resetColumns();
-    } else if (sorted != horizontalHeader()->sortIndicatorSection() ||
-               order != horizontalHeader()->sortIndicatorOrder()) {
+        return resetColumns();
+    }
+    // The state may date from a time with more tag columns.
+    horizontalHeader()->reset();
+    if (sorted != horizontalHeader()->sortIndicatorSection() ||
+        order != horizontalHeader()->sortIndicatorOrder()) {
         sortByColumn(horizontalHeader()->sortIndicatorSection(),
                      horizontalHeader()->sortIndicatorOrder());
     }
@@ -138,11 +148,18 @@ QVariantMap NodeTableView::columnStates() const {
     states[m_columnLayoutId.key()] = horizontalHeader()->saveState();
     const QSet<int> pinned = m_fitter->pinnedColumns();
     states[m_columnLayoutId.pinnedKey()] = QVariantList(pinned.begin(), pinned.end());
+    states[kTagColumnsKey] = m_model->tagColumns();
     return states;
 }
 
 void NodeTableView::setColumnStates(const QVariantMap& states) {
     m_columnStates = states;
+    for (const QString& key : QStringList(m_model->tagColumns())) {
+        setTagColumnShown(key, false);
+    }
+    for (const QString& key : states.value(kTagColumnsKey).toStringList().mid(0, kMaxOfferedTags)) {
+        setTagColumnShown(key, true);
+    }
     restoreColumns();
 }
 
@@ -197,7 +214,7 @@ void NodeTableView::showColumnMenu(const QPoint& globalPos) {
     menu.setObjectName(QStringLiteral("columnMenu"));
     menu.setAccessibleName(tr("Columns"));
     menu.setToolTipsVisible(true);
-    const int visible = horizontalHeader()->count() - horizontalHeader()->hiddenSectionCount();
+    const int visible = NodeTableModel::ColumnCount - horizontalHeader()->hiddenSectionCount();
     for (int column = 0; column < NodeTableModel::ColumnCount; ++column) {
         QAction* action = menu.addAction(model()->headerData(column, Qt::Horizontal).toString());
         action->setCheckable(true);
@@ -210,7 +227,43 @@ void NodeTableView::showColumnMenu(const QPoint& globalPos) {
         connect(action, &QAction::toggled, this,
                 [this, column](bool checked) { setColumnHidden(column, !checked); });
     }
+    addTagColumnMenu(menu);
     menu.exec(globalPos);
+}
+
+void NodeTableView::addTagColumnMenu(QMenu& menu) {
+    // A column remains in the menu after the last node has lost its tag.
+    QStringList keys =
+        m_model->filterVocabulary().tags.keys().mid(0, kMaxOfferedTags) + m_model->tagColumns();
+    keys.sort();
+    keys.removeDuplicates();
+    if (keys.isEmpty()) {
+        return;
+    }
+    menu.addSeparator();
+    QMenu* tags = menu.addMenu(tr("Tag columns"));
+    tags->setObjectName(QStringLiteral("tagColumnMenu"));
+    for (const QString& key : std::as_const(keys)) {
+        QAction* action = tags->addAction(fontMetrics()
+                                              .elidedText(key, Qt::ElideMiddle, kMaxTagMenuWidth)
+                                              .replace(QLatin1Char('&'), QLatin1String("&&")));
+        action->setCheckable(true);
+        action->setChecked(m_model->tagColumns().contains(key));
+        connect(action, &QAction::toggled, this,
+                [this, key](bool checked) { setTagColumnShown(key, checked); });
+    }
+}
+
+void NodeTableView::setTagColumnShown(const QString& key, bool shown) {
+    QHeaderView& header = *horizontalHeader();
+    m_model->setTagColumnShown(key, shown);
+    if (shown) {
+        // The Tags column takes the unused width, so it stays to the right of the new column.
+        header.moveSection(header.visualIndex(header.count() - 1),
+                           header.visualIndex(NodeTableModel::Tags));
+    } else if (header.sortIndicatorSection() < 0) {
+        sortByColumn(NodeTableModel::StateColumn, Qt::AscendingOrder);
+    }
 }
 
 void NodeTableView::setOrderFrozen(bool frozen) {

@@ -6,6 +6,8 @@
 
 #include "gui/models/connection/connection_settings.h"
 
+class QMenu;
+
 namespace swimscope::gui {
 
 class ColumnFitter;
@@ -48,6 +50,8 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
+    void addTagColumnMenu(QMenu& menu);
+    void setTagColumnShown(const QString& key, bool shown);
     void setOrderFrozen(bool frozen);
     void resetColumns();
     /// Switches to or from the extra columns of Consul and Nomad clusters, whose layout is stored

@@ -69,10 +69,15 @@ ExportTable NodesPage::exportRows(RowScope which) const {
 TablePage::RowContext NodesPage::rowContext() const {
     const QString name = m_table->selectedNode();
     const NodeRecord* node = m_model.record(name);
-    return {
-        {name},
-        node ? makeCellFilterTerm(*node, m_table->currentIndex().column(), m_model.referenceTime())
-             : QString()};
+    const QModelIndex cell = m_table->currentIndex();
+    if (cell.column() >= NodeTableModel::ColumnCount) {
+        const QString key = m_model.tagColumns()[cell.column() - NodeTableModel::ColumnCount];
+        return {{name},
+                makeFilterTerm(QStringLiteral("tag.") + key.toLower(), QStringLiteral(":"),
+                               cell.data().toString())};
+    }
+    return {{name},
+            node ? makeCellFilterTerm(*node, cell.column(), m_model.referenceTime()) : QString()};
 }
 
 QStringList NodesPage::selectedNodes() const {

@@ -191,6 +191,49 @@ private Q_SLOTS:
         });
     }
 
+    void addsSortsAndRestoresColumnOfMetadataField() {
+        constexpr int kPort = NodeTableModel::ColumnCount;
+        EventBuilder builder;
+        applyEvents(builder.joined("a", 1, "{\"http\":{\"port\":443}}")
+                        .joined("b", 1, "{\"http\":{\"port\":80}}"));
+        const auto togglePort = [](QMenu& menu) {
+            QAction* action = menu.findChild<QMenu*>("tagColumnMenu")->actions().at(0);
+            QCOMPARE(action->text(), "http.port");
+            action->trigger();
+        };
+        withColumnMenu(togglePort);
+        QCOMPARE(m_model->headerData(kPort, Qt::Horizontal, Qt::DisplayRole), "http.port");
+        m_model->setFilter("tag.http.port:80 | tag.http.port:443");
+        m_view->sortByColumn(kPort, Qt::AscendingOrder);
+        QCOMPARE(rows(*m_model, {NodeTableModel::Name, kPort}), QStringList({"b 80", "a 443"}));
+
+        const QVariantMap states = m_view->columnStates();
+        withColumnMenu(togglePort);
+        QCOMPARE(m_model->columnCount(), kPort);
+        QCOMPARE(m_view->horizontalHeader()->sortIndicatorSection(), NodeTableModel::StateColumn);
+        m_view->setColumnStates(states);
+        QCOMPARE(rows(*m_model, {NodeTableModel::Name, kPort}), QStringList({"b 80", "a 443"}));
+    }
+
+    void sharesTagColumnsBetweenModes() {
+        constexpr int kFixed = NodeTableModel::ColumnCount;
+        const QHeaderView& header = *m_view->horizontalHeader();
+        m_view->setColumnStates({{"tags", QStringList{"zone", "team"}}});
+        m_view->sortByColumn(kFixed + 1, Qt::AscendingOrder);
+        m_view->setAccessMode(AccessMode::Observe);
+        QCOMPARE(header.count(), kFixed + 2);
+        m_model->setTagColumnShown("zone", false);
+        m_view->setAccessMode(AccessMode::Join);
+        QCOMPARE(header.count(), kFixed + 1);
+        m_model->setTagColumnShown("rack", true);
+        m_view->setAccessMode(AccessMode::Observe);
+        QCOMPARE(header.count(), kFixed + 2);
+        for (const int column : {kFixed, kFixed + 1}) {
+            QCOMPARE(header.logicalIndex(header.visualIndex(column)), column);
+            QVERIFY(!header.isSectionHidden(column));
+        }
+    }
+
     void selectionFollowsNode() {
         QSignalSpy selected(m_view.get(), &NodeTableView::nodeSelected);
         m_view->setCurrentIndex(m_model->index(m_model->findRow("c"), 0));
