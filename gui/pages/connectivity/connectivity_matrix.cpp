@@ -6,6 +6,7 @@
 #include "gui/models/common/text_format.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
+#include "gui/widgets/style/zoom.h"
 
 namespace swimscope::gui {
 
@@ -15,6 +16,27 @@ namespace {
 
 /// Opacity of links that were measured before one of their two nodes went down.
 constexpr double kStaleOpacity = 0.35;
+/// First level of Theme::heat that contrasts more with the surface color than with the text color.
+constexpr std::size_t kFirstInvertedHeat = 4;
+/// Sizes in pixels at 100% zoom.
+constexpr int kLinkIconSize = 14;
+constexpr int kLinkTextPadding = 3;
+
+/// Paints `text` centered in `box` in the largest font that fits. Returns false if no font fits.
+bool paintLinkText(QPainter& painter, const QRect& box, const QString& text, const QColor& color) {
+    for (const FontRole role : {FontRole::Body, FontRole::Tiny}) {
+        const QFont font = fontForRole(role);
+        const QFontMetrics metrics(font);
+        if (metrics.horizontalAdvance(text) + 2 * scaled(kLinkTextPadding) <= box.width() &&
+            metrics.ascent() <= box.height()) {
+            painter.setFont(font);
+            painter.setPen(color);
+            painter.drawText(box, Qt::AlignCenter, text);
+            return true;
+        }
+    }
+    return false;
+}
 
 }  // namespace
 
@@ -86,6 +108,7 @@ void ConnectivityMatrix::paintCell(QPainter& painter, const QRect& cell, int row
         painter.setPen(QPen(theme().borderStrong, 1, Qt::DotLine));
         painter.setBrush(Qt::NoBrush);
         painter.drawRect(box.adjusted(1, 1, -2, -2));
+        paintLinkText(painter, box, tr("not measured"), theme().text3);
         return;
     }
     painter.setOpacity(age == LinkFreshness::BeforeNodeDown ? kStaleOpacity : 1);
@@ -99,19 +122,31 @@ void ConnectivityMatrix::paintLink(QPainter& painter, const QRect& box,
         const auto heat =
             static_cast<std::size_t>(m_model.heatScale().level(std::max(0.0, link.rttMs)));
         painter.fillRect(box, theme().heat[std::min<std::size_t>(heat, 5)]);
+        if (link.rttMs >= 0) {
+            paintLinkText(painter, box, TextFormat::rtt(link.rttMs),
+                          heat >= kFirstInvertedHeat ? theme().surface : theme().text);
+        }
         return;
     }
     const bool unresponsive = link.verdict == Verdict::HelperUnresponsive;
     painter.fillRect(box, unresponsive ? theme().unkB : theme().errorB);
+    // If the cell has room for two lines, the legend's caption appears below the symbol.
+    const int line = scaled(kLinkIconSize + 2 * kLinkTextPadding);
+    const QRect caption(box.left(), box.center().y(), box.width(), line);
+    const bool hasCaption =
+        box.height() >= 2 * line &&
+        paintLinkText(painter, caption, unresponsive ? tr("no response") : tr("unreachable"),
+                      unresponsive ? theme().text2 : theme().text);
+    const QRect symbol = hasCaption ? caption.translated(0, -line) : box;
     if (unresponsive) {
         painter.setFont(fontForRole(FontRole::TinyStrong));
         painter.setPen(theme().text2);
-        painter.drawText(box, Qt::AlignCenter, QStringLiteral("?"));
+        painter.drawText(symbol, Qt::AlignCenter, QStringLiteral("?"));
         return;
     }
-    const double edge = box.height() - 6;
+    const double edge = std::min(symbol.height() - 6, scaled(kLinkIconSize));
     paintUnreachableIcon(
-        painter, QRectF(QRectF(box).center() - QPointF(edge, edge) / 2, QSizeF(edge, edge)));
+        painter, QRectF(QRectF(symbol).center() - QPointF(edge, edge) / 2, QSizeF(edge, edge)));
 }
 
 }  // namespace swimscope::gui

@@ -6,6 +6,7 @@
 namespace swimscope::gui {
 
 /// Matrix of measured round-trip times. Rows are the probing nodes and columns are the targets.
+/// A cell shows its RTT or failure as text if the text fits.
 class ConnectivityMatrix final : public MatrixView {
     Q_OBJECT
 
@@ -24,6 +25,7 @@ public:
 
 protected:
     void paintCell(QPainter& painter, const QRect& cell, int row, int column) override;
+    QSize maxCellSize() const override { return {168, 112}; }
 
 private:
     void paintLink(QPainter& painter, const QRect& box, const LinkMeasurement& link) const;
