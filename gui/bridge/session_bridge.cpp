@@ -274,8 +274,8 @@ void SessionBridge::send(const OutgoingMessage& message) {
     }
 }
 
-void SessionBridge::ping(const QString& node) {
-    submit(session::PingCommand{TextFormat::unescapeNodeName(node)});
+swim::CommandId SessionBridge::ping(const QString& node) {
+    return submit(session::PingCommand{TextFormat::unescapeNodeName(node)});
 }
 
 void SessionBridge::pollNow() {
@@ -416,6 +416,9 @@ void SessionBridge::handleEvent(const events::EventRecord& record) {
     if (const auto* result = eventAs<swim::CommandResult>(record)) {
         m_labBridge.handleResult(*result);
         printResult(*result);
+        if (result->final) {
+            Q_EMIT commandFinished(*result);
+        }
     } else if (eventAs<diagnosis::Change>(record) || eventAs<diagnosis::SuspectedNode>(record)) {
         m_historyBridge.noteChange(fromEpochTime(wallTime(record)));
     } else if (const auto* listing = eventAs<events::MemberListing>(record)) {

@@ -74,7 +74,9 @@ public:
     void shutdown();
 
     void send(const OutgoingMessage& message);
-    void ping(const QString& node);
+    swim::CommandId ping(const QString& node);
+    /// Returns the ID that commandFinished() will report, or 0 if the command was not submitted.
+    swim::CommandId submit(session::SessionCommand command);
     /// Polls all nodes once, even while polling is paused.
     void pollNow();
     void setPolling(const session::SetPollingCommand& command);
@@ -104,6 +106,8 @@ Q_SIGNALS:
     void timeChanged();
     /// Emitted instead of submitting a command that acts on the cluster during a replay.
     void commandRefused(const QString& reason);
+    /// Emitted for the final result of each command.
+    void commandFinished(const swim::CommandResult& result);
     /// Emitted when the user enters "quit" in the console.
     void quitRequested();
 
@@ -119,7 +123,6 @@ private:
     void handleEvent(const events::EventRecord& record);
     void printResult(const swim::CommandResult& result);
     void runConsoleCommand(session::SessionCommand command);
-    swim::CommandId submit(session::SessionCommand command);
     /// Destroys the session on a separate thread, because a graceful leave can take seconds.
     void shutdownAsync();
     void onShutdownFinished();

@@ -131,6 +131,13 @@ void ActionEnabler::refreshNodeActions() {
     m_widgets.details->setUnavailableReasons(noPing, noSessionReason);
     setDisabledReason(*m_menus.ping, simulated ? noPing : locked);
     setDisabledReason(*m_menus.message, locked);
+    const NodeRecord* local = m_bridge.nodes().record(m_bridge.status().nodeName());
+    const bool hasLocalNode = local != nullptr && local->isLocal &&
+                              !m_bridge.status().isObserving() && !m_bridge.status().isLabView();
+    setDisabledReason(*m_menus.editMetadata, !noSessionReason.isEmpty() ? noSessionReason
+                                             : hasLocalNode
+                                                 ? QString()
+                                                 : tr("Only Join mode has a local node"));
     refreshKillAndRestart();
     const QString noRows = !m_layout.isSessionVisible() ? tr("Not connected")
                            : m_widgets.pages->currentTablePage() == nullptr

@@ -9,6 +9,7 @@
 #include <QTimer>
 
 #include "gui/app/controllers/history_controller.h"
+#include "gui/app/controllers/node_command_controller.h"
 #include "gui/app/controllers/polling_controller.h"
 #include "gui/app/controllers/recording_controller.h"
 #include "gui/app/controllers/row_export.h"
@@ -156,14 +157,16 @@ void MainWindow::connectNodeActions() {
         m_bridge.setLabNodeRunning(name, /*running=*/false);
     };
     const RowMenu* menu = &m_widgets.pages->rowMenu();
-    connect(menu, &RowMenu::pingRequested, &m_bridge, &SessionBridge::ping);
+    auto* commands = new NodeCommandController(m_bridge, *m_widgets.details, *this);
+    connect(menu, &RowMenu::pingRequested, commands, &NodeCommandController::pingFromMenu);
+    connect(m_menus.editMetadata, &QAction::triggered, commands,
+            &NodeCommandController::editMetadata);
     connect(menu, &RowMenu::killRequested, &m_bridge, kill);
     connect(menu, &RowMenu::restartRequested, &m_bridge, run);
-    connect(m_widgets.details, &NodeDetailsView::pingRequested, &m_bridge, &SessionBridge::ping);
     connect(m_widgets.details, &NodeDetailsView::killRequested, &m_bridge, kill);
     connect(m_widgets.details, &NodeDetailsView::restartRequested, &m_bridge, run);
     connect(m_menus.ping, &QAction::triggered, this,
-            [this] { m_bridge.ping(m_navigator.selectedNode()); });
+            [this, commands] { commands->pingFromMenu(m_navigator.selectedNode()); });
     connect(m_menus.kill, &QAction::triggered, this,
             [this, kill] { kill(m_navigator.selectedNode()); });
     connect(m_menus.restart, &QAction::triggered, this,

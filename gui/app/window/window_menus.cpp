@@ -202,6 +202,7 @@ void WindowMenus::makeClusterMenu() {
     kill = createAction(menu, "actionKill", QT_TR_NOOP("&Kill node"), "", "kill");
     restart = createAction(menu, "actionRestart", QT_TR_NOOP("&Restart node"), "", "restart");
     menu->addSeparator();
+    editMetadata = createAction(menu, "actionEditMetadata", QT_TR_NOOP("Edit local node &tags…"));
     copyAddress =
         createAction(menu, "actionCopyAddress", QT_TR_NOOP("Copy join &address"), "", "copy");
     menu->addSeparator();

@@ -82,6 +82,7 @@ public:
     QAction* message;
     QAction* kill;
     QAction* restart;
+    QAction* editMetadata;
     QAction* copyAddress;
     /// Checkable action that enables desktop notifications.
     QAction* alerts;

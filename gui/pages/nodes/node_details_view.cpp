@@ -41,13 +41,19 @@ QSize NodeDetailsView::minimumSizeHint() const {
 
 QWidget* NodeDetailsView::makeFooter() {
     QFrame* footer = makePanel(this, QStringLiteral("nodeFooter"), "foot");
+    m_pingResult = makeParagraph(footer, QStringLiteral("pingResult"));
+    m_pingResult->hide();
+    m_editMetadata = makeButton(footer, QStringLiteral("editMetadataButton"));
+    connect(m_editMetadata, &QPushButton::clicked, this, &NodeDetailsView::editMetadataRequested);
     m_ping = makeButton(footer, QStringLiteral("pingButton"), nullptr, QStringLiteral("send"));
     m_message = makeButton(footer, QStringLiteral("messageButton"));
     m_kill = makeButton(footer, QStringLiteral("killButton"), nullptr, QStringLiteral("kill"));
     m_disabledReason =
         makeParagraph(footer, QStringLiteral("nodeFooterHint"), FontRole::Small, "secondary");
     auto* row = makeRowLayout(nullptr, {m_ping, m_message, m_kill, Stretch{}}, {.spacing = 6});
-    makeColumnLayout(footer, {row, m_disabledReason}, {.margins = {12, 10, 12, 10}, .spacing = 6});
+    makeColumnLayout(footer,
+                     {m_pingResult, {m_editMetadata, 0, Qt::AlignLeft}, row, m_disabledReason},
+                     {.margins = {12, 10, 12, 10}, .spacing = 6});
     connect(m_ping, &QPushButton::clicked, this, [this] { Q_EMIT pingRequested(QString(m_node)); });
     connect(m_message, &QPushButton::clicked, this,
             [this] { Q_EMIT messageRequested(QString(m_node)); });
@@ -71,7 +77,9 @@ void NodeDetailsView::setHistory(HistoryModel& history) {
 }
 
 void NodeDetailsView::setNode(const QString& name) {
-    m_node = name;
+    if (std::exchange(m_node, name) != name) {
+        showPingResult({}, /*failed=*/false);
+    }
     if (m_history != nullptr) {
         m_history->setFocusedNode(TextFormat::unescapeNodeName(name));
     }
@@ -82,6 +90,11 @@ void NodeDetailsView::setLabNodeRunning(std::optional<bool> isRunning) {
     if (std::exchange(m_isLabNodeRunning, isRunning) != isRunning) {
         tick(m_now);
     }
+}
+
+void NodeDetailsView::showPingResult(const QString& text, bool failed) {
+    setTextOrHide(*m_pingResult, text);
+    setStyleProperty(*m_pingResult, "tone", failed ? QStringLiteral("error") : QString());
 }
 
 void NodeDetailsView::tick(qint64 now) {
@@ -107,6 +120,8 @@ void NodeDetailsView::updateButtons(const NodeRecord& record) {
     setDisabledReason(*m_ping, pingReason);
     setDisabledReason(*m_message, reason);
     setTextOrHide(*m_disabledReason, pingReason);
+    m_editMetadata->setVisible(record.isLocal && !record.isLabView);
+    setDisabledReason(*m_editMetadata, m_noSessionReason);
     const bool isUp = m_isLabNodeRunning.value_or(true);
     m_kill->setVisible(m_isLabNodeRunning.has_value());
     m_kill->setText(isUp ? tr("Kill") : tr("Restart"));
@@ -117,6 +132,8 @@ void NodeDetailsView::updateButtons(const NodeRecord& record) {
 void NodeDetailsView::retranslate() {
     setAccessibleName(tr("Node details"));
     m_empty->setText(tr("Select a node to see its RTT, state history and metadata."));
+    m_editMetadata->setText(tr("Edit tags…"));
+    m_editMetadata->setAccessibleName(tr("Edit the tags or metadata of the local node"));
     m_ping->setText(tr("Ping"));
     m_ping->setAccessibleName(tr("Ping this node now"));
     m_message->setText(tr("Message…"));

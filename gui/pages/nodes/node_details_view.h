@@ -33,6 +33,8 @@ public:
     /// Shows a Kill button if `isRunning` is true and a Restart button if it is false. Pass nullopt
     /// for a node that is not run by a lab.
     void setLabNodeRunning(std::optional<bool> isRunning);
+    /// Shows `text` above the Ping button until another node is selected.
+    void showPingResult(const QString& text, bool failed);
     /// Refreshes the view. `now` is in milliseconds since the epoch.
     void tick(qint64 now);
     /// Leaves room for the full labels of all buttons.
@@ -41,6 +43,7 @@ public:
 Q_SIGNALS:
     void pingRequested(const QString& name);
     void messageRequested(const QString& name);
+    void editMetadataRequested();
     void killRequested(const QString& name);
     void restartRequested(const QString& name);
     /// Emitted to show the state that `observer` reports for `node` on the Member views page. An
@@ -64,6 +67,8 @@ private:
     QLabel* m_empty;
     /// Explains why a footer button is disabled.
     QLabel* m_disabledReason;
+    QLabel* m_pingResult;
+    QPushButton* m_editMetadata;
     QPushButton* m_ping;
     QPushButton* m_message;
     QPushButton* m_kill;

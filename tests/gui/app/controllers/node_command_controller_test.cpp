@@ -1,0 +1,122 @@
+#include "gui/app/controllers/node_command_controller.h"
+
+#include <QLabel>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QToolButton>
+#include <QToolTip>
+
+#include "gui/pages/nodes/metadata_dialog.h"
+#include "gui/pages/nodes/node_details_view.h"
+#include "gui/pages/nodes/node_table_view.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/window_fixture.h"
+
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class NodeCommandControllerTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<WindowFixture> m_app;
+
+    void select(const QString& node) {
+        auto& table = m_app->find<NodeTableView>("nodeTable");
+        table.setCurrentIndex(table.model()->index(m_app->bridge->nodes().findRow(node), 0));
+    }
+    QString label(const char* name) const { return m_app->find<QLabel>(name).text(); }
+    QPushButton& button(const char* name) const { return m_app->find<QPushButton>(name); }
+    QPlainTextEdit& editor(const char* name) const { return m_app->find<QPlainTextEdit>(name); }
+    bool hasDialog() const { return m_app->window->findChild<MetadataDialog*>() != nullptr; }
+    QString localTag(const char* key) const {
+        const auto& tags = m_app->bridge->nodes().record("scope")->tags;
+        return QString::fromStdString(tags.contains(key) ? tags.at(key) : "");
+    }
+    void openDialog() {
+        QTRY_VERIFY_WITH_TIMEOUT(!hasDialog(), kTimeoutMs);
+        select("scope");
+        button("editMetadataButton").click();
+        QVERIFY(hasDialog());
+    }
+    void apply(int format, const QString& text) {
+        m_app->find<QToolButton>(qPrintable(QStringLiteral("metadataFormat%1").arg(format)))
+            .click();
+        editor(qPrintable(QStringLiteral("metadataText%1").arg(format))).setPlainText(text);
+        button("metadataApply").click();
+    }
+
+private Q_SLOTS:
+    void init() {
+        m_app = std::make_unique<WindowFixture>();
+        QCOMPARE(m_app->startDemo(2), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_app->aliveCount(), 3, kTimeoutMs);
+    }
+    void cleanup() { m_app.reset(); }
+
+    void showsPingResultInDetails() {
+        const QString peer = m_app->peer();
+        select(peer);
+        button("pingButton").click();
+        QTRY_VERIFY_WITH_TIMEOUT(label("pingResult").contains("Ack from " + peer + " (RTT "),
+                                 kTimeoutMs);
+        m_app->bridge->setLabNodeRunning(peer, /*running=*/false);
+        QTRY_VERIFY_WITH_TIMEOUT(m_app->bridge->lab().isNodeRunning(peer) == false, kTimeoutMs);
+        button("pingButton").click();
+        QTRY_VERIFY_WITH_TIMEOUT(label("pingResult").contains("No response from " + peer),
+                                 kTimeoutMs);
+        select("scope");
+        QCOMPARE(label("pingResult"), QString());
+    }
+
+    void showsPingResultOfMenuInToolTip() {
+        m_app->window->findChild<NodeCommandController*>()->pingFromMenu(m_app->peer());
+        QTRY_VERIFY_WITH_TIMEOUT(QToolTip::text().contains("Ack from"), kTimeoutMs);
+    }
+
+    void addsAndRemovesTags() {
+        openDialog();
+        apply(0, "zone=a\nteam = db\n");
+        QTRY_COMPARE_WITH_TIMEOUT(localTag("team"), "db", kTimeoutMs);
+        openDialog();
+        QCOMPARE(editor("metadataText0").toPlainText(), "team=db\nzone=a\n");
+        apply(0, "zone=b");
+        QTRY_COMPARE_WITH_TIMEOUT(localTag("zone"), "b", kTimeoutMs);
+        QCOMPARE(localTag("team"), QString());
+    }
+
+    void switchesBetweenRawMetadataAndTags() {
+        const QString json = QStringLiteral("{\"http\":{\"port\":80}}");
+        openDialog();
+        apply(1, json);
+        QTRY_COMPARE_WITH_TIMEOUT(localTag("http.port"), "80", kTimeoutMs);
+        openDialog();
+        QVERIFY(m_app->find<QToolButton>("metadataFormat1").isChecked());
+        QCOMPARE(editor("metadataText1").toPlainText(), json);
+        apply(0, "zone=a");
+        QTRY_COMPARE_WITH_TIMEOUT(localTag("zone"), "a", kTimeoutMs);
+    }
+
+    void rejectsInvalidInput() {
+        openDialog();
+        apply(1, QString(513, 'x'));
+        QCOMPARE(label("metadataSize"), "513 of 512 bytes");
+        QVERIFY(label("metadataStatus").startsWith("Cannot apply"));
+        apply(2, "abc");
+        QVERIFY(label("metadataStatus").startsWith("Invalid metadata"));
+        for (const char* lines : {"zone", "zone=", "=a", "a=1\na=2"}) {
+            apply(0, lines);
+            QVERIFY2(label("metadataStatus").startsWith("Invalid tag"), lines);
+            QVERIFY(!button("metadataApply").isEnabled());
+        }
+    }
+
+    void showsErrorOfSession() {
+        openDialog();
+        apply(0, "role=consul");
+        QTRY_VERIFY_WITH_TIMEOUT(label("metadataStatus").contains("Consul"), kTimeoutMs);
+        QVERIFY(button("metadataApply").isEnabled());
+    }
+};
+
+SWIMSCOPE_GUI_TEST(NodeCommandControllerTest)
+#include "node_command_controller_test.moc"
