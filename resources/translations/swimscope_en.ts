@@ -74,23 +74,6 @@
         </message>
     </context>
     <context>
-        <name>ConnectionBanner</name>
-        <message numerus="yes">
-            <source>Measuring connectivity: pinging %n node(s) directly and indirectly. Not a cluster member.</source>
-            <translation>
-                <numerusform>Measuring connectivity: pinging %n node directly and indirectly. Not a cluster member.</numerusform>
-                <numerusform>Measuring connectivity: pinging %n nodes directly and indirectly. Not a cluster member.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n member view(s) · last poll %1 ago</source>
-            <translation>
-                <numerusform>%n member view · last poll %1 ago</numerusform>
-                <numerusform>%n member views · last poll %1 ago</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
         <name>StateHistoryBar</name>
         <message numerus="yes">
             <source>%n suspicion(s)</source>
@@ -103,17 +86,17 @@
     <context>
         <name>StatusLine</name>
         <message numerus="yes">
-            <source>Polling %n node(s)</source>
+            <source>Measuring connectivity of %n node(s)</source>
             <translation>
-                <numerusform>Polling %n node</numerusform>
-                <numerusform>Polling %n nodes</numerusform>
+                <numerusform>Measuring connectivity of %n node</numerusform>
+                <numerusform>Measuring connectivity of %n nodes</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>%n node(s)</source>
+            <source>%n member view(s), last poll %1 ago</source>
             <translation>
-                <numerusform>%n node</numerusform>
-                <numerusform>%n nodes</numerusform>
+                <numerusform>%n member view, last poll %1 ago</numerusform>
+                <numerusform>%n member views, last poll %1 ago</numerusform>
             </translation>
         </message>
     </context>
@@ -543,6 +526,66 @@
             <translation>
                 <numerusform>Swimscope skips %Ln node outside the seeds&apos; subnets, because a member list can contain arbitrary addresses.</numerusform>
                 <numerusform>Swimscope skips %Ln nodes outside the seeds&apos; subnets, because a member list can contain arbitrary addresses.</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>CompareDialog</name>
+        <message numerus="yes">
+            <source>%n difference(s)</source>
+            <translation>
+                <numerusform>%n difference</numerusform>
+                <numerusform>%n differences</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>HistorySettingsDialog</name>
+        <message numerus="yes">
+            <source>The history of %n cluster(s) takes %1.</source>
+            <translation>
+                <numerusform>The history of %n cluster takes %1.</numerusform>
+                <numerusform>The history of %n clusters takes %1.</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>LoggedMessage</name>
+        <message numerus="yes">
+            <source>%n node(s)</source>
+            <translation>
+                <numerusform>%n node</numerusform>
+                <numerusform>%n nodes</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>MessageComposer</name>
+        <message numerus="yes">
+            <source>Send to %n node(s)</source>
+            <translation>
+                <numerusform>Send to %n node</numerusform>
+                <numerusform>Send to %n nodes</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>OverviewText</name>
+        <message numerus="yes">
+            <source>%n suspicion(s)</source>
+            <translation>
+                <numerusform>%n suspicion</numerusform>
+                <numerusform>%n suspicions</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>RoundTripSection</name>
+        <message numerus="yes">
+            <source>No response to %n ping(s)</source>
+            <translation>
+                <numerusform>No response to %n ping</numerusform>
+                <numerusform>No response to %n pings</numerusform>
             </translation>
         </message>
     </context>

@@ -5851,6 +5851,384 @@
             <source>Check the network between these nodes for packet loss and short outages, and check for load that affects all of them.</source>
             <translation>请检查这些节点之间的网络是否存在丢包和短暂中断，并检查是否有影响所有这些节点的负载。</translation>
         </message>
+        <message>
+            <source>Cannot send: the query has no name.</source>
+            <translation>无法发送：查询没有名称。</translation>
+        </message>
+        <message>
+            <source>Cannot send: query names that start with _serf_ are reserved for Serf.</source>
+            <translation>无法发送：以 _serf_ 开头的查询名称为 Serf 保留。</translation>
+        </message>
+        <message>
+            <source>Invalid query timeout: expected a positive time of at most {0}</source>
+            <translation>查询超时无效：应为大于 0 且不超过 {0}的时长</translation>
+        </message>
+        <message>
+            <source>Cannot send: queries require a Serf cluster.</source>
+            <translation>无法发送：查询仅适用于 Serf 集群。</translation>
+        </message>
+        <message>
+            <source>Cannot send: no live Serf agent matches the query.</source>
+            <translation>无法发送：没有与查询匹配的存活 Serf agent。</translation>
+        </message>
+        <message>
+            <source>Cannot send: the query is too large ({0} bytes, Serf&apos;s limit is {1}).</source>
+            <translation>无法发送：查询过大（{0} 字节，Serf 的上限为 {1}）。</translation>
+        </message>
+        <message>
+            <source>Cannot send: too many queries are in progress.</source>
+            <translation>无法发送：进行中的查询过多。</translation>
+        </message>
+        <message>
+            <source>Cannot load the analyzer state: it was saved by another version</source>
+            <translation>无法加载分析器状态：该状态由其他版本保存</translation>
+        </message>
+        <message>
+            <source>Cannot load the analyzer state: the data is damaged</source>
+            <translation>无法加载分析器状态：数据已损坏</translation>
+        </message>
+        <message>
+            <source>Ack after {0}</source>
+            <translation>{0}后收到应答</translation>
+        </message>
+        <message>
+            <source>Response after {0}</source>
+            <translation>{0}后收到响应</translation>
+        </message>
+        <message>
+            <source>Cannot read the recording: it requires a newer version of Swimscope</source>
+            <translation>无法读取录制数据：需要更新版本的 Swimscope</translation>
+        </message>
+        <message>
+            <source>Cannot read the recording: the data is damaged</source>
+            <translation>无法读取录制数据：数据已损坏</translation>
+        </message>
+        <message>
+            <source>Invalid recording: misplaced keyframe</source>
+            <translation>录制数据无效：关键帧位置错误</translation>
+        </message>
+        <message>
+            <source>Another version of Swimscope made this recording. Findings can be incomplete for a few minutes after a jump.</source>
+            <translation>此录制数据由其他版本的 Swimscope 生成。跳转后的几分钟内，诊断可能不完整。</translation>
+        </message>
+        <message>
+            <source>Cannot replay: the recording is empty</source>
+            <translation>无法重放：录制数据为空</translation>
+        </message>
+        <message>
+            <source>partitioned</source>
+            <translation>已分区</translation>
+        </message>
+        <message>
+            <source>{0} min {1} s</source>
+            <translation>{0} 分 {1} 秒</translation>
+        </message>
+        <message>
+            <source>{0} h {1} min</source>
+            <translation>{0} 小时 {1} 分</translation>
+        </message>
+        <message>
+            <source>Critical</source>
+            <translation>严重</translation>
+        </message>
+        <message>
+            <source>Warning</source>
+            <translation>警告</translation>
+        </message>
+        <message>
+            <source>Info</source>
+            <translation>信息</translation>
+        </message>
+        <message>
+            <source>{0} to {1} ({2})</source>
+            <translation>{0} 至 {1}（{2}）</translation>
+        </message>
+        <message>
+            <source>Superseded by {0}</source>
+            <translation>已被 {0} 取代</translation>
+        </message>
+        <message>
+            <source>Resolved</source>
+            <translation>已解决</translation>
+        </message>
+        <message>
+            <source>Active when last observed</source>
+            <translation>最后一次观察时仍未解决</translation>
+        </message>
+        <message>
+            <source>Median RTT</source>
+            <translation>RTT 中位数</translation>
+        </message>
+        <message>
+            <source>highest p99: {0}</source>
+            <translation>最高 p99：{0}</translation>
+        </message>
+        <message>
+            <source>Findings</source>
+            <translation>诊断</translation>
+        </message>
+        <message>
+            <source>{0} critical, {1} warning</source>
+            <translation>{0} 项严重，{1} 项警告</translation>
+        </message>
+        <message>
+            <source>Affected nodes</source>
+            <translation>受影响的节点</translation>
+        </message>
+        <message>
+            <source>Suspicions</source>
+            <translation>怀疑</translation>
+        </message>
+        <message>
+            <source>Observed time</source>
+            <translation>观察时长</translation>
+        </message>
+        <message>
+            <source>The cluster was not observed in this time range.</source>
+            <translation>此时间范围内未观察集群。</translation>
+        </message>
+        <message>
+            <source>No finding was active in the observed time.</source>
+            <translation>观察期间没有处于未解决状态的诊断。</translation>
+        </message>
+        <message>
+            <source>Finding</source>
+            <translation>诊断</translation>
+        </message>
+        <message>
+            <source>Severity</source>
+            <translation>严重程度</translation>
+        </message>
+        <message>
+            <source>Start</source>
+            <translation>开始时间</translation>
+        </message>
+        <message>
+            <source>Duration</source>
+            <translation>持续时间</translation>
+        </message>
+        <message>
+            <source>Status</source>
+            <translation>状态</translation>
+        </message>
+        <message>
+            <source>The report lists the {0} most severe of {1} findings.</source>
+            <translation>报告列出了 {1} 项诊断中最严重的 {0} 项。</translation>
+        </message>
+        <message>
+            <source>The condition may have begun before it was observed.</source>
+            <translation>该状况可能在被观察到之前就已出现。</translation>
+        </message>
+        <message>
+            <source>Time</source>
+            <translation>时间</translation>
+        </message>
+        <message>
+            <source>Code</source>
+            <translation>代码</translation>
+        </message>
+        <message>
+            <source>Nodes</source>
+            <translation>节点</translation>
+        </message>
+        <message>
+            <source>Evidence</source>
+            <translation>证据</translation>
+        </message>
+        <message>
+            <source>Possible causes</source>
+            <translation>可能的原因</translation>
+        </message>
+        <message>
+            <source>Advice</source>
+            <translation>建议</translation>
+        </message>
+        <message>
+            <source>Node</source>
+            <translation>节点</translation>
+        </message>
+        <message>
+            <source>Address</source>
+            <translation>地址</translation>
+        </message>
+        <message>
+            <source>States</source>
+            <translation>状态</translation>
+        </message>
+        <message>
+            <source>The table lists the {0} most affected of {1} nodes.</source>
+            <translation>表中列出了 {1} 个节点中受影响最大的 {0} 个。</translation>
+        </message>
+        <message>
+            <source>Incident report</source>
+            <translation>故障报告</translation>
+        </message>
+        <message>
+            <source>Incident report: {0}</source>
+            <translation>故障报告：{0}</translation>
+        </message>
+        <message>
+            <source>Summary</source>
+            <translation>摘要</translation>
+        </message>
+        <message>
+            <source>The time range has too many entries, so the oldest are omitted.</source>
+            <translation>此时间范围内的条目过多，已省略最早的条目。</translation>
+        </message>
+        <message>
+            <source>Timeline</source>
+            <translation>时间轴</translation>
+        </message>
+        <message>
+            <source>Not observed: {0}</source>
+            <translation>未观察：{0}</translation>
+        </message>
+        <message>
+            <source>Recorded with Swimscope {0}.</source>
+            <translation>由 Swimscope {0} 录制。</translation>
+        </message>
+        <message>
+            <source>Cannot write {0}: it is not a regular file</source>
+            <translation>无法写入 {0}：不是普通文件</translation>
+        </message>
+        <message numerus="yes">
+            <source>of {0} nodes</source>
+            <translation>
+                <numerusform>共 {0} 个节点</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} suspected nodes</source>
+            <translation>
+                <numerusform>{0} 个节点被怀疑</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} gaps</source>
+            <translation>
+                <numerusform>{0} 个空缺时段</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} superseded info findings are omitted.</source>
+            <translation>
+                <numerusform>已省略 {0} 项被取代的信息级诊断。</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>{0} more affected</source>
+            <translation>另有 {0} 个受影响</translation>
+        </message>
+        <message>
+            <source>{0} unaffected</source>
+            <translation>{0} 个未受影响</translation>
+        </message>
+        <message>
+            <source>not observed</source>
+            <translation>未观察</translation>
+        </message>
+        <message>
+            <source>p50 (line)</source>
+            <translation>p50（折线）</translation>
+        </message>
+        <message>
+            <source>p99 (area)</source>
+            <translation>p99（面积）</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} findings are not drawn.</source>
+            <translation>
+                <numerusform>有 {0} 项诊断未绘出。</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Cannot read {0}: the recording exceeds the size limits</source>
+            <translation>无法读取 {0}：录制数据超出大小限制</translation>
+        </message>
+        <message>
+            <source>Cannot access {0}: another program has locked the file</source>
+            <translation>无法访问 {0}：文件已被其他程序锁定</translation>
+        </message>
+        <message>
+            <source>Cannot read {0}: the file is damaged</source>
+            <translation>无法读取 {0}：文件已损坏</translation>
+        </message>
+        <message>
+            <source>Cannot export: nothing was recorded in this time range</source>
+            <translation>无法导出：此时间范围内没有录制数据</translation>
+        </message>
+        <message>
+            <source>Cannot export to {0}: it is the open recording</source>
+            <translation>无法导出到 {0}：这是当前打开的录制文件</translation>
+        </message>
+        <message>
+            <source>Cannot write {0}: the disk is full or a quota is exceeded</source>
+            <translation>无法写入 {0}：磁盘已满或超出配额</translation>
+        </message>
+        <message>
+            <source>Cannot write {0}: the file or its folder is read-only</source>
+            <translation>无法写入 {0}：文件或其所在文件夹为只读</translation>
+        </message>
+        <message>
+            <source>Cannot write {0}: {1}</source>
+            <translation>无法写入 {0}：{1}</translation>
+        </message>
+        <message>
+            <source>Cannot open {0}: the file is not a Swimscope recording</source>
+            <translation>无法打开 {0}：不是 Swimscope 录制文件</translation>
+        </message>
+        <message>
+            <source>Cannot write {0}: another Swimscope session is recording to it</source>
+            <translation>无法写入 {0}：另一个 Swimscope 会话正在录制到该文件</translation>
+        </message>
+        <message>
+            <source>Cannot open {0}: the file requires a newer version of Swimscope</source>
+            <translation>无法打开 {0}：该文件需要更新版本的 Swimscope</translation>
+        </message>
+        <message>
+            <source>Cannot read {0}: this part of the recording has been deleted</source>
+            <translation>无法读取 {0}：这部分录制数据已被删除</translation>
+        </message>
+        <message>
+            <source>Cannot write {0}: the recording ends in the future. Check the system clock.</source>
+            <translation>无法写入 {0}：录制数据的结束时间晚于当前时间。请检查系统时钟。</translation>
+        </message>
+        <message>
+            <source>Cannot write {0}: the recording exceeds the size limits</source>
+            <translation>无法写入 {0}：录制数据超出大小限制</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} nodes joined</source>
+            <translation>
+                <numerusform>{0} 个节点已加入</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Usage: query [--node NODE]... [--tag KEY=VALUE]... [--timeout TIME] NAME [PAYLOAD]</source>
+            <translation>用法：query [--node NODE]... [--tag KEY=VALUE]... [--timeout TIME] NAME [PAYLOAD]</translation>
+        </message>
+        <message>
+            <source>Cannot send: query responses use UDP, which is blocked between this host and the cluster.</source>
+            <translation>无法发送：查询响应使用 UDP，而本机与集群之间的 UDP 被阻断。</translation>
+        </message>
+        <message>
+            <source>History is not being saved. Monitoring continues. {0}</source>
+            <translation>历史记录当前未保存，监控仍在继续。{0}</translation>
+        </message>
+        <message>
+            <source>{0}; no response from {1}</source>
+            <translation>{0}；{1} 无响应</translation>
+        </message>
+        <message>
+            <source>{0}; only an ack from {1}</source>
+            <translation>{0}；{1} 仅返回了应答</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} of {1} nodes responded</source>
+            <translation>
+                <numerusform>{1} 个节点中有 {0} 个已响应</numerusform>
+            </translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -6109,6 +6487,14 @@
             <source>No rows to show</source>
             <translation>没有可显示的行</translation>
         </message>
+        <message>
+            <source>Push/pull</source>
+            <translation>推拉同步</translation>
+        </message>
+        <message>
+            <source>Show successful periodic push/pulls</source>
+            <translation>显示成功的定期推拉同步</translation>
+        </message>
     </context>
     <context>
         <name>FilterBar</name>
@@ -6326,18 +6712,6 @@
             <translation>Ctrl+Enter</translation>
         </message>
         <message>
-            <source>Event</source>
-            <translation>事件</translation>
-        </message>
-        <message>
-            <source>Delivery</source>
-            <translation>发送方式</translation>
-        </message>
-        <message>
-            <source>Not supported by the recipient</source>
-            <translation>接收方不支持</translation>
-        </message>
-        <message>
             <source>Uses TCP. Send failures are reported.</source>
             <translation>使用 TCP。发送失败时会报告。</translation>
         </message>
@@ -6374,26 +6748,6 @@
             <translation>新消息</translation>
         </message>
         <message>
-            <source>One node</source>
-            <translation>单个节点</translation>
-        </message>
-        <message>
-            <source>All nodes</source>
-            <translation>所有节点</translation>
-        </message>
-        <message>
-            <source>Recipient node</source>
-            <translation>接收节点</translation>
-        </message>
-        <message>
-            <source>Reliable</source>
-            <translation>可靠</translation>
-        </message>
-        <message>
-            <source>Best effort</source>
-            <translation>尽力而为</translation>
-        </message>
-        <message>
             <source>Envelope</source>
             <translation>信封</translation>
         </message>
@@ -6401,20 +6755,58 @@
             <source>Wrap the payload in an envelope with the sender, a timestamp and an ID. Only Swimscope nodes can decode it. If unchecked, the payload is sent unchanged.</source>
             <translation>将载荷封装在包含发送方、时间戳和 ID 的信封中。只有 Swimscope 节点能解码。未勾选时，载荷将原样发送。</translation>
         </message>
+        <message>
+            <source>Connect to a cluster to send messages.</source>
+            <translation>连接集群后才能发送消息。</translation>
+        </message>
+        <message>
+            <source>Name</source>
+            <translation>名称</translation>
+        </message>
+        <message>
+            <source>Wrap in Swimscope envelope</source>
+            <translation>用 Swimscope 信封封装</translation>
+        </message>
+        <message numerus="yes">
+            <source>Send to %n node(s)</source>
+            <translation>
+                <numerusform>发送到 %n 个节点</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Reliable (TCP)</source>
+            <translation>可靠（TCP）</translation>
+        </message>
+        <message>
+            <source>Best effort (UDP)</source>
+            <translation>尽力而为（UDP）</translation>
+        </message>
+        <message>
+            <source>User event</source>
+            <translation>用户事件</translation>
+        </message>
+        <message>
+            <source>Broadcast (gossip)</source>
+            <translation>广播（gossip）</translation>
+        </message>
+        <message>
+            <source>Uses gossip. Relayed by all agents.</source>
+            <translation>使用 gossip，由所有 agent 转发。</translation>
+        </message>
+        <message>
+            <source>Query</source>
+            <translation>查询</translation>
+        </message>
+        <message>
+            <source>Uses gossip. Agents send acks and responses over UDP.</source>
+            <translation>使用 gossip。agent 通过 UDP 发送应答和响应。</translation>
+        </message>
     </context>
     <context>
         <name>MessageLogModel</name>
         <message>
             <source>Time</source>
             <translation>时间</translation>
-        </message>
-        <message>
-            <source>In/out</source>
-            <translation>方向</translation>
-        </message>
-        <message>
-            <source>Peer</source>
-            <translation>对端</translation>
         </message>
         <message>
             <source>Delivery</source>
@@ -6429,38 +6821,6 @@
             <translation>结果</translation>
         </message>
         <message>
-            <source>Preview</source>
-            <translation>预览</translation>
-        </message>
-        <message>
-            <source>Envelope</source>
-            <translation>信封</translation>
-        </message>
-        <message>
-            <source>sending</source>
-            <translation>发送中</translation>
-        </message>
-        <message>
-            <source>%1 → %2</source>
-            <translation>%1 → %2</translation>
-        </message>
-        <message>
-            <source>all nodes</source>
-            <translation>所有节点</translation>
-        </message>
-        <message>
-            <source>sent before this session</source>
-            <translation>发送于本次会话之前</translation>
-        </message>
-        <message>
-            <source>Consul event %1</source>
-            <translation>Consul 事件 %1</translation>
-        </message>
-        <message>
-            <source>unknown (session ended)</source>
-            <translation>未知（会话已结束）</translation>
-        </message>
-        <message>
             <source>out</source>
             <translation>发出</translation>
         </message>
@@ -6469,44 +6829,20 @@
             <translation>收到</translation>
         </message>
         <message>
-            <source>%1: %2</source>
-            <translation>%1：%2</translation>
+            <source>Direction</source>
+            <translation>方向</translation>
         </message>
         <message>
-            <source>UDP</source>
-            <translation>UDP</translation>
+            <source>Node</source>
+            <translation>节点</translation>
         </message>
         <message>
-            <source>TCP</source>
-            <translation>TCP</translation>
-        </message>
-        <message>
-            <source>gossip</source>
-            <translation>gossip</translation>
-        </message>
-        <message>
-            <source>event</source>
-            <translation>事件</translation>
-        </message>
-        <message>
-            <source>not sent</source>
-            <translation>未发送</translation>
-        </message>
-        <message>
-            <source>sent (unacknowledged)</source>
-            <translation>已发送（无确认）</translation>
+            <source>Payload</source>
+            <translation>载荷</translation>
         </message>
     </context>
     <context>
         <name>MessagesPage</name>
-        <message>
-            <source>This message was truncated and cannot be resent</source>
-            <translation>此消息已被截断，无法重新发送</translation>
-        </message>
-        <message>
-            <source>Copy the selected message into the editor</source>
-            <translation>将所选消息复制到编辑器</translation>
-        </message>
         <message>
             <source>No messages yet.</source>
             <translation>暂无消息。</translation>
@@ -6520,32 +6856,32 @@
             <translation>消息</translation>
         </message>
         <message>
-            <source>History</source>
-            <translation>历史</translation>
-        </message>
-        <message>
-            <source>Filter</source>
-            <translation>过滤</translation>
-        </message>
-        <message>
-            <source>Filter message history</source>
-            <translation>过滤消息历史</translation>
+            <source>Filter messages</source>
+            <translation>过滤消息</translation>
         </message>
         <message>
             <source>Older messages were discarded</source>
             <translation>较早的消息已丢弃</translation>
         </message>
         <message>
-            <source>Edit as new</source>
-            <translation>编辑为新消息</translation>
-        </message>
-        <message>
-            <source>Edit the selected message as a new message</source>
-            <translation>将所选消息编辑为新消息</translation>
-        </message>
-        <message>
             <source>Sent and received messages, oldest first</source>
             <translation>已发送和已接收的消息（按时间从早到晚排序）</translation>
+        </message>
+        <message>
+            <source>Filter, e.g. from:db-1 flush</source>
+            <translation>过滤，例如 from:db-1 flush</translation>
+        </message>
+        <message>
+            <source>All</source>
+            <translation>全部</translation>
+        </message>
+        <message>
+            <source>Sent</source>
+            <translation>已发送</translation>
+        </message>
+        <message>
+            <source>Received</source>
+            <translation>已接收</translation>
         </message>
     </context>
     <context>
@@ -6597,6 +6933,14 @@
         <message>
             <source>Restart this lab node</source>
             <translation>重启此实验室节点</translation>
+        </message>
+        <message>
+            <source>Edit tags…</source>
+            <translation>编辑标签…</translation>
+        </message>
+        <message>
+            <source>Edit the tags or metadata of the local node</source>
+            <translation>编辑本地节点的标签或元数据</translation>
         </message>
     </context>
     <context>
@@ -6680,6 +7024,10 @@
             <source>One row per node, unhealthy nodes first</source>
             <translation>每行一个节点，异常节点排在前面</translation>
         </message>
+        <message>
+            <source>Tag columns</source>
+            <translation>标签列</translation>
+        </message>
     </context>
     <context>
         <name>NodesPage</name>
@@ -6756,6 +7104,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>No rows to show</source>
             <translation>没有可显示的行</translation>
+        </message>
+        <message>
+            <source>Disputed or not alive (%1)</source>
+            <translation>有争议或非存活（%1）</translation>
         </message>
     </context>
     <context>
@@ -6888,24 +7240,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>实时实验室</translation>
         </message>
         <message>
-            <source>OBSERVE</source>
-            <translation>观察</translation>
-        </message>
-        <message>
-            <source>OBSERVE (TCP ONLY)</source>
-            <translation>观察（仅 TCP）</translation>
-        </message>
-        <message>
-            <source>OFFLINE</source>
-            <translation>离线</translation>
-        </message>
-        <message>
             <source>JOINING</source>
             <translation>加入中</translation>
-        </message>
-        <message>
-            <source>JOINED</source>
-            <translation>已加入</translation>
         </message>
         <message>
             <source>LEAVING</source>
@@ -6928,38 +7264,12 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>无网络</translation>
         </message>
         <message>
-            <source>No response since %1</source>
-            <translation>自 %1 起无响应</translation>
-        </message>
-        <message>
-            <source>No response yet</source>
-            <translation>尚无响应</translation>
-        </message>
-        <message numerus="yes">
-            <source>Measuring connectivity: pinging %n node(s) directly and indirectly. Not a cluster member.</source>
-            <translation>
-                <numerusform>正在测量连通性：直接和间接 ping %n 个节点。未加入集群。</numerusform>
-            </translation>
-        </message>
-        <message>
             <source>No network traffic is sent.</source>
             <translation>不产生网络流量。</translation>
         </message>
         <message>
             <source>Real sockets on this host. Join address: %1</source>
             <translation>使用本机的真实套接字。加入地址：%1</translation>
-        </message>
-        <message>
-            <source>Not a cluster member. Pings may slightly slow the cluster&apos;s gossip.</source>
-            <translation>不是集群成员。ping 可能会略微减慢集群的 gossip 传播。</translation>
-        </message>
-        <message>
-            <source>Not a cluster member. Pings a node only if its TCP poll fails.</source>
-            <translation>未加入集群。只有在 TCP 轮询某个节点失败时才会 ping 它。</translation>
-        </message>
-        <message>
-            <source>Local node %1: %2</source>
-            <translation>本地节点 %1：%2</translation>
         </message>
         <message>
             <source>Joining as %1. Waiting for a node to respond.</source>
@@ -6974,66 +7284,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>当前显示的是 %1 的数据。</translation>
         </message>
         <message>
-            <source>Not connected to a cluster.</source>
-            <translation>未连接到集群。</translation>
-        </message>
-        <message>
-            <source>Joined as %1 at %2</source>
-            <translation>集群成员 %1，加入于 %2</translation>
-        </message>
-        <message>
-            <source>Joined as %1 at %2, listed by %3 of %4 nodes</source>
-            <translation>集群成员 %1，加入于 %2，已被 %3/%4 个节点列出</translation>
-        </message>
-        <message>
-            <source>Health score: %1</source>
-            <translation>健康分：%1</translation>
-        </message>
-        <message>
-            <source>Health score of the local node (0 is healthy). Higher values mean that its probes were acknowledged late or not at all.</source>
-            <translation>本地节点的健康分。0 表示健康，数值越高表示其探测的应答越迟或没有应答。</translation>
-        </message>
-        <message>
-            <source>PRODUCTION</source>
-            <translation>生产环境</translation>
-        </message>
-        <message>
-            <source>This profile is marked as production. Sending messages requires confirmation.</source>
-            <translation>此连接配置已标记为生产环境。发送消息需要确认。</translation>
-        </message>
-        <message>
-            <source>Since %1</source>
-            <translation>自 %1 起</translation>
-        </message>
-        <message>
-            <source>Sending allowed</source>
-            <translation>已允许发送</translation>
-        </message>
-        <message>
-            <source>Allow sending</source>
-            <translation>允许发送</translation>
-        </message>
-        <message>
-            <source>Message sending is unlocked. Click to lock it.</source>
-            <translation>消息发送已解锁。点击可锁定。</translation>
-        </message>
-        <message>
-            <source>Message sending is locked. Click to unlock it for this session.</source>
-            <translation>消息发送已锁定。点击可在本次会话中解锁。</translation>
-        </message>
-        <message>
-            <source>No node responds over UDP. Switched to TCP only; retrying UDP.</source>
-            <translation>没有节点通过 UDP 响应，已切换为仅 TCP，正在重试 UDP。</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n member view(s) · last poll %1 ago</source>
-            <translation>
-                <numerusform>%n 个成员视图 · 上次轮询：%1前</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Number of nodes whose member list is current, and time since the latest poll</source>
-            <translation>成员表未过时的节点数，以及最近一次轮询距今的时间</translation>
+            <source>Connection status</source>
+            <translation>连接状态</translation>
         </message>
     </context>
     <context>
@@ -7067,18 +7319,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Pages</source>
             <translation>页面</translation>
-        </message>
-        <message>
-            <source>Console</source>
-            <translation>控制台</translation>
-        </message>
-        <message>
-            <source>Open the console (Ctrl+`)</source>
-            <translation>打开控制台（Ctrl+`）</translation>
-        </message>
-        <message>
-            <source>Open the console</source>
-            <translation>打开控制台</translation>
         </message>
     </context>
     <context>
@@ -7123,16 +7363,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Disconnected</source>
             <translation>已断开</translation>
-        </message>
-        <message>
-            <source>No nodes responding</source>
-            <translation>所有节点均无响应</translation>
-        </message>
-        <message numerus="yes">
-            <source>Polling %n node(s)</source>
-            <translation>
-                <numerusform>正在轮询 %n 个节点</numerusform>
-            </translation>
         </message>
         <message>
             <source>Waiting for a response</source>
@@ -7210,12 +7440,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Packets/s: %1 in, %2 out</source>
             <translation>数据包/秒：接收 %1，发送 %2</translation>
         </message>
-        <message numerus="yes">
-            <source>%n node(s)</source>
-            <translation>
-                <numerusform>%n 个节点</numerusform>
-            </translation>
-        </message>
         <message>
             <source>Dropped %1, rejected %2</source>
             <translation>丢弃 %1、拒绝 %2</translation>
@@ -7235,6 +7459,78 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>All TCP and UDP traffic of Swimscope. Polls and probes are limited to %1/s.</source>
             <translation>Swimscope 的全部 TCP 和 UDP 流量。轮询和探测的速率限制为 %1/s。</translation>
+        </message>
+        <message>
+            <source>Not a cluster member, TCP only (no response over UDP)</source>
+            <translation>非集群成员，仅 TCP（UDP 无响应）</translation>
+        </message>
+        <message>
+            <source>Not a cluster member, TCP only</source>
+            <translation>非集群成员，仅 TCP</translation>
+        </message>
+        <message>
+            <source>Swimscope polls and pings the nodes. Pings may slightly slow the cluster&apos;s gossip.</source>
+            <translation>Swimscope 会轮询并 ping 各节点。ping 可能略微减慢集群的 gossip 传播。</translation>
+        </message>
+        <message>
+            <source>Swimscope polls the nodes and pings a node only if its poll fails.</source>
+            <translation>Swimscope 会轮询各节点，仅在轮询失败时才 ping 该节点。</translation>
+        </message>
+        <message>
+            <source>Joined as %1 (%2) at %3</source>
+            <translation>已于 %3 以 %1（%2）的名称加入</translation>
+        </message>
+        <message numerus="yes">
+            <source>Measuring connectivity of %n node(s)</source>
+            <translation>
+                <numerusform>正在测量 %n 个节点的连通性</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>No response since %1</source>
+            <translation>自 %1 起无响应</translation>
+        </message>
+        <message numerus="yes">
+            <source>%n member view(s), last poll %1 ago</source>
+            <translation>
+                <numerusform>%n 个成员视图，上次轮询于 %1前</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Local health degraded (score %1)</source>
+            <translation>本地健康状况下降（健康分 %1）</translation>
+        </message>
+        <message>
+            <source>Listed by %1 of %2 nodes</source>
+            <translation>%2 个节点中有 %1 个已列出本地节点</translation>
+        </message>
+        <message>
+            <source>Local health OK</source>
+            <translation>本地健康状况正常</translation>
+        </message>
+        <message>
+            <source>The health score of the local node rises above 0 when its probes are acknowledged late or not at all.</source>
+            <translation>本地节点的探测应答迟到或缺失时，其健康分会升至 0 以上。</translation>
+        </message>
+        <message>
+            <source>Number of nodes whose member list is current, and time since the latest poll</source>
+            <translation>成员表为最新的节点数，以及距上次轮询的时间</translation>
+        </message>
+        <message>
+            <source>Sending allowed</source>
+            <translation>已允许发送</translation>
+        </message>
+        <message>
+            <source>Allow sending</source>
+            <translation>允许发送</translation>
+        </message>
+        <message>
+            <source>Message sending is unlocked. Click to lock it.</source>
+            <translation>消息发送已解锁。点击可锁定。</translation>
+        </message>
+        <message>
+            <source>Message sending is locked. Click to unlock it for this session.</source>
+            <translation>消息发送已锁定。点击可在本次会话中解锁。</translation>
         </message>
     </context>
     <context>
@@ -7335,6 +7631,16 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <comment>node state</comment>
             <translation>故障</translation>
         </message>
+        <message>
+            <source>d MMM</source>
+            <comment>QDate format</comment>
+            <translation>M月d日</translation>
+        </message>
+        <message>
+            <source>d MMM yyyy</source>
+            <comment>QDate format</comment>
+            <translation>yyyy年M月d日</translation>
+        </message>
     </context>
     <context>
         <name>SideBar</name>
@@ -7382,6 +7688,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Lab</source>
             <translation>实验室</translation>
         </message>
+        <message>
+            <source>Overview</source>
+            <translation>概览</translation>
+        </message>
     </context>
     <context>
         <name>WelcomePage</name>
@@ -7396,14 +7706,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Monitor and diagnose memberlist (SWIM) clusters</source>
             <translation>监控和诊断 memberlist（SWIM）集群</translation>
-        </message>
-        <message>
-            <source>Observe a cluster</source>
-            <translation>观察集群</translation>
-        </message>
-        <message>
-            <source>Monitor a cluster without joining it.</source>
-            <translation>无需加入即可监控集群。</translation>
         </message>
         <message>
             <source>Enter the address of any node in the cluster</source>
@@ -7484,10 +7786,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>欢迎</translation>
         </message>
         <message>
-            <source>host:port, e.g. 10.0.1.50:7946</source>
-            <translation>主机:端口，例如 10.0.1.50:7946</translation>
-        </message>
-        <message>
             <source>Address of any node</source>
             <translation>任一节点的地址</translation>
         </message>
@@ -7511,6 +7809,26 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>More connection options</source>
             <translation>更多连接选项</translation>
         </message>
+        <message>
+            <source>Connect to a cluster</source>
+            <translation>连接集群</translation>
+        </message>
+        <message>
+            <source>Observe the cluster from outside, or join it as a member.</source>
+            <translation>从外部观察集群，或作为成员加入。</translation>
+        </message>
+        <message>
+            <source>e.g. 10.0.1.50:7946</source>
+            <translation>例如 10.0.1.50:7946</translation>
+        </message>
+        <message>
+            <source>Join…</source>
+            <translation>加入…</translation>
+        </message>
+        <message>
+            <source>Join the cluster at this address</source>
+            <translation>加入此地址上的集群</translation>
+        </message>
     </context>
     <context>
         <name>WindowMenus</name>
@@ -7525,10 +7843,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>&amp;Connect…</source>
             <translation>连接(&amp;C)…</translation>
-        </message>
-        <message>
-            <source>Connect</source>
-            <translation>连接</translation>
         </message>
         <message>
             <source>&amp;Recent connections</source>
@@ -7573,10 +7887,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Export ta&amp;ble…</source>
             <translation>导出表格(&amp;B)…</translation>
-        </message>
-        <message>
-            <source>Export lab coun&amp;ters…</source>
-            <translation>导出实验室计数器(&amp;T)…</translation>
         </message>
         <message>
             <source>D&amp;isconnect</source>
@@ -7801,6 +8111,62 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Rate &amp;limit</source>
             <translation>速率限制(&amp;L)</translation>
+        </message>
+        <message>
+            <source>Open recordin&amp;g…</source>
+            <translation>打开录制文件(&amp;G)…</translation>
+        </message>
+        <message>
+            <source>Open saved &amp;history</source>
+            <translation>打开已保存的历史记录(&amp;H)</translation>
+        </message>
+        <message>
+            <source>E&amp;xport recording…</source>
+            <translation>导出录制文件(&amp;X)…</translation>
+        </message>
+        <message>
+            <source>Export repor&amp;t…</source>
+            <translation>导出报告(&amp;T)…</translation>
+        </message>
+        <message>
+            <source>Export lab co&amp;unters…</source>
+            <translation>导出实验室计数器(&amp;U)…</translation>
+        </message>
+        <message>
+            <source>Overvie&amp;w</source>
+            <translation>概览(&amp;W)</translation>
+        </message>
+        <message>
+            <source>Edit local node &amp;tags…</source>
+            <translation>编辑本地节点标签(&amp;T)…</translation>
+        </message>
+        <message>
+            <source>Hi&amp;story</source>
+            <translation>历史记录(&amp;S)</translation>
+        </message>
+        <message>
+            <source>&amp;Previous event</source>
+            <translation>上一个事件(&amp;P)</translation>
+        </message>
+        <message>
+            <source>&amp;Next event</source>
+            <translation>下一个事件(&amp;N)</translation>
+        </message>
+        <message>
+            <source>Pl&amp;ay</source>
+            <translation>播放(&amp;A)</translation>
+        </message>
+        <message>
+            <source>&amp;Go live</source>
+            <translation>回到实时(&amp;G)</translation>
+        </message>
+        <message>
+            <source>&amp;Compare…</source>
+            <translation>对比(&amp;C)…</translation>
+        </message>
+        <message>
+            <source>History &amp;settings…</source>
+            <translation>历史记录设置(&amp;S)…</translation>
         </message>
     </context>
     <context>
@@ -8213,6 +8579,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>%1 to %2: %3</source>
             <translation>%1 到 %2：%3</translation>
         </message>
+        <message>
+            <source>no response</source>
+            <translation>无响应</translation>
+        </message>
     </context>
     <context>
         <name>ConnectivityPage</name>
@@ -8471,10 +8841,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>消息发出后无法撤回。断开连接前将一直允许发送。</translation>
         </message>
         <message>
-            <source>All nodes will add this host to their member lists, probe it and detect when it leaves. The data collected so far will be kept.</source>
-            <translation>所有节点都会将本机加入成员表、对其进行探测，并在其离开时检测到。已收集的数据会保留。</translation>
-        </message>
-        <message>
             <source>Join cluster</source>
             <translation>加入集群</translation>
         </message>
@@ -8523,10 +8889,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>本地节点将正常离开集群。</translation>
         </message>
         <message>
-            <source>The data from this session will be discarded.</source>
-            <translation>本次会话的数据将被丢弃。</translation>
-        </message>
-        <message>
             <source>Disconnect</source>
             <translation>断开连接</translation>
         </message>
@@ -8571,6 +8933,26 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Measure</source>
             <translation>测量</translation>
+        </message>
+        <message>
+            <source>All nodes will add this host to their member lists, probe it and detect when it leaves.</source>
+            <translation>所有节点都会将本机加入各自的成员表，对本机进行探测，并在本机离开时检测到。</translation>
+        </message>
+        <message>
+            <source>The data collected so far will be kept.</source>
+            <translation>已收集的数据将会保留。</translation>
+        </message>
+        <message>
+            <source>Swimscope stops monitoring and recording the cluster.</source>
+            <translation>Swimscope 将停止监控和录制该集群。</translation>
+        </message>
+        <message>
+            <source>Send message</source>
+            <translation>发送消息</translation>
+        </message>
+        <message>
+            <source>The message cannot be recalled.</source>
+            <translation>消息发送后无法撤回。</translation>
         </message>
     </context>
     <context>
@@ -8826,6 +9208,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Invalid timing preset “%1”: expected lan, wan or local</source>
             <translation>时间参数预设“%1”无效：应为 lan、wan 或 local</translation>
+        </message>
+        <message>
+            <source>Cannot open %1: the recording is empty</source>
+            <translation>无法打开 %1：录制数据为空</translation>
         </message>
     </context>
     <context>
@@ -11424,6 +11810,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>%1 · Superseded by %2 at %3 · Started %4</source>
             <translation>%1 · 已于 %3 被 %2 取代 · 开始时间：%4</translation>
         </message>
+        <message>
+            <source>Show the cluster at that time</source>
+            <translation>显示当时的集群状态</translation>
+        </message>
     </context>
     <context>
         <name>HeadlineBar</name>
@@ -11486,6 +11876,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>No saved profiles</source>
             <translation>没有已保存的连接配置</translation>
         </message>
+        <message>
+            <source>&amp;Edit this connection…</source>
+            <translation>编辑此连接(&amp;E)…</translation>
+        </message>
     </context>
     <context>
         <name>HelpWindow</name>
@@ -11517,37 +11911,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Contents</source>
             <translation>目录</translation>
-        </message>
-    </context>
-    <context>
-        <name>UserEventFields</name>
-        <message>
-            <source>User event</source>
-            <translation>用户事件</translation>
-        </message>
-        <message>
-            <source>Name, e.g. deploy</source>
-            <translation>名称，例如 deploy</translation>
-        </message>
-        <message>
-            <source>User event name</source>
-            <translation>用户事件名称</translation>
-        </message>
-        <message>
-            <source>Coalesce</source>
-            <translation>合并</translation>
-        </message>
-        <message>
-            <source>If several events with this name arrive in quick succession, handlers receive only the last one</source>
-            <translation>短时间内有多个同名事件时，处理程序只收到最后一个</translation>
-        </message>
-        <message>
-            <source>The event will be sent in Consul&apos;s format</source>
-            <translation>以 Consul 的事件格式发送</translation>
-        </message>
-        <message>
-            <source>Each agent runs its handlers for this event and gossips it to other agents</source>
-            <translation>每个 agent 都会运行与此事件匹配的处理程序，并通过 Gossip 转发该事件</translation>
         </message>
     </context>
     <context>
@@ -11745,18 +12108,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Cluster: %1</source>
             <translation>集群：%1</translation>
         </message>
-        <message>
-            <source>Connect to a cluster</source>
-            <translation>连接到集群</translation>
-        </message>
-        <message>
-            <source>Edit this connection (join address: %1)</source>
-            <translation>编辑此连接（加入地址：%1）</translation>
-        </message>
-        <message>
-            <source>Edit this connection</source>
-            <translation>编辑此连接</translation>
-        </message>
         <message numerus="yes">
             <source>%n node(s)</source>
             <translation>
@@ -11766,6 +12117,18 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>%1, random seed %2</source>
             <translation>%1，随机种子 %2</translation>
+        </message>
+        <message>
+            <source>Recording</source>
+            <translation>录制文件</translation>
+        </message>
+        <message>
+            <source>Replay: %1 - Swimscope</source>
+            <translation>重放：%1 - Swimscope</translation>
+        </message>
+        <message>
+            <source>Switch or edit the connection</source>
+            <translation>切换或编辑连接</translation>
         </message>
     </context>
     <context>
@@ -11858,6 +12221,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Only lab nodes can be killed or restarted</source>
             <translation>只能终止或重启实验室中的节点</translation>
         </message>
+        <message>
+            <source>Only Join mode has a local node</source>
+            <translation>仅加入模式下才有本地节点</translation>
+        </message>
     </context>
     <context>
         <name>GracefulShutdown</name>
@@ -11881,10 +12248,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>连接集群后才能发送消息。</translation>
         </message>
         <message>
-            <source>Sending is locked. Click “Allow sending” in the banner above.</source>
-            <translation>发送已锁定。请点击上方横幅中的“允许发送”。</translation>
-        </message>
-        <message>
             <source>Join…</source>
             <translation>加入…</translation>
         </message>
@@ -11899,6 +12262,14 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>There are no other live nodes to send to.</source>
             <translation>没有其他存活节点可接收消息。</translation>
+        </message>
+        <message>
+            <source>Sending is off while viewing the past.</source>
+            <translation>查看过去的状态时无法发送。</translation>
+        </message>
+        <message>
+            <source>Sending is locked. Click “Allow sending” in the status bar.</source>
+            <translation>发送已锁定。请点击状态栏中的“允许发送”。</translation>
         </message>
     </context>
     <context>
@@ -12093,6 +12464,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Tags, or raw metadata if the node has no tags</source>
             <translation>标签；节点没有标签时显示原始元数据</translation>
+        </message>
+        <message>
+            <source>Tag or metadata field “%1”</source>
+            <translation>标签或元数据字段“%1”</translation>
         </message>
     </context>
     <context>
@@ -12583,6 +12958,16 @@ Samples: %4 (latest %5 ago)</source>
             <source>%1  loss %2%</source>
             <translation>%1  丢包率 %2%</translation>
         </message>
+        <message numerus="yes">
+            <source>No response to %n ping(s)</source>
+            <translation>
+                <numerusform>%n 次 ping 无响应</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>median %1  peak %2 ms</source>
+            <translation>中位数 %1  峰值 %2 毫秒</translation>
+        </message>
     </context>
     <context>
         <name>InvitationButton</name>
@@ -12660,6 +13045,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>Enter the encryption key for this connection</source>
             <translation>请输入此连接的加密密钥</translation>
         </message>
+        <message>
+            <source>Demo</source>
+            <translation>演示</translation>
+        </message>
     </context>
     <context>
         <name>SessionNotices</name>
@@ -12726,16 +13115,8 @@ Samples: %4 (latest %5 ago)</source>
     <context>
         <name>MessageDraft</name>
         <message>
-            <source>There are no other nodes to send to.</source>
-            <translation>没有可接收消息的其他节点。</translation>
-        </message>
-        <message>
             <source>Enter a name for the user event.</source>
             <translation>请输入用户事件的名称。</translation>
-        </message>
-        <message>
-            <source>Invalid hex payload: expected pairs of digits (0-9, a-f).</source>
-            <translation>十六进制载荷无效：应为成对的数字（0-9、a-f）。</translation>
         </message>
         <message>
             <source>The message is empty.</source>
@@ -12762,20 +13143,32 @@ Samples: %4 (latest %5 ago)</source>
             <translation>%1/%2 字节（含名称和消息头）</translation>
         </message>
         <message>
-            <source>%1 B</source>
-            <translation>%1 字节</translation>
-        </message>
-        <message>
             <source>%1 of %2 B (packet limit)</source>
             <translation>%1 / %2 B（数据包上限）</translation>
         </message>
         <message>
-            <source>%1 B (UDP limit: %2 B)</source>
-            <translation>%1 字节（UDP 上限：%2 字节）</translation>
+            <source>Too many recipients: %1 (maximum %2).</source>
+            <translation>接收方过多：%1 个（最多 %2 个）。</translation>
         </message>
         <message>
-            <source>%1 B (exceeds the UDP limit of %2 B)</source>
-            <translation>%1 字节（超出 UDP 上限 %2 字节）</translation>
+            <source>Enter a name for the query.</source>
+            <translation>请输入查询的名称。</translation>
+        </message>
+        <message>
+            <source>The message is too large for this many recipients. Select fewer nodes.</source>
+            <translation>对于这么多接收方，消息过大。请减少所选节点。</translation>
+        </message>
+        <message>
+            <source>The query exceeds Serf&apos;s size limit. Shorten the payload or select fewer nodes.</source>
+            <translation>查询超出 Serf 的大小限制。请缩短载荷或减少所选节点。</translation>
+        </message>
+        <message>
+            <source>%1 B, wrapped in an envelope</source>
+            <translation>%1 B，用信封封装</translation>
+        </message>
+        <message>
+            <source>%1 B, sent exactly as entered</source>
+            <translation>%1 B，按输入原样发送</translation>
         </message>
     </context>
     <context>
@@ -12832,6 +13225,38 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Enter a message</source>
             <translation>输入消息</translation>
+        </message>
+        <message>
+            <source>File…</source>
+            <translation>文件…</translation>
+        </message>
+        <message>
+            <source>Send file</source>
+            <translation>发送文件</translation>
+        </message>
+        <message>
+            <source>All files (*)</source>
+            <translation>所有文件 (*)</translation>
+        </message>
+        <message>
+            <source>not a regular file</source>
+            <translation>不是普通文件</translation>
+        </message>
+        <message>
+            <source>the file is too large</source>
+            <translation>文件过大</translation>
+        </message>
+        <message>
+            <source>File: %1</source>
+            <translation>文件：%1</translation>
+        </message>
+        <message>
+            <source>Cannot read %1: %2</source>
+            <translation>无法读取 %1：%2</translation>
+        </message>
+        <message>
+            <source>Invalid hex payload: expected pairs of digits (0-9, a-f).</source>
+            <translation>十六进制载荷无效：应为成对的数字（0-9、a-f）。</translation>
         </message>
     </context>
     <context>
@@ -12916,20 +13341,1191 @@ Samples: %4 (latest %5 ago)</source>
             <translation>仅在连接到真实集群时可用</translation>
         </message>
         <message>
-            <source>Paused</source>
-            <translation>已暂停</translation>
-        </message>
-        <message>
-            <source>Pause</source>
-            <translation>暂停</translation>
-        </message>
-        <message>
             <source>Refresh</source>
             <translation>刷新</translation>
         </message>
         <message>
             <source>Refresh: %1</source>
             <translation>刷新：%1</translation>
+        </message>
+        <message>
+            <source>Refresh: paused</source>
+            <translation>刷新：已暂停</translation>
+        </message>
+    </context>
+    <context>
+        <name>CompareDialog</name>
+        <message>
+            <source>Compare</source>
+            <translation>对比</translation>
+        </message>
+        <message>
+            <source>Before</source>
+            <translation>之前</translation>
+        </message>
+        <message>
+            <source>After</source>
+            <translation>之后</translation>
+        </message>
+        <message>
+            <source>Differences</source>
+            <translation>差异</translation>
+        </message>
+        <message>
+            <source>Close</source>
+            <translation>关闭</translation>
+        </message>
+        <message numerus="yes">
+            <source>%n difference(s)</source>
+            <translation>
+                <numerusform>%n 处差异</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>The cluster is the same at both instants.</source>
+            <translation>集群在两个时刻的状态相同。</translation>
+        </message>
+        <message>
+            <source>No status was recorded at one of the instants.</source>
+            <translation>其中一个时刻没有录制到状态。</translation>
+        </message>
+        <message>
+            <source>Loading…</source>
+            <translation>正在加载…</translation>
+        </message>
+        <message>
+            <source>The cluster was not observed at %1, so the last earlier status is used.</source>
+            <translation>%1 时未观察集群，因此使用此前最近的状态。</translation>
+        </message>
+    </context>
+    <context>
+        <name>DifferenceModel</name>
+        <message>
+            <source>New finding</source>
+            <translation>新增诊断</translation>
+        </message>
+        <message>
+            <source>Resolved finding</source>
+            <translation>已解决的诊断</translation>
+        </message>
+        <message>
+            <source>Partition group</source>
+            <translation>分区组</translation>
+        </message>
+        <message>
+            <source>Added node</source>
+            <translation>新增节点</translation>
+        </message>
+        <message>
+            <source>Removed node</source>
+            <translation>移除的节点</translation>
+        </message>
+        <message>
+            <source>State</source>
+            <translation>状态</translation>
+        </message>
+        <message>
+            <source>Address</source>
+            <translation>地址</translation>
+        </message>
+        <message>
+            <source>Tag</source>
+            <translation>标签</translation>
+        </message>
+        <message>
+            <source>Incarnation</source>
+            <translation>Incarnation</translation>
+        </message>
+        <message>
+            <source>Change</source>
+            <translation>变化</translation>
+        </message>
+        <message>
+            <source>Node</source>
+            <translation>节点</translation>
+        </message>
+        <message>
+            <source>Before</source>
+            <translation>之前</translation>
+        </message>
+        <message>
+            <source>After</source>
+            <translation>之后</translation>
+        </message>
+    </context>
+    <context>
+        <name>ExportRecordingDialog</name>
+        <message>
+            <source>Select all</source>
+            <translation>全选</translation>
+        </message>
+        <message>
+            <source>Export recording</source>
+            <translation>导出录制文件</translation>
+        </message>
+        <message>
+            <source>From</source>
+            <translation>从</translation>
+        </message>
+        <message>
+            <source>To</source>
+            <translation>到</translation>
+        </message>
+        <message>
+            <source>The history covers %1 to %2. The file can extend up to 10 minutes beyond the selected range.</source>
+            <translation>历史记录涵盖 %1 至 %2。文件内容最多可能超出所选范围 10 分钟。</translation>
+        </message>
+        <message>
+            <source>The file contains the names, addresses, tags and metadata of the nodes, their member lists, and the RTTs, events and findings. It never contains encryption keys.</source>
+            <translation>文件包含各节点的名称、地址、标签、元数据和成员表，以及 RTT、事件和诊断，但绝不包含加密密钥。</translation>
+        </message>
+        <message>
+            <source>The file can contain message payloads.</source>
+            <translation>文件可能包含消息载荷。</translation>
+        </message>
+        <message>
+            <source>The file contains no message payloads.</source>
+            <translation>文件不包含消息载荷。</translation>
+        </message>
+        <message>
+            <source>Export…</source>
+            <translation>导出…</translation>
+        </message>
+        <message>
+            <source>Select a time range within the history</source>
+            <translation>请在历史记录的范围内选择时间段</translation>
+        </message>
+    </context>
+    <context>
+        <name>HistoryBar</name>
+        <message>
+            <source>%1 (%2)</source>
+            <translation>%1（%2）</translation>
+        </message>
+        <message>
+            <source>%1×</source>
+            <translation>%1×</translation>
+        </message>
+        <message>
+            <source>Live</source>
+            <translation>实时</translation>
+        </message>
+        <message>
+            <source>Displayed time: %1</source>
+            <translation>显示的时间：%1</translation>
+        </message>
+        <message>
+            <source>Time bar</source>
+            <translation>时间栏</translation>
+        </message>
+        <message>
+            <source>Playback speed</source>
+            <translation>播放速度</translation>
+        </message>
+    </context>
+    <context>
+        <name>HistoryController</name>
+        <message>
+            <source>Connect to a cluster or open a recording</source>
+            <translation>请连接集群或打开录制文件</translation>
+        </message>
+        <message>
+            <source>Not available in a lab</source>
+            <translation>在实验室中不可用</translation>
+        </message>
+        <message>
+            <source>Nothing has been recorded yet</source>
+            <translation>尚无录制数据</translation>
+        </message>
+        <message>
+            <source>The pages already show the live cluster</source>
+            <translation>页面已在显示集群的实时状态</translation>
+        </message>
+        <message>
+            <source>The pages already show the end of the recording</source>
+            <translation>页面已在显示录制结束时的状态</translation>
+        </message>
+        <message>
+            <source>&amp;Go live</source>
+            <translation>回到实时(&amp;G)</translation>
+        </message>
+        <message>
+            <source>&amp;Go to end</source>
+            <translation>跳到末尾(&amp;G)</translation>
+        </message>
+        <message>
+            <source>P&amp;ause display</source>
+            <translation>暂停显示(&amp;A)</translation>
+        </message>
+        <message>
+            <source>Pl&amp;ay</source>
+            <translation>播放(&amp;A)</translation>
+        </message>
+    </context>
+    <context>
+        <name>HistorySettingsDialog</name>
+        <message>
+            <source>Cancel</source>
+            <translation>取消</translation>
+        </message>
+        <message>
+            <source>Save the history of each cluster</source>
+            <translation>保存每个集群的历史记录</translation>
+        </message>
+        <message>
+            <source>Store message payloads</source>
+            <translation>保存消息载荷</translation>
+        </message>
+        <message>
+            <source>Clear history…</source>
+            <translation>清除历史记录…</translation>
+        </message>
+        <message>
+            <source>History settings</source>
+            <translation>历史记录设置</translation>
+        </message>
+        <message>
+            <source>Maximum age (days)</source>
+            <translation>最长保留时间（天）</translation>
+        </message>
+        <message>
+            <source>Maximum size per cluster (MB)</source>
+            <translation>每个集群的大小上限（MB）</translation>
+        </message>
+        <message>
+            <source>The history contains node names, addresses and tags, but never encryption keys. Data beyond either limit is deleted, oldest first. If saving is off, a session&apos;s history stays in memory until Swimscope quits or connects again.</source>
+            <translation>历史记录包含节点名称、地址和标签，但绝不包含加密密钥。超出任一限制时，将从最早的数据开始删除。如果关闭保存，会话的历史记录仅保留在内存中，直到 Swimscope 退出或再次连接。</translation>
+        </message>
+        <message>
+            <source>Save</source>
+            <translation>保存</translation>
+        </message>
+        <message>
+            <source>No history is saved.</source>
+            <translation>没有已保存的历史记录。</translation>
+        </message>
+        <message numerus="yes">
+            <source>The history of %n cluster(s) takes %1.</source>
+            <translation>
+                <numerusform>%n 个集群的历史记录占用 %1。</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Location: %1</source>
+            <translation>位置：%1</translation>
+        </message>
+        <message>
+            <source>Clear history</source>
+            <translation>清除历史记录</translation>
+        </message>
+        <message>
+            <source>Delete the history of all clusters?</source>
+            <translation>要删除所有集群的历史记录吗？</translation>
+        </message>
+        <message>
+            <source>This cannot be undone. Exported recordings are not affected.</source>
+            <translation>此操作无法撤销。已导出的录制文件不受影响。</translation>
+        </message>
+        <message>
+            <source>Delete history</source>
+            <translation>删除历史记录</translation>
+        </message>
+    </context>
+    <context>
+        <name>HistorySlider</name>
+        <message>
+            <source>Recorded time</source>
+            <translation>已录制的时间</translation>
+        </message>
+        <message>
+            <source>Press Left or Right to step by event, with Shift to move by one second, Page Up or Page Down to move by one minute, Home or End to go to the start or end, and Space to play or pause.</source>
+            <translation>按左、右方向键逐个事件移动，同时按住 Shift 移动一秒；按 Page Up 或 Page Down 移动一分钟；按 Home 或 End 跳到开头或末尾；按空格键播放或暂停。</translation>
+        </message>
+        <message>
+            <source>Live</source>
+            <translation>实时</translation>
+        </message>
+        <message>
+            <source>%1 at %2: %3</source>
+            <comment>severity, time, finding</comment>
+            <translation>%1（%2）：%3</translation>
+        </message>
+    </context>
+    <context>
+        <name>LoggedMessage</name>
+        <message>
+            <source>(payload not recorded)</source>
+            <translation>（载荷未录制）</translation>
+        </message>
+        <message numerus="yes">
+            <source>%n node(s)</source>
+            <translation>
+                <numerusform>%n 个节点</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>all nodes</source>
+            <translation>所有节点</translation>
+        </message>
+        <message>
+            <source>%1 → %2</source>
+            <translation>%1 → %2</translation>
+        </message>
+        <message>
+            <source>Reliable</source>
+            <translation>可靠</translation>
+        </message>
+        <message>
+            <source>Best effort</source>
+            <translation>尽力而为</translation>
+        </message>
+        <message>
+            <source>Broadcast</source>
+            <translation>广播</translation>
+        </message>
+        <message>
+            <source>User event</source>
+            <translation>用户事件</translation>
+        </message>
+        <message>
+            <source>Query</source>
+            <translation>查询</translation>
+        </message>
+        <message>
+            <source>Response</source>
+            <translation>响应</translation>
+        </message>
+        <message>
+            <source>%1: %2</source>
+            <translation>%1：%2</translation>
+        </message>
+    </context>
+    <context>
+        <name>MainToolBar</name>
+        <message>
+            <source>PRODUCTION</source>
+            <translation>生产环境</translation>
+        </message>
+        <message>
+            <source>This profile is marked as production. Sending messages requires confirmation.</source>
+            <translation>此连接配置已标记为生产环境。发送消息前需要确认。</translation>
+        </message>
+    </context>
+    <context>
+        <name>MessageInspector</name>
+        <message>
+            <source>Node</source>
+            <translation>节点</translation>
+        </message>
+        <message>
+            <source>Time</source>
+            <translation>时间</translation>
+        </message>
+        <message>
+            <source>Result</source>
+            <translation>结果</translation>
+        </message>
+        <message>
+            <source>Response: %1</source>
+            <translation>响应：%1</translation>
+        </message>
+        <message>
+            <source>Pending</source>
+            <translation>待完成</translation>
+        </message>
+        <message>
+            <source>Message details</source>
+            <translation>消息详情</translation>
+        </message>
+        <message>
+            <source>Text</source>
+            <translation>文本</translation>
+        </message>
+        <message>
+            <source>Hex</source>
+            <translation>十六进制</translation>
+        </message>
+        <message>
+            <source>Copy</source>
+            <translation>复制</translation>
+        </message>
+        <message>
+            <source>Edit as new</source>
+            <translation>编辑为新消息</translation>
+        </message>
+        <message>
+            <source>Payload of the selected message</source>
+            <translation>所选消息的载荷</translation>
+        </message>
+        <message>
+            <source>Result per node</source>
+            <translation>各节点的结果</translation>
+        </message>
+        <message>
+            <source>Only direct messages can be replied to</source>
+            <translation>只能回复直接发送的消息</translation>
+        </message>
+        <message>
+            <source>The source address does not identify one node</source>
+            <translation>无法根据源地址确定唯一的节点</translation>
+        </message>
+        <message>
+            <source>TCP from %1</source>
+            <translation>TCP，来自 %1</translation>
+        </message>
+        <message>
+            <source>UDP from %1</source>
+            <translation>UDP，来自 %1</translation>
+        </message>
+        <message>
+            <source>%1 B</source>
+            <translation>%1 B</translation>
+        </message>
+        <message>
+            <source>truncated to %1 B</source>
+            <translation>已截断为 %1 B</translation>
+        </message>
+        <message>
+            <source>Swimscope envelope</source>
+            <translation>Swimscope 信封</translation>
+        </message>
+        <message>
+            <source>Click Copy to get the rest of the payload.</source>
+            <translation>点击“复制”可获取载荷的其余部分。</translation>
+        </message>
+        <message>
+            <source>The payload is empty.</source>
+            <translation>载荷为空。</translation>
+        </message>
+        <message>
+            <source>The payload was not recorded. Only its size is known.</source>
+            <translation>载荷未录制，仅知道其大小。</translation>
+        </message>
+        <message>
+            <source>Select a message to inspect its payload.</source>
+            <translation>选择消息以查看其载荷。</translation>
+        </message>
+        <message>
+            <source>Sent to %1</source>
+            <translation>发送到 %1</translation>
+        </message>
+        <message>
+            <source>Received from %1</source>
+            <translation>来自 %1</translation>
+        </message>
+        <message>
+            <source>Received by gossip</source>
+            <translation>经 gossip 收到</translation>
+        </message>
+        <message>
+            <source>Resend</source>
+            <translation>重新发送</translation>
+        </message>
+        <message>
+            <source>Reply</source>
+            <translation>回复</translation>
+        </message>
+        <message>
+            <source>The complete payload is not available</source>
+            <translation>无法获取完整的载荷</translation>
+        </message>
+        <message>
+            <source>The payload is not in a known format</source>
+            <translation>载荷格式未知</translation>
+        </message>
+    </context>
+    <context>
+        <name>MetadataDialog</name>
+        <message>
+            <source>Tags and metadata of the local node</source>
+            <translation>本地节点的标签和元数据</translation>
+        </message>
+        <message>
+            <source>Tags</source>
+            <translation>标签</translation>
+        </message>
+        <message>
+            <source>Raw text</source>
+            <translation>原始文本</translation>
+        </message>
+        <message>
+            <source>Raw hex</source>
+            <translation>原始十六进制</translation>
+        </message>
+        <message>
+            <source>Cancel</source>
+            <translation>取消</translation>
+        </message>
+        <message>
+            <source>Apply</source>
+            <translation>应用</translation>
+        </message>
+        <message>
+            <source>Announcing the change…</source>
+            <translation>正在通告更改…</translation>
+        </message>
+        <message>
+            <source>Invalid metadata: expected pairs of hexadecimal digits</source>
+            <translation>元数据无效：应为成对的十六进制数字</translation>
+        </message>
+        <message>
+            <source>Cannot apply: memberlist limits node metadata to %1 bytes</source>
+            <translation>无法应用：memberlist 将节点元数据限制为 %1 字节</translation>
+        </message>
+        <message>
+            <source>Invalid tag “%1”: expected key=value</source>
+            <translation>标签“%1”无效：应为 key=value</translation>
+        </message>
+        <message>
+            <source>Invalid tag “%1”: duplicate key</source>
+            <translation>标签“%1”无效：键重复</translation>
+        </message>
+        <message>
+            <source>Enter one key=value pair per line. The swimscope tag is added automatically if it fits.</source>
+            <translation>每行输入一个 key=value。如果空间足够，会自动添加 swimscope 标签。</translation>
+        </message>
+        <message>
+            <source>Raw metadata replaces all tags and is sent unchanged. Empty input restores the default.</source>
+            <translation>原始元数据会替换所有标签并按原样发送。留空则恢复默认值。</translation>
+        </message>
+        <message>
+            <source>%1 of %2 bytes</source>
+            <translation>%1 / %2 字节</translation>
+        </message>
+        <message>
+            <source>Maximum: %1 bytes</source>
+            <translation>上限：%1 字节</translation>
+        </message>
+    </context>
+    <context>
+        <name>ModeSwitch</name>
+        <message>
+            <source>Mode</source>
+            <translation>模式</translation>
+        </message>
+        <message>
+            <source>Observe</source>
+            <translation>观察</translation>
+        </message>
+        <message>
+            <source>Monitor the cluster without being a member</source>
+            <translation>监控集群，但不成为其成员</translation>
+        </message>
+        <message>
+            <source>Join</source>
+            <translation>加入</translation>
+        </message>
+        <message>
+            <source>Run a local node as a cluster member</source>
+            <translation>运行本地节点，使其成为集群成员</translation>
+        </message>
+        <message>
+            <source>Mode: %1</source>
+            <translation>模式：%1</translation>
+        </message>
+    </context>
+    <context>
+        <name>NodeCommandController</name>
+        <message>
+            <source>Waiting for an ack…</source>
+            <translation>正在等待应答…</translation>
+        </message>
+        <message>
+            <source>Cannot apply: the session does not accept commands</source>
+            <translation>无法应用：会话不接受命令</translation>
+        </message>
+        <message>
+            <source>%1: Ack from %2 (RTT %3)</source>
+            <comment>time, node, round-trip time</comment>
+            <translation>%1：收到 %2 的应答（RTT %3）</translation>
+        </message>
+        <message>
+            <source>%1: %2</source>
+            <comment>time, result of a ping</comment>
+            <translation>%1：%2</translation>
+        </message>
+    </context>
+    <context>
+        <name>OverviewPage</name>
+        <message>
+            <source>No groups</source>
+            <translation>不分组</translation>
+        </message>
+        <message>
+            <source>Group by: %1</source>
+            <translation>分组：%1</translation>
+        </message>
+        <message>
+            <source>Nothing has been recorded yet</source>
+            <translation>尚无录制数据</translation>
+        </message>
+        <message>
+            <source>Overview</source>
+            <translation>概览</translation>
+        </message>
+        <message>
+            <source>Timeline</source>
+            <translation>时间轴</translation>
+        </message>
+        <message>
+            <source>Group nodes by tag</source>
+            <translation>按标签对节点分组</translation>
+        </message>
+        <message>
+            <source>Sort order</source>
+            <translation>排序方式</translation>
+        </message>
+        <message>
+            <source>Sort: problems first</source>
+            <translation>排序：问题优先</translation>
+        </message>
+        <message>
+            <source>Sort: name</source>
+            <translation>排序：名称</translation>
+        </message>
+        <message>
+            <source>Fit</source>
+            <translation>适应</translation>
+        </message>
+        <message>
+            <source>5 min</source>
+            <translation>5 分钟</translation>
+        </message>
+        <message>
+            <source>1 h</source>
+            <translation>1 小时</translation>
+        </message>
+        <message>
+            <source>6 h</source>
+            <translation>6 小时</translation>
+        </message>
+        <message>
+            <source>24 h</source>
+            <translation>24 小时</translation>
+        </message>
+        <message>
+            <source>Show the whole recording, up to 24 hours</source>
+            <translation>显示全部录制数据，最多 24 小时</translation>
+        </message>
+        <message>
+            <source>Show a time range of %1</source>
+            <translation>显示 %1的时间范围</translation>
+        </message>
+        <message>
+            <source>Export report…</source>
+            <translation>导出报告…</translation>
+        </message>
+    </context>
+    <context>
+        <name>OverviewPainter</name>
+        <message>
+            <source>Findings</source>
+            <translation>诊断</translation>
+        </message>
+        <message>
+            <source>None in this time range</source>
+            <translation>此时间范围内没有诊断</translation>
+        </message>
+        <message>
+            <source>%1 more</source>
+            <comment>findings</comment>
+            <translation>另外 %1 项</translation>
+        </message>
+        <message>
+            <source>Not observed</source>
+            <translation>未观察</translation>
+        </message>
+        <message>
+            <source>suspicion</source>
+            <translation>怀疑</translation>
+        </message>
+        <message>
+            <source>not observed</source>
+            <translation>未观察</translation>
+        </message>
+        <message>
+            <source>Incomplete: zoom in</source>
+            <translation>不完整：请放大</translation>
+        </message>
+        <message>
+            <source>RTT (ms)</source>
+            <translation>RTT（毫秒）</translation>
+        </message>
+        <message>
+            <source>p99</source>
+            <translation>p99</translation>
+        </message>
+        <message>
+            <source>p50</source>
+            <translation>p50</translation>
+        </message>
+    </context>
+    <context>
+        <name>OverviewText</name>
+        <message>
+            <source>partitioned</source>
+            <translation>已分区</translation>
+        </message>
+        <message>
+            <source>%1 to %2 (%3)</source>
+            <translation>%1 至 %2（%3）</translation>
+        </message>
+        <message>
+            <source>%1: %2</source>
+            <comment>state and period</comment>
+            <translation>%1：%2</translation>
+        </message>
+        <message>
+            <source>Not observed: %1</source>
+            <translation>未观察：%1</translation>
+        </message>
+        <message>
+            <source>%1 suspected at %2</source>
+            <translation>%1 于 %2 被怀疑</translation>
+        </message>
+        <message>
+            <source>%1 suspected by %2 at %3</source>
+            <translation>%1 于 %3 被 %2 怀疑</translation>
+        </message>
+        <message>
+            <source>p50 %1, p99 %2</source>
+            <translation>p50 %1，p99 %2</translation>
+        </message>
+        <message>
+            <source>Slowest node: %1</source>
+            <translation>最慢的节点：%1</translation>
+        </message>
+        <message>
+            <source>Pings: %1 acked, %2 lost</source>
+            <translation>Ping：%1 次收到应答，%2 次丢失</translation>
+        </message>
+        <message>
+            <source>%1 (+%2 similar)</source>
+            <comment>finding title and count</comment>
+            <translation>%1（另有 %2 项类似）</translation>
+        </message>
+        <message>
+            <source>%1 for %2</source>
+            <comment>start time and duration</comment>
+            <translation>%1 起，持续 %2</translation>
+        </message>
+        <message>
+            <source>since %1</source>
+            <translation>自 %1 起</translation>
+        </message>
+        <message>
+            <source>%1, superseded by another finding</source>
+            <translation>%1，已被其他诊断取代</translation>
+        </message>
+        <message>
+            <source>%1, resolved</source>
+            <translation>%1，已解决</translation>
+        </message>
+        <message>
+            <source>%1, active when last observed</source>
+            <translation>%1，最后一次观察时仍未解决</translation>
+        </message>
+        <message>
+            <source>No tag (%1)</source>
+            <translation>无标签（%1）</translation>
+        </message>
+        <message>
+            <source>%1 (%2)</source>
+            <comment>tag and node count</comment>
+            <translation>%1（%2）</translation>
+        </message>
+        <message>
+            <source>%1 more</source>
+            <comment>nodes</comment>
+            <translation>另外 %1 个</translation>
+        </message>
+        <message>
+            <source>%1 healthy</source>
+            <comment>nodes</comment>
+            <translation>%1 个健康</translation>
+        </message>
+        <message numerus="yes">
+            <source>%n suspicion(s)</source>
+            <translation>
+                <numerusform>%n 次怀疑</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>OverviewTiles</name>
+        <message>
+            <source>Nodes alive</source>
+            <translation>存活节点</translation>
+        </message>
+        <message>
+            <source>connection lost</source>
+            <translation>连接中断</translation>
+        </message>
+        <message>
+            <source>%1 is down</source>
+            <translation>%1 已宕机</translation>
+        </message>
+        <message>
+            <source>%1 down since %2</source>
+            <translation>%1 自 %2 起宕机</translation>
+        </message>
+        <message>
+            <source>%1 down</source>
+            <comment>nodes</comment>
+            <translation>%1 个宕机</translation>
+        </message>
+        <message>
+            <source>%1 suspect</source>
+            <comment>nodes</comment>
+            <translation>%1 个可疑</translation>
+        </message>
+        <message>
+            <source>%1 unknown</source>
+            <comment>nodes</comment>
+            <translation>%1 个未知</translation>
+        </message>
+        <message>
+            <source>%1 left</source>
+            <comment>nodes</comment>
+            <translation>%1 个已离开</translation>
+        </message>
+        <message>
+            <source>none down</source>
+            <translation>无宕机</translation>
+        </message>
+        <message>
+            <source>Servers</source>
+            <translation>服务器</translation>
+        </message>
+        <message>
+            <source>quorum requires %1</source>
+            <translation>法定人数为 %1</translation>
+        </message>
+        <message>
+            <source>Member views</source>
+            <translation>成员视图</translation>
+        </message>
+        <message>
+            <source>%1 groups</source>
+            <translation>%1 组</translation>
+        </message>
+        <message>
+            <source>%1 nodes</source>
+            <comment>sum of group sizes</comment>
+            <translation>%1 个节点</translation>
+        </message>
+        <message>
+            <source>%1 views compared</source>
+            <translation>已对比 %1 个视图</translation>
+        </message>
+        <message>
+            <source>too few to compare</source>
+            <translation>数量过少，无法对比</translation>
+        </message>
+        <message>
+            <source>%1 disputed</source>
+            <comment>nodes</comment>
+            <translation>%1 个有争议</translation>
+        </message>
+        <message>
+            <source>Converging</source>
+            <translation>收敛中</translation>
+        </message>
+        <message>
+            <source>Consistent</source>
+            <translation>一致</translation>
+        </message>
+        <message>
+            <source>RTT p50 / p99</source>
+            <translation>RTT p50 / p99</translation>
+        </message>
+        <message>
+            <source>no samples</source>
+            <translation>无样本</translation>
+        </message>
+        <message>
+            <source>%1 / %2 ms</source>
+            <translation>%1 / %2 毫秒</translation>
+        </message>
+        <message>
+            <source>slowest: %1</source>
+            <translation>最慢：%1</translation>
+        </message>
+        <message>
+            <source>Suspicions</source>
+            <translation>怀疑</translation>
+        </message>
+        <message>
+            <source>in %1</source>
+            <translation>%1内</translation>
+        </message>
+        <message>
+            <source>Suspicions in %1</source>
+            <translation>%1内的怀疑</translation>
+        </message>
+        <message>
+            <source>%1 raised by %2</source>
+            <translation>%1 次由 %2 发起</translation>
+        </message>
+    </context>
+    <context>
+        <name>OverviewTimeline</name>
+        <message>
+            <source>Timeline</source>
+            <translation>时间轴</translation>
+        </message>
+        <message>
+            <source>Up and Down select a finding or a node. Left and Right move the cursor to its changes, and Enter opens it. Plus and Minus zoom.</source>
+            <translation>按上、下方向键选择诊断或节点；按左、右方向键将光标移到所选项的各次变化；按 Enter 打开所选项；按加号、减号键缩放。</translation>
+        </message>
+        <message>
+            <source>Nothing has been recorded yet.</source>
+            <translation>尚无录制数据。</translation>
+        </message>
+    </context>
+    <context>
+        <name>RecipientField</name>
+        <message>
+            <source>Recipients</source>
+            <translation>接收方</translation>
+        </message>
+        <message>
+            <source>Enter a node name, a node filter such as tag.role:db, or all. Press Enter to add another recipient.</source>
+            <translation>输入节点名称、节点过滤条件（如 tag.role:db）或 all。按 Enter 可继续添加接收方。</translation>
+        </message>
+        <message>
+            <source>Nodes</source>
+            <translation>节点</translation>
+        </message>
+        <message>
+            <source>Unknown node: %1</source>
+            <translation>未知节点：%1</translation>
+        </message>
+        <message>
+            <source>No node matches %1.</source>
+            <translation>没有与 %1 匹配的节点。</translation>
+        </message>
+        <message>
+            <source>There are no other nodes to send to.</source>
+            <translation>没有其他可接收消息的节点。</translation>
+        </message>
+        <message>
+            <source>Enter a recipient.</source>
+            <translation>请输入接收方。</translation>
+        </message>
+        <message>
+            <source>all nodes</source>
+            <translation>所有节点</translation>
+        </message>
+        <message>
+            <source>Remove %1</source>
+            <translation>移除 %1</translation>
+        </message>
+        <message>
+            <source>Node, tag.role:db or all</source>
+            <translation>节点、tag.role:db 或 all</translation>
+        </message>
+    </context>
+    <context>
+        <name>RecordingController</name>
+        <message>
+            <source>Swimscope recordings (*.swimscope)</source>
+            <translation>Swimscope 录制文件 (*.swimscope)</translation>
+        </message>
+        <message>
+            <source>All files (*)</source>
+            <translation>所有文件 (*)</translation>
+        </message>
+        <message>
+            <source>Open recording</source>
+            <translation>打开录制文件</translation>
+        </message>
+        <message>
+            <source>Disconnect from %1?</source>
+            <translation>是否断开与 %1 的连接？</translation>
+        </message>
+        <message>
+            <source>Swimscope stops monitoring and recording the cluster while it shows a recording.</source>
+            <translation>显示录制文件期间，Swimscope 将停止监控和录制该集群。</translation>
+        </message>
+        <message>
+            <source>Disconnect</source>
+            <translation>断开连接</translation>
+        </message>
+        <message>
+            <source>Cannot open recording</source>
+            <translation>无法打开录制文件</translation>
+        </message>
+        <message>
+            <source>%1 (until %2, %3)</source>
+            <comment>cluster, time, size</comment>
+            <translation>%1（截至 %2，%3）</translation>
+        </message>
+        <message>
+            <source>Cluster</source>
+            <translation>集群</translation>
+        </message>
+        <message>
+            <source>No saved history</source>
+            <translation>没有已保存的历史记录</translation>
+        </message>
+        <message>
+            <source>The history of a cluster is saved while Swimscope is connected</source>
+            <translation>Swimscope 在连接期间保存集群的历史记录</translation>
+        </message>
+        <message>
+            <source>Recording exported to %1</source>
+            <translation>录制文件已导出到 %1</translation>
+        </message>
+        <message>
+            <source>Export report</source>
+            <translation>导出报告</translation>
+        </message>
+        <message>
+            <source>HTML files (*.html)</source>
+            <translation>HTML 文件 (*.html)</translation>
+        </message>
+        <message>
+            <source>Report exported to %1</source>
+            <translation>报告已导出到 %1</translation>
+        </message>
+        <message>
+            <source>Cannot export to %1: the file is currently open</source>
+            <translation>无法导出到 %1：该文件当前已打开</translation>
+        </message>
+        <message>
+            <source>Exporting to %1…</source>
+            <translation>正在导出到 %1…</translation>
+        </message>
+        <message>
+            <source>Export failed</source>
+            <translation>导出失败</translation>
+        </message>
+        <message>
+            <source>Cannot clear history</source>
+            <translation>无法清除历史记录</translation>
+        </message>
+        <message>
+            <source>The history of a demo cluster stays in memory.</source>
+            <translation>演示集群的历史记录仅保留在内存中。</translation>
+        </message>
+        <message>
+            <source>Saving is switched off. The history of this session stays in memory.</source>
+            <translation>保存已关闭。本次会话的历史记录仅保留在内存中。</translation>
+        </message>
+        <message>
+            <source>The history is saved once a node has responded.</source>
+            <translation>有节点响应后即开始保存历史记录。</translation>
+        </message>
+        <message>
+            <source>Recording, %1</source>
+            <translation>录制中，%1</translation>
+        </message>
+        <message>
+            <source>History not saved</source>
+            <translation>历史记录未保存</translation>
+        </message>
+    </context>
+    <context>
+        <name>ReplayBanner</name>
+        <message>
+            <source>The cluster was not observed at this time. Showing the state at %1.</source>
+            <translation>此时刻未观察集群。显示的是 %1 的状态。</translation>
+        </message>
+        <message>
+            <source>Recording continues. Sending and desktop notifications are off.</source>
+            <translation>录制仍在继续。消息发送和桌面通知已停用。</translation>
+        </message>
+        <message>
+            <source>The session has ended.</source>
+            <translation>会话已结束。</translation>
+        </message>
+        <message>
+            <source>This is a recording. Swimscope is not connected to the cluster.</source>
+            <translation>当前显示的是录制文件。Swimscope 未连接到集群。</translation>
+        </message>
+        <message>
+            <source>Replay notice</source>
+            <translation>重放提示</translation>
+        </message>
+        <message>
+            <source>Replay of %1</source>
+            <translation>重放：%1</translation>
+        </message>
+        <message>
+            <source>Now: %1</source>
+            <translation>当前：%1</translation>
+        </message>
+        <message>
+            <source>Now: no problems</source>
+            <translation>当前：没有问题</translation>
+        </message>
+    </context>
+    <context>
+        <name>SerfFields</name>
+        <message>
+            <source>Coalesce</source>
+            <translation>合并</translation>
+        </message>
+        <message>
+            <source>If several events with this name arrive in quick succession, handlers receive only the last one</source>
+            <translation>如果短时间内连续收到多个同名事件，处理程序只会收到最后一个</translation>
+        </message>
+        <message>
+            <source>Timeout</source>
+            <translation>超时</translation>
+        </message>
+        <message>
+            <source>Query timeout</source>
+            <translation>查询超时</translation>
+        </message>
+        <message>
+            <source> s</source>
+            <comment>unit of a time in seconds</comment>
+            <translation> 秒</translation>
+        </message>
+        <message>
+            <source>Name, e.g. uptime</source>
+            <translation>名称，例如 uptime</translation>
+        </message>
+        <message>
+            <source>Name, e.g. deploy</source>
+            <translation>名称，例如 deploy</translation>
+        </message>
+        <message>
+            <source>Query name</source>
+            <translation>查询名称</translation>
+        </message>
+        <message>
+            <source>User event name</source>
+            <translation>用户事件名称</translation>
+        </message>
+        <message>
+            <source>Each recipient sends an ack and the output of its handler for this query</source>
+            <translation>每个接收方都会发送应答，以及其处理程序针对此查询的输出</translation>
+        </message>
+        <message>
+            <source>The event will be sent in Consul&apos;s format</source>
+            <translation>事件将以 Consul 的格式发送</translation>
+        </message>
+        <message>
+            <source>Each agent runs its handlers for this event and gossips it to other agents</source>
+            <translation>每个 agent 都会针对此事件运行处理程序，并通过 gossip 将事件传给其他 agent</translation>
+        </message>
+    </context>
+    <context>
+        <name>SessionClock</name>
+        <message>
+            <source>Not available while viewing the past</source>
+            <translation>查看过去的状态时不可用</translation>
+        </message>
+    </context>
+    <context>
+        <name>TileButton</name>
+        <message>
+            <source>%1: %2</source>
+            <comment>title and value</comment>
+            <translation>%1：%2</translation>
         </message>
     </context>
 </TS>

@@ -50,7 +50,7 @@ base::Phrase formatQueryResult(const apps::QueryFinished& query) {
     base::Phrase text = base::plural(total, "{0} of {1} node responded",
                                      "{0} of {1} nodes responded", query.responses, total);
     if (!query.noReply.empty()) {
-        text = base::phrase("{0}; no reply from {1}", text, base::formatList(query.noReply));
+        text = base::phrase("{0}; no response from {1}", text, base::formatList(query.noReply));
     }
     if (!query.ackOnly.empty()) {
         text = base::phrase("{0}; only an ack from {1}", text, base::formatList(query.ackOnly));

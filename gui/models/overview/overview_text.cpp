@@ -62,7 +62,7 @@ QString OverviewText::describeRtt(const recording::RttRollup& rollup) {
                           TextFormat::rtt(Milliseconds(rollup.p99).count()))
               << tr("Slowest node: %1").arg(TextFormat::nodeName(rollup.slowestNode));
     }
-    lines << tr("Pings: %1 answered, %2 lost")
+    lines << tr("Pings: %1 acked, %2 lost")
                  .arg(TextFormat::number(rollup.answered), TextFormat::number(rollup.lost));
     return lines.join(QLatin1Char('\n'));
 }

@@ -160,7 +160,7 @@ QWidget* WelcomePage::makeObserveCard() {
     QLabel* text = makeParagraph(card, QStringLiteral("observeText"), FontRole::Body, "secondary");
     onLanguageChange(*card, [title, text] {
         title->setText(tr("Connect to a cluster"));
-        text->setText(tr("Observe it from outside, or join it as a member."));
+        text->setText(tr("Observe the cluster from outside, or join it as a member."));
     });
     m_seed = makeWidget<QLineEdit>(card, QStringLiteral("welcomeSeed"));
     m_seed->setMinimumHeight(32);

@@ -222,7 +222,7 @@ void MessagesPage::retranslate() {
     m_scopes[0]->setText(tr("All"));
     m_scopes[1]->setText(tr("Sent"));
     m_scopes[2]->setText(tr("Received"));
-    m_filter->setAccessibleName(tr("Filter message history"));
+    m_filter->setAccessibleName(tr("Filter messages"));
     m_truncatedNote->setText(tr("Older messages were discarded"));
     m_table->setAccessibleName(tr("Sent and received messages, oldest first"));
     refresh();
