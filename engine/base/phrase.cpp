@@ -205,14 +205,17 @@ Phrase formatList(const std::vector<std::string>& names, std::size_t maxShown, s
 }
 
 Phrase formatList(std::vector<Phrase> items) {
-    Phrase list;
-    for (std::size_t i = 0; i < items.size(); ++i) {
-        Phrase& item = items[i];
-        list = i == 0                  ? std::move(item)
-               : i + 1 == items.size() ? phrase("{0} and {1}", list, item)
-                                       : phrase("{0}, {1}", list, item);
+    if (items.size() < 2) {
+        return items.empty() ? Phrase() : items.front();
     }
-    return list;
+    // Joining pairs keeps the nesting logarithmic, so that Phrase::restore() accepts a long list.
+    const std::size_t last = items.size() - 1;
+    for (std::size_t step = 1; step < last; step *= 2) {
+        for (std::size_t i = 0; i + step < last; i += 2 * step) {
+            items[i] = phrase("{0}, {1}", items[i], items[i + step]);
+        }
+    }
+    return phrase("{0} and {1}", items.front(), items.back());
 }
 
 Phrase formatDuration(Duration duration) {

@@ -112,6 +112,18 @@ TEST(Phrase, RestoredPhraseEqualsOriginal) {
     }
 }
 
+TEST(Phrase, LongListKeepsItsOrderAndCanBeRestored) {
+    std::vector<std::string> names;
+    std::string expected;
+    for (int i = 0; i < 301; ++i) {
+        names.push_back(std::to_string(i));
+        expected += (i == 0 ? "" : i == 300 ? " and " : ", ") + names.back();
+    }
+    const Phrase list = formatList(names, names.size());
+    EXPECT_EQ(list.english(), expected);
+    EXPECT_EQ(Phrase::restore("", list.key(), 0, list.arguments()), list);
+}
+
 TEST(Phrase, RestoreRejectsInvalidTemplatesAndArguments) {
     for (const char* text : {"none", "{1}", "{0} {1}", "{0", "{0} {", "{x}", "{0}\x1b[2J"}) {
         EXPECT_FALSE(Phrase::restore("", text, 0, {textArgument("a")})) << text;
