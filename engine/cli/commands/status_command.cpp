@@ -33,8 +33,9 @@ void addStatusOptions(CLI::App& app, PollProgramOptions& options) {
            },
            "Record the session to this file, or continue the recording in it")
         ->type_name("FILE");
-    app.add_flag("--record-payloads",
-                 "Also record the payloads of messages and user events (default: only their size)")
+    app.add_flag("--record-payloads")
+        ->description(
+            "Also record the payloads of messages and user events (default: only their size)")
         ->needs("--record");
 }
 

@@ -150,9 +150,9 @@ FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
                 }
             });
     const auto requestStart = [this] {
-        if (const QModelIndex row = m_model.index(selectedRow(), 0); row.isValid()) {
-            Q_EMIT startRequested(row.data(FindingsModel::SinceRole).toLongLong(),
-                                  row.data(FindingsModel::KeyRole).toString());
+        if (const QModelIndex index = m_model.index(selectedRow(), 0); index.isValid()) {
+            Q_EMIT startRequested(index.data(FindingsModel::SinceRole).toLongLong(),
+                                  index.data(FindingsModel::KeyRole).toString());
         }
     };
     onRowActivated(*m_list, requestStart);

@@ -63,7 +63,7 @@ TEST_F(SentQuery, RefusesInvalidQueries) {
 
 TEST_F(SentQuery, TagFilterMatchesTheExactValue) {
     ASSERT_TRUE(start({.name = "load", .tags = {{"version", "1.2"}}}));
-    EXPECT_EQ(message.filters, std::vector{encodeTagFilter("^1\\.2$", "version")});
+    EXPECT_EQ(message.filters, std::vector<base::Bytes>{encodeTagFilter("^1\\.2$", "version")});
 }
 
 TEST_F(SentQuery, WithholdsKeys) {
