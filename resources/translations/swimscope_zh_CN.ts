@@ -13476,8 +13476,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>历史记录涵盖 %1 至 %2。文件内容最多可能超出所选范围 10 分钟。</translation>
         </message>
         <message>
-            <source>The file contains the names, addresses, tags and metadata of the nodes, their member lists, and the RTTs, events and findings. It never contains encryption keys.</source>
-            <translation>文件包含各节点的名称、地址、标签、元数据和成员表，以及 RTT、事件和诊断，但绝不包含加密密钥。</translation>
+            <source>The file contains the names, addresses, tags and metadata of the nodes, their member lists, and the RTTs, events and findings. For Alertmanager, it contains the matchers of silences and the start of their comments. It never contains encryption keys.</source>
+            <translation>文件包含各节点的名称、地址、标签、元数据和成员表，以及 RTT、事件和诊断。对于 Alertmanager，文件还包含静默的匹配条件及其备注的开头部分。文件绝不包含加密密钥。</translation>
         </message>
         <message>
             <source>The file can contain message payloads.</source>

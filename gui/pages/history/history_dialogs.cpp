@@ -154,7 +154,8 @@ ExportRecordingDialog::ExportRecordingDialog(const recording::RecordingInfo& inf
          makeHistoryNote(
              *this, "exportContents",
              tr("The file contains the names, addresses, tags and metadata of the "
-                "nodes, their member lists, and the RTTs, events and findings. It never "
+                "nodes, their member lists, and the RTTs, events and findings. For Alertmanager, "
+                "it contains the matchers of silences and the start of their comments. It never "
                 "contains encryption keys."),
              nullptr),
          info.hasPayloads ? makeHistoryNote(*this, "exportPayloads",
