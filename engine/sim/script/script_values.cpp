@@ -63,7 +63,9 @@ std::optional<base::Duration> parseScriptDuration(std::string_view text) {
             return std::nullopt;
         }
         const std::uint64_t whole = *amount / kBillion * scale;
-        const std::uint64_t part = *amount % kBillion * scale / kBillion;
+        const std::uint64_t fraction = *amount % kBillion;
+        const std::uint64_t part =
+            scale >= kBillion ? fraction * (scale / kBillion) : fraction * scale / kBillion;
         return base::Duration(static_cast<std::int64_t>(whole + part));
     }
     return std::nullopt;

@@ -10,6 +10,8 @@ using namespace std::chrono_literals;
 TEST(ScriptValues, ParsesDurations) {
     EXPECT_EQ(parseScriptDuration("90s"), 90s);
     EXPECT_EQ(parseScriptDuration("1.5s"), 1500ms);
+    EXPECT_EQ(parseScriptDuration("1.5m"), 90s);
+    EXPECT_EQ(parseScriptDuration("0.75h"), 45min);
     EXPECT_EQ(parseScriptDuration("500ms"), 500ms);
     EXPECT_EQ(parseScriptDuration("20us"), 20us);
     EXPECT_EQ(parseScriptDuration("0.1ms"), 100us);
