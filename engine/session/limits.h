@@ -54,8 +54,12 @@ inline constexpr base::Duration kLocalViewInterval = std::chrono::seconds(5);
 /// A changed member list is passed to the analyzer after a delay that grows with the list. This is
 /// the delay per member. The total is capped at kLocalViewInterval.
 inline constexpr base::Duration kLocalViewDelayPerRow = std::chrono::microseconds(200);
-/// Interval between the keyframes of a recording. A seek replays at most this much.
+/// Longest interval between the keyframes of a recording.
 inline constexpr base::Duration kKeyframeInterval = std::chrono::minutes(10);
+/// A keyframe is also due when the evaluations since the last one have used this much CPU time,
+/// which a seek must spend again. The limit grows with the cluster, because keyframes do.
+inline constexpr base::Duration kMinSegmentCpuTime = std::chrono::milliseconds(120);
+inline constexpr base::Duration kSegmentCpuTimePerNode = std::chrono::microseconds(600);
 /// Interval between the commits of a recording, which bounds what a crash can lose.
 inline constexpr base::Duration kCommitInterval = std::chrono::seconds(2);
 /// Numbers of queued recording entries at which a commit starts early, and at which entries are

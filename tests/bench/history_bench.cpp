@@ -7,6 +7,7 @@
 #include <benchmark/benchmark.h>
 #include <malloc.h>
 
+#include "engine/platform/process.h"
 #include "tests/support/recorded_cluster.h"
 
 namespace {
@@ -33,6 +34,8 @@ void RecordHistory(benchmark::State& state) {
     for ([[maybe_unused]] auto run : state) {
         test::RecordedCluster recorded(static_cast<std::size_t>(state.range(0)));
         recorded.connect({.folder = folder.string()});
+        // The rates of evaluations and keyframes depend on the CPU time, as in a real session.
+        recorded.hosts.back()->readCpuTime = platform::threadCpuTime;
         for (std::int64_t minute = 0; minute < minutes; ++minute) {
             if (minute % 60 == 12) {
                 base::check(static_cast<bool>(recorded.cluster.apply(sim::Kill{3})));
@@ -57,7 +60,7 @@ void RecordHistory(benchmark::State& state) {
         // The slowest seek goes to the end of a segment.
         const std::vector<recording::SegmentInfo> segments = *store->listSegments();
         double slowest = 0;
-        for (std::size_t i = 0; i < std::min<std::size_t>(segments.size(), 6); ++i) {
+        for (std::size_t i = 0; i < std::min<std::size_t>(segments.size(), 40); ++i) {
             slowest = std::max(
                 slowest, measureMilliseconds([&] {
                     recording::Replayer replayer(*store);
@@ -67,8 +70,7 @@ void RecordHistory(benchmark::State& state) {
         state.counters["slowest_seek_ms"] = slowest;
 
         store.reset();
-        recorded.hosts.back()->entrySink = nullptr;
-        recorded.writer.reset();
+        recorded.kill();
         state.counters["MB_per_day"] = static_cast<double>(std::filesystem::file_size(path)) / 1e6 *
                                        1440 / static_cast<double>(minutes);
     }

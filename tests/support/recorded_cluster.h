@@ -25,12 +25,16 @@ struct RecordedCluster {
         return options;
     }
 
-    /// Starts a session. Any earlier one ends as if it was killed, without a final commit.
-    void connect(recording::RecordingSettings settings) {
+    /// Ends the recording of the current session without a final commit.
+    void kill() {
         if (!hosts.empty()) {
             hosts.back()->entrySink = nullptr;
         }
         writer.reset();
+    }
+    /// Starts a session after kill().
+    void connect(recording::RecordingSettings settings) {
+        kill();
         writer = std::make_unique<recording::SessionWriter>(std::move(settings));
         auto& host = *hosts.emplace_back(std::make_unique<session::SimulatedHost>(cluster));
         host.setAddress(base::IpAddress::v4(10, 9, 0, static_cast<std::uint8_t>(hosts.size())));

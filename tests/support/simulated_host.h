@@ -133,7 +133,9 @@ public:
         const base::Duration sinceBoot = time - base::Instant{} + m_suspendedTime;
         return {time, sinceBoot, std::chrono::system_clock::time_point(sinceBoot)};
     }
-    base::Duration cpuTime() const override { return {}; }
+    base::Duration cpuTime() const override {
+        return readCpuTime ? readCpuTime() : base::Duration();
+    }
     std::uint64_t drawSeed() override { return m_random.next(); }
     recording::EntrySink* recorder() const override { return entrySink; }
 
@@ -143,6 +145,8 @@ public:
     /// Number of TCP connections that a local node has opened. A join starts with one.
     std::size_t nodeConnections = 0;
     bool failsToBind = false;
+    /// The CPU clock. If it is not set, work takes no time.
+    std::function<base::Duration()> readCpuTime;
     /// If set before start(), receives the recording of the session.
     recording::EntrySink* entrySink = nullptr;
 

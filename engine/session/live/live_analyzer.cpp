@@ -7,6 +7,23 @@
 
 namespace swimscope::session {
 
+namespace {
+
+/// A successful probe of a healthy cluster rarely changes the status. Its evaluation waits this
+/// many times longer than kEvaluateDelayFactor, which saves CPU time in a session and in a replay.
+constexpr int kRoutineDelayFactor = 10;
+
+bool isSuccessfulProbe(const diagnosis::Input& input) {
+    const auto* ping = std::get_if<poller::PingCompleted>(&input);
+    const auto* link = std::get_if<poller::LinkProbed>(&input);
+    return (ping && ping->rtt && !ping->isLate) ||
+           (link && link->verdict == poller::LinkProbed::Verdict::Reachable) ||
+           std::holds_alternative<poller::ReverseProbeReceived>(input) ||
+           std::holds_alternative<swim::ProbeAnswered>(input);
+}
+
+}  // namespace
+
 LiveAnalyzer::LiveAnalyzer(base::Instant now, const std::string& file,
                            const Environment& environment, EventOutbox& outbox)
     : m_environment(environment),
@@ -36,7 +53,7 @@ void LiveAnalyzer::restore(base::Instant now) {
 void LiveAnalyzer::apply(base::Instant now, const diagnosis::Input& input) {
     if (m_analyzer.apply(syncClocks(now), input)) {
         m_changed = true;
-        scheduleEvaluation(now);
+        scheduleEvaluation(now, m_status->headline.healthy && isSuccessfulProbe(input));
     }
 }
 
@@ -49,11 +66,11 @@ bool LiveAnalyzer::acknowledge(base::Instant now, const std::string& member, boo
     return accepted;
 }
 
-void LiveAnalyzer::scheduleEvaluation(base::Instant now) {
-    if (!m_deadline) {
-        m_deadline =
-            now + std::clamp(kEvaluateDelayFactor * m_evaluationTime, m_delay, kMaxEvaluateDelay);
-    }
+void LiveAnalyzer::scheduleEvaluation(base::Instant now, bool isRoutine) {
+    const int factor = kEvaluateDelayFactor * (isRoutine ? kRoutineDelayFactor : 1);
+    const base::Instant due =
+        now + std::clamp(factor * m_analyzer.evaluationTime(), m_delay, kMaxEvaluateDelay);
+    m_deadline = std::min(due, m_deadline.value_or(due));
 }
 
 void LiveAnalyzer::evaluate(base::Instant now) {
@@ -61,7 +78,6 @@ void LiveAnalyzer::evaluate(base::Instant now) {
     if (m_phase == Phase::CatchingUp || isClosed()) {
         return;
     }
-    const base::Duration before = m_environment.cpuTime();
     diagnosis::ClusterStatusRef status = m_analyzer.evaluate(syncClocks(now));
     std::vector<diagnosis::Change> changes = m_analyzer->takeChanges();
     std::vector<diagnosis::SuspectedNode> suspicions = m_analyzer->takeSuspicionChanges();
@@ -77,7 +93,6 @@ void LiveAnalyzer::evaluate(base::Instant now) {
         m_status = std::move(status);
         m_outbox.report(events::StatusUpdated{m_status});
     }
-    m_evaluationTime = m_environment.cpuTime() - before;
 }
 
 void LiveAnalyzer::tick(base::Instant now) {
@@ -85,7 +100,7 @@ void LiveAnalyzer::tick(base::Instant now) {
         return;
     }
     if (!m_status->headline.healthy) {
-        scheduleEvaluation(now);
+        scheduleEvaluation(now, /*isRoutine=*/false);
     } else if (now >= m_status->at + kHealthyInterval) {
         // Each event already causes the cluster status to be recomputed. This periodic evaluation
         // only detects nodes that have stopped responding. Those timeouts are long in a healthy

@@ -58,7 +58,7 @@ public:
 private:
     enum class Phase : std::uint8_t { Running, Paused, CatchingUp, Closed };
 
-    void scheduleEvaluation(base::Instant now);
+    void scheduleEvaluation(base::Instant now, bool isRoutine);
     /// Checks for suspend and wall clock jumps, and returns the analyzer's current time. Called
     /// before each event and evaluation.
     base::Instant syncClocks(base::Instant now);
@@ -74,8 +74,6 @@ private:
     /// The analyzer's time. It never decreases, although events can arrive slightly late.
     base::Instant m_now{};
     base::Instant m_lastSave{};
-    /// CPU time used by the last evaluation.
-    base::Duration m_evaluationTime{};
     /// Delay before the next evaluation. It grows while new events cause no changes.
     base::Duration m_delay = kEvaluateDelay;
     std::optional<base::Instant> m_deadline;

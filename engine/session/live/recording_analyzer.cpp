@@ -1,5 +1,6 @@
 #include "engine/session/live/recording_analyzer.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "engine/session/limits.h"
@@ -27,16 +28,26 @@ diagnosis::ClusterStatusRef RecordingAnalyzer::evaluate(base::Instant now) {
     if (recorder && m_keyframeAt && isNew) {
         const auto wallTime = m_environment.clocksAt(now).wall;
         // A keyframe directly precedes an evaluation, so a replay has a status from its start.
-        if (recorder->needsKeyframe() || now >= *m_keyframeAt + kKeyframeInterval) {
+        if (recorder->needsKeyframe() || isKeyframeDue(now)) {
             m_keyframeAt = now;
+            m_segmentCpuTime = {};
             recorder->add(
                 {now, wallTime,
                  recording::Keyframe{m_analyzer.saveState(), m_analyzer.saveMembers(), {}}});
         }
         recorder->add({now, wallTime, recording::Evaluation{}});
     }
+    const base::Duration before = m_environment.cpuTime();
     m_status = m_analyzer.evaluate(now);
+    m_evaluationTime = m_environment.cpuTime() - before;
+    m_segmentCpuTime += m_evaluationTime;
     return m_status;
+}
+
+bool RecordingAnalyzer::isKeyframeDue(base::Instant now) const {
+    const auto nodes = static_cast<std::int64_t>(m_status ? m_status->members.size() : 0);
+    return now >= *m_keyframeAt + kKeyframeInterval ||
+           m_segmentCpuTime >= std::max(kMinSegmentCpuTime, nodes * kSegmentCpuTimePerNode);
 }
 
 }  // namespace swimscope::session

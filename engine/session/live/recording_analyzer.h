@@ -16,16 +16,23 @@ public:
     /// See diagnosis::Analyzer.
     bool apply(base::Instant now, const diagnosis::Input& input);
     diagnosis::ClusterStatusRef evaluate(base::Instant now);
+    /// Returns the CPU time of the last evaluation, without the time to record it.
+    base::Duration evaluationTime() const { return m_evaluationTime; }
     /// Gives access to the results. Calls of apply() and evaluate() made this way are not recorded.
     diagnosis::Analyzer* operator->() { return &m_analyzer; }
     const diagnosis::Analyzer* operator->() const { return &m_analyzer; }
 
 private:
+    bool isKeyframeDue(base::Instant now) const;
+
     const Environment& m_environment;
     diagnosis::Analyzer m_analyzer;
     diagnosis::ClusterStatusRef m_status;
     /// Time of the last keyframe. Unset before the first input.
     std::optional<base::Instant> m_keyframeAt;
+    base::Duration m_evaluationTime{};
+    /// CPU time of the evaluations since the last keyframe.
+    base::Duration m_segmentCpuTime{};
     bool m_isDirty = false;
 };
 

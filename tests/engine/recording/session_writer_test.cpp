@@ -37,6 +37,7 @@ TEST_F(RecordedSession, ReconnectingContinuesTheHistoryAfterAGap) {
     run(20s);
     ASSERT_TRUE(writer->state().isPersistent) << writer->state().error.english();
     const WallTime killedAt = now();
+    kill();
     cluster.runFor(60s);
     connect({.folder = folder});
     run(20s);
@@ -47,6 +48,16 @@ TEST_F(RecordedSession, ReconnectingContinuesTheHistoryAfterAGap) {
     EXPECT_GE(summary.observed[0].until, killedAt - 2s);
     EXPECT_LE(summary.observed[0].until, killedAt);
     EXPECT_GE(summary.observed[1].from, killedAt + 60s);
+}
+
+TEST_F(RecordedSession, ExpensiveEvaluationsShortenTheSegments) {
+    connect({});
+    run(2min);
+    ASSERT_EQ(openReader()->listSegments()->size(), 1u);
+    hosts.back()->readCpuTime = [time = base::Duration()]() mutable { return time += 20ms; };
+    run(2min);
+
+    EXPECT_GT(openReader()->listSegments()->size(), 2u);
 }
 
 TEST_F(RecordedSession, SuspendAndPauseAreGaps) {
