@@ -101,7 +101,7 @@ void RowMenu::open(QAbstractScrollArea& view, TablePage& page, SideBar::View pag
     addAcknowledgeActions(menu, page.selectedNodes());
     menu.addSeparator();
     addRowActions(menu, page);
-    const QRect inside = view.viewport()->rect();
+    const QRect inside(QPoint(), view.viewport()->size().expandedTo({1, 1}));
     menu.exec(view.viewport()->mapToGlobal(
         QPoint(std::clamp(at.x(), 0, inside.right()), std::clamp(at.y(), 0, inside.bottom()))));
 }

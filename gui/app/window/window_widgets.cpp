@@ -108,7 +108,7 @@ void WindowWidgets::makeDocks(QMainWindow& window, SessionBridge& bridge) {
     new DockTitleBar(detailsDock);
     consoleDock = makeDock(window, Qt::BottomDockWidgetArea, QStringLiteral("consoleDock"));
     console = new ConsoleView(bridge.console(), consoleDock);
-    console->setMinimumHeight(120);
+    console->setMinimumHeight(64);
     consoleDock->setWidget(console);
     new DockTitleBar(consoleDock);
     consoleDock->hide();

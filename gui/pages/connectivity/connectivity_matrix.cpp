@@ -22,8 +22,12 @@ constexpr std::size_t kFirstInvertedHeat = 4;
 constexpr int kLinkIconSize = 14;
 constexpr int kLinkTextPadding = 3;
 
-/// Paints `text` centered in `box` in the largest font that fits. Returns false if no font fits.
+/// Paints `text` centered in `box` in the largest font that fits. Returns false if no font fits
+/// or if the box is partly scrolled out of view.
 bool paintLinkText(QPainter& painter, const QRect& box, const QString& text, const QColor& color) {
+    if (!painter.clipBoundingRect().contains(box)) {
+        return false;
+    }
     for (const FontRole role : {FontRole::Body, FontRole::Tiny}) {
         const QFont font = fontForRole(role);
         const QFontMetrics metrics(font);

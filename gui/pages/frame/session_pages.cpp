@@ -24,12 +24,15 @@
 #include "gui/pages/nodes/nodes_page.h"
 #include "gui/pages/nodes/selection_summary.h"
 #include "gui/pages/overview/overview_page.h"
+#include "gui/pages/overview/overview_timeline.h"
 #include "gui/pages/row_menu.h"
 #include "gui/widgets/tables/matrix_view.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 namespace {
+
+constexpr int kMinPageHeight = 240;
 
 /// Focuses the first visible child of type `View`. Returns false if there is none.
 template <typename View>
@@ -48,6 +51,8 @@ bool focusFirstVisible(const QWidget& page) {
 SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("sessionPages"));
     m_stack = makeWidget<QStackedWidget>(this, QStringLiteral("viewStack"));
+    // In a short window, the console must shrink before the pages do.
+    m_stack->setMinimumHeight(kMinPageHeight);
     m_nodes = new NodesPage(models.nodes, m_stack);
     m_memberViews = new MemberViewsPage(models.memberViews, m_stack);
     m_connectivity = new ConnectivityPage(models.connectivity, m_stack);
@@ -107,7 +112,8 @@ void SessionPages::focusCurrentPage() {
     const QWidget& page = *m_stack->currentWidget();
     if (&page == m_messages) {
         m_messages->composer().focusPayload();
-    } else if (!focusFirstVisible<MatrixView>(page) && !focusFirstVisible<QListView>(page)) {
+    } else if (!focusFirstVisible<OverviewTimeline>(page) && !focusFirstVisible<MatrixView>(page) &&
+               !focusFirstVisible<QListView>(page)) {
         focusFirstVisible<QTableView>(page);
     }
 }

@@ -23,6 +23,7 @@ enum DeliveryButton { kReliableButton, kBestEffortButton, kGossipButton, kQueryB
 /// Sizes in pixels at 100% zoom. The editor takes a seventh of the page height, up to
 /// kMaxEditorHeight. All options fit in its first row if the page is kWidePageWidth wide.
 constexpr int kMaxEditorHeight = 124;
+constexpr int kMinPayloadRowHeight = 56;
 constexpr int kShortPageHeight = 480;
 constexpr int kWidePageWidth = 1240;
 /// Index in the footer at which the options are inserted, after the size label.
@@ -101,7 +102,7 @@ QLayout* MessageComposer::makeFooter() {
             return Q_EMIT unlockRequested();
         }
         setDelivery(events::Delivery::UserEvent);
-        m_serfFields->setFocus();
+        m_serfFields->focusName();
     });
     return makeRowLayout(nullptr, {{m_size, 1}, m_unlock, shortcut, m_send}, {.spacing = 12});
 }
@@ -164,7 +165,9 @@ void MessageComposer::adaptToPage(const QSize& page) {
     const int gap = page.height() < scaled(kShortPageHeight) ? 6 : 10;
     grid.setVerticalSpacing(gap);
     grid.setContentsMargins(16, gap + 2, 16, gap);
-    grid.setRowMinimumHeight(kPayloadRow, std::min(scaled(kMaxEditorHeight), page.height() / 7));
+    grid.setRowMinimumHeight(
+        kPayloadRow,
+        std::clamp(page.height() / 7, scaled(kMinPayloadRowHeight), scaled(kMaxEditorHeight)));
     const bool isNarrow = page.width() < scaled(kWidePageWidth);
     if (std::exchange(m_isNarrow, isNarrow) == isNarrow) {
         return;

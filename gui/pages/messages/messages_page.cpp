@@ -27,6 +27,8 @@ namespace {
 /// inspector repeats.
 constexpr int kFullMessageTableWidth = 720;
 constexpr int kMinInspectorWidth = 384;
+/// The log is hidden if it has no room for its filter, its header and one row.
+constexpr int kMinLogHeight = 100;
 
 /// Paints a message row: the direction as an arrow, the payload in a monospace font and the result
 /// in the color of its status.
@@ -92,6 +94,9 @@ MessagesPage::MessagesPage(MessageLogModel& model, QWidget* parent)
     // In a short window, let the log shrink before the composer does.
     splitter->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     makeColumnLayout(this, {{splitter, 1}, m_composer});
+    onWidgetEvents(*this, {QEvent::Resize, QEvent::LayoutRequest}, [this, splitter] {
+        splitter->setVisible(height() - m_composer->sizeHint().height() >= scaled(kMinLogHeight));
+    });
 
     connect(&model, &QAbstractItemModel::rowsAboutToBeInserted, this, [this] {
         m_isAtEnd =

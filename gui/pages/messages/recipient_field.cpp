@@ -40,7 +40,6 @@ RecipientField::RecipientField(QWidget* parent) : QFrame(parent) {
     }
     m_text = makeWidget<QLineEdit>(this, QStringLiteral("recipientText"));
     row->addWidget(m_text, 1);
-    setFocusProxy(m_text);
     m_completions = new QStringListModel(this);
     auto* completer = new QCompleter(m_completions, this);
     completer->setCaseSensitivity(Qt::CaseInsensitive);

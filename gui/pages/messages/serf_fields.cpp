@@ -15,7 +15,6 @@ SerfFields::SerfFields(QWidget* parent) : QWidget(parent) {
     m_name = makeWidget<QLineEdit>(this, QStringLiteral("eventName"));
     m_name->setMinimumWidth(100);
     m_name->setMaximumWidth(240);
-    setFocusProxy(m_name);
     m_coalesce = makeWidget<QCheckBox>(this, QStringLiteral("coalesce"));
     m_timeoutLabel = makeLabel(this, QStringLiteral("timeoutLabel"), FontRole::Body, "secondary");
     m_timeout = makeWidget<QSpinBox>(this, QStringLiteral("queryTimeout"));
@@ -35,6 +34,10 @@ SerfFields::SerfFields(QWidget* parent) : QWidget(parent) {
         m_timeout->setAccessibleName(tr("Query timeout"));
         m_timeout->setSuffix(tr(" s", "unit of a time in seconds"));
     });
+}
+
+void SerfFields::focusName() {
+    m_name->setFocus();
 }
 
 void SerfFields::store(OutgoingMessage& message) const {

@@ -39,7 +39,6 @@ OverviewPage::OverviewPage(HistoryModel& history, const FindingsModel& findings,
     makeTiles();
     QLayout* controls = makeControls();
     m_timeline = new OverviewTimeline(history, this);
-    setFocusProxy(m_timeline);
     makeColumnLayout(this, {m_tileRow, controls, {m_timeline, 1}},
                      {.margins = {0, 10, 0, 2}, .spacing = 8});
     const auto refresh = [this] {

@@ -133,7 +133,7 @@ bool OverviewTimeline::event(QEvent* event) {
 void OverviewTimeline::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     if (m_scene.axisArea.isEmpty()) {
-        painter.setPen(theme().text3);
+        painter.setPen(m_showsFocus && hasFocus() ? theme().focus : theme().text3);
         painter.drawText(rect().adjusted(kOverviewMargin, scaled(8), 0, 0), Qt::AlignTop,
                          tr("Nothing has been recorded yet."));
         return;

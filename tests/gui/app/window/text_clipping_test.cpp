@@ -567,6 +567,7 @@ private Q_SLOTS:
             menu->popup({0, 0});
             checkMenu(*menu);
         }
+        window().showView(SideBar::Nodes);
         checkContextMenu(m_fixture->find<QWidget>("nodeTable"));
         verifyNoViolations();
     }
