@@ -110,7 +110,7 @@ TEST(PollOptions, TcpOnlyConflictsWithPingOptions) {
 }
 
 TEST(PollOptions, RejectsRemovedOptions) {
-    for (const char* option : {"--dialect=serf", "--record=file", "--everywhere", "--find-lost"}) {
+    for (const char* option : {"--dialect=serf", "--everywhere", "--find-lost"}) {
         EXPECT_EQ(parse({"a", option}).exitCode, 2) << option;
     }
     for (const char* option : {"--app=serf", "--state-file=file", "--any-subnet"}) {

@@ -113,7 +113,7 @@ private Q_SLOTS:
     void showsErrorOfSession() {
         openDialog();
         apply(0, "role=consul");
-        QTRY_VERIFY_WITH_TIMEOUT(label("metadataStatus").contains("Consul"), kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(label("metadataStatus").contains("as a server"), kTimeoutMs);
         QVERIFY(button("metadataApply").isEnabled());
     }
 };

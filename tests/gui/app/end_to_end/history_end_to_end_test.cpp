@@ -119,7 +119,8 @@ private Q_SLOTS:
         QCOMPARE(deadCount(), 0);
         m_fixture->find<QPushButton>("historyGoLive").click();
         QCOMPARE(deadCount(), 1);
-        QVERIFY(bridge().events().totalCount() >= eventCount);
+        // The session starts again when it detects the application. Only the last start is kept.
+        QVERIFY(bridge().events().totalCount() >= eventCount - 1);
         QVERIFY(!m_fixture->find<QWidget>("replayBanner").isVisible());
         QVERIFY2(QDir(m_folder->path()).isEmpty(), "A demo must be recorded in memory");
 
@@ -163,7 +164,9 @@ private Q_SLOTS:
         bridge().submitLine("broadcast hello");
         QCOMPARE(lastLine().toString(), refused[0][0].toString());
         bridge().submitLine("members");
-        WAIT_FOR_HISTORY(lastLine().toString().contains(m_killed));
+        WAIT_FOR_HISTORY(
+            !console.match(console.index(0, 0), Qt::DisplayRole, m_killed, 1, Qt::MatchContains)
+                 .isEmpty());
         QVERIFY(bridge().status().isMember());
 
         disconnectAndWait();

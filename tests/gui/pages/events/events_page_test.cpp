@@ -122,7 +122,8 @@ private Q_SLOTS:
     void doubleClickSelectsNode() {
         addEvents(3);
         QSignalSpy selected(m_view.get(), &EventsPage::nodeActivated);
-        Q_EMIT table().doubleClicked(m_model->index(1, 0));
+        table().setCurrentIndex(m_model->index(1, 0));
+        Q_EMIT table().doubleClicked(table().currentIndex());
         QCOMPARE(selected.at(0).at(0).toString(), QStringLiteral("node-1"));
     }
 
@@ -136,7 +137,8 @@ private Q_SLOTS:
                            swimscope::base::phrase("network partition")});
         m_model->apply(builder.take());
         QSignalSpy findings(m_view.get(), &EventsPage::findingsRequested);
-        Q_EMIT table().doubleClicked(m_model->index(0, 0));
+        table().setCurrentIndex(m_model->index(0, 0));
+        Q_EMIT table().doubleClicked(table().currentIndex());
         QCOMPARE(findings.count(), 1);
     }
 
