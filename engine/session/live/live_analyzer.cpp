@@ -9,17 +9,21 @@ namespace swimscope::session {
 
 namespace {
 
-/// A successful probe of a healthy cluster rarely changes the status. Its evaluation waits this
+/// A routine input rarely changes the status of a healthy cluster. Its evaluation waits this
 /// many times longer than kEvaluateDelayFactor, which saves CPU time in a session and in a replay.
 constexpr int kRoutineDelayFactor = 10;
 
-bool isSuccessfulProbe(const diagnosis::Input& input) {
+/// Returns true for successful probes and for the inputs that the session repeats on every tick.
+bool isRoutineInput(const diagnosis::Input& input) {
     const auto* ping = std::get_if<poller::PingCompleted>(&input);
     const auto* link = std::get_if<poller::LinkProbed>(&input);
-    return (ping && ping->rtt && !ping->isLate) ||
+    const auto* inbound = std::get_if<diagnosis::InboundUdpChecked>(&input);
+    return (inbound && inbound->reachable) || (ping && ping->rtt && !ping->isLate) ||
            (link && link->verdict == poller::LinkProbed::Verdict::Reachable) ||
            std::holds_alternative<poller::ReverseProbeReceived>(input) ||
-           std::holds_alternative<swim::ProbeAnswered>(input);
+           std::holds_alternative<swim::ProbeAnswered>(input) ||
+           std::holds_alternative<diagnosis::UdpProbingChanged>(input) ||
+           std::holds_alternative<diagnosis::LocalAddressesFound>(input);
 }
 
 }  // namespace
@@ -53,7 +57,7 @@ void LiveAnalyzer::restore(base::Instant now) {
 void LiveAnalyzer::apply(base::Instant now, const diagnosis::Input& input) {
     if (m_analyzer.apply(syncClocks(now), input)) {
         m_changed = true;
-        scheduleEvaluation(now, m_status->headline.healthy && isSuccessfulProbe(input));
+        scheduleEvaluation(now, m_status->headline.healthy && isRoutineInput(input));
     }
 }
 

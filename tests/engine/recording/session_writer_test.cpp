@@ -60,6 +60,21 @@ TEST_F(RecordedSession, ExpensiveEvaluationsShortenTheSegments) {
     EXPECT_GT(openReader()->listSegments()->size(), 2u);
 }
 
+TEST_F(RecordedSession, HealthyClusterIsEvaluatedLessOftenIfEvaluationsAreExpensive) {
+    connect({});
+    hosts.back()->readCpuTime = [time = base::Duration()]() mutable { return time += 2ms; };
+    run(2min);
+    int evaluations = 0;
+    hosts.back()->onRecord = [&](const events::EventRecord& record) {
+        evaluations += std::holds_alternative<events::StatusUpdated>(record.event) ? 1 : 0;
+    };
+    run(100s);
+    hosts.back()->onRecord = nullptr;
+
+    EXPECT_GE(evaluations, 15);
+    EXPECT_LE(evaluations, 45);
+}
+
 TEST_F(RecordedSession, SuspendAndPauseAreGaps) {
     connect({});
     run(20s);
