@@ -11,6 +11,9 @@ namespace swimscope::recording::storage {
 
 namespace {
 
+/// A finding that is diagnosed again within this time after a gap continues its span.
+constexpr std::chrono::seconds kRediagnosisTime{30};
+
 /// Returns the enumerator up to `last` that has the given name.
 template <typename Enum>
 Enum parseColumn(Database& database, std::string_view name, Enum last,
@@ -194,6 +197,30 @@ std::vector<RttRollup> queryRollups(Database& database, const std::string& selec
     return merged;
 }
 
+/// Merges each finding that a gap interrupted with its continuation. The findings must be sorted.
+void mergeAcrossGaps(Summary& summary) {
+    const auto continues = [&](const FindingSpan& earlier, const FindingSpan& later) {
+        const auto resumed =
+            std::ranges::lower_bound(summary.observed, earlier.time.until, {}, &TimeRange::from);
+        return !earlier.isResolved && resumed != summary.observed.end() &&
+               later.time.from <= resumed->from + kRediagnosisTime;
+    };
+    std::map<std::pair<diagnosis::CauseCode, std::string>, std::size_t> latest;
+    for (FindingSpan& span : std::exchange(summary.findings, {})) {
+        const auto [entry, isNew] = latest.try_emplace({span.finding.cause, span.finding.subject});
+        if (!isNew && continues(summary.findings[entry->second], span)) {
+            FindingSpan& earlier = summary.findings[entry->second];
+            span.time.from = earlier.time.from;
+            span.finding.severity = std::max(span.finding.severity, earlier.finding.severity);
+            span.finding.isStartTimeEstimated = earlier.finding.isStartTimeEstimated;
+            earlier = std::move(span);
+        } else {
+            entry->second = summary.findings.size();
+            summary.findings.push_back(std::move(span));
+        }
+    }
+}
+
 }  // namespace
 
 void queryOutline(Database& database, TimeRange range, FindingCache& cache, Summary& summary) {
@@ -221,6 +248,7 @@ void queryOutline(Database& database, TimeRange range, FindingCache& cache, Summ
     std::ranges::sort(summary.findings, {}, [](const FindingSpan& span) {
         return std::tie(span.time.from, span.finding.cause, span.finding.subject, span.time.until);
     });
+    mergeAcrossGaps(summary);
 }
 
 void queryDetails(Database& database, TimeRange range, Summary& summary) {

@@ -1,7 +1,6 @@
 #include "gui/models/overview/finding_bands.h"
 
 #include <algorithm>
-#include <map>
 #include <tuple>
 #include <utility>
 
@@ -15,37 +14,19 @@ constexpr double kMinBandWidth = 6;
 constexpr double kBandSpacing = 10;
 /// Limits the number of titles that are translated and measured.
 constexpr std::size_t kMaxLabeledBands = 200;
-/// A finding that is diagnosed again within this time after a gap continues its band.
-constexpr std::chrono::seconds kRediagnosisTime{30};
 
-bool continuesAfterGap(const FindingBand& band, const recording::FindingSpan& next,
-                       const std::vector<recording::TimeRange>& observed) {
-    const auto resumed =
-        std::ranges::lower_bound(observed, band.time.until, {}, &recording::TimeRange::from);
-    return !band.span->isResolved && resumed != observed.end() &&
-           next.time.from <= resumed->from + kRediagnosisTime;
-}
-
-std::vector<FindingBand> collectBands(const recording::Summary& summary,
-                                      const WallTimeScale& scale) {
+std::vector<FindingBand> collectBands(const recording::Summary& summary, const WallTimeScale& scale,
+                                      recording::WallTime liveSince) {
     std::vector<FindingBand> bands;
-    std::map<std::pair<diagnosis::CauseCode, std::string_view>, std::size_t> latest;
     for (const recording::FindingSpan& span : summary.findings) {
-        const auto [entry, isNew] = latest.try_emplace({span.finding.cause, span.finding.subject});
-        if (!isNew && continuesAfterGap(bands[entry->second], span, summary.observed)) {
-            bands[entry->second].span = &span;
-            bands[entry->second].time.until = span.time.until;
-        } else {
-            entry->second = bands.size();
-            bands.push_back({&span, span.time});
+        if (overlaps(span.time, scale.range)) {
+            FindingBand& band = bands.emplace_back();
+            band.span = &span;
+            band.isActive = !span.isResolved && span.time.until >= liveSince;
+            band.left = std::min(scale.toX(span.time.from), scale.right - kMinBandWidth);
+            band.right = std::max(scale.toX(span.time.until), band.left + kMinBandWidth);
+            band.labelLeft = band.labelRight = band.left;
         }
-    }
-    std::erase_if(bands,
-                  [&](const FindingBand& band) { return !overlaps(band.time, scale.range); });
-    for (FindingBand& band : bands) {
-        band.left = std::min(scale.toX(band.time.from), scale.right - kMinBandWidth);
-        band.right = std::max(scale.toX(band.time.until), band.left + kMinBandWidth);
-        band.labelLeft = band.labelRight = band.left;
     }
     return bands;
 }
@@ -57,7 +38,7 @@ bool isSupersededSymptom(const diagnosis::Finding& finding) {
 auto bandPriority(const FindingBand& band) {
     const diagnosis::Finding& finding = band.span->finding;
     return std::tuple(!isSupersededSymptom(finding), finding.severity != diagnosis::Severity::Info,
-                      !finding.supersededBy, finding.severity, band.time.length());
+                      !finding.supersededBy, finding.severity, band.span->time.length());
 }
 
 /// Removes and returns the bands that are not candidates for a label. `bands` must be sorted by
@@ -68,7 +49,8 @@ std::vector<FindingBand> takeMinorBands(std::vector<FindingBand>& bands) {
         const diagnosis::Finding& finding = band.span->finding;
         const auto similar = std::ranges::find_if(bands, [&](const FindingBand& other) {
             return finding.severity != diagnosis::Severity::Critical &&
-                   other.span->finding.cause == finding.cause && overlaps(other.time, band.time);
+                   other.span->finding.cause == finding.cause &&
+                   overlaps(other.span->time, band.span->time);
         });
         const bool isShared = similar != bands.end();
         if (isShared) {
@@ -138,12 +120,14 @@ bool placeBand(BandRows& rows, const std::vector<FindingBand>& proposals, std::s
 }  // namespace
 
 QString FindingBand::key() const {
-    return findingKey(span->finding) + QLatin1Char(' ') + QString::number(toEpochTime(time.from));
+    return findingKey(span->finding) + QLatin1Char(' ') +
+           QString::number(toEpochTime(span->time.from));
 }
 
 FindingBands layOutFindings(const recording::Summary& summary, const WallTimeScale& scale,
-                            int maxRows, const BandLabelWidth& labelWidth) {
-    std::vector<FindingBand> bands = collectBands(summary, scale);
+                            recording::WallTime liveSince, int maxRows,
+                            const BandLabelWidth& labelWidth) {
+    std::vector<FindingBand> bands = collectBands(summary, scale, liveSince);
     std::ranges::stable_sort(bands, std::greater(), bandPriority);
     BandRows rows;
     std::vector<FindingBand> unlabeled = takeMinorBands(bands);

@@ -10,10 +10,10 @@ namespace swimscope::gui {
 
 /// A finding in the Overview's timeline. Horizontal positions are in pixels.
 struct FindingBand {
-    /// The finding's latest span. It points into the summary.
+    /// Points into the summary.
     const recording::FindingSpan* span = nullptr;
-    /// Starts before `span` if the finding was also active before a gap.
-    recording::TimeRange time;
+    /// True if the running session still reports the finding.
+    bool isActive = false;
     /// The number of concurrent findings with the same cause that have no label of their own.
     int similarCount = 0;
     int row = 0;
@@ -43,8 +43,10 @@ using BandLabelWidth = std::function<double(const QString& title, const QString&
 /// Arranges the findings that overlap the scale in at most `maxRows` labeled rows, so that neither
 /// bands nor labels overlap. Severe and long findings are labeled first. Info findings add at most
 /// one row, and superseded symptoms get no label. Concurrent findings with the same cause share one
-/// label unless they are critical.
+/// label unless they are critical. `liveSince` is the start of the running session's latest
+/// observed period, or WallTime::max() if no session is running.
 FindingBands layOutFindings(const recording::Summary& summary, const WallTimeScale& scale,
-                            int maxRows, const BandLabelWidth& labelWidth);
+                            recording::WallTime liveSince, int maxRows,
+                            const BandLabelWidth& labelWidth);
 
 }  // namespace swimscope::gui

@@ -75,22 +75,23 @@ QString OverviewText::bandTitle(const FindingBand& band) {
 }
 
 QString OverviewText::bandTime(const FindingBand& band, const recording::TimeRange& range) {
-    const qint64 from = toEpochTime(band.time.from);
-    const QString start =
-        range.contains(band.time.from) ? TextFormat::timeOfDay(from) : TextFormat::shortTime(from);
-    return band.span->isResolved ? tr("%1 for %2", "start time and duration")
-                                       .arg(start, TextFormat::duration(band.time.length().count()))
-                                 : tr("since %1").arg(start);
+    const qint64 from = toEpochTime(band.span->time.from);
+    const QString start = range.contains(band.span->time.from) ? TextFormat::timeOfDay(from)
+                                                               : TextFormat::shortTime(from);
+    return band.isActive ? tr("since %1").arg(start)
+                         : tr("%1 for %2", "start time and duration")
+                               .arg(start, TextFormat::duration(band.span->time.length().count()));
 }
 
 QString OverviewText::describeBand(const FindingBand& band) {
     const diagnosis::Finding& finding = band.span->finding;
     const QString pattern = finding.supersededBy    ? tr("%1, superseded by another finding")
                             : band.span->isResolved ? tr("%1, resolved")
+                            : band.isActive         ? tr("%1, active")
                                                     : tr("%1, active when last observed");
     return QStringList{translateCapitalized(finding.text),
                        pattern.arg(FindingsModel::severityLabel(finding.severity)),
-                       period(band.time)}
+                       period(band.span->time)}
         .join(QLatin1Char('\n'));
 }
 

@@ -22,7 +22,7 @@ public:
     static QString describeRtt(const recording::RttRollup& rollup);
 
     static QString bandTitle(const FindingBand& band);
-    /// Returns the start of a finding, with its duration if it is resolved. The day is omitted if
+    /// Returns the start of a finding, with its duration unless it is active. The day is omitted if
     /// the time axis of `range` shows it.
     static QString bandTime(const FindingBand& band, const recording::TimeRange& range);
     /// Returns the title, severity and period of a finding.

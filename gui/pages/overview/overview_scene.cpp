@@ -105,11 +105,16 @@ OverviewScene OverviewScene::create(const HistoryModel& history, LaneOptions opt
     const double left = kOverviewMargin + measureGutter(summary, options.groupTag);
     scene.scale = {history.range(), left,
                    std::max<double>(size.width() - kOverviewMargin, left + 1)};
-    scene.gaps = findGaps(history.outline()->observed);
+    const std::vector<recording::TimeRange>& observed = history.outline()->observed;
+    scene.gaps = findGaps(observed);
+    const bool isLive =
+        history.source() == HistoryModel::Source::RunningSession && !observed.empty();
+    const recording::WallTime liveSince =
+        isLive ? observed.back().from : recording::WallTime::max();
 
     const int bandHeight = scaled(kBandRowHeight);
     const int maxBandRows = std::clamp(size.height() / 4 / bandHeight, 3, 6);
-    scene.findings = layOutFindings(summary, scene.scale, maxBandRows, measureBandLabel);
+    scene.findings = layOutFindings(summary, scene.scale, liveSince, maxBandRows, measureBandLabel);
     const bool hasUnlabeled = scene.findings.unlabeledCount > 0;
     const int findingsHeight = std::max(scene.findings.labeledRowCount, 1) * bandHeight +
                                (hasUnlabeled ? scaled(kUnlabeledRowHeight) : 0);

@@ -287,7 +287,7 @@ void OverviewTimeline::activate(int item) {
     // The signals can rebuild the scene, so their arguments are copies.
     if (const FindingBand* band = m_scene.band(item)) {
         const QString key = findingKey(band->span->finding);
-        m_history.seekToFinding(band->time.from, key);
+        m_history.seekToFinding(band->span->time.from, key);
         Q_EMIT findingActivated(key);
     } else if (const LaneRow* row = m_scene.row(item); row && row->kind == LaneRow::Kind::Node) {
         Q_EMIT nodeActivated(QString(row->name));
@@ -301,7 +301,7 @@ void OverviewTimeline::seekToChange(bool forward) {
     const recording::TimeRange range = m_scene.scale.range;
     std::vector<recording::WallTime> changes;
     if (const FindingBand* band = m_scene.band(m_currentItem)) {
-        changes = {band->time.from, band->time.until};
+        changes = {band->span->time.from, band->span->time.until};
     } else if (const LaneRow* row = m_scene.row(m_currentItem)) {
         changes = row->suspicions;
         for (const recording::StateInterval& interval : row->intervals) {

@@ -177,7 +177,8 @@ TEST_F(Store, KilledSessionEndsAtItsLastCommit) {
     EXPECT_EQ(summary.observed, (std::vector{between(0s, 10s), between(60s, 70s)}));
     EXPECT_EQ(summary.nodes.at(0).intervals,
               (std::vector<StateInterval>{{between(0s, 10s)}, {between(60s, 70s)}}));
-    EXPECT_EQ(summary.findings.at(0).time, between(0s, 10s));
+    EXPECT_EQ(summary.findings.at(0).time, between(0s, 70s));
+    EXPECT_EQ(runSql(path, "SELECT count(*) FROM findings WHERE until_ms IS NULL"), "1;");
     EXPECT_FALSE(summary.findings.at(0).isResolved);
     EXPECT_EQ(valueOf(openReader()->readSegment(1)), base::toBytes("kept"));
     EXPECT_EQ(runSql(path, "SELECT count(*) FROM blocks"), "0;");

@@ -60,9 +60,30 @@ TEST_F(SummaryTables, PauseIsAGap) {
     const Summary summary = readAll();
     EXPECT_EQ(summary.observed, (std::vector{between(0s, 10s), between(30s, 40s)}));
     EXPECT_EQ(summary.nodes.at(0).intervals, (Intervals{{between(0s, 10s)}, {between(30s, 40s)}}));
-    ASSERT_EQ(summary.findings.size(), 2U);
+    ASSERT_EQ(summary.findings.size(), 1U);
     EXPECT_FALSE(summary.findings[0].isResolved);
-    EXPECT_EQ(summary.findings[1].time, between(30s, 40s));
+    EXPECT_EQ(summary.findings[0].time, between(0s, 40s));
+}
+
+TEST_F(SummaryTables, FindingContinuesOnlyIfItIsDiagnosedSoonAfterAGap) {
+    startSession();
+    auto status = makeStatus({makeMember("a"), makeMember("b")});
+    status.findings = {makeFinding("a", 0s, diagnosis::Severity::Critical), makeFinding("b", 0s)};
+    emit(0s, status);
+    commit(10s);
+    startSession(60s);
+    status.findings = {makeFinding("a", 60s)};
+    emit(60s, status);
+    status.findings = {makeFinding("b", 100s)};
+    emit(100s, status);
+    commit(110s);
+    const Summary summary = readAll();
+    ASSERT_EQ(summary.findings.size(), 3U);
+    EXPECT_EQ(summary.findings[0].time, between(0s, 100s));
+    EXPECT_TRUE(summary.findings[0].isResolved);
+    EXPECT_EQ(summary.findings[0].finding.severity, diagnosis::Severity::Critical);
+    EXPECT_EQ(summary.findings[1].time, between(0s, 10s));
+    EXPECT_EQ(summary.findings[2].time, between(100s, 110s));
 }
 
 TEST_F(SummaryTables, KeepsTheLastMetadataAndRingTags) {

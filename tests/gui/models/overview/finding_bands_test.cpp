@@ -1,5 +1,6 @@
 #include "gui/models/overview/finding_bands.h"
 
+#include "gui/models/overview/overview_text.h"
 #include "tests/gui/support/summary_builder.h"
 #include "tests/gui/support/test_program.h"
 
@@ -14,7 +15,8 @@ class FindingBandsTest : public QObject {
 
     /// One pixel is one second, and each label is 200 pixels wide.
     static FindingBands layOut(const SummaryBuilder& builder, int maxRows = 3) {
-        return layOutFindings(builder.build(), {builder.build().range, 0, 600}, maxRows,
+        return layOutFindings(builder.build(), {builder.build().range, 0, 600},
+                              builder.build().observed.back().from, maxRows,
                               [](const QString&, const QString&) { return 200.0; });
     }
     static QString labeledSubjects(const FindingBands& result) {
@@ -63,16 +65,19 @@ private Q_SLOTS:
         QVERIFY(result.bands[0].title.endsWith("(+1 similar)"));
     }
 
-    void continuesABandAcrossAGap() {
+    void endsAFindingAtItsLastObservation() {
         SummaryBuilder builder;
         builder.finding(Cause::Dead, "a", Level::Critical, 50, 100)
-            .finding(Cause::Dead, "b", Level::Critical, 60, 100)
             .gap(100, 200)
-            .finding(Cause::Dead, "a", Level::Critical, 205, 600)
-            .finding(Cause::Dead, "b", Level::Critical, 500, 600);
+            .finding(Cause::Dead, "b", Level::Critical, 300, 600);
         const FindingBands result = layOut(builder);
-        QCOMPARE(labeledSubjects(result), "a b b");
-        QCOMPARE(result.bands[0].time.length(), std::chrono::seconds(550));
+        QCOMPARE(labeledSubjects(result), "a b");
+        const FindingBand& ended = result.bands[0];
+        QVERIFY(ended.timeText.contains(" for 50"));
+        QVERIFY(OverviewText::describeBand(ended).contains("active when last observed"));
+        const FindingBand& active = result.bands[1];
+        QVERIFY(active.timeText.startsWith("since "));
+        QVERIFY(OverviewText::describeBand(active).contains(", active\n"));
     }
 };
 
