@@ -6229,6 +6229,18 @@
                 <numerusform>{1} 个节点中有 {0} 个已响应</numerusform>
             </translation>
         </message>
+        <message>
+            <source>Several nodes reported down (not verified)</source>
+            <translation>多个节点被报告为宕机（未经验证）</translation>
+        </message>
+        <message>
+            <source>History is being saved again.</source>
+            <translation>历史记录已恢复保存。</translation>
+        </message>
+        <message>
+            <source>History is kept in memory only.</source>
+            <translation>历史记录仅保留在内存中。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

@@ -199,8 +199,7 @@ TEST(Analyzer, NodesKnownOnlyToSerfAreUnverifiedFailures) {
     });
     EXPECT_EQ(scenario.count(CauseCode::Partition), 0u) << scenario.dump();
     EXPECT_EQ(scenario.count(CauseCode::Suspected), 1u) << scenario.dump();
-    EXPECT_EQ(scenario.text(CauseCode::Suspected),
-              "Outage or partition: several nodes failed together");
+    EXPECT_EQ(scenario.text(CauseCode::Suspected), "Several nodes reported down (not verified)");
 }
 
 TEST(Analyzer, DropsUnidentifiedViewOnceAddressIsIdentified) {

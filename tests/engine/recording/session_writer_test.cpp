@@ -98,6 +98,21 @@ TEST_F(RecordedSession, SecondInstanceRecordsInMemory) {
     EXPECT_EQ(readAll().nodes.size(), 5u);
 }
 
+TEST_F(RecordedSession, NodesThatFailedBeforeTheSessionAreNoOutage) {
+    ASSERT_TRUE(cluster.apply(sim::Kill{3}));
+    cluster.runFor(15s);
+    ASSERT_TRUE(cluster.apply(sim::Pause{4}));
+    cluster.runFor(60s);
+    connect({});
+    run(60s);
+
+    const Summary summary = readAll();
+    ASSERT_FALSE(summary.findings.empty());
+    for (const FindingSpan& span : summary.findings) {
+        EXPECT_FALSE(span.finding.text.english().starts_with("Outage"));
+    }
+}
+
 TEST_F(RecordedSession, ForeignFileIsNotOverwritten) {
     const std::string path = folder + "/notes.txt";
     std::ofstream(path) << std::string(5000, 'x');

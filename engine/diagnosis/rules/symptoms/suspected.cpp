@@ -134,9 +134,13 @@ void reportJointFailure(const RuleContext& context, SymptomsByNode& byNode, Repo
     }
     FindingBuilder& finding = out.add("").severity(Severity::Critical);
     const std::string tag = findExclusiveTag(context.snapshot, listNames(nodes));
+    // Nodes that were already down at the first observation may have failed hours apart.
+    const auto dated = std::ranges::count_if(
+        nodes, [](const NodeEvidence* node) { return !node->status.isStartTimeEstimated(); });
     finding
-        .text(tag.empty() ? phrase("Outage or partition: several nodes failed together")
-                          : phrase("Outage or partition: all nodes with {0}", tag))
+        .text(!tag.empty() ? phrase("Outage or partition: all nodes with {0}", tag)
+              : dated >= 2 ? phrase("Outage or partition: several nodes failed together")
+                           : phrase("Several nodes reported down (not verified)"))
         .evidence(phrase("Affected nodes: {0}", formatList(listNames(nodes), 12)))
         .evidence(phrase("Swimscope has not reached their hosts, so they may still be running"))
         .advice(phrase("Check whether these hosts are up. If they are, check routing and firewalls "
