@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/recording/store/files.h"
 #include "engine/recording/store/history_folder.h"
 
 namespace swimscope::recording {
@@ -13,6 +14,7 @@ namespace {
 /// the host or the process was suspended.
 constexpr auto kMaxSilence = std::chrono::seconds(15);
 constexpr auto kRetentionInterval = std::chrono::minutes(1);
+constexpr auto kReopenInterval = std::chrono::minutes(1);
 constexpr Retention kMemoryRetention{std::chrono::hours(24), 32'000'000};
 /// Session events are dropped beyond this size, which bounds a segment during a message flood.
 constexpr std::size_t kMaxSegmentEventBytes = 32'000'000;
@@ -103,7 +105,8 @@ void SessionWriter::handleStatus(const diagnosis::ClusterStatus& status) {
     if (status.isPaused && m_store && m_encoder) {
         m_store->beginGap(m_now);
     }
-    if (m_settings.folder.empty() || m_state.isPersistent || !m_state.error.empty()) {
+    if ((m_settings.file.empty() && m_settings.folder.empty()) || m_state.isPersistent ||
+        m_now < m_nextAttempt) {
         return;
     }
     std::vector<std::string> names;
@@ -126,39 +129,67 @@ void SessionWriter::openPersistent(std::vector<std::string> nodeNames) {
     const base::Status opened = path ? open(*path) : base::Error{path.error()};
     if (opened) {
         m_state.isPersistent = true;
+        m_state.error = {};
+    } else if (m_store) {
+        setError(opened.error().phrase());
     } else {
         openInMemory(opened.error().phrase());
     }
 }
 
 void SessionWriter::openInMemory(base::Phrase error) {
+    m_store.reset();
     m_state.isPersistent = false;
-    m_state.error = std::move(error);
+    setError(std::move(error));
     if (const base::Status opened = open(makeMemoryLocation()); !opened) {
-        m_state.error = opened.error().phrase();
+        setError(opened.error().phrase());
     }
 }
 
+void SessionWriter::setError(base::Phrase error) {
+    m_nextAttempt = error.empty()                    ? m_now
+                    : storage::isContentError(error) ? WallTime::max()
+                                                     : m_now + kReopenInterval;
+    m_state.error = std::move(error);
+}
+
 base::Status SessionWriter::open(const std::string& location) {
-    m_store.reset();
     auto store = StoreWriter::open(location, m_settings.clusterName, m_settings.includePayloads);
     if (!store) {
         return base::Error{store.error()};
+    }
+    if (base::Status copied = m_encoder ? carryOver(**store) : base::Status(); !copied) {
+        return copied;
     }
     m_store = *std::move(store);
     m_location = location;
     ++m_generation;
     m_lastRetention = {};
-    if (m_encoder) {
-        m_store->beginSegment(m_segmentStart);
-        m_store->append(m_segment);
-        for (const events::EventRecord& record : m_digest.records()) {
-            if (record.wallTime >= m_segmentStart) {
-                m_store->summarize(record);
-            }
+    return {};
+}
+
+base::Status SessionWriter::carryOver(StoreWriter& store) {
+    // A segment cannot be split. If the store already covers its start, a replay would repeat that
+    // time, so only the later changes are copied and a new segment begins.
+    const WallTime end = store.endTime();
+    const bool overlaps = m_segmentStart < end && end <= m_now;
+    if (!overlaps) {
+        store.beginSegment(m_segmentStart);
+        store.append(m_segment);
+    }
+    for (const events::EventRecord& record : m_digest.records()) {
+        if (overlaps
+                ? record.wallTime > end && std::holds_alternative<diagnosis::Change>(record.event)
+                : record.wallTime >= m_segmentStart) {
+            store.summarize(record);
         }
     }
-    return {};
+    base::Status stored = store.commit(m_now);
+    if (stored && overlaps) {
+        m_encoder.reset();
+        m_segment.clear();
+    }
+    return stored;
 }
 
 void SessionWriter::commit() {

@@ -15,7 +15,8 @@ namespace swimscope::recording {
 /// Writes the entries of one session to the database that its settings select.
 ///
 /// The recording is in memory until the cluster is identified, and after a storage error. The
-/// current segment moves to the new database in both cases. Blocks on I/O. Not thread-safe.
+/// current segment moves to the new database in both cases. After an error, the file is retried
+/// once a minute unless its contents are the cause. Blocks on I/O. Not thread-safe.
 class SessionWriter final : public EntrySink {
 public:
     explicit SessionWriter(RecordingSettings settings);
@@ -39,7 +40,11 @@ private:
     void openPersistent(std::vector<std::string> nodeNames);
     /// Moves to memory. `error` is the reason, or empty.
     void openInMemory(base::Phrase error);
+    void setError(base::Phrase error);
+    /// Moves to `location`. Keeps the current database on failure.
     base::Status open(const std::string& location);
+    /// Copies the part of the current segment that `store` lacks, and commits it.
+    base::Status carryOver(StoreWriter& store);
 
     RecordingSettings m_settings;
     RecordingState m_state;
@@ -53,6 +58,8 @@ private:
     /// Time of the last entry. It does not follow the system clock backward.
     WallTime m_now{};
     WallTime m_lastRetention{};
+    /// Earliest time of the next attempt to move from memory to the file.
+    WallTime m_nextAttempt{};
     events::EventDigest m_digest;
 };
 

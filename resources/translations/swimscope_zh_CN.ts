@@ -14162,6 +14162,10 @@ Samples: %4 (latest %5 ago)</source>
                 <numerusform>%n 次怀疑</numerusform>
             </translation>
         </message>
+        <message>
+            <source>%1, active</source>
+            <translation>%1，未解决</translation>
+        </message>
     </context>
     <context>
         <name>OverviewTiles</name>

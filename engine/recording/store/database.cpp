@@ -283,7 +283,7 @@ void Database::fail(base::Error error) {
 }
 
 void Database::failAsDamaged() {
-    fail({base::phrase("Cannot read {0}: the file is damaged", m_displayName)});
+    fail(makeDamagedError(m_displayName));
 }
 
 }  // namespace swimscope::recording::storage

@@ -1,5 +1,7 @@
 #include "engine/recording/store/files.h"
 
+#include <algorithm>
+#include <array>
 #include <cerrno>
 #include <filesystem>
 
@@ -38,6 +40,20 @@ base::Error makeWriteError(const std::string& path, std::error_code error) {
 
 base::Error makeNotRecordingError(const std::string& path) {
     return {base::phrase("Cannot open {0}: the file is not a Swimscope recording", path)};
+}
+
+base::Error makeNewerVersionError(const std::string& path) {
+    return {base::phrase("Cannot open {0}: the file requires a newer version of Swimscope", path)};
+}
+
+base::Error makeDamagedError(const std::string& path) {
+    return {base::phrase("Cannot read {0}: the file is damaged", path)};
+}
+
+bool isContentError(const base::Phrase& error) {
+    return std::ranges::any_of(
+        std::array{makeNotRecordingError, makeNewerVersionError, makeDamagedError},
+        [&](auto make) { return std::string_view(error.key()) == make({}).text.phrase().key(); });
 }
 
 base::Status lockDatabase(platform::FileLock& lock, const std::string& path) {

@@ -12,6 +12,10 @@ namespace swimscope::recording::storage {
 base::Error makeReadError(const std::string& path, std::error_code error);
 base::Error makeWriteError(const std::string& path, std::error_code error);
 base::Error makeNotRecordingError(const std::string& path);
+base::Error makeNewerVersionError(const std::string& path);
+base::Error makeDamagedError(const std::string& path);
+/// Returns true for the errors that describe the contents of a file, which a retry cannot fix.
+bool isContentError(const base::Phrase& error);
 
 /// Acquires the lock that permits writing, replacing or deleting the database at `path`.
 base::Status lockDatabase(platform::FileLock& lock, const std::string& path);

@@ -61,9 +61,7 @@ void checkSchema(Database& database) {
     });
     const std::int64_t version = database.queryInteger("PRAGMA user_version");
     if (version > kSchemaVersion) {
-        database.fail(
-            {base::phrase("Cannot open {0}: the file requires a newer version of Swimscope",
-                          database.displayName())});
+        database.fail(makeNewerVersionError(database.displayName()));
     }
     // An exact match rules out views, virtual tables and generated columns. Objects that a user has
     // added are ignored.

@@ -282,4 +282,8 @@ std::uint64_t StoreWriter::sizeBytes() const {
     return m_impl->sizeBytes;
 }
 
+WallTime StoreWriter::endTime() const {
+    return m_impl->latest;
+}
+
 }  // namespace swimscope::recording

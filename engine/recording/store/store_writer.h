@@ -46,6 +46,8 @@ public:
     base::Status applyRetention(WallTime now, const Retention& retention);
     /// Returns the size after the last commit, without the write-ahead log.
     std::uint64_t sizeBytes() const;
+    /// Returns the latest time in the recording, or the epoch if the recording is empty.
+    WallTime endTime() const;
 
 private:
     struct Impl;

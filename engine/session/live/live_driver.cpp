@@ -106,14 +106,9 @@ void LiveDriver::run(const std::function<void(base::Instant)>& input) {
         }
         m_sink(std::move(record));
     }
-    if (const base::Phrase error = m_recorder ? m_recorder->takeError() : base::Phrase();
-        !error.empty()) {
+    if (auto notice = m_recorder ? m_recorder->takeNotice() : std::nullopt) {
         const base::Instant now = m_loop.now();
-        m_sink({0, now, clocksAt(now).wall,
-                events::SessionNotice{
-                    events::SessionNotice::Severity::Warning,
-                    base::phrase("History is not being saved. Monitoring continues. {0}", error),
-                    /*persistent=*/true}});
+        m_sink({0, now, clocksAt(now).wall, *std::move(notice)});
     }
     if (const base::Instant deadline = m_engine.deadline(); deadline != m_armed) {
         m_armed = deadline;

@@ -45,9 +45,20 @@ recording::RecordingState Recorder::state() const {
     return m_state;
 }
 
-base::Phrase Recorder::takeError() {
+std::optional<events::SessionNotice> Recorder::takeNotice() {
+    using Severity = events::SessionNotice::Severity;
     const std::lock_guard lock(m_mutex);
-    return std::exchange(m_newError, {});
+    if (!std::exchange(m_hasErrorChanged, false)) {
+        return std::nullopt;
+    }
+    const bool hasError = !m_state.error.empty();
+    return events::SessionNotice{
+        hasError ? Severity::Warning : Severity::Info,
+        hasError
+            ? base::phrase("History is not being saved. Monitoring continues. {0}", m_state.error)
+        : m_state.isPersistent ? base::phrase("History is being saved again.")
+                               : base::phrase("History is kept in memory only."),
+        /*persistent=*/true};
 }
 
 void Recorder::run(recording::RecordingSettings settings) {
@@ -57,7 +68,7 @@ void Recorder::run(recording::RecordingSettings settings) {
     for (bool isLast = false; !isLast; delay = std::min(2 * delay, kCommitInterval)) {
         std::unique_lock lock(m_mutex);
         if (writer.state().error != m_state.error) {
-            m_newError = writer.state().error;
+            m_hasErrorChanged = true;
         }
         m_state = writer.state();
         m_wakeUp.wait_for(lock, delay, [this] {

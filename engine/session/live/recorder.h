@@ -26,8 +26,8 @@ public:
     /// See recording::SessionWriter::reconfigure(). Returns before the change takes effect.
     void reconfigure(recording::RecordingSettings settings, bool clear);
     recording::RecordingState state() const;
-    /// Returns a storage error that has not been returned before, or an empty phrase.
-    base::Phrase takeError();
+    /// Returns a persistent notice if a storage error has occurred or ended since the last call.
+    std::optional<events::SessionNotice> takeNotice();
 
 private:
     void run(recording::RecordingSettings settings);
@@ -39,7 +39,7 @@ private:
     bool m_hasOverflowed = false;
     bool m_isStopping = false;
     recording::RecordingState m_state;
-    base::Phrase m_newError;
+    bool m_hasErrorChanged = false;
     std::atomic<bool> m_needsKeyframe = true;
     std::thread m_thread;
 };

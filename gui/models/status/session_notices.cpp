@@ -69,7 +69,9 @@ void SessionNotices::clear() {
 
 void SessionNotices::applyNotice(const events::SessionNotice& notice) {
     if (notice.persistent) {
-        m_persistent = notice.text;
+        // A persistent Info notice reports that the condition of the warning has ended.
+        const bool hasEnded = notice.severity == events::SessionNotice::Severity::Info;
+        m_persistent = hasEnded ? base::LocalizedText() : notice.text;
     } else if (notice.severity == events::SessionNotice::Severity::Info) {
         clearWarning();
     } else {

@@ -8,6 +8,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/recording/store/history_folder.h"
+#include "tests/support/file_size_limit.h"
 #include "tests/support/recorded_cluster.h"
 
 namespace swimscope::recording {
@@ -98,6 +99,52 @@ TEST_F(RecordedSession, SecondInstanceRecordsInMemory) {
     EXPECT_EQ(readAll().nodes.size(), 5u);
 }
 
+TEST_F(RecordedSession, SecondInstanceTakesOverWhenTheFirstQuits) {
+    std::optional<SessionWriter> first(RecordingSettings{.file = folder + "/a.swimscope"});
+    connect({.file = folder + "/a.swimscope"});
+    run(10s);
+    const RecordingState waiting = writer->state();
+    run(70s);
+    EXPECT_EQ(writer->state().generation, waiting.generation) << "a retry keeps the memory history";
+    first.reset();
+    run(70s);
+
+    EXPECT_TRUE(writer->state().isPersistent);
+    EXPECT_TRUE(writer->state().error.empty());
+    EXPECT_GE(openReader()->readInfo()->extent->length(), 145s);
+}
+
+TEST_F(RecordedSession, SavingResumesAfterAFullDisk) {
+    using Kind = diagnosis::Change::Kind;
+    connect({.folder = folder});
+    run(10s);
+    ASSERT_TRUE(cluster.apply(sim::Kill{3}));
+    run(50s);
+    {
+        const test::FileSizeLimit limit(1);
+        ASSERT_TRUE(cluster.apply(sim::Kill{4}));
+        run(80s);
+    }
+    ASSERT_FALSE(writer->state().isPersistent);
+    run(70s);
+
+    ASSERT_TRUE(writer->state().isPersistent);
+    EXPECT_TRUE(writer->state().error.empty());
+    EXPECT_EQ(listHistories(folder).size(), 1u);
+    const Summary summary = readAll();
+    EXPECT_EQ(summary.observed.size(), 2u);
+    EXPECT_EQ(std::ranges::count(summary.events, Kind::Died, &SummaryEvent::kind), 2);
+    const auto store = openReader();
+    Replayer replayer(*store);
+    int deaths = 0;
+    ASSERT_TRUE(replayer.play(now(), [&](const events::EventRecord& record) {
+        const auto* change = std::get_if<diagnosis::Change>(&record.event);
+        deaths += change && change->kind == Kind::Died;
+    }));
+    EXPECT_LE(deaths, 2) << "no time is replayed twice";
+    EXPECT_EQ(replayer.status()->counts.dead, 2u);
+}
+
 TEST_F(RecordedSession, NodesThatFailedBeforeTheSessionAreNoOutage) {
     ASSERT_TRUE(cluster.apply(sim::Kill{3}));
     cluster.runFor(15s);
@@ -122,6 +169,9 @@ TEST_F(RecordedSession, ForeignFileIsNotOverwritten) {
     EXPECT_FALSE(writer->state().error.empty());
     EXPECT_EQ(std::filesystem::file_size(path), 5000u);
     EXPECT_EQ(readAll().nodes.size(), 5u);
+    std::filesystem::remove(path);
+    run(70s);
+    EXPECT_FALSE(std::filesystem::exists(path)) << "the file is not retried";
 }
 
 TEST_F(RecordedSession, ClearingStartsAnEmptyHistoryThatCanBeReplayed) {

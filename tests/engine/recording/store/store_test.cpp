@@ -3,12 +3,12 @@
 #include <thread>
 
 #include <linux/capability.h>
-#include <sys/resource.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
 #include "engine/recording/store/history_folder.h"
 #include "tests/engine/recording/store/store_fixture.h"
+#include "tests/support/file_size_limit.h"
 
 namespace swimscope::recording::store_test {
 
@@ -35,24 +35,6 @@ private:
     std::string m_folder;
     __user_cap_header_struct m_header{_LINUX_CAPABILITY_VERSION_3, 0};
     __user_cap_data_struct m_capabilities[2] = {};
-};
-
-/// Makes writes fail beyond a file size, as on a full disk.
-class FileSizeLimit {
-public:
-    explicit FileSizeLimit(rlim_t bytes) : m_handler(std::signal(SIGXFSZ, SIG_IGN)) {
-        getrlimit(RLIMIT_FSIZE, &m_previous);
-        const rlimit limit{bytes, m_previous.rlim_max};
-        setrlimit(RLIMIT_FSIZE, &limit);
-    }
-    ~FileSizeLimit() {
-        setrlimit(RLIMIT_FSIZE, &m_previous);
-        std::signal(SIGXFSZ, m_handler);
-    }
-
-private:
-    void (*m_handler)(int);
-    rlimit m_previous{};
 };
 
 constexpr fs::perms kOwnerOnly = fs::perms::owner_read | fs::perms::owner_write;
@@ -233,7 +215,7 @@ TEST_F(Store, MemoryDatabaseExistsWhileItIsOpen) {
 TEST_F(Store, FullDiskKeepsEarlierCommits) {
     recordSegments(2);
     {
-        const FileSizeLimit limit(2'000'000);
+        const test::FileSizeLimit limit(2'000'000);
         writer->append(makeNoise(3'000'000));
         EXPECT_EQ(reasonOf(writer->commit(kStart + 21min)),
                   "the disk is full or a quota is exceeded");
@@ -241,7 +223,7 @@ TEST_F(Store, FullDiskKeepsEarlierCommits) {
     }
     {
         const auto reader = openReader();
-        const FileSizeLimit limit(100'000);
+        const test::FileSizeLimit limit(100'000);
         EXPECT_EQ(reasonOf(reader->exportRange(kAllTime, folder + "/export")),
                   "the disk is full or a quota is exceeded");
     }

@@ -105,6 +105,17 @@ private Q_SLOTS:
         QCOMPARE(status.notices().text(), QString());
     }
 
+    void clearsAPersistentWarningWhenItsConditionEnds() {
+        SessionStatus status;
+        status.setStarting(swimscope::gui::test::sessionSettings({}, AccessMode::Observe));
+        for (const Severity severity : {Severity::Warning, Severity::Info}) {
+            const events::SessionNotice notice{severity, swimscope::base::verbatim("history"),
+                                               /*persistent=*/true};
+            status.apply(EventBuilder().add(notice).take());
+            QCOMPARE(status.notices().text().isEmpty(), severity == Severity::Info);
+        }
+    }
+
     void keepsJoinErrorUntilJoined() {
         SessionStatus status;
         status.setStarting(swimscope::gui::test::sessionSettings({}, AccessMode::Join));
