@@ -319,8 +319,8 @@ void ExchangeManager::handleTimeout(io::ExchangeId id) {
             base::phrase("TCP connection closed: no complete message within {0}", waited));
     } else if (exchange->kind() == Exchange::Kind::UserMessage && exchange->isOpened()) {
         m_core.emitResult(exchange->commandId(), /*ok=*/false,
-                          base::phrase("Sent to {0} (TCP, {1} B), but the peer did not close the "
-                                       "connection within {2} and may not have read the message",
+                          base::phrase("Timeout after {2}: {0} did not close the connection and "
+                                       "may not have read the message (TCP, {1} B)",
                                        exchange->peerName(), exchange->length(), waited));
     } else {
         failOutbound(*exchange, exchange->describeConnectionError(

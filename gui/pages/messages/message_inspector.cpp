@@ -2,6 +2,7 @@
 
 #include <QClipboard>
 #include <QGuiApplication>
+#include <QHeaderView>
 #include <QLabel>
 #include <QPlainTextEdit>
 #include <QPushButton>
@@ -13,6 +14,7 @@
 #include "gui/models/common/text_format.h"
 #include "gui/pages/messages/message_composer.h"
 #include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/cell_paint.h"
 #include "gui/widgets/tables/column_fitter.h"
 #include "gui/widgets/widget_kit.h"
@@ -24,6 +26,9 @@ namespace {
 constexpr qsizetype kMaxShownChars = 100'000;
 /// Characters in a line of a hex dump with 16 bytes, plus a margin for the scroll bar.
 constexpr int kWideHexDumpChars = 75;
+/// Range of the number of results that are visible without scrolling the table.
+constexpr int kMinResultRows = 3;
+constexpr int kMaxResultRows = 20;
 
 /// The results of one message per node, worst first.
 class SendResultModel final : public QAbstractTableModel {
@@ -38,6 +43,17 @@ public:
             m_results = std::move(results);
             endResetModel();
         }
+    }
+    /// Returns the result text of `row` if that row failed, or else of the first failed row.
+    /// Returns an empty string if no row failed.
+    QString describeFailure(int row) const {
+        for (const int candidate : {row, 0}) {
+            if (const SendResult result = m_results.value(candidate);
+                result.status == SendStatus::Failed) {
+                return displayText(result, Result);
+            }
+        }
+        return {};
     }
     int rowCount(const QModelIndex& parent) const override {
         return parent.isValid() ? 0 : static_cast<int>(m_results.size());
@@ -107,6 +123,12 @@ MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
         makeParagraph(this, QStringLiteral("inspectorDetails"), FontRole::Small, "secondary");
     m_result = makeParagraph(this, QStringLiteral("inspectorResult"), FontRole::Small, "secondary");
     m_edit = makeButton(this, QStringLiteral("editAsNewButton"), "flat");
+    m_nodeTable = new QTableView(this);
+    setUpTable(*m_nodeTable, QStringLiteral("sendResultTable"));
+    m_nodeTable->setModel(new SendResultModel(m_nodeTable));
+    m_nodeTable->setItemDelegate(new SendResultDelegate(m_nodeTable));
+    m_nodeTable->setSelectionMode(QAbstractItemView::SingleSelection);
+    new ColumnFitter(*m_nodeTable, [](int column) { return column != SendResultModel::Elapsed; });
     m_toolBar = makeWidget<QWidget>(this, QStringLiteral("inspectorToolBar"));
     m_formats = makeSegmentButtons(m_toolBar, QStringLiteral("payloadView"), 3);
     m_copy = makeButton(m_toolBar, QStringLiteral("copyPayloadButton"));
@@ -118,28 +140,25 @@ MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
     m_payload->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_payload->setTabChangesFocus(true);
     m_payload->setFont(fontForRole(FontRole::Mono));
-    m_nodeTable = new QTableView(this);
-    setUpTable(*m_nodeTable, QStringLiteral("sendResultTable"));
-    m_nodeTable->setModel(new SendResultModel(m_nodeTable));
-    m_nodeTable->setItemDelegate(new SendResultDelegate(m_nodeTable));
-    m_nodeTable->setSelectionMode(QAbstractItemView::SingleSelection);
-    new ColumnFitter(*m_nodeTable, [](int column) { return column == SendResultModel::Result; });
     m_payload->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_payload->setMinimumHeight(kRowHeight + 4);
     m_nodeTable->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
-    m_nodeTable->setMinimumHeight(4 * kRowHeight);
+    // Next to wrapped labels, only a nested layout reserves the minimum heights of these widgets.
+    QLayout* content =
+        makeColumnLayout(nullptr, {{m_nodeTable, 30}, m_toolBar, {m_payload, 10}}, {.spacing = 6});
     makeColumnLayout(this,
                      {makeRowLayout(nullptr, {{m_title, 1}, m_edit}),
                       m_details,
                       m_result,
-                      m_toolBar,
-                      {m_payload, 10},
-                      {m_nodeTable, 30},
+                      {content, 40},
                       Stretch{}},
                      {.margins = {16, 10, 16, 6}, .spacing = 6});
     for (QToolButton* format : std::as_const(m_formats)) {
         connect(format, &QToolButton::clicked, this, &MessageInspector::showPayload);
     }
+    connect(m_nodeTable->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
+            &MessageInspector::refresh);
+    connect(&Zoom::instance(), &Zoom::changed, this, &MessageInspector::refresh);
     connect(m_copy, &QPushButton::clicked, this, &MessageInspector::copyPayload);
     connect(m_edit, &QPushButton::clicked, this, [this] {
         m_composer.setMessage(m_message->content);
@@ -250,9 +269,9 @@ void MessageInspector::refresh() {
     const bool hasNodeResults = m_message && m_message->nodeResults.size() > (isQuery ? 0 : 1);
     m_nodeTable->setVisible(hasNodeResults);
     m_payload->setVisible(m_message && (m_message->size > 0 || !hasNodeResults));
-    setTextOrHide(*m_result, m_message ? translatePhrase(m_message->describeResult()) : QString());
     refreshButtons();
     if (!m_message) {
+        m_result->hide();
         return m_details->setText(tr("Select a message to inspect its payload."));
     }
     const bool hasSender = !m_message->content.nodes.isEmpty() || !m_message->address.isEmpty();
@@ -265,8 +284,21 @@ void MessageInspector::refresh() {
                      QLatin1String(status == SendStatus::Failed    ? "error"
                                    : status == SendStatus::Partial ? "warning"
                                                                    : "secondary"));
-    static_cast<SendResultModel*>(m_nodeTable->model())
-        ->setResults(m_message->nodeResults.values());
+    auto& results = *static_cast<SendResultModel*>(m_nodeTable->model());
+    results.setResults(m_message->nodeResults.values());
+    QStringList lines{translatePhrase(m_message->describeResult())};
+    if (hasNodeResults && !isQuery) {
+        // The Result column is too narrow for the reason of a failure.
+        lines << results.describeFailure(m_nodeTable->currentIndex().row());
+    }
+    setTextOrHide(*m_result, lines.join(u'\n').trimmed());
+    const auto tableHeight = [this](int rows) {
+        return m_nodeTable->horizontalHeader()->minimumHeight() +
+               rows * m_nodeTable->verticalHeader()->defaultSectionSize() +
+               2 * m_nodeTable->frameWidth();
+    };
+    m_nodeTable->setMinimumHeight(tableHeight(std::min(results.rowCount({}), kMinResultRows)));
+    m_nodeTable->setMaximumHeight(tableHeight(std::min(results.rowCount({}), kMaxResultRows)));
 }
 
 void MessageInspector::refreshButtons() {

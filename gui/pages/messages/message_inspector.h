@@ -20,7 +20,7 @@ struct TextRun;
 /// Returns the result text in the color of `status`.
 TextRun makeResultRun(const QString& text, SendStatus status);
 
-/// Shows one message: its origin, its payload as JSON, text or hex, and its result per node.
+/// Shows one message: its origin, its result per node, and its payload as JSON, text or hex.
 class MessageInspector final : public QFrame {
     Q_OBJECT
 

@@ -120,6 +120,24 @@ private Q_SLOTS:
                  (QStringList{"b refused", "a sent"}));
     }
 
+    void showsResultsAndFailureReasonInASmallWindow() {
+        m_view->resize(976, 394);
+        EventBuilder events;
+        events.sent(1, "a", "x").sent(2, "b", "", swimscope::events::Delivery::Reliable, {}, 1);
+        events.commandResult(1, false, "timeout").commandResult(2, false, "refused");
+        m_model->apply(events.take());
+        table().selectRow(0);
+        auto& results = *m_view->findChild<QTableView*>("sendResultTable");
+        QTRY_VERIFY(results.viewport()->visibleRegion().boundingRect().height() >=
+                    2 * results.rowHeight(0));
+        QTRY_VERIFY(results.geometry().bottom() <
+                    m_view->findChild<QWidget*>("inspectorToolBar")->y());
+        const auto& summary = *m_view->findChild<QLabel*>("inspectorResult");
+        QVERIFY(summary.text().endsWith("\ntimeout"));
+        results.selectRow(1);
+        QVERIFY(summary.text().endsWith("\nrefused"));
+    }
+
     void paintsItsRows() {
         const QImage before = grabImage(table());
         m_model->apply(EventBuilder().sent(1, "web-1", "hello").take());
