@@ -22,8 +22,11 @@ namespace {
 constexpr QSize kMinCellSize{24, 19};
 constexpr int kBreakGap = 10;
 constexpr int kMargin = 14;
-constexpr int kMaxNameWidth = 150;
-constexpr int kMaxHeaderWidth = 110;
+/// Longer row names and slanted headers are elided unless the cells leave room for them.
+constexpr int kBaseNameWidth = 150;
+constexpr int kBaseHeaderWidth = 110;
+/// Column width that has priority over long row names.
+constexpr int kPreferredCellWidth = 48;
 constexpr int kNoteHeight = 17;
 constexpr int kNoteWidth = 64;
 constexpr double kHeaderAngle = 60;
@@ -82,7 +85,6 @@ void MatrixView::updateMetrics() {
     for (int column = 0; column < std::min(columns(), kMeasuredNames); ++column) {
         header = std::max(header, body.horizontalAdvance(columnName(column)));
     }
-    m_margins.names = std::min(name + 12, scaled(kMaxNameWidth));
     m_margins.notes = rowNoteTitle().isEmpty() ? 0 : std::max(note + 16, scaled(kNoteWidth));
 
     const auto fitPitch = [](int available, const Axis& axis, int count, int minimum, int maximum) {
@@ -92,6 +94,11 @@ void MatrixView::updateMetrics() {
     };
     const QSize minimum{scaled(kMinCellSize.width()), scaled(kMinCellSize.height())};
     const QSize maximum{scaled(maxCellSize().width()), scaled(maxCellSize().height())};
+    // The size without scroll bars, so that a scroll bar cannot change the margins that caused it.
+    const QSize room = maximumViewportSize().shrunkBy({kMargin, kMargin, kMargin, kMargin});
+    const int freeWidth = room.width() - m_margins.notes - columns() * scaled(kPreferredCellWidth);
+    m_margins.names = std::min(
+        name + 12, std::max(scaled(kBaseNameWidth), std::min(freeWidth, room.width() / 2)));
     const int availableWidth =
         viewport()->width() - 2 * kMargin - m_margins.names - m_margins.notes;
     m_columns.pitch =
@@ -100,11 +107,22 @@ void MatrixView::updateMetrics() {
     m_margins.upright = header + kHeaderMargin <= m_columns.pitch;
     m_margins.headers = body.height() + 2;
     if (!m_margins.upright) {
-        m_margins.headers += static_cast<int>(std::min(header, scaled(kMaxHeaderWidth)) *
-                                              std::sin(kHeaderAngle * M_PI / 180));
+        m_rows.pitch = std::max(minimum.height(), maximum.height());
+        const int freeHeight = room.height() - gridOrigin().y() - m_rows.offsetOf(rows());
+        m_margins.headerLength =
+            std::min(header + 1,
+                     std::max(scaled(kBaseHeaderWidth), std::min(freeHeight, room.height() / 2)));
+        m_margins.headers +=
+            static_cast<int>(m_margins.headerLength * std::sin(kHeaderAngle * M_PI / 180));
+        m_columns.pitch = fitPitch(availableWidth - m_margins.overhang(), m_columns, columns(),
+                                   minimum.width(), maximum.width());
     }
     const int availableHeight = viewport()->height() - gridOrigin().y() - kMargin;
     m_rows.pitch = fitPitch(availableHeight, m_rows, rows(), minimum.height(), maximum.height());
+}
+
+int MatrixView::Margins::overhang() const {
+    return upright ? 0 : std::max(0, headers * 6 / 10 - notes);
 }
 
 QPoint MatrixView::gridOrigin() const {
@@ -164,12 +182,9 @@ void MatrixView::updateScrollRanges() {
     const int wide = m_columns.offsetOf(columns());
     const int high = m_rows.offsetOf(rows()) + kMargin;
     const QRect area = cellsArea();
-    // The last column's slanted header extends to the right of its cells.
-    const int overhang = m_margins.upright ? 0 : m_margins.headers * 6 / 10;
     const int availableWidth = area.width() - 3;
     const int availableHeight = area.height() - 3;
-    horizontalScrollBar()->setRange(
-        0, std::max(0, wide + std::max(0, overhang - m_margins.notes) - availableWidth));
+    horizontalScrollBar()->setRange(0, std::max(0, wide + m_margins.overhang() - availableWidth));
     verticalScrollBar()->setRange(0, std::max(0, high - availableHeight));
     horizontalScrollBar()->setPageStep(availableWidth);
     verticalScrollBar()->setPageStep(availableHeight);
@@ -312,7 +327,7 @@ void MatrixView::paintColumnHeaders(QPainter& painter, int first, int last) cons
         painter.save();
         painter.translate(cell.center().x() + 4, gridOrigin().y() - note - 5);
         painter.rotate(-kHeaderAngle);
-        painter.drawText(0, 0, elideMiddle(columnName(column), font, scaled(kMaxHeaderWidth)));
+        painter.drawText(0, 0, elideMiddle(columnName(column), font, m_margins.headerLength));
         painter.restore();
     }
     painter.restore();

@@ -105,6 +105,11 @@ private:
         int notes = 0;
         /// True if the headers fit their columns and are drawn horizontally.
         bool upright = false;
+        /// Maximum text width of a slanted header.
+        int headerLength = 0;
+
+        /// Returns how far the last slanted header extends beyond the row notes.
+        int overhang() const;
     };
     Margins m_margins;
 };

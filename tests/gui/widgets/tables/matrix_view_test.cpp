@@ -7,6 +7,7 @@
 #include <set>
 
 #include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/type_scale.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/test_program.h"
 
@@ -25,11 +26,12 @@ public:
         rebuild();
     }
     std::set<std::pair<int, int>> painted;
+    QString prefix = "node-";
 
 protected:
     int rows() const override { return m_edge; }
     int columns() const override { return m_edge; }
-    QString rowName(int row) const override { return QStringLiteral("node-%1").arg(row); }
+    QString rowName(int row) const override { return prefix + QString::number(row); }
     QString columnName(int column) const override { return rowName(column); }
     void paintCell(QPainter& painter, const QRect& cell, int row, int column) override {
         painter.fillRect(cell.adjusted(8, 8, -8, -8), theme().aliveF);
@@ -64,6 +66,20 @@ private Q_SLOTS:
         QCOMPARE(matrix.selectedRow(), 3);
         QCOMPARE(matrix.selectedColumn(), 1);
         QCOMPARE(matrix.accessibleDescription(), QStringLiteral("1 of 3"));
+    }
+
+    void givesFreeSpaceToLongNames() {
+        NumberMatrix few(3);
+        NumberMatrix many(100);
+        for (NumberMatrix* matrix : {&few, &many}) {
+            matrix->prefix = "prod-eu-west-1a-payments-worker-";
+            show(*matrix);
+            matrix->resize(900, 700);
+        }
+        const int name = QFontMetrics(fontForRole(FontRole::Body)).horizontalAdvance(few.prefix);
+        QTRY_VERIFY(few.cellRect(0, 0).left() > name && few.cellRect(0, 0).top() > name);
+        QCOMPARE(few.horizontalScrollBar()->maximum(), 0);
+        QVERIFY(many.cellRect(0, 0).left() < name && many.cellRect(0, 0).top() < name);
     }
 
     void leavesGapsAtBreaks() {
