@@ -94,7 +94,7 @@ void arrangeColumns(MemberViewsSnapshot& snapshot, const std::vector<DisputedNod
     snapshot.columns.resize(disagreements.size());
     std::iota(snapshot.columns.begin(), snapshot.columns.end(), std::size_t{0});
     const auto sortKey = [&](std::size_t observer) {
-        return std::tuple(!matrix.isResponding(observer), groupIndices[observer],
+        return std::tuple(groupIndices[observer], !matrix.isResponding(observer),
                           disputed.size() - disagreements[observer]);
     };
     std::stable_sort(snapshot.columns.begin(), snapshot.columns.end(),
@@ -104,14 +104,23 @@ void arrangeColumns(MemberViewsSnapshot& snapshot, const std::vector<DisputedNod
     }
 }
 
-/// Builds the row order. Disputed nodes come first, in the order in which they appear as observer
-/// columns, so that partition groups form blocks on the diagonal.
+/// Builds the row order. Disputed nodes and the nodes of partition groups come first, in the order
+/// in which they appear as observer columns, so that the groups form blocks on the diagonal.
 void arrangeRows(MemberViewsSnapshot& snapshot, const std::vector<DisputedNode>& disputed) {
-    std::vector<bool> differs(snapshot.status->matrix.members().size(), false);
+    std::vector<bool> isLeading(snapshot.status->matrix.members().size(), false);
     for (const DisputedNode& node : disputed) {
-        differs[node.member] = true;
+        isLeading[node.member] = true;
     }
-    std::vector<bool> pending = differs;
+    // Early in a partition, the other groups can still report a node as alive.
+    for (const auto& group : snapshot.status->partitions) {
+        for (const std::string& name : group) {
+            if (const auto member = snapshot.matrix().findMember(name);
+                member && snapshot.matrix().findObserver(name)) {
+                isLeading[*member] = true;
+            }
+        }
+    }
+    std::vector<bool> pending = isLeading;
     const auto appendRow = [&](std::size_t member) {
         if (pending[member]) {
             pending[member] = false;
@@ -127,8 +136,8 @@ void arrangeRows(MemberViewsSnapshot& snapshot, const std::vector<DisputedNode>&
         appendRow(node.member);
     }
     snapshot.disputedRowCount = static_cast<int>(snapshot.rows.size());
-    for (std::size_t member = 0; member < differs.size(); ++member) {
-        if (!differs[member]) {
+    for (std::size_t member = 0; member < isLeading.size(); ++member) {
+        if (!isLeading[member]) {
             snapshot.rows.push_back(member);
         }
     }

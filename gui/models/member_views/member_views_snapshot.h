@@ -36,7 +36,7 @@ struct MemberViewsSnapshot {
     std::vector<std::optional<std::size_t>> observerNodeIndices;
     /// Partition groups: two or more, or empty if the cluster is not partitioned.
     std::vector<PartitionBlock> groups;
-    /// Number of leading rows on which observers disagree.
+    /// Number of leading rows that are disputed or belong to a partition group.
     int disputedRowCount = 0;
     /// Lab only: the total number of nodes, and whether there are too many to show them all.
     std::size_t nodes = 0;

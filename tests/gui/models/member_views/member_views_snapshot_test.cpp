@@ -35,6 +35,23 @@ private Q_SLOTS:
         QCOMPARE(snapshot->observerNodeIndices[0].value(), snapshot->rows[0]);
     }
 
+    void keepsUndisputedAndUnresponsiveNodesInTheirGroup() {
+        const auto dead = wire::NodeState::Dead;
+        EventBuilder events;
+        addPollRound(events, {MemberViewBuilder("a").add("a").add("b").add("c", dead),
+                              MemberViewBuilder("b").add("a").add("b").add("c", dead),
+                              MemberViewBuilder("c").add("a", dead).add("b").add("c")});
+        auto status = std::make_shared<diagnosis::ClusterStatus>(*events.lastStatus);
+        status->partitions = {{"a", "b"}, {"c"}};
+        for (const bool isResponding : {true, false}) {
+            status->matrix.setResponding(1, isResponding);
+            const auto snapshot = buildMemberViewsSnapshot(status, {});
+            QCOMPARE(snapshot->groups[0].rows, 2);
+            QCOMPARE(rowAt(*snapshot, 2), QStringLiteral("c"));
+            QCOMPARE(columnAt(*snapshot, 2), QStringLiteral("c"));
+        }
+    }
+
     void sortsDissentingObserverFirst() {
         std::vector<MemberViewBuilder> tables;
         for (int i = 0; i < 200; ++i) {
