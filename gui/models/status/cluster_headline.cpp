@@ -85,7 +85,7 @@ QString ClusterHeadline::shortText() const {
         return tr("connection lost");
     }
     if (m_status->partitions.size() > 1) {
-        return tr("%n partition(s)", nullptr, count(m_status->partitions.size()));
+        return tr("partition with %n group(s)", nullptr, count(m_status->partitions.size()));
     }
     const diagnosis::VerdictCounts& counts = m_status->counts;
     if (counts.dead > 0) {

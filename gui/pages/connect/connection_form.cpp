@@ -416,8 +416,8 @@ void ConnectionForm::retranslateProfileInfo() {
     m_profileInfo.name->setPlaceholderText(tr("Profile name (optional)"));
     m_profileInfo.color->setAccessibleName(tr("Profile color"));
     m_profileInfo.color->setToolTip(m_profileInfo.color->accessibleName());
-    const QStringList names{tr("Amber"), tr("Green"),  tr("Blue"),
-                            tr("Teal"),  tr("Violet"), tr("Crimson")};
+    const QStringList names{tr("Gray"), tr("Amber"),  tr("Green"),  tr("Blue"),
+                            tr("Teal"), tr("Violet"), tr("Crimson")};
     for (int i = 0; i < names.size(); ++i) {
         m_profileInfo.color->setItemData(i, names[i], Qt::AccessibleTextRole);
         m_profileInfo.color->setItemData(i, names[i], Qt::ToolTipRole);

@@ -8,10 +8,11 @@
 namespace swimscope::gui {
 namespace {
 
-/// Colors that the user can assign to a connection profile, with the default first. They are theme
-/// members, so each also has a shade for the dark theme.
-constexpr std::array kChoices{&Theme::suspF, &Theme::aliveF, &Theme::s1,
-                              &Theme::s2,    &Theme::s3,     &Theme::s5};
+/// Colors that the user can assign to a connection profile, with the default first. The default is
+/// neutral, so that it implies no severity. The colors are theme members, so each also has a shade
+/// for the dark theme.
+constexpr std::array kChoices{&Theme::s6, &Theme::suspF, &Theme::aliveF, &Theme::s1,
+                              &Theme::s2, &Theme::s3,    &Theme::s5};
 
 }  // namespace
 
@@ -30,7 +31,7 @@ QColor clusterColor(const QString& stored) {
     const QColor color = QColor::fromString(stored);
     const auto index = clusterColors().indexOf(color.name());
     if (stored.isEmpty() || !color.isValid()) {
-        return theme().suspF;
+        return theme().*kChoices.front();
     }
     return index < 0 ? color : theme().*kChoices.at(static_cast<std::size_t>(index));
 }

@@ -65,7 +65,7 @@ private Q_SLOTS:
                  QStringLiteral("3 suspect"));
         QCOMPARE(makeHeadline(criticalStatus().dead("a").partitionGroups({{"a", "b"}, {"c"}}))
                      .shortText(),
-                 QStringLiteral("2 partition(s)"));
+                 QStringLiteral("partition with 2 group(s)"));
     }
 };
 

@@ -12,17 +12,17 @@ private Q_SLOTS:
     void cleanup() { ThemeNotifier::instance().apply(ThemeChoice::Light); }
 
     void usesShadeOfCurrentTheme() {
-        QCOMPARE(clusterColors().size(), 6);
+        QCOMPARE(clusterColors().size(), 7);
         ThemeNotifier::instance().apply(ThemeChoice::Dark);
-        QCOMPARE(clusterColor(clusterColors()[2]), Theme::dark().s1);
+        QCOMPARE(clusterColor(clusterColors()[3]), Theme::dark().s1);
         ThemeNotifier::instance().apply(ThemeChoice::Light);
-        QCOMPARE(clusterColor(clusterColors()[2]), Theme::light().s1);
+        QCOMPARE(clusterColor(clusterColors()[3]), Theme::light().s1);
     }
 
     void acceptsCustomColorAndDefaultsInvalid() {
         QCOMPARE(clusterColor("#010203").name(), QStringLiteral("#010203"));
-        QCOMPARE(clusterColor({}), theme().suspF);
-        QCOMPARE(clusterColor("no color"), theme().suspF);
+        QCOMPARE(clusterColor({}), theme().s6);
+        QCOMPARE(clusterColor("no color"), theme().s6);
         QCOMPARE(clusterSwatch(theme().s1, 10).deviceIndependentSize(), QSizeF(10, 10));
     }
 };
