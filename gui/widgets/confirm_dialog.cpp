@@ -35,9 +35,10 @@ ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent) : QD
              question.detail)},
         {.spacing = 8});
     auto* cancel = makeButton(this, QStringLiteral("confirmCancel"));
-    cancel->setText(tr("Cancel"));
+    cancel->setText(question.confirmLabel.isEmpty() ? tr("Close") : tr("Cancel"));
     m_confirmButton = makeButton(this, QStringLiteral("confirmDo"), "danger");
     m_confirmButton->setText(question.confirmLabel);
+    m_confirmButton->setVisible(!question.confirmLabel.isEmpty());
     if (!question.requiredInput.isEmpty()) {
         const QString request = tr("Type %1 to confirm").arg(question.requiredInput);
         textLayout->addWidget(setWrappedText(
@@ -70,6 +71,10 @@ ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent) : QD
 
 bool ConfirmDialog::confirm(const Confirmation& question, QWidget* parent) {
     return ConfirmDialog(question, parent).exec() == QDialog::Accepted;
+}
+
+void ConfirmDialog::showError(QWidget& parent, const QString& title, const QString& reason) {
+    confirm({title, title, reason, {}, {}}, &parent);
 }
 
 }  // namespace swimscope::gui

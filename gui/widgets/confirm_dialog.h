@@ -14,13 +14,13 @@ struct Confirmation {
     /// One sentence that describes what will happen.
     QString message;
     QString detail;
-    /// Label of the confirm button; should be a verb.
+    /// Label of the confirm button; should be a verb. If empty, the dialog has only a Close button.
     QString confirmLabel;
     /// If not empty, the user must type this text to enable the confirm button.
     QString requiredInput;
 };
 
-/// Asks the user to confirm an irreversible action.
+/// Asks the user to confirm an irreversible action, or reports an error.
 class ConfirmDialog final : public QDialog {
     Q_OBJECT
 
@@ -28,6 +28,8 @@ public:
     explicit ConfirmDialog(const Confirmation& question, QWidget* parent = nullptr);
     /// Shows the dialog modally and returns true if the user confirms.
     static bool confirm(const Confirmation& question, QWidget* parent);
+    /// Shows an error modally. `title` names the failed action, and `reason` is plain text.
+    static void showError(QWidget& parent, const QString& title, const QString& reason);
 
 private:
     QPushButton* m_confirmButton;

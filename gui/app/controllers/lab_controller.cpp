@@ -4,7 +4,6 @@
 #include <QFile>
 #include <QFileDialog>
 #include <QFileInfo>
-#include <QMessageBox>
 #include <QSaveFile>
 #include <QUrl>
 #include <algorithm>
@@ -18,6 +17,7 @@
 #include "gui/lab/lessons/lesson_text.h"
 #include "gui/lab/runs/new_lab_dialog.h"
 #include "gui/models/common/engine_text.h"
+#include "gui/widgets/confirm_dialog.h"
 #include "gui/widgets/file_dialogs.h"
 #include "gui/widgets/image_export.h"
 
@@ -66,8 +66,8 @@ QString LabController::start(const LabRequest& request) {
 void LabController::startOrShowError(const LabRequest& request) {
     const QString error = start(request);
     if (!error.isEmpty()) {
-        QMessageBox::warning(
-            &m_window, tr("Cannot open lab"),
+        ConfirmDialog::showError(
+            m_window, tr("Cannot open lab"),
             request.title.isEmpty() ? error : tr("%1: %2").arg(request.title, error));
     }
 }
@@ -156,7 +156,7 @@ void LabController::open(const QString& path) {
     LabRequest request;
     const QString error = loadFile(chosen, request);
     if (!error.isEmpty()) {
-        QMessageBox::warning(&m_window, tr("Cannot open lab"), error);
+        ConfirmDialog::showError(m_window, tr("Cannot open lab"), error);
         return;
     }
     startOrShowError(request);
@@ -171,8 +171,8 @@ bool LabController::writeFile(const QString& path, const QByteArray& bytes) {
     if (file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit()) {
         return true;
     }
-    QMessageBox::warning(&m_window, tr("Cannot save file"),
-                         tr("Cannot write %1: %2").arg(path, file.errorString()));
+    ConfirmDialog::showError(m_window, tr("Cannot save file"),
+                             tr("Cannot write %1: %2").arg(path, file.errorString()));
     return false;
 }
 
@@ -221,7 +221,7 @@ void LabController::exportView(QWidget& view, const QStringList& nameParts) {
     if (error.isEmpty()) {
         Q_EMIT statusMessage(tr("Image saved to %1").arg(path));
     } else {
-        QMessageBox::warning(&m_window, tr("Cannot save file"), error);
+        ConfirmDialog::showError(m_window, tr("Cannot save file"), error);
     }
 }
 

@@ -5,7 +5,6 @@
 #include <QLabel>
 #include <QMainWindow>
 #include <QMenu>
-#include <QMessageBox>
 #include <QMimeData>
 #include <QStatusBar>
 
@@ -39,13 +38,6 @@ QStringList recordingFileFilters() {
 QString droppedRecording(const QMimeData& data) {
     const QString path = data.urls().size() == 1 ? data.urls().first().toLocalFile() : QString();
     return path.endsWith(kRecordingSuffix) ? path : QString();
-}
-
-/// Shows `message` as plain text, because it can quote the contents of a file.
-void showRecordingError(QWidget& parent, const QString& title, const QString& message) {
-    QMessageBox box(QMessageBox::Warning, title, message, QMessageBox::Ok, &parent);
-    box.setTextFormat(Qt::PlainText);
-    box.exec();
 }
 
 }  // namespace
@@ -126,7 +118,7 @@ void RecordingController::openRecording(const QString& path) {
 }
 
 void RecordingController::showOpenError(QWidget& window, const QString& error) {
-    showRecordingError(window, tr("Cannot open recording"), error);
+    ConfirmDialog::showError(window, tr("Cannot open recording"), error);
 }
 
 void RecordingController::fillHistoriesMenu() {
@@ -184,7 +176,8 @@ void RecordingController::exportReport() {
     const recording::ReportLanguage language{
         QLocale().language() == QLocale::Chinese ? "zh-CN" : "en",
         [](const base::Phrase& phrase) { return translatePhrase(phrase).toStdString(); }};
-    runExport(path, tr("Report exported to %1").arg(path),
+    runExport(path,
+              tr("Report exported. Only the owner can read the file (mode 0600): %1").arg(path),
               [=](recording::StoreReader& store, const std::string& file) {
                   const auto summary = store.readSummary(range);
                   return summary ? recording::saveReport(
@@ -198,8 +191,8 @@ QString RecordingController::chooseExportFile(const QString& title, const QStrin
     const QString path = chooseFileToSave(m_window, title, name, filters);
     const QFileInfo source(QFile::decodeName(m_bridge.historyBridge().location().c_str()));
     if (QFileInfo::exists(path) && QFileInfo(path) == source) {
-        showRecordingError(m_window, title,
-                           tr("Cannot export to %1: the file is currently open").arg(path));
+        ConfirmDialog::showError(m_window, title,
+                                 tr("Cannot export to %1: the file is currently open").arg(path));
         return {};
     }
     return path;
@@ -218,8 +211,8 @@ void RecordingController::runExport(
                 return m_status.showTemporaryMessage(success);
             }
             m_status.setProgress({});
-            showRecordingError(m_window, tr("Export failed"),
-                               translatePhrase(exported.error().phrase()));
+            ConfirmDialog::showError(m_window, tr("Export failed"),
+                                     translatePhrase(exported.error().phrase()));
         });
 }
 
@@ -232,7 +225,7 @@ void RecordingController::editSettings() {
         const QString error = recorder.clearHistory();
         showStorage(dialog);
         if (!error.isEmpty()) {
-            showRecordingError(dialog, tr("Cannot clear history"), error);
+            ConfirmDialog::showError(dialog, tr("Cannot clear history"), error);
         }
     });
     if (dialog.exec() == QDialog::Accepted) {

@@ -1,11 +1,11 @@
 #include "gui/app/controllers/row_export.h"
 
 #include <QCoreApplication>
-#include <QMessageBox>
 #include <memory>
 #include <utility>
 
 #include "gui/bridge/task_runner.h"
+#include "gui/widgets/confirm_dialog.h"
 #include "gui/widgets/file_dialogs.h"
 
 namespace swimscope::gui {
@@ -39,8 +39,9 @@ void exportRows(ExportTable rows, const QString& cluster, QWidget& window,
                         return done(RowExport::tr("Table exported to %1").arg(path));
                     }
                     done({});
-                    QMessageBox::warning(&window, RowExport::tr("Export failed"),
-                                         RowExport::tr("Cannot write %1: %2").arg(path, *error));
+                    ConfirmDialog::showError(
+                        window, RowExport::tr("Export failed"),
+                        RowExport::tr("Cannot write %1: %2").arg(path, *error));
                 });
 }
 

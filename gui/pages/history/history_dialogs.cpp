@@ -161,7 +161,9 @@ ExportRecordingDialog::ExportRecordingDialog(const recording::RecordingInfo& inf
          info.hasPayloads ? makeHistoryNote(*this, "exportPayloads",
                                             tr("The file can contain message payloads."), "warning")
                           : makeHistoryNote(*this, "exportPayloads",
-                                            tr("The file contains no message payloads."), nullptr)},
+                                            tr("The file contains no message payloads."), nullptr),
+         makeHistoryNote(*this, "exportPermissions",
+                         tr("Only the owner can read the file (mode 0600)."), nullptr)},
         all, tr("Export…"));
     for (QDateTimeEdit* edit : {m_from, m_until}) {
         edit->setDisplayFormat(QStringLiteral("yyyy-MM-dd HH:mm:ss"));

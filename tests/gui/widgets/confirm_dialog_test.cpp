@@ -1,7 +1,10 @@
 #include "gui/widgets/confirm_dialog.h"
 
+#include <QApplication>
+#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QTimer>
 
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/test_program.h"
@@ -29,6 +32,19 @@ private Q_SLOTS:
         dialog.show();
         QTest::keyClick(dialog.findChild<QPushButton*>("confirmDo"), Qt::Key_Return);
         QCOMPARE(dialog.result(), int(QDialog::Accepted));
+    }
+
+    void showsErrorAsPlainTextWithOneButton() {
+        QWidget parent;
+        QTimer::singleShot(0, &parent, [] {
+            QWidget& dialog = *QApplication::activeModalWidget();
+            const bool canConfirm = dialog.findChild<QPushButton*>("confirmDo")->isVisible();
+            QTest::keyClick(&dialog, Qt::Key_Return);
+            QVERIFY(!canConfirm);
+            QCOMPARE(dialog.findChild<QPushButton*>("confirmCancel")->text(), "Close");
+            QCOMPARE(dialog.findChild<QLabel*>("confirmDetail")->textFormat(), Qt::PlainText);
+        });
+        ConfirmDialog::showError(parent, "Cannot open recording", "<b>damaged</b>");
     }
 
     void requiresTypedName() {
