@@ -71,6 +71,18 @@ std::vector<recording::LaneState> listLegendStates(const std::vector<LaneRow>& r
     return {states.begin(), states.end()};
 }
 
+/// Returns true if a node with a problem is in a collapsed Remainder or beyond `capacity` rows.
+bool hidesProblemLanes(const std::vector<LaneRow>& rows, int capacity) {
+    for (const LaneRow& row : rows) {
+        const bool isHidden =
+            capacity-- <= 0 || (row.kind == LaneRow::Kind::Remainder && !row.isExpanded);
+        if (isHidden && row.problemCount > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 QString describeLanePosition(const OverviewScene& scene, const LaneRow& row, double x) {
     QStringList lines{OverviewText::rowLabel(row)};
     const recording::TimeRange reach{scene.scale.toTime(x - kTickReach),
@@ -122,13 +134,24 @@ OverviewScene OverviewScene::create(const HistoryModel& history, LaneOptions opt
     const int spacing = scaled(4);
     const int shared =
         size.height() - findingsHeight - spacing - scaled(kLaneLegendHeight + kTimeAxisHeight);
-    const bool hasRtt = std::ranges::any_of(
+    bool showsRtt = std::ranges::any_of(
         summary.rtt, [](const recording::RttRollup& rollup) { return rollup.answered > 0; });
-    const int minRttHeight = hasRtt ? std::max(scaled(kMinRttHeight), shared / 5) : 0;
-    const int room = std::max(shared - minRttHeight, scaled(kMinLaneHeight));
+    const int minRttHeight = showsRtt ? std::max(scaled(kMinRttHeight), shared / 5) : 0;
+    int room = std::max(shared - minRttHeight, scaled(kMinLaneHeight));
     options.range = scene.scale.range;
     options.capacity = room / scaled(kMinLaneHeight);
     scene.rows = layOutLanes(summary, options);
+    if (showsRtt && shared > room && hidesProblemLanes(scene.rows, options.capacity)) {
+        // Problem lanes displace the RTT chart. A tall timeline keeps the chart if its space would
+        // not be enough for them, as in a mass failure.
+        options.capacity = shared / scaled(kMinLaneHeight);
+        std::vector<LaneRow> rows = layOutLanes(summary, options);
+        if (minRttHeight > shared / 5 || !hidesProblemLanes(rows, options.capacity)) {
+            scene.rows = std::move(rows);
+            room = shared;
+            showsRtt = false;
+        }
+    }
     scene.states = listLegendStates(scene.rows);
     const int rowCount = std::max(static_cast<int>(scene.rows.size()), 1);
     scene.rowHeight = std::clamp(room / rowCount, scaled(kMinLaneHeight), scaled(kMaxLaneHeight));
@@ -143,7 +166,7 @@ OverviewScene OverviewScene::create(const HistoryModel& history, LaneOptions opt
     scene.lanesArea = takeArea(lanesHeight);
     scene.legendArea = takeArea(scaled(kLaneLegendHeight));
     scene.rttArea =
-        takeArea(hasRtt ? std::clamp(shared - lanesHeight, 0, scaled(kMaxRttHeight)) : 0);
+        takeArea(showsRtt ? std::clamp(shared - lanesHeight, 0, scaled(kMaxRttHeight)) : 0);
     scene.axisArea = takeArea(scaled(kTimeAxisHeight));
     return scene;
 }

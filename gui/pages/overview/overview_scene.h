@@ -42,7 +42,8 @@ struct OverviewScene {
     /// The states that the legend explains.
     std::vector<recording::LaneState> states;
 
-    /// The areas have the full width. `rttArea` is empty if no RTT was measured.
+    /// The areas have the full width. `rttArea` is empty if no RTT was measured or if lanes with
+    /// problems need its space.
     QRectF findingsArea;
     QRectF lanesArea;
     QRectF legendArea;

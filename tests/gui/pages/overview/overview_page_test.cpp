@@ -70,6 +70,24 @@ private Q_SLOTS:
         QVERIFY(countPixels(image, theme().confF) > 100);
     }
 
+    void problemLanesDisplaceTheRttChart() {
+        SummaryBuilder builder;
+        builder.nodes("a", 4, {{"zone", "a"}}).nodes("b", 3, {{"zone", "b"}});
+        const QStringList problems{"a1", "a2", "b1", "b2", "b3"};
+        for (const QString& node : problems) {
+            builder.state(node.toStdString(), State::Partitioned, 60, 120);
+        }
+        builder.rtt(0, 400, 900, 3400).load(*m_history);
+        const LaneOptions options{.range = {}, .groupTag = "zone"};
+        const auto small = OverviewScene::create(*m_history, options, {976, 220});
+        for (const QString& node : problems) {
+            QVERIFY(small.findItem("node " + node) >= 0);
+        }
+        QCOMPARE(small.maxScroll(), 0);
+        QVERIFY(small.rttArea.isEmpty());
+        QVERIFY(!OverviewScene::create(*m_history, options, {976, 300}).rttArea.isEmpty());
+    }
+
     void hidesMinorControlsInANarrowWindow() {
         // As a window, the page would take its minimum width from its layout.
         m_page->setMinimumWidth(1);
