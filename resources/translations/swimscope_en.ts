@@ -377,13 +377,6 @@
     <context>
         <name>ClusterHeadline</name>
         <message numerus="yes">
-            <source>%n partition(s)</source>
-            <translation>
-                <numerusform>%n partition</numerusform>
-                <numerusform>%n partitions</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
             <source>%n dead</source>
             <translation>
                 <numerusform>%n dead</numerusform>
@@ -416,6 +409,13 @@
             <translation>
                 <numerusform>%n failed</numerusform>
                 <numerusform>%n failed</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>partition with %n group(s)</source>
+            <translation>
+                <numerusform>partition with %n group</numerusform>
+                <numerusform>partition with %n groups</numerusform>
             </translation>
         </message>
     </context>

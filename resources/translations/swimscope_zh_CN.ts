@@ -3626,8 +3626,8 @@
             <translation>TCP 连接已关闭：{0} 内未收到完整消息</translation>
         </message>
         <message>
-            <source>Sent to {0} (TCP, {1} B), but the peer did not close the connection within {2} and may not have read the message</source>
-            <translation>已发送至 {0}（TCP，{1} 字节），但对端未在 {2} 内关闭连接，可能未读取该消息</translation>
+            <source>Timeout after {2}: {0} did not close the connection and may not have read the message (TCP, {1} B)</source>
+            <translation>{2} 后超时：{0} 未关闭连接，可能未读取消息（TCP，{1} B）</translation>
         </message>
         <message>
             <source>no response within {0}</source>
@@ -8977,6 +8977,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Type %1 to confirm</source>
             <translation>输入“%1”以确认</translation>
         </message>
+        <message>
+            <source>Close</source>
+            <translation>关闭</translation>
+        </message>
     </context>
     <context>
         <name>ConnectionDoctor</name>
@@ -11687,12 +11691,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>连接中断</translation>
         </message>
         <message numerus="yes">
-            <source>%n partition(s)</source>
-            <translation>
-                <numerusform>%n 个分区</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
             <source>%n dead</source>
             <translation>
                 <numerusform>%n 个失效</numerusform>
@@ -11720,6 +11718,12 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>%n failed</source>
             <translation>
                 <numerusform>%n 个节点故障</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>partition with %n group(s)</source>
+            <translation>
+                <numerusform>网络分区（%n 组）</numerusform>
             </translation>
         </message>
     </context>
@@ -12779,6 +12783,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>Require additional confirmation before sending messages to this cluster</source>
             <translation>向此集群发送前需要额外确认</translation>
         </message>
+        <message>
+            <source>Gray</source>
+            <translation>灰色</translation>
+        </message>
     </context>
     <context>
         <name>MapPointer</name>
@@ -13506,6 +13514,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Select a time range within the history</source>
             <translation>请在历史记录的范围内选择时间段</translation>
+        </message>
+        <message>
+            <source>Only the owner can read the file (mode 0600).</source>
+            <translation>只有所有者可以读取该文件（权限 0600）。</translation>
         </message>
     </context>
     <context>
@@ -14402,10 +14414,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>HTML 文件 (*.html)</translation>
         </message>
         <message>
-            <source>Report exported to %1</source>
-            <translation>报告已导出到 %1</translation>
-        </message>
-        <message>
             <source>Cannot export to %1: the file is currently open</source>
             <translation>无法导出到 %1：该文件当前已打开</translation>
         </message>
@@ -14440,6 +14448,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>History not saved</source>
             <translation>历史记录未保存</translation>
+        </message>
+        <message>
+            <source>Report exported. Only the owner can read the file (mode 0600): %1</source>
+            <translation>报告已导出。只有所有者可以读取该文件（权限 0600）：%1</translation>
         </message>
     </context>
     <context>
