@@ -109,14 +109,17 @@ void SessionWriter::handleStatus(const diagnosis::ClusterStatus& status) {
         m_now < m_nextAttempt) {
         return;
     }
+    // A Swimscope node can have the same name in several clusters. Such nodes identify a cluster
+    // only if it has no other nodes, and a local node that has not joined yet identifies none.
     std::vector<std::string> names;
+    std::vector<std::string> swimscopeNames;
     for (const diagnosis::MemberStatus& member : status.members) {
-        if (member.wasEverListed() && !member.isSwimscopeNode()) {
-            names.emplace_back(member.name());
+        if (member.wasEverListed()) {
+            (member.isSwimscopeNode() ? swimscopeNames : names).emplace_back(member.name());
         }
     }
-    if (!names.empty()) {
-        openPersistent(std::move(names));
+    if (!names.empty() || swimscopeNames.size() > 1) {
+        openPersistent(std::move(names.empty() ? swimscopeNames : names));
     }
 }
 

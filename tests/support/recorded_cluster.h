@@ -15,6 +15,7 @@ namespace swimscope::test {
 /// A simulated Serf cluster that a recorded session observes. The wall clock starts at the epoch.
 struct RecordedCluster {
     explicit RecordedCluster(std::size_t nodes) : cluster(makeOptions(nodes)) {}
+    explicit RecordedCluster(sim::ClusterOptions options) : cluster(std::move(options)) {}
 
     static sim::ClusterOptions makeOptions(std::size_t nodes) {
         sim::ClusterOptions options = convergedCluster(nodes);

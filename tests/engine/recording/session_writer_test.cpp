@@ -160,6 +160,16 @@ TEST_F(RecordedSession, NodesThatFailedBeforeTheSessionAreNoOutage) {
     }
 }
 
+TEST_F(RecordedSession, ClusterOfSwimscopeNodesIsSaved) {
+    sim::ClusterOptions options = makeOptions(3);
+    options.meta = [](sim::HostId) { return apps::encodeTagMap({{"swimscope", "0.1.0"}}); };
+    test::RecordedCluster classroom(std::move(options));
+    classroom.connect({.folder = folder});
+    classroom.run(10s);
+
+    EXPECT_TRUE(classroom.writer->state().isPersistent);
+}
+
 TEST_F(RecordedSession, ForeignFileIsNotOverwritten) {
     const std::string path = folder + "/notes.txt";
     std::ofstream(path) << std::string(5000, 'x');
