@@ -74,7 +74,7 @@ std::string ReplayPrinter::formatEvent(const events::EventRecord& record) {
 }
 
 std::string ReplayPrinter::finishSession() {
-    const std::string text = m_session ? m_session->finish() : "";
+    std::string text = m_session ? m_session->finish() : "";
     m_session.reset();
     m_isReportDue = false;
     return text;

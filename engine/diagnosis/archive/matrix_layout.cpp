@@ -117,8 +117,8 @@ SavedMatrix::SavedMatrix(const ViewMatrix& matrix) {
             rows[member] = row;
             const ViewMatrix::Slot slot = column.slot(id);
             const auto stamp = std::ranges::lower_bound(stamps, std::uint64_t{slot.since});
-            const auto age =
-                static_cast<std::uint32_t>(2 * (stamp - stamps.begin()) + slot.hasEntryChanged);
+            const auto rank = static_cast<std::uint64_t>(stamp - stamps.begin());
+            const auto age = static_cast<std::uint32_t>(2 * rank + slot.hasEntryChanged);
             if (std::exchange(ages[member], age) == age) {
                 ++equalAges;
             } else {

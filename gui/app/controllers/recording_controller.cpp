@@ -188,7 +188,7 @@ void RecordingController::exportReport() {
 
 QString RecordingController::chooseExportFile(const QString& title, const QString& name,
                                               const QStringList& filters) {
-    const QString path = chooseFileToSave(m_window, title, name, filters);
+    QString path = chooseFileToSave(m_window, title, name, filters);
     const QFileInfo source(QFile::decodeName(m_bridge.historyBridge().location().c_str()));
     if (QFileInfo::exists(path) && QFileInfo(path) == source) {
         ConfirmDialog::showError(m_window, title,
