@@ -58,8 +58,7 @@ void NodeSummarizer::compareMembers(WallTime now, const diagnosis::MemberStatuse
         const diagnosis::MemberStatus* before = old < m_members.size() ? &m_members[old] : nullptr;
         const diagnosis::MemberStatus* after = next < members.size() ? &members[next] : nullptr;
         if (!after || (before && before->name() < after->name())) {
-            closeInterval(now, before->name());
-            ++old;
+            closeInterval(now, m_members[old++].name());
         } else if (!before || after->name() < before->name()) {
             writeIdentity(*after);
             openInterval(now, after->name(), conditions.laneState(*after));
