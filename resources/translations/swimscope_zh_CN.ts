@@ -6241,6 +6241,74 @@
             <source>History is kept in memory only.</source>
             <translation>历史记录仅保留在内存中。</translation>
         </message>
+        <message>
+            <source>More incoming traffic was rejected (too many distinct errors to list)</source>
+            <translation>还有其他入站流量被拒绝（错误种类过多，无法逐一列出）</translation>
+        </message>
+        <message>
+            <source>multiple addresses</source>
+            <translation>多个地址</translation>
+        </message>
+        <message>
+            <source>Unknown (session ended)</source>
+            <translation>未知（会话已结束）</translation>
+        </message>
+        <message>
+            <source>Sending</source>
+            <translation>正在发送</translation>
+        </message>
+        <message>
+            <source>Sent</source>
+            <translation>已发送</translation>
+        </message>
+        <message>
+            <source>Not sent</source>
+            <translation>未发送</translation>
+        </message>
+        <message>
+            <source>{0} of {1} sent</source>
+            <translation>已发送 {0} 条，共 {1} 条</translation>
+        </message>
+        <message>
+            <source>{0} of {1} sent; {2} failed</source>
+            <translation>已发送 {0} 条，共 {1} 条；失败：{2}</translation>
+        </message>
+        <message>
+            <source>Sent before this session</source>
+            <translation>在本次会话之前发送</translation>
+        </message>
+        <message>
+            <source>Consul event</source>
+            <translation>Consul 事件</translation>
+        </message>
+        <message>
+            <source>Consul event ({0})</source>
+            <translation>Consul 事件（{0}）</translation>
+        </message>
+        <message>
+            <source>Response</source>
+            <translation>响应</translation>
+        </message>
+        <message>
+            <source>Ack, no response</source>
+            <translation>已确认，无响应</translation>
+        </message>
+        <message>
+            <source>No reply</source>
+            <translation>无应答</translation>
+        </message>
+        <message>
+            <source>Sent, unacknowledged</source>
+            <translation>已发送，无确认</translation>
+        </message>
+        <message>
+            <source>Sent, {0}</source>
+            <translation>已发送，{0}</translation>
+        </message>
+        <message>
+            <source>Waiting for responses</source>
+            <translation>正在等待响应</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

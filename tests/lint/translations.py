@@ -1,4 +1,4 @@
-"""Extracts the engine's translatable strings and checks their Chinese translations."""
+"""Extracts the templates of base::Phrase and checks their Chinese translations."""
 
 import re
 import xml.etree.ElementTree as xml
@@ -21,7 +21,7 @@ PLACEHOLDER_ONLY = "{0}"
 def engine_templates(tree):
     """Yields (source, line, key, is plural) for each template. The key of a plural is its plural
     form."""
-    for source in tree.engine():
+    for source in tree.engine() + tree.gui():
         text = source.without_comments
         for line, match in source.matches(ONE_FORM, text):
             yield source, line, _joined(match[1]), False
