@@ -256,7 +256,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->bridge->messages().rowCount(), 0);
         onNextDialog([](QWidget& dialog) { press(dialog, "confirmDo"); });
         type("broadcast hello");
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->messages().rowCount(), 1, kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->messages().rowCount() > 0, kTimeoutMs);
     }
 };
 

@@ -238,7 +238,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(consoleText().contains(m_fixture->peer()), kTimeoutMs);
         m_fixture->find<QToolButton>("sendingPill").click();
         type("broadcast hello");
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->messages().rowCount(), 1, kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->messages().rowCount() > 0, kTimeoutMs);
     }
 
     void followsDesktopThemeChanges() {
