@@ -6291,7 +6291,7 @@
         </message>
         <message>
             <source>Ack, no response</source>
-            <translation>已确认，无响应</translation>
+            <translation>有应答，无响应</translation>
         </message>
         <message>
             <source>No reply</source>
@@ -6299,7 +6299,7 @@
         </message>
         <message>
             <source>Sent, unacknowledged</source>
-            <translation>已发送，无确认</translation>
+            <translation>已发送，不确认送达</translation>
         </message>
         <message>
             <source>Sent, {0}</source>
