@@ -23,7 +23,7 @@ namespace swimscope::base {
 /// Longer arguments are truncated, so that text from a peer cannot flood a message.
 constexpr std::size_t kMaxArgumentBytes = 4096;
 /// Limits of Phrase::restore(): levels of nesting, and bytes of templates and arguments when all
-/// placeholders are expanded. A list nests one level for each item.
+/// placeholders are expanded.
 constexpr std::size_t kMaxRestoredPhraseDepth = 64;
 constexpr std::size_t kMaxRestoredPhraseBytes = std::size_t{256} * 1024;
 
