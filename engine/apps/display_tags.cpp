@@ -49,7 +49,7 @@ private:
         return found;
     }
 
-    /// Reads the rest of an object. Without a `prefix`, its members do not become fields.
+    /// Parses a JSON object after its opening brace. Adds fields only if `prefix` is set.
     bool readObject(const std::optional<std::string>& prefix, std::size_t depth) {
         if (accept('}')) {
             return true;

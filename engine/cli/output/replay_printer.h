@@ -26,7 +26,7 @@ private:
     std::string formatGapsBefore(recording::WallTime time);
     std::string formatEvent(const events::EventRecord& record);
 
-    /// The current period and all later ones.
+    /// The observed period that is being replayed, followed by the periods after it.
     std::span<const recording::TimeRange> m_periods;
     const recording::WallTime m_start;
     const bool m_json;

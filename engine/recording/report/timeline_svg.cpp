@@ -150,10 +150,10 @@ void TimelinePainter::drawFindings() {
             m_language.render(base::phrase("{0}. {1}", index + 1, span.finding.text)));
         const int left = std::min(toX(span.time.from), kPlotRight - 4);
         const int right = std::max(toX(span.time.until), left + 4);
-        const int room = std::max({right - left, kWidth - right, left - kPlotLeft}) - 6;
-        const std::string label = elide(title, std::min(room, kMaxTitleWidth));
+        const int availableWidth = std::max({right - left, kWidth - right, left - kPlotLeft}) - 6;
+        const std::string label = elide(title, std::min(availableWidth, kMaxTitleWidth));
         const int labelWidth = estimateWidth(label) + 6;
-        // The label is inside the band, or else on a side that has room.
+        // The label is inside the band, or else beside it where space permits.
         const bool isInside = right - left >= labelWidth;
         const bool isBefore = !isInside && right + labelWidth > kWidth;
         const int from = isBefore ? left - labelWidth : left;

@@ -134,7 +134,7 @@ void ConnectivityMatrix::paintLink(QPainter& painter, const QRect& box,
     }
     const bool unresponsive = link.verdict == Verdict::HelperUnresponsive;
     painter.fillRect(box, unresponsive ? theme().unkB : theme().errorB);
-    // If the cell has room for two lines, the legend's caption appears below the symbol.
+    // If the cell has space for two lines, the legend's caption appears below the symbol.
     const int line = scaled(kLinkIconSize + 2 * kLinkTextPadding);
     const QRect caption(box.left(), box.center().y(), box.width(), line);
     const bool hasCaption =

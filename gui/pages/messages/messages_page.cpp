@@ -27,7 +27,7 @@ namespace {
 /// inspector repeats.
 constexpr int kFullMessageTableWidth = 720;
 constexpr int kMinInspectorWidth = 384;
-/// The log is hidden if it has no room for its filter, its header and one row.
+/// The log is hidden if it has no space for its filter, its header and one row.
 constexpr int kMinLogHeight = 100;
 
 /// Paints a message row: the direction as an arrow, the payload in a monospace font and the result

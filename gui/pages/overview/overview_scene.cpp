@@ -137,25 +137,26 @@ OverviewScene OverviewScene::create(const HistoryModel& history, LaneOptions opt
     bool showsRtt = std::ranges::any_of(
         summary.rtt, [](const recording::RttRollup& rollup) { return rollup.answered > 0; });
     const int minRttHeight = showsRtt ? std::max(scaled(kMinRttHeight), shared / 5) : 0;
-    int room = std::max(shared - minRttHeight, scaled(kMinLaneHeight));
+    int availableHeight = std::max(shared - minRttHeight, scaled(kMinLaneHeight));
     options.range = scene.scale.range;
-    options.capacity = room / scaled(kMinLaneHeight);
+    options.capacity = availableHeight / scaled(kMinLaneHeight);
     scene.rows = layOutLanes(summary, options);
-    if (showsRtt && shared > room && hidesProblemLanes(scene.rows, options.capacity)) {
+    if (showsRtt && shared > availableHeight && hidesProblemLanes(scene.rows, options.capacity)) {
         // Problem lanes displace the RTT chart. A tall timeline keeps the chart if its space would
         // not be enough for them, as in a mass failure.
         options.capacity = shared / scaled(kMinLaneHeight);
         std::vector<LaneRow> rows = layOutLanes(summary, options);
         if (minRttHeight > shared / 5 || !hidesProblemLanes(rows, options.capacity)) {
             scene.rows = std::move(rows);
-            room = shared;
+            availableHeight = shared;
             showsRtt = false;
         }
     }
     scene.states = listLegendStates(scene.rows);
     const int rowCount = std::max(static_cast<int>(scene.rows.size()), 1);
-    scene.rowHeight = std::clamp(room / rowCount, scaled(kMinLaneHeight), scaled(kMaxLaneHeight));
-    const int lanesHeight = std::min(room, rowCount * scene.rowHeight);
+    scene.rowHeight =
+        std::clamp(availableHeight / rowCount, scaled(kMinLaneHeight), scaled(kMaxLaneHeight));
+    const int lanesHeight = std::min(availableHeight, rowCount * scene.rowHeight);
 
     double top = 0;
     const auto takeArea = [&](int height) {

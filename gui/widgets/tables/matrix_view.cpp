@@ -22,7 +22,7 @@ namespace {
 constexpr QSize kMinCellSize{24, 19};
 constexpr int kBreakGap = 10;
 constexpr int kMargin = 14;
-/// Longer row names and slanted headers are elided unless the cells leave room for them.
+/// Longer row names and slanted headers are elided unless the cells leave space for them.
 constexpr int kBaseNameWidth = 150;
 constexpr int kBaseHeaderWidth = 110;
 /// Column width that has priority over long row names.
@@ -95,10 +95,11 @@ void MatrixView::updateMetrics() {
     const QSize minimum{scaled(kMinCellSize.width()), scaled(kMinCellSize.height())};
     const QSize maximum{scaled(maxCellSize().width()), scaled(maxCellSize().height())};
     // The size without scroll bars, so that a scroll bar cannot change the margins that caused it.
-    const QSize room = maximumViewportSize().shrunkBy({kMargin, kMargin, kMargin, kMargin});
-    const int freeWidth = room.width() - m_margins.notes - columns() * scaled(kPreferredCellWidth);
+    const QSize maxViewport = maximumViewportSize().shrunkBy({kMargin, kMargin, kMargin, kMargin});
+    const int freeWidth =
+        maxViewport.width() - m_margins.notes - columns() * scaled(kPreferredCellWidth);
     m_margins.names = std::min(
-        name + 12, std::max(scaled(kBaseNameWidth), std::min(freeWidth, room.width() / 2)));
+        name + 12, std::max(scaled(kBaseNameWidth), std::min(freeWidth, maxViewport.width() / 2)));
     const int availableWidth =
         viewport()->width() - 2 * kMargin - m_margins.names - m_margins.notes;
     m_columns.pitch =
@@ -108,10 +109,10 @@ void MatrixView::updateMetrics() {
     m_margins.headers = body.height() + 2;
     if (!m_margins.upright) {
         m_rows.pitch = std::max(minimum.height(), maximum.height());
-        const int freeHeight = room.height() - gridOrigin().y() - m_rows.offsetOf(rows());
-        m_margins.headerLength =
-            std::min(header + 1,
-                     std::max(scaled(kBaseHeaderWidth), std::min(freeHeight, room.height() / 2)));
+        const int freeHeight = maxViewport.height() - gridOrigin().y() - m_rows.offsetOf(rows());
+        m_margins.headerLength = std::min(
+            header + 1,
+            std::max(scaled(kBaseHeaderWidth), std::min(freeHeight, maxViewport.height() / 2)));
         m_margins.headers +=
             static_cast<int>(m_margins.headerLength * std::sin(kHeaderAngle * M_PI / 180));
         m_columns.pitch = fitPitch(availableWidth - m_margins.overhang(), m_columns, columns(),
