@@ -17,6 +17,14 @@ namespace {
            "\": expected " + expected);
 }
 
+base::Duration parsePositiveDuration(const std::string& option, const std::string& text) {
+    const auto duration = sim::parseScriptDuration(text);
+    if (!duration || *duration <= base::Duration{}) {
+        rejectValue(option, text, "a duration such as 500ms, 5s or 1m");
+    }
+    return *duration;
+}
+
 std::string joinChoices(const std::vector<std::string>& choices, const char* separator) {
     std::string text;
     for (const std::string& choice : choices) {
@@ -93,6 +101,45 @@ void addClusterOptions(CLI::App& app, session::LiveSettings& settings,
            "--rate-limit", storeRateLimit,
            "Limit polls and probes to this many bytes per second (default: 256k)")
         ->type_name("RATE");
+}
+
+void addRemoteOptions(CLI::App& app, session::RemoteSettings& settings) {
+    app.add_option("--via", settings.via,
+                   "Run the engine on another host through this command, such as 'ssh bastion' "
+                   "(default: this host)")
+        ->type_name("COMMAND");
+    app.add_flag(
+           "--upload", settings.allowUpload,
+           "Copy swimscope-node to the cache folder of the remote host if it is missing there")
+        ->needs("--via");
+    app.add_option("--remote-key-file", settings.keyFile,
+                   "Read gossip keys from this file on the remote host")
+        ->type_name("PATH")
+        ->needs("--via");
+}
+
+void addAttachOptions(CLI::App& app, session::RemoteSettings& settings) {
+    const auto attach = [&settings]() -> session::AttachSettings& {
+        return settings.attach ? *settings.attach : settings.attach.emplace();
+    };
+    app.add_option_function<std::string>(
+           "--attach", [attach](const std::string& cluster) { attach().cluster = cluster; },
+           "Show this cluster of a running 'swimscope-node serve' instead of polling it")
+        ->type_name("CLUSTER");
+    app.add_option_function<std::string>(
+           "--socket", [attach](const std::string& path) { attach().socket = path; },
+           std::string("Attach through this socket (default: ") + session::kDefaultServiceSocket +
+               ")")
+        ->type_name("FILE")
+        ->needs("--attach");
+    const auto storeHistory = [attach](const std::string& text) {
+        attach().history = parsePositiveDuration("--history", text);
+    };
+    app.add_option_function<std::string>(
+           "--history", storeHistory,
+           "Download this much of the service's history, such as 72h (default: 24h)")
+        ->type_name("TIME")
+        ->needs("--attach");
 }
 
 void addLabOptions(CLI::App& app, session::LabSettings& settings, EnvironmentKeys environment) {
@@ -182,10 +229,7 @@ void addVersion(CLI::App& app) {
 void addDuration(CLI::App& app, const std::string& name, std::optional<base::Duration>& duration,
                  const std::string& help) {
     const auto store = [name, &duration](const std::string& text) {
-        duration = sim::parseScriptDuration(text);
-        if (!duration || *duration <= base::Duration{}) {
-            rejectValue(name, text, "a duration such as 500ms, 5s or 1m");
-        }
+        duration = parsePositiveDuration(name, text);
     };
     app.add_option_function<std::string>(name, store, help)->type_name("TIME");
 }

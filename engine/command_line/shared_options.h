@@ -21,7 +21,12 @@ inline constexpr const char* kKeyPrivacyNote =
 /// Adds --key, --key-file, --label, --app, --bind, --advertise and --rate-limit. Keys from
 /// `environment` follow the others.
 void addClusterOptions(CLI::App& app, session::LiveSettings& settings, EnvironmentKeys environment);
-/// Adds the same options for a lab except --advertise and --rate-limit, and also --timing and
+/// Adds --via, --upload and --remote-key-file.
+void addRemoteOptions(CLI::App& app, session::RemoteSettings& settings);
+/// Adds --attach, --socket and --history.
+void addAttachOptions(CLI::App& app, session::RemoteSettings& settings);
+/// Adds the options of addClusterOptions() for a lab except --advertise and --rate-limit, and also
+/// --timing and
 /// --live.
 void addLabOptions(CLI::App& app, session::LabSettings& settings, EnvironmentKeys environment);
 /// Adds the options of a local node that the GUI's connection dialog also has, such as --join.

@@ -34,6 +34,12 @@ struct ConnectionState {
         Offline,  ///< This host has no network connection.
         Leaving,
         Left,
+        /// The connection to a remote engine is broken, and the session is retrying. The cluster
+        /// status is paused until new data arrives.
+        Reconnecting,
+        /// The remote host has no matching swimscope-node, but one can be uploaded; see
+        /// session::RemoteSettings::allowUpload. The session ends after this state.
+        UploadRequired,
     };
     /// The mode in effect, which can differ from the requested one. Observe mode, which pings all
     /// nodes over UDP, falls back to ObserveTcp while no node acks those pings.

@@ -7,11 +7,17 @@
 
 #include "engine/apps/event.h"
 #include "engine/base/result.h"
+#include "engine/diagnosis/input.h"
 #include "engine/events/event_batch.h"
 #include "engine/poller/options.h"
 #include "engine/recording/recording_settings.h"
 #include "engine/session/command.h"
+#include "engine/session/remote/remote_settings.h"
 #include "engine/swim/options.h"
+
+namespace swimscope::recording {
+class EntrySink;
+}
 
 namespace swimscope::session {
 
@@ -74,6 +80,13 @@ struct LiveSettings {
     /// If set, the session is recorded. After a storage error, the session emits a warning and
     /// continues to record in memory.
     std::optional<recording::RecordingSettings> recording;
+    /// If set, receives the same entries as a recording, on the engine thread.
+    std::shared_ptr<recording::EntrySink> entrySink;
+    /// Members from an earlier session, which are restored like those in `stateFile`.
+    std::vector<diagnosis::SavedMember> knownMembers;
+    /// If enabled, the engine runs in another process. Addresses and `dnsConfig` then refer to the
+    /// host of that process. `stateFile` and `recording` always refer to this host.
+    RemoteSettings remote;
 
     /// Interval between poll rounds, which are sampled; see poller::PollSampler. Zero runs a single
     /// round.
