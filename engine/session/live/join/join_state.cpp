@@ -171,6 +171,8 @@ base::Phrase JoinStateTracker::describe(Kind kind, const JoinStateInputs& inputs
                              "node as dead.")
                        : base::phrase("The local node left the cluster gracefully.");
         case Kind::Observing:
+        case Kind::Reconnecting:
+        case Kind::UploadRequired:
             break;
     }
     return base::phrase("Swimscope is not a cluster member.");
