@@ -37,9 +37,11 @@ void MessageEcho::sendQueuedEchoes() {
                                                                  std::chrono::system_clock::now())
                          : base::Result<base::Bytes>(std::move(echo.bytes));
         if (bytes) {
+            // A message can arrive before the gossip that adds its sender to the member list.
             const std::string& name = m_cluster.truth().host(echo.to).name;
-            host.submitCommand(sim::kInternalCommandId,
-                               swim::SendReliable{name, *std::move(bytes)});
+            host.submitCommand(
+                sim::kInternalCommandId,
+                swim::SendReliable{name, *std::move(bytes), m_cluster.addressOf(echo.to)});
         }
     }
 }
@@ -53,14 +55,19 @@ sim::HostId MessageEcho::findExternalSender(sim::HostId receiver,
         return sender != sim::kNoHost && truth.host(sender).external ? sender : sim::kNoHost;
     }
     // A raw TCP message comes from an ephemeral port and does not name its sender. Assume that the
-    // sender is the first external node that is alive.
+    // sender is the first external node that is alive, or else the newest one.
+    sim::HostId newest = sim::kNoHost;
     for (sim::HostId id = 1; id <= truth.size(); ++id) {
+        if (!truth.host(id).external) {
+            continue;
+        }
         const auto member = m_cluster.node(receiver)->find(truth.host(id).name);
-        if (truth.host(id).external && member && member->state == swim::State::Alive) {
+        if (member && member->state == swim::State::Alive) {
             return id;
         }
+        newest = id;
     }
-    return sim::kNoHost;
+    return newest;
 }
 
 }  // namespace swimscope::session

@@ -56,7 +56,11 @@ TEST(JoinedLab, LocalNodeDiscoversAddedNode) {
 }
 
 TEST(JoinedLab, EchoesMessagesAndBroadcasts) {
-    SessionHarness session(2, labMemberSettings());
+    LiveSettings settings = labMemberSettings();
+    // With three nodes, local timing transmits a broadcast only twice, and both copies may reach
+    // the same node. A higher limit includes a full gossip round, which reaches both peers.
+    settings.tuneNode = [](swim::Options& node) { node.retransmitMult = 16; };
+    SessionHarness session(2, settings);
     ASSERT_TRUE(session.awaitEvent<events::ConnectionState>([](const events::ConnectionState& now) {
         return now.kind == events::ConnectionState::Kind::Joined;
     }));
