@@ -16,7 +16,8 @@ endif()
 # tests/lint/rules.py lists what each layer may include.
 set(layers platform base wire io swim net cluster)
 if(SWIMSCOPE_PROGRAMS)
-  list(APPEND layers poller apps diagnosis events recording sim logging session command_line cli)
+  list(APPEND layers poller apps diagnosis events recording sim logging session service
+    command_line cli)
 endif()
 foreach(layer ${layers})
   # The fuzz targets use the remaining layers only to parse files, so optimization does not pay off.

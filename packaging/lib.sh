@@ -16,14 +16,14 @@ build_packages=(
     qt6-base-dev qt6-svg-dev qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools
     qtkeychain-qt6-dev
     libasio-dev libc-ares-dev libprotobuf-dev protobuf-compiler libsnappy-dev libssl-dev zlib1g-dev
-    libcli11-dev libspdlog-dev libsqlite3-dev libzstd-dev
+    libcli11-dev libspdlog-dev libsqlite3-dev libzstd-dev libboost-dev libtomlplusplus-dev
 )
 window_packages=('qt6-svg-plugins?' qt6-translations-l10n fonts-dejavu-core fonts-noto-cjk)
 virtual_display_packages=(xvfb xauth)
 test_packages=(
     "${build_packages[@]}" "${window_packages[@]}" "${virtual_display_packages[@]}"
     libgtest-dev libgmock-dev nlohmann-json3-dev python3 fonts-noto-core
-    serf prometheus-alertmanager golang-go golang-github-hashicorp-memberlist-dev
+    serf prometheus prometheus-alertmanager golang-go golang-github-hashicorp-memberlist-dev
     iproute2 nftables dbus-daemon doxygen man-db fish zsh
 )
 developer_packages=(clang clang-tidy clang-format libclang-rt-dev libbenchmark-dev)
@@ -69,7 +69,8 @@ print_manual_setup() {
 == Dependencies are installed automatically only on systems with apt. Swimscope needs:
    A C++20 compiler (GCC 12 or later, or Clang 14 or later), CMake 3.25 or later, Ninja,
    Qt 6.4 or later (Base, SVG and Linguist tools), QtKeychain for Qt 6, standalone Asio,
-   pkg-config, c-ares, Protocol Buffers with protoc, OpenSSL, Snappy, zlib, spdlog and CLI11.
+   pkg-config, c-ares, Protocol Buffers with protoc, OpenSSL, Snappy, zlib, spdlog, CLI11,
+   SQLite, zstd, toml++ and the Boost headers.
    The tests also need GoogleTest, nlohmann/json, Python 3.9 or later, Xvfb, and the fonts
    DejaVu Sans, Noto Sans and Noto Sans CJK.
 == On Debian, this command would install: ${*%\?}
@@ -102,8 +103,8 @@ need_packages() {
     keep_services_off
 }
 
-# The Serf and Alertmanager packages start a system service on installation. The tests start their
-# own peers, so these services stay stopped and disabled.
+# The Serf, Prometheus and Alertmanager packages start a service on installation. The tests start
+# their own peers, so these services stay stopped and disabled.
 policy=/usr/sbin/policy-rc.d
 policy_was_created=no
 
@@ -125,7 +126,7 @@ allow_service_starts() {
 
 keep_services_off() {
     local service
-    for service in serf prometheus-alertmanager; do
+    for service in serf prometheus prometheus-alertmanager; do
         if [[ " ${missing[*]} " == *" $service "* ]] && command -v systemctl >/dev/null; then
             as_root systemctl --quiet disable "$service.service" >/dev/null 2>&1 || true
         fi

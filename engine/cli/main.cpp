@@ -8,6 +8,7 @@
 #include "engine/cli/commands/node_program.h"
 #include "engine/cli/commands/poll_program.h"
 #include "engine/cli/commands/recording_program.h"
+#include "engine/cli/commands/serve_program.h"
 #include "engine/cli/commands/subcommands.h"
 #include "engine/cli/simulation/simulate_program.h"
 #include "engine/cli/simulation/study_program.h"
@@ -45,6 +46,9 @@ constexpr std::array<int (*)(Arguments), cli::kSubcommands.size()> kPrograms{
     runPollSubcommand<cli::PollSubcommand::Status>,
     runPollSubcommand<cli::PollSubcommand::Connectivity>,
     runPollSubcommand<cli::PollSubcommand::Doctor>,
+    [](Arguments arguments) {
+        return run(cli::parseServeOptions(std::move(arguments)), cli::runServe);
+    },
     [](Arguments arguments) {
         return run(cli::parseReplayOptions(std::move(arguments)), cli::runReplay);
     },

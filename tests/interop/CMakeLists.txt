@@ -17,6 +17,11 @@ set(default_tests
   go_messages.sends_tcp_messages go_messages.encrypted_messages_both_ways go_messages.exact_payload
   alertmanager.joins_and_appears_in_the_status alertmanager.silences_arrive_as_messages
   poll.reads_alertmanager_silences doctor.nothing_listens
+  service.check_validates_the_configuration service.a_port_in_use_is_an_error
+  service.alert_rules_pass_their_unit_tests service.every_cause_has_an_anchor
+  service.reports_a_dead_node_with_a_hostile_name service.reload_changes_only_what_differs
+  service.reload_reads_a_changed_key_file service.a_failed_session_is_retried
+  service.malformed_requests_get_an_error service.slow_clients_cannot_block_a_scrape
   fd_limits.a_node_starts_or_reports_the_limit fd_limits.a_lab_starts_or_reports_the_limit
   fd_limits.a_poll_succeeds_or_reports_the_limit)
 
@@ -140,4 +145,9 @@ if(TARGET swimscope-node)
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
   set_tests_properties(interop.soak PROPERTIES
     LABELS "soak;full" TIMEOUT 420 RUN_SERIAL TRUE ENVIRONMENT "${environment}")
+
+  # The timeout allows for SWIMSCOPE_SOAK_SECONDS=3600.
+  set(needs "")
+  add_case(interop.soak_service soak_service hosts old 200 "soak;full")
+  set_tests_properties(interop.soak_service PROPERTIES TIMEOUT 4000)
 endif()

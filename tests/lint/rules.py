@@ -26,7 +26,8 @@ LAYERS = {
                 "events", "recording", "net", "sim", "logging"},
 }
 LAYERS["command_line"] = LAYERS["session"] | {"session"}
-LAYERS["cli"] = LAYERS["command_line"] | {"command_line"}
+LAYERS["service"] = LAYERS["session"] | {"session"}
+LAYERS["cli"] = LAYERS["command_line"] | {"command_line", "service"}
 LAYERS["cluster"] = {"base", "wire", "io", "swim", "net"}
 # Every layer may use the system call wrappers.
 LAYERS = {layer: allowed | {"platform"} for layer, allowed in LAYERS.items()}
@@ -56,7 +57,8 @@ GUI_LAYERS = {
 
 # The layers that may include each third-party library. The GUI may also include GUI_LIBRARIES.
 LIBRARIES = {
-    r"asio(\.hpp|/)": {"net", "session", "cli"},
+    r"asio(\.hpp|/)": {"net", "session", "service", "cli"},
+    r"boost/beast/|toml\+\+/": {"service"},
     r"ares\.h": {"net"},
     r"snappy\.h": {"wire"},
     r"openssl/": {"base", "wire", "session"},
@@ -80,7 +82,7 @@ SYSTEM_EXCEPTIONS = (
     "engine/examples/custom_loop/",
 )
 
-THREADED_LAYERS = {"platform", "logging", "session", "cli", "cluster", "examples"}
+THREADED_LAYERS = {"platform", "logging", "session", "service", "cli", "cluster", "examples"}
 THREAD_HEADERS = {"thread", "mutex", "shared_mutex", "condition_variable", "future", "semaphore",
                   "latch", "barrier", "stop_token"}
 THREAD_EXCEPTIONS = re.compile(r"engine/(events/event_queue|net/loop)\.(h|cpp)$")

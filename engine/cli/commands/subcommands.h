@@ -21,13 +21,15 @@ inline constexpr Subcommand kConnectivity{"connectivity",
                                           "Measure connectivity between all pairs of nodes."};
 inline constexpr Subcommand kDoctor{"doctor",
                                     "Diagnose why an address cannot be polled or joined."};
+inline constexpr Subcommand kServe{"serve",
+                                   "Monitor clusters unattended and serve Prometheus metrics."};
 inline constexpr Subcommand kReplay{"replay", "Print the findings and changes in a recording."};
 inline constexpr Subcommand kReport{"report", "Write an HTML incident report from a recording."};
 inline constexpr Subcommand kLab{"lab", "Run a lab cluster, either simulated or live on loopback."};
 inline constexpr Subcommand kSimulate{"simulate", "Simulate a cluster in virtual time."};
 inline constexpr Subcommand kStudy{"study", "Reproduce published experiments in simulation."};
 
-inline constexpr std::array<Subcommand, 9> kSubcommands{
-    kMembers, kStatus, kConnectivity, kDoctor, kReplay, kReport, kLab, kSimulate, kStudy};
+inline constexpr std::array<Subcommand, 10> kSubcommands{
+    kMembers, kStatus, kConnectivity, kDoctor, kServe, kReplay, kReport, kLab, kSimulate, kStudy};
 
 }  // namespace swimscope::cli

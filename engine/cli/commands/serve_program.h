@@ -1,0 +1,21 @@
+#pragma once
+
+#include <string>
+
+#include "engine/cli/terminal/write_text.h"
+#include "engine/command_line/parsed.h"
+
+namespace swimscope::cli {
+
+struct ServeOptions {
+    std::string configPath;
+    bool checkOnly = false;
+};
+
+/// Parses the arguments that follow "serve".
+command_line::Parsed<ServeOptions> parseServeOptions(command_line::Arguments arguments);
+/// Runs the service until SIGINT or SIGTERM and returns the exit code: 0, 1 if the HTTP address
+/// cannot be bound, or 2 for an invalid configuration.
+int runServe(const ServeOptions& options, const Stdio& stdio);
+
+}  // namespace swimscope::cli

@@ -1,0 +1,41 @@
+#pragma once
+
+#include <memory>
+
+#include "engine/net/loop.h"
+#include "engine/service/cluster_state.h"
+#include "engine/service/config.h"
+#include "engine/service/limits.h"
+
+namespace swimscope::service {
+
+/// Runs the session of one cluster and restarts it with backoff after a failure. Create the runner
+/// with std::make_shared, and use it only on the thread of its loop.
+class ClusterRunner : public std::enable_shared_from_this<ClusterRunner> {
+public:
+    ClusterRunner(net::Loop& loop, ClusterConfig config, const LogHandler& log);
+    /// Blocks until the session has saved its history and its state file.
+    ~ClusterRunner();
+
+    /// Starts the session, or schedules another attempt. Call it once.
+    void startSession();
+
+    const ClusterConfig& config() const { return m_config; }
+    ClusterState state() const;
+
+private:
+    void stopSession();
+    void handleEvents();
+    void handleFailure(const std::string& reason);
+    /// Returns a callback that calls `method` if this runner still exists.
+    std::function<void()> bindWeakly(void (ClusterRunner::*method)());
+
+    net::Loop& m_loop;
+    const ClusterConfig m_config;
+    const LogHandler m_log;
+    ClusterState m_state;
+    base::Duration m_retryDelay = kMinRetryDelay;
+    std::unique_ptr<session::Session> m_session;
+};
+
+}  // namespace swimscope::service

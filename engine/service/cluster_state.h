@@ -1,0 +1,56 @@
+#pragma once
+
+#include <array>
+#include <chrono>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "engine/events/event_record.h"
+#include "engine/logging/log.h"
+#include "engine/recording/recording_settings.h"
+
+namespace swimscope::service {
+
+/// Receives one line of the service log, without a newline. The text is not escaped and may contain
+/// any bytes from a peer. Called on the thread of the service's loop.
+using LogHandler = std::function<void(logging::Level level, const std::string& text)>;
+
+/// The data behind the metrics of one cluster.
+struct ClusterState {
+    using WallTime = std::chrono::system_clock::time_point;
+
+    struct Round {
+        WallTime end;
+        base::Duration duration{};
+    };
+
+    std::string name;
+    bool isSessionRunning = false;
+    std::uint64_t sessionFailures = 0;
+    recording::RecordingState history;
+    std::array<std::uint64_t, diagnosis::kCauseCodeCount> findingsStarted{};
+    std::map<diagnosis::Change::Kind, std::uint64_t> changes;
+
+    // The remaining fields belong to the current session.
+
+    /// Never null.
+    diagnosis::ClusterStatusRef status = std::make_shared<const diagnosis::ClusterStatus>();
+    /// Wall-clock time of the session's base::Instant zero.
+    WallTime epoch;
+    std::optional<Round> lastRound;
+    /// True after the first poll round in which a node responded.
+    bool hasResponded = false;
+    events::PollerMetrics traffic;
+
+    /// Returns true if `status` describes the present state of the cluster.
+    bool isUp() const { return hasResponded && !status->connectionLostSince && !status->isPaused; }
+    /// Updates the state from an event of the session, and logs findings and notices.
+    void handle(const events::EventRecord& record, const LogHandler& log);
+    /// Discards the data of a session that has ended.
+    void resetSession();
+};
+
+}  // namespace swimscope::service

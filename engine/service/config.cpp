@@ -1,0 +1,308 @@
+#include "engine/service/config.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <optional>
+#include <set>
+#include <stdexcept>
+
+// toml++ asserts on some malformed table headers, such as "[=", before it reports the syntax error.
+// With NDEBUG, the assertions would become assumptions for the optimizer.
+#undef NDEBUG
+#define TOML_ASSERT(condition) static_cast<void>(0)
+#define TOML_ENABLE_FORMATTERS 0
+#include <toml++/toml.h>
+
+#include "engine/base/key_parser.h"
+#include "engine/base/seed.h"
+#include "engine/base/text_file.h"
+#include "engine/recording/store/history_folder.h"
+#include "engine/service/limits.h"
+#include "engine/session/key_sources.h"
+#include "engine/session/settings.h"
+#include "engine/sim/script/script_values.h"
+
+namespace swimscope::service {
+
+namespace {
+
+/// Aborts the parse. parseConfig() converts the exception to an error.
+[[noreturn]] void rejectAt(const toml::source_region& where, const std::string& reason) {
+    throw toml::parse_error(reason.c_str(), where);
+}
+
+/// Reads typed values from one table and tracks the keys that were requested.
+class TableReader {
+public:
+    TableReader(const toml::table& table, std::filesystem::path folder)
+        : m_table(table), m_folder(std::move(folder)) {}
+
+    /// Returns the value of `key`, or null if the key is absent.
+    const toml::node* find(const std::string& key) {
+        m_knownKeys.insert(key);
+        return m_table.get(key);
+    }
+
+    /// Rejects the value of `key`, or the table if the key is absent.
+    [[noreturn]] void reject(const std::string& key, const std::string& expected) const {
+        const toml::node* node = m_table.get(key);
+        rejectAt(node ? node->source() : m_table.source(),
+                 (node ? "Invalid " : "Missing ") + key + ": expected " + expected);
+    }
+
+    /// Stores the result of `parse` in `target` if the key is present. `parse` takes a `Value` and
+    /// returns nullopt if that value is invalid.
+    template <typename Value, typename Target, typename Parse>
+    void read(const std::string& key, Target& target, const std::string& expected, Parse parse) {
+        if (const toml::node* node = find(key)) {
+            const std::optional<Value> value = node->value_exact<Value>();
+            const std::optional<Target> parsed = value ? parse(*value) : std::optional<Target>();
+            if (!parsed) {
+                reject(key, expected);
+            }
+            target = *parsed;
+        }
+    }
+
+    void readFlag(const std::string& key, bool& target) {
+        read<bool>(key, target, "true or false", [](bool value) { return std::optional(value); });
+    }
+
+    void readText(const std::string& key, std::string& target) {
+        read<std::string>(key, target, "a string", [](const std::string& text) {
+            return text.find('\0') == text.npos ? std::optional(text) : std::nullopt;
+        });
+    }
+
+    /// An empty string stays empty.
+    void readPath(const std::string& key, std::string& target) {
+        readText(key, target);
+        if (m_table.contains(key) && !target.empty()) {
+            target = (m_folder / target).string();
+        }
+    }
+
+    /// Reads an integer from 0 to `maximum` and multiplies it by `unit`.
+    template <typename Target>
+    void readAmount(const std::string& key, Target& target, std::int64_t maximum, Target unit) {
+        read<std::int64_t>(
+            key, target, "an integer from 0 to " + std::to_string(maximum),
+            [&](std::int64_t count) {
+                return count >= 0 && count <= maximum
+                           ? std::optional<Target>(unit * static_cast<unsigned>(count))
+                           : std::nullopt;
+            });
+    }
+
+    /// Call this after the last read.
+    void rejectUnknownKeys() const {
+        for (const auto& [key, value] : m_table) {
+            if (!m_knownKeys.contains(std::string(key.str()))) {
+                // The name is not quoted, because a pasted gossip key can parse as a TOML key.
+                rejectAt(key.source(), "Unknown key: expected one of " + listKnownKeys());
+            }
+        }
+    }
+
+    TableReader nested(const toml::table& table) const { return {table, m_folder}; }
+    const toml::source_region& source() const { return m_table.source(); }
+
+private:
+    std::string listKnownKeys() const {
+        std::string list;
+        for (const std::string& key : m_knownKeys) {
+            list += (list.empty() ? "" : ", ") + key;
+        }
+        return list;
+    }
+
+    const toml::table& m_table;
+    std::filesystem::path m_folder;
+    std::set<std::string> m_knownKeys;
+};
+
+bool isValidClusterName(const std::string& name) {
+    const auto isAllowed = [](char c) {
+        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+               c == '-' || c == '_' || c == '.';
+    };
+    return !name.empty() && name.size() <= kMaxClusterNameLength && name.front() != '.' &&
+           std::ranges::all_of(name, isAllowed);
+}
+
+std::optional<base::Duration> parseInterval(const std::string& text) {
+    const auto interval = sim::parseScriptDuration(text);
+    return interval >= std::chrono::seconds(1) && interval <= std::chrono::minutes(1)
+               ? interval
+               : std::nullopt;
+}
+
+std::optional<std::uint64_t> parseRateLimit(const std::string& text) {
+    const auto rate = session::parseByteRate(text);
+    return rate && session::checkRateLimit(*rate) ? rate : std::nullopt;
+}
+
+std::optional<base::Endpoint> parseListenAddress(const std::string& text) {
+    const auto address = base::parseIpPort(text, Config().listen);
+    return address && !text.empty() ? std::optional(*address) : std::nullopt;
+}
+
+std::vector<std::string> readSeeds(TableReader& table) {
+    const toml::node* node = table.find("seeds");
+    if (node == nullptr || !node->is_array() || !node->is_homogeneous(toml::node_type::string)) {
+        table.reject("seeds", "a list of addresses, such as [\"10.0.0.5:8301\"]");
+    }
+    std::vector<std::string> seeds;
+    for (const toml::node& seed : *node->as_array()) {
+        seeds.push_back(seed.as_string()->get());
+        if (const auto parsed = base::parseSeed(seeds.back(), session::kDefaultPort); !parsed) {
+            rejectAt(seed.source(), "Invalid seed: " + parsed.error());
+        }
+    }
+    return seeds;
+}
+
+std::vector<base::Bytes> readKeys(TableReader& table) {
+    const toml::node* node = table.find("key_file");
+    if (node == nullptr) {
+        return {};
+    }
+    std::string text;
+    table.readText("key_file", text);
+    std::string path;
+    table.readPath("key_file", path);
+    auto keys = session::readKeySources({{}, path}, std::nullopt);
+    if (keys) {
+        return *std::move(keys);
+    }
+    // The error quotes the path, which must not be a key that was pasted here.
+    if (text.empty() || base::parseKeys(text)) {
+        table.reject("key_file", "the path of a file that contains the keys");
+    }
+    rejectAt(node->source(), keys.error());
+}
+
+/// `cluster` contains the history settings, which all clusters share.
+ClusterConfig readCluster(TableReader table, ClusterConfig cluster) {
+    table.readText("name", cluster.name);
+    cluster.keys = readKeys(table);
+    table.readText("label", cluster.label);
+    table.readText("app", cluster.app);
+    table.readText("bind", cluster.bind);
+    table.readText("advertise", cluster.advertise);
+    table.readPath("dns_config", cluster.dnsConfig);
+    table.read<std::string>("interval", cluster.pollInterval, "a duration from \"1s\" to \"1m\"",
+                            parseInterval);
+    table.read<std::string>("rate_limit", cluster.rateLimit,
+                            "bytes per second from \"1k\" to \"100G\"", parseRateLimit);
+    table.readFlag("tcp_only", cluster.isTcpOnly);
+    table.readFlag("any_subnet", cluster.allowAnySubnet);
+    // A misspelled key is reported as unknown before the intended key is reported as missing.
+    table.find("seeds");
+    table.rejectUnknownKeys();
+    if (!isValidClusterName(cluster.name)) {
+        table.reject("name", "up to " + std::to_string(kMaxClusterNameLength) +
+                                 " letters, digits, '-', '_' and '.', without a leading '.'");
+    }
+    cluster.seeds = readSeeds(table);
+    if (const auto checked = session::checkSettings(cluster.toLiveSettings()); !checked) {
+        rejectAt(table.source(), "Cluster " + cluster.name + ": " + checked.error());
+    }
+    return cluster;
+}
+
+void readHistory(TableReader table, ClusterConfig& shared) {
+    table.readPath("folder", shared.historyFolder);
+    if (shared.historyFolder.empty()) {
+        table.reject("folder", "a path");
+    }
+    table.readAmount<std::chrono::seconds>("max_age_days", shared.retention.maxAge, 36'500,
+                                           std::chrono::days(1));
+    table.readAmount<std::uint64_t>("max_size_mb", shared.retention.maxBytes, 1'000'000, 1'000'000);
+    table.rejectUnknownKeys();
+}
+
+Config readConfig(TableReader root, const ConfigDefaults& defaults) {
+    Config config;
+    config.socket = defaults.socket;
+    root.read<std::string>("listen", config.listen, "\"IP:PORT\"", parseListenAddress);
+    root.readPath("socket", config.socket);
+    const toml::node* history = root.find("history");
+    const toml::node* clusters = root.find("cluster");
+    root.rejectUnknownKeys();
+
+    ClusterConfig shared;
+    shared.historyFolder = defaults.historyFolder;
+    if (history != nullptr) {
+        history->is_table() ? readHistory(root.nested(*history->as_table()), shared)
+                            : root.reject("history", "a [history] table");
+    }
+    if (clusters == nullptr || !clusters->is_array_of_tables()) {
+        root.reject("cluster", "at least one [[cluster]] table");
+    }
+    std::set<std::string> names;
+    for (const toml::node& node : *clusters->as_array()) {
+        const TableReader table = root.nested(*node.as_table());
+        config.clusters.push_back(readCluster(table, shared));
+        if (!names.insert(config.clusters.back().name).second) {
+            table.reject("name", "a name that no other cluster has");
+        }
+    }
+    return config;
+}
+
+}  // namespace
+
+session::LiveSettings ClusterConfig::toLiveSettings() const {
+    session::LiveSettings settings;
+    settings.mode = isTcpOnly ? session::AccessMode::ObserveTcp : session::AccessMode::Observe;
+    settings.seeds = seeds;
+    settings.keys = keys;
+    settings.label = label;
+    settings.app = app;
+    settings.bind = bind;
+    settings.advertise = advertise;
+    settings.dnsConfig = dnsConfig;
+    settings.pollInterval = pollInterval;
+    settings.rateLimit = rateLimit;
+    settings.allowAnySubnet = allowAnySubnet;
+    settings.stateFile = historyFolder + "/" + name + ".state";
+    settings.recording = {.file = databasePath(), .clusterName = name, .retention = retention};
+    return settings;
+}
+
+ConfigDefaults ConfigDefaults::fromEnvironment() {
+    const auto readVariable = [](const char* name) {
+        const char* value = std::getenv(name);
+        return std::string(value ? value : "");
+    };
+    // systemd separates several directories with colons.
+    const std::string state = readVariable("STATE_DIRECTORY");
+    // The GUI deletes the expired databases in its own folder, so the service uses a sibling.
+    const auto sibling =
+        std::filesystem::path(recording::defaultHistoryFolder()).replace_filename("service");
+    return {state.empty() ? sibling.string() : state.substr(0, state.find(':')),
+            readVariable("RUNTIME_DIRECTORY").empty() ? "" : session::kDefaultServiceSocket};
+}
+
+base::Result<Config> parseConfig(std::string_view text, const std::string& path,
+                                 const ConfigDefaults& defaults) {
+    try {
+        const toml::table root = toml::parse(text);
+        return readConfig({root, std::filesystem::path(path).parent_path()}, defaults);
+    } catch (const toml::parse_error& error) {
+        const std::string line = std::to_string(std::max(error.source().begin.line, 1U));
+        return base::Error{base::verbatim(path + ":" + line + ": " + error.what())};
+    }
+}
+
+base::Result<Config> loadConfig(const std::string& path) {
+    const auto text = base::readFile(path, kMaxConfigBytes);
+    if (!text) {
+        return base::Error{text.error()};
+    }
+    return parseConfig(*text, path, ConfigDefaults::fromEnvironment());
+}
+
+}  // namespace swimscope::service

@@ -1,0 +1,260 @@
+#include "engine/service/metrics.h"
+
+#include <algorithm>
+#include <charconv>
+#include <initializer_list>
+#include <set>
+#include <utility>
+
+#include "engine/diagnosis/rules/registry.h"
+#include "engine/service/limits.h"
+
+namespace swimscope::service {
+
+namespace {
+
+using diagnosis::ClusterStatus;
+
+/// A metric family. The name omits the prefix "swimscope_". A name that ends in "_total" is a
+/// counter, and any other name is a gauge.
+struct Metric {
+    std::string_view name;
+    std::string_view help;
+};
+using Labels = std::initializer_list<std::pair<std::string_view, std::string_view>>;
+
+/// Returns a quoted label value that is valid UTF-8 and has a bounded length.
+std::string quoteLabel(std::string_view value) {
+    std::string quoted = "\"";
+    for (const char c : base::truncateText(base::printable(value), kMaxLabelBytes)) {
+        quoted += c == '\\' ? "\\\\" : c == '"' ? "\\\"" : c == '\n' ? "\\n" : std::string(1, c);
+    }
+    return quoted + '"';
+}
+
+std::string formatValue(double value) {
+    std::array<char, 64> text{};
+    return {
+        text.data(),
+        std::to_chars(text.data(), text.data() + text.size(), value, std::chars_format::fixed).ptr};
+}
+
+std::int64_t toUnixSeconds(ClusterState::WallTime time) {
+    return std::chrono::floor<std::chrono::seconds>(time.time_since_epoch()).count();
+}
+
+/// Collects series and groups them by family, as the text format requires.
+class MetricWriter {
+public:
+    /// Adds the label `cluster` to the following series.
+    void beginCluster(const std::string& name) {
+        m_clusterLabel = "cluster=" + quoteLabel(name);
+        m_series.clear();
+    }
+
+    /// Omits a series beyond the limit of the cluster. Also omits a duplicate, which results from
+    /// node names that are equal after escaping and truncation.
+    template <typename Number>
+    void add(const Metric& metric, Number value, Labels labels = {}) {
+        const std::string name = "swimscope_" + std::string(metric.name);
+        const std::string series = name + formatLabels(labels);
+        if (m_series.size() >= kMaxSeriesPerCluster || !m_series.insert(series).second) {
+            return;
+        }
+        std::string& family = m_families[name];
+        if (family.empty()) {
+            family = "# HELP " + name + " " + std::string(metric.help) + "\n# TYPE " + name +
+                     (name.ends_with("_total") ? " counter\n" : " gauge\n");
+        }
+        family += series + " " + formatValue(static_cast<double>(value)) + "\n";
+    }
+
+    std::string text() const {
+        std::string all;
+        for (const auto& [name, family] : m_families) {
+            all += family;
+        }
+        return all;
+    }
+
+private:
+    std::string formatLabels(Labels labels) const {
+        std::string list = m_clusterLabel;
+        for (const auto& [name, value] : labels) {
+            list += (list.empty() ? "" : ",") + std::string(name) + "=" + quoteLabel(value);
+        }
+        return list.empty() ? "" : "{" + list + "}";
+    }
+
+    std::map<std::string, std::string> m_families;
+    std::string m_clusterLabel;
+    std::set<std::string> m_series;
+};
+
+void addServiceMetrics(MetricWriter& out, const ServiceState& service) {
+    out.add({"build_info", "Version of Swimscope. The value is always 1."}, 1,
+            {{"version", SWIMSCOPE_VERSION}});
+    out.add({"config_last_reload_successful", "Whether the last configuration reload succeeded."},
+            service.isLastReloadSuccessful);
+    out.add({"config_last_reload_success_timestamp_seconds",
+             "Time at which the configuration in effect was loaded."},
+            toUnixSeconds(service.configTime));
+}
+
+void addSessionMetrics(MetricWriter& out, const ClusterState& cluster) {
+    out.add({"cluster_up", "Whether a poll round has succeeded and nodes are still responding."},
+            cluster.isUp());
+    out.add({"session_running", "Whether the session that observes the cluster is running."},
+            cluster.isSessionRunning);
+    out.add({"session_failures_total", "Sessions that failed to start or ended unexpectedly."},
+            cluster.sessionFailures);
+    out.add({"history_persistent", "Whether the history is being saved to disk."},
+            cluster.history.isPersistent);
+    out.add({"history_size_bytes", "Size of the history database."}, cluster.history.sizeBytes);
+    if (cluster.lastRound) {
+        out.add({"last_round_timestamp_seconds", "Time at which the last poll round ended."},
+                toUnixSeconds(cluster.lastRound->end));
+        out.add({"last_round_duration_seconds", "Duration of the last poll round."},
+                base::toSeconds(cluster.lastRound->duration));
+    }
+}
+
+void addTrafficMetrics(MetricWriter& out, const events::PollerMetrics& traffic) {
+    out.add({"polls_total", "Attempts to fetch a member list."}, traffic.fetches);
+    out.add({"poll_failures_total", "Failed attempts to fetch a member list."}, traffic.failed);
+    out.add({"sent_bytes_total", "Traffic to the cluster, with estimated headers."},
+            traffic.totalBytesSent);
+    out.add({"received_bytes_total", "Traffic from the cluster, with estimated headers."},
+            traffic.totalBytesReceived);
+}
+
+/// Every counter starts at zero, because increase() misses the first sample of a new series.
+void addEventCounters(MetricWriter& out, const ClusterState& cluster) {
+    using enum diagnosis::Change::Kind;
+    for (const auto kind : {Joined, Suspected, Died, Returned, Left, Disputed, Replaced,
+                            TagsChanged, Moved, Restarted}) {
+        const auto count = cluster.changes.find(kind);
+        out.add({"node_changes_total", "Changes of nodes, by kind."},
+                count == cluster.changes.end() ? 0 : count->second,
+                {{"kind", diagnosis::changeName(kind)}});
+    }
+    for (std::size_t i = 0; i < diagnosis::kCauseCodeCount; ++i) {
+        out.add({"findings_started_total", "Findings that became active, by cause."},
+                cluster.findingsStarted[i], {{"cause", diagnosis::allRules()[i].code}});
+    }
+}
+
+void addNodeCounts(MetricWriter& out, const ClusterStatus& status) {
+    const diagnosis::VerdictCounts& counts = status.counts;
+    for (const auto& [verdict, count] :
+         {std::pair("alive", counts.alive), std::pair("suspect", counts.suspect),
+          std::pair("dead", counts.dead), std::pair("left", counts.left),
+          std::pair("disputed", counts.disputed), std::pair("unknown", counts.unknown)}) {
+        out.add({"nodes", "Nodes by verdict."}, count, {{"verdict", verdict}});
+    }
+    out.add({"member_views", "Nodes whose member list counts toward the verdicts."},
+            status.matrix.responderCount());
+    out.add({"unpolled_nodes", "Nodes whose member list is missing, by reason."},
+            status.failedPollCount, {{"reason", "failed"}});
+    out.add({"unpolled_nodes", {}}, status.skippedNodeCount, {{"reason", "skipped"}});
+}
+
+void addPartitionMetrics(MetricWriter& out, const ClusterStatus& status) {
+    std::size_t total = 0;
+    for (const auto& group : status.partitions) {
+        total += group.size();
+    }
+    out.add({"partition_groups", "Groups of nodes that cannot reach each other. 1 is normal."},
+            std::max<std::size_t>(status.partitions.size(), 1));
+    out.add(
+        {"partition_largest_group_ratio", "Share of the responding nodes in the largest group."},
+        total == 0 ? 1.0 : double(status.partitions.front().size()) / double(total));
+}
+
+void addServerMetrics(MetricWriter& out, const ClusterStatus& status) {
+    // A server is in both of Consul's pools, so the counts must not be added.
+    std::optional<std::pair<std::size_t, std::size_t>> servers;
+    for (const diagnosis::PoolSummary& pool : status.pools) {
+        if (pool.hasServers()) {
+            servers = std::max(servers, {{pool.expectedServers, pool.aliveServers}});
+        }
+    }
+    if (servers) {
+        out.add({"servers_expected", "Consul or Nomad servers that are expected."}, servers->first);
+        out.add({"servers_alive", "Consul or Nomad servers that are alive."}, servers->second);
+    }
+}
+
+void addFindingCounts(MetricWriter& out, const ClusterStatus& status) {
+    std::map<std::pair<std::string_view, diagnosis::Severity>, std::size_t> counts;
+    for (const diagnosis::Rule& rule : diagnosis::allRules()) {
+        counts[{rule.code, rule.severity}] = 0;
+    }
+    for (const diagnosis::Finding& finding : status.findings) {
+        ++counts[{diagnosis::causeName(finding.cause), finding.severity}];
+    }
+    for (const auto& [key, count] : counts) {
+        out.add({"findings", "Active findings by cause and severity."}, count,
+                {{"cause", key.first}, {"severity", diagnosis::severityName(key.second)}});
+    }
+}
+
+void addFindingDetails(MetricWriter& out, const ClusterState& cluster) {
+    const std::span<const diagnosis::Finding> findings = cluster.status->findings;
+    for (const auto& finding : findings.first(std::min(findings.size(), kMaxFindingSeries))) {
+        const bool hasCulprit = finding.culpritCount > 0 && !finding.nodes.empty();
+        const auto since = std::chrono::time_point_cast<ClusterState::WallTime::duration>(
+            cluster.epoch + finding.since.time_since_epoch());
+        out.add({"finding_start_time_seconds", "Start time of the most severe active findings."},
+                toUnixSeconds(since),
+                {{"cause", diagnosis::causeName(finding.cause)},
+                 {"severity", diagnosis::severityName(finding.severity)},
+                 {"node", hasCulprit ? finding.nodes.front() : std::string()}});
+    }
+}
+
+void addNodeDetails(MetricWriter& out, const ClusterStatus& status) {
+    std::size_t count = 0;
+    for (const diagnosis::MemberStatus& member : status.members) {
+        const diagnosis::NodeVerdict& node = member.nodeVerdict();
+        const bool isNormal =
+            node.verdict == diagnosis::Verdict::Alive || node.verdict == diagnosis::Verdict::Left;
+        if ((node.disputed || !isNormal) && count++ < kMaxNodeSeries) {
+            out.add({"node_verdict", "Nodes that are not alive and have not left. Always 1."}, 1,
+                    {{"node", member.name()},
+                     {"verdict", node.disputed ? "disputed" : verdictName(node.verdict)}});
+        }
+    }
+}
+
+void addVerdictMetrics(MetricWriter& out, const ClusterState& cluster) {
+    const ClusterStatus& status = *cluster.status;
+    out.add({"cluster_healthy", "Whether no problem was found and no check is pending."},
+            status.headline.healthy);
+    addNodeCounts(out, status);
+    addPartitionMetrics(out, status);
+    addServerMetrics(out, status);
+    addFindingCounts(out, status);
+    // The details come last, so that only they can reach the series limit.
+    addFindingDetails(out, cluster);
+    addNodeDetails(out, status);
+}
+
+}  // namespace
+
+std::string formatMetrics(const ServiceState& service, std::span<const ClusterState> clusters) {
+    MetricWriter out;
+    addServiceMetrics(out, service);
+    for (const ClusterState& cluster : clusters) {
+        out.beginCluster(cluster.name);
+        addSessionMetrics(out, cluster);
+        addTrafficMetrics(out, cluster.traffic);
+        addEventCounters(out, cluster);
+        if (cluster.isUp()) {
+            addVerdictMetrics(out, cluster);
+        }
+    }
+    return out.text();
+}
+
+}  // namespace swimscope::service

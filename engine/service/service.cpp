@@ -1,0 +1,100 @@
+#include "engine/service/service.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/service/findings_page.h"
+
+namespace swimscope::service {
+
+namespace {
+
+HttpResponse reportReadiness(const std::vector<ClusterState>& clusters) {
+    HttpResponse response;
+    for (const ClusterState& cluster : clusters) {
+        response.body += cluster.name + (cluster.isUp()             ? ": connected\n"
+                                         : cluster.isSessionRunning ? ": not connected\n"
+                                                                    : ": session failed\n");
+    }
+    if (!std::ranges::all_of(clusters, &ClusterState::isUp)) {
+        response.status = "503 Service Unavailable";
+    }
+    return response;
+}
+
+}  // namespace
+
+Service::Service(net::Loop& loop, std::string configPath, LogHandler log)
+    : m_loop(loop),
+      m_configPath(std::move(configPath)),
+      m_log(std::move(log)),
+      m_http(loop, [this](const std::string& path) { return handleRequest(path); }) {}
+
+void Service::reload() {
+    const auto config = loadConfig(m_configPath);
+    const base::Status applied = config ? apply(*config) : base::Error{config.error()};
+    m_state.isLastReloadSuccessful = static_cast<bool>(applied);
+    if (applied) {
+        m_log(logging::Level::Info, "Configuration reloaded");
+    } else {
+        m_log(logging::Level::Error,
+              "Cannot reload, keeping the previous configuration: " + applied.error());
+    }
+}
+
+base::Status Service::apply(const Config& config) {
+    // The only step that can fail comes first, so that a failure changes nothing.
+    if (config.listen != m_listen) {
+        if (base::Status listening = m_http.listen(config.listen); !listening) {
+            return listening;
+        }
+        m_listen = config.listen;
+        m_log(logging::Level::Info, "Serving http://" + m_http.address().toString() + "/metrics");
+    }
+    updateClusters(config.clusters);
+    m_state.configTime = std::chrono::system_clock::now();
+    return {};
+}
+
+void Service::updateClusters(const std::vector<ClusterConfig>& clusters) {
+    // Old sessions stop first, because new sessions may need their ports and databases.
+    std::erase_if(m_clusters, [&clusters](const auto& entry) {
+        return std::ranges::find(clusters, entry.second->config()) == clusters.end();
+    });
+    for (const ClusterConfig& cluster : clusters) {
+        if (std::shared_ptr<ClusterRunner>& runner = m_clusters[cluster.name]; !runner) {
+            runner = std::make_shared<ClusterRunner>(m_loop, cluster, m_log);
+            runner->startSession();
+        }
+    }
+}
+
+HttpResponse Service::handleRequest(const std::string& path) const {
+    if (path == "/metrics") {
+        return {.body = formatMetrics(m_state, clusterStates()),
+                .contentType = kMetricsContentType};
+    }
+    if (path == "/-/healthy") {
+        return {.body = "The service is running.\n"};
+    }
+    if (path == "/-/ready") {
+        return reportReadiness(clusterStates());
+    }
+    if (path == "/findings") {
+        static const std::string page = renderFindingsPage();
+        return {.body = page, .contentType = "text/html; charset=utf-8"};
+    }
+    return {"404 Not Found",
+            "Invalid path: expected /metrics, /-/healthy, /-/ready or /findings\n"};
+}
+
+std::vector<ClusterState> Service::clusterStates() const {
+    std::vector<ClusterState> states;
+    states.reserve(m_clusters.size());
+    for (const auto& [name, runner] : m_clusters) {
+        states.push_back(runner->state());
+    }
+    return states;
+}
+
+}  // namespace swimscope::service

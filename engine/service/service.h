@@ -1,0 +1,43 @@
+#pragma once
+
+#include <map>
+#include <memory>
+#include <string>
+
+#include "engine/service/cluster_runner.h"
+#include "engine/service/http_server.h"
+#include "engine/service/metrics.h"
+
+namespace swimscope::service {
+
+/// Monitors the clusters of a configuration file and serves their metrics over HTTP. Use the
+/// service only on the thread of its loop, which must outlive it. The destructor stops all
+/// sessions.
+class Service {
+public:
+    Service(net::Loop& loop, std::string configPath, LogHandler log);
+
+    /// Applies the first configuration. Fails only if the HTTP address cannot be bound. A session
+    /// that cannot start is retried.
+    base::Status start(const Config& config) { return apply(config); }
+    /// Loads the configuration file again and restarts the sessions whose settings or keys have
+    /// changed. After an error, the previous configuration stays in effect.
+    void reload();
+
+private:
+    base::Status apply(const Config& config);
+    void updateClusters(const std::vector<ClusterConfig>& clusters);
+    HttpResponse handleRequest(const std::string& path) const;
+    std::vector<ClusterState> clusterStates() const;
+
+    net::Loop& m_loop;
+    const std::string m_configPath;
+    const LogHandler m_log;
+    ServiceState m_state;
+    /// The configured address, which may have port 0. Empty before start().
+    base::Endpoint m_listen;
+    std::map<std::string, std::shared_ptr<ClusterRunner>> m_clusters;
+    HttpServer m_http;
+};
+
+}  // namespace swimscope::service

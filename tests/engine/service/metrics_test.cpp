@@ -1,0 +1,132 @@
+#include "engine/service/metrics.h"
+
+#include <sstream>
+
+#include <gtest/gtest.h>
+
+namespace swimscope::service {
+namespace {
+
+using diagnosis::CauseCode;
+using diagnosis::ClusterStatus;
+using diagnosis::Severity;
+
+/// Feeds session events to the state of one cluster.
+class Metrics : public testing::Test {
+protected:
+    Metrics() { m_state.name = "prod"; }
+
+    void handle(events::SessionEvent event) {
+        const ClusterState::WallTime wallTime(std::chrono::seconds(1'800'000'000));
+        m_state.handle({0, base::Instant(std::chrono::seconds(100)), wallTime, std::move(event)},
+                       [this](logging::Level, const std::string& text) { m_log.push_back(text); });
+    }
+    void publish() { handle(events::StatusUpdated{std::make_shared<ClusterStatus>(m_status)}); }
+    void finishRound(std::size_t answered) {
+        handle(poller::PollerEvent(poller::PollProgress{.answered = answered, .done = true}));
+    }
+
+    void addDeadNode(const std::string& name) {
+        diagnosis::NodeEvaluation evaluation;
+        evaluation.nodeVerdict.verdict = diagnosis::Verdict::Dead;
+        m_status.counts.add(evaluation.nodeVerdict);
+        m_status.members.append({wire::Identity::create(name, {}, {}, {}), evaluation});
+    }
+    void addFinding(CauseCode cause, Severity severity, const std::string& node) {
+        diagnosis::Finding& finding = m_status.findings.emplace_back();
+        finding.cause = cause;
+        finding.severity = severity;
+        finding.subject = node;
+        finding.text = base::verbatim("Title");
+        finding.nodes = {node};
+        finding.culpritCount = 1;
+        finding.since = base::Instant(std::chrono::seconds(90));
+    }
+
+    /// Returns the lines of the series that contain `part`.
+    std::vector<std::string> scrape(const std::string& part) const {
+        std::istringstream text(formatMetrics({}, {&m_state, 1}));
+        std::vector<std::string> series;
+        for (std::string line; std::getline(text, line);) {
+            if (!line.starts_with('#') && line.find(part) != std::string::npos) {
+                series.push_back(line);
+            }
+        }
+        return series;
+    }
+    bool hasVerdicts() const { return !scrape("verdict=").empty() || !scrape("severity=").empty(); }
+
+    ClusterState m_state;
+    ClusterStatus m_status;
+    std::vector<std::string> m_log;
+};
+using Lines = std::vector<std::string>;
+
+TEST_F(Metrics, VerdictsExistOnlyWhileTheyAreCurrent) {
+    addDeadNode("restored");
+    publish();
+    EXPECT_FALSE(hasVerdicts());
+    finishRound(0);
+    EXPECT_FALSE(hasVerdicts());
+    finishRound(1);
+    EXPECT_TRUE(hasVerdicts());
+    m_status.connectionLostSince = base::Instant();
+    publish();
+    EXPECT_FALSE(hasVerdicts());
+    EXPECT_EQ(scrape("cluster_up"), Lines{"swimscope_cluster_up{cluster=\"prod\"} 0"});
+    m_status.connectionLostSince.reset();
+    publish();
+    EXPECT_TRUE(hasVerdicts());
+    m_state.resetSession();
+    EXPECT_FALSE(hasVerdicts());
+}
+
+TEST_F(Metrics, TheWorstCaseOfAThousandNodesHasAtMost400SeriesAndEveryCount) {
+    for (std::size_t i = 0; i < 1000; ++i) {
+        addDeadNode("node-" + std::to_string(i));
+        addFinding(static_cast<CauseCode>(i / 3 % diagnosis::kCauseCodeCount),
+                   static_cast<Severity>(i % 3), "node-" + std::to_string(i));
+    }
+    m_status.pools.emplace_back().application = "Consul";
+    publish();
+    finishRound(1);
+    EXPECT_LE(scrape("{cluster=\"prod\"").size(), 400U);
+    EXPECT_EQ(scrape("").size() - scrape("{cluster=\"prod\"").size(), 3U);
+    EXPECT_EQ(scrape("swimscope_findings{").size(), 3 * diagnosis::kCauseCodeCount);
+    EXPECT_FALSE(scrape("swimscope_node_verdict").empty());
+}
+
+TEST_F(Metrics, HostileNamesAreEscapedBoundedAndUnique) {
+    for (const std::string& name : {std::string("a\"} 1\nb\xff"), std::string(5000, 'x') + "1",
+                                    std::string(5000, 'x') + "2"}) {
+        addDeadNode(name);
+    }
+    publish();
+    finishRound(1);
+    const std::string prefix = "swimscope_node_verdict{cluster=\"prod\",node=\"";
+    EXPECT_EQ(scrape("swimscope_node_verdict"),
+              (Lines{prefix + R"(a\"} 1\\x0ab\\xff",verdict="dead"} 1)",
+                     prefix + std::string(128, 'x') + R"(...",verdict="dead"} 1)"}));
+}
+
+TEST_F(Metrics, AFindingIsCountedOnceAndLoggedAtEachTransition) {
+    finishRound(1);
+    addFinding(CauseCode::Hung, Severity::Warning, "db");
+    publish();
+    publish();
+    m_status.findings[0].severity = Severity::Critical;
+    publish();
+    EXPECT_EQ(scrape("start_time"),
+              Lines{R"(swimscope_finding_start_time_seconds{cluster="prod",cause="hung",)"
+                    R"(severity="critical",node="db"} 1799999990)"});
+    m_status.findings.clear();
+    publish();
+    EXPECT_EQ(scrape("cause=\"hung\"}"),
+              Lines{R"(swimscope_findings_started_total{cluster="prod",cause="hung"} 1)"});
+    EXPECT_EQ(m_log, (Lines{"Connected", "finding active: warning hung: Title",
+                            "finding changed: critical hung: Title",
+                            "finding resolved: critical hung: Title"}));
+}
+
+}  // namespace
+}  // namespace swimscope::service
