@@ -9,6 +9,7 @@
 #include "engine/cli/commands/poll_program.h"
 #include "engine/cli/commands/recording_program.h"
 #include "engine/cli/commands/serve_program.h"
+#include "engine/cli/commands/stream_program.h"
 #include "engine/cli/commands/subcommands.h"
 #include "engine/cli/simulation/simulate_program.h"
 #include "engine/cli/simulation/study_program.h"
@@ -63,6 +64,9 @@ constexpr std::array<int (*)(Arguments), cli::kSubcommands.size()> kPrograms{
     },
     [](Arguments arguments) {
         return run(cli::parseStudyCommand(std::move(arguments)), cli::runStudy);
+    },
+    [](Arguments arguments) {
+        return run(cli::parseStreamOptions(std::move(arguments)), cli::runStream);
     },
 };
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <chrono>
+#include <optional>
 #include <variant>
 #include <vector>
 
@@ -31,5 +32,8 @@ struct Entry {
     std::chrono::system_clock::time_point wallTime;
     std::variant<diagnosis::Input, Evaluation, events::SessionEvent, Keyframe> content;
 };
+
+/// Returns the event of the poller or the local node that an input contains, if sessions emit it.
+std::optional<events::SessionEvent> toSessionEvent(diagnosis::Input input);
 
 }  // namespace swimscope::recording

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <optional>
-#include <type_traits>
 #include <utility>
 
 #include "engine/diagnosis/analyzer.h"
@@ -22,25 +21,6 @@ constexpr std::size_t kStepEvents = 10'000;
 constexpr std::size_t kStepBytes = 32'000'000;
 /// Number of changes from before the keyframe that a reset includes.
 constexpr std::size_t kEarlierChanges = 1'000;
-
-/// Returns the event that the live session emitted for an input, if any.
-std::optional<events::SessionEvent> toSessionEvent(diagnosis::Input input, bool isJoined) {
-    return std::visit(
-        [isJoined]<typename Event>(Event& event) -> std::optional<events::SessionEvent> {
-            constexpr bool isFetch = std::is_same_v<Event, poller::FetchSucceeded> ||
-                                     std::is_same_v<Event, poller::FetchFailed>;
-            if constexpr (std::is_convertible_v<Event, swim::Event>) {
-                return swim::Event(std::move(event));
-            } else if constexpr (std::is_convertible_v<Event, poller::PollerEvent> &&
-                                 !std::is_same_v<Event, poller::EndpointChecked>) {
-                if (!isFetch || !isJoined) {
-                    return poller::PollerEvent(std::move(event));
-                }
-            }
-            return std::nullopt;
-        },
-        input);
-}
 
 }  // namespace
 
@@ -132,7 +112,10 @@ void Replayer::Impl::apply(Entry entry, const EventHandler& onEvent) {
     analyzerTime = std::max(analyzerTime, entry.at);
     if (auto* input = std::get_if<diagnosis::Input>(&entry.content)) {
         analyzer->apply(analyzerTime, *input);
-        if (auto event = toSessionEvent(std::move(*input), isJoined)) {
+        // A joined session does not emit the member lists of its peers.
+        const bool isFetch = std::holds_alternative<poller::FetchSucceeded>(*input) ||
+                             std::holds_alternative<poller::FetchFailed>(*input);
+        if (auto event = isFetch && isJoined ? std::nullopt : toSessionEvent(std::move(*input))) {
             report(*std::move(event));
         }
         return;

@@ -10,6 +10,7 @@
 
 #include "engine/events/event_queue.h"
 #include "engine/net/loop.h"
+#include "engine/platform/process.h"
 #include "engine/session/descriptors.h"
 #include "engine/session/limits.h"
 #include "engine/session/session.h"
@@ -93,7 +94,8 @@ private:
             status = checkFreeFileDescriptors(kSpareDescriptors);
         }
         if (status) {
-            m_thread = std::thread([this] {
+            // A write to a closed pipe must fail instead of raising SIGPIPE.
+            m_thread = platform::startThreadWithoutSignals([this] {
                 m_engine.start();
                 m_loop.run();
             });

@@ -82,7 +82,7 @@ struct LiveSettings {
     std::optional<recording::RecordingSettings> recording;
     /// If set, receives the same entries as a recording, on the engine thread.
     std::shared_ptr<recording::EntrySink> entrySink;
-    /// Members from an earlier session, which are restored like those in `stateFile`.
+    /// Members from an earlier session. If not empty, they replace those in `stateFile`.
     std::vector<diagnosis::SavedMember> knownMembers;
     /// If enabled, the engine runs in another process. Addresses and `dnsConfig` then refer to the
     /// host of that process. `stateFile` and `recording` always refer to this host.

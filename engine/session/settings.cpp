@@ -11,6 +11,7 @@
 #include "engine/base/seed.h"
 #include "engine/platform/process.h"
 #include "engine/session/limits.h"
+#include "engine/session/remote/launcher.h"
 #include "engine/wire/limits.h"
 
 namespace swimscope::session {
@@ -315,6 +316,14 @@ base::Result<SessionConfig> checkSettings(LiveSettings settings) {
     if (config.settings.name.empty()) {
         config.settings.name = defaultNodeName();
         config.hasDefaultName = true;
+    }
+    if (const std::string& via = config.settings.remote.via; !via.empty()) {
+        if (base::Status status = remote::checkViaCommand(via); !status) {
+            return base::Error{status.error()};
+        }
+    }
+    if (config.settings.remote.attach) {
+        return config;
     }
     if (base::Status status = checkName(config.settings.name); !status) {
         return base::Error{status.error()};

@@ -6309,6 +6309,134 @@
             <source>Waiting for responses</source>
             <translation>正在等待响应</translation>
         </message>
+        <message>
+            <source>The service has no running cluster named &quot;{0}&quot;. Its clusters: {1}</source>
+            <translation>服务中没有名为“{0}”的运行中集群。现有集群：{1}</translation>
+        </message>
+        <message>
+            <source>The connection is too slow</source>
+            <translation>连接速度过慢</translation>
+        </message>
+        <message>
+            <source>No data has arrived for {0}</source>
+            <translation>已有 {0} 未收到数据</translation>
+        </message>
+        <message>
+            <source>Cannot open {0}: {1}. Check that the user is in the socket&apos;s group.</source>
+            <translation>无法打开 {0}：{1}。请检查该用户是否属于此套接字的用户组。</translation>
+        </message>
+        <message>
+            <source>Cannot open {0}: {1}. Check that swimscope-node serve is running.</source>
+            <translation>无法打开 {0}：{1}。请检查 swimscope-node serve 是否正在运行。</translation>
+        </message>
+        <message>
+            <source>The other side runs swimscope-node {0}, but this program requires {1}. Install the same version on both sides.</source>
+            <translation>对端运行的是 swimscope-node {0}，但本程序需要 {1}。请在两端安装相同版本。</translation>
+        </message>
+        <message>
+            <source>The history exceeds 2 GB. Select a shorter period.</source>
+            <translation>历史记录超过 2 GB。请选择更短的时间段。</translation>
+        </message>
+        <message>
+            <source>Cannot write to the temporary folder</source>
+            <translation>无法写入临时文件夹</translation>
+        </message>
+        <message>
+            <source>Invalid command to connect through: expected one line, such as &quot;ssh bastion&quot;</source>
+            <translation>中转命令无效：应为单行命令，例如“ssh bastion”</translation>
+        </message>
+        <message>
+            <source>Cannot run /bin/sh: {0}</source>
+            <translation>无法运行 /bin/sh：{0}</translation>
+        </message>
+        <message>
+            <source>swimscope-node is not installed on the remote host.</source>
+            <translation>远程主机上未安装 swimscope-node。</translation>
+        </message>
+        <message>
+            <source>The remote host has swimscope-node {0}, but {1} is required.</source>
+            <translation>远程主机上的 swimscope-node 版本为 {0}，但需要 {1}。</translation>
+        </message>
+        <message>
+            <source>{0} It cannot be uploaded, because the remote host runs {1} and this host runs {2}. Install version {3} there.</source>
+            <translation>{0}远程主机运行 {1}，而本机运行 {2}，因此无法上传。请在远程主机上安装 {3} 版。</translation>
+        </message>
+        <message>
+            <source>{0} It cannot be uploaded, because swimscope-node-static is not installed on this host.</source>
+            <translation>{0}本机未安装 swimscope-node-static，因此无法上传。</translation>
+        </message>
+        <message>
+            <source>Uploading swimscope-node ({0} MB).</source>
+            <translation>正在上传 swimscope-node（{0} MB）。</translation>
+        </message>
+        <message>
+            <source>The service closed the connection</source>
+            <translation>服务已关闭连接</translation>
+        </message>
+        <message>
+            <source>The command exited with status {0}</source>
+            <translation>命令已退出，状态码为 {0}</translation>
+        </message>
+        <message>
+            <source>The command was terminated</source>
+            <translation>命令已被终止</translation>
+        </message>
+        <message>
+            <source>swimscope-node did not respond within {0}. {1}</source>
+            <translation>swimscope-node 在 {0} 内没有响应。{1}</translation>
+        </message>
+        <message>
+            <source>The other side sent invalid data</source>
+            <translation>对端发送了无效数据</translation>
+        </message>
+        <message>
+            <source>Remote connection lost, showing earlier data</source>
+            <translation>远程连接已断开，正在显示先前的数据</translation>
+        </message>
+        <message>
+            <source>Connecting to the service.</source>
+            <translation>正在连接服务。</translation>
+        </message>
+        <message>
+            <source>Connecting to the remote host.</source>
+            <translation>正在连接远程主机。</translation>
+        </message>
+        <message>
+            <source>Downloading the history: {0} of {1} MB.</source>
+            <translation>正在下载历史记录：{0} / {1} MB。</translation>
+        </message>
+        <message>
+            <source>Cannot load the service&apos;s history: {0}</source>
+            <translation>无法加载服务的历史记录：{0}</translation>
+        </message>
+        <message>
+            <source>Cannot connect: {0}</source>
+            <translation>无法连接：{0}</translation>
+        </message>
+        <message>
+            <source>The connection was lost before the result arrived</source>
+            <translation>连接在收到结果之前已断开</translation>
+        </message>
+        <message>
+            <source>{0} (retrying in {1})</source>
+            <translation>{0}（{1}后重试）</translation>
+        </message>
+        <message>
+            <source>Disconnected from the remote host</source>
+            <translation>已与远程主机断开连接</translation>
+        </message>
+        <message>
+            <source>A session that is attached to a service is read-only</source>
+            <translation>连接到服务的会话是只读的</translation>
+        </message>
+        <message>
+            <source>The remote host is not connected</source>
+            <translation>未连接到远程主机</translation>
+        </message>
+        <message>
+            <source>The clocks of the two hosts have diverged</source>
+            <translation>两台主机的时钟已出现偏差</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

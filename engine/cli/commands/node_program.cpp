@@ -136,6 +136,7 @@ private:
     /// The command of a script that waits for the gate, and the time at which it runs regardless.
     std::optional<session::ConsoleLine> m_waiting;
     base::Instant m_waitDeadline{};
+    bool m_hasStarted = false;
     bool m_hasFailedCommand = false;
     int m_exitCode = 0;
     /// True while there is a local node that has not left yet.
@@ -205,12 +206,18 @@ void NodeProgram::handleEvent(const events::EventRecord& record) {
         // There was nothing to leave, and all earlier commands have been executed.
         return m_loop.stop();
     }
+    if (const auto error = m_hasStarted ? std::nullopt : findStartError(record.event)) {
+        printError(m_stdio.errors, *error);
+        m_exitCode = m_quitId ? 0 : 1;
+        return m_loop.stop();
+    }
     printEvent(record);
     m_hasFailedCommand = m_hasFailedCommand || (result != nullptr && result->final && !result->ok);
     if (const auto* state = std::get_if<events::ConnectionState>(&record.event)) {
         m_mustLeave = m_mustLeave && state->mode == session::AccessMode::Join;
     } else if (const auto* started = std::get_if<events::SessionStarted>(&record.event)) {
         m_name = started->name;
+        m_hasStarted = true;
         m_mustLeave = true;
     } else if (std::holds_alternative<events::SessionEnded>(record.event)) {
         m_mustLeave = false;
@@ -267,6 +274,7 @@ ParsedNodeOptions parseNodeOptions(command_line::Arguments arguments,
     command_line::addJoinOptions(app, options.settings);
     command_line::addClusterOptions(app, options.settings, keys);
     command_line::addAdvancedOptions(app, options.settings);
+    command_line::addRemoteOptions(app, options.settings.remote);
     addNodeOptions(app, options.settings);
     app.get_option("--app")->type_name("auto|plain|serf");
     command_line::addJson(app, options.json);

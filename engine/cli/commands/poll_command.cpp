@@ -6,6 +6,7 @@
 
 #include "engine/cli/commands/subcommands.h"
 #include "engine/cli/output/event_json.h"
+#include "engine/cli/output/event_text.h"
 #include "engine/cli/output/poll_text.h"
 #include "engine/session/settings.h"
 
@@ -30,6 +31,7 @@ void addPollOptions(CLI::App& app, PollProgramOptions& options,
                     const command_line::EnvironmentKeys& keys) {
     command_line::addClusterOptions(app, options.settings, keys);
     command_line::addAdvancedOptions(app, options.settings);
+    command_line::addRemoteOptions(app, options.settings.remote);
     app.add_flag(
         "--any-subnet", options.settings.allowAnySubnet,
         "Poll hosts outside the subnets of the given addresses, even if there are more than 256");
@@ -81,15 +83,18 @@ int PollCommand::run() {
     if (m_options.duration) {
         after(*m_options.duration, [this] { finish(); });
     }
-    start();
     const int error = m_loop.run(
         *m_session, {[this](const auto& record) { handle(record); }, {}, [this] { finish(); }});
-    return exitCodeAfterWrite(error, m_stdio.errors, exitCode(), kExitUnreachable);
+    return exitCodeAfterWrite(error, m_stdio.errors,
+                              m_isConnectionLost ? kExitUnreachable : exitCode(), kExitUnreachable);
 }
 
 void PollCommand::handle(const events::EventRecord& record) {
     m_loop.printEvent(record, m_printer.handle(record));
     const auto* result = std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&record.event));
+    if (handleConnectionEvent(record)) {
+        return;
+    }
     if (m_stopId) {
         return result != nullptr && result->id == m_stopId ? printFinalOutput() : void();
     }
@@ -110,6 +115,43 @@ void PollCommand::handle(const events::EventRecord& record) {
     } else if (result != nullptr && result->final) {
         onResult(*result);
     }
+}
+
+bool PollCommand::handleConnectionEvent(const events::EventRecord& record) {
+    using Kind = events::ConnectionState::Kind;
+    if (std::holds_alternative<events::SessionStarted>(record.event)) {
+        // Time limits start here, because a remote engine can take long to start.
+        std::exchange(m_hasStarted, true) ? void() : start();
+        return true;
+    }
+    if (const auto error = findStartError(record.event)) {
+        abandon(*error);
+        return true;
+    }
+    const auto* state = std::get_if<events::ConnectionState>(&record.event);
+    if (!state || m_stopId) {
+        return false;
+    }
+    const bool isLost = state->kind == Kind::Reconnecting;
+    if (isLost && !m_options.interval) {
+        abandon("Cannot complete the run: the remote connection was lost");
+    } else if (std::exchange(m_isConnectionLost, isLost) || isLost) {
+        m_progress.finish();
+        m_loop.print(m_options.json
+                         ? eventJson(record, {})
+                         : timeOfDay(record.wallTime) + " " +
+                               (isLost ? "Remote connection lost: " + state->text.english()
+                                       : "Remote connection restored") +
+                               "\n");
+    }
+    return true;
+}
+
+void PollCommand::abandon(const std::string& error) {
+    m_progress.finish();
+    printError(m_stdio.errors, error);
+    m_isConnectionLost = true;
+    m_loop.stop();
 }
 
 void PollCommand::handlePollerEvent(const poller::PollerEvent& event) {

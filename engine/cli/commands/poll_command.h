@@ -58,6 +58,11 @@ protected:
 
 private:
     void handle(const events::EventRecord& record);
+    /// Handles the start and the end of the session and the state of a remote connection. Returns
+    /// false for other events.
+    bool handleConnectionEvent(const events::EventRecord& record);
+    /// Prints `error` and ends the run without a report.
+    void abandon(const std::string& error);
     void handlePollerEvent(const poller::PollerEvent& event);
     void reportSkippedNodes(std::size_t count);
     void finishIfUnreachable();
@@ -66,6 +71,9 @@ private:
     std::unique_ptr<session::Session> m_session;
     /// Number of seeds that the session has diagnosed as faulty.
     std::size_t m_diagnosedSeeds = 0;
+    bool m_hasStarted = false;
+    /// True while a remote engine is not connected.
+    bool m_isConnectionLost = false;
     bool m_hasPolled = false;
     bool m_hasReportedSkippedNodes = false;
     /// ID of the command that stops the polling. Set while the run is ending.

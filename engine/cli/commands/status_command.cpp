@@ -37,10 +37,17 @@ void addStatusOptions(CLI::App& app, PollProgramOptions& options) {
         ->description(
             "Also record the payloads of messages and user events (default: only their size)")
         ->needs("--record");
+    command_line::addAttachOptions(app, options.settings.remote);
+    app.remove_option(app.get_option("--history"));
+    app.get_option("address")->required(false);
 }
 
 void configureStatus(const CLI::App& app, PollProgramOptions& options) {
     command_line::rejectCombination(app, "--tcp-only", {"--gossip", "--rate"});
+    command_line::rejectCombination(app, "--attach", {"address", "--record", "--tcp-only"});
+    if (options.settings.seeds.empty() && !options.settings.remote.attach) {
+        command_line::reject("Missing address: expected HOST[:PORT] or --attach");
+    }
     options.settings.mode =
         options.tcpOnly ? session::AccessMode::ObserveTcp : session::AccessMode::Observe;
     session::LiveSettings& settings = options.settings;

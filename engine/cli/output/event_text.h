@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "engine/base/bytes.h"
@@ -16,5 +17,9 @@ std::string gossipText(const poller::PollerEvent& event);
 /// Text received from peers must be escaped with these functions before it is printed.
 using base::printable;
 using base::printableName;
+
+/// Returns the error message if the event, received before events::SessionStarted, means that a
+/// remote engine cannot be started.
+std::optional<std::string> findStartError(const events::SessionEvent& event);
 
 }  // namespace swimscope::cli

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "engine/diagnosis/archive/archive.h"
 #include "engine/recording/codec/mapping.h"
 
 namespace swimscope::recording::codec {
@@ -101,10 +102,24 @@ void map(Mapper& mapper, pb::NodeCounters& pb, swim::Counters& value) {
 }
 
 void map(Mapper& mapper, pb::NodeMetrics& pb, events::NodeMetrics& value) {
+    using diagnosis::Archive;
+    if (mapper.isStream()) {
+        return pb.set_archive(std::string(base::asText(Archive::save(value))));
+    }
+    if (!pb.archive().empty()) {
+        mapper.require(Archive::load(base::asBytes(pb.archive()), value) ==
+                       Archive::LoadResult::Loaded);
+        return;
+    }
     PB_FIELD(dropped, dropped);
     PB_FIELD(encrypted, encrypted);
     PB_MESSAGE(payload_limits, payloadLimits);
     value.counters.modify([&](auto& counters) { map(mapper, *pb.mutable_counters(), counters); });
+}
+
+void map(Mapper& mapper, pb::MemberListing& pb, events::MemberListing& value) {
+    PB_REPEATED_MESSAGE(members, members);
+    PB_FIELD(id, id);
 }
 
 void map(Mapper& mapper, pb::EndpointDiagnosis& pb, diagnosis::EndpointDiagnosis& value) {
@@ -282,6 +297,23 @@ void map(Mapper& mapper, pb::InputRejected& pb, poller::InputRejected& value) {
     PB_FIELD(reason, reason);
 }
 
+/// Maps an event that has the type of an input. Returns false for any other event.
+bool mapInputEvent(Mapper& mapper, pb::SessionEvent& pb, events::SessionEvent& value) {
+    if (mapper.isDecoding()) {
+        diagnosis::Input input;
+        auto event = map(mapper, *pb.mutable_input_event(), input)
+                         ? toSessionEvent(std::move(input))
+                         : std::nullopt;
+        return event && (value = *std::move(event), true);
+    }
+    const auto* polled = std::get_if<poller::PollerEvent>(&value);
+    const auto* local = std::get_if<swim::Event>(&value);
+    auto input = polled  ? diagnosis::toInput(*polled)
+                 : local ? diagnosis::toInput(*local)
+                         : std::nullopt;
+    return input && map(mapper, *pb.mutable_input_event(), *input);
+}
+
 }  // namespace
 
 bool map(Mapper& mapper, pb::SessionEvent& pb, events::SessionEvent& value) {
@@ -311,7 +343,11 @@ bool map(Mapper& mapper, pb::SessionEvent& pb, events::SessionEvent& value) {
     PB_ALTERNATIVE(message_sent, events::MessageSent);
     PB_ALTERNATIVE(query_response, apps::QueryResponse);
     PB_ALTERNATIVE(query_finished, apps::QueryFinished);
-    return false;
+    if (mapper.isEncoding() && !mapper.isStream()) {
+        return false;
+    }
+    PB_ALTERNATIVE(member_listing, events::MemberListing);
+    return mapInputEvent(mapper, pb, value);
 }
 
 }  // namespace swimscope::recording::codec

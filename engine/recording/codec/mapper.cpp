@@ -138,6 +138,7 @@ void Mapper::addDefinition(std::string_view content) {
 
 void Mapper::reset() {
     m_tables = {};
+    m_tables.now = m_origin;
     m_isValid = true;
     m_hasHeader = false;
     m_writtenCount = 0;

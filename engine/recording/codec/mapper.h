@@ -86,11 +86,14 @@ public:
         std::unordered_map<Reference, std::vector<std::int64_t>> coordinates;
     };
 
-    explicit Mapper(Mode mode) : m_mode(mode) {}
+    /// See SegmentEncoder::Purpose for `isStream`, and SegmentDecoder for `origin`.
+    explicit Mapper(Mode mode, bool isStream = false, base::Instant origin = {})
+        : m_mode(mode), m_isStream(isStream), m_origin(origin) {}
 
     bool isEncoding() const { return m_mode != Mode::Decode; }
     bool isDecoding() const { return m_mode == Mode::Decode; }
     bool omitsPayloads() const { return m_mode == Mode::EncodeWithoutPayloads; }
+    bool isStream() const { return m_isStream; }
     bool isValid() const { return m_isValid; }
     Tables& tables() { return m_tables; }
 
@@ -101,6 +104,7 @@ public:
     bool charge(std::uint64_t count, std::size_t size = 1);
     /// Returns the number of bytes charged so far.
     std::uint64_t expansion() const { return m_expansion; }
+    void resetExpansion() { m_expansion = 0; }
     /// Clears a payload that must not be recorded. Returns the number of bytes removed.
     std::size_t redact(base::Bytes& payload) const;
 
@@ -189,6 +193,8 @@ private:
     void reset();
 
     Mode m_mode;
+    bool m_isStream;
+    base::Instant m_origin;
     Tables m_tables;
     bool m_isValid = true;
     bool m_hasHeader = false;

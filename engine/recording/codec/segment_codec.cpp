@@ -94,9 +94,9 @@ bool isRejection(const Entry& entry) {
 }
 
 /// Returns true for an entry that has an allowed type but no lasting value.
-bool isRoutine(const Entry& entry) {
+bool isRoutine(const Entry& entry, bool isStream) {
     if (const auto* pushPull = findEvent<swim::PushPullDone, swim::Event>(entry)) {
-        return !pushPull->join;
+        return !pushPull->join && !isStream;
     }
     const auto* fetch =
         std::get_if<poller::FetchSucceeded>(std::get_if<diagnosis::Input>(&entry.content));
@@ -122,15 +122,16 @@ struct SegmentEncoder::Impl {
     }
 };
 
-SegmentEncoder::SegmentEncoder(bool includePayloads)
+SegmentEncoder::SegmentEncoder(bool includePayloads, Purpose purpose)
     : m_impl(std::make_unique<Impl>(
           Impl{codec::Mapper(includePayloads ? codec::Mapper::Mode::Encode
-                                             : codec::Mapper::Mode::EncodeWithoutPayloads)})) {}
+                                             : codec::Mapper::Mode::EncodeWithoutPayloads,
+                             purpose == Purpose::Stream)})) {}
 
 SegmentEncoder::~SegmentEncoder() = default;
 
 void SegmentEncoder::encode(const Entry& entry, base::Bytes& out) {
-    if (codec::isRoutine(entry) ||
+    if (codec::isRoutine(entry, m_impl->mapper.isStream()) ||
         (codec::isRejection(entry) && !m_impl->admitRejection(entry.at))) {
         return;
     }
@@ -148,14 +149,20 @@ void SegmentEncoder::encode(const Entry& entry, base::Bytes& out) {
 }
 
 struct SegmentDecoder::Impl {
-    codec::Mapper mapper{codec::Mapper::Mode::Decode};
+    codec::Mapper mapper;
     /// Time of the last input or evaluation.
     base::Instant analyzerTime = codec::kMinInstant;
 };
 
-SegmentDecoder::SegmentDecoder() : m_impl(std::make_unique<Impl>()) {}
+SegmentDecoder::SegmentDecoder(base::Instant origin)
+    : m_impl(std::make_unique<Impl>(
+          Impl{codec::Mapper(codec::Mapper::Mode::Decode, /*isStream=*/false, origin)})) {}
 
 SegmentDecoder::~SegmentDecoder() = default;
+
+void SegmentDecoder::resetExpansionLimit() {
+    m_impl->mapper.resetExpansion();
+}
 
 base::Result<std::optional<Entry>> SegmentDecoder::decode(base::BytesView& bytes) {
     codec::Mapper& mapper = m_impl->mapper;

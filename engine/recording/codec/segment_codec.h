@@ -16,8 +16,12 @@ namespace swimscope::recording {
 /// replay derives from the inputs are omitted.
 class SegmentEncoder {
 public:
+    /// A stream also contains the events that a replay does without or derives from the inputs, so
+    /// that a remote session emits the same events as a local one.
+    enum class Purpose : std::uint8_t { Recording, Stream };
+
     /// If `includePayloads` is false, messages and user events keep only their size.
-    explicit SegmentEncoder(bool includePayloads);
+    explicit SegmentEncoder(bool includePayloads, Purpose purpose = Purpose::Recording);
     ~SegmentEncoder();
 
     /// Appends the encoding of `entry` to `out`, or nothing if the entry is not on the allow-list.
@@ -31,9 +35,13 @@ private:
 /// Decodes the output of one SegmentEncoder. The input is untrusted. Not thread-safe.
 class SegmentDecoder {
 public:
-    SegmentDecoder();
+    /// All decoded monotonic times are shifted so that the encoder's zero becomes `origin`. Wall
+    /// times are meaningful only with the default origin.
+    explicit SegmentDecoder(base::Instant origin = {});
     ~SegmentDecoder();
 
+    /// Restarts the count toward the limit on the decoded size of a segment, for an endless stream.
+    void resetExpansionLimit();
     /// Decodes the next entry and removes its bytes from the front of `bytes`. Skips entries of
     /// unknown types. Returns nullopt once `bytes` is empty, and an error for malformed input.
     base::Result<std::optional<Entry>> decode(base::BytesView& bytes);

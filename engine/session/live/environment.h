@@ -39,12 +39,23 @@ public:
     virtual void pauseFallbackResponder(base::Duration time) = 0;
 };
 
+/// The clocks and the recording, which a session needs even if its engine runs elsewhere.
+class AnalyzerEnvironment {
+public:
+    virtual ~AnalyzerEnvironment() = default;
+
+    /// Returns the readings of the other clocks at the session's time `now`.
+    virtual ClockReading clocksAt(base::Instant now) const = 0;
+    /// Returns the CPU time that the session has used.
+    virtual base::Duration cpuTime() const = 0;
+    /// Returns the destination of the session's recording, or null if it is not recorded.
+    virtual recording::EntrySink* recorder() const = 0;
+};
+
 /// Everything that a live session needs from this host. LiveDriver implements it with the
 /// operating system, and the tests implement it with the simulator.
-class Environment {
+class Environment : public AnalyzerEnvironment {
 public:
-    virtual ~Environment() = default;
-
     /// Binds TCP and UDP on all addresses; see net::Sockets::bind().
     virtual base::Result<std::unique_ptr<Transport>> openTransport(
         std::span<const base::Endpoint> listen) = 0;
@@ -52,13 +63,7 @@ public:
     virtual std::vector<base::IpAddress> interfaces() const = 0;
     /// Returns the source address of the route to `peer`, or nullopt if there is no route.
     virtual std::optional<base::IpAddress> findRoute(const base::IpAddress& peer) const = 0;
-    /// Returns the readings of the other clocks at the session's time `now`.
-    virtual ClockReading clocksAt(base::Instant now) const = 0;
-    /// Returns the CPU time that the session has used.
-    virtual base::Duration cpuTime() const = 0;
     virtual std::uint64_t drawSeed() = 0;
-    /// Returns the destination of the session's recording, or null if it is not recorded.
-    virtual recording::EntrySink* recorder() const = 0;
 };
 
 }  // namespace swimscope::session

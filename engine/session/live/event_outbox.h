@@ -19,7 +19,7 @@ inline constexpr swim::CommandId kInternalIds = swim::CommandId{1} << 63;
 /// event releases both first, which preserves the order.
 class EventOutbox {
 public:
-    explicit EventOutbox(const Environment& environment) : m_environment(environment) {}
+    explicit EventOutbox(const AnalyzerEnvironment& environment) : m_environment(environment) {}
 
     /// Sets the time of the events that follow.
     void setTime(base::Instant now) { m_now = now; }
@@ -47,7 +47,7 @@ public:
 private:
     events::EventRecord makeRecord(events::SessionEvent event) const;
 
-    const Environment& m_environment;
+    const AnalyzerEnvironment& m_environment;
     base::Instant m_now{};
     std::vector<events::EventRecord> m_ready;
     std::vector<events::EventRecord> m_deferred;

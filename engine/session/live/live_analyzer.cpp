@@ -29,7 +29,7 @@ bool isRoutineInput(const diagnosis::Input& input) {
 }  // namespace
 
 LiveAnalyzer::LiveAnalyzer(base::Instant now, const std::string& file,
-                           const Environment& environment, EventOutbox& outbox)
+                           const AnalyzerEnvironment& environment, EventOutbox& outbox)
     : m_environment(environment),
       m_outbox(outbox),
       m_file(file),
@@ -37,21 +37,22 @@ LiveAnalyzer::LiveAnalyzer(base::Instant now, const std::string& file,
       m_status(std::make_shared<const diagnosis::ClusterStatus>()),
       m_clocks(environment.clocksAt(now)) {}
 
-void LiveAnalyzer::start(base::Instant now) {
+void LiveAnalyzer::start(base::Instant now, const std::vector<diagnosis::SavedMember>& members) {
     m_analyzer.apply(now, diagnosis::WallClockSynced{m_environment.clocksAt(now).wall});
-    restore(now);
-    // Compute the cluster status now, so that the members loaded from the state file are available
-    // as targets for the first poll round.
+    const auto restored = members.empty() ? m_file.read() : members;
+    if (!restored) {
+        m_outbox.notify(events::SessionNotice::Severity::Warning, restored.error().phrase());
+    } else if (!restored->empty()) {
+        m_analyzer.apply(now, diagnosis::MembersRestored{*restored});
+    }
+    // Compute the cluster status now, so that the restored members are available as targets for the
+    // first poll round.
     evaluate(now);
 }
 
-void LiveAnalyzer::restore(base::Instant now) {
-    const auto members = m_file.read();
-    if (!members) {
-        m_outbox.notify(events::SessionNotice::Severity::Warning, members.error().phrase());
-    } else if (!members->empty()) {
-        m_analyzer.apply(now, diagnosis::MembersRestored{*members});
-    }
+base::Status LiveAnalyzer::startFromState(base::Instant now, base::BytesView state) {
+    m_now = now;
+    return m_analyzer.load(now, state);
 }
 
 void LiveAnalyzer::apply(base::Instant now, const diagnosis::Input& input) {

@@ -16,10 +16,13 @@ namespace swimscope::session {
 class LiveAnalyzer {
 public:
     /// `file` is the path of the state file; see LiveSettings::stateFile.
-    LiveAnalyzer(base::Instant now, const std::string& file, const Environment& environment,
+    LiveAnalyzer(base::Instant now, const std::string& file, const AnalyzerEnvironment& environment,
                  EventOutbox& outbox);
 
-    void start(base::Instant now);
+    /// Restores `members`, or those in the state file if `members` is empty, and evaluates.
+    void start(base::Instant now, const std::vector<diagnosis::SavedMember>& members);
+    /// Starts from the result of diagnosis::Analyzer::saveState() instead. Fails if it is invalid.
+    base::Status startFromState(base::Instant now, base::BytesView state);
     /// Re-evaluates periodically, because a missing response produces no event. Called from
     /// ClusterMonitor::tick().
     void tick(base::Instant now);
@@ -51,6 +54,7 @@ public:
     std::optional<base::Instant> deadline() const { return m_deadline; }
     /// Returns the status from the last evaluation. It is empty before the first one.
     const diagnosis::ClusterStatus& status() const { return *m_status; }
+    std::vector<diagnosis::SavedMember> saveMembers() const { return m_analyzer->saveMembers(); }
     /// Runs a final evaluation, writes the state file and stops evaluating.
     void close(base::Instant now);
     bool isClosed() const { return m_phase == Phase::Closed; }
@@ -62,10 +66,9 @@ private:
     /// Checks for suspend and wall clock jumps, and returns the analyzer's current time. Called
     /// before each event and evaluation.
     base::Instant syncClocks(base::Instant now);
-    void restore(base::Instant now);
     void save();
 
-    const Environment& m_environment;
+    const AnalyzerEnvironment& m_environment;
     EventOutbox& m_outbox;
     StateFile m_file;
     RecordingAnalyzer m_analyzer;

@@ -90,6 +90,10 @@ LiveDriver::LiveDriver(net::Loop& loop, SessionConfig config, Sink sink)
       m_sink(std::move(sink)),
       m_recorder(config.settings.recording ? std::make_unique<Recorder>(*config.settings.recording)
                                            : nullptr),
+      m_extraSink(config.settings.entrySink),
+      m_entrySink(!m_extraSink  ? m_recorder.get()
+                  : !m_recorder ? m_extraSink.get()
+                                : static_cast<recording::EntrySink*>(this)),
       m_engine(loop.now(), std::move(config), *this),
       m_timer(loop) {}
 
@@ -166,6 +170,15 @@ ClockReading LiveDriver::clocksAt(base::Instant now) const {
 
 base::Duration LiveDriver::cpuTime() const {
     return platform::threadCpuTime();
+}
+
+void LiveDriver::add(recording::Entry entry) {
+    m_extraSink->add(entry);
+    m_recorder->add(std::move(entry));
+}
+
+bool LiveDriver::needsKeyframe() const {
+    return m_extraSink->needsKeyframe() || m_recorder->needsKeyframe();
 }
 
 std::uint64_t LiveDriver::drawSeed() {

@@ -11,7 +11,7 @@ namespace swimscope::session {
 
 /// Runs a LiveEngine on a net::Loop with real sockets, clocks and entropy. Contains no session
 /// logic. Use only on the loop's thread, except for bind().
-class LiveDriver final : private Environment {
+class LiveDriver final : private Environment, private recording::EntrySink {
 public:
     using Sink = std::function<void(events::EventRecord)>;
 
@@ -29,7 +29,7 @@ public:
         m_dropped = std::move(dropped);
     }
     /// Returns null if the session is not recorded. Thread-safe.
-    Recorder* recorder() const override { return m_recorder.get(); }
+    Recorder* history() const { return m_recorder.get(); }
 
 private:
     base::Result<std::unique_ptr<Transport>> openTransport(
@@ -39,6 +39,9 @@ private:
     ClockReading clocksAt(base::Instant now) const override;
     base::Duration cpuTime() const override;
     std::uint64_t drawSeed() override;
+    recording::EntrySink* recorder() const override { return m_entrySink; }
+    void add(recording::Entry entry) override;
+    bool needsKeyframe() const override;
 
     /// Calls `input` with the current time, delivers the events and arms the timer.
     void run(const std::function<void(base::Instant)>& input);
@@ -49,6 +52,9 @@ private:
     std::function<std::uint64_t()> m_dropped = [] { return std::uint64_t{0}; };
     std::function<void()> m_onFinished;
     const std::unique_ptr<Recorder> m_recorder;
+    const std::shared_ptr<recording::EntrySink> m_extraSink;
+    /// The only sink, or this object if entries go to both. Null if there is none.
+    recording::EntrySink* const m_entrySink;
     LiveEngine m_engine;
     net::TimerSet m_timer;
     std::optional<base::Instant> m_armed;

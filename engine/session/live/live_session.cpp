@@ -2,24 +2,38 @@
 
 #include "engine/session/engine_session.h"
 #include "engine/session/live/live_driver.h"
+#include "engine/session/remote/remote_driver.h"
 #include "engine/session/settings.h"
 
 namespace swimscope::session {
 
 namespace {
 
-class LiveSession final : public EngineSession<LiveDriver, SessionConfig> {
+template <typename Driver, typename Settings>
+class RecordedSession : public EngineSession<Driver, Settings> {
 public:
-    using EngineSession::EngineSession;
+    using EngineSession<Driver, Settings>::EngineSession;
 
     recording::RecordingState recordingState() const override {
-        return engine().recorder() ? engine().recorder()->state() : recording::RecordingState();
+        const Recorder* recorder = this->engine().history();
+        return recorder ? recorder->state() : recording::RecordingState();
     }
     void configureRecording(const recording::RecordingSettings& settings, bool clear) override {
-        if (Recorder* recorder = engine().recorder()) {
+        if (Recorder* recorder = this->engine().history()) {
             recorder->reconfigure(settings, clear);
         }
     }
+};
+
+using LiveSession = RecordedSession<LiveDriver, SessionConfig>;
+using RemoteSession = RecordedSession<remote::RemoteDriver, LiveSettings>;
+
+/// A session whose recording is a temporary copy of a service's history.
+class AttachedSession final : public RemoteSession {
+public:
+    using RemoteSession::RemoteSession;
+
+    void configureRecording(const recording::RecordingSettings&, bool) override {}
 };
 
 }  // namespace
@@ -28,12 +42,18 @@ base::Result<std::unique_ptr<Session>> startLive(LiveSettings settings,
                                                  std::function<void()> onWake) {
     const SessionLog log("session");
     log.logStep("starting with " + describeSettings(settings));
-    auto checked = checkSettings(std::move(settings));
+    auto checked = checkSettings(settings);
     if (!checked) {
         log.logStartError(checked.error().phrase());
         return base::Error{checked.error()};
     }
-    return LiveSession::run<LiveSession>(*std::move(checked), std::move(onWake));
+    if (!settings.remote.isEnabled()) {
+        return LiveSession::run<LiveSession>(*std::move(checked), std::move(onWake));
+    }
+    // The remote engine checks the original settings again, and fills in the defaults of its host.
+    return settings.remote.attach
+               ? RemoteSession::run<AttachedSession>(std::move(settings), std::move(onWake))
+               : RemoteSession::run<RemoteSession>(std::move(settings), std::move(onWake));
 }
 
 }  // namespace swimscope::session

@@ -20,6 +20,16 @@ bool RecordingAnalyzer::apply(base::Instant now, const diagnosis::Input& input) 
     return m_isDirty;
 }
 
+base::Status RecordingAnalyzer::load(base::Instant now, base::BytesView state) {
+    base::Status status = state.empty() ? base::Status() : m_analyzer.loadState(state);
+    if (recording::EntrySink* recorder = m_environment.recorder(); recorder && status) {
+        m_keyframeAt = now;
+        recorder->add({now, m_environment.clocksAt(now).wall,
+                       recording::Keyframe{base::toBytes(state), m_analyzer.saveMembers(), {}}});
+    }
+    return status;
+}
+
 diagnosis::ClusterStatusRef RecordingAnalyzer::evaluate(base::Instant now) {
     recording::EntrySink* recorder = m_environment.recorder();
     // An evaluation that reuses the previous status changes nothing and is not recorded.

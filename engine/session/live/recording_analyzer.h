@@ -11,11 +11,15 @@ namespace swimscope::session {
 /// recording::Replayer can reproduce its results exactly.
 class RecordingAnalyzer {
 public:
-    explicit RecordingAnalyzer(const Environment& environment) : m_environment(environment) {}
+    explicit RecordingAnalyzer(const AnalyzerEnvironment& environment)
+        : m_environment(environment) {}
 
     /// See diagnosis::Analyzer.
     bool apply(base::Instant now, const diagnosis::Input& input);
     diagnosis::ClusterStatusRef evaluate(base::Instant now);
+    /// Loads the state of another analyzer, or nothing if `state` is empty, and records it as the
+    /// first keyframe. Call it before any other method.
+    base::Status load(base::Instant now, base::BytesView state);
     /// Returns the CPU time of the last evaluation, without the time to record it.
     base::Duration evaluationTime() const { return m_evaluationTime; }
     /// Gives access to the results. Calls of apply() and evaluate() made this way are not recorded.
@@ -25,7 +29,7 @@ public:
 private:
     bool isKeyframeDue(base::Instant now) const;
 
-    const Environment& m_environment;
+    const AnalyzerEnvironment& m_environment;
     diagnosis::Analyzer m_analyzer;
     diagnosis::ClusterStatusRef m_status;
     /// Time of the last keyframe. Unset before the first input.

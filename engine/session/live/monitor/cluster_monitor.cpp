@@ -21,7 +21,7 @@ ClusterMonitor::ClusterMonitor(base::Instant now, SessionConfig config, Environm
       m_seedChecker(m_config, m_poller) {}
 
 void ClusterMonitor::start(base::Instant now) {
-    m_analyzer.start(now);
+    m_analyzer.start(now, m_config.settings.knownMembers);
     updateUdpProbing(now);
     updateAddresses(now);
     m_poller.transport().start();

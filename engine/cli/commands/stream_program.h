@@ -1,0 +1,17 @@
+#pragma once
+
+#include "engine/cli/terminal/write_text.h"
+#include "engine/command_line/parsed.h"
+
+namespace swimscope::cli {
+
+/// `stream` has no options. It receives its settings from the client.
+struct StreamOptions {};
+
+/// Parses the arguments that follow "stream".
+command_line::Parsed<StreamOptions> parseStreamOptions(command_line::Arguments arguments);
+/// Serves one client on the standard streams. Returns 0 at the end of the input or after a
+/// termination signal, and 1 after an error.
+int runStream(const StreamOptions& options, const Stdio& stdio);
+
+}  // namespace swimscope::cli

@@ -1,0 +1,99 @@
+#include "engine/platform/child_process.h"
+
+#include <cerrno>
+#include <csignal>
+#include <thread>
+
+#include <fcntl.h>
+#include <spawn.h>
+#include <sys/auxv.h>
+#include <sys/utsname.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+namespace swimscope::platform {
+
+namespace {
+
+/// Returns false if the process is still running after `timeout`.
+bool awaitExit(pid_t pid, std::chrono::milliseconds timeout, int& status) {
+    constexpr std::chrono::milliseconds kStep(5);
+    for (; ::waitpid(pid, &status, WNOHANG) == 0; timeout -= kStep) {
+        if (timeout <= std::chrono::milliseconds::zero()) {
+            return false;
+        }
+        std::this_thread::sleep_for(kStep);
+    }
+    return true;
+}
+
+}  // namespace
+
+std::error_code ChildProcess::start(const std::vector<std::string>& arguments) {
+    std::vector<Descriptor> childEnds;
+    for (std::optional<Descriptor>* parentEnd : {&input, &output, &errors}) {
+        int ends[2];
+        if (::pipe2(ends, O_CLOEXEC) != 0) {
+            return {errno, std::generic_category()};
+        }
+        const bool isInput = parentEnd == &input;
+        parentEnd->emplace(ends[isInput ? 1 : 0]);
+        childEnds.emplace_back(ends[isInput ? 0 : 1]);
+    }
+    posix_spawn_file_actions_t actions;
+    ::posix_spawn_file_actions_init(&actions);
+    for (std::size_t fd = 0; fd < childEnds.size(); ++fd) {
+        ::posix_spawn_file_actions_adddup2(&actions, childEnds[fd].get(), static_cast<int>(fd));
+    }
+    // The child would otherwise inherit blocked signals and an ignored SIGPIPE.
+    posix_spawnattr_t attributes;
+    ::posix_spawnattr_init(&attributes);
+    sigset_t signals;
+    ::sigemptyset(&signals);
+    ::posix_spawnattr_setsigmask(&attributes, &signals);
+    ::sigaddset(&signals, SIGPIPE);
+    ::posix_spawnattr_setsigdefault(&attributes, &signals);
+    ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
+
+    std::vector<char*> argv(arguments.size() + 1);
+    for (std::size_t i = 0; i < arguments.size(); ++i) {
+        argv[i] = const_cast<char*>(arguments[i].c_str());
+    }
+    pid_t pid = 0;
+    const int error = ::posix_spawn(&pid, argv[0], &actions, &attributes, argv.data(), environ);
+    ::posix_spawnattr_destroy(&attributes);
+    ::posix_spawn_file_actions_destroy(&actions);
+    m_pid = error == 0 ? pid : 0;
+    return {error, std::generic_category()};
+}
+
+std::optional<int> ChildProcess::stop(std::chrono::milliseconds grace) {
+    const pid_t pid = std::exchange(m_pid, 0);
+    if (pid == 0) {
+        return std::nullopt;
+    }
+    int status = 0;
+    if (awaitExit(pid, grace, status)) {
+        return WIFEXITED(status) ? std::optional(WEXITSTATUS(status)) : std::nullopt;
+    }
+    // A process of another user, such as sudo, ignores both signals, so no wait is unlimited.
+    for (const int signal : {SIGTERM, SIGKILL}) {
+        ::kill(pid, signal);
+        if (awaitExit(pid, std::chrono::seconds(1), status)) {
+            break;
+        }
+    }
+    return std::nullopt;
+}
+
+std::string systemArchitecture() {
+    utsname names{};
+    ::uname(&names);
+    return std::string(names.sysname) + " " + names.machine;
+}
+
+bool isStaticallyLinked() {
+    return ::getauxval(AT_BASE) == 0;
+}
+
+}  // namespace swimscope::platform

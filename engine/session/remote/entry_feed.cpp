@@ -1,0 +1,85 @@
+#include "engine/session/remote/entry_feed.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/session/limits.h"
+
+namespace swimscope::session::remote {
+
+struct EntryFeed::Subscription {
+    std::vector<recording::Entry> entries;
+    bool hasKeyframe = false;
+    bool hasOverflowed = false;
+};
+
+void EntryFeed::add(recording::Entry entry) {
+    const std::lock_guard lock(m_mutex);
+    auto* keyframe = std::get_if<recording::Keyframe>(&entry.content);
+    if (keyframe) {
+        keyframe->context = m_context.records();
+    } else if (const auto* event = std::get_if<events::SessionEvent>(&entry.content)) {
+        m_context.add({0, entry.at, entry.wallTime, *event});
+    }
+    std::erase_if(m_subscriptions, [](const auto& subscription) { return subscription.expired(); });
+    for (const std::weak_ptr<Subscription>& weak : m_subscriptions) {
+        const std::shared_ptr<Subscription> subscription = weak.lock();
+        if (!subscription || subscription->hasKeyframe == (keyframe != nullptr)) {
+            continue;
+        }
+        subscription->hasKeyframe = true;
+        subscription->hasOverflowed |= subscription->entries.size() >= kMaxQueuedEntries;
+        if (!subscription->hasOverflowed) {
+            subscription->entries.push_back(entry);
+        }
+    }
+}
+
+bool EntryFeed::needsKeyframe() const {
+    const std::lock_guard lock(m_mutex);
+    return std::ranges::any_of(m_subscriptions, [](const std::weak_ptr<Subscription>& weak) {
+        const std::shared_ptr<Subscription> subscription = weak.lock();
+        return subscription && !subscription->hasKeyframe;
+    });
+}
+
+std::shared_ptr<EntryFeed::Subscription> EntryFeed::subscribe() {
+    const std::lock_guard lock(m_mutex);
+    auto subscription = std::make_shared<Subscription>();
+    m_subscriptions.push_back(subscription);
+    return subscription;
+}
+
+std::optional<std::vector<recording::Entry>> EntryFeed::take(Subscription& subscription) {
+    const std::lock_guard lock(m_mutex);
+    std::vector<recording::Entry> entries = std::exchange(subscription.entries, {});
+    return subscription.hasOverflowed ? std::nullopt : std::optional(std::move(entries));
+}
+
+EntrySender::EntrySender(net::Loop& loop, std::shared_ptr<EntryFeed> feed, Channel& channel,
+                         bool includePayloads)
+    : m_feed(std::move(feed)),
+      m_subscription(m_feed->subscribe()),
+      m_channel(channel),
+      m_encoder(includePayloads, recording::SegmentEncoder::Purpose::Stream),
+      m_timer(loop) {
+    flush();
+}
+
+void EntrySender::flush() {
+    const auto entries = m_feed->take(*m_subscription);
+    if (!entries) {
+        return m_channel.send(Refusal{base::phrase("The connection is too slow")});
+    }
+    base::Bytes block;
+    for (const recording::Entry& entry : *entries) {
+        m_encoder.encode(entry, block);
+        if (!block.empty() && (&entry == &entries->back() || block.size() >= kHistoryChunkBytes)) {
+            m_channel.send(EntryBlock{std::string(base::asText(block))});
+            block.clear();
+        }
+    }
+    m_timer.after(kBatchInterval, [this] { flush(); });
+}
+
+}  // namespace swimscope::session::remote

@@ -1,0 +1,54 @@
+#pragma once
+
+#include <list>
+#include <memory>
+#include <mutex>
+#include <vector>
+
+#include "engine/events/event_digest.h"
+#include "engine/net/timer_set.h"
+#include "engine/recording/codec/segment_codec.h"
+#include "engine/recording/entry_sink.h"
+#include "engine/session/remote/channel.h"
+
+namespace swimscope::session::remote {
+
+/// Passes the entries of a live session to other threads; see LiveSettings::entrySink. Each
+/// subscriber receives one keyframe and then all later entries except keyframes. Thread-safe.
+class EntryFeed final : public recording::EntrySink {
+public:
+    struct Subscription;
+
+    void add(recording::Entry entry) override;
+    bool needsKeyframe() const override;
+
+    /// The subscription ends when the returned object is destroyed.
+    std::shared_ptr<Subscription> subscribe();
+    /// Returns the entries since the last call, or nullopt if more than kMaxQueuedEntries arrived.
+    std::optional<std::vector<recording::Entry>> take(Subscription& subscription);
+
+private:
+    mutable std::mutex m_mutex;
+    std::list<std::weak_ptr<Subscription>> m_subscriptions;
+    /// The events that describe the current state, for the keyframe of a new subscriber.
+    events::EventDigest m_context{0, 0};
+};
+
+/// Sends the entries of a feed over a channel, once per kBatchInterval. If entries are lost, it
+/// sends a Refusal and stops. Use only on the loop's thread. `channel` must outlive the sender.
+class EntrySender {
+public:
+    EntrySender(net::Loop& loop, std::shared_ptr<EntryFeed> feed, Channel& channel,
+                bool includePayloads);
+
+private:
+    void flush();
+
+    const std::shared_ptr<EntryFeed> m_feed;
+    const std::shared_ptr<EntryFeed::Subscription> m_subscription;
+    Channel& m_channel;
+    recording::SegmentEncoder m_encoder;
+    net::TimerSet m_timer;
+};
+
+}  // namespace swimscope::session::remote

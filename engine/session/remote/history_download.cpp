@@ -1,0 +1,50 @@
+#include "engine/session/remote/history_download.h"
+
+#include <filesystem>
+
+#include "engine/platform/file.h"
+#include "engine/recording/store/store_reader.h"
+
+namespace swimscope::session::remote {
+
+TemporaryRecording::TemporaryRecording() {
+    std::error_code error;
+    m_path = std::filesystem::temp_directory_path(error) / "swimscope-history";
+    if (error || platform::createTemporaryFile(m_path)) {
+        m_path.clear();
+    }
+}
+
+TemporaryRecording::~TemporaryRecording() {
+    // A reader that has the database open can continue to use it.
+    for (const char* suffix : {"", "-wal", "-shm"}) {
+        std::error_code ignored;
+        m_path.empty() ? void() : void(std::filesystem::remove(m_path + suffix, ignored));
+    }
+}
+
+base::Status HistoryDownload::append(const HistoryChunk& chunk) {
+    m_receivedBytes += chunk.data.size();
+    if (m_receivedBytes > kMaxHistoryBytes) {
+        return base::Error{base::phrase("The history exceeds 2 GB. Select a shorter period.")};
+    }
+    m_stream << chunk.data;
+    return {};
+}
+
+base::Status HistoryDownload::import(const std::string& path) {
+    if (m_receivedBytes == 0) {
+        return {};
+    }
+    if (!m_stream.flush()) {
+        return base::Error{base::phrase("Cannot write to the temporary folder")};
+    }
+    const auto reader = recording::StoreReader::open(m_file.path());
+    const auto info = reader ? (*reader)->readInfo() : base::Error{reader.error()};
+    if (!info) {
+        return base::Error{info.error()};
+    }
+    return info->extent ? (*reader)->exportRange(*info->extent, path) : base::Status();
+}
+
+}  // namespace swimscope::session::remote

@@ -1,0 +1,48 @@
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+
+#include "engine/base/time.h"
+
+/// Size limits and timing constants of the stream protocol. docs/remote.md lists them.
+namespace swimscope::session::remote {
+
+/// Maximum size of one message. It allows for a reliable user message of the maximum size.
+inline constexpr std::size_t kMaxMessageBytes = std::size_t{64} << 20;
+/// Maximum size of a message to a service, which accepts only short requests.
+inline constexpr std::size_t kMaxServiceRequestBytes = 16'384;
+/// Maximum amount of text before the greeting, such as the output of a login script.
+inline constexpr std::size_t kMaxPreambleBytes = 65'536;
+/// A connection is closed if this much output is waiting for the peer.
+inline constexpr std::size_t kMaxPendingOutputBytes = std::size_t{128} << 20;
+/// Maximum size of the executable to upload.
+inline constexpr std::size_t kMaxUploadBytes = std::size_t{120} << 20;
+/// Size of one part of a service's history, and the maximum total size.
+inline constexpr std::size_t kHistoryChunkBytes = std::size_t{1} << 20;
+inline constexpr std::size_t kMaxHistoryBytes = std::size_t{2} << 30;
+/// Maximum number of sessions that are attached to one service.
+inline constexpr std::size_t kMaxAttachedSessions = 16;
+/// Number of bytes of a command's most recent error output that are kept for an error message.
+inline constexpr std::size_t kErrorTailBytes = 600;
+
+/// Interval at which entries are sent. Batching saves most of the transport's overhead.
+inline constexpr base::Duration kBatchInterval = std::chrono::milliseconds(100);
+/// Each side sends a message at least this often.
+inline constexpr base::Duration kHeartbeatInterval = std::chrono::seconds(2);
+/// Time without input after which a connection counts as broken. The server waits longer, because
+/// a client sends nothing while it imports a history.
+inline constexpr base::Duration kClientTimeout = std::chrono::seconds(8);
+inline constexpr base::Duration kServerTimeout = std::chrono::seconds(30);
+/// Time for a command to start the remote engine. The first attempt allows for a password prompt.
+inline constexpr base::Duration kFirstStartTimeout = std::chrono::minutes(2);
+inline constexpr base::Duration kRestartTimeout = std::chrono::seconds(30);
+inline constexpr base::Duration kUploadTimeout = std::chrono::minutes(10);
+/// Delay before a reconnection. It doubles after each failure or short-lived connection.
+inline constexpr base::Duration kMinReconnectDelay = std::chrono::seconds(1);
+inline constexpr base::Duration kMaxReconnectDelay = std::chrono::seconds(30);
+/// Maximum lead of the remote clock over this host's clock. It keeps future times out of the
+/// history.
+inline constexpr base::Duration kMaxClockLead = std::chrono::minutes(1);
+
+}  // namespace swimscope::session::remote

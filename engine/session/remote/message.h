@@ -1,0 +1,84 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+
+#include "engine/base/result.h"
+#include "engine/session/remote/limits.h"
+#include "engine/session/session.h"
+
+/// The stream protocol between a session and an engine in another process; see docs/remote.md. The
+/// session is the client. Both sides treat their input as untrusted.
+namespace swimscope::session::remote {
+
+struct Heartbeat {};
+/// Starts a live session. It is the first message of a client, unless that is AttachRequest.
+struct StartRequest {
+    /// `stateFile`, `recording`, `entrySink`, `tuneNode` and, except for its key file, `remote` are
+    /// not transferred. Of `tunePoller`, only the effect on the rates and on `self` is transferred.
+    LiveSettings settings;
+};
+/// Requests the history and then the entries of a service's cluster.
+struct AttachRequest {
+    AttachSettings settings;
+};
+struct CommandRequest {
+    swim::CommandId id = 0;
+    SessionCommand command;
+};
+/// Requests the next HistoryChunk.
+struct ChunkRequest {};
+/// A part of an exported recording. An empty chunk ends the history.
+struct HistoryChunk {
+    std::string data;
+    std::uint64_t totalBytes = 0;
+};
+/// The next output of a recording::SegmentEncoder. The first entry of a connection is a keyframe.
+struct EntryBlock {
+    std::string data;
+};
+/// The server has rejected the request. The client must close the connection.
+struct Refusal {
+    base::Phrase reason;
+};
+
+using Message = std::variant<Heartbeat, StartRequest, AttachRequest, CommandRequest, ChunkRequest,
+                             HistoryChunk, EntryBlock, Refusal>;
+
+/// Start of the text line that a server sends first. buildId() follows.
+inline constexpr std::string_view kGreetingPrefix = "swimscope-stream ";
+/// Returns the Swimscope version and a hash of the formats of the messages and the analyzer's
+/// state, such as "0.1.0-5f3a9c01". Both sides must have the same ID. Thread-safe.
+const std::string& buildId();
+
+/// Returns the message with its length prefix.
+std::string encodeMessage(const Message& message);
+
+/// Splits a byte stream into text lines, and after the greeting into messages.
+class StreamParser {
+public:
+    explicit StreamParser(std::size_t maxMessageBytes = kMaxMessageBytes)
+        : m_maxMessageBytes(maxMessageBytes) {}
+
+    void feed(std::string_view bytes);
+    /// Returns the next line without its terminator, or nullopt if it is incomplete. Fails after
+    /// kMaxPreambleBytes.
+    base::Result<std::optional<std::string>> takeLine();
+    /// Returns the next message, or nullopt if it is incomplete. Fails if the message is malformed
+    /// or too large.
+    base::Result<std::optional<Message>> takeMessage();
+
+private:
+    const std::size_t m_maxMessageBytes;
+    std::string m_buffer;
+    /// Number of bytes of `m_buffer` that have been taken.
+    std::size_t m_offset = 0;
+    std::size_t m_lineBytes = 0;
+};
+
+/// Returns the error for a message that is malformed or not valid at this point.
+base::Error protocolError();
+
+}  // namespace swimscope::session::remote

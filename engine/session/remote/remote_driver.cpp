@@ -1,0 +1,243 @@
+#include "engine/session/remote/remote_driver.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/session/sent_message.h"
+
+namespace swimscope::session::remote {
+
+namespace {
+
+using StateKind = events::ConnectionState::Kind;
+
+StreamFollower::WallClock readWallClock() {
+    return std::chrono::system_clock::now();
+}
+
+std::unique_ptr<Recorder> makeRecorder(const LiveSettings& settings) {
+    if (!settings.recording) {
+        return nullptr;
+    }
+    // An attached session records to memory until the service's history has arrived.
+    return std::make_unique<Recorder>(settings.remote.attach ? recording::RecordingSettings()
+                                                             : *settings.recording);
+}
+
+/// Returns a copy of a paused status whose headline gives the broken connection as the cause.
+diagnosis::ClusterStatusRef markDisconnected(const diagnosis::ClusterStatus& paused) {
+    auto status = std::make_shared<diagnosis::ClusterStatus>(paused);
+    status->headline = {};
+    status->headline.severity = diagnosis::Severity::Warning;
+    status->headline.text = base::phrase("Remote connection lost, showing earlier data");
+    status->headline.since = paused.at;
+    return status;
+}
+
+}  // namespace
+
+RemoteDriver::RemoteDriver(net::Loop& loop, LiveSettings settings, Sink sink)
+    : m_loop(loop),
+      m_sink(std::move(sink)),
+      m_tracker(std::move(settings)),
+      m_recorder(makeRecorder(m_tracker.settings())),
+      m_follower(m_tracker.settings().stateFile, remote().attach.has_value(), m_recorder.get(),
+                 readWallClock()),
+      m_timer(loop) {}
+
+void RemoteDriver::start() {
+    reportProgress(remote().via.empty() ? base::phrase("Connecting to the service.")
+                                        : base::phrase("Connecting to the remote host."));
+    connect();
+}
+
+void RemoteDriver::connect() {
+    m_phase = Phase::Launching;
+    const auto onMessage = [this](const Message& message) {
+        const base::Status status = handleMessage(message);
+        status ? deliverEvents() : handleClosed({status.error().phrase()});
+    };
+    m_launcher.emplace(
+        m_loop, remote(), m_connectedAt ? kRestartTimeout : kFirstStartTimeout,
+        Launcher::Handlers{[this](base::Phrase text) { reportProgress(std::move(text)); },
+                           [this] { sendRequest(); }, onMessage,
+                           [this](const Launcher::Failure& failure) { handleClosed(failure); }});
+}
+
+void RemoteDriver::sendRequest() {
+    m_phase = Phase::Requested;
+    StartRequest request{m_tracker.settings()};
+    request.settings.knownMembers = m_follower.beginConnection(readWallClock());
+    if (remote().attach) {
+        m_download.emplace();
+        AttachRequest attach{*remote().attach};
+        attach.settings.history = m_recorder ? attach.settings.history : base::Duration();
+        return m_launcher->send(attach);
+    }
+    m_launcher->send(request);
+    for (const CommandRequest& command : std::exchange(m_earlyCommands, {})) {
+        m_launcher->send(command);
+    }
+}
+
+base::Status RemoteDriver::handleMessage(const Message& message) {
+    if (const auto* refusal = std::get_if<Refusal>(&message)) {
+        return base::Error{refusal->reason};
+    }
+    if (const auto* chunk = std::get_if<HistoryChunk>(&message); chunk && m_download) {
+        return handleHistory(*chunk);
+    }
+    const auto* block = std::get_if<EntryBlock>(&message);
+    if (!block || m_download) {
+        return protocolError();
+    }
+    base::Status status = m_follower.applyBlock(base::asBytes(block->data), readWallClock());
+    if (status && m_phase == Phase::Requested) {
+        m_phase = Phase::Streaming;
+        m_isCatchingUp = m_connectedAt.has_value();
+        m_connectedAt = m_loop.now();
+    }
+    return status;
+}
+
+base::Status RemoteDriver::handleHistory(const HistoryChunk& chunk) {
+    if (!chunk.data.empty()) {
+        m_launcher->send(ChunkRequest{});
+        reportProgress(base::phrase("Downloading the history: {0} of {1} MB.",
+                                    m_download->receivedBytes() / 1'000'000,
+                                    chunk.totalBytes / 1'000'000 + 1));
+        return m_download->append(chunk);
+    }
+    if (m_recorder) {
+        auto file = std::make_unique<TemporaryRecording>();
+        if (const base::Status status = m_download->import(file->path()); !status) {
+            m_follower.report(
+                events::SessionNotice{
+                    events::SessionNotice::Severity::Warning,
+                    base::phrase("Cannot load the service's history: {0}", status.error())},
+                readWallClock());
+        }
+        m_recorder->reconfigure({.file = file->path(),
+                                 .clusterName = remote().attach->cluster,
+                                 .retention = {std::chrono::seconds(0), kMaxHistoryBytes}},
+                                /*clear=*/false);
+        m_attachedHistory = std::move(file);
+    }
+    m_download.reset();
+    return {};
+}
+
+void RemoteDriver::handleClosed(const Launcher::Failure& failure) {
+    m_launcher.reset();
+    m_download.reset();
+    // Events that arrived before the failure can end the session.
+    deliverEvents();
+    if (m_onFinished || m_phase == Phase::Ended) {
+        m_phase = Phase::Ended;
+        m_follower.close();
+        deliverEvents();
+        return m_onFinished ? std::exchange(m_onFinished, {})() : void();
+    }
+    if (!m_connectedAt) {
+        if (failure.isUploadRequired) {
+            reportState(StateKind::UploadRequired, failure.reason);
+        }
+        return end(base::phrase("Cannot connect: {0}", failure.reason));
+    }
+    const bool wasStable = std::exchange(m_phase, Phase::Waiting) == Phase::Streaming &&
+                           m_loop.now() > *m_connectedAt + kMaxReconnectDelay;
+    const base::Duration delay = wasStable ? kMinReconnectDelay : m_reconnectDelay;
+    m_reconnectDelay = std::min(2 * delay, kMaxReconnectDelay);
+    m_timer.after(delay, [this] { connect(); });
+    m_follower.endConnection();
+    for (const swim::CommandId id : m_tracker.listPendingCommands()) {
+        reply(id, false, base::phrase("The connection was lost before the result arrived"));
+    }
+    reportState(StateKind::Reconnecting,
+                base::phrase("{0} (retrying in {1})", failure.reason, base::formatDuration(delay)));
+}
+
+void RemoteDriver::end(base::Phrase reason) {
+    m_phase = Phase::Ended;
+    m_timer.cancel();
+    m_launcher.reset();
+    m_follower.close();
+    m_follower.report(events::SessionEnded{reason}, readWallClock());
+    for (const swim::CommandId id : m_tracker.listPendingCommands()) {
+        reply(id, false, reason);
+    }
+    deliverEvents();
+}
+
+void RemoteDriver::execute(swim::CommandId id, SessionCommand command) {
+    const bool isConnected = m_phase == Phase::Requested || m_phase == Phase::Streaming;
+    const bool isStarting = m_phase == Phase::Launching && !m_connectedAt;
+    if (!isConnected && m_phase != Phase::Ended && std::holds_alternative<LeaveCommand>(command)) {
+        reply(id, true, {});
+        return end(base::phrase("Disconnected from the remote host"));
+    }
+    if (!remote().attach && (isConnected || isStarting)) {
+        m_tracker.addCommand(id, command);
+        CommandRequest request{id, std::move(command)};
+        return isConnected ? m_launcher->send(request)
+                           : m_earlyCommands.push_back(std::move(request));
+    }
+    if (auto sent = describeSentMessage(id, command)) {
+        m_follower.report(*std::move(sent), readWallClock());
+    }
+    reply(id, false,
+          remote().attach ? base::phrase("A session that is attached to a service is read-only")
+                          : base::phrase("The remote host is not connected"));
+    deliverEvents();
+}
+
+void RemoteDriver::finish(std::function<void()> done) {
+    m_onFinished = std::move(done);
+    m_timer.cancel();
+    const bool hasEngine = m_launcher && m_phase != Phase::Launching && !remote().attach;
+    hasEngine ? m_launcher->closeOutput() : handleClosed({});
+}
+
+void RemoteDriver::reportState(StateKind kind, base::Phrase text) {
+    const auto now = readWallClock();
+    const events::ConnectionState& previous = m_follower.connection();
+    events::ConnectionState state;
+    state.mode = remote().attach ? AccessMode::Observe : m_tracker.settings().mode;
+    state.kind = kind;
+    state.since = previous.kind == kind ? previous.since : m_follower.timeAt(now);
+    state.text = std::move(text);
+    m_follower.report(std::move(state), now);
+    deliverEvents();
+}
+
+void RemoteDriver::reportProgress(base::Phrase text) {
+    reportState(m_connectedAt ? StateKind::Reconnecting : StateKind::Connecting, std::move(text));
+}
+
+void RemoteDriver::reply(swim::CommandId id, bool ok, base::Phrase text) {
+    m_follower.report(swim::Event(swim::CommandResult{id, /*final=*/true, ok, std::move(text), {}}),
+                      readWallClock());
+}
+
+void RemoteDriver::deliverEvents() {
+    if (auto notice = m_recorder ? m_recorder->takeNotice() : std::nullopt) {
+        m_follower.report(*std::move(notice), readWallClock());
+    }
+    for (events::EventRecord& record : m_follower.takeEvents()) {
+        m_tracker.handleEvent(record.event);
+        const auto* round =
+            std::get_if<poller::PollProgress>(std::get_if<poller::PollerEvent>(&record.event));
+        auto* update = std::get_if<events::StatusUpdated>(&record.event);
+        if (update && update->status->isPaused && m_phase == Phase::Waiting) {
+            update->status = markDisconnected(*update->status);
+        } else if (std::holds_alternative<events::SessionEnded>(record.event)) {
+            m_phase = Phase::Ended;
+        } else if (round && round->done && m_launcher && std::exchange(m_isCatchingUp, false) &&
+                   m_tracker.isPollingPaused()) {
+            m_launcher->send(CommandRequest{kInternalIds, SetPollingCommand{.paused = true}});
+        }
+        m_sink(std::move(record));
+    }
+}
+
+}  // namespace swimscope::session::remote

@@ -1,0 +1,72 @@
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "engine/session/live/recorder.h"
+#include "engine/session/remote/history_download.h"
+#include "engine/session/remote/launcher.h"
+#include "engine/session/remote/settings_tracker.h"
+#include "engine/session/remote/stream_follower.h"
+
+namespace swimscope::session::remote {
+
+/// The counterpart of LiveDriver for an engine in another process. A failure of the first
+/// connection ends the session, and a later one leads to a reconnection. Use only on the loop's
+/// thread, except where noted.
+class RemoteDriver {
+public:
+    using Sink = std::function<void(events::EventRecord)>;
+
+    RemoteDriver(net::Loop& loop, LiveSettings settings, Sink sink);
+
+    base::Status bind() { return {}; }
+    void start();
+    void execute(swim::CommandId id, SessionCommand command);
+    /// Closes the connection, waits until the remote engine has exited and then calls `done`.
+    void finish(std::function<void()> done);
+    events::MemberListing memberListing() const { return m_follower.memberListing(); }
+    void setDroppedEventCounter(const std::function<std::uint64_t()>&) {}
+    /// Returns null if the session is not recorded. Thread-safe.
+    Recorder* history() const { return m_recorder.get(); }
+
+private:
+    enum class Phase : std::uint8_t { Launching, Requested, Streaming, Waiting, Ended };
+
+    const RemoteSettings& remote() const { return m_tracker.settings().remote; }
+    void connect();
+    void sendRequest();
+    base::Status handleMessage(const Message& message);
+    base::Status handleHistory(const HistoryChunk& chunk);
+    void handleClosed(const Launcher::Failure& failure);
+    void end(base::Phrase reason);
+    /// Reports the state of the connection to the engine, as opposed to the cluster.
+    void reportState(events::ConnectionState::Kind kind, base::Phrase text);
+    void reportProgress(base::Phrase text);
+    void reply(swim::CommandId id, bool ok, base::Phrase text);
+    void deliverEvents();
+
+    net::Loop& m_loop;
+    const Sink m_sink;
+    SettingsTracker m_tracker;
+    /// The local copy of a service's history. It outlives the recorder that writes to it.
+    std::unique_ptr<TemporaryRecording> m_attachedHistory;
+    const std::unique_ptr<Recorder> m_recorder;
+    StreamFollower m_follower;
+    std::optional<HistoryDownload> m_download;
+    std::optional<Launcher> m_launcher;
+    /// Commands that were submitted during the first attempt to connect.
+    std::vector<CommandRequest> m_earlyCommands;
+    std::function<void()> m_onFinished;
+    net::TimerSet m_timer;
+    Phase m_phase = Phase::Launching;
+    /// When the latest connection delivered its first entry. Unset until one has.
+    std::optional<base::Instant> m_connectedAt;
+    base::Duration m_reconnectDelay = kMinReconnectDelay;
+    /// True until the first poll round after a reconnection has ended.
+    bool m_isCatchingUp = false;
+};
+
+}  // namespace swimscope::session::remote

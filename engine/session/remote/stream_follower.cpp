@@ -1,0 +1,147 @@
+#include "engine/session/remote/stream_follower.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/diagnosis/member_conversion.h"
+#include "engine/platform/process.h"
+#include "engine/session/remote/message.h"
+
+namespace swimscope::session::remote {
+
+StreamFollower::StreamFollower(std::string stateFile, bool isAttached, recording::EntrySink* sink,
+                               WallClock now)
+    : m_stateFile(std::move(stateFile)), m_isAttached(isAttached), m_sink(sink), m_epoch(now) {}
+
+std::vector<diagnosis::SavedMember> StreamFollower::beginConnection(WallClock now) {
+    m_hasKeyframe = false;
+    if (m_isAttached) {
+        m_decoder.emplace(base::Instant());
+        return {};
+    }
+    m_now = timeAt(now);
+    m_epoch = now - m_now.time_since_epoch();
+    m_outbox.setTime(m_now);
+    // The clock of a new engine starts at zero.
+    m_decoder.emplace(m_now);
+    if (m_analyzer) {
+        m_analyzer->beginCatchUp(m_now);
+        if (!m_localNodeAddress.empty()) {
+            applyInput(diagnosis::LocalNodeStopped{m_localNodeAddress});
+        }
+    } else {
+        m_analyzer.emplace(m_now, m_stateFile, *this, m_outbox).start(m_now, {});
+    }
+    return m_analyzer->saveMembers();
+}
+
+base::Status StreamFollower::applyBlock(base::BytesView block, WallClock now) {
+    m_decoder->resetExpansionLimit();
+    while (true) {
+        auto decoded = m_decoder->decode(block);
+        if (!decoded || !*decoded) {
+            return decoded ? base::Status() : protocolError();
+        }
+        recording::Entry& entry = **decoded;
+        if (std::holds_alternative<recording::Keyframe>(entry.content) ==
+            std::exchange(m_hasKeyframe, true)) {
+            return protocolError();
+        }
+        if (std::holds_alternative<recording::Keyframe>(entry.content)) {
+            if (base::Status status = applyKeyframe(entry, now); !status) {
+                return status;
+            }
+            continue;
+        }
+        if (clocksAt(entry.at).wall > now + kMaxClockLead) {
+            return base::Error{base::phrase("The clocks of the two hosts have diverged")};
+        }
+        m_now = std::max(m_now, entry.at);
+        m_outbox.setTime(m_now);
+        if (const auto* input = std::get_if<diagnosis::Input>(&entry.content)) {
+            applyInput(*input);
+        } else if (auto* event = std::get_if<events::SessionEvent>(&entry.content)) {
+            if (const auto* started = std::get_if<events::SessionStarted>(event);
+                started && !started->name.empty()) {
+                m_localNodeAddress = started->address.toString();
+            }
+            m_outbox.report(std::move(*event));
+        } else {
+            m_analyzer->evaluate(m_now);
+            m_analyzer->tick(m_now);
+        }
+    }
+}
+
+base::Status StreamFollower::applyKeyframe(const recording::Entry& entry, WallClock now) {
+    if (!m_isAttached) {
+        return {};
+    }
+    const auto& keyframe = std::get<recording::Keyframe>(entry.content);
+    m_now = entry.at;
+    m_epoch = now - m_now.time_since_epoch();
+    m_outbox.setTime(m_now);
+    m_analyzer.emplace(m_now, std::string(), *this, m_outbox);
+    if (!m_analyzer->startFromState(m_now, keyframe.analyzerState)) {
+        return protocolError();
+    }
+    for (const events::EventRecord& record : keyframe.context) {
+        m_outbox.report(record.event);
+    }
+    return {};
+}
+
+void StreamFollower::applyInput(const diagnosis::Input& input) {
+    // The engine has received these members from this analyzer.
+    if (std::holds_alternative<diagnosis::MembersRestored>(input) && !m_isAttached) {
+        return;
+    }
+    if (std::holds_alternative<diagnosis::LocalNodeStopped>(input)) {
+        m_localNodeAddress.clear();
+    }
+    m_analyzer->apply(m_now, input);
+    if (const auto* round = std::get_if<poller::PollProgress>(&input); round && round->done) {
+        m_analyzer->endRound(m_now, /*isPaused=*/false);
+    }
+}
+
+void StreamFollower::endConnection() {
+    if (m_analyzer) {
+        m_analyzer->pause(m_now);
+    }
+}
+
+void StreamFollower::close() {
+    if (m_analyzer) {
+        m_analyzer->close(m_now);
+    }
+}
+
+void StreamFollower::report(events::SessionEvent event, WallClock now) {
+    m_outbox.setTime(timeAt(now));
+    m_outbox.report(std::move(event));
+}
+
+base::Instant StreamFollower::timeAt(WallClock now) const {
+    return std::max(m_now, base::Instant(now - m_epoch));
+}
+
+events::MemberListing StreamFollower::memberListing() const {
+    events::MemberListing listing;
+    if (m_analyzer) {
+        for (const diagnosis::MemberStatus& member : m_analyzer->status().members) {
+            listing.members.push_back(diagnosis::toMember(member));
+        }
+    }
+    return listing;
+}
+
+ClockReading StreamFollower::clocksAt(base::Instant now) const {
+    return {now, now.time_since_epoch(), m_epoch + now.time_since_epoch()};
+}
+
+base::Duration StreamFollower::cpuTime() const {
+    return platform::threadCpuTime();
+}
+
+}  // namespace swimscope::session::remote

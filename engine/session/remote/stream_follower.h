@@ -1,0 +1,67 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "engine/recording/codec/segment_codec.h"
+#include "engine/session/live/live_analyzer.h"
+
+namespace swimscope::session::remote {
+
+/// Turns the entries of a remote engine into the events of a local session, with its own analyzer.
+///
+/// For an engine that the session has started, the analyzer and its time continue across
+/// connections, like a paused session that resumes. For a service, each connection starts from the
+/// service's analyzer state and time. The class has no socket or clock. Not thread-safe.
+class StreamFollower final : public AnalyzerEnvironment {
+public:
+    using WallClock = std::chrono::system_clock::time_point;
+
+    /// `sink` receives the recording and may be null. It must outlive the follower.
+    StreamFollower(std::string stateFile, bool isAttached, recording::EntrySink* sink,
+                   WallClock now);
+
+    /// Prepares for the entries of a new connection. Returns the members that a new engine should
+    /// restore.
+    std::vector<diagnosis::SavedMember> beginConnection(WallClock now);
+    /// Applies the content of an EntryBlock. After an error, the connection must end.
+    base::Status applyBlock(base::BytesView block, WallClock now);
+    /// Pauses the status as of the last entry, which starts a gap in the recording.
+    void endConnection();
+    /// Writes the state file and stops the analyzer.
+    void close();
+
+    /// Reports an event of the session itself.
+    void report(events::SessionEvent event, WallClock now);
+    /// Returns the events so far, and adds them to the recording.
+    std::vector<events::EventRecord> takeEvents() { return m_outbox.take(); }
+    const events::ConnectionState& connection() const { return m_outbox.connection(); }
+    /// Returns the time that corresponds to `now`. It never precedes the last entry.
+    base::Instant timeAt(WallClock now) const;
+    events::MemberListing memberListing() const;
+
+private:
+    ClockReading clocksAt(base::Instant now) const override;
+    base::Duration cpuTime() const override;
+    recording::EntrySink* recorder() const override { return m_sink; }
+
+    base::Status applyKeyframe(const recording::Entry& entry, WallClock now);
+    void applyInput(const diagnosis::Input& input);
+
+    const std::string m_stateFile;
+    const bool m_isAttached;
+    recording::EntrySink* const m_sink;
+    /// The wall time at instant zero. This host's clock is used, because the remote one may differ.
+    WallClock m_epoch;
+    /// Time of the latest entry or event.
+    base::Instant m_now{};
+    EventOutbox m_outbox{*this};
+    std::optional<LiveAnalyzer> m_analyzer;
+    std::optional<recording::SegmentDecoder> m_decoder;
+    bool m_hasKeyframe = false;
+    /// Advertised address of the remote engine's local node, while it runs one.
+    std::string m_localNodeAddress;
+};
+
+}  // namespace swimscope::session::remote

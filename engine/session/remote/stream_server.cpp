@@ -1,0 +1,101 @@
+#include "engine/session/remote/stream_server.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/session/key_sources.h"
+#include "engine/session/settings.h"
+
+namespace swimscope::session::remote {
+
+StreamServer::StreamServer(net::Loop& loop, platform::Descriptor input, platform::Descriptor output,
+                           std::function<void(const base::Phrase&)> onFinished)
+    : m_loop(loop), m_onFinished(std::move(onFinished)), m_timer(loop) {
+    const auto onMessage = [this](Message message) {
+        if (const base::Status status = handleMessage(std::move(message)); !status) {
+            m_client->send(Refusal{status.error().phrase()});
+        }
+    };
+    m_client.emplace(
+        loop, std::move(input), std::move(output),
+        Channel::Handlers{onMessage, [this](const base::Phrase& reason) { finish(reason); }});
+}
+
+void StreamServer::finish(const base::Phrase& error) {
+    if (!m_client) {
+        return;
+    }
+    // The client must not receive the end of this session, because it would then not reconnect.
+    m_sender.reset();
+    m_service.reset();
+    m_client.reset();
+    const auto done = [this, error] {
+        if (m_onFinished) {
+            std::exchange(m_onFinished, {})(error);
+        }
+    };
+    m_timer.after(kExitTimeout, done);
+    m_engine ? m_engine->finish(done) : done();
+}
+
+base::Status StreamServer::handleMessage(Message message) {
+    if (m_service) {
+        m_service->send(message);
+        return {};
+    }
+    if (auto* request = std::get_if<CommandRequest>(&message); request && m_engine) {
+        m_engine->execute(request->id, std::move(request->command));
+        return {};
+    }
+    if (auto* start = std::get_if<StartRequest>(&message); start && !m_sender) {
+        return startEngine(std::move(start->settings));
+    }
+    const auto* attach = std::get_if<AttachRequest>(&message);
+    return attach && !m_sender ? relayToService(*attach) : protocolError();
+}
+
+base::Status StreamServer::startEngine(LiveSettings settings) {
+    if (const std::string file = std::exchange(settings.remote, {}).keyFile; !file.empty()) {
+        const auto keys = readKeySources({{}, file}, std::nullopt);
+        if (!keys) {
+            return base::Error{keys.error()};
+        }
+        std::ranges::copy_if(*keys, std::back_inserter(settings.keys), [&](const auto& key) {
+            return std::ranges::count(settings.keys, key) == 0;
+        });
+    }
+    const auto feed = std::make_shared<EntryFeed>();
+    m_sender.emplace(m_loop, feed, *m_client, /*includePayloads=*/true);
+    settings.entrySink = feed;
+    auto config = checkSettings(std::move(settings));
+    if (!config) {
+        return base::Error{config.error()};
+    }
+    // The entries include the events.
+    auto engine =
+        std::make_unique<LiveDriver>(m_loop, *std::move(config), [](const events::EventRecord&) {});
+    base::Status status = engine->bind();
+    if (status) {
+        m_engine = std::move(engine);
+        m_engine->start();
+    }
+    return status;
+}
+
+base::Status StreamServer::relayToService(const AttachRequest& request) {
+    auto service = Channel::connect(
+        m_loop, request.settings.socket,
+        {[this](const Message& message) { m_client->send(message); },
+         [this](base::Phrase reason) {
+             m_client->send(Refusal{
+                 reason.empty() ? base::phrase("The service closed the connection") : reason});
+         },
+         [this, request] { m_service->send(request); }});
+    if (!service) {
+        return base::Error{service.error()};
+    }
+    m_service = *std::move(service);
+    return {};
+}
+
+}  // namespace swimscope::session::remote

@@ -1,0 +1,39 @@
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <optional>
+
+#include "engine/session/live/live_driver.h"
+#include "engine/session/remote/entry_feed.h"
+
+namespace swimscope::session::remote {
+
+/// The server side of one connection, as run by `swimscope-node stream`. It runs a live engine for
+/// the client, or relays the client to a service on this host. Use only on the loop's thread, which
+/// must ignore or block SIGPIPE.
+class StreamServer {
+public:
+    /// `onFinished` is called once, when the connection has ended and the engine has left the
+    /// cluster. The error is empty at the end of the input and after finish().
+    StreamServer(net::Loop& loop, platform::Descriptor input, platform::Descriptor output,
+                 std::function<void(const base::Phrase& error)> onFinished);
+
+    /// Ends the connection and the engine, which takes at most kExitTimeout.
+    void finish(const base::Phrase& error = {});
+
+private:
+    base::Status handleMessage(Message message);
+    base::Status startEngine(LiveSettings settings);
+    base::Status relayToService(const AttachRequest& request);
+
+    net::Loop& m_loop;
+    std::function<void(const base::Phrase&)> m_onFinished;
+    net::TimerSet m_timer;
+    std::optional<Channel> m_client;
+    std::unique_ptr<Channel> m_service;
+    std::optional<EntrySender> m_sender;
+    std::unique_ptr<LiveDriver> m_engine;
+};
+
+}  // namespace swimscope::session::remote
