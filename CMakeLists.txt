@@ -4,6 +4,7 @@ project(Swimscope VERSION 0.1.0 LANGUAGES CXX)
 # As a subproject, Swimscope builds only the library (packaging/library).
 option(SWIMSCOPE_PROGRAMS "Build the programs in addition to the library" ${PROJECT_IS_TOP_LEVEL})
 option(SWIMSCOPE_GUI "Build the GUI (requires Qt 6)" ${SWIMSCOPE_PROGRAMS})
+option(SWIMSCOPE_STATIC "Also link the CLI statically, if static archives are installed" ON)
 option(SWIMSCOPE_TESTS "Build the tests" ${SWIMSCOPE_PROGRAMS})
 option(SWIMSCOPE_BENCH "Build the Google Benchmark programs" OFF)
 option(SWIMSCOPE_FAST_ENGINE "Optimize the engine in debug builds, for the simulator tests" OFF)

@@ -1,3 +1,6 @@
+# packaging/static_link inspects the imported targets of every layer.
+set(CMAKE_FIND_PACKAGE_TARGETS_GLOBAL ${SWIMSCOPE_PROGRAMS})
+
 find_package(Threads REQUIRED)
 find_package(OpenSSL REQUIRED)
 find_package(Snappy REQUIRED)

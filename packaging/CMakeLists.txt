@@ -18,6 +18,11 @@ if(SWIMSCOPE_GUI)
 endif()
 install(TARGETS ${programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 
+# The sanitizers do not support static linking.
+if(SWIMSCOPE_STATIC AND NOT SWIMSCOPE_FUZZ AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
+  add_subdirectory(static_link)
+endif()
+
 # Man pages and shell completions, generated from the programs' --help output.
 find_package(Python3 3.9 COMPONENTS Interpreter)
 if(Python3_FOUND)

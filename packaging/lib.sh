@@ -11,12 +11,15 @@ export CCACHE_DEPEND=1
 
 # Debian package names, valid for Debian 12 and 13. A name that ends in "?" is installed only if the
 # release has such a package.
-build_packages=(
+cli_build_packages=(
     g++ cmake ninja-build ccache pkgconf
-    qt6-base-dev qt6-svg-dev qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools
-    qtkeychain-qt6-dev
     libasio-dev libc-ares-dev libprotobuf-dev protobuf-compiler libsnappy-dev libssl-dev zlib1g-dev
     libcli11-dev libspdlog-dev libsqlite3-dev libzstd-dev libboost-dev libtomlplusplus-dev
+)
+build_packages=(
+    "${cli_build_packages[@]}"
+    qt6-base-dev qt6-svg-dev qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools
+    qtkeychain-qt6-dev
 )
 window_packages=('qt6-svg-plugins?' qt6-translations-l10n fonts-dejavu-core fonts-noto-cjk)
 virtual_display_packages=(xvfb xauth)

@@ -75,6 +75,9 @@ add_custom_target(swimscope_new_peers
   DEPENDS ${gopeer_new} ${serf_new} ${external_node_go} ${dskitpeer})
 
 set(environment "SWIMSCOPE_NODE=$<TARGET_FILE:swimscope-node>;SWIMSCOPE_GOPEER=${gopeer};SWIMSCOPE_GOPEER_NEW=${gopeer_new};SWIMSCOPE_SERF_NEW=${serf_new};SWIMSCOPE_DSKITPEER=${dskitpeer};SWIMSCOPE_HELLO_GO=${hello_go};SWIMSCOPE_EXTERNAL_NODE_GO=${external_node_go};SWIMSCOPE_EXAMPLES=${PROJECT_BINARY_DIR}/tests/library/examples;PYTHONUNBUFFERED=1;PYTHONDONTWRITEBYTECODE=1")
+if(TARGET swimscope-node-static)
+  list(APPEND environment SWIMSCOPE_NODE_STATIC=$<TARGET_FILE:swimscope-node-static>)
+endif()
 
 function(add_case name test place generation cost labels)
   add_test(NAME ${name}
