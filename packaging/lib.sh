@@ -29,7 +29,7 @@ test_packages=(
     serf prometheus prometheus-alertmanager golang-go golang-github-hashicorp-memberlist-dev
     iproute2 nftables dbus-daemon doxygen man-db fish zsh
 )
-developer_packages=(clang clang-tidy clang-format libclang-rt-dev libbenchmark-dev)
+developer_packages=(openssh-server clang clang-tidy clang-format libclang-rt-dev libbenchmark-dev)
 
 log_step() { printf '== %s\n' "$*"; }
 
@@ -106,7 +106,7 @@ need_packages() {
     keep_services_off
 }
 
-# The Serf, Prometheus and Alertmanager packages start a service on installation. The tests start
+# The Serf, Prometheus, Alertmanager and OpenSSH packages install a service. The tests start
 # their own peers, so these services stay stopped and disabled.
 policy=/usr/sbin/policy-rc.d
 policy_was_created=no
@@ -129,9 +129,9 @@ allow_service_starts() {
 
 keep_services_off() {
     local service
-    for service in serf prometheus prometheus-alertmanager; do
+    for service in serf prometheus prometheus-alertmanager openssh-server; do
         if [[ " ${missing[*]} " == *" $service "* ]] && command -v systemctl >/dev/null; then
-            as_root systemctl --quiet disable "$service.service" >/dev/null 2>&1 || true
+            as_root systemctl --quiet disable "${service/openssh-server/ssh}.service" >/dev/null 2>&1 || true
         fi
     done
 }

@@ -32,8 +32,10 @@ ClusterRunner::~ClusterRunner() {
 
 void ClusterRunner::startSession() {
     createPrivateFolder(m_config.historyFolder);
+    session::LiveSettings settings = m_config.toLiveSettings();
+    settings.entrySink = m_feed = std::make_shared<session::remote::EntryFeed>();
     auto session = session::startLive(
-        m_config.toLiveSettings(),
+        std::move(settings),
         [&loop = m_loop, handle = bindWeakly(&ClusterRunner::handleEvents)] { loop.post(handle); });
     if (!session) {
         return handleFailure(session.error());
@@ -45,6 +47,7 @@ void ClusterRunner::startSession() {
 
 void ClusterRunner::stopSession() {
     if (m_session) {
+        m_feed->close();
         m_session.reset();
         m_state.resetSession();
         m_log(logging::Level::Info, "Session stopped");

@@ -6,6 +6,7 @@
 #include "engine/service/cluster_state.h"
 #include "engine/service/config.h"
 #include "engine/service/limits.h"
+#include "engine/session/remote/entry_feed.h"
 
 namespace swimscope::service {
 
@@ -22,6 +23,10 @@ public:
 
     const ClusterConfig& config() const { return m_config; }
     ClusterState state() const;
+    /// Returns the entries of the running session, or null if none is running.
+    std::shared_ptr<session::remote::EntryFeed> feed() const {
+        return m_session ? m_feed : nullptr;
+    }
 
 private:
     void stopSession();
@@ -35,6 +40,7 @@ private:
     const LogHandler m_log;
     ClusterState m_state;
     base::Duration m_retryDelay = kMinRetryDelay;
+    std::shared_ptr<session::remote::EntryFeed> m_feed;
     std::unique_ptr<session::Session> m_session;
 };
 

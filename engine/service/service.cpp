@@ -43,7 +43,11 @@ void Service::reload() {
 }
 
 base::Status Service::apply(const Config& config) {
-    // The only step that can fail comes first, so that a failure changes nothing.
+    // The steps that can fail come first, so that a failure changes nothing.
+    auto attach = openSocket(config.socket == m_socket ? std::string() : config.socket);
+    if (!attach) {
+        return base::Error{attach.error()};
+    }
     if (config.listen != m_listen) {
         if (base::Status listening = m_http.listen(config.listen); !listening) {
             return listening;
@@ -51,9 +55,30 @@ base::Status Service::apply(const Config& config) {
         m_listen = config.listen;
         m_log(logging::Level::Info, "Serving http://" + m_http.address().toString() + "/metrics");
     }
+    if (std::exchange(m_socket, config.socket) != config.socket) {
+        m_attach = *std::move(attach);
+    }
     updateClusters(config.clusters);
     m_state.configTime = std::chrono::system_clock::now();
     return {};
+}
+
+/// Returns null for an empty path.
+base::Result<std::unique_ptr<session::remote::AttachServer>> Service::openSocket(
+    const std::string& path) {
+    using session::remote::AttachServer;
+    if (path.empty()) {
+        return std::unique_ptr<AttachServer>();
+    }
+    return AttachServer::listen(m_loop, path, [this] {
+        std::map<std::string, AttachServer::Cluster> running;
+        for (const auto& [name, runner] : m_clusters) {
+            if (runner->feed()) {
+                running[name] = {runner->feed(), runner->config().databasePath()};
+            }
+        }
+        return running;
+    });
 }
 
 void Service::updateClusters(const std::vector<ClusterConfig>& clusters) {

@@ -7,6 +7,7 @@
 #include "engine/service/cluster_runner.h"
 #include "engine/service/http_server.h"
 #include "engine/service/metrics.h"
+#include "engine/session/remote/attach_server.h"
 
 namespace swimscope::service {
 
@@ -17,8 +18,8 @@ class Service {
 public:
     Service(net::Loop& loop, std::string configPath, LogHandler log);
 
-    /// Applies the first configuration. Fails only if the HTTP address cannot be bound. A session
-    /// that cannot start is retried.
+    /// Applies the first configuration. Fails only if the HTTP address or the socket cannot be
+    /// bound. A session that cannot start is retried.
     base::Status start(const Config& config) { return apply(config); }
     /// Loads the configuration file again and restarts the sessions whose settings or keys have
     /// changed. After an error, the previous configuration stays in effect.
@@ -26,6 +27,8 @@ public:
 
 private:
     base::Status apply(const Config& config);
+    base::Result<std::unique_ptr<session::remote::AttachServer>> openSocket(
+        const std::string& path);
     void updateClusters(const std::vector<ClusterConfig>& clusters);
     HttpResponse handleRequest(const std::string& path) const;
     std::vector<ClusterState> clusterStates() const;
@@ -38,6 +41,9 @@ private:
     base::Endpoint m_listen;
     std::map<std::string, std::shared_ptr<ClusterRunner>> m_clusters;
     HttpServer m_http;
+    /// Path of the socket for attached sessions. Empty, with a null server, if it is disabled.
+    std::string m_socket;
+    std::unique_ptr<session::remote::AttachServer> m_attach;
 };
 
 }  // namespace swimscope::service

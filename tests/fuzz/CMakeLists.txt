@@ -1,6 +1,6 @@
 # With SWIMSCOPE_FUZZ and Clang, the targets are libFuzzer programs. Otherwise they are linked with
 # a small main() that replays the seed inputs as ordinary tests.
-set(fuzz_targets packet stream node poller fetch_response file recording)
+set(fuzz_targets packet stream node poller fetch_response file recording remote)
 set(packet_needs swimscope_wire)
 set(stream_needs swimscope_wire)
 set(node_needs swimscope_swim)
@@ -8,6 +8,7 @@ set(poller_needs swimscope_poller)
 set(fetch_response_needs swimscope_apps swimscope_poller)
 set(file_needs swimscope_session)
 set(recording_needs swimscope_recording)
+set(remote_needs swimscope_session)
 set(replay_main ${CMAKE_CURRENT_SOURCE_DIR}/replay_main.cpp)
 
 foreach(target ${fuzz_targets})

@@ -43,10 +43,9 @@ base::Result<std::ifstream> exportHistory(const std::string& database, base::Dur
 /// One client of an AttachServer.
 class AttachedClient {
 public:
-    using Clusters = std::map<std::string, AttachServer::Cluster>;
-
-    AttachedClient(net::Loop& loop, platform::Descriptor socket, const Clusters& clusters)
-        : m_loop(loop), m_clusters(clusters), m_timer(loop) {
+    AttachedClient(net::Loop& loop, platform::Descriptor socket,
+                   const AttachServer::ClusterLister& listClusters)
+        : m_loop(loop), m_listClusters(listClusters), m_timer(loop) {
         platform::Descriptor output = platform::duplicate(socket.get());
         m_channel.emplace(loop, std::move(socket), std::move(output),
                           Channel::Handlers{[this](const Message& message) { handle(message); },
@@ -56,12 +55,6 @@ public:
 
     /// Returns true if the destructor would neither end a connection nor wait for an export.
     bool isFinished() const { return !m_channel && !isExporting(); }
-    void closeIfFeedWasRemoved() {
-        const auto cluster = m_clusters.find(m_name);
-        if (m_feed && (cluster == m_clusters.end() || cluster->second.feed != m_feed)) {
-            close();
-        }
-    }
 
 private:
     void handle(const Message& message) {
@@ -77,19 +70,19 @@ private:
     }
 
     void attach(const AttachSettings& settings) {
-        const auto cluster = settings.cluster.empty() && m_clusters.size() == 1
-                                 ? m_clusters.begin()
-                                 : m_clusters.find(settings.cluster);
-        if (cluster == m_clusters.end()) {
+        const auto clusters = m_listClusters();
+        const auto cluster = settings.cluster.empty() && clusters.size() == 1
+                                 ? clusters.begin()
+                                 : clusters.find(settings.cluster);
+        if (cluster == clusters.end()) {
             std::vector<std::string> names;
-            for (const auto& known : m_clusters) {
+            for (const auto& known : clusters) {
                 names.push_back(known.first);
             }
             return m_channel->send(Refusal{
                 base::phrase("The service has no running cluster named \"{0}\". Its clusters: {1}",
                              settings.cluster, base::formatList(names, names.size()))});
         }
-        m_name = cluster->first;
         m_feed = cluster->second.feed;
         // The deferred policy is the fallback if no thread can be started.
         m_export = std::async(std::launch::async | std::launch::deferred, exportHistory,
@@ -137,11 +130,10 @@ private:
     }
 
     net::Loop& m_loop;
-    const Clusters& m_clusters;
+    const AttachServer::ClusterLister& m_listClusters;
     net::TimerSet m_timer;
     std::optional<Channel> m_channel;
     bool m_hasRequest = false;
-    std::string m_name;
     std::shared_ptr<EntryFeed> m_feed;
     std::future<base::Result<std::ifstream>> m_export;
     std::optional<std::ifstream> m_history;
@@ -159,7 +151,7 @@ struct AttachServer::Impl : std::enable_shared_from_this<Impl> {
     const std::string path;
     asio::posix::stream_descriptor listener;
     net::TimerSet timer;
-    AttachedClient::Clusters clusters;
+    ClusterLister listClusters;
     std::list<AttachedClient> clients;
 
     void awaitClient() {
@@ -175,7 +167,7 @@ struct AttachServer::Impl : std::enable_shared_from_this<Impl> {
         std::erase_if(clients, [](const AttachedClient& client) { return client.isFinished(); });
         platform::Descriptor socket = platform::acceptConnection(listener.native_handle());
         if (socket && clients.size() < kMaxAttachedSessions) {
-            clients.emplace_back(loop, std::move(socket), clusters);
+            clients.emplace_back(loop, std::move(socket), listClusters);
         }
         // The delay prevents a busy loop while the process is out of file descriptors.
         timer.after(kBatchInterval, [this] { awaitClient(); });
@@ -183,7 +175,8 @@ struct AttachServer::Impl : std::enable_shared_from_this<Impl> {
 };
 
 base::Result<std::unique_ptr<AttachServer>> AttachServer::listen(net::Loop& loop,
-                                                                 const std::string& path) {
+                                                                 const std::string& path,
+                                                                 ClusterLister listClusters) {
     platform::Descriptor socket = platform::listenUnixSocket(path);
     asio::error_code error(socket ? 0 : errno, asio::error::get_system_category());
     auto impl = std::make_shared<Impl>(loop, path);
@@ -194,6 +187,7 @@ base::Result<std::unique_ptr<AttachServer>> AttachServer::listen(net::Loop& loop
         return base::Error{base::phrase("Cannot listen on {0}: {1}", path, error.message())};
     }
     socket.release();
+    impl->listClusters = std::move(listClusters);
     impl->awaitClient();
     return std::unique_ptr<AttachServer>(new AttachServer(std::move(impl)));
 }
@@ -201,13 +195,6 @@ base::Result<std::unique_ptr<AttachServer>> AttachServer::listen(net::Loop& loop
 AttachServer::~AttachServer() {
     std::error_code ignored;
     std::filesystem::remove(m_impl->path, ignored);
-}
-
-void AttachServer::setClusters(std::map<std::string, Cluster> clusters) {
-    m_impl->clusters = std::move(clusters);
-    for (AttachedClient& client : m_impl->clients) {
-        client.closeIfFeedWasRemoved();
-    }
 }
 
 }  // namespace swimscope::session::remote

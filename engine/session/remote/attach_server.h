@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <string>
@@ -20,14 +21,15 @@ public:
         std::string database;
     };
 
+    /// Returns the running clusters, indexed by name.
+    using ClusterLister = std::function<std::map<std::string, Cluster>()>;
+
     /// Creates the socket with mode 0660. Fails if another process listens on `path`.
     static base::Result<std::unique_ptr<AttachServer>> listen(net::Loop& loop,
-                                                              const std::string& path);
+                                                              const std::string& path,
+                                                              ClusterLister listClusters);
     /// Deletes the socket. Blocks until running exports have finished.
     ~AttachServer();
-
-    /// Replaces the clusters, which are indexed by name. Disconnects the clients of a removed feed.
-    void setClusters(std::map<std::string, Cluster> clusters);
 
 private:
     struct Impl;

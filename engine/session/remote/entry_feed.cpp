@@ -50,10 +50,18 @@ std::shared_ptr<EntryFeed::Subscription> EntryFeed::subscribe() {
     return subscription;
 }
 
-std::optional<std::vector<recording::Entry>> EntryFeed::take(Subscription& subscription) {
+base::Result<std::vector<recording::Entry>> EntryFeed::take(Subscription& subscription) {
     const std::lock_guard lock(m_mutex);
-    std::vector<recording::Entry> entries = std::exchange(subscription.entries, {});
-    return subscription.hasOverflowed ? std::nullopt : std::optional(std::move(entries));
+    if (m_isClosed || subscription.hasOverflowed) {
+        return base::Error{m_isClosed ? base::phrase("The service closed the connection")
+                                      : base::phrase("The connection is too slow")};
+    }
+    return std::exchange(subscription.entries, {});
+}
+
+void EntryFeed::close() {
+    const std::lock_guard lock(m_mutex);
+    m_isClosed = true;
 }
 
 EntrySender::EntrySender(net::Loop& loop, std::shared_ptr<EntryFeed> feed, Channel& channel,
@@ -69,7 +77,7 @@ EntrySender::EntrySender(net::Loop& loop, std::shared_ptr<EntryFeed> feed, Chann
 void EntrySender::flush() {
     const auto entries = m_feed->take(*m_subscription);
     if (!entries) {
-        return m_channel.send(Refusal{base::phrase("The connection is too slow")});
+        return m_channel.send(Refusal{entries.error().phrase()});
     }
     base::Bytes block;
     for (const recording::Entry& entry : *entries) {

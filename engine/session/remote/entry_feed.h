@@ -24,17 +24,21 @@ public:
 
     /// The subscription ends when the returned object is destroyed.
     std::shared_ptr<Subscription> subscribe();
-    /// Returns the entries since the last call, or nullopt if more than kMaxQueuedEntries arrived.
-    std::optional<std::vector<recording::Entry>> take(Subscription& subscription);
+    /// Returns the entries since the last call. Fails after close(), and if more than
+    /// kMaxQueuedEntries arrived.
+    base::Result<std::vector<recording::Entry>> take(Subscription& subscription);
+    /// Marks the end of the session.
+    void close();
 
 private:
     mutable std::mutex m_mutex;
     std::list<std::weak_ptr<Subscription>> m_subscriptions;
     /// The events that describe the current state, for the keyframe of a new subscriber.
     events::EventDigest m_context{0, 0};
+    bool m_isClosed = false;
 };
 
-/// Sends the entries of a feed over a channel, once per kBatchInterval. If entries are lost, it
+/// Sends the entries of a feed over a channel, once per kBatchInterval. If the feed fails, it
 /// sends a Refusal and stops. Use only on the loop's thread. `channel` must outlive the sender.
 class EntrySender {
 public:

@@ -1,0 +1,250 @@
+#include <csignal>
+#include <filesystem>
+#include <fstream>
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+#include <unistd.h>
+
+#include "engine/apps/app_protocol.h"
+#include "engine/recording/store/store_reader.h"
+#include "engine/session/remote/message.h"
+#include "engine/session/remote/stream_follower.h"
+#include "tests/engine/session/live/session_harness.h"
+
+namespace swimscope::session::remote {
+namespace {
+
+using testing::HasSubstr;
+using ConnectionKind = events::ConnectionState::Kind;
+
+/// A remote host that is a folder. Its PATH contains only system tools and `bin`.
+class RemoteHost {
+public:
+    RemoteHost() { std::filesystem::create_directories(folder / "bin"); }
+    ~RemoteHost() { std::filesystem::remove_all(folder); }
+
+    void install() const {
+        std::filesystem::create_symlink(SWIMSCOPE_NODE, folder / "bin/swimscope-node");
+    }
+    void writeScript(const std::string& name, const std::string& body) const {
+        std::ofstream(folder / name) << "#!/bin/sh\n" << body << "\n";
+        std::filesystem::permissions(folder / name, std::filesystem::perms::owner_all);
+    }
+    /// Returns `settings` with a command that runs `prologue` and then its arguments on this host.
+    LiveSettings route(LiveSettings settings, const std::string& prologue = {}) const {
+        writeScript("via", "cd " + folder.string() + "; echo $$ >pid\n" + prologue +
+                               "\nexec env -i HOME=$PWD PATH=$PWD/bin:/usr/bin \"$@\"");
+        settings.remote.via = folder / "via";
+        return settings;
+    }
+    void killEngine() const {
+        int pid = 0;
+        ASSERT_TRUE(std::ifstream(folder / "pid") >> pid);
+        ::kill(pid, SIGKILL);
+    }
+
+    const std::filesystem::path folder =
+        std::filesystem::temp_directory_path() / ("swimscope-remote-" + std::to_string(::getpid()));
+};
+
+bool awaitConnection(SessionHarness& session, ConnectionKind kind) {
+    return session.awaitLast<events::ConnectionState>(
+        [kind](const events::ConnectionState& state) { return state.kind == kind; });
+}
+
+bool awaitAlive(SessionHarness& session, std::size_t count) {
+    return session.awaitLast<events::StatusUpdated>([count](const events::StatusUpdated& update) {
+        return !update.status->isPaused && update.status->counts.alive == count;
+    });
+}
+
+std::string awaitEndReason(LiveSettings settings) {
+    SessionHarness session(std::move(settings));
+    const auto* ended = session.awaitEvent<events::SessionEnded>();
+    return ended ? ended->reason.text() : "the session did not end";
+}
+
+LiveSettings joinerSettings(SessionHarness& peer) {
+    LiveSettings settings = memberSettings("remote");
+    settings.seeds = {addressOf(peer)};
+    return settings;
+}
+
+TEST(RemoteSession, JoinsSendsAndLeavesWhenDestroyed) {
+    const RemoteHost host;
+    host.install();
+    SessionHarness peer(memberSettings("peer"));
+    SessionHarness session(host.route(joinerSettings(peer), "printf 'Welcome\\nno newline'"));
+    ASSERT_TRUE(awaitConnection(session, ConnectionKind::Joined));
+    EXPECT_TRUE(session.awaitNode<swim::NodeJoined>("peer"));
+
+    const base::Bytes large(3'000'000, 0xfe);
+    EXPECT_TRUE(session.execute(SendCommand{"peer", large}).ok);
+    EXPECT_TRUE(peer.awaitEvent<apps::AppMessage>(
+        [&large](const apps::AppMessage& message) { return message.bytes == large; }));
+    peer.submit(SendCommand{"remote", base::toBytes(std::string_view("reply"))});
+    EXPECT_TRUE(session.awaitEvent<apps::AppMessage>(
+        [](const apps::AppMessage& message) { return base::asText(message.bytes) == "reply"; }));
+    EXPECT_TRUE(session.execute(MembersCommand{}).ok);
+    EXPECT_EQ(session.awaitEvent<events::MemberListing>()->members.size(), 2U);
+
+    session.end();
+    EXPECT_TRUE(peer.awaitNode<swim::NodeLeft>("remote"));
+}
+
+TEST(RemoteSession, ReconnectsAndLeavesGapInHistory) {
+    const RemoteHost host;
+    host.install();
+    SessionHarness peer(memberSettings("peer"));
+    LiveSettings settings = host.route(observerSettings(addressOf(peer)));
+    settings.recording = {.file = host.folder / "history.swimscope"};
+    SessionHarness session(settings);
+    ASSERT_TRUE(awaitAlive(session, 1));
+
+    host.killEngine();
+    ASSERT_TRUE(session.awaitEvent<events::ConnectionState>(
+        [](const auto& state) { return state.kind == ConnectionKind::Reconnecting; }));
+    const auto* paused = session.awaitEvent<events::StatusUpdated>(
+        [](const auto& update) { return update.status->isPaused; });
+    ASSERT_TRUE(paused);
+    EXPECT_FALSE(paused->status->headline.healthy);
+    EXPECT_THAT(paused->status->headline.text.english(), HasSubstr("Remote connection lost"));
+    ASSERT_TRUE(awaitAlive(session, 1));
+    EXPECT_TRUE(session.execute(RefreshCommand{}).ok);
+    session.end();
+
+    const auto reader = recording::StoreReader::open(settings.recording->file);
+    ASSERT_TRUE(reader);
+    EXPECT_EQ((*reader)->readOutline(*(*reader)->readInfo()->extent)->observed.size(), 2U);
+}
+
+TEST(RemoteSession, RestoresModeAndTagsAfterReconnection) {
+    const RemoteHost host;
+    host.install();
+    SessionHarness peer(memberSettings("peer"));
+    LiveSettings settings = joinerSettings(peer);
+    settings.mode = AccessMode::Observe;
+    SessionHarness session(host.route(settings));
+    ASSERT_TRUE(session.execute(SetModeCommand{AccessMode::Join}).ok);
+    ASSERT_TRUE(awaitConnection(session, ConnectionKind::Joined));
+    ASSERT_TRUE(session.execute(SetTagsCommand{{{"zone", "b"}}}).ok);
+
+    session.clearEvents();
+    host.killEngine();
+    const auto* joined = session.awaitEvent<swim::NodeJoined>(
+        [](const swim::NodeJoined& event) { return event.member.name() == "remote"; });
+    ASSERT_TRUE(joined);
+    EXPECT_EQ(apps::readTags(joined->member.identity->meta())["zone"], "b");
+}
+
+TEST(RemoteSession, FailsCommandsWhileDisconnected) {
+    const RemoteHost host;
+    host.install();
+    SessionHarness peer(memberSettings("peer"));
+    SessionHarness session(host.route(joinerSettings(peer), "[ -e used ] && exit 255; : >used"));
+    ASSERT_TRUE(awaitConnection(session, ConnectionKind::Joined));
+    host.killEngine();
+    ASSERT_TRUE(awaitConnection(session, ConnectionKind::Reconnecting));
+    EXPECT_FALSE(session.execute(PingCommand{"peer"}).ok);
+    EXPECT_TRUE(session.execute(LeaveCommand{}).ok);
+    EXPECT_TRUE(session.awaitEvent<events::SessionEnded>());
+}
+
+TEST(RemoteSession, UsesKeysFromPipeOrRemoteFile) {
+    const RemoteHost host;
+    host.install();
+    LiveSettings encrypted = memberSettings("peer");
+    encrypted.keys = {base::Bytes(16, 'k')};
+    SessionHarness peer(encrypted);
+    LiveSettings settings = host.route(observerSettings(addressOf(peer)));
+
+    settings.remote.keyFile = "keys";
+    EXPECT_THAT(awaitEndReason(settings), HasSubstr("No such file"));
+    std::ofstream(host.folder / "keys") << base::toHex(encrypted.keys.front());
+    SessionHarness fromFile(settings);
+    EXPECT_TRUE(awaitAlive(fromFile, 1));
+
+    settings.remote.keyFile.clear();
+    settings.keys = encrypted.keys;
+    SessionHarness fromPipe(settings);
+    EXPECT_TRUE(awaitAlive(fromPipe, 1));
+}
+
+TEST(RemoteSession, RunsProgramDirectlyWithoutRemoteShell) {
+    const RemoteHost host;
+    host.install();
+    SessionHarness peer(memberSettings("peer"));
+    SessionHarness session(
+        host.route(observerSettings(addressOf(peer)), "[ \"$1\" = sh ] && exit 126"));
+    EXPECT_TRUE(awaitAlive(session, 1));
+}
+
+TEST(RemoteSession, ExplainsFailureToStart) {
+    const RemoteHost host;
+    const LiveSettings settings = observerSettings("127.0.0.1:1");
+    EXPECT_THAT(awaitEndReason(host.route(settings, "echo 'Permission denied' >&2; exit 255")),
+                HasSubstr("Permission denied"));
+    EXPECT_THAT(awaitEndReason(host.route(settings, "yes | head -c 100000")),
+                HasSubstr("invalid data"));
+    EXPECT_THAT(awaitEndReason(host.route(settings, "echo swimscope-stream 9.9.9")),
+                HasSubstr("runs swimscope-node 9.9.9"));
+    EXPECT_THAT(awaitEndReason(host.route(settings, "printf 'swimscope-stream " + buildId() +
+                                                        "\\n\\377\\377\\377\\377'")),
+                HasSubstr("invalid data"));
+
+    host.writeScript("bin/swimscope-node", "echo swimscope-stream 0.0.1-00");
+    host.writeScript("bin/uname", "echo Linux m68k");
+    const std::string reason = awaitEndReason(host.route(settings));
+    EXPECT_THAT(reason, HasSubstr("has swimscope-node 0.0.1-00"));
+    EXPECT_THAT(reason, HasSubstr("remote host runs Linux m68k"));
+}
+
+TEST(RemoteSession, RejectsCommandWithControlCharacters) {
+    LiveSettings settings = observerSettings("127.0.0.1:1");
+    settings.remote.via = "ssh bastion\nrm file";
+    EXPECT_THAT(SessionHarness(settings).error, HasSubstr("expected one line"));
+}
+
+TEST(StreamParser, ReassemblesMessagesAndEnforcesLimit) {
+    const std::string bytes =
+        encodeMessage(CommandRequest{7, poller::PollerCommand(poller::FetchMembers{"a:1"})});
+    StreamParser parser;
+    for (const char byte : bytes) {
+        EXPECT_FALSE(*parser.takeMessage());
+        parser.feed({&byte, 1});
+    }
+    const auto request = std::get<CommandRequest>(**parser.takeMessage());
+    EXPECT_EQ(request.id, 7U);
+    EXPECT_EQ(
+        std::get<poller::FetchMembers>(std::get<poller::PollerCommand>(request.command)).address,
+        "a:1");
+
+    StreamParser limited(8);
+    limited.feed(bytes.substr(0, 4));
+    EXPECT_FALSE(limited.takeMessage());
+}
+
+TEST(StreamFollower, RejectsMissingKeyframeAndFutureTimes) {
+    const StreamFollower::WallClock now(std::chrono::years(55));
+    const auto apply = [now](const std::vector<recording::Entry>& entries) {
+        recording::SegmentEncoder encoder(true, recording::SegmentEncoder::Purpose::Stream);
+        base::Bytes block;
+        for (const recording::Entry& entry : entries) {
+            encoder.encode(entry, block);
+        }
+        StreamFollower follower({}, /*isAttached=*/false, nullptr, now);
+        follower.beginConnection(now);
+        return static_cast<bool>(follower.applyBlock(block, now));
+    };
+    const recording::Entry keyframe{{}, now, recording::Keyframe{}};
+    const recording::Entry evaluation{{}, now, recording::Evaluation{}};
+    EXPECT_TRUE(apply({keyframe, evaluation}));
+    EXPECT_FALSE(apply({evaluation}));
+    EXPECT_FALSE(apply({keyframe, keyframe}));
+    EXPECT_FALSE(
+        apply({keyframe, {base::Instant(2 * kMaxClockLead), now, recording::Evaluation{}}}));
+}
+
+}  // namespace
+}  // namespace swimscope::session::remote

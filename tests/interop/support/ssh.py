@@ -1,0 +1,50 @@
+"""A real OpenSSH server with its own keys and cache folder."""
+
+import os
+import signal
+import subprocess
+from pathlib import Path
+
+from support.harness import TIMEOUT, Process, program, unavailable
+
+
+def _descendants(pid):
+    children = [int(child) for task in Path(f"/proc/{pid}/task").iterdir()
+                for child in (task / "children").read_text().split()]
+    return children + [descendant for child in children for descendant in _descendants(child)]
+
+
+class SshServer(Process):
+    """Listens on `host`. A second server with the same `folder` accepts the same client."""
+
+    def __init__(self, host, folder):
+        sshd = program("/usr/sbin/sshd", "openssh-server")
+        if Path("/proc/self/uid_map").read_text().split()[1] != "0":
+            unavailable("sshd needs root")
+        # sshd refuses to start without its privilege separation folder.
+        os.makedirs("/run/sshd", exist_ok=True)
+        key = Path(folder, "ssh_key")
+        if not key.exists():
+            subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key], check=True,
+                           timeout=TIMEOUT)
+        self.cache = Path(folder, "remote-cache")
+        self.via = (f"ssh -F /dev/null -i {key} -o BatchMode=yes -o StrictHostKeyChecking=no "
+                    f"-o UserKnownHostsFile=/dev/null -o LogLevel=ERROR root@{host}")
+        options = [f"ListenAddress={host}", f"AuthorizedKeysFile={key}.pub", "StrictModes=no",
+                   "PidFile=none", f"SetEnv=XDG_CACHE_HOME={self.cache} HOME={folder}"]
+        super().__init__("sshd", [sshd, "-D", "-e", "-f", "/dev/null", "-h", str(key),
+                                  *(f"-o{option}" for option in options)], host)
+        self.wait(lambda line: "Server listening" in line, "the startup message")
+
+    def engines(self):
+        """Returns the PIDs of the remote Swimscope processes."""
+        return [pid for pid in _descendants(self.pid)
+                if Path(f"/proc/{pid}/comm").read_text().startswith("swimscope")]
+
+    def kill_with_connections(self):
+        """Kills all sshd processes, but not the programs that they run."""
+        engines = self.engines()
+        for pid in _descendants(self.pid):
+            if pid not in engines:
+                os.kill(pid, signal.SIGKILL)
+        self.kill()
