@@ -1024,8 +1024,8 @@
             <translation>请检查这些进程是否仍在运行，或是否有防火墙拒绝本机。其中 {0} 个节点此前有响应，现在拒绝连接。其他节点需要一段时间才能检测到故障。</translation>
         </message>
         <message>
-            <source>Check whether these addresses are reachable from this host. If not, run Swimscope on a cluster host or use a port forward to each node. The results do not include the member views of these nodes.</source>
-            <translation>请检查本机能否访问这些地址。如果不能，请在集群内的主机上运行 Swimscope，或为每个节点设置端口转发。当前结果不包含这些节点的成员视图。</translation>
+            <source>Check whether these addresses are reachable from this host. If not, connect through a host that reaches them, such as with --via &apos;ssh HOST&apos;. The results do not include the member views of these nodes.</source>
+            <translation>请检查本机能否访问这些地址。如果不能，请通过能够访问它们的主机连接，例如使用 --via &apos;ssh HOST&apos;。当前结果不包含这些节点的成员视图。</translation>
         </message>
         <message>
             <source>Cannot poll {0}: {1}</source>

@@ -32,8 +32,9 @@ Phrase formatUnreachableAdvice(const ClusterSnapshot& snapshot,
             ended);
     }
     return phrase(
-        "Check whether these addresses are reachable from this host. If not, run Swimscope on a "
-        "cluster host or use a port forward to each node. The results do not include the member "
+        "Check whether these addresses are reachable from this host. If not, connect through a "
+        "host that reaches them, such as with --via 'ssh HOST'. The results do not include the "
+        "member "
         "views of these nodes.");
 }
 
