@@ -54,7 +54,7 @@ QString ConnectionDoctor::checkSeeds(const ConnectionSettings& settings) {
     if (liveSettings.seeds.size() > kMaxCheckedSeeds) {
         liveSettings.seeds.resize(kMaxCheckedSeeds);
     }
-    if (liveSettings.seeds.empty()) {
+    if (liveSettings.seeds.empty() || settings.attach) {
         return tr("Enter at least one seed address to test");
     }
     const std::vector<std::string> seeds = liveSettings.seeds;
@@ -77,11 +77,26 @@ QString ConnectionDoctor::checkSeeds(const ConnectionSettings& settings) {
 
 void ConnectionDoctor::cancel() {
     m_timer.stop();
-    m_session.reset();
+    if (m_session) {
+        m_shutdown = std::async([ending = std::move(m_session)]() mutable { ending.reset(); });
+    }
     m_seedIndexes.clear();
     m_diagnoses.clear();
     m_batch.records.clear();
     m_pendingCount = 0;
+}
+
+bool ConnectionDoctor::handleRemoteFailure(const events::EventRecord& record) {
+    using Kind = events::ConnectionState::Kind;
+    const auto* ended = eventAs<events::SessionEnded>(record);
+    const auto* state = eventAs<events::ConnectionState>(record);
+    const bool canUpload = state != nullptr && state->kind == Kind::UploadRequired;
+    if (ended == nullptr && !canUpload && (state == nullptr || state->kind != Kind::Reconnecting)) {
+        return false;
+    }
+    cancel();
+    Q_EMIT failed(ended ? translatePhrase(ended->reason) : translatePhrase(state->text), canUpload);
+    return true;
 }
 
 void ConnectionDoctor::processSessionEvents() {
@@ -90,6 +105,9 @@ void ConnectionDoctor::processSessionEvents() {
     }
     const int before = m_pendingCount;
     for (const events::EventRecord& record : std::exchange(m_batch.records, {})) {
+        if (handleRemoteFailure(record)) {
+            return;
+        }
         if (const auto* found = eventAs<events::EndpointDiagnosed>(record)) {
             if (const auto entry = m_seedIndexes.find(found->id); entry != m_seedIndexes.end()) {
                 m_diagnoses[entry->second] = *found->finding;

@@ -3,6 +3,7 @@
 #include <QObject>
 #include <QString>
 #include <QTimer>
+#include <future>
 #include <map>
 #include <memory>
 
@@ -13,7 +14,8 @@
 namespace swimscope::gui {
 
 /// Tests the connection settings against each seed without joining, and diagnoses any failure.
-/// Starting a check cancels the previous one. GUI thread only.
+/// The check runs on the host that the settings' command reaches. Starting a check cancels the
+/// previous one. GUI thread only.
 class ConnectionDoctor final : public QObject {
     Q_OBJECT
 
@@ -33,12 +35,19 @@ Q_SIGNALS:
     void progress(int done, int total);
     /// Emitted with one diagnosis per seed, in seed order.
     void finished(const diagnosis::EndpointDiagnoses& findings);
+    /// Emitted instead of finished() if the remote host could not run the check. If `canUpload` is
+    /// true, ConnectionSettings::allowUpload would solve the problem.
+    void failed(const QString& reason, bool canUpload);
 
 private:
     void processSessionEvents();
+    /// Ends the check and returns true if `record` reports that the remote host is unavailable.
+    bool handleRemoteFailure(const events::EventRecord& record);
 
     QTimer m_timer;
     std::unique_ptr<session::Session> m_session;
+    /// Destroys the previous session in the background, because a remote one can take a second.
+    std::future<void> m_shutdown;
     events::EventBatch m_batch;
     /// Maps the ID of each pending command to the index of its seed.
     std::map<swim::CommandId, std::size_t> m_seedIndexes;

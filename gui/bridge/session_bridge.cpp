@@ -55,6 +55,9 @@ QString validateSettings(const ConnectionSettings& settings) {
     if (!mapped) {
         return translatePhrase(mapped.error().phrase());
     }
+    if (settings.attach) {
+        return {};
+    }
     const auto checked = session::checkSettings(*mapped);
     return checked ? QString() : translatePhrase(checked.error().phrase());
 }
@@ -92,6 +95,12 @@ bool isAllowedDuringReplay(const session::SessionCommand& command) {
            std::holds_alternative<session::MembersCommand>(command) ||
            std::holds_alternative<session::HealthCommand>(command) ||
            std::holds_alternative<session::SetPollingCommand>(command);
+}
+
+/// Returns why `command` must not be submitted, or an empty string.
+QString refusalReason(const SessionStatus& status, const session::SessionCommand& command) {
+    return isAllowedDuringReplay(command) ? status.remote().commandBlockReason()
+                                          : status.commandBlockReason();
 }
 
 const char* contentType(bool text) {
@@ -238,15 +247,15 @@ void SessionBridge::stop() {
         shutdownAsync();
         return;
     }
-    const bool member =
-        m_status.connectionState().mode == AccessMode::Join && !m_status.isLabView();
+    const bool member = m_status.connectionState().mode == AccessMode::Join &&
+                        !m_status.isLabView() && m_status.remote().commandBlockReason().isEmpty();
     if (!m_leaveRequested && member) {
         submit(session::LeaveCommand{});
     }
     m_leaving = true;
     m_status.setLeaving();
     if (!member) {
-        // The local node is not a cluster member, so there is no leave to wait for.
+        // There is no leave to wait for, because there is no local node or it is unreachable.
         shutdownAsync();
         return;
     }
@@ -350,8 +359,8 @@ void SessionBridge::runConsoleCommand(session::SessionCommand command) {
         m_console.add(ConsoleModel::Failure, tr("Not connected. Connect to a cluster first."));
         return;
     }
-    if (m_status.clock().isReplaying() && !isAllowedDuringReplay(command)) {
-        m_console.add(ConsoleModel::Failure, m_status.clock().replayReason());
+    if (const QString reason = refusalReason(m_status, command); !reason.isEmpty()) {
+        m_console.add(ConsoleModel::Failure, reason);
         return;
     }
     unescapeNodeName(command);
@@ -359,8 +368,8 @@ void SessionBridge::runConsoleCommand(session::SessionCommand command) {
 }
 
 swim::CommandId SessionBridge::submit(session::SessionCommand command) {
-    if (m_status.clock().isReplaying() && !isAllowedDuringReplay(command)) {
-        Q_EMIT commandRefused(m_status.clock().replayReason());
+    if (const QString reason = refusalReason(m_status, command); !reason.isEmpty()) {
+        Q_EMIT commandRefused(reason);
         return 0;
     }
     if (!isRunning()) {
@@ -384,7 +393,8 @@ void SessionBridge::processSessionEvents() {
     if (!m_feed.isEmpty()) {
         applyEvents(m_feed.takeBatch());
     }
-    if (m_feed.hasEnded() && m_session) {
+    const bool isLeaveInterrupted = m_leaving && !m_status.remote().isConnected();
+    if ((m_feed.hasEnded() || isLeaveInterrupted) && m_session) {
         shutdownAsync();
     }
     if (m_timer.isActive()) {
@@ -401,7 +411,25 @@ void SessionBridge::fetchEvents() {
 }
 
 void SessionBridge::applyEvents(const std::vector<events::EventRecord>& records) {
-    m_models.applyLive(records);
+    RemoteStatus remote = m_status.remote();
+    std::optional<std::ptrdiff_t> reattachedAt;
+    for (const events::EventRecord& record : records) {
+        const bool wasReconnecting = remote.state() == RemoteStatus::State::Reconnecting;
+        remote.apply(record);
+        if (wasReconnecting && remote.isConnected() && remote.isAttached()) {
+            reattachedAt = &record - records.data();
+        }
+    }
+    if (reattachedAt) {
+        // The service may have restarted, and its instants are then unrelated to the earlier ones.
+        // The earlier events remain available in the downloaded history.
+        m_history.goLive();
+        m_status.clock().start();
+        m_models.reset(/*isLabView=*/false);
+        m_models.applyLive({records.begin() + *reattachedAt, records.end()});
+    } else {
+        m_models.applyLive(records);
+    }
     m_status.apply(records);
     for (const events::EventRecord& record : records) {
         handleEvent(record);

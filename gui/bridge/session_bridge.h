@@ -104,7 +104,8 @@ Q_SIGNALS:
     void updated();
     /// Emitted after the models have moved to a replayed instant or back to the live session.
     void timeChanged();
-    /// Emitted instead of submitting a command that acts on the cluster during a replay.
+    /// Emitted instead of submitting a command that acts on the cluster, if
+    /// SessionStatus::commandBlockReason() applies.
     void commandRefused(const QString& reason);
     /// Emitted for the final result of each command.
     void commandFinished(const swim::CommandResult& result);

@@ -69,9 +69,8 @@ std::vector<base::Bytes> collectKeys(const ConnectionSettings& settings) {
     return keys;
 }
 
-}  // namespace
-
-base::Result<session::LiveSettings> toLiveSettings(const ConnectionSettings& settings) {
+/// Maps all settings except those of a remote engine.
+base::Result<session::LiveSettings> mapClusterSettings(const ConnectionSettings& settings) {
     const auto timing = parseTiming(settings.timing);
     if (!timing) {
         return unknownTimingError(settings.timing);
@@ -100,14 +99,29 @@ base::Result<session::LiveSettings> toLiveSettings(const ConnectionSettings& set
     return mapped;
 }
 
+}  // namespace
+
+base::Result<session::LiveSettings> toLiveSettings(const ConnectionSettings& settings) {
+    if (settings.via.needsApproval()) {
+        return base::Error{base::verbatim(
+            Mapping::tr("Cannot connect: the command has not been approved").toStdString())};
+    }
+    auto mapped = mapClusterSettings(settings);
+    if (mapped) {
+        mapped->remote = {settings.via.text().toStdString(), settings.allowUpload,
+                          settings.remoteKeyFile.toStdString(), settings.attach};
+    }
+    return mapped;
+}
+
 bool hasUnconfirmedServerRole(const ConnectionSettings& settings) {
-    const auto mapped = toLiveSettings(settings);
+    const auto mapped = mapClusterSettings(settings);
     return mapped && mapped->mode == AccessMode::Join &&
            session::checkServerTags(*mapped, mapped->tags).has_value();
 }
 
 QString joinWarning(const ConnectionSettings& settings) {
-    const auto mapped = toLiveSettings(settings);
+    const auto mapped = mapClusterSettings(settings);
     const auto warning = mapped ? session::consulCatalogWarning(*mapped) : std::nullopt;
     return warning ? translatePhrase(*warning) : QString();
 }

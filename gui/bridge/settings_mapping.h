@@ -8,7 +8,8 @@
 namespace swimscope::gui {
 
 /// Converts the connection dialog's settings to session settings. Returns an error for an unknown
-/// timing profile. The session validates addresses and keys.
+/// timing profile and for a command that the user has not approved. The session validates addresses
+/// and keys.
 base::Result<session::LiveSettings> toLiveSettings(const ConnectionSettings& settings);
 /// Returns true if the tags would make peers treat the local node as a Consul or Nomad server and
 /// the user has not confirmed this role.

@@ -162,7 +162,7 @@ void RowMenu::addAcknowledgeActions(QMenu& menu, const QStringList& members) {
             icon(acknowledge ? QStringLiteral("check") : QStringLiteral("undo")),
             acknowledge ? tr("Ackn&owledge") : tr("&Undo acknowledgment"), this,
             [this, nodes, acknowledge] { Q_EMIT acknowledgeRequested(nodes, acknowledge); });
-        setDisabledReason(*action, m_status.clock().replayReason());
+        setDisabledReason(*action, m_status.commandBlockReason());
         if (action->isEnabled()) {
             action->setToolTip(acknowledgeToolTip());
         }
@@ -172,7 +172,9 @@ void RowMenu::addAcknowledgeActions(QMenu& menu, const QStringList& members) {
 void RowMenu::updateAcknowledgeButton(QAbstractButton& button, const DeadNodes& nodes) {
     button.setVisible(!nodes.names.isEmpty());
     button.setText(nodes.acknowledged ? tr("Undo acknowledgment") : tr("Acknowledge"));
-    button.setToolTip(acknowledgeToolTip());
+    if (button.isEnabled()) {
+        button.setToolTip(acknowledgeToolTip());
+    }
 }
 
 QString RowMenu::acknowledgeToolTip() {
@@ -202,8 +204,8 @@ QString RowMenu::unknownAddressMessage() {
 }
 
 QString RowMenu::noSessionReason() const {
-    if (m_status.clock().isReplaying()) {
-        return m_status.clock().replayReason();
+    if (QString reason = m_status.commandBlockReason(); !reason.isEmpty()) {
+        return reason;
     }
     switch (m_status.phase()) {
         case SessionStatus::Phase::Offline:
@@ -228,6 +230,9 @@ QString RowMenu::pingDisabledReason(const NodeRecord& node) const {
 }
 
 QString RowMenu::messageDisabledReason(const NodeRecord& node) const {
+    if (QString reason = m_status.remote().commandBlockReason(); !reason.isEmpty()) {
+        return reason;
+    }
     return node.isPolled  ? tr("Join the cluster to send pings or messages")
            : node.isLocal ? tr("Not available for the local node")
                           : noSessionReason();

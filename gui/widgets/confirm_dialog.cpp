@@ -2,7 +2,9 @@
 
 #include <QLabel>
 #include <QLineEdit>
+#include <QPlainTextEdit>
 #include <QPushButton>
+#include <algorithm>
 
 #include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/widget_kit.h"
@@ -11,6 +13,9 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kQuestionWidth = 420;
+constexpr int kMaxCommandLines = 16;
+/// Height of the border and the padding around the command, in pixels.
+constexpr int kCommandInset = 18;
 
 QLabel* setWrappedText(QLabel* label, const QString& text) {
     label->setText(text);
@@ -18,6 +23,23 @@ QLabel* setWrappedText(QLabel* label, const QString& text) {
     label->setMinimumWidth(kQuestionWidth);
     label->setVisible(!text.isEmpty());
     return label;
+}
+
+/// A label cannot wrap inside a word, so it could cut off the end of a command.
+QWidget* makeCommandView(QWidget* parent, const QString& command) {
+    auto* view = makeWidget<QPlainTextEdit>(parent, QStringLiteral("confirmCommand"));
+    view->setProperty("role", QStringLiteral("field"));
+    view->setFont(fontForRole(FontRole::Mono));
+    view->setReadOnly(true);
+    view->setTabChangesFocus(true);
+    view->setWordWrapMode(QTextOption::WrapAnywhere);
+    view->setPlainText(command);
+    view->setAccessibleName(ConfirmDialog::tr("Command"));
+    const QFontMetrics metrics(view->font());
+    const int lines = metrics.horizontalAdvance(command) / (kQuestionWidth - 3 * kCommandInset) + 1;
+    view->setFixedHeight(std::min(lines, kMaxCommandLines) * (metrics.lineSpacing() + 1) +
+                         kCommandInset);
+    return view;
 }
 
 }  // namespace
@@ -34,6 +56,9 @@ ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent) : QD
              makeLabel(this, QStringLiteral("confirmDetail"), FontRole::Body, "secondary"),
              question.detail)},
         {.spacing = 8});
+    if (!question.command.isEmpty()) {
+        textLayout->insertWidget(1, makeCommandView(this, question.command));
+    }
     auto* cancel = makeButton(this, QStringLiteral("confirmCancel"));
     cancel->setText(question.confirmLabel.isEmpty() ? tr("Close") : tr("Cancel"));
     m_confirmButton = makeButton(this, QStringLiteral("confirmDo"), "danger");

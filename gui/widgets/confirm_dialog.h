@@ -18,6 +18,8 @@ struct Confirmation {
     QString confirmLabel;
     /// If not empty, the user must type this text to enable the confirm button.
     QString requiredInput;
+    /// A shell command to show in full below the message, or an empty string.
+    QString command = {};
 };
 
 /// Asks the user to confirm an irreversible action, or reports an error.

@@ -6515,6 +6515,10 @@
             <source>Cancel</source>
             <translation>取消</translation>
         </message>
+        <message>
+            <source>Attach to service</source>
+            <translation>附加到服务</translation>
+        </message>
     </context>
     <context>
         <name>ConnectionFields</name>
@@ -6529,6 +6533,10 @@
         <message>
             <source>Maximum length is %1 bytes</source>
             <translation>长度不能超过 %1 字节</translation>
+        </message>
+        <message>
+            <source>Invalid history: expected 0 to %1 hours</source>
+            <translation>历史记录时长无效：应为 0 到 %1 小时</translation>
         </message>
     </context>
     <context>
@@ -7391,6 +7399,14 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Cannot import %1: %2</source>
             <translation>无法导入 %1：%2</translation>
         </message>
+        <message>
+            <source>Service</source>
+            <translation>服务</translation>
+        </message>
+        <message>
+            <source>via %1</source>
+            <translation>经由 %1</translation>
+        </message>
     </context>
     <context>
         <name>RttChart</name>
@@ -7494,6 +7510,18 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Connection status</source>
             <translation>连接状态</translation>
+        </message>
+        <message>
+            <source>No connection was established.</source>
+            <translation>未建立连接。</translation>
+        </message>
+        <message>
+            <source>CONNECTION LOST</source>
+            <translation>连接中断</translation>
+        </message>
+        <message>
+            <source>CONNECTING</source>
+            <translation>正在连接</translation>
         </message>
     </context>
     <context>
@@ -7739,6 +7767,26 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Message sending is locked. Click to unlock it for this session.</source>
             <translation>消息发送已锁定。点击可在本次会话中解锁。</translation>
+        </message>
+        <message>
+            <source>Connecting…</source>
+            <translation>正在连接…</translation>
+        </message>
+        <message>
+            <source>Connection lost at %1, reconnecting…</source>
+            <translation>连接于 %1 中断，正在重新连接…</translation>
+        </message>
+        <message>
+            <source>Attached to a service</source>
+            <translation>已附加到服务</translation>
+        </message>
+        <message>
+            <source>via %1</source>
+            <translation>经由 %1</translation>
+        </message>
+        <message>
+            <source>All cluster traffic comes from the remote host. In findings and events, “this host” means the remote host.</source>
+            <translation>所有集群流量都由远程主机发出。诊断和事件中的“本机”指远程主机。</translation>
         </message>
     </context>
     <context>
@@ -9081,10 +9129,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>以标签 role=%1 加入？</translation>
         </message>
         <message>
-            <source>Other nodes will treat this host as a server. They may count it as a voter and route client requests to it.</source>
-            <translation>其他节点会将本机视为服务器，可能将其计为投票者，并将客户端请求路由到本机。</translation>
-        </message>
-        <message>
             <source>Return to start page</source>
             <translation>返回起始页</translation>
         </message>
@@ -9162,6 +9206,42 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>The message cannot be recalled.</source>
             <translation>消息发送后无法撤回。</translation>
         </message>
+        <message>
+            <source>All nodes will add the remote host to their member lists, probe it and detect when it leaves.</source>
+            <translation>所有节点都会将远程主机加入各自的成员表，对其进行探测，并在其离开时检测到。</translation>
+        </message>
+        <message>
+            <source>Run command</source>
+            <translation>运行命令</translation>
+        </message>
+        <message>
+            <source>Run this command to connect?</source>
+            <translation>要运行此命令进行连接吗？</translation>
+        </message>
+        <message>
+            <source>The command comes from a profile file. It runs on this host with your permissions and receives the profile&apos;s keys. Run it only if you understand all of it.</source>
+            <translation>此命令来自连接配置文件。它将以你的权限在本机运行，并会收到该连接配置的密钥。请在完全理解此命令后再运行。</translation>
+        </message>
+        <message>
+            <source>Upload swimscope-node</source>
+            <translation>上传 swimscope-node</translation>
+        </message>
+        <message>
+            <source>Upload swimscope-node through this command?</source>
+            <translation>要通过此命令上传 swimscope-node 吗？</translation>
+        </message>
+        <message>
+            <source>Swimscope will copy one file to ~/.cache/swimscope on the remote host and run it there. The file remains for later connections.</source>
+            <translation>Swimscope 会将一个文件复制到远程主机的 ~/.cache/swimscope 并在该主机上运行。该文件会保留，供以后连接使用。</translation>
+        </message>
+        <message>
+            <source>Upload</source>
+            <translation>上传</translation>
+        </message>
+        <message>
+            <source>Other nodes will treat the local node as a server. They may count it as a voter and route client requests to it.</source>
+            <translation>其他节点会将本地节点视为服务器，可能将其计为投票者，并将客户端请求路由到本地节点。</translation>
+        </message>
     </context>
     <context>
         <name>ConfirmDialog</name>
@@ -9176,6 +9256,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Close</source>
             <translation>关闭</translation>
+        </message>
+        <message>
+            <source>Command</source>
+            <translation>命令</translation>
         </message>
     </context>
     <context>
@@ -9214,6 +9298,14 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Poll over TCP and ping a node over UDP only if its poll fails. RTT is not measured.</source>
             <translation>通过 TCP 轮询，只有在轮询某个节点失败时才通过 UDP ping 它。不测量 RTT。</translation>
+        </message>
+        <message>
+            <source>Attach</source>
+            <translation>附加</translation>
+        </message>
+        <message>
+            <source>Shows the status and history from a running Swimscope service. Sends no traffic to the cluster.</source>
+            <translation>显示运行中的 Swimscope 服务的状态和历史记录。不向集群发送任何流量。</translation>
         </message>
     </context>
     <context>
@@ -9340,6 +9432,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Join</source>
             <translation>加入</translation>
         </message>
+        <message>
+            <source>Attach</source>
+            <translation>附加</translation>
+        </message>
     </context>
     <context>
         <name>DiagnosisPanel</name>
@@ -9424,6 +9520,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Cannot open %1: the recording is empty</source>
             <translation>无法打开 %1：录制数据为空</translation>
+        </message>
+        <message>
+            <source>Cannot connect: the command has not been approved</source>
+            <translation>无法连接：命令尚未获得批准</translation>
         </message>
     </context>
     <context>
@@ -12608,16 +12708,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>往返时延</translation>
         </message>
         <message>
-            <source>Round-trip time of pings from this host</source>
-            <translation>本机发出的 ping 的往返时延（RTT）</translation>
-        </message>
-        <message>
             <source>Loss %</source>
             <translation>丢包 %</translation>
-        </message>
-        <message>
-            <source>Percentage of this host&apos;s pings that were not acknowledged</source>
-            <translation>本机发出的 ping 中未收到应答的百分比</translation>
         </message>
         <message>
             <source>Agreement</source>
@@ -12680,6 +12772,14 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Tag or metadata field “%1”</source>
             <translation>标签或元数据字段“%1”</translation>
+        </message>
+        <message>
+            <source>Round-trip time of Swimscope&apos;s pings</source>
+            <translation>Swimscope 发出的 ping 的往返时延（RTT）</translation>
+        </message>
+        <message>
+            <source>Percentage of Swimscope&apos;s pings that were not acknowledged</source>
+            <translation>Swimscope 发出的 ping 中未收到应答的百分比</translation>
         </message>
     </context>
     <context>
@@ -12781,6 +12881,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Cancel test</source>
             <translation>取消测试</translation>
+        </message>
+        <message>
+            <source>Only seeds can be tested</source>
+            <translation>只能测试种子</translation>
         </message>
     </context>
     <context>
@@ -12982,6 +13086,58 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Gray</source>
             <translation>灰色</translation>
+        </message>
+        <message>
+            <source>Leave empty to connect from this host.</source>
+            <translation>留空则从本机连接。</translation>
+        </message>
+        <message>
+            <source>This command is from a file. Swimscope asks before running it.</source>
+            <translation>此命令来自文件。Swimscope 会在运行前询问。</translation>
+        </message>
+        <message>
+            <source>Addresses and paths refer to the remote host.</source>
+            <translation>地址和路径均以远程主机为准。</translation>
+        </message>
+        <message>
+            <source>Base64-encoded. Leave empty to use only the remote key file.</source>
+            <translation>Base64 编码。留空则只使用远程密钥文件。</translation>
+        </message>
+        <message>
+            <source>Derived from the name of the remote host</source>
+            <translation>根据远程主机的名称生成</translation>
+        </message>
+        <message>
+            <source>Connect through</source>
+            <translation>连接经由</translation>
+        </message>
+        <message>
+            <source>e.g. ssh bastion</source>
+            <translation>例如 ssh bastion</translation>
+        </message>
+        <message>
+            <source>Remote key file</source>
+            <translation>远程密钥文件</translation>
+        </message>
+        <message>
+            <source>Path on the remote host (optional)</source>
+            <translation>远程主机上的路径（可选）</translation>
+        </message>
+        <message>
+            <source>Cluster</source>
+            <translation>集群</translation>
+        </message>
+        <message>
+            <source>Name in the service (optional if there is only one)</source>
+            <translation>服务中的名称（只有一个集群时可不填）</translation>
+        </message>
+        <message>
+            <source>Socket</source>
+            <translation>套接字</translation>
+        </message>
+        <message>
+            <source>History (hours)</source>
+            <translation>历史记录（小时）</translation>
         </message>
     </context>
     <context>
@@ -13264,6 +13420,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Demo</source>
             <translation>演示</translation>
+        </message>
+        <message>
+            <source>Cannot diagnose the connection</source>
+            <translation>无法诊断连接</translation>
         </message>
     </context>
     <context>
@@ -13929,6 +14089,14 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>This profile is marked as production. Sending messages requires confirmation.</source>
             <translation>此连接配置已标记为生产环境。发送消息前需要确认。</translation>
+        </message>
+        <message>
+            <source>ATTACHED</source>
+            <translation>已附加</translation>
+        </message>
+        <message>
+            <source>A service monitors this cluster. This window is read-only and sends no traffic to the cluster.</source>
+            <translation>此集群由服务监控。此窗口为只读，不向集群发送任何流量。</translation>
         </message>
     </context>
     <context>
@@ -14649,6 +14817,14 @@ Samples: %4 (latest %5 ago)</source>
             <source>Report exported. Only the owner can read the file (mode 0600): %1</source>
             <translation>报告已导出。只有所有者可以读取该文件（权限 0600）：%1</translation>
         </message>
+        <message>
+            <source>The service saves the history. This window shows a temporary copy.</source>
+            <translation>历史记录由服务保存。此窗口显示的是临时副本。</translation>
+        </message>
+        <message>
+            <source>Service history</source>
+            <translation>服务历史记录</translation>
+        </message>
     </context>
     <context>
         <name>ReplayBanner</name>
@@ -14750,6 +14926,17 @@ Samples: %4 (latest %5 ago)</source>
             <source>%1: %2</source>
             <comment>title and value</comment>
             <translation>%1：%2</translation>
+        </message>
+    </context>
+    <context>
+        <name>RemoteStatus</name>
+        <message>
+            <source>Not available while attached to a service, which is read-only</source>
+            <translation>附加到服务时为只读，此操作不可用</translation>
+        </message>
+        <message>
+            <source>Not connected to the remote host</source>
+            <translation>未连接到远程主机</translation>
         </message>
     </context>
 </TS>

@@ -8,6 +8,7 @@
 #include "gui/bridge/session_bridge.h"
 #include "gui/pages/connectivity/connectivity_page.h"
 #include "gui/pages/findings/findings_page.h"
+#include "gui/pages/frame/headline_bar.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/member_views/member_views_page.h"
@@ -87,7 +88,7 @@ void ActionEnabler::refreshAccessModes() {
     const bool real = m_bridge.isRunning() && !status.isLabView();
     for (int level = 0; level < m_menus.accessModes.size(); ++level) {
         setDisabledReason(*m_menus.accessModes[level],
-                          real ? status.clock().replayReason()
+                          real ? status.commandBlockReason()
                                : tr("Available only while connected to a real cluster"));
         m_menus.accessModes[level]->setChecked(
             real && level == static_cast<int>(status.connectionState().mode));
@@ -95,14 +96,16 @@ void ActionEnabler::refreshAccessModes() {
 }
 
 void ActionEnabler::refreshPollActions() {
-    const QString replaying = m_bridge.status().clock().replayReason();
+    const QString blocked = m_bridge.status().commandBlockReason();
     const bool polling =
-        m_bridge.memberViews().isPolling() && m_bridge.isRunning() && replaying.isEmpty();
+        m_bridge.memberViews().isPolling() && m_bridge.isRunning() && blocked.isEmpty();
     SessionPages& pages = *m_widgets.pages;
+    m_widgets.headline->setAcknowledgeDisabledReason(blocked);
+    pages.findings().setAcknowledgeDisabledReason(blocked);
     pages.memberViews().setPollEnabled(polling);
     pages.findings().setPollEnabled(polling);
     pages.connectivity().setUnavailableReason(
-        !replaying.isEmpty() ? replaying
+        !blocked.isEmpty() ? blocked
         : !polling ? tr("Connect to a cluster to measure connectivity between its nodes with "
                         "indirect probes.")
         : m_bridge.status().cluster().isTcpOnly
@@ -115,10 +118,9 @@ void ActionEnabler::refreshNodeActions() {
     const NodeRecord* record =
         m_layout.isSessionVisible() ? m_bridge.nodes().record(m_pages.selectedNode()) : nullptr;
     const bool simulated = m_bridge.status().labKind() == LabKind::Simulation;
-    const QString noSessionReason = m_bridge.status().clock().isReplaying()
-                                        ? m_bridge.status().clock().replayReason()
-                                    : !m_bridge.isRunning() ? tr("Not connected")
-                                                            : QString();
+    const QString blocked = m_bridge.status().commandBlockReason();
+    const QString noSessionReason =
+        blocked.isEmpty() && !m_bridge.isRunning() ? tr("Not connected") : blocked;
     const QString noTargetReason = !noSessionReason.isEmpty() ? noSessionReason
                                    : record == nullptr        ? tr("Select a node first")
                                    : record->isLocal ? tr("Not available for the local node")

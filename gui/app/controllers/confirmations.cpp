@@ -20,7 +20,8 @@ ConfirmationContext::ConfirmationContext(const ClusterProfile& cluster, int live
     : name(profileDisplayName(cluster)),
       production(cluster.production),
       livePeers(livePeerCount),
-      warning(joinWarning(cluster.settings)) {
+      warning(joinWarning(cluster.settings)),
+      command(cluster.settings.via.displayText()) {
     if (name.isEmpty()) {
         name = Confirmations::tr("this cluster");
     }
@@ -41,8 +42,13 @@ bool confirmAllowSending(const ConfirmationContext& cluster, QWidget* window) {
 }
 
 bool confirmJoin(const ConfirmationContext& cluster, QWidget* window) {
-    const QString effect = Confirmations::tr(
-        "All nodes will add this host to their member lists, probe it and detect when it leaves.");
+    const QString effect = !cluster.command.isEmpty()
+                               ? Confirmations::tr(
+                                     "All nodes will add the remote host to their member lists, "
+                                     "probe it and detect when it leaves.")
+                               : Confirmations::tr(
+                                     "All nodes will add this host to their member lists, probe it "
+                                     "and detect when it leaves.");
     const QString dataNote = cluster.livePeers > 0
                                  ? Confirmations::tr("The data collected so far will be kept.")
                                  : QString();
@@ -53,6 +59,32 @@ bool confirmJoin(const ConfirmationContext& cluster, QWidget* window) {
          Confirmations::tr("Join %1 as a cluster member?").arg(cluster.name),
          paragraphs.join(QStringLiteral("\n\n")), Confirmations::tr("Join"),
          cluster.production ? cluster.name : QString()},
+        window);
+}
+
+bool confirmRunCommand(const ConfirmationContext& cluster, QWidget* window) {
+    return ConfirmDialog::confirm(
+        {Confirmations::tr("Run command"),
+         Confirmations::tr("Run this command to connect?"),
+         Confirmations::tr(
+             "The command comes from a profile file. It runs on this host with your permissions "
+             "and receives the profile's keys. Run it only if you understand all of it."),
+         Confirmations::tr("Run command"),
+         {},
+         cluster.command},
+        window);
+}
+
+bool confirmUpload(const ConfirmationContext& cluster, const QString& reason, QWidget* window) {
+    return ConfirmDialog::confirm(
+        {Confirmations::tr("Upload swimscope-node"),
+         Confirmations::tr("Upload swimscope-node through this command?"),
+         reason + QStringLiteral("\n\n") +
+             Confirmations::tr("Swimscope will copy one file to ~/.cache/swimscope on the remote "
+                               "host and run it there. The file remains for later connections."),
+         Confirmations::tr("Upload"),
+         {},
+         cluster.command},
         window);
 }
 
@@ -72,8 +104,9 @@ bool confirmServerRole(const QString& role, QWidget* window) {
     return ConfirmDialog::confirm(
         {Confirmations::tr("Join as server"),
          Confirmations::tr("Join with the tag role=%1?").arg(role),
-         Confirmations::tr("Other nodes will treat this host as a server. They may count it as a "
-                           "voter and route client requests to it."),
+         Confirmations::tr(
+             "Other nodes will treat the local node as a server. They may count it as a "
+             "voter and route client requests to it."),
          Confirmations::tr("Join as server"), role},
         window);
 }

@@ -24,6 +24,8 @@ struct ConfirmationContext {
     /// Warning about a side effect of joining with the configured tags. Empty if there is no side
     /// effect.
     QString warning;
+    /// See RemoteCommand::displayText(). Empty if the engine runs on this host.
+    QString command;
 };
 
 /// Asks before sending is unlocked for a production cluster. Returns true without asking for other
@@ -31,6 +33,10 @@ struct ConfirmationContext {
 bool confirmAllowSending(const ConfirmationContext& cluster, QWidget* window);
 /// Asks before joining, because all peers will then list and probe the local node.
 bool confirmJoin(const ConfirmationContext& cluster, QWidget* window);
+/// Asks before running a command that the user has not typed, and shows the command.
+bool confirmRunCommand(const ConfirmationContext& cluster, QWidget* window);
+/// Asks before copying swimscope-node to the remote host. `reason` explains why it is needed.
+bool confirmUpload(const ConfirmationContext& cluster, const QString& reason, QWidget* window);
 /// Asks before connecting without a key to a cluster that was encrypted.
 bool confirmConnectWithoutKey(const ConfirmationContext& cluster, QWidget* window);
 /// Asks before joining with a `role` tag that makes peers treat the local node as a server.

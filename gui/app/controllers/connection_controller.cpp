@@ -1,5 +1,6 @@
 #include "gui/app/controllers/connection_controller.h"
 
+#include <QApplication>
 #include <QDateTime>
 #include <QWidget>
 #include <utility>
@@ -10,6 +11,7 @@
 #include "gui/models/common/engine_text.h"
 #include "gui/models/connection/key_store.h"
 #include "gui/pages/connect/connection_dialog.h"
+#include "gui/widgets/confirm_dialog.h"
 
 namespace swimscope::gui {
 
@@ -33,6 +35,42 @@ ConnectionController::ConnectionController(SessionBridge& bridge, ProfileStore& 
                     m_bridge.status().notices().clearFailures();
                 }
             });
+    connect(&m_sessionDoctor, &ConnectionDoctor::failed, this, [this](const QString& reason) {
+        Q_EMIT diagnosingChanged(false);
+        ConfirmDialog::showError(m_window, tr("Cannot diagnose the connection"), reason);
+    });
+    // A dialog must not open while the bridge is still completing the shutdown.
+    connect(&bridge, &SessionBridge::stopped, this, &ConnectionController::onSessionStopped,
+            Qt::QueuedConnection);
+}
+
+void ConnectionController::onSessionStopped() {
+    const SessionStatus& status = m_bridge.status();
+    // There is no notice if the user has disconnected.
+    const QString reason = status.notices().text();
+    if (!m_bridge.isIdle() || status.remote().isConnected() || reason.isEmpty() ||
+        QApplication::activeModalWidget() != nullptr) {
+        return;
+    }
+    ClusterProfile cluster = m_cluster;
+    const events::ConnectionState& state = status.connectionState();
+    if (state.kind == events::ConnectionState::Kind::UploadRequired) {
+        if (confirmUpload(ConfirmationContext(cluster), translatePhrase(state.text), &m_window)) {
+            cluster.settings.allowUpload = true;
+            startOrOpenDialog(cluster);
+        }
+    } else if (status.remote().state() == RemoteStatus::State::Connecting) {
+        openDialog(cluster, reason);
+    }
+}
+
+bool ConnectionController::approveCommand(ClusterProfile& cluster, QWidget& parent) {
+    RemoteCommand& via = cluster.settings.via;
+    if (via.needsApproval() && confirmRunCommand(ConfirmationContext(cluster), &parent)) {
+        via = RemoteCommand::approved(via.text());
+        m_store.approveCommand(cluster.id, via.text());
+    }
+    return !via.needsApproval();
 }
 
 QString ConnectionController::clusterName() const {
@@ -57,7 +95,7 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
         return error;
     }
     m_requestedMode = cluster.settings.mode;
-    if (!cluster.settings.seeds.isEmpty()) {
+    if (!cluster.settings.seeds.isEmpty() || cluster.settings.attach) {
         m_recents.add(cluster.id, cluster.settings, QDateTime::currentMSecsSinceEpoch());
         // Save now, so that the entry survives a crash.
         if (m_persistent) {
@@ -99,7 +137,10 @@ void ConnectionController::onKeysFetched(const QString& id, const QVector<QByteA
     startOrOpenDialog(cluster);
 }
 
-void ConnectionController::startOrOpenDialog(const ClusterProfile& cluster) {
+void ConnectionController::startOrOpenDialog(ClusterProfile cluster) {
+    if (!approveCommand(cluster, m_window)) {
+        return;
+    }
     const QString error = cluster.settings.isMissingKeys()
                               ? tr("Enter the encryption key for this connection")
                               : start(cluster);
@@ -171,6 +212,7 @@ void ConnectionController::openDialog(ClusterProfile cluster, const QString& fai
                 confirmServerRole(cluster.settings.tags.value(QStringLiteral("role")), &m_window);
             cluster.settings.allowServerTags = confirmed;
         }
+        confirmed = confirmed && approveCommand(cluster, m_window);
         problem = confirmed ? start(cluster) : QString();
         started = confirmed && problem.isEmpty();
     }
@@ -178,20 +220,36 @@ void ConnectionController::openDialog(ClusterProfile cluster, const QString& fai
 
 void ConnectionController::connectDialogSignals(ConnectionDialog& dialog) {
     m_dialog = &dialog;
-    connect(&dialog, &ConnectionDialog::testRequested, &dialog, [this, &dialog] {
-        const QString error = m_testDoctor.checkSeeds(dialog.settings());
-        if (!error.isEmpty()) {
-            dialog.showTestError(error);
-        }
-    });
+    connect(&dialog, &ConnectionDialog::testRequested, &dialog,
+            [this, &dialog] { testConnection(dialog, /*allowUpload=*/false); });
+    connect(&m_testDoctor, &ConnectionDoctor::failed, &dialog,
+            [this, &dialog](const QString& reason, bool canUpload) {
+                dialog.showTestError(reason);
+                if (canUpload &&
+                    confirmUpload(ConfirmationContext(dialog.profile()), reason, &dialog)) {
+                    testConnection(dialog, /*allowUpload=*/true);
+                }
+            });
     connect(&dialog, &ConnectionDialog::testCancelled, &m_testDoctor, &ConnectionDoctor::cancel);
     connect(&m_testDoctor, &ConnectionDoctor::progress, &dialog, &ConnectionDialog::showProgress);
     connect(&m_testDoctor, &ConnectionDoctor::finished, &dialog, &ConnectionDialog::showDiagnoses);
 }
 
+void ConnectionController::testConnection(ConnectionDialog& dialog, bool allowUpload) {
+    ClusterProfile cluster = dialog.profile();
+    if (cluster.settings.via.needsApproval() && approveCommand(cluster, dialog)) {
+        dialog.approveCommand();
+    }
+    cluster.settings.allowUpload = allowUpload;
+    const QString error = m_testDoctor.checkSeeds(cluster.settings);
+    if (!error.isEmpty()) {
+        dialog.showTestError(error);
+    }
+}
+
 void ConnectionController::retry() {
     if (!m_bridge.isRunning()) {
-        startOrOpenDialog(ClusterProfile(m_cluster));
+        startOrOpenDialog(m_cluster);
     } else if (m_bridge.status().isObserving()) {
         m_bridge.pollNow();
     } else if (const ConfirmationContext cluster = confirmationContext();

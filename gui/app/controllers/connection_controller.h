@@ -34,7 +34,7 @@ public:
     const RecentClusters& recents() const { return m_recents; }
 
     /// Starts a session. Returns an error message on failure, in which case a running session
-    /// continues.
+    /// continues. A command that needs approval is such a failure.
     QString start(const ClusterProfile& cluster);
     /// Starts a saved profile with `keys`, or with its stored keys if `keys` is empty. Joining
     /// requires confirmation. A failure opens the connection dialog.
@@ -67,8 +67,14 @@ Q_SIGNALS:
 
 private:
     void connectDialogSignals(ConnectionDialog& dialog);
+    void testConnection(ConnectionDialog& dialog, bool allowUpload);
+    /// Asks the user if the command of `cluster` needs approval, and stores the approval in
+    /// `cluster` and in the saved profile. Returns true if the command may run.
+    bool approveCommand(ClusterProfile& cluster, QWidget& parent);
+    /// Offers the upload or opens the connection dialog if a remote session could not start.
+    void onSessionStopped();
     void onKeysFetched(const QString& id, const QVector<QByteArray>& keys);
-    void startOrOpenDialog(const ClusterProfile& cluster);
+    void startOrOpenDialog(ClusterProfile cluster);
 
     SessionBridge& m_bridge;
     ProfileStore& m_store;

@@ -76,10 +76,13 @@ void PollingController::refresh() {
     const qint64 interval =
         std::chrono::duration_cast<std::chrono::milliseconds>(state.interval).count();
     const auto limit = static_cast<qint64>(state.rateLimit);
+    const RemoteStatus& remote = m_bridge.status().remote();
+    const QString remoteReason = remote.commandBlockReason();
     for (QAction* action : {m_menus.refresh, m_menus.pausePolling,
                             m_menus.pollInterval->menuAction(), m_menus.rateLimit->menuAction()}) {
-        setDisabledReason(
-            *action, reported ? QString() : tr("Available only while connected to a real cluster"));
+        setDisabledReason(*action, reported || !remoteReason.isEmpty()
+                                       ? remoteReason
+                                       : tr("Available only while connected to a real cluster"));
     }
     if (m_bridge.status().clock().isReplaying()) {
         setDisabledReason(*m_menus.refresh, m_bridge.status().clock().replayReason());
@@ -91,7 +94,7 @@ void PollingController::refresh() {
                                      : tr("Refresh: %1").arg(formatPollInterval(interval)));
     updateValueChoices(*m_menus.pollInterval, interval, formatPollInterval);
     updateValueChoices(*m_menus.rateLimit, limit, formatRateLimit);
-    m_widgets.toolBar->pollingControls().setVisible(reported.has_value());
+    m_widgets.toolBar->pollingControls().setVisible(reported && !remote.isAttached());
 }
 
 }  // namespace swimscope::gui

@@ -248,18 +248,21 @@ void RecordingController::showStorage(HistorySettingsDialog& dialog) const {
 void RecordingController::refreshStatusItem() {
     const RecordingBridge& recorder = m_bridge.recorder();
     const recording::RecordingState& state = recorder.state();
+    const bool isAttached = m_bridge.status().remote().isAttached();
     const QString reason =
-        !state.error.empty()         ? translatePhrase(state.error)
+        !state.error.empty() ? translatePhrase(state.error)
+        : isAttached ? tr("The service saves the history. This window shows a temporary copy.")
         : m_bridge.status().hasLab() ? tr("The history of a demo cluster stays in memory.")
         : !recorder.preferences().isEnabled || recorder.folder().isEmpty()
             ? tr("Saving is switched off. The history of this session stays in memory.")
             : tr("The history is saved once a node has responded.");
     m_statusItem->setText(
-        state.isPersistent
+        isAttached ? tr("Service history")
+        : state.isPersistent
             ? tr("Recording, %1").arg(TextFormat::byteSize(static_cast<qint64>(state.sizeBytes)))
             : tr("History not saved"));
     m_statusItem->setToolTip(TextFormat::toolTip(
-        state.isPersistent ? QFile::decodeName(state.location.c_str()) : reason));
+        state.isPersistent && !isAttached ? QFile::decodeName(state.location.c_str()) : reason));
     m_statusItem->setAccessibleName(m_statusItem->text());
     setStyleProperty(*m_statusItem, "tone",
                      state.error.empty() ? QStringLiteral("secondary") : QStringLiteral("warning"));

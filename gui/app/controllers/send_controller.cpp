@@ -97,6 +97,10 @@ void SendController::refresh() {
     if (status.clock().isReplaying()) {
         return composer.setSendingAllowed(false, tr("Sending is off while viewing the past."), {});
     }
+    if (const QString reason = status.commandBlockReason();
+        m_bridge.isRunning() && !reason.isEmpty()) {
+        return composer.setSendingAllowed(false, reason, {});
+    }
     composer.setSendingAllowed(
         joined && noRecipients.isEmpty() && m_widgets.status->isSendingAllowed(),
         status.isObserving() ? tr("Join the cluster to send messages.")
@@ -195,7 +199,7 @@ void SendController::measureConnectivity(bool confirmed) {
 }
 
 void SendController::submitLine(const QString& line) {
-    if (m_bridge.status().clock().isReplaying()) {
+    if (!m_bridge.status().commandBlockReason().isEmpty()) {
         // The bridge refuses every command that would need a confirmation.
         return m_bridge.submitLine(line);
     }

@@ -45,6 +45,8 @@ void addConnectionOptions(CLI::App& app, ConnectionArguments& given,
     command_line::addTcpOnly(app, given.tcpOnly);
     command_line::addJoinOptions(app, given.settings);
     command_line::addClusterOptions(app, given.settings, keys);
+    command_line::addRemoteOptions(app, given.settings.remote);
+    command_line::addAttachOptions(app, given.settings.remote);
     app.add_option("--profile", given.profile,
                    "Connect with this saved profile and its keys from the system keyring")
         ->type_name("NAME");
@@ -137,6 +139,10 @@ ConnectionSettings toConnectionSettings(const CLI::App& app, const session::Live
     settings.rateLimit = live.rateLimit;
     settings.timing = givenValue(app, "--timing", settings.timing);
     settings.meta = givenValue(app, "--meta", settings.meta);
+    settings.via = RemoteCommand::approved(QString::fromStdString(live.remote.via));
+    settings.allowUpload = live.remote.allowUpload;
+    settings.remoteKeyFile = QString::fromStdString(live.remote.keyFile);
+    settings.attach = live.remote.attach;
     for (const base::Bytes& key : live.keys) {
         settings.keys << toByteArray(key);
     }
@@ -167,6 +173,31 @@ ConnectionSettings readCluster(const CLI::App& app, const ConnectionArguments& g
     return settings;
 }
 
+/// Rejects the options that a remote or attached session would ignore.
+void checkRemoteOptions(const CLI::App& app, const ConnectionArguments& given) {
+    for (const char* option : {"--via", "--attach"}) {
+        rejectCombination(app, option,
+                          {"--demo", "--simulate", "--live", "--profile", "recording"});
+    }
+    rejectCombination(
+        app, "--attach",
+        {"--join", "--observe", "--name", "--bind", "--advertise", "--label", "--app", "--timing",
+         "--tag", "--meta", "--merge", "--key", "--key-file", "--remote-key-file", "--rate-limit"});
+    if (app.count("--via") == 0) {
+        return;
+    }
+    const QString via = QString::fromStdString(given.settings.remote.via).trimmed();
+    if (via.isEmpty() || via.size() > RemoteCommand::kMaxLength) {
+        reject("Invalid --via: expected a command of 1 to " +
+               std::to_string(RemoteCommand::kMaxLength) + " characters");
+    }
+    if (app.count("--observe") + app.count("--join") + app.count("--bind") +
+            app.count("--attach") ==
+        0) {
+        reject("--via requires --observe, --join or --attach");
+    }
+}
+
 void readConnection(const CLI::App& app, const ConnectionArguments& given, StartOptions& start) {
     rejectCombination(app, "--demo", {"--join", "--observe"});
     rejectCombination(app, "--observe", {"--join"});
@@ -176,6 +207,13 @@ void readConnection(const CLI::App& app, const ConnectionArguments& given, Start
          "--label", "--app", "--timing", "--tag", "--meta", "--merge"});
     if (given.tcpOnly && given.observe.empty()) {
         reject("--tcp-only requires --observe");
+    }
+    checkRemoteOptions(app, given);
+    if (given.settings.remote.attach) {
+        start.connection = toConnectionSettings(app, given.settings);
+        start.connection->mode = AccessMode::Observe;
+        start.connection->keys.clear();
+        return;
     }
     if (app.count("recording") > 0) {
         rejectCombination(

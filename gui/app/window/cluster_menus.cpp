@@ -4,6 +4,7 @@
 #include <QMenu>
 
 #include "gui/app/controllers/connection_controller.h"
+#include "gui/models/common/text_format.h"
 #include "gui/widgets/style/cluster_color.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -27,8 +28,9 @@ void addClusterActions(QMenu& menu, ConnectionController& controller,
         // Text after a tab is right-aligned in the shortcut column.
         QAction* action =
             menu.addAction(QIcon(clusterSwatch(clusterColor(cluster.color), kSwatchSize)),
-                           title + QLatin1Char('\t') + accessModeLabel(cluster.settings.mode));
-        action->setToolTip(cluster.settings.seeds.join(QStringLiteral(", ")));
+                           title + QLatin1Char('\t') + accessModeLabel(cluster.settings));
+        action->setToolTip(
+            TextFormat::toolTip(describeTarget(cluster.settings).join(QStringLiteral(", "))));
         QObject::connect(action, &QAction::triggered, &controller,
                          [&controller, cluster] { controller.startRecentCluster(cluster); });
     }

@@ -7,6 +7,7 @@
 
 #include "gui/app/window/cluster_menus.h"
 #include "gui/app/window/window_menus.h"
+#include "gui/models/status/session_status.h"
 #include "gui/pages/frame/mode_switch.h"
 #include "gui/pages/frame/state_counts.h"
 #include "gui/widgets/style/zoom.h"
@@ -49,6 +50,23 @@ QWidget* makePollingControls(QWidget* parent, const WindowMenus& menus) {
     return refresh;
 }
 
+QLabel* makeAttachedBadge(QWidget* parent, const SessionStatus& status) {
+    QLabel* badge =
+        makeLabel(parent, QStringLiteral("attachedBadge"), FontRole::TinyStrong, "attached");
+    onLanguageChange(*badge, [badge] {
+        badge->setText(MainToolBar::tr("ATTACHED"));
+        badge->setToolTip(
+            MainToolBar::tr("A service monitors this cluster. This window is read-only and sends "
+                            "no traffic to the cluster."));
+    });
+    badge->hide();
+    QObject::connect(&status, &SessionStatus::changed, badge, [badge, &status] {
+        badge->setVisible(status.remote().isAttached() && status.remote().isConnected() &&
+                          status.phase() != SessionStatus::Phase::Ended);
+    });
+    return badge;
+}
+
 }  // namespace
 
 MainToolBar::MainToolBar(NodeTableModel& nodes, const SessionStatus& status,
@@ -72,6 +90,7 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const SessionStatus& status,
         m_production->setToolTip(
             tr("This profile is marked as production. Sending messages requires confirmation."));
     });
+    QLabel* attached = makeAttachedBadge(row, status);
     auto* mode = new ModeSwitch(status, row);
     connect(mode, &ModeSwitch::modeRequested, this, [&menus](AccessMode requested) {
         menus.accessModes[static_cast<int>(requested)]->trigger();
@@ -80,6 +99,7 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const SessionStatus& status,
     makeRowLayout(row,
                   {m_cluster,
                    {m_production, 0, Qt::AlignVCenter},
+                   {attached, 0, Qt::AlignVCenter},
                    mode,
                    m_polling,
                    makeToolButton(row, menus.disconnect, Qt::ToolButtonTextOnly),

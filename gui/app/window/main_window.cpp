@@ -279,7 +279,9 @@ void MainWindow::goToStartPage() {
     const bool joined = m_bridge.status().connectionState().mode == AccessMode::Join &&
                         !m_bridge.status().isLabView();
     if (m_bridge.isRunning()) {
-        if (!confirmLeave(m_title.name(), joined, this)) {
+        // Detaching does not affect the cluster or its history.
+        if (!m_bridge.status().remote().isAttached() &&
+            !confirmLeave(m_title.name(), joined, this)) {
             return;
         }
         m_shutdown.begin();

@@ -9,6 +9,8 @@
 
 #include "engine/events/connection_state.h"
 #include "engine/recording/recording_settings.h"
+#include "engine/session/remote/remote_settings.h"
+#include "gui/models/connection/remote_command.h"
 #include "gui/models/lab/lab_request.h"
 
 namespace swimscope::gui {
@@ -43,6 +45,14 @@ struct ConnectionSettings {
     /// Limit on the traffic of polls and probes in bytes per second, if not the default. Never
     /// saved.
     std::optional<quint64> rateLimit;
+    /// If not empty, the engine runs on the host that this command reaches.
+    RemoteCommand via;
+    /// Allows copying swimscope-node to that host. Applies to one connection and is never saved.
+    bool allowUpload = false;
+    /// Path of a key file on that host.
+    QString remoteKeyFile;
+    /// If set, shows a cluster of a running service and ignores the cluster settings above.
+    std::optional<session::AttachSettings> attach;
     /// File that preserves the cluster's state between runs; empty for none. It is derived from the
     /// saved profile but not stored in it.
     QString stateFile;
@@ -61,7 +71,9 @@ struct ConnectionSettings {
 
     /// Returns true if the cluster is encrypted but no keys are set, so connecting would send
     /// plaintext.
-    bool isMissingKeys() const { return encrypted && keys.isEmpty(); }
+    bool isMissingKeys() const {
+        return encrypted && keys.isEmpty() && remoteKeyFile.isEmpty() && !attach;
+    }
     void clearKeys() {
         encrypted = encrypted || !keys.isEmpty();
         keys.clear();

@@ -9,8 +9,12 @@
 #include <QJsonObject>
 #include <QSaveFile>
 #include <QSettings>
+#include <QUrl>
 #include <QUuid>
 #include <algorithm>
+#include <limits>
+
+#include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
 
@@ -71,6 +75,23 @@ public:
         }
         return texts;
     }
+    std::optional<session::AttachSettings> readAttach(const char* field) {
+        const QJsonValue value = lookup(field);
+        if (value.isUndefined() || !checkField(value.isObject(), field)) {
+            return std::nullopt;
+        }
+        ProfileReader read(value.toObject(), m_error);
+        session::AttachSettings attach;
+        attach.cluster = read.readString("cluster").toStdString();
+        if (const QString socket = read.readString("socket"); !socket.isEmpty()) {
+            attach.socket = socket.toStdString();
+        }
+        if (const QJsonValue history = read.lookup("historySeconds"); !history.isUndefined()) {
+            checkField(history.toInt(-1) >= 0, "historySeconds");
+            attach.history = std::chrono::seconds(history.toInt());
+        }
+        return attach;
+    }
     bool checkField(bool valid, const char* field) {
         if (!valid && m_error.isEmpty()) {
             m_error = ProfileStore::tr("invalid value for field “%1”").arg(QLatin1String(field));
@@ -104,6 +125,18 @@ QString writeProfileFile(const QString& path, const QByteArray& text) {
     return {};
 }
 
+QJsonObject attachToJson(const session::AttachSettings& attach) {
+    const qint64 seconds = std::chrono::ceil<std::chrono::seconds>(attach.history).count();
+    return {{"cluster", QString::fromStdString(attach.cluster)},
+            {"socket", QString::fromStdString(attach.socket)},
+            {"historySeconds", std::min<qint64>(seconds, std::numeric_limits<int>::max())}};
+}
+
+/// Percent-encodes the ID, which can be any file name, because QSettings interprets backslashes.
+QString approvalKey(const QString& id) {
+    return QStringLiteral("approvedCommands/") + QString::fromLatin1(QUrl::toPercentEncoding(id));
+}
+
 bool isSameName(const QString& a, const QString& b) {
     return a.compare(b, Qt::CaseInsensitive) == 0;
 }
@@ -118,9 +151,22 @@ ClusterProfile makeDefaultProfile() {
 
 QString profileDisplayName(const ClusterProfile& cluster) {
     const ConnectionSettings& settings = cluster.settings;
+    if (cluster.name.isEmpty() && settings.attach) {
+        return settings.attach->cluster.empty() ? ProfileStore::tr("Service")
+                                                : TextFormat::nodeName(settings.attach->cluster);
+    }
     return !cluster.name.isEmpty()     ? cluster.name
            : !settings.label.isEmpty() ? settings.label
                                        : settings.seeds.value(0);
+}
+
+QStringList describeTarget(const ConnectionSettings& settings) {
+    QStringList lines = settings.attach ? QStringList{TextFormat::nodeName(settings.attach->socket)}
+                                        : settings.seeds;
+    if (!settings.via.isEmpty()) {
+        lines << ProfileStore::tr("via %1").arg(settings.via.displayText());
+    }
+    return lines;
 }
 
 QByteArray profileToJson(const ClusterProfile& profile) {
@@ -129,7 +175,7 @@ QByteArray profileToJson(const ClusterProfile& profile) {
     for (auto tag = s.tags.begin(); tag != s.tags.end(); ++tag) {
         tags.insert(tag.key(), tag.value());
     }
-    const QJsonObject object{
+    QJsonObject object{
         {"swimscopeProfile", kFormat},
         {"name", profile.name},
         {"color", profile.color},
@@ -145,7 +191,12 @@ QByteArray profileToJson(const ClusterProfile& profile) {
         {"app", s.app},
         {"tags", tags},
         {"metadata", s.meta},
+        {"via", s.via.text()},
+        {"remoteKeyFile", s.remoteKeyFile},
     };
+    if (s.attach) {
+        object.insert(QLatin1String("attach"), attachToJson(*s.attach));
+    }
     return QJsonDocument(object).toJson();
 }
 
@@ -190,6 +241,13 @@ ClusterProfile profileFromJson(const QByteArray& text, QString& error) {
                                     QStringLiteral("serf"), QStringLiteral("alertmanager")});
     s.tags = read.readMap("tags");
     s.meta = read.readString("metadata");
+    s.via = RemoteCommand::unapproved(read.readString("via"));
+    read.checkField(s.via.text().size() <= RemoteCommand::kMaxLength, "via");
+    s.remoteKeyFile = s.via.isEmpty() ? QString() : read.readString("remoteKeyFile");
+    s.attach = read.readAttach("attach");
+    if (s.attach) {
+        s.mode = AccessMode::Observe;
+    }
     return profile;
 }
 
@@ -224,6 +282,10 @@ void ProfileStore::reload() {
             continue;
         }
         profile.id = file.completeBaseName();
+        if (RemoteCommand& via = profile.settings.via;
+            via.needsApproval() && QSettings().value(approvalKey(profile.id)) == via.text()) {
+            via = RemoteCommand::approved(via.text());
+        }
         m_profiles << profile;
     }
     std::sort(m_profiles.begin(), m_profiles.end(),
@@ -262,8 +324,21 @@ QString ProfileStore::save(ClusterProfile& profile) {
         }
         return error;
     }
+    if (const RemoteCommand& via = profile.settings.via; via.isEmpty() || via.needsApproval()) {
+        QSettings().remove(approvalKey(profile.id));
+    } else {
+        QSettings().setValue(approvalKey(profile.id), via.text());
+    }
     reload();
     return {};
+}
+
+void ProfileStore::approveCommand(const QString& id, const QString& command) {
+    if (const ClusterProfile* profile = find(id);
+        profile != nullptr && profile->settings.via.text() == command) {
+        QSettings().setValue(approvalKey(id), command);
+        reload();
+    }
 }
 
 QString ProfileStore::copy(const QString& id, QString& newId) {
@@ -288,6 +363,7 @@ QString ProfileStore::remove(const QString& id) {
         return tr("Cannot delete %1: %2").arg(file.fileName(), file.errorString());
     }
     QFile::remove(stateFile(id));
+    QSettings().remove(approvalKey(id));
     reload();
     return {};
 }

@@ -26,18 +26,25 @@ struct ClusterProfile {
 /// the cluster; joining must be an explicit choice.
 ClusterProfile makeDefaultProfile();
 
-/// Returns the profile's name, falling back to its label and then its first seed.
+/// Returns the profile's name, falling back to the cluster of its service, its label and then its
+/// first seed.
 QString profileDisplayName(const ClusterProfile& cluster);
 
-/// Serializes a profile, without its keys and ID.
+/// Returns the details of a connection for a tooltip: the seeds and the command.
+QStringList describeTarget(const ConnectionSettings& settings);
+
+/// Serializes a profile, without its keys, its ID and any approval.
 QByteArray profileToJson(const ClusterProfile& profile);
 /// Parses the output of profileToJson(). Sets `error` to a message on failure and clears it on
-/// success.
+/// success. The profile's command is never approved.
 ClusterProfile profileFromJson(const QByteArray& text, QString& error);
 
 /// Stores profiles in a directory, one JSON file each. Files are written atomically. An unreadable
 /// file is listed in loadErrors() and left unchanged. Operations return an error message, or an
 /// empty string on success.
+///
+/// The approval of a command is stored in the application's settings, by profile ID. A file that
+/// is imported, copied into the directory or edited therefore cannot approve its own command.
 class ProfileStore final : public QObject {
     Q_OBJECT
 
@@ -54,8 +61,10 @@ public:
 
     void reload();
     /// Saves a profile. A profile without an ID is added and assigned one; otherwise the existing
-    /// profile is replaced.
+    /// profile is replaced. The approval of its command is stored too.
     QString save(ClusterProfile& profile);
+    /// Stores the approval of `command`, if that is the saved command of the profile.
+    void approveCommand(const QString& id, const QString& command);
     /// Duplicates a profile under a unique name. Keys are not copied.
     QString copy(const QString& id, QString& newId);
     QString remove(const QString& id);

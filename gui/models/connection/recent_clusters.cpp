@@ -28,7 +28,9 @@ void copyProfileFields(RecentCluster& recent, const ClusterProfile& profile) {
 }
 
 bool isSameCluster(const RecentCluster& a, const RecentCluster& b) {
-    return a.profile == b.profile && (!a.profile.isEmpty() || a.settings.seeds == b.settings.seeds);
+    return a.profile == b.profile &&
+           (!a.profile.isEmpty() || (describeTarget(a.settings) == describeTarget(b.settings) &&
+                                     (!a.settings.attach || a.name == b.name)));
 }
 
 }  // namespace
@@ -75,7 +77,10 @@ void RecentClusters::add(const QString& profile, const ConnectionSettings& setti
     recent.profile = profile;
     recent.settings = settings;
     recent.settings.clearKeys();
-    recent.name = settings.label.isEmpty() ? settings.seeds.value(0) : settings.label;
+    recent.settings.allowUpload = false;
+    ClusterProfile unnamed;
+    unnamed.settings = settings;
+    recent.name = profileDisplayName(unnamed);
     recent.lastUsedAt = now;
     m_recent.erase(
         std::remove_if(m_recent.begin(), m_recent.end(),
@@ -100,6 +105,9 @@ void RecentClusters::restore() {
             profileFromJson(settings.value(settingsKey("settings")).toByteArray(), error);
         recent.name = stored.name;
         recent.settings = stored.settings;
+        if (settings.value(settingsKey("commandApproved")).toBool()) {
+            recent.settings.via = RemoteCommand::approved(stored.settings.via.text());
+        }
         if (error.isEmpty()) {
             m_recent << recent;
         }
@@ -121,6 +129,7 @@ void RecentClusters::save() const {
         stored.name = recent.name;
         stored.settings = recent.settings;
         settings.setValue(settingsKey("settings"), profileToJson(stored));
+        settings.setValue(settingsKey("commandApproved"), !recent.settings.via.needsApproval());
     }
     settings.endArray();
 }
@@ -152,6 +161,10 @@ QString accessModeLabel(AccessMode mode) {
             break;
     }
     return RecentClusters::tr("Join");
+}
+
+QString accessModeLabel(const ConnectionSettings& settings) {
+    return settings.attach ? RecentClusters::tr("Attach") : accessModeLabel(settings.mode);
 }
 
 }  // namespace swimscope::gui

@@ -51,5 +51,7 @@ private:
 QString formatTimeAgo(qint64 time, qint64 now);
 /// Returns the translated name of an access mode.
 QString accessModeLabel(AccessMode mode);
+/// Like the overload above, but returns "Attach" for the settings of an attached session.
+QString accessModeLabel(const ConnectionSettings& settings);
 
 }  // namespace swimscope::gui

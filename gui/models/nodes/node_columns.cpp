@@ -195,7 +195,7 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .filter = &makeRoleFilterTerm<&apps::MemberRole::segment>},
     {.column = Model::Rtt,
      .title = [] { return NodeColumns::tr("RTT"); },
-     .headerToolTip = [] { return NodeColumns::tr("Round-trip time of pings from this host"); },
+     .headerToolTip = [] { return NodeColumns::tr("Round-trip time of Swimscope's pings"); },
      .isNumber = true,
      .changeFlag = NodeStore::Rtt,
      .hiddenIn = NodeColumn::ObserveTcp,
@@ -207,7 +207,7 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .title = [] { return NodeColumns::tr("Loss %"); },
      .headerToolTip =
          [] {
-             return NodeColumns::tr("Percentage of this host's pings that were not acknowledged");
+             return NodeColumns::tr("Percentage of Swimscope's pings that were not acknowledged");
          },
      .isNumber = true,
      .hiddenIn = NodeColumn::Observe | NodeColumn::ObserveTcp,

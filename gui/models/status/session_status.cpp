@@ -15,6 +15,29 @@ MessageSizeLimits toMessageSizeLimits(const swim::PayloadLimits& limits, const Q
             static_cast<int>(limits.broadcast), app == QLatin1String("serf")};
 }
 
+void updateFromStart(ClusterProperties& cluster, const events::SessionStarted& event) {
+    // After a switch from Join mode to Observe mode, the session reports the cluster's application
+    // as "auto". Keep the application that was already detected, such as Serf.
+    if (event.app != "auto" || cluster.application.isEmpty()) {
+        cluster.application = TextFormat::escapeForDisplay(event.app);
+    }
+    cluster.label = TextFormat::escapeForDisplay(event.label);
+    cluster.isEncrypted = event.encrypted;
+}
+
+void updateFromView(ClusterProperties& cluster, const poller::MemberView& view,
+                    const QString& localName) {
+    cluster.isEncrypted = view.encrypted;
+    cluster.isTcpOnly = view.tcpOnly;
+    const bool isLocal = TextFormat::nodeName(view.observer) == localName;
+    if (cluster.application == QLatin1String("auto") && !view.partial && !isLocal) {
+        const auto found = apps::userStateName(apps::decodeUserState(view.userState));
+        cluster.application = found.empty()
+                                  ? QStringLiteral("plain")
+                                  : QString::fromLatin1(found.data(), qsizetype(found.size()));
+    }
+}
+
 }  // namespace
 
 SessionStatus::SessionStatus(QObject* parent) : QObject(parent) {
@@ -28,6 +51,10 @@ bool SessionStatus::isMember() const {
     return m_phase == Phase::Joined && (m_isLabView || kind == Kind::Joined || kind == Kind::Alone);
 }
 
+QString SessionStatus::commandBlockReason() const {
+    return m_clock.isReplaying() ? m_clock.replayReason() : m_remote.commandBlockReason();
+}
+
 MessageSizeLimits SessionStatus::rawPayloadLimits() const {
     return toMessageSizeLimits(m_payloadLimits.raw, m_cluster.application);
 }
@@ -39,6 +66,7 @@ MessageSizeLimits SessionStatus::envelopePayloadLimits() const {
 void SessionStatus::setStarting(const ConnectionSettings& settings) {
     m_labKind = settings.labKind();
     m_isLabView = settings.lab.has_value();
+    m_remote = RemoteStatus(settings);
     m_connectionState = {};
     const bool isFile = !settings.recordingFile.isEmpty();
     m_connectionState.mode = isFile ? AccessMode::Observe : settings.mode;
@@ -75,6 +103,7 @@ void SessionStatus::apply(const std::vector<events::EventRecord>& reports) {
     bool hasChanged = false;
     for (const events::EventRecord& report : reports) {
         if (report.observer == 0) {
+            m_remote.apply(report);
             hasChanged |= applyEvent(report);
             hasChanged |= m_metrics.apply(report, m_isLabView);
             hasChanged |= m_notices.apply(report);
@@ -87,12 +116,20 @@ void SessionStatus::apply(const std::vector<events::EventRecord>& reports) {
 
 bool SessionStatus::applyEvent(const events::EventRecord& report) {
     if (const auto* started = eventAs<events::SessionStarted>(report)) {
-        applyStart(*started);
+        // In Observe mode, the session counts as connected only after a node has responded.
+        advancePhase(isObserving() ? Phase::Starting : Phase::Joined);
+        m_name = TextFormat::nodeName(started->name);
+        m_address = TextFormat::escapeForDisplay(started->address.toString());
+        m_payloadLimits = started->payloadLimits;
+        updateFromStart(m_cluster, *started);
     } else if (const auto* state = eventAs<events::ConnectionState>(report)) {
         m_connectionStateStartTime = WallClock::fromEvent(report).toWallTime(state->since);
         applyConnectionState(*state);
     } else if (const auto* fetched = eventAs<poller::FetchSucceeded>(report)) {
-        applyMemberView(*fetched->view);
+        // Only in Observe mode does a successful poll mean that the session is connected. Polls
+        // also run after a refused join, and must not change the phase then.
+        advancePhase(isObserving() ? Phase::Observing : m_phase);
+        updateFromView(m_cluster, *fetched->view, m_name);
     } else if (const auto* update = eventAs<events::StatusUpdated>(report)) {
         const int skipped = static_cast<int>(update->status->skippedNodeCount);
         const bool isSame =
@@ -119,43 +156,13 @@ bool SessionStatus::applyEvent(const events::EventRecord& report) {
     return true;
 }
 
-void SessionStatus::applyStart(const events::SessionStarted& event) {
-    // In Observe mode, the session counts as connected only after a node has responded.
-    advancePhase(isObserving() ? Phase::Starting : Phase::Joined);
-    m_name = TextFormat::nodeName(event.name);
-    m_address = TextFormat::escapeForDisplay(event.address.toString());
-    // After a switch from Join mode to Observe mode, the session reports the cluster's application
-    // as "auto". Keep the application that was already detected, such as Serf.
-    if (event.app != "auto" || m_cluster.application.isEmpty()) {
-        m_cluster.application = TextFormat::escapeForDisplay(event.app);
-    }
-    m_cluster.label = TextFormat::escapeForDisplay(event.label);
-    m_cluster.isEncrypted = event.encrypted;
-    m_payloadLimits = event.payloadLimits;
-}
-
 void SessionStatus::applyConnectionState(const events::ConnectionState& state) {
     const bool wasObserving = isObserving();
     m_connectionState = state;
-    if (!isObserving()) {
+    if (m_remote.isConnected() && !isObserving()) {
         advancePhase(Phase::Joined);
-    } else if (!wasObserving) {
+    } else if (!m_remote.isConnected() || !wasObserving) {
         advancePhase(Phase::Starting);
-    }
-}
-
-void SessionStatus::applyMemberView(const poller::MemberView& view) {
-    // Only in Observe mode does a successful poll mean that the session is connected. Polls also
-    // run after a refused join, and must not change the phase then.
-    advancePhase(isObserving() ? Phase::Observing : m_phase);
-    m_cluster.isEncrypted = view.encrypted;
-    m_cluster.isTcpOnly = view.tcpOnly;
-    const bool isLocal = TextFormat::nodeName(view.observer) == m_name;
-    if (m_cluster.application == QLatin1String("auto") && !view.partial && !isLocal) {
-        const auto found = apps::userStateName(apps::decodeUserState(view.userState));
-        m_cluster.application = found.empty()
-                                    ? QStringLiteral("plain")
-                                    : QString::fromLatin1(found.data(), qsizetype(found.size()));
     }
 }
 

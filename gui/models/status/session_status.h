@@ -9,6 +9,7 @@
 #include "gui/models/connection/connection_settings.h"
 #include "gui/models/connection/message_size_limits.h"
 #include "gui/models/lab/lab_request.h"
+#include "gui/models/status/remote_status.h"
 #include "gui/models/status/session_clock.h"
 #include "gui/models/status/session_metrics.h"
 #include "gui/models/status/session_notices.h"
@@ -36,7 +37,7 @@ class SessionStatus final : public QObject {
 public:
     /// Joined means that the local node is running. Use connectionState() to find out whether peers
     /// list it. Observing is the equivalent of Joined in Observe mode and means that a node has
-    /// responded.
+    /// responded. The phase is Starting while a remote engine is not connected.
     enum class Phase { Offline, Starting, Joined, Leaving, Ended, Observing };
 
     explicit SessionStatus(QObject* parent = nullptr);
@@ -64,6 +65,10 @@ public:
     /// optional message wrapper).
     MessageSizeLimits rawPayloadLimits() const;
     MessageSizeLimits envelopePayloadLimits() const;
+    const RemoteStatus& remote() const { return m_remote; }
+    /// Returns why commands that act on the cluster are disabled in a running session: a replay, an
+    /// attached service or a broken connection. Returns an empty string otherwise.
+    QString commandBlockReason() const;
     const SessionMetrics& metrics() const { return m_metrics; }
     const SessionNotices& notices() const { return m_notices; }
     SessionNotices& notices() { return m_notices; }
@@ -81,9 +86,7 @@ Q_SIGNALS:
 private:
     /// Returns true if the event may have changed the status.
     bool applyEvent(const events::EventRecord& report);
-    void applyStart(const events::SessionStarted& event);
     void applyConnectionState(const events::ConnectionState& state);
-    void applyMemberView(const poller::MemberView& view);
     /// Sets the phase unless the session is leaving or has ended. Otherwise a late event could make
     /// an ended session appear active again.
     void advancePhase(Phase phase);
@@ -98,6 +101,7 @@ private:
     ClusterProperties m_cluster;
     LabKind m_labKind = LabKind::None;
     bool m_isLabView = false;
+    RemoteStatus m_remote;
     SessionClock m_clock;
     events::PayloadLimitsByKind m_payloadLimits;
     SessionMetrics m_metrics;

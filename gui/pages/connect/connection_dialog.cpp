@@ -126,6 +126,11 @@ QString ConnectionDialog::validationError() const {
     return m_form->validationError();
 }
 
+void ConnectionDialog::approveCommand() {
+    m_form->approveCommand();
+    validate();
+}
+
 void ConnectionDialog::showConnectionError(const QString& message) {
     setTextOrHide(*m_failure, message);
 }
@@ -187,8 +192,8 @@ void ConnectionDialog::save() {
     const QVector<QByteArray> keys = saved.settings.keys;
     const bool isNew = saved.id.isEmpty();
     if (saved.name.isEmpty()) {
-        saved.name = !saved.settings.label.isEmpty() ? saved.settings.label
-                                                     : saved.settings.seeds.value(0, tr("Cluster"));
+        const QString derived = profileDisplayName(saved);
+        saved.name = derived.isEmpty() ? tr("Cluster") : derived;
     }
     const QString error = m_store.save(saved);
     if (!error.isEmpty()) {
@@ -282,9 +287,10 @@ void ConnectionDialog::validate() {
     m_form->validate();
     const ConnectionSettings settings = m_form->settings();
     setDisabledReason(*m_connect, validationError());
-    m_connect->setText(settings.mode != AccessMode::Join ? tr("Observe cluster")
-                       : settings.seeds.isEmpty()        ? tr("Start new cluster")
-                                                         : tr("Join cluster"));
+    m_connect->setText(settings.attach                     ? tr("Attach to service")
+                       : settings.mode != AccessMode::Join ? tr("Observe cluster")
+                       : settings.seeds.isEmpty()          ? tr("Start new cluster")
+                                                           : tr("Join cluster"));
     updateSaveButton();
     m_check->updateButton();
 }

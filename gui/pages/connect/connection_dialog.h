@@ -33,6 +33,8 @@ public:
     ConnectionSettings settings() const;
     /// Returns the first validation error, or an empty string if the settings are valid.
     QString validationError() const;
+    /// Marks the entered command as approved, after the user has confirmed it.
+    void approveCommand();
     /// Shows a connection error above the buttons until the next edit.
     void showConnectionError(const QString& message);
 

@@ -14,6 +14,7 @@ namespace {
 constexpr int kMaxLabelBytes = 255;
 constexpr int kMaxNameBytes = 255;
 constexpr int kMaxMetaBytes = 512;
+constexpr int kMaxHours = 100'000;
 /// Default port that is used only to validate addresses without a port. The session chooses the
 /// actual default port.
 constexpr std::uint16_t kPlaceholderPort = 1;
@@ -101,6 +102,24 @@ QString formatTags(const QMap<QString, QString>& tags) {
         pairs << tag.key() + QLatin1Char('=') + tag.value();
     }
     return pairs.join(QLatin1Char(' '));
+}
+
+ParseResult<std::optional<base::Duration>> parseHours(const QString& text) {
+    if (text.trimmed().isEmpty()) {
+        return {};
+    }
+    bool isNumber = false;
+    const double hours = text.toDouble(&isNumber);
+    if (!isNumber || !(hours >= 0 && hours <= kMaxHours)) {
+        return {{},
+                ConnectionFields::tr("Invalid history: expected 0 to %1 hours")
+                    .arg(TextFormat::number(kMaxHours))};
+    }
+    return {std::chrono::seconds(qRound64(hours * 3600)), {}};
+}
+
+QString formatHours(base::Duration duration) {
+    return QString::number(base::toSeconds(duration) / 3600);
 }
 
 QString validateLabel(const QString& text) {

@@ -5,6 +5,9 @@
 #include <QString>
 #include <QStringList>
 #include <QVector>
+#include <optional>
+
+#include "engine/base/time.h"
 
 namespace swimscope::gui {
 
@@ -27,6 +30,10 @@ ParseResult<QVector<QByteArray>> parseKeys(const QString& text);
 /// Parses "key=value" pairs separated by spaces or commas.
 ParseResult<QMap<QString, QString>> parseTags(const QString& text);
 QString formatTags(const QMap<QString, QString>& tags);
+/// Parses a number of hours from 0 to 100,000, rounded to seconds. Empty input is valid and has no
+/// value.
+ParseResult<std::optional<base::Duration>> parseHours(const QString& text);
+QString formatHours(base::Duration duration);
 QString validateLabel(const QString& text);
 QString validateName(const QString& text);
 QString validateMeta(const QString& text);

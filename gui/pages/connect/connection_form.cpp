@@ -3,7 +3,7 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QCoreApplication>
-#include <QFormLayout>
+#include <QGridLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -26,6 +26,12 @@ constexpr int kFieldWidth = 240;
 constexpr int kLineHeight = 28;
 
 using Field = ConnectionForm::Field;
+
+void addFormRow(QGridLayout& form, QLabel* label, QWidget* field) {
+    const int row = form.rowCount();
+    form.addWidget(label, row, 0, Qt::AlignTop);
+    form.addWidget(field, row, 1);
+}
 
 QLineEdit* makeLineEdit(QWidget* parent, const QString& objectName) {
     auto* edit = makeWidget<QLineEdit>(parent, objectName);
@@ -52,6 +58,14 @@ QString describeKeys(const QString& typed, const QVector<QByteArray>& keys) {
     return count < 2 ? remark : ConnectionForm::tr("%1 (the first is the primary key)").arg(remark);
 }
 
+QString describeCommand(const RemoteCommand& via) {
+    return via.isEmpty() ? ConnectionForm::tr("Leave empty to connect from this host.")
+           : via.needsApproval()
+               ? ConnectionForm::tr(
+                     "This command is from a file. Swimscope asks before running it.")
+               : ConnectionForm::tr("Addresses and paths refer to the remote host.");
+}
+
 bool hasAdvancedSettings(const ConnectionSettings& settings) {
     return settings.timing != QLatin1String("lan") || !settings.bind.isEmpty() ||
            !settings.advertise.isEmpty() || !settings.tags.isEmpty() || !settings.meta.isEmpty();
@@ -62,21 +76,32 @@ bool hasAdvancedSettings(const ConnectionSettings& settings) {
 ConnectionForm::ConnectionForm(KeyStore& keyStore, QWidget* parent)
     : QWidget(parent), m_keyStore(keyStore) {
     setObjectName(QStringLiteral("connectionForm"));
-    m_form = new QFormLayout(this);
+    // In Qt 6.4, QFormLayout can collapse visible rows after other rows have been hidden.
+    m_form = new QGridLayout(this);
     m_form->setContentsMargins(0, 0, 0, 0);
     m_form->setHorizontalSpacing(16);
     m_form->setVerticalSpacing(8);
-    m_form->setLabelAlignment(Qt::AlignLeft | Qt::AlignTop);
-    m_form->setFieldGrowthPolicy(QFormLayout::ExpandingFieldsGrow);
+    m_form->setColumnStretch(1, 1);
     addProfileInfoFields();
-    addModeSelector();
+    QLabel* modeLabel = makeLabel(this, QStringLiteral("modeLabel"), FontRole::Body, "secondary");
+    setScaledHeight(*modeLabel, kLineHeight);
+    onLanguageChange(*modeLabel, [modeLabel] { modeLabel->setText(tr("Mode")); });
+    m_modeSelector = new ModeSelector(this);
+    addFormRow(*m_form, modeLabel, m_modeSelector);
     addField(Field::Seeds, QStringLiteral("seeds"));
+    addField(Field::Cluster, QStringLiteral("cluster"));
+    addField(Field::Socket, QStringLiteral("socket"));
+    addField(Field::History, QStringLiteral("history"));
+    addField(Field::Via, QStringLiteral("via"));
+    lineEdit(Field::Via).setMaxLength(RemoteCommand::kMaxLength);
     m_app = addChoice(QStringLiteral("app"), {});
     addField(Field::Name, QStringLiteral("name"));
     addField(Field::Label, QStringLiteral("label"));
     addField(Field::Keys, QStringLiteral("keys"));
     addKeyControls();
+    addField(Field::RemoteKeyFile, QStringLiteral("remoteKeyFile"));
     addAdvancedSection();
+    connect(m_modeSelector, &ModeSelector::modeChanged, this, &ConnectionForm::onFieldChanged);
     connect(m_timing.box, &QComboBox::currentIndexChanged, this, &ConnectionForm::onFieldChanged);
     connect(m_app.box, &QComboBox::currentIndexChanged, this, [this] {
         m_requestedApp = m_app.box->currentData().toString();
@@ -103,20 +128,13 @@ void ConnectionForm::addProfileInfoFields() {
     auto* line = makeRowLayout(
         nullptr, {{m_profileInfo.name, 1}, m_profileInfo.color, m_profileInfo.production},
         {.spacing = 12});
-    m_form->addRow(m_profileInfo.label, line);
+    m_form->addWidget(m_profileInfo.label, 0, 0, Qt::AlignTop);
+    m_form->addLayout(line, 0, 1);
     connect(m_profileInfo.name, &QLineEdit::textChanged, this, &ConnectionForm::profileInfoEdited);
     connect(m_profileInfo.color, &QComboBox::currentIndexChanged, this,
             &ConnectionForm::profileInfoEdited);
     connect(m_profileInfo.production, &QCheckBox::toggled, this,
             &ConnectionForm::profileInfoEdited);
-}
-
-void ConnectionForm::addModeSelector() {
-    m_modeLabel = makeLabel(this, QStringLiteral("modeLabel"), FontRole::Body, "secondary");
-    setScaledHeight(*m_modeLabel, kLineHeight);
-    m_modeSelector = new ModeSelector(this);
-    m_form->addRow(m_modeLabel, m_modeSelector);
-    connect(m_modeSelector, &ModeSelector::modeChanged, this, &ConnectionForm::onFieldChanged);
 }
 
 void ConnectionForm::addField(Field which, const QString& objectName) {
@@ -130,13 +148,14 @@ void ConnectionForm::addField(Field which, const QString& objectName) {
     // These fields show hints for valid input too. Reserve the space so that the fields below do
     // not move when a hint appears.
     QSizePolicy policy = field.hint->sizePolicy();
-    policy.setRetainSizeWhenHidden(which == Field::Seeds || which == Field::Keys);
+    policy.setRetainSizeWhenHidden(which == Field::Seeds || which == Field::Via ||
+                                   which == Field::Keys);
     field.hint->setSizePolicy(policy);
     field.label->setBuddy(field.lineEdit);
     setScaledHeight(*field.label, kLineHeight);
     column->addWidget(field.lineEdit);
     column->addWidget(field.hint);
-    m_form->addRow(field.label, box);
+    addFormRow(*m_form, field.label, box);
     connect(field.lineEdit, &QLineEdit::textChanged, this, &ConnectionForm::onFieldChanged);
 }
 
@@ -152,7 +171,7 @@ ConnectionForm::Choice ConnectionForm::addChoice(const QString& objectName,
     setScaledHeight(*choice, kLineHeight);
     setScaledHeight(*label, kLineHeight);
     label->setBuddy(choice);
-    m_form->addRow(label, choice);
+    addFormRow(*m_form, label, choice);
     return {label, choice};
 }
 
@@ -185,24 +204,39 @@ void ConnectionForm::addKeyControls() {
 
 void ConnectionForm::addAdvancedSection() {
     m_advanced = makeButton(this, QStringLiteral("advancedButton"), "link");
-    m_form->addRow(nullptr, m_advanced);
+    m_form->addWidget(m_advanced, m_form->rowCount(), 1, Qt::AlignLeft);
     m_timing = addChoice(QStringLiteral("timing"),
                          {QStringLiteral("lan"), QStringLiteral("wan"), QStringLiteral("local")});
     addField(Field::Bind, QStringLiteral("bind"));
     addField(Field::Advertise, QStringLiteral("advertise"));
     addField(Field::Tags, QStringLiteral("tags"));
     addField(Field::Metadata, QStringLiteral("metadata"));
-    connect(m_advanced, &QPushButton::clicked, this,
-            [this] { setAdvancedVisible(!m_advancedVisible); });
+    connect(m_advanced, &QPushButton::clicked, this, [this] { updateRows(!m_advancedVisible); });
 }
 
-void ConnectionForm::setAdvancedVisible(bool visible) {
-    m_advancedVisible = visible;
-    m_form->setRowVisible(m_timing.box, visible);
-    for (const Field field : {Field::Bind, Field::Advertise, Field::Tags, Field::Metadata}) {
-        m_form->setRowVisible(lineEdit(field).parentWidget(), visible);
-    }
-    m_advanced->setText(visible ? tr("Hide advanced settings") : tr("Show advanced settings"));
+void ConnectionForm::updateRows(bool showsAdvanced) {
+    m_advancedVisible = showsAdvanced;
+    const bool attaches = m_modeSelector->isAttachSelected();
+    const auto setRowsVisible = [this](std::initializer_list<Field> fields, bool visible) {
+        for (const Field field : fields) {
+            const Row& row = m_fields[static_cast<std::size_t>(field)];
+            row.label->setVisible(visible);
+            row.lineEdit->parentWidget()->setVisible(visible);
+        }
+    };
+    setRowsVisible({Field::Cluster, Field::Socket, Field::History}, attaches);
+    setRowsVisible({Field::Seeds, Field::Name, Field::Label, Field::Keys}, !attaches);
+    setRowsVisible({Field::RemoteKeyFile},
+                   !attaches && !lineEdit(Field::Via).text().trimmed().isEmpty());
+    setRowsVisible({Field::Bind, Field::Advertise, Field::Tags, Field::Metadata},
+                   !attaches && showsAdvanced);
+    m_app.label->setVisible(!attaches);
+    m_app.box->setVisible(!attaches);
+    m_advanced->setVisible(!attaches);
+    m_timing.label->setVisible(!attaches && showsAdvanced);
+    m_timing.box->setVisible(!attaches && showsAdvanced);
+    m_advanced->setText(showsAdvanced ? tr("Hide advanced settings")
+                                      : tr("Show advanced settings"));
 }
 
 void ConnectionForm::onFieldChanged() {
@@ -225,13 +259,23 @@ void ConnectionForm::loadProfile(const ClusterProfile& profile) {
     lineEdit(Field::Advertise).setText(settings.advertise);
     lineEdit(Field::Tags).setText(formatTags(settings.tags));
     lineEdit(Field::Metadata).setText(settings.meta);
+    lineEdit(Field::Via).setText(settings.via.text());
+    m_isCommandApproved = !settings.via.needsApproval();
+    lineEdit(Field::RemoteKeyFile).setText(settings.remoteKeyFile);
+    const session::AttachSettings attach = settings.attach.value_or(session::AttachSettings());
+    lineEdit(Field::Cluster).setText(QString::fromStdString(attach.cluster));
+    lineEdit(Field::Socket).setText(QString::fromStdString(attach.socket));
+    lineEdit(Field::History).setText(formatHours(attach.history));
+    if (settings.attach) {
+        m_modeSelector->selectAttach();
+    }
     m_requestedApp = settings.app;
     fillAppChoices();
     m_timing.box->setCurrentIndex(qMax(0, m_timing.box->findData(settings.timing)));
     setKeys(settings.keys);
     m_keys = {/*edited=*/false, settings.encrypted};
     m_filling = false;
-    setAdvancedVisible(hasAdvancedSettings(settings));
+    updateRows(hasAdvancedSettings(settings));
 }
 
 /// Selects `color`, adding it to the list if the profile file uses a custom color.
@@ -274,6 +318,21 @@ ClusterProfile ConnectionForm::profile() const {
 ConnectionSettings ConnectionForm::settings() const {
     ConnectionSettings settings;
     settings.mode = m_modeSelector->mode();
+    const QString via = lineEdit(Field::Via).text();
+    settings.via =
+        m_isCommandApproved ? RemoteCommand::approved(via) : RemoteCommand::unapproved(via);
+    if (m_modeSelector->isAttachSelected()) {
+        session::AttachSettings& attach = settings.attach.emplace();
+        attach.cluster = lineEdit(Field::Cluster).text().trimmed().toStdString();
+        if (const QString socket = lineEdit(Field::Socket).text().trimmed(); !socket.isEmpty()) {
+            attach.socket = socket.toStdString();
+        }
+        attach.history = parseHours(lineEdit(Field::History).text()).value.value_or(attach.history);
+        return settings;
+    }
+    if (!settings.via.isEmpty()) {
+        settings.remoteKeyFile = lineEdit(Field::RemoteKeyFile).text().trimmed();
+    }
     settings.seeds = parseSeeds(lineEdit(Field::Seeds).text()).value;
     settings.name = lineEdit(Field::Name).text().trimmed();
     settings.bind = lineEdit(Field::Bind).text().trimmed();
@@ -320,10 +379,12 @@ void ConnectionForm::validate() {
     setFieldStatus(Field::Label, validateLabel(lineEdit(Field::Label).text()));
     const QString typed = lineEdit(Field::Keys).text();
     const auto keys = parseKeys(typed);
-    const bool lost = m_keys.required && typed.isEmpty();
+    const bool lost = settings().isMissingKeys() && typed.isEmpty();
     setFieldStatus(Field::Keys, keys.error,
                    lost ? tr("The encryption key for this connection could not be stored on this "
                              "host. Enter the key again.")
+                   : keys.value.isEmpty() && !settings().remoteKeyFile.isEmpty()
+                       ? tr("Base64-encoded. Leave empty to use only the remote key file.")
                    : keys.value.isEmpty()
                        ? tr("Base64-encoded. Leave empty if the cluster is not encrypted.")
                        : describeKeys(typed, keys.value));
@@ -344,9 +405,21 @@ void ConnectionForm::validate() {
         setFieldStatus(Field::Tags, parseTags(lineEdit(Field::Tags).text()).error, addedTag);
     advancedValid &=
         setFieldStatus(Field::Metadata, validateMeta(lineEdit(Field::Metadata).text()));
-    if (!advancedValid && !m_advancedVisible) {
-        setAdvancedVisible(true);
+    if (m_modeSelector->isAttachSelected()) {
+        // The hidden fields do not apply.
+        m_validationError.clear();
+        setFieldStatus(Field::History, parseHours(lineEdit(Field::History).text()).error);
     }
+    const RemoteCommand via = settings().via;
+    setFieldStatus(Field::Via, {}, describeCommand(via));
+    setFieldStatus(Field::Cluster, {});
+    setFieldStatus(Field::Socket, {});
+    setFieldStatus(Field::RemoteKeyFile, {});
+    lineEdit(Field::Name)
+        .setPlaceholderText(via.isEmpty()
+                                ? QStringLiteral("swimscope-") + QSysInfo::machineHostName()
+                                : tr("Derived from the name of the remote host"));
+    updateRows(m_advancedVisible || !advancedValid);
     updateModeFields();
 }
 
@@ -389,15 +462,19 @@ void ConnectionForm::retranslate() {
         field.lineEdit->setPlaceholderText(placeholder);
     };
     setTexts(Field::Seeds, tr("Seeds"), tr("host:port (comma-separated)"));
-    setTexts(Field::Name, tr("Node name"),
-             QStringLiteral("swimscope-") + QSysInfo::machineHostName());
+    setTexts(Field::Name, tr("Node name"), {});
     setTexts(Field::Label, tr("Label"), tr("None"));
     setTexts(Field::Keys, tr("Keys"), tr("None"));
     setTexts(Field::Bind, tr("Bind"), QStringLiteral("0.0.0.0:7946"));
     setTexts(Field::Advertise, tr("Advertise"), tr("Derived from the bind address"));
     setTexts(Field::Tags, tr("Tags"), tr("key=value (space-separated)"));
     setTexts(Field::Metadata, tr("Metadata"), tr("Raw metadata (replaces tags)"));
-    m_modeLabel->setText(tr("Mode"));
+    setTexts(Field::Via, tr("Connect through"), tr("e.g. ssh bastion"));
+    setTexts(Field::RemoteKeyFile, tr("Remote key file"), tr("Path on the remote host (optional)"));
+    setTexts(Field::Cluster, tr("Cluster"),
+             tr("Name in the service (optional if there is only one)"));
+    setTexts(Field::Socket, tr("Socket"), QLatin1String(session::kDefaultServiceSocket));
+    setTexts(Field::History, tr("History (hours)"), formatHours(session::AttachSettings().history));
     m_app.label->setText(tr("Application"));
     m_timing.label->setText(tr("Timing"));
     m_timing.box->setItemText(0, tr("LAN (default)"));
@@ -405,7 +482,6 @@ void ConnectionForm::retranslate() {
     m_timing.box->setItemText(2, tr("Local (short timeouts, single host)"));
     m_app.box->setAccessibleName(m_app.label->text());
     m_timing.box->setAccessibleName(m_timing.label->text());
-    setAdvancedVisible(m_advancedVisible);
     retranslateProfileInfo();
     validate();
 }

@@ -8,7 +8,7 @@
 
 class QCheckBox;
 class QComboBox;
-class QFormLayout;
+class QGridLayout;
 class QLabel;
 class QLineEdit;
 class QPushButton;
@@ -23,7 +23,21 @@ class ConnectionForm final : public QWidget {
     Q_OBJECT
 
 public:
-    enum class Field { Seeds, Name, Label, Keys, Bind, Advertise, Tags, Metadata };
+    enum class Field {
+        Seeds,
+        Name,
+        Label,
+        Keys,
+        Bind,
+        Advertise,
+        Tags,
+        Metadata,
+        Via,
+        RemoteKeyFile,
+        Cluster,
+        Socket,
+        History
+    };
 
     explicit ConnectionForm(KeyStore& keyStore, QWidget* parent = nullptr);
     /// Fills the fields from `profile`. The profile's ID is ignored.
@@ -31,6 +45,8 @@ public:
     void setKeys(const QVector<QByteArray>& keys);
     /// Updates the form after the profile has been saved under `name`.
     void onSaved(const QString& name);
+    /// Marks the entered command as approved, after the user has confirmed it.
+    void approveCommand() { m_isCommandApproved = true; }
     /// Returns the profile as currently entered, including keys but without an ID.
     ClusterProfile profile() const;
     ConnectionSettings settings() const;
@@ -68,7 +84,6 @@ private:
     };
 
     void addProfileInfoFields();
-    void addModeSelector();
     void addField(Field field, const QString& objectName);
     Choice addChoice(const QString& objectName, const QStringList& values);
     void addKeyControls();
@@ -79,7 +94,8 @@ private:
     void updateModeFields();
     void selectColor(const QString& color);
     void fillAppChoices();
-    void setAdvancedVisible(bool visible);
+    /// Shows the rows that apply to the selected mode, with or without the advanced settings.
+    void updateRows(bool showsAdvanced);
     void retranslate();
     void retranslateProfileInfo();
 
@@ -91,14 +107,16 @@ private:
         bool required = false;
     };
     Keys m_keys;
+    /// False if the form was filled with a command that needs approval. Editing such a command does
+    /// not approve it, because the field may show only a part of it.
+    bool m_isCommandApproved = true;
     bool m_filling = false;
     QString m_validationError;
 
-    QFormLayout* m_form;
+    QGridLayout* m_form;
     ProfileInfoFields m_profileInfo;
-    QLabel* m_modeLabel;
     ModeSelector* m_modeSelector;
-    std::array<Row, 8> m_fields;
+    std::array<Row, 13> m_fields;
     QLabel* m_keyringWarning;
     Choice m_app;
     /// The application protocol that the user selected last. It is stored so that the choice

@@ -18,9 +18,10 @@ ModeSelector::ModeSelector(QWidget* parent) : QWidget(parent) {
     m_observe.frame->layout()->addWidget(m_tcpOnly);
     connect(m_tcpOnly, &QCheckBox::toggled, this, &ModeSelector::modeChanged);
     m_join = makeCard("Join", "join");
+    m_attach = makeCard("Attach", "recording");
     auto* group = new QButtonGroup(this);
     auto* row = makeRowLayout(this, {}, {.spacing = 8});
-    for (const Card& card : {m_observe, m_join}) {
+    for (const Card& card : {m_observe, m_join, m_attach}) {
         row->addWidget(card.frame, 1);
         group->addButton(card.button);
         connect(card.button, &QRadioButton::toggled, this, [this](bool selected) {
@@ -56,7 +57,8 @@ AccessMode ModeSelector::mode() const {
     if (m_join.button->isChecked()) {
         return AccessMode::Join;
     }
-    return m_tcpOnly->isChecked() ? AccessMode::ObserveTcp : AccessMode::Observe;
+    return m_tcpOnly->isChecked() && !isAttachSelected() ? AccessMode::ObserveTcp
+                                                         : AccessMode::Observe;
 }
 
 void ModeSelector::setMode(AccessMode mode) {
@@ -64,8 +66,16 @@ void ModeSelector::setMode(AccessMode mode) {
     (mode == AccessMode::Join ? m_join : m_observe).button->setChecked(true);
 }
 
+bool ModeSelector::isAttachSelected() const {
+    return m_attach.button->isChecked();
+}
+
+void ModeSelector::selectAttach() {
+    m_attach.button->setChecked(true);
+}
+
 void ModeSelector::refresh() {
-    for (const Card& card : {m_observe, m_join}) {
+    for (const Card& card : {m_observe, m_join, m_attach}) {
         setStyleProperty(*card.frame, "chosen", card.button->isChecked());
     }
     m_tcpOnly->setEnabled(m_observe.button->isChecked());
@@ -74,7 +84,7 @@ void ModeSelector::refresh() {
 bool ModeSelector::eventFilter(QObject* watched, QEvent* event) {
     // A click anywhere on a card selects its radio button.
     if (event->type() == QEvent::MouseButtonRelease) {
-        for (const Card& card : {m_observe, m_join}) {
+        for (const Card& card : {m_observe, m_join, m_attach}) {
             if (card.frame == watched) {
                 card.button->setFocus(Qt::MouseFocusReason);
                 card.button->setChecked(true);
@@ -97,6 +107,9 @@ void ModeSelector::retranslate() {
     setTexts(m_join, tr("Join"),
              tr("Joins the cluster as a node that can send messages. Swimscope appears in member "
                 "lists, and other nodes probe it."));
+    setTexts(m_attach, tr("Attach"),
+             tr("Shows the status and history from a running Swimscope service. Sends no traffic "
+                "to the cluster."));
     m_tcpOnly->setText(tr("TCP only"));
     m_tcpOnly->setToolTip(
         tr("Poll over TCP and ping a node over UDP only if its poll fails. RTT is not measured."));

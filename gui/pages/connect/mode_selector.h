@@ -11,15 +11,18 @@ class QRadioButton;
 
 namespace swimscope::gui {
 
-/// Two cards for selecting Observe or Join mode. Each card explains how the mode affects the
-/// cluster. The Observe card has the "TCP only" option.
+/// Cards for selecting Observe mode, Join mode or attaching to a service. Each card explains how
+/// the mode affects the cluster. The Observe card has the "TCP only" option.
 class ModeSelector final : public QWidget {
     Q_OBJECT
 
 public:
     explicit ModeSelector(QWidget* parent = nullptr);
+    /// Returns AccessMode::Observe while the Attach card is selected.
     AccessMode mode() const;
     void setMode(AccessMode mode);
+    bool isAttachSelected() const;
+    void selectAttach();
 
 Q_SIGNALS:
     void modeChanged();
@@ -40,6 +43,7 @@ private:
 
     Card m_observe;
     Card m_join;
+    Card m_attach;
     QCheckBox* m_tcpOnly = nullptr;
 };
 

@@ -109,8 +109,9 @@ void ProfileList::rebuild() {
         item->setData(Qt::UserRole, profile.id);
         item->setData(Qt::AccessibleTextRole,
                       profile.production ? tr("%1, production").arg(profile.name) : profile.name);
-        item->setToolTip(TextFormat::toolTip(
-            (QStringList{profile.name} + profile.settings.seeds).join(QLatin1Char('\n'))));
+        item->setToolTip(
+            TextFormat::toolTip((QStringList{profile.name} + describeTarget(profile.settings))
+                                    .join(QLatin1Char('\n'))));
         item->setSizeHint({0, height});
         m_list->setItemWidget(item, makeProfileRow(m_list, profile, tr("prod")));
         if (profile.id == m_selectedId) {

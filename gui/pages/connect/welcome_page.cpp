@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "gui/models/common/text_format.h"
+#include "gui/models/connection/profile_store.h"
 #include "gui/widgets/style/cluster_color.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
@@ -99,7 +100,10 @@ QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent, const QStri
     address->setTextFormat(Qt::PlainText);
     address->setProperty("tone", "secondary");
     const QString seed = recent.settings.seeds.value(0);
-    address->setText(seed == recent.name ? QString() : seed);
+    // The same private address can belong to different clusters behind different hosts.
+    address->setText(!recent.settings.via.isEmpty() ? describeTarget(recent.settings).last()
+                     : seed == recent.name          ? QString()
+                                                    : seed);
     address->setAccessibleName(seed);
     address->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     QLabel* when = makeLabel(row, QStringLiteral("recentTime"), FontRole::Small, "secondary");
@@ -235,13 +239,13 @@ void WelcomePage::populateRecentList() {
     const int height = scaled(kRecentHeight);
     for (const RecentCluster& recent : std::as_const(m_recents)) {
         const QString when = formatTimeAgo(recent.lastUsedAt, m_now);
-        const QString mode = accessModeLabel(recent.settings.mode);
+        const QString mode = accessModeLabel(recent.settings);
         const QString last = when.isEmpty() ? mode : tr("%1, %2").arg(mode, when);
         auto* item = new QListWidgetItem(m_recent);
         item->setSizeHint({0, height});
         item->setData(Qt::AccessibleTextRole, tr("%1, %2").arg(recent.name, last));
         item->setToolTip(TextFormat::toolTip(
-            (QStringList{recent.name} + recent.settings.seeds).join(QLatin1Char('\n'))));
+            (QStringList{recent.name} + describeTarget(recent.settings)).join(QLatin1Char('\n'))));
         m_recent->setItemWidget(item, makeRecentRow(m_recent, recent, last));
     }
     // In a short window, let the list shrink and scroll so that other widgets do not overlap it.

@@ -156,6 +156,11 @@ void FindingCard::setPollEnabled(bool enabled) {
                 : tr("Cannot check again because Swimscope is not polling the cluster"));
 }
 
+void FindingCard::setAcknowledgeDisabledReason(const QString& reason) {
+    setDisabledReason(*m_acknowledge, reason);
+    RowMenu::updateAcknowledgeButton(*m_acknowledge, m_deadNodes);
+}
+
 void FindingCard::updateRecheckAccessibleName() {
     m_recheckButton->setAccessibleName(m_isLinkFinding
                                            ? tr("Measure connectivity between all nodes again")

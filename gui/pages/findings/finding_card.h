@@ -23,6 +23,8 @@ public:
     /// finding's age.
     void showFinding(const QModelIndex& finding, qint64 now);
     void setPollEnabled(bool enabled);
+    /// Disables the Acknowledge button with `reason` as its tooltip. An empty string enables it.
+    void setAcknowledgeDisabledReason(const QString& reason);
     /// Updates the Mute button. It is hidden unless `available` is true, because there is nothing
     /// to mute without desktop alerts.
     void setMuteState(bool available, bool muted);

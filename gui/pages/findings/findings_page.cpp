@@ -239,6 +239,10 @@ void FindingsPage::setPollEnabled(bool enabled) {
     m_card->setPollEnabled(enabled);
 }
 
+void FindingsPage::setAcknowledgeDisabledReason(const QString& reason) {
+    m_card->setAcknowledgeDisabledReason(reason);
+}
+
 void FindingsPage::setMutePredicate(std::function<bool(const QString& key)> isMuted) {
     m_isMuted = std::move(isMuted);
     showSelectedFinding();

@@ -33,6 +33,8 @@ public:
     QString selectedText() const override;
     void tick(qint64 now);
     void setPollEnabled(bool enabled);
+    /// Disables the Acknowledge button with `reason` as its tooltip. An empty string enables it.
+    void setAcknowledgeDisabledReason(const QString& reason);
     /// Sets the function that returns whether a finding's alerts are muted. Null means that alerts
     /// are disabled.
     void setMutePredicate(std::function<bool(const QString& key)> isMuted);

@@ -71,16 +71,30 @@ ConnectionBanner::Content ConnectionBanner::content() const {
                              "lab"}
                    : Content{tr("SIMULATION"), tr("No network traffic is sent."), "lab"};
     }
+    if (!m_status.remote().isConnected() && m_status.phase() == Phase::Starting) {
+        return remoteContent();
+    }
     if (m_status.clock().isReplaying()) {
         return {};
     }
+    const RemoteStatus& remote = m_status.remote();
     if (m_status.phase() == Phase::Ended) {
-        return {
-            tr("DISCONNECTED"),
-            tr("Showing data as of %1.").arg(TextFormat::shortTime(m_status.clock().liveTime())),
-            "disconnect"};
+        const qint64 until =
+            remote.isConnected() ? m_status.clock().liveTime() : remote.lostSince();
+        return {tr("DISCONNECTED"),
+                remote.state() == RemoteStatus::State::Connecting
+                    ? tr("No connection was established.")
+                    : tr("Showing data as of %1.").arg(TextFormat::shortTime(until)),
+                "disconnect"};
     }
     return m_status.phase() == Phase::Offline || m_status.isObserving() ? Content() : joinContent();
+}
+
+ConnectionBanner::Content ConnectionBanner::remoteContent() const {
+    const QString text = translatePhrase(m_status.connectionState().text);
+    return m_status.remote().state() == RemoteStatus::State::Reconnecting
+               ? Content{tr("CONNECTION LOST"), text, "disconnect", /*isError=*/true}
+               : Content{tr("CONNECTING"), text, "connect"};
 }
 
 ConnectionBanner::Content ConnectionBanner::joinContent() const {
@@ -115,13 +129,19 @@ void ConnectionBanner::refresh() {
     const Content current = content();
     const bool isLab = isLabRunning();
     for (QLabel* label : {m_modeLabel, m_description}) {
-        setStyleProperty(*label, "tone", QLatin1String(isLab ? "stripSim" : "stripQuiet"));
+        setStyleProperty(*label, "tone",
+                         QLatin1String(current.isError ? "stripError"
+                                       : isLab         ? "stripSim"
+                                                       : "stripQuiet"));
     }
-    m_icon->setPixmap(iconPixmap(QLatin1String(current.icon), isLab ? theme().simT : theme().repT,
-                                 16, devicePixelRatioF()));
+    const QColor color = current.isError ? theme().onAccent : isLab ? theme().simT : theme().repT;
+    m_icon->setPixmap(iconPixmap(QLatin1String(current.icon), color, 16, devicePixelRatioF()));
     m_icon->setAccessibleName(tr("Mode"));
     m_modeLabel->setText(current.label);
     m_description->setText(current.description);
+    // The output of a failed command can be longer than the banner.
+    m_description->setToolTip(current.isError ? TextFormat::toolTip(current.description)
+                                              : QString());
     m_labDescription->setVisible(isLab);
     setAccessibleName(tr("Connection status"));
     setAccessibleDescription(current.label + QLatin1Char(' ') + current.description);
@@ -139,6 +159,9 @@ void ConnectionBanner::fitHeight() {
 void ConnectionBanner::paintEvent(QPaintEvent*) {
     const bool isLab = isLabRunning();
     QPainter painter(this);
+    if (content().isError) {
+        return painter.fillRect(rect(), theme().danger);
+    }
     painter.fillRect(rect(), isLab ? theme().simB : theme().repB);
     if (isLab && m_status.labKind() == LabKind::Simulation) {
         paintHatch(painter);

@@ -10,7 +10,8 @@ namespace swimscope::gui {
 class SessionStatus;
 
 /// Banner that marks every state other than observing or being a member of a cluster: a lab, an
-/// incomplete or rejected join, and an ended session. It is hidden otherwise.
+/// incomplete or rejected join, a missing connection to a remote engine, and an ended session. It
+/// is hidden otherwise.
 class ConnectionBanner final : public QFrame {
     Q_OBJECT
 
@@ -29,10 +30,12 @@ private:
         QString label;
         QString description;
         const char* icon = "join";
+        bool isError = false;
     };
 
     Content content() const;
     Content joinContent() const;
+    Content remoteContent() const;
     bool isLabRunning() const;
     void refresh();
     /// Makes the banner as tall as the wrapped description.

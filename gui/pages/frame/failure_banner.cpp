@@ -96,6 +96,11 @@ void FailureBanner::refresh() {
                                         : tr("Diagnose the connection again"));
     m_connect->setText(tr("Connect…"));
     m_connect->setToolTip(tr("Edit the connection settings or connect to another cluster"));
+    m_retry->setEnabled(true);
+    if (const QString reason = m_status.remote().commandBlockReason(); !reason.isEmpty()) {
+        setDisabledReason(*m_retry, reason);
+        setDisabledReason(*m_diagnose, reason);
+    }
     for (QPushButton* button : {m_retry, m_diagnose, m_connect}) {
         button->setAccessibleDescription(button->toolTip());
     }

@@ -132,6 +132,11 @@ void HeadlineBar::refresh() {
     update();
 }
 
+void HeadlineBar::setAcknowledgeDisabledReason(const QString& reason) {
+    setDisabledReason(*m_acknowledge, reason);
+    placeAcknowledgeButton();
+}
+
 void HeadlineBar::placeAcknowledgeButton() {
     RowMenu::updateAcknowledgeButton(*m_acknowledge, m_model.headline().deadNodes());
     const QSize size = m_acknowledge->sizeHint();

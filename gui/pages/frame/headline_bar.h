@@ -23,6 +23,8 @@ public:
     QSize sizeHint() const override;
     /// Returns the lines of the summary as painted. Text that does not fit is elided.
     QStringList elidedLines() const;
+    /// Disables the Acknowledge button with `reason` as its tooltip. An empty string enables it.
+    void setAcknowledgeDisabledReason(const QString& reason);
 
 Q_SIGNALS:
     void acknowledgeRequested(const QStringList& nodes, bool acknowledged);

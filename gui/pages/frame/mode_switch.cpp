@@ -42,14 +42,16 @@ void ModeSwitch::refresh() {
     m_observe->setToolTip(tr("Monitor the cluster without being a member"));
     m_join->setText(tr("Join"));
     m_join->setToolTip(tr("Run a local node as a cluster member"));
+    const QString blockReason = m_status.commandBlockReason();
     for (QToolButton* button : {m_observe, m_join}) {
         button->setAccessibleName(tr("Mode: %1").arg(button->text()));
-        button->setEnabled(!m_status.clock().isReplaying());
-        if (m_status.clock().isReplaying()) {
-            button->setToolTip(m_status.clock().replayReason());
+        button->setEnabled(blockReason.isEmpty());
+        if (!blockReason.isEmpty()) {
+            button->setToolTip(blockReason);
         }
     }
-    setVisible(!m_status.isLabView() && m_status.phase() != SessionStatus::Phase::Offline &&
+    setVisible(!m_status.isLabView() && !m_status.remote().isAttached() &&
+               m_status.phase() != SessionStatus::Phase::Offline &&
                m_status.phase() != SessionStatus::Phase::Ended);
 }
 

@@ -37,7 +37,7 @@ QString PollingBanner::pausedText() const {
 
 void PollingBanner::refresh() {
     const int skipped = m_status.metrics().pollingState() ? m_status.cluster().skippedNodeCount : 0;
-    setVisible(m_status.metrics().isPaused() || skipped > 0);
+    setVisible(m_status.remote().isConnected() && (m_status.metrics().isPaused() || skipped > 0));
     if (m_ageTimer.isActive() != m_status.metrics().isPaused()) {
         m_ageTimer.isActive() ? m_ageTimer.stop() : m_ageTimer.start(std::chrono::seconds(1));
     }
@@ -50,6 +50,7 @@ void PollingBanner::refresh() {
     m_action->setText(m_status.metrics().isPaused() ? tr("Resume polling")
                                                     : tr("Include these nodes"));
     m_action->setAccessibleName(m_action->text());
+    setDisabledReason(*m_action, m_status.remote().commandBlockReason());
 }
 
 }  // namespace swimscope::gui

@@ -19,6 +19,7 @@ namespace {
 constexpr int kStatusHeight = 23;
 constexpr int kMaxApplicationWidth = 400;
 constexpr int kMaxLocalNameWidth = 240;
+constexpr int kMaxRouteWidth = 200;
 constexpr int kMessageTimeoutMs = 10'000;
 
 using Phase = SessionStatus::Phase;
@@ -34,6 +35,7 @@ StatusLine::StatusLine(const SessionStatus& status, QWidget* parent)
         return makeLabel(this, QLatin1String(name), FontRole::Small, "secondary");
     };
     m_connection = label("statusLocalNode");
+    m_route = label("statusRoute");
     m_health = label("statusHealth");
     m_traffic = label("statusFlow");
     m_dropCountLabel = label("statusLost");
@@ -44,7 +46,7 @@ StatusLine::StatusLine(const SessionStatus& status, QWidget* parent)
     m_sendToggle->setFont(fontForRole(FontRole::Small));
     m_sendToggle->setFocusPolicy(Qt::TabFocus);
     auto* row = makeRowLayout(this, {m_connection}, {.margins = {12, 0, 12, 0}, .spacing = 8});
-    for (QLabel* item : {m_health, m_traffic, m_dropCountLabel}) {
+    for (QLabel* item : {m_route, m_health, m_traffic, m_dropCountLabel}) {
         item->setProperty("role", QStringLiteral("statusItem"));
         item->setIndent(0);
         row->addWidget(item, 0, Qt::AlignVCenter);
@@ -91,6 +93,16 @@ QString StatusLine::connectionText() const {
         return m_status.nodeName().isEmpty()
                    ? tr("Simulation, combined view")
                    : tr("Simulation, view from %1").arg(m_status.nodeName());
+    }
+    const RemoteStatus& remote = m_status.remote();
+    if (!remote.isConnected() && m_status.phase() == Phase::Starting) {
+        return remote.state() == RemoteStatus::State::Connecting
+                   ? tr("Connecting…")
+                   : tr("Connection lost at %1, reconnecting…")
+                         .arg(TextFormat::shortTime(remote.lostSince()));
+    }
+    if (remote.isAttached() && m_status.phase() != Phase::Ended) {
+        return tr("Attached to a service");
     }
     const QString name =
         elideMiddle(m_status.nodeName(), m_connection->font(), scaled(kMaxLocalNameWidth));
@@ -236,11 +248,15 @@ QString StatusLine::trafficText() const {
 void StatusLine::refresh() {
     const Phase phase = m_status.phase();
     const SessionMetrics& metrics = m_status.metrics();
-    const bool known = phase != Phase::Offline;
-    const bool isRunning = known && phase != Phase::Ended;
+    const RemoteStatus& remote = m_status.remote();
+    const bool known = phase != Phase::Offline && remote.state() != RemoteStatus::State::Connecting;
+    const bool isRunning = known && phase != Phase::Ended && remote.isConnected();
+    const bool isLost =
+        phase == Phase::Starting && remote.state() == RemoteStatus::State::Reconnecting;
     const bool isMember = m_status.isMember() && !m_status.isLabView();
     const QLocale locale;
     m_connection->setText(connectionText());
+    setStyleProperty(*m_connection, "tone", QLatin1String(isLost ? "error" : "secondary"));
     m_connection->setToolTip(connectionToolTip());
     setTextOrHide(*m_health, isMember                              ? memberHealthText()
                              : isRunning && m_status.isObserving() ? observeHealthText()
@@ -272,12 +288,27 @@ void StatusLine::refresh() {
         label->setAccessibleName(label->text());
     }
     setAccessibleName(tr("Status"));
+    refreshRoute();
     refreshSendToggle();
     fitItems();
 }
 
+void StatusLine::refreshRoute() {
+    const QString& command = m_status.remote().command();
+    const QString route = command.isEmpty() ? QString() : tr("via %1").arg(command);
+    // The host is usually at the end of the command.
+    setTextOrHide(*m_route, m_route->fontMetrics().elidedText(route, Qt::ElideMiddle,
+                                                              scaled(kMaxRouteWidth)));
+    m_route->setAccessibleName(route);
+    m_route->setToolTip(TextFormat::toolTip(
+        route + QLatin1Char('\n') +
+        tr("All cluster traffic comes from the remote host. In findings and events, “this host” "
+           "means the remote host.")));
+}
+
 void StatusLine::refreshSendToggle() {
-    m_sendToggle->setVisible(m_status.isMember() && !m_status.isLabView());
+    m_sendToggle->setVisible(m_status.isMember() && !m_status.isLabView() &&
+                             !m_status.remote().isAttached());
     m_sendToggle->setText(isSendingAllowed() ? tr("Sending allowed") : tr("Allow sending"));
     m_sendToggle->setAccessibleName(m_sendToggle->text());
     m_sendToggle->setToolTip(

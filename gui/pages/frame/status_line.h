@@ -9,9 +9,10 @@ namespace swimscope::gui {
 
 class SessionStatus;
 
-/// Contents of the status bar: the connection state and its health, traffic rates, any dropped and
-/// rejected counts, the lock for sending, and the cluster's application, pool and datacenter. In a
-/// narrow window, the traffic rates and then the application are hidden instead of elided.
+/// Contents of the status bar: the connection state, its route and health, traffic rates, any
+/// dropped and rejected counts, the lock for sending, and the cluster's application, pool and
+/// datacenter. In a narrow window, the traffic rates and then the application are hidden instead of
+/// elided.
 class StatusLine final : public QWidget {
     Q_OBJECT
 
@@ -30,6 +31,7 @@ Q_SIGNALS:
     void sendingAllowedChanged(bool allowed);
 
 private:
+    void refreshRoute();
     void refreshSendToggle();
     /// Hides the least important items until the other items fit.
     void fitItems();
@@ -44,6 +46,7 @@ private:
 
     const SessionStatus& m_status;
     QLabel* m_connection;
+    QLabel* m_route;
     QLabel* m_health;
     QLabel* m_traffic;
     QLabel* m_dropCountLabel;

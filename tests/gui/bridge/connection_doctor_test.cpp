@@ -65,6 +65,14 @@ private Q_SLOTS:
         QVERIFY(!doctor.isBusy());
     }
 
+    void rejectsUnapprovedCommand() {
+        ConnectionDoctor doctor;
+        ConnectionSettings settings = makeSettings({closedAddress(1)});
+        settings.via = RemoteCommand::unapproved("false");
+        QVERIFY(doctor.checkSeeds(settings).contains("not been approved"));
+        QVERIFY(!doctor.isBusy());
+    }
+
     void emitsNothingAfterCancel() {
         ConnectionDoctor doctor;
         QSignalSpy finished(&doctor, &ConnectionDoctor::finished);

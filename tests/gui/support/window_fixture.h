@@ -22,7 +22,9 @@ constexpr int kTimeoutMs = 60000;
 /// Fixture that creates a complete main window with its settings in a temporary directory.
 class WindowFixture {
 public:
-    WindowFixture() {
+    /// If `sessionFactory` is set, it replaces the engine.
+    explicit WindowFixture(SessionBridge::SessionFactory sessionFactory = {})
+        : factory(std::move(sessionFactory)) {
         QCoreApplication::setOrganizationName(QStringLiteral("swimscope"));
         QCoreApplication::setApplicationName(QStringLiteral("swimscope"));
         QSettings::setDefaultFormat(QSettings::IniFormat);
@@ -34,7 +36,8 @@ public:
 
     void open() {
         window.reset();
-        bridge = std::make_unique<SessionBridge>();
+        bridge =
+            factory ? std::make_unique<SessionBridge>(factory) : std::make_unique<SessionBridge>();
         vault = std::make_unique<KeyStore>(std::make_unique<FakeKeyring>(keyring));
         profiles = std::make_unique<ProfileStore>(ProfileStore::defaultDirectory());
         window = std::make_unique<MainWindow>(*bridge, translator, *profiles, *vault,
@@ -84,6 +87,7 @@ public:
     }
     QAction& action(const char* name) const { return find<QAction>(name); }
 
+    const SessionBridge::SessionFactory factory;
     Translator translator;
     /// Persists across close() and open(), like the desktop keyring.
     FakeKeyringStore keyring;

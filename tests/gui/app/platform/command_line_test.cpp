@@ -61,6 +61,40 @@ private Q_SLOTS:
         QVERIFY(parse({"--simulate", "absent.demo"}).error.contains("absent.demo"));
     }
 
+    void parsesRemoteOptions() {
+        const Start start = parse({"--via", "ssh bastion", "--upload", "--remote-key-file",
+                                   "/etc/k", "--observe", "a:1"});
+        QCOMPARE(start.error, QString());
+        QCOMPARE(start.connection->via.text(), "ssh bastion");
+        QVERIFY(!start.connection->via.needsApproval());
+        QVERIFY(start.connection->allowUpload);
+        QCOMPARE(start.connection->remoteKeyFile, "/etc/k");
+        QVERIFY(parse({"--via", "ssh bastion"}).error.contains("--via requires"));
+        QVERIFY(parse({"--via", " ", "--observe", "a:1"}).error.contains("Invalid --via"));
+    }
+
+    void parsesAttachOptions() {
+        const Start start =
+            parse({"--attach", "prod", "--socket", "/s", "--history", "2h"}, key(16).toStdString());
+        QCOMPARE(start.error, QString());
+        const swimscope::session::AttachSettings expected{"prod", "/s", std::chrono::hours(2)};
+        QVERIFY(start.connection->attach == expected);
+        QVERIFY(start.connection->mode == AccessMode::Observe);
+        QVERIFY(start.connection->keys.isEmpty());
+        QVERIFY(
+            parse({"--attach", "prod", "--join", "a:1"}).error.contains("--attach with --join"));
+    }
+
+    void rejectsRemoteOptionsWithOtherSources() {
+        for (const QString option : {"--via", "--attach"}) {
+            for (const QString other :
+                 {"--demo", "--simulate", "--live", "--profile=p", "a.swimscope"}) {
+                QVERIFY2(parse({option, "x", other}).error.contains("Cannot combine " + option),
+                         qPrintable(other));
+            }
+        }
+    }
+
     void parsesAllJoinOptions() {
         const Start start =
             parse({"--join",     "a:1",     "--join", "b:2",   "--name", "scope",    "--bind",

@@ -533,6 +533,14 @@ private Q_SLOTS:
 
     void dialogsFit() {
         saveProfiles();
+        ConnectionDialog remote(*m_fixture->profiles, *m_fixture->vault, &window());
+        ClusterProfile attached;
+        attached.settings.via = RemoteCommand::unapproved("ssh bastion");
+        attached.settings.attach.emplace();
+        remote.editProfile(attached);
+        remote.show();
+        checkDialog(QStringLiteral("connection, attach"), remote);
+        remote.hide();
         ConnectionDialog connection(*m_fixture->profiles, *m_fixture->vault, &window());
         connection.show();
         checkDialog(QStringLiteral("connection"), connection);

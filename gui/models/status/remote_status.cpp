@@ -1,0 +1,30 @@
+#include "gui/models/status/remote_status.h"
+
+#include "gui/models/common/event_access.h"
+#include "gui/models/common/wall_clock.h"
+
+namespace swimscope::gui {
+
+RemoteStatus::RemoteStatus(const ConnectionSettings& settings)
+    : m_state(settings.via.isEmpty() && !settings.attach ? State::Connected : State::Connecting),
+      m_command(settings.via.displayText()),
+      m_isAttached(settings.attach.has_value()) {}
+
+QString RemoteStatus::commandBlockReason() const {
+    return m_isAttached    ? tr("Not available while attached to a service, which is read-only")
+           : isConnected() ? QString()
+                           : tr("Not connected to the remote host");
+}
+
+void RemoteStatus::apply(const events::EventRecord& record) {
+    const auto* state = eventAs<events::ConnectionState>(record);
+    if (eventAs<events::SessionStarted>(record)) {
+        m_state = State::Connected;
+    } else if (state != nullptr && state->kind == events::ConnectionState::Kind::Reconnecting &&
+               m_state != State::Reconnecting) {
+        m_state = State::Reconnecting;
+        m_lostSince = wallTime(record);
+    }
+}
+
+}  // namespace swimscope::gui

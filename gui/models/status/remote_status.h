@@ -1,0 +1,48 @@
+#pragma once
+
+#include <QCoreApplication>
+#include <QString>
+
+#include "engine/events/event_record.h"
+#include "gui/models/connection/connection_settings.h"
+
+namespace swimscope::gui {
+
+/// State of the connection to an engine on another host or in a service. A session whose engine
+/// runs in this process is always connected.
+class RemoteStatus {
+    Q_DECLARE_TR_FUNCTIONS(RemoteStatus)
+
+public:
+    enum class State {
+        /// The first connection is not established yet. Also the final state if it failed.
+        Connecting,
+        Connected,
+        /// An established connection broke. Lasts through all attempts to restore it.
+        Reconnecting,
+    };
+
+    RemoteStatus() = default;
+    explicit RemoteStatus(const ConnectionSettings& settings);
+
+    State state() const { return m_state; }
+    bool isConnected() const { return m_state == State::Connected; }
+    bool isAttached() const { return m_isAttached; }
+    /// Returns RemoteCommand::displayText(), or an empty string without a command.
+    const QString& command() const { return m_command; }
+    /// Returns when the connection broke, in milliseconds since the epoch. Valid while
+    /// reconnecting.
+    qint64 lostSince() const { return m_lostSince; }
+    /// Returns why the session cannot execute commands, or an empty string if it can.
+    QString commandBlockReason() const;
+
+    void apply(const events::EventRecord& record);
+
+private:
+    State m_state = State::Connected;
+    QString m_command;
+    bool m_isAttached = false;
+    qint64 m_lostSince = 0;
+};
+
+}  // namespace swimscope::gui

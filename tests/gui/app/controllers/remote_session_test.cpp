@@ -1,0 +1,342 @@
+#include <QApplication>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <functional>
+
+#include "gui/bridge/settings_mapping.h"
+#include "gui/pages/connect/connection_dialog.h"
+#include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/scripted_session.h"
+#include "tests/gui/support/status_builder.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/window_fixture.h"
+
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+namespace base = swimscope::base;
+namespace diagnosis = swimscope::diagnosis;
+namespace events = swimscope::events;
+namespace session = swimscope::session;
+
+/// Tests remote and attached sessions, and the approval of their commands, with a fake session.
+class RemoteSessionTest : public QObject {
+    Q_OBJECT
+
+    using Kind = events::ConnectionState::Kind;
+    using Handler = std::function<void(QWidget&)>;
+
+    Script m_script;
+    EventBuilder m_events;
+    /// The settings that each started session received.
+    std::vector<session::RemoteSettings> m_started;
+    /// One handler for each expected dialog. Any further dialog is closed.
+    QList<Handler> m_handlers;
+    /// The command that each confirmation dialog showed.
+    QStringList m_questions;
+    QTimer m_dialogTimer;
+    std::unique_ptr<QTemporaryDir> m_files;
+    std::unique_ptr<WindowFixture> m_fixture;
+
+    static ConnectionSettings viaBastion(AccessMode mode) {
+        ConnectionSettings settings;
+        settings.mode = mode;
+        settings.seeds = QStringList{"10.0.0.5:8301"};
+        settings.via = RemoteCommand::approved("ssh bastion");
+        return settings;
+    }
+    static Handler pressing(const char* button) {
+        return [button](QWidget& dialog) { dialog.findChild<QAbstractButton*>(button)->click(); };
+    }
+    static QLineEdit& field(QWidget& dialog, const char* name) {
+        return *dialog.findChild<QLineEdit*>(name);
+    }
+    void handleDialog() {
+        QWidget* dialog = QApplication::activeModalWidget();
+        if (dialog == nullptr) {
+            return;
+        }
+        if (const auto* command = dialog->findChild<QPlainTextEdit*>("confirmCommand")) {
+            m_questions << command->toPlainText();
+        }
+        m_handlers.isEmpty() ? void(dialog->close()) : m_handlers.takeFirst()(*dialog);
+    }
+
+    EventBuilder& addState(AccessMode mode, Kind kind, const std::string& text = {}) {
+        return m_events.add(
+            events::ConnectionState{.mode = mode, .kind = kind, .text = base::verbatim(text)});
+    }
+    /// Emits the added events and waits until the models have received them.
+    void deliver() {
+        QSignalSpy updated(m_fixture->bridge.get(), &SessionBridge::updated);
+        m_script.records = m_events.take();
+        QVERIFY(updated.wait(kTimeoutMs));
+    }
+    void establish(AccessMode mode) {
+        m_events.started("scope");
+        addState(mode, mode == AccessMode::Join ? Kind::Joined : Kind::Observing);
+        m_events.add(events::PollingState{});
+        m_events.add(events::StatusUpdated{
+            StatusBuilder()
+                .deadWithoutAddress("db")
+                .headline(diagnosis::Severity::Warning, base::verbatim("db is down"))
+                .headlineTarget(diagnosis::Headline::Page::Nodes, {"db"})});
+        deliver();
+    }
+    void breakConnection(AccessMode mode) {
+        diagnosis::ClusterStatus paused = *m_fixture->bridge->findings().status();
+        paused.isPaused = true;
+        paused.connectionLostSince = paused.at;
+        m_events.add(events::StatusUpdated{std::make_shared<diagnosis::ClusterStatus>(paused)});
+        addState(mode, Kind::Reconnecting, "Broken pipe");
+        deliver();
+    }
+    QString text(const char* label) const { return m_fixture->find<QLabel>(label).text(); }
+    bool isShown(const char* widget) const { return m_fixture->find<QWidget>(widget).isVisible(); }
+
+    static void writeProfile(const QString& path, const QString& command) {
+        const QJsonObject profile{{"swimscopeProfile", 1},
+                                  {"name", "prod"},
+                                  {"seeds", QJsonArray{"10.0.0.5:8301"}},
+                                  {"via", command}};
+        QFile file(path);
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(QJsonDocument(profile).toJson());
+    }
+    QString importProfile(const QString& command) {
+        writeProfile(m_files->filePath("in.json"), command);
+        QString id;
+        m_fixture->profiles->importFile(m_files->filePath("in.json"), id);
+        return id;
+    }
+    void startProfile(const QString& id) {
+        m_fixture->window->startProfile(id, {QByteArray(16, 'k')});
+    }
+    bool needsApproval(const QString& id) const {
+        return m_fixture->profiles->find(id)->settings.via.needsApproval();
+    }
+
+private Q_SLOTS:
+    void initTestCase() {
+        connect(&m_dialogTimer, &QTimer::timeout, this, &RemoteSessionTest::handleDialog);
+        m_dialogTimer.start(10);
+    }
+    void init() {
+        m_script = {};
+        m_events = {};
+        m_started.clear();
+        m_handlers.clear();
+        m_questions.clear();
+        m_files = std::make_unique<QTemporaryDir>();
+        m_fixture =
+            std::make_unique<WindowFixture>([this](const ConnectionSettings& settings)
+                                                -> base::Result<std::unique_ptr<session::Session>> {
+                m_started.push_back(toLiveSettings(settings)->remote);
+                return std::unique_ptr<session::Session>(
+                    std::make_unique<ScriptedSession>(m_script));
+            });
+    }
+    void cleanup() { m_fixture.reset(); }
+
+    void showsProgressAndDisconnectsWhileConnecting_data() {
+        QTest::addColumn<AccessMode>("mode");
+        QTest::newRow("observe") << AccessMode::Observe;
+        QTest::newRow("join") << AccessMode::Join;
+    }
+    void showsProgressAndDisconnectsWhileConnecting() {
+        QFETCH(AccessMode, mode);
+        QCOMPARE(m_fixture->window->startSession(viaBastion(mode)), QString());
+        addState(mode, Kind::Connecting, "Starting the command");
+        deliver();
+        QCOMPARE(text("stripMode"), "CONNECTING");
+        QCOMPARE(text("stripDescription"), "Starting the command");
+        QCOMPARE(text("statusRoute"), "via ssh bastion");
+        QSignalSpy stopped(m_fixture->bridge.get(), &SessionBridge::stopped);
+        m_fixture->action("actionDisconnect").trigger();
+        QVERIFY(stopped.wait(kTimeoutMs));
+        QVERIFY(!m_script.left);
+    }
+
+    void showsBrokenConnectionUntilRestored_data() {
+        showsProgressAndDisconnectsWhileConnecting_data();
+    }
+    void showsBrokenConnectionUntilRestored() {
+        QFETCH(AccessMode, mode);
+        QCOMPARE(m_fixture->window->startSession(viaBastion(mode)), QString());
+        establish(mode);
+        QVERIFY(!isShown("connectionBanner"));
+        breakConnection(mode);
+        // A new attempt does not end the outage.
+        addState(mode, Kind::Connecting, "Starting the command");
+        deliver();
+        QVERIFY(isShown("connectionBanner"));
+        QCOMPARE(text("stripMode"), "CONNECTION LOST");
+        QVERIFY(text("statusLocalNode").startsWith("Connection lost"));
+        QVERIFY(m_fixture->window->windowTitle().startsWith("connection lost"));
+        QVERIFY(m_fixture->bridge->nodes().connectionLostSince());
+        QVERIFY(!isShown("statusHealth"));
+        QVERIFY(!m_fixture->find<QWidget>("headlineAcknowledge").isEnabled());
+        QCOMPARE(m_fixture->action("actionRefresh").toolTip(), "Not connected to the remote host");
+        QCOMPARE(m_fixture->bridge->ping("db"), 0u);
+        establish(mode);
+        QVERIFY(!isShown("connectionBanner"));
+        QVERIFY(!m_fixture->bridge->nodes().connectionLostSince());
+        QVERIFY(m_fixture->action("actionRefresh").isEnabled());
+        QVERIFY(m_fixture->find<QWidget>("headlineAcknowledge").isEnabled());
+        QCOMPARE(m_fixture->bridge->status().isMember(), mode == AccessMode::Join);
+    }
+
+    void disconnectsWithoutLeaveWhileReconnecting() {
+        QCOMPARE(m_fixture->window->startSession(viaBastion(AccessMode::Join)), QString());
+        establish(AccessMode::Join);
+        breakConnection(AccessMode::Join);
+        QSignalSpy stopped(m_fixture->bridge.get(), &SessionBridge::stopped);
+        m_fixture->action("actionDisconnect").trigger();
+        QVERIFY(stopped.wait(kTimeoutMs));
+        QVERIFY(!m_script.left);
+    }
+
+    void showsFailedStartInTheDialog() {
+        QString failure;
+        m_handlers << [&failure](QWidget& dialog) {
+            failure = dialog.findChild<QLabel*>("connectionFailure")->text();
+            dialog.close();
+        };
+        QCOMPARE(m_fixture->window->startSession(viaBastion(AccessMode::Observe)), QString());
+        m_script.records =
+            m_events.add(events::SessionEnded{base::verbatim("Permission denied")}).take();
+        QTRY_COMPARE_WITH_TIMEOUT(failure, "Permission denied", kTimeoutMs);
+    }
+
+    void uploadsOnlyAfterApproval() {
+        for (const char* button : {"confirmCancel", "confirmDo"}) {
+            m_handlers << pressing(button);
+            QCOMPARE(m_fixture->window->startSession(viaBastion(AccessMode::Observe)), QString());
+            m_script.records = addState(AccessMode::Observe, Kind::UploadRequired, "Missing")
+                                   .add(events::SessionEnded{base::verbatim("Missing")})
+                                   .take();
+            QTRY_VERIFY_WITH_TIMEOUT(m_handlers.isEmpty(), kTimeoutMs);
+        }
+        QCOMPARE(m_questions, (QStringList{"ssh bastion", "ssh bastion"}));
+        QCOMPARE(m_started.size(), 3u);
+        QVERIFY(!m_started[0].allowUpload && !m_started[1].allowUpload && m_started[2].allowUpload);
+        // The approval of the command survives a restart, but that of the upload does not.
+        RecentClusters recents(*m_fixture->profiles);
+        recents.restore();
+        const ConnectionSettings recent = recents.list(1).first().settings;
+        QCOMPARE(recent.via.text(), "ssh bastion");
+        QVERIFY(!recent.via.needsApproval() && !recent.allowUpload);
+    }
+
+    void attachedSessionIsReadOnly() {
+        ConnectionSettings settings;
+        settings.mode = AccessMode::Observe;
+        settings.attach = session::AttachSettings{.cluster = "prod"};
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        establish(AccessMode::Observe);
+        QVERIFY(m_fixture->window->windowTitle().contains("prod"));
+        QVERIFY(isShown("attachedBadge") && !isShown("modeSwitch") && !isShown("pollingControls"));
+        QVERIFY(m_fixture->action("actionRefresh").toolTip().contains("read-only"));
+        QVERIFY(m_fixture->find<QWidget>("headlineAcknowledge").toolTip().contains("read-only"));
+        QCOMPARE(m_fixture->bridge->submit(session::RefreshCommand{}), 0u);
+    }
+
+    void dropsEventsOfARestartedService() {
+        ConnectionSettings settings;
+        settings.mode = AccessMode::Observe;
+        settings.attach.emplace();
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        m_events.after(1'000'000);
+        establish(AccessMode::Observe);
+        m_events.message("web", "before");
+        breakConnection(AccessMode::Observe);
+        m_events.after(-900'000);
+        establish(AccessMode::Observe);
+        m_events.message("web", "after");
+        deliver();
+        QCOMPARE(rows(m_fixture->bridge->messages(), {MessageLogModel::Preview}),
+                 QStringList{"after"});
+    }
+
+    void savesAttachSettingsFromTheDialog() {
+        m_handlers << [](QWidget& dialog) {
+            pressing("modeAttach")(dialog);
+            QVERIFY(!field(dialog, "seedsEdit").isVisible());
+            field(dialog, "clusterEdit").setText("prod");
+            field(dialog, "socketEdit").setText("/s");
+            field(dialog, "historyEdit").setText("0.5");
+            field(dialog, "viaEdit").setText("ssh monitor");
+            pressing("saveButton")(dialog);
+            dialog.close();
+        };
+        m_fixture->action("actionConnect").trigger();
+        m_fixture->open();
+        startProfile(m_fixture->profiles->profiles().value(0).id);
+        const session::RemoteSettings expected{
+            .via = "ssh monitor",
+            .attach = session::AttachSettings{"prod", "/s", std::chrono::minutes(30)}};
+        QVERIFY(m_started == std::vector{expected});
+        QCOMPARE(m_questions, QStringList());
+    }
+
+    void asksOnceBeforeRunningAnImportedCommand() {
+        const QString id = importProfile("ssh bastion");
+        startProfile(id);
+        QCOMPARE(m_questions, QStringList{"ssh bastion"});
+        QVERIFY(m_started.empty());
+        m_handlers << pressing("confirmDo");
+        startProfile(id);
+        QCOMPARE(m_started.size(), 1u);
+        m_fixture->open();
+        startProfile(id);
+        QCOMPARE(m_started.size(), 2u);
+        QCOMPARE(m_questions.size(), 2);
+    }
+
+    void filesCarryNoApproval() {
+        ClusterProfile own;
+        own.name = "own";
+        own.settings = viaBastion(AccessMode::Observe);
+        ProfileStore& store = *m_fixture->profiles;
+        QCOMPARE(store.save(own), QString());
+        const QDir folder(ProfileStore::defaultDirectory());
+        QCOMPARE(store.exportFile(own.id, folder.filePath("copied.json")), QString());
+        QString imported;
+        QCOMPARE(store.importFile(folder.filePath("copied.json"), imported), QString());
+        QVERIFY(!needsApproval(own.id) && needsApproval(imported) && needsApproval("copied"));
+        writeProfile(folder.filePath(own.id + ".json"), "ssh other");
+        store.reload();
+        QVERIFY(needsApproval(own.id));
+        QVERIFY(!m_fixture->window->startSession(store.find(own.id)->settings).isEmpty());
+        QVERIFY(m_started.empty());
+    }
+
+    void editingAnImportedCommandDoesNotApproveIt() {
+        const QString id = importProfile("true");
+        m_handlers <<
+            [this, id](QWidget& dialog) {
+                static_cast<ConnectionDialog&>(dialog).editProfile(*m_fixture->profiles->find(id));
+                QTest::keyClicks(&field(dialog, "viaEdit"), " 2");
+                pressing("saveButton")(dialog);
+                // The timer cannot handle the question while this handler runs.
+                QTimer::singleShot(0, &dialog, [&dialog] { pressing("testButton")(dialog); });
+            } << pressing("confirmCancel")
+                   << pressing("connectButton") << pressing("confirmCancel");
+        m_fixture->action("actionConnect").trigger();
+        QCOMPARE(m_questions, (QStringList{"true 2", "true 2"}));
+        QVERIFY(needsApproval(id) && m_started.empty());
+    }
+
+    void showsHiddenPartsOfACommand() {
+        startProfile(importProfile(QStringLiteral("ssh <b>a</b>\n\u202erm   x")));
+        QCOMPARE(m_questions, QStringList{"ssh <b>a</b>\\x0a\\xe2\\x80\\xaerm \\x20 x"});
+        QCOMPARE(importProfile(QString(RemoteCommand::kMaxLength + 1, u'x')), QString());
+    }
+};
+
+SWIMSCOPE_GUI_TEST(RemoteSessionTest)
+#include "remote_session_test.moc"

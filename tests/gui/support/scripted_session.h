@@ -1,0 +1,41 @@
+#pragma once
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+#include <vector>
+
+#include "engine/session/session.h"
+
+namespace swimscope::gui::test {
+
+/// The events that a ScriptedSession emits, and whether it received a leave command.
+struct Script {
+    std::vector<events::EventRecord> records;
+    std::vector<events::EventRecord> finalRecords;
+    bool left = false;
+};
+
+/// A fake session that emits the scripted events, and the final ones after a leave command.
+class ScriptedSession final : public session::Session {
+public:
+    explicit ScriptedSession(Script& script) : m_script(script) {}
+    swim::CommandId submit(session::SessionCommand command) override {
+        if (std::holds_alternative<session::LeaveCommand>(command)) {
+            m_script.left = true;
+            std::move(m_script.finalRecords.begin(), m_script.finalRecords.end(),
+                      std::back_inserter(m_script.records));
+        }
+        return ++m_lastId;
+    }
+    bool takeEvents(events::EventBatch& batch) override {
+        batch.records = std::exchange(m_script.records, {});
+        return !batch.records.empty();
+    }
+
+private:
+    Script& m_script;
+    swim::CommandId m_lastId = 0;
+};
+
+}  // namespace swimscope::gui::test
