@@ -2,6 +2,7 @@
 #include <QFile>
 #include <QScopeGuard>
 #include <QSettings>
+#include <QTemporaryDir>
 #include <QTimer>
 #include <algorithm>
 #include <csignal>
@@ -117,15 +118,16 @@ int run(const StartOptions& options) {
     ThemeNotifier::instance().apply(parseThemeChoice(optionOrSetting(options.theme, "theme")));
     MotionSettings::instance().setPreference(
         MotionSettings::parsePreference(optionOrSetting({}, "motion")));
+    const bool takesScreenshots = !options.screenshotDirectory.isEmpty();
+    // Screenshots must neither show nor change the user's history.
+    const auto screenshotHistory = takesScreenshots ? std::make_unique<QTemporaryDir>() : nullptr;
     SessionBridge bridge;
     std::atexit(leaveAtExit);
     sessionAtExit = &bridge;
     const auto guard = qScopeGuard([] { sessionAtExit = nullptr; });
-    const bool takesScreenshots = !options.screenshotDirectory.isEmpty();
-    if (!takesScreenshots) {
-        bridge.recorder().setFolder(
-            QFile::decodeName(swimscope::recording::defaultHistoryFolder().c_str()));
-    }
+    bridge.recorder().setFolder(
+        takesScreenshots ? screenshotHistory->path()
+                         : QFile::decodeName(swimscope::recording::defaultHistoryFolder().c_str()));
     ProfileStore profiles(ProfileStore::defaultDirectory());
     KeyStore keyStore(makeKeyring());
     const QString profileId = findProfileId(profiles, options.profile);
