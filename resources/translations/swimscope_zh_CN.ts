@@ -6624,6 +6624,21 @@
         </message>
     </context>
     <context>
+        <name>EarlierSessionsBanner</name>
+        <message>
+            <source>History notice</source>
+            <translation>历史记录提示</translation>
+        </message>
+        <message>
+            <source>Show previous session</source>
+            <translation>显示上一个会话</translation>
+        </message>
+        <message>
+            <source>This page lists only the current session. The history also has earlier sessions, until %1.</source>
+            <translation>此页面只列出当前会话。历史记录中还有更早的会话，截至 %1。</translation>
+        </message>
+    </context>
+    <context>
         <name>EventsPage</name>
         <message numerus="yes">
             <source>%1 of %n event(s)</source>

@@ -13,6 +13,11 @@ QString SessionClock::replayReason() const {
     return isReplaying() ? tr("Not available while viewing the past") : QString();
 }
 
+void SessionClock::start() {
+    m_endTime.reset();
+    m_startTime = liveTime();
+}
+
 void SessionClock::stop() {
     m_endTime = QDateTime::currentMSecsSinceEpoch();
 }

@@ -16,6 +16,7 @@
 #include "gui/pages/frame/notice_banner.h"
 #include "gui/pages/frame/polling_banner.h"
 #include "gui/pages/frame/side_bar.h"
+#include "gui/pages/history/earlier_sessions_banner.h"
 #include "gui/pages/member_views/member_views_matrix.h"
 #include "gui/pages/member_views/member_views_page.h"
 #include "gui/pages/messages/message_composer.h"
@@ -58,6 +59,11 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_connectivity = new ConnectivityPage(models.connectivity, m_stack);
     m_findings = new FindingsPage(models.findings, m_stack);
     m_events = new EventsPage(models.events, m_stack);
+    for (QWidget* page : std::initializer_list<QWidget*>{m_findings, m_events}) {
+        static_cast<QBoxLayout*>(page->layout())
+            ->insertWidget(0,
+                           new EarlierSessionsBanner(models.history, models.status.clock(), page));
+    }
     m_messages = new MessagesPage(models.messages, m_stack);
     m_rowMenu = new RowMenu(models.nodes, models.memberViews, models.status, models.lab, this);
     m_rowMenu->attach(m_nodes->table(), *m_nodes, SideBar::Nodes);

@@ -261,6 +261,25 @@ private Q_SLOTS:
         QVERIFY(!history().isAvailable());
     }
 
+    void findingsAndEventsLeadToPreviousSession() {
+        observeCluster();
+        const auto buttons = m_fixture->window->findChildren<QPushButton*>("showPreviousSession");
+        QCOMPARE(buttons.size(), 2);
+        m_fixture->window->showView(SideBar::Findings);
+        QVERIFY(!buttons[0]->isVisible() && !buttons[1]->isVisible());
+        disconnectAndWait();
+        observeCluster();
+        for (const auto page : {SideBar::Findings, SideBar::Events}) {
+            m_fixture->window->showView(page);
+            WAIT_FOR_HISTORY(buttons[0]->isVisible() != buttons[1]->isVisible());
+            QPushButton& button = *buttons[buttons[0]->isVisible() ? 0 : 1];
+            button.click();
+            QVERIFY(history().cursor() == history().outline()->observed.front().until);
+            QVERIFY(!button.isVisible());
+            history().goLive();
+        }
+    }
+
     void settingsApplyImmediatelyAndPersist() {
         observeCluster();
         QTimer::singleShot(0, this, [this] {
