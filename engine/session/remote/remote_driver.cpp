@@ -24,9 +24,11 @@ std::unique_ptr<Recorder> makeRecorder(const LiveSettings& settings) {
                                                              : *settings.recording);
 }
 
-/// Returns a copy of a paused status whose headline gives the broken connection as the cause.
+/// Returns a copy of a paused status that gives the broken connection as the cause.
 diagnosis::ClusterStatusRef markDisconnected(const diagnosis::ClusterStatus& paused) {
     auto status = std::make_shared<diagnosis::ClusterStatus>(paused);
+    // Otherwise, the last known node states would be displayed as current.
+    status->connectionLostSince = paused.connectionLostSince.value_or(paused.at);
     status->headline = {};
     status->headline.severity = diagnosis::Severity::Warning;
     status->headline.text = base::phrase("Remote connection lost, showing earlier data");

@@ -109,6 +109,7 @@ TEST(RemoteSession, ReconnectsAndLeavesGapInHistory) {
         [](const auto& update) { return update.status->isPaused; });
     ASSERT_TRUE(paused);
     EXPECT_FALSE(paused->status->headline.healthy);
+    EXPECT_TRUE(paused->status->connectionLostSince);
     EXPECT_THAT(paused->status->headline.text.english(), HasSubstr("Remote connection lost"));
     ASSERT_TRUE(awaitAlive(session, 1));
     EXPECT_TRUE(session.execute(RefreshCommand{}).ok);
