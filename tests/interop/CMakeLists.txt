@@ -78,6 +78,9 @@ set(environment "SWIMSCOPE_NODE=$<TARGET_FILE:swimscope-node>;SWIMSCOPE_GOPEER=$
 if(TARGET swimscope-node-static)
   list(APPEND environment SWIMSCOPE_NODE_STATIC=$<TARGET_FILE:swimscope-node-static>)
 endif()
+if(TARGET swimscope)
+  list(APPEND environment SWIMSCOPE_GUI=$<TARGET_FILE:swimscope>)
+endif()
 
 function(add_case name test place generation cost labels)
   add_test(NAME ${name}

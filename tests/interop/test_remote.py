@@ -8,7 +8,7 @@ from pathlib import Path
 
 from support.cli_runs import CliRun
 from support.diagnosis_case import last_verdicts
-from support.harness import JsonProcess, assert_stays, built, wait_until
+from support.harness import JsonProcess, Process, assert_stays, built, built_if_possible, wait_until
 from support.hashicorp import ConsulAgent
 from support.incident_case import IncidentCase
 from support.networks import Hosts
@@ -90,6 +90,19 @@ class RemoteTest(IncidentCase):
             run = CliRun("members", agent.address, home=self.bastion,
                          more=["--via", self.sshd.via, *more])
             self.assertEqual(run.member_lists(), {"a": {"a": "alive"}}, run.errors)
+
+    def test_the_gui_uploads_the_engine_and_lists_all_nodes(self):
+        program = built_if_possible("SWIMSCOPE_GUI", "the GUI")
+        agents = self.agents()
+        folder = Path(self.scratch, "screenshots")
+        gui = Process("swimscope", [program, "--observe", agents[0].address, "--screenshot",
+                                    str(folder), *self.route("--upload")], None,
+                      {"QT_QPA_PLATFORM": "offscreen", "XDG_STATE_HOME": self.scratch})
+        self.assertEqual(gui.wait_exit(), 0)
+        summary = (folder / "summary.txt").read_text()
+        for agent in agents:
+            self.assertRegex(summary, rf"{agent.name} +{agent.address} +alive")
+        self.assertEqual(len(list((self.sshd.cache / "swimscope").iterdir())), 1)
 
     def test_silent_packet_loss_is_detected_and_dead_nodes_stay_known(self):
         first, _, last = self.agents()
