@@ -1,5 +1,6 @@
 """A real OpenSSH server with its own keys and cache folder."""
 
+import contextlib
 import os
 import signal
 import subprocess
@@ -8,9 +9,16 @@ from pathlib import Path
 from support.harness import TIMEOUT, Process, program, unavailable
 
 
+def _read_proc(pid, name):
+    """Returns an empty string if the process has exited."""
+    try:
+        return Path(f"/proc/{pid}/{name}").read_text(encoding="utf-8")
+    except OSError:
+        return ""
+
+
 def _descendants(pid):
-    children = [int(child) for task in Path(f"/proc/{pid}/task").iterdir()
-                for child in (task / "children").read_text().split()]
+    children = [int(child) for child in _read_proc(pid, f"task/{pid}/children").split()]
     return children + [descendant for child in children for descendant in _descendants(child)]
 
 
@@ -39,12 +47,19 @@ class SshServer(Process):
     def engines(self):
         """Returns the PIDs of the remote Swimscope processes."""
         return [pid for pid in _descendants(self.pid)
-                if Path(f"/proc/{pid}/comm").read_text().startswith("swimscope")]
+                if _read_proc(pid, "comm").startswith("swimscope")]
 
     def kill_with_connections(self):
         """Kills all sshd processes, but not the programs that they run."""
         engines = self.engines()
         for pid in _descendants(self.pid):
             if pid not in engines:
-                os.kill(pid, signal.SIGKILL)
+                with contextlib.suppress(ProcessLookupError):
+                    os.kill(pid, signal.SIGKILL)
         self.kill()
+
+    def end(self):
+        # A connection has its own process group and would keep the server's output open.
+        if self.running():
+            self.kill_with_connections()
+        super().end()

@@ -7,7 +7,9 @@
 #include <unistd.h>
 
 #include "engine/apps/app_protocol.h"
+#include "engine/platform/process.h"
 #include "engine/recording/store/store_reader.h"
+#include "engine/session/remote/attach_server.h"
 #include "engine/session/remote/message.h"
 #include "engine/session/remote/stream_follower.h"
 #include "tests/engine/session/live/session_harness.h"
@@ -205,6 +207,52 @@ TEST(RemoteSession, RejectsCommandWithControlCharacters) {
     LiveSettings settings = observerSettings("127.0.0.1:1");
     settings.remote.via = "ssh bastion\nrm file";
     EXPECT_THAT(SessionHarness(settings).error, HasSubstr("expected one line"));
+}
+
+/// Returns the start of the session's recording once it is in a file.
+std::optional<recording::WallTime> awaitRecordingStart(SessionHarness& session) {
+    if (!session.await([&session](const auto&) {
+            const recording::RecordingState state = session->recordingState();
+            return state.isPersistent && !state.location.empty();
+        })) {
+        return std::nullopt;
+    }
+    const auto extent =
+        (*recording::StoreReader::open(session->recordingState().location))->readInfo()->extent;
+    return extent ? std::optional(extent->from) : std::nullopt;
+}
+
+TEST(AttachedSession, ShowsServiceHistoryAndIsReadOnly) {
+    const RemoteHost host;
+    SessionHarness peer(memberSettings("peer"));
+    LiveSettings monitored = observerSettings(addressOf(peer));
+    const auto feed = std::make_shared<EntryFeed>();
+    monitored.entrySink = feed;
+    monitored.recording = {.file = host.folder / "service.swimscope"};
+    SessionHarness service(monitored);
+    const auto serviceStart = awaitRecordingStart(service);
+    ASSERT_TRUE(serviceStart);
+
+    net::Loop loop;
+    const auto server = AttachServer::listen(loop, host.folder / "socket", [&] {
+        return std::map<std::string, AttachServer::Cluster>{
+            {"only", {feed, monitored.recording->file}}};
+    });
+    ASSERT_TRUE(server);
+    std::thread thread = platform::startThreadWithoutSignals([&loop] { loop.run(); });
+
+    LiveSettings settings;
+    settings.remote.attach = {.socket = host.folder / "socket"};
+    settings.recording.emplace();
+    SessionHarness attached(settings);
+    EXPECT_TRUE(awaitAlive(attached, 1));
+    EXPECT_EQ(awaitRecordingStart(attached), serviceStart);
+    EXPECT_FALSE(attached.execute(SetModeCommand{AccessMode::Join}).ok);
+    const std::string copy = attached->recordingState().location;
+    attached.end();
+    EXPECT_FALSE(std::filesystem::exists(copy));
+    loop.stop();
+    thread.join();
 }
 
 TEST(StreamParser, ReassemblesMessagesAndEnforcesLimit) {
