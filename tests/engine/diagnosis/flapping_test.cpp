@@ -129,5 +129,25 @@ TEST(Flapping, SuspicionIsInfoForOneMinuteAfterPartition) {
     EXPECT_EQ(runRounds(2), Severity::Warning) << scenario.dump();
 }
 
+TEST(Flapping, DeadEntryFromPartitionIsInfoWhileViewsConverge) {
+    AnalyzerFixture scenario;
+    runPartition(scenario, 1);
+    const std::vector<std::string> all{"a", "b", "c", "d", "e", "f"};
+    for (int round = 0; round < 4; ++round) {
+        scenario.wait(5s).pollRound(all, [&](ViewBuilder& view) {
+            for (const std::string& name : all) {
+                view.alive(name, 2);
+            }
+            if (view.build()->observer == "a") {
+                view.dead("f", 2);
+            }
+        });
+        scenario.status();
+    }
+    const Finding* finding = scenario.find(CauseCode::Suspected);
+    ASSERT_TRUE(finding) << scenario.dump();
+    EXPECT_EQ(finding->severity, Severity::Info) << scenario.dump();
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis

@@ -185,8 +185,8 @@ void reportSuspectedNodes(const RuleContext& context, Reporter& out) {
     reportJointFailure(context, byNode, out);
     const bool isRecovering = context.evidence.cluster.has(Fact::RecentlyDiverged) &&
                               !context.evidence.connectivity.isSeparated;
-    const auto isSuspicion = [](const Symptom* symptom) {
-        return symptom->kind == Fact::ReportedSuspect;
+    const auto isPeerReport = [](const Symptom* symptom) {
+        return symptom->kind == Fact::ReportedSuspect || symptom->kind == Fact::ReportedDead;
     };
     for (const auto& [name, symptoms] : byNode) {
         FindingBuilder& finding = out.add(name).culprit(name);
@@ -222,9 +222,10 @@ void reportSuspectedNodes(const RuleContext& context, Reporter& out) {
              (symptoms.size() == 1 && isRefutedSuspicion(snapshot, *main)))) {
             finding.severity(Severity::Info);
         }
-        // Suspicions from a partition continue to spread after it has ended.
-        if (isRecovering && facts.has(Fact::Answers) &&
-            std::ranges::all_of(symptoms, isSuspicion)) {
+        // After a partition, suspicions continue to spread and dead entries remain until a
+        // refutation arrives.
+        if (isRecovering && facts.has(Fact::Answers) && !facts.has(Fact::VerdictDead) &&
+            std::ranges::all_of(symptoms, isPeerReport)) {
             finding.severity(Severity::Info);
         }
     }
