@@ -104,9 +104,17 @@ void addClusterOptions(CLI::App& app, session::LiveSettings& settings,
 }
 
 void addRemoteOptions(CLI::App& app, session::RemoteSettings& settings) {
-    app.add_option("--via", settings.via,
-                   "Run the engine on another host through this command, such as 'ssh bastion' "
-                   "(default: this host)")
+    const auto storeVia = [&settings](const std::string& command) {
+        // An unset shell variable must not make the session contact this host's network.
+        if (command.empty()) {
+            rejectValue("--via", command, "a command such as 'ssh bastion'");
+        }
+        settings.via = command;
+    };
+    app.add_option_function<std::string>(
+           "--via", storeVia,
+           "Run the engine on another host through this command, such as 'ssh bastion' "
+           "(default: this host)")
         ->type_name("COMMAND");
     app.add_flag(
            "--upload", settings.allowUpload,

@@ -6437,6 +6437,30 @@
             <source>The clocks of the two hosts have diverged</source>
             <translation>两台主机的时钟已出现偏差</translation>
         </message>
+        <message>
+            <source>The service has reached its limit of {0} sessions</source>
+            <translation>服务已达到 {0} 个会话的上限</translation>
+        </message>
+        <message>
+            <source>The command allocates a terminal. Remove its -t option.</source>
+            <translation>该命令分配了终端。请移除其 -t 选项。</translation>
+        </message>
+        <message>
+            <source>The command does not forward its standard input. Add -i for kubectl or docker, and remove -n for ssh.</source>
+            <translation>该命令未转发标准输入。请为 kubectl 或 docker 添加 -i，或移除 ssh 的 -n。</translation>
+        </message>
+        <message>
+            <source>The upload failed: {0}. To use another folder, add &quot;env XDG_CACHE_HOME=FOLDER&quot; to the command.</source>
+            <translation>上传失败：{0}。如需使用其他文件夹，请在命令中添加“env XDG_CACHE_HOME=FOLDER”。</translation>
+        </message>
+        <message>
+            <source>The command printed more than 64 KiB of text. Check the login scripts.</source>
+            <translation>该命令输出了超过 64 KiB 的文本。请检查登录脚本。</translation>
+        </message>
+        <message>
+            <source>The leave is not confirmed, because the connection is closed. A remote engine leaves by itself when its connection ends.</source>
+            <translation>连接已关闭，因此无法确认是否已离开。远程引擎会在连接结束时自行离开。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

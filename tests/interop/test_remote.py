@@ -85,6 +85,9 @@ class RemoteTest(IncidentCase):
         refused = CliRun("members", agent.address, home=self.bastion, more=["--via", self.sshd.via])
         self.assertEqual(refused.status, 3)
         self.assertIn("--upload", refused.errors)
+        terminal = CliRun("members", agent.address, home=self.bastion,
+                          more=["--via", self.sshd.via.replace("ssh ", "ssh -tt ", 1), "--upload"])
+        self.assertIn("allocates a terminal", terminal.errors)
         self.assertFalse(self.sshd.cache.exists())
         for more in (["--upload"], []):
             run = CliRun("members", agent.address, home=self.bastion,

@@ -133,6 +133,15 @@ class ServiceTest(Case):
         service.wait_value("cluster_up", 1, cluster="added")
         self.assertEqual(len(service.seen(lambda line: "cluster kept: Session" in line)), 1)
 
+    def test_reload_with_other_seeds_discards_the_known_nodes(self):
+        old = self.start_agents("a", "b")
+        new, = self.start_agents("c")
+        service = self.serve(cluster_table("prod", [old[0].address]))
+        service.wait_value("nodes", 2, verdict="alive")
+        service.reload(cluster_table("prod", [new.address]))
+        service.wait_value("cluster_up", 1)
+        self.assertEqual(sum(service.values("nodes")), 1)
+
     def test_reload_reads_a_changed_key_file(self):
         agent, = self.start_agents("a", key=KEY)
         keys = Path(self.scratch, "keys")

@@ -44,8 +44,8 @@ base::Result<std::ifstream> exportHistory(const std::string& database, base::Dur
 class AttachedClient {
 public:
     AttachedClient(net::Loop& loop, platform::Descriptor socket,
-                   const AttachServer::ClusterLister& listClusters)
-        : m_loop(loop), m_listClusters(listClusters), m_timer(loop) {
+                   const AttachServer::ClusterLister& listClusters, bool isAdmitted)
+        : m_loop(loop), m_listClusters(listClusters), m_isAdmitted(isAdmitted), m_timer(loop) {
         platform::Descriptor output = platform::duplicate(socket.get());
         m_channel.emplace(loop, std::move(socket), std::move(output),
                           Channel::Handlers{[this](const Message& message) { handle(message); },
@@ -70,6 +70,10 @@ private:
     }
 
     void attach(const AttachSettings& settings) {
+        if (!m_isAdmitted) {
+            return m_channel->send(Refusal{base::phrase(
+                "The service has reached its limit of {0} sessions", kMaxAttachedSessions)});
+        }
         const auto clusters = m_listClusters();
         const auto cluster = settings.cluster.empty() && clusters.size() == 1
                                  ? clusters.begin()
@@ -131,6 +135,7 @@ private:
 
     net::Loop& m_loop;
     const AttachServer::ClusterLister& m_listClusters;
+    const bool m_isAdmitted;
     net::TimerSet m_timer;
     std::optional<Channel> m_channel;
     bool m_hasRequest = false;
@@ -166,8 +171,10 @@ struct AttachServer::Impl : std::enable_shared_from_this<Impl> {
     void accept() {
         std::erase_if(clients, [](const AttachedClient& client) { return client.isFinished(); });
         platform::Descriptor socket = platform::acceptConnection(listener.native_handle());
-        if (socket && clients.size() < kMaxAttachedSessions) {
-            clients.emplace_back(loop, std::move(socket), listClusters);
+        // Some clients above the limit are accepted, so that they receive the reason.
+        if (socket && clients.size() < 2 * kMaxAttachedSessions) {
+            clients.emplace_back(loop, std::move(socket), listClusters,
+                                 clients.size() < kMaxAttachedSessions);
         }
         // The delay prevents a busy loop while the process is out of file descriptors.
         timer.after(kBatchInterval, [this] { awaitClient(); });

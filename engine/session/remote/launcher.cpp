@@ -24,13 +24,16 @@ constexpr std::chrono::milliseconds kExitGrace(250);
 
 // The scripts assemble these markers with printf, so that an echo of a script does not match.
 constexpr std::string_view kMissingMarker = "swimscope-missing ";
+constexpr std::string_view kTerminalMarker = "swimscope-terminal";
 constexpr std::string_view kUploadMarker = "swimscope-upload";
 
 /// Returns a POSIX shell script that runs a matching swimscope-node, or reports the architecture
 /// and the greeting of the installed one. A shell reads ahead, so each script is a single line and
 /// nothing more is sent until the shell responds.
 std::string makeLookupScript() {
-    return R"(d="${XDG_CACHE_HOME:-$HOME/.cache}/swimscope"; f="$d/swimscope-node-)" + buildId() +
+    return R"sh([ -t 0 ] && printf 'swimscope-%s\n' terminal && exit; )sh"
+           R"(d="${XDG_CACHE_HOME:-$HOME/.cache}/swimscope"; f="$d/swimscope-node-)" +
+           buildId() +
            R"sh("; for p in "$f" swimscope-node; do v="$("$p" stream </dev/null 2>/dev/null)"; )sh"
            R"sh([ "${v#* }" = )sh" +
            buildId() +
@@ -44,7 +47,7 @@ std::string makeUploadScript(std::size_t size) {
     return "n=" + std::to_string(size) +
            R"sh(; t="$f.$$"; umask 077; mkdir -p "$d" && : >"$t" && printf 'swimscope-%s\n' upload )sh"
            R"sh(&& head -c $n >"$t" && [ $(wc -c <"$t") -eq $n ] && chmod 700 "$t" )sh"
-           R"sh(&& mv -f "$t" "$f" && exec "$f" stream; rm -f "$t"; exit 1)sh"
+           R"sh(&& "$t" stream </dev/null >/dev/null && mv -f "$t" "$f" && exec "$f" stream; rm -f "$t"; exit 1)sh"
            "\n";
 }
 
@@ -181,6 +184,8 @@ void Launcher::handleLine(const std::string& line) {
         const std::size_t colon = std::min(report.find(':'), report.size());
         handleMissingProgram(report.substr(0, colon),
                              report.substr(std::min(colon + 1, report.size())));
+    } else if (line.find(kTerminalMarker) != std::string::npos) {
+        fail({base::phrase("The command allocates a terminal. Remove its -t option.")});
     } else if (line.ends_with(kUploadMarker) && m_step == Step::Upload) {
         m_channel->write(std::exchange(m_upload, {}));
     } else {
@@ -226,10 +231,21 @@ void Launcher::handleClosed(base::Phrase reason) {
         return fail({reason.empty() ? base::phrase("The service closed the connection") : reason});
     }
     const std::optional<int> status = m_process->stop(kExitGrace);
+    if (m_step == Step::Shell && status == 0) {
+        return fail(
+            {base::phrase("The command does not forward its standard input. Add -i for "
+                          "kubectl or docker, and remove -n for ssh.")});
+    }
     if (m_step == Step::Shell && status && status != kSshFailure) {
         return runCommand(Step::Direct);
     }
     const std::string output = m_errors->text();
+    if (m_step == Step::Upload && status != kSshFailure) {
+        return fail(
+            {base::phrase("The upload failed: {0}. To use another folder, add \"env "
+                          "XDG_CACHE_HOME=FOLDER\" to the command.",
+                          output)});
+    }
     fail({!output.empty() ? base::verbatim(output)
           : status        ? base::phrase("The command exited with status {0}", *status)
                           : base::phrase("The command was terminated")});

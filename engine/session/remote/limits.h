@@ -38,7 +38,7 @@ inline constexpr base::Duration kServerTimeout = std::chrono::seconds(30);
 inline constexpr base::Duration kFirstStartTimeout = std::chrono::minutes(2);
 inline constexpr base::Duration kRestartTimeout = std::chrono::seconds(30);
 inline constexpr base::Duration kUploadTimeout = std::chrono::minutes(10);
-/// Delay before a reconnection. It doubles after each failure or short-lived connection.
+/// Delay before a reconnection. It doubles until a connection has completed a poll round.
 inline constexpr base::Duration kMinReconnectDelay = std::chrono::seconds(1);
 inline constexpr base::Duration kMaxReconnectDelay = std::chrono::seconds(30);
 /// Maximum lead of the remote clock over this host's clock. It keeps future times out of the

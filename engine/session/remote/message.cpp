@@ -115,7 +115,8 @@ base::Result<std::optional<std::string>> StreamParser::takeLine() {
     const std::size_t end = m_buffer.find('\n', m_offset);
     const std::size_t length = std::min(end, m_buffer.size()) - m_offset;
     if (m_lineBytes + length > kMaxPreambleBytes) {
-        return protocolError();
+        return base::Error{
+            base::phrase("The command printed more than 64 KiB of text. Check the login scripts.")};
     }
     if (end == std::string::npos) {
         return std::optional<std::string>();

@@ -60,7 +60,7 @@ void RemoteDriver::connect() {
         status ? deliverEvents() : handleClosed({status.error().phrase()});
     };
     m_launcher.emplace(
-        m_loop, remote(), m_connectedAt ? kRestartTimeout : kFirstStartTimeout,
+        m_loop, remote(), m_hasConnected ? kRestartTimeout : kFirstStartTimeout,
         Launcher::Handlers{[this](base::Phrase text) { reportProgress(std::move(text)); },
                            [this] { sendRequest(); }, onMessage,
                            [this](const Launcher::Failure& failure) { handleClosed(failure); }});
@@ -96,8 +96,7 @@ base::Status RemoteDriver::handleMessage(const Message& message) {
     base::Status status = m_follower.applyBlock(base::asBytes(block->data), readWallClock());
     if (status && m_phase == Phase::Requested) {
         m_phase = Phase::Streaming;
-        m_isCatchingUp = m_connectedAt.has_value();
-        m_connectedAt = m_loop.now();
+        m_isCatchingUp = std::exchange(m_hasConnected, true);
     }
     return status;
 }
@@ -140,15 +139,18 @@ void RemoteDriver::handleClosed(const Launcher::Failure& failure) {
         deliverEvents();
         return m_onFinished ? std::exchange(m_onFinished, {})() : void();
     }
-    if (!m_connectedAt) {
+    if (!m_hasConnected) {
         if (failure.isUploadRequired) {
             reportState(StateKind::UploadRequired, failure.reason);
         }
         return end(base::phrase("Cannot connect: {0}", failure.reason));
     }
-    const bool wasStable = std::exchange(m_phase, Phase::Waiting) == Phase::Streaming &&
-                           m_loop.now() > *m_connectedAt + kMaxReconnectDelay;
-    const base::Duration delay = wasStable ? kMinReconnectDelay : m_reconnectDelay;
+    // Ctrl-C in a terminal causes a leave and also terminates the command.
+    if (const auto leave = m_tracker.findPendingLeave()) {
+        return endByLeave(*leave);
+    }
+    m_phase = Phase::Waiting;
+    const base::Duration delay = m_reconnectDelay;
     m_reconnectDelay = std::min(2 * delay, kMaxReconnectDelay);
     m_timer.after(delay, [this] { connect(); });
     m_follower.endConnection();
@@ -171,12 +173,19 @@ void RemoteDriver::end(base::Phrase reason) {
     deliverEvents();
 }
 
+void RemoteDriver::endByLeave(swim::CommandId id) {
+    reply(id, true,
+          base::phrase("The leave is not confirmed, because the connection is closed. A remote "
+                       "engine leaves by itself when its connection ends."));
+    deliverEvents();
+    end(base::phrase("Disconnected from the remote host"));
+}
+
 void RemoteDriver::execute(swim::CommandId id, SessionCommand command) {
     const bool isConnected = m_phase == Phase::Requested || m_phase == Phase::Streaming;
-    const bool isStarting = m_phase == Phase::Launching && !m_connectedAt;
+    const bool isStarting = m_phase == Phase::Launching && !m_hasConnected;
     if (!isConnected && m_phase != Phase::Ended && std::holds_alternative<LeaveCommand>(command)) {
-        reply(id, true, {});
-        return end(base::phrase("Disconnected from the remote host"));
+        return endByLeave(id);
     }
     if (!remote().attach && (isConnected || isStarting)) {
         m_tracker.addCommand(id, command);
@@ -213,7 +222,7 @@ void RemoteDriver::reportState(StateKind kind, base::Phrase text) {
 }
 
 void RemoteDriver::reportProgress(base::Phrase text) {
-    reportState(m_connectedAt ? StateKind::Reconnecting : StateKind::Connecting, std::move(text));
+    reportState(m_hasConnected ? StateKind::Reconnecting : StateKind::Connecting, std::move(text));
 }
 
 void RemoteDriver::reply(swim::CommandId id, bool ok, base::Phrase text) {
@@ -234,9 +243,11 @@ void RemoteDriver::deliverEvents() {
             update->status = markDisconnected(*update->status);
         } else if (std::holds_alternative<events::SessionEnded>(record.event)) {
             m_phase = Phase::Ended;
-        } else if (round && round->done && m_launcher && std::exchange(m_isCatchingUp, false) &&
-                   m_tracker.isPollingPaused()) {
-            m_launcher->send(CommandRequest{kInternalIds, SetPollingCommand{.paused = true}});
+        } else if (round && round->done && m_launcher && std::exchange(m_isCatchingUp, false)) {
+            m_reconnectDelay = kMinReconnectDelay;
+            if (m_tracker.isPollingPaused()) {
+                m_launcher->send(CommandRequest{kInternalIds, SetPollingCommand{.paused = true}});
+            }
         }
         m_sink(std::move(record));
     }

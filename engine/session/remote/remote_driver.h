@@ -42,6 +42,8 @@ private:
     base::Status handleHistory(const HistoryChunk& chunk);
     void handleClosed(const Launcher::Failure& failure);
     void end(base::Phrase reason);
+    /// Completes a leave without a connection, and ends the session.
+    void endByLeave(swim::CommandId id);
     /// Reports the state of the connection to the engine, as opposed to the cluster.
     void reportState(events::ConnectionState::Kind kind, base::Phrase text);
     void reportProgress(base::Phrase text);
@@ -62,8 +64,8 @@ private:
     std::function<void()> m_onFinished;
     net::TimerSet m_timer;
     Phase m_phase = Phase::Launching;
-    /// When the latest connection delivered its first entry. Unset until one has.
-    std::optional<base::Instant> m_connectedAt;
+    /// True once any connection has delivered an entry.
+    bool m_hasConnected = false;
     base::Duration m_reconnectDelay = kMinReconnectDelay;
     /// True until the first poll round after a reconnection has ended.
     bool m_isCatchingUp = false;

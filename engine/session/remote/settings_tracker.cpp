@@ -30,6 +30,13 @@ std::vector<swim::CommandId> SettingsTracker::listPendingCommands() const {
     return ids;
 }
 
+std::optional<swim::CommandId> SettingsTracker::findPendingLeave() const {
+    const auto leave = std::ranges::find_if(m_pending, [](const auto& pending) {
+        return std::holds_alternative<LeaveCommand>(pending.second);
+    });
+    return leave == m_pending.end() ? std::nullopt : std::optional(leave->first);
+}
+
 void SettingsTracker::apply(const SessionCommand& command) {
     if (const auto* mode = std::get_if<SetModeCommand>(&command)) {
         m_settings.mode = mode->mode.value_or(m_settings.mode);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <vector>
 
 #include "engine/session/session.h"
@@ -20,6 +21,8 @@ public:
     void handleEvent(const events::SessionEvent& event);
     /// Returns the IDs of the commands that have no final result yet.
     std::vector<swim::CommandId> listPendingCommands() const;
+    /// Returns the ID of a LeaveCommand that has no final result yet.
+    std::optional<swim::CommandId> findPendingLeave() const;
 
 private:
     void apply(const SessionCommand& command);

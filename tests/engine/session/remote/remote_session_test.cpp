@@ -40,10 +40,10 @@ public:
         settings.remote.via = folder / "via";
         return settings;
     }
-    void killEngine() const {
+    void killEngine(int signal = SIGKILL) const {
         int pid = 0;
         ASSERT_TRUE(std::ifstream(folder / "pid") >> pid);
-        ::kill(pid, SIGKILL);
+        ::kill(pid, signal);
     }
 
     const std::filesystem::path folder =
@@ -154,6 +154,18 @@ TEST(RemoteSession, FailsCommandsWhileDisconnected) {
     EXPECT_TRUE(session.awaitEvent<events::SessionEnded>());
 }
 
+TEST(RemoteSession, DoesNotRejoinIfConnectionBreaksDuringLeave) {
+    const RemoteHost host;
+    host.install();
+    SessionHarness peer(memberSettings("peer"));
+    SessionHarness session(host.route(joinerSettings(peer)));
+    ASSERT_TRUE(awaitConnection(session, ConnectionKind::Joined));
+    host.killEngine(SIGSTOP);
+    session.submit(LeaveCommand{});
+    host.killEngine();
+    EXPECT_TRUE(session.awaitEvent<events::SessionEnded>());
+}
+
 TEST(RemoteSession, UsesKeysFromPipeOrRemoteFile) {
     const RemoteHost host;
     host.install();
@@ -189,7 +201,9 @@ TEST(RemoteSession, ExplainsFailureToStart) {
     EXPECT_THAT(awaitEndReason(host.route(settings, "echo 'Permission denied' >&2; exit 255")),
                 HasSubstr("Permission denied"));
     EXPECT_THAT(awaitEndReason(host.route(settings, "yes | head -c 100000")),
-                HasSubstr("invalid data"));
+                HasSubstr("login scripts"));
+    EXPECT_THAT(awaitEndReason(host.route(settings, "exec </dev/null")),
+                HasSubstr("standard input"));
     EXPECT_THAT(awaitEndReason(host.route(settings, "echo swimscope-stream 9.9.9")),
                 HasSubstr("runs swimscope-node 9.9.9"));
     EXPECT_THAT(awaitEndReason(host.route(settings, "printf 'swimscope-stream " + buildId() +
