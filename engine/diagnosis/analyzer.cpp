@@ -224,6 +224,12 @@ Analyzer::~Analyzer() = default;
 
 bool Analyzer::apply(base::Instant now, const Input& input) {
     m_impl->coverageGap.from = std::min(m_impl->coverageGap.from, now);
+    if (m_impl->status && std::holds_alternative<SystemResumed>(input)) {
+        // A separation that was active before the gap may have lasted until its end.
+        SeparationHistory& history = m_impl->store.separation;
+        history.record(now, history.viewsDivergedAt == m_impl->status->at,
+                       history.separatedAt == m_impl->status->at);
+    }
     m_impl->dirty |= m_impl->store.apply(now, input);
     return m_impl->dirty;
 }

@@ -96,6 +96,26 @@ TEST(LinkMatrix, FailedBlockWithoutSuspicionsIsBlockedUdpAfterNextPoll) {
     EXPECT_EQ(scenario.count(CauseCode::Partition), 0u) << scenario.dump();
 }
 
+TEST(LinkMatrix, FailuresOfPartitionThatHealedDuringGapAreIgnored) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 7);
+    for (int round = 0; round < 3; ++round) {
+        scenario.wait(5s).pollRound(all, [&](test::ViewBuilder& view) {
+            for (const std::string& name : all) {
+                const bool isSameGroup = (view.build()->observer <= "a-04") == (name <= "a-04");
+                isSameGroup ? view.alive(name) : view.dead(name);
+            }
+        });
+        cutLinks(scenario, all, isAcrossGroups);
+        scenario.status();
+    }
+    ASSERT_EQ(scenario.count(CauseCode::Partition), 1u) << scenario.dump();
+    scenario.wait(30s).feed(SystemResumed{}).pollRound(all);
+    scenario.status();
+    scenario.wait(10s).pollRound(all);
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
 TEST(LinkMatrix, NamesBridgeOfPartialPartition) {
     AnalyzerFixture scenario;
     std::vector<std::string> all = memberNames("a", 7);
