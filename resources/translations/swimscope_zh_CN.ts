@@ -12019,7 +12019,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
         <message>
             <source>since %1</source>
-            <translation>自 %1 起</translation>
+            <translation>开始时间：%1</translation>
         </message>
         <message>
             <source>connection lost</source>
