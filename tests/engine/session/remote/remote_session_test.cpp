@@ -76,12 +76,19 @@ LiveSettings joinerSettings(SessionHarness& peer) {
 TEST(RemoteSession, JoinsSendsAndLeavesWhenDestroyed) {
     const RemoteHost host;
     host.install();
-    SessionHarness peer(memberSettings("peer"));
-    SessionHarness session(host.route(joinerSettings(peer), "printf 'Welcome\\nno newline'"));
+    // The local timing preset allows only one second for a TCP message.
+    const auto withLanTiming = [](LiveSettings settings) {
+        settings.timing = swim::Timing::Lan;
+        return settings;
+    };
+    SessionHarness peer(withLanTiming(memberSettings("peer")));
+    SessionHarness session(
+        host.route(withLanTiming(joinerSettings(peer)), "printf 'Welcome\\nno newline'"));
     ASSERT_TRUE(awaitConnection(session, ConnectionKind::Joined));
     EXPECT_TRUE(session.awaitNode<swim::NodeJoined>("peer"));
 
-    const base::Bytes large(3'000'000, 0xfe);
+    // The payload exceeds the capacity of a pipe.
+    const base::Bytes large(200'000, 0xfe);
     EXPECT_TRUE(session.execute(SendCommand{"peer", large}).ok);
     EXPECT_TRUE(peer.awaitEvent<apps::AppMessage>(
         [&large](const apps::AppMessage& message) { return message.bytes == large; }));
