@@ -105,5 +105,5 @@ target_link_options(swimscope-node-static PRIVATE ${replaced}
   $<$<BOOL:${SWIMSCOPE_WERROR}>:LINKER:--fatal-warnings>)
 
 # The programs search this path relative to their own directory, so it ignores LIBEXECDIR.
-install(TARGETS swimscope-node-static
-  RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR}/../libexec/swimscope)
+cmake_path(SET static_destination NORMALIZE ${CMAKE_INSTALL_BINDIR}/../libexec/swimscope)
+install(TARGETS swimscope-node-static RUNTIME DESTINATION ${static_destination})
