@@ -6343,7 +6343,7 @@
         </message>
         <message>
             <source>Invalid command to connect through: expected one line, such as &quot;ssh bastion&quot;</source>
-            <translation>中转命令无效：应为单行命令，例如“ssh bastion”</translation>
+            <translation>“连接经由”命令无效：应为单行命令，例如“ssh bastion”</translation>
         </message>
         <message>
             <source>Cannot run /bin/sh: {0}</source>
@@ -6427,7 +6427,7 @@
         </message>
         <message>
             <source>A session that is attached to a service is read-only</source>
-            <translation>连接到服务的会话是只读的</translation>
+            <translation>附加到服务的会话是只读的</translation>
         </message>
         <message>
             <source>The remote host is not connected</source>
