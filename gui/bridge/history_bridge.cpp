@@ -70,10 +70,10 @@ HistoryBridge::HistoryBridge(HistoryModel& model, QObject* parent)
 }
 
 void HistoryBridge::open(const std::string& location) {
+    // NOLINTNEXTLINE(modernize-make-shared): Clang 14 cannot use it for an immovable aggregate.
+    std::shared_ptr<Source> source(new Source{location});
     // The worker closes the previous database, because closing blocks on I/O.
-    m_worker.run(
-        [previous = std::exchange(m_source, std::shared_ptr<Source>(new Source{location}))] {},
-        [] {});
+    m_worker.run([previous = std::exchange(m_source, std::move(source))] {}, [] {});
     m_infoRequest = m_summaryRequest = m_replayRequest = m_stepRequest = {};
     m_pendingSteps = 0;
     m_canContinueReplay = false;

@@ -141,7 +141,7 @@ Launcher::Launcher(net::Loop& loop, RemoteSettings settings, base::Duration time
 Launcher::~Launcher() = default;
 
 Channel::Handlers Launcher::makeChannelHandlers() {
-    return {m_handlers.onMessage, [this](base::Phrase reason) { handleClosed(std::move(reason)); },
+    return {m_handlers.onMessage, [this](const base::Phrase& reason) { handleClosed(reason); },
             [this, onReady = m_handlers.onReady] {
                 m_step = Step::Connected;
                 m_timer.cancel();
@@ -226,7 +226,7 @@ void Launcher::handleMissingProgram(const std::string& architecture, const std::
                                        (m_upload.size() + 500'000) / 1'000'000));
 }
 
-void Launcher::handleClosed(base::Phrase reason) {
+void Launcher::handleClosed(const base::Phrase& reason) {
     if (!reason.empty() || !m_process) {
         return fail({reason.empty() ? base::phrase("The service closed the connection") : reason});
     }

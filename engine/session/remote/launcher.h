@@ -52,7 +52,7 @@ private:
     void handleLine(const std::string& line);
     /// Handles the shell's report that it has no matching executable.
     void handleMissingProgram(const std::string& architecture, const std::string& remoteId);
-    void handleClosed(base::Phrase reason);
+    void handleClosed(const base::Phrase& reason);
     void setTimeout(base::Duration timeout);
     void fail(Failure failure);
 

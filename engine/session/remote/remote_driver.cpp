@@ -161,7 +161,7 @@ void RemoteDriver::handleClosed(const Launcher::Failure& failure) {
                 base::phrase("{0} (retrying in {1})", failure.reason, base::formatDuration(delay)));
 }
 
-void RemoteDriver::end(base::Phrase reason) {
+void RemoteDriver::end(const base::Phrase& reason) {
     m_phase = Phase::Ended;
     m_timer.cancel();
     m_launcher.reset();

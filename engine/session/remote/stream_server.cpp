@@ -86,7 +86,7 @@ base::Status StreamServer::relayToService(const AttachRequest& request) {
     auto service = Channel::connect(
         m_loop, request.settings.socket,
         {[this](const Message& message) { m_client->send(message); },
-         [this](base::Phrase reason) {
+         [this](const base::Phrase& reason) {
              m_client->send(Refusal{
                  reason.empty() ? base::phrase("The service closed the connection") : reason});
          },

@@ -119,7 +119,8 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
 void LoggedMessage::setPayload(base::BytesView bytes, std::size_t omitted) {
     const base::BytesView stored =
         bytes.first(std::min(bytes.size(), static_cast<std::size_t>(kMaxPayload)));
-    size = static_cast<qsizetype>(bytes.size() + omitted);
+    const std::size_t originalSize = bytes.size() + omitted;
+    size = static_cast<qsizetype>(originalSize);
     content.payload = toByteArray(stored);
     content.isText = base::isPrintableUtf8(stored);
 }
@@ -146,7 +147,8 @@ void LoggedMessage::applyResult(const QString& node, const swim::CommandResult& 
 
 void LoggedMessage::applyReply(const apps::QueryResponse& reply) {
     const QString node = TextFormat::nodeName(reply.node);
-    const auto bytes = static_cast<qsizetype>(reply.payload.size() + reply.omitted);
+    const std::size_t originalSize = reply.payload.size() + reply.omitted;
+    const auto bytes = static_cast<qsizetype>(originalSize);
     if (!reply.isAck) {
         nodeResults.insert(node, {node, SendStatus::Done, base::phrase("Response"), reply.elapsed,
                                   previewPayload(reply.payload, bytes)});

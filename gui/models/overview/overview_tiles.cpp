@@ -49,7 +49,7 @@ OverviewTile OverviewTiles::nodes(const diagnosis::ClusterStatus& status, const 
     tile.severity = dead > 0      ? diagnosis::Severity::Critical
                     : suspect > 0 ? diagnosis::Severity::Warning
                                   : diagnosis::Severity::Info;
-    if (dead == 1) {
+    if (lastDead && dead == 1) {
         tile.node = TextFormat::nodeName(lastDead->name());
         tile.detail =
             lastDead->isStartTimeEstimated()
