@@ -171,7 +171,7 @@ struct AttachServer::Impl : std::enable_shared_from_this<Impl> {
     void accept() {
         std::erase_if(clients, [](const AttachedClient& client) { return client.isFinished(); });
         platform::Descriptor socket = platform::acceptConnection(listener.native_handle());
-        // Some clients above the limit are accepted, so that they receive the reason.
+        // Connections up to twice the limit are accepted, so that the excess ones get a Refusal.
         if (socket && clients.size() < 2 * kMaxAttachedSessions) {
             clients.emplace_back(loop, std::move(socket), listClusters,
                                  clients.size() < kMaxAttachedSessions);

@@ -131,7 +131,7 @@ base::Status RemoteDriver::handleHistory(const HistoryChunk& chunk) {
 void RemoteDriver::handleClosed(const Launcher::Failure& failure) {
     m_launcher.reset();
     m_download.reset();
-    // Events that arrived before the failure can end the session.
+    // A queued SessionEnded event must be handled first, because it prevents a reconnection.
     deliverEvents();
     if (m_onFinished || m_phase == Phase::Ended) {
         m_phase = Phase::Ended;

@@ -34,7 +34,7 @@ public:
 
     /// Reports an event of the session itself.
     void report(events::SessionEvent event, WallClock now);
-    /// Returns the events so far, and adds them to the recording.
+    /// Returns the events reported since the last call, and adds them to the recording.
     std::vector<events::EventRecord> takeEvents() { return m_outbox.take(); }
     const events::ConnectionState& connection() const { return m_outbox.connection(); }
     /// Returns the time that corresponds to `now`. It never precedes the last entry.

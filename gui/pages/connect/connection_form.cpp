@@ -406,7 +406,7 @@ void ConnectionForm::validate() {
     advancedValid &=
         setFieldStatus(Field::Metadata, validateMeta(lineEdit(Field::Metadata).text()));
     if (m_modeSelector->isAttachSelected()) {
-        // The hidden fields do not apply.
+        // Attach mode hides the cluster fields, so their validation errors are discarded.
         m_validationError.clear();
         setFieldStatus(Field::History, parseHours(lineEdit(Field::History).text()).error);
     }
