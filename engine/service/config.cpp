@@ -98,9 +98,12 @@ public:
     /// Call this after the last read.
     void rejectUnknownKeys() const {
         for (const auto& [key, value] : m_table) {
-            if (!m_knownKeys.contains(std::string(key.str()))) {
-                // The name is not quoted, because a pasted gossip key can parse as a TOML key.
-                rejectAt(key.source(), "Unknown key: expected one of " + listKnownKeys());
+            if (const std::string name(key.str()); !m_knownKeys.contains(name)) {
+                // A pasted gossip key can parse as a TOML key and must not reach the log.
+                const bool isWord =
+                    name.find_first_not_of("abcdefghijklmnopqrstuvwxyz_-") == name.npos;
+                rejectAt(key.source(), "Unknown key" + (isWord ? " " + name : "") +
+                                           ": expected one of " + listKnownKeys());
             }
         }
     }

@@ -84,11 +84,11 @@ TEST(Config, ErrorsNameTheFileAndTheLine) {
         {"[history]\nfolder = ''", "2: Invalid folder"},
         {"[history]\nmax_age_days = -1", "2: Invalid max_age_days"},
         {"[history]\nmax_size_mb = 1.0", "2: Invalid max_size_mb"},
-        {"[history]\nsize = 1", "2: Unknown key"},
+        {"[history]\nsize = 1", "2: Unknown key size:"},
         {"\n[[cluster]]\nseeds = ['a']", "2: Missing name"},
         {"[[cluster]]\nname = '../a'", "2: Invalid name"},
         {"[[cluster]]\nname = 'a'", "1: Missing seeds"},
-        {"[[cluster]]\nname = 'a'\nseed = ['a']", "3: Unknown key"},
+        {"[[cluster]]\nname = 'a'\nseed = ['a']", "3: Unknown key seed:"},
         {"[[cluster]]\nname = 'a'\nseeds = []", "3: Invalid seeds"},
         {"[[cluster]]\nname = 'a'\nseeds = ['a', 1]", "3: Invalid seeds"},
         {"[[cluster]]\nname = 'a'\nseeds = ['a',\n'b:x']", "4: Invalid seed:"},
@@ -108,8 +108,9 @@ TEST(Config, ErrorsNameTheFileAndTheLine) {
 }
 
 TEST(Config, ErrorsNeverQuoteAPastedKey) {
-    for (const std::string& line : {"key = '" + kGossipKey + "'", "key_file = '" + kGossipKey + "'",
-                                    "key = " + kGossipKey, kGossipKey}) {
+    for (const std::string& line :
+         {"key = '" + kGossipKey + "'", "key_file = '" + kGossipKey + "'", "key = " + kGossipKey,
+          kGossipKey, "'" + kGossipKey + "' = 1"}) {
         const std::string error = errorOf(kMinimalCluster + line);
         EXPECT_TRUE(error.starts_with("/etc/s.toml:4: ")) << error;
         EXPECT_EQ(error.find(kGossipKey.substr(0, 8)), std::string::npos) << error;
