@@ -89,6 +89,9 @@ class RemoteTest(IncidentCase):
                           more=["--via", self.sshd.via.replace("ssh ", "ssh -tt ", 1), "--upload"])
         self.assertIn("allocates a terminal", terminal.errors)
         self.assertFalse(self.sshd.cache.exists())
+        read_only = CliRun("members", agent.address, home=self.bastion,
+                           more=["--via", f"{self.sshd.via} env XDG_CACHE_HOME=/proc", "--upload"])
+        self.assertRegex(read_only.errors, "The upload failed: .*/proc/swimscope")
         for more in (["--upload"], []):
             run = CliRun("members", agent.address, home=self.bastion,
                          more=["--via", self.sshd.via, *more])

@@ -54,6 +54,13 @@ class AttachTest(IncidentCase):
             wait_until(lambda lines=session: last_verdicts(lines.seen(bool))["b"]["state"] == "left",
                        "b has left")
 
+    def test_a_session_above_the_limit_gets_an_error(self):
+        for _ in range(16):
+            self.attach().wait_event("verdict", node="a")
+        refused = CliRun("status", more=["--attach", "lab", "--socket", self.socket])
+        self.assertEqual(refused.status, 3)
+        self.assertIn("limit of 16 sessions", refused.errors)
+
     def test_invalid_requests_are_rejected(self):
         self.assertEqual(stat.S_IMODE(os.stat(self.socket).st_mode), 0o660)
         for request in (b"\xff" * 100, b"\0\0\0\1x", b"GET / HTTP/1.1\r\n\r\n"):

@@ -47,6 +47,13 @@ TEST(NodeOptions, RejectsAlertmanager) {
     EXPECT_FALSE(parseNodeOptions({"--app", "alertmanager"}, std::nullopt).options);
 }
 
+// An unset shell variable must not silently turn a remote session into a local one.
+TEST(NodeOptions, RejectsEmptyViaCommand) {
+    const ParsedNodeOptions parsed = parseNodeOptions({"--via", ""}, std::nullopt);
+    EXPECT_EQ(parsed.exitCode, 2);
+    EXPECT_NE(parsed.error.find("ssh bastion"), std::string::npos) << parsed.error;
+}
+
 TEST(NodeOptions, ParsesAdvancedSettings) {
     const session::LiveSettings s = parseSettings({"--bind",
                                                    "127.0.0.1:5",

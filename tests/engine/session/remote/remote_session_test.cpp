@@ -129,6 +129,29 @@ TEST(RemoteSession, ReconnectsAndLeavesGapInHistory) {
     EXPECT_EQ((*reader)->readOutline(*(*reader)->readInfo()->extent)->observed.size(), 2U);
 }
 
+TEST(RemoteSession, BacksOffUntilAPollRoundCompletes) {
+    const RemoteHost host;
+    host.install();
+    SessionHarness peer(memberSettings("peer"));
+    SessionHarness session(
+        host.route(observerSettings(addressOf(peer)), "rm fail 2>/dev/null && exit 255"));
+    const auto awaitRetryDelay = [&session](const std::string& delay) {
+        return session.awaitEvent<events::ConnectionState>([&](const auto& state) {
+            return state.text.english().ends_with("(retrying in " + delay + ")");
+        });
+    };
+    ASSERT_TRUE(awaitAlive(session, 1));
+    std::ofstream(host.folder / "fail").close();
+    host.killEngine();
+    ASSERT_TRUE(awaitRetryDelay("2 s"));
+
+    session.clearEvents();
+    ASSERT_TRUE(
+        session.awaitEvent<poller::PollProgress>([](const auto& round) { return round.done; }));
+    host.killEngine();
+    EXPECT_TRUE(awaitRetryDelay("1 s"));
+}
+
 TEST(RemoteSession, RestoresModeAndTagsAfterReconnection) {
     const RemoteHost host;
     host.install();
