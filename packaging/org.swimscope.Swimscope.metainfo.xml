@@ -35,4 +35,7 @@
     <mediatype>application/x-swimscope-recording</mediatype>
   </provides>
   <content_rating type="oars-1.1"/>
+  <releases>
+    <release version="0.1.0" date="2026-12-27"/>
+  </releases>
 </component>
