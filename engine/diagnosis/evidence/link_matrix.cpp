@@ -146,6 +146,17 @@ void readBlocks(base::Instant now, const LinkRows& rows, LinkPattern& pattern) {
     }
 }
 
+/// Returns true if a path of working links connects the two nodes.
+bool areConnected(const LinkRows& rows, const std::string& from, const std::string& to) {
+    std::vector<std::string> queue{from};
+    std::set<std::string> reached{from};
+    for (std::size_t i = 0; i < queue.size() && !reached.contains(to); ++i) {
+        std::ranges::copy_if(rows.at(queue[i]).working, std::back_inserter(queue),
+                             [&](const std::string& peer) { return reached.insert(peer).second; });
+    }
+    return reached.contains(to);
+}
+
 /// Returns true if the link has failed too often for chance, and both nodes have other links that
 /// work reliably.
 bool isPersistentFailure(const ClusterSnapshot& snapshot, const LinkRows& rows,
@@ -164,7 +175,11 @@ bool isPersistentFailure(const ClusterSnapshot& snapshot, const LinkRows& rows,
     std::uint32_t required = kMinLinkFailures;
     required += snapshot.isOneShot() ? 0 : isOneSided ? 2 : 1;
     required += isDelivered(link.forward) && isDelivered(link.back) ? 1 : 0;
-    return link.failures() >= required && isReliable(names.first) && isReliable(names.second);
+    // Without a path around it, a new failure may belong to a partition that is not fully probed.
+    const bool isScanning = !snapshot.isOneShot() && rows.size() > 2 &&
+                            snapshot.now() < link.firstFailure() + kLinkOnsetWindow;
+    return link.failures() >= required && isReliable(names.first) && isReliable(names.second) &&
+           (!isScanning || areConnected(rows, names.first, names.second));
 }
 
 /// Returns when the link's latest run of failures began, or Instant::min() if it has never failed.

@@ -255,6 +255,21 @@ TEST(LinkMatrix, BrokenLinkIsOneFinding) {
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
+TEST(LinkMatrix, BrokenLinkRequiresAPathAroundIt) {
+    AnalyzerFixture scenario;
+    scenario.pollRound(memberNames("a", 4));
+    for (int i = 0; i < 2; ++i) {
+        scenario.feed(makeLinkResult("a-01", "a-02", /*reaches=*/false));
+        scenario.feed(makeLinkResult("a-02", "a-01", /*reaches=*/false));
+        scenario.feed(makeLinkResult("a-01", "a-03", /*reaches=*/true));
+        scenario.feed(makeLinkResult("a-02", "a-04", /*reaches=*/true));
+        scenario.wait(3s);
+    }
+    EXPECT_EQ(scenario.count(CauseCode::LinkBroken), 0u) << scenario.dump();
+    scenario.feed(makeLinkResult("a-03", "a-04", /*reaches=*/true));
+    EXPECT_EQ(scenario.count(CauseCode::LinkBroken), 1u) << scenario.dump();
+}
+
 TEST(LinkMatrix, IgnoresOutdatedReverseResult) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 3);
