@@ -29,6 +29,9 @@ const QStringList& themeNames() {
     return names;
 }
 
+/// Space for the title bar, whose size is unknown until the window is shown.
+constexpr QSize kFrameAllowance(0, 40);
+
 const QStringList& languageCodes() {
     static const QStringList names{QStringLiteral("system"), QStringLiteral("en"),
                                    QStringLiteral("zh_CN")};
@@ -40,7 +43,7 @@ const QStringList& languageCodes() {
 WindowAppearance::WindowAppearance(const WindowMenus& menus, Translator& translator,
                                    QMainWindow& window)
     : QObject(&window), m_translator(translator), m_window(window) {
-    const QSize available = window.screen()->availableGeometry().size();
+    const QSize available = window.screen()->availableSize() - kFrameAllowance;
     window.setMinimumSize(QSize(760, 480).boundedTo(available));
     window.resize(QSize(1280, 800).boundedTo(available));
     connectZoom(menus);
@@ -100,6 +103,10 @@ void WindowAppearance::restoreGeometry(const QByteArray& geometry) {
     m_window.restoreGeometry(geometry);
     // The geometry may have been saved on a larger screen.
     const QRect available = m_window.screen()->availableGeometry();
+    if (available.contains(m_window.geometry())) {
+        // Before the window is shown, move() would shift it by the height of the title bar.
+        return;
+    }
     m_window.resize(m_window.size().boundedTo(available.size()));
     const auto within = [](int at, int first, int last) {
         return std::clamp(at, first, std::max(first, last));
