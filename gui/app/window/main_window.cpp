@@ -120,7 +120,11 @@ void MainWindow::connectSessionActions() {
                     m_widgets.welcome->setError(startSession(cluster.settings));
                 }
             });
-    connect(welcome, &WelcomePage::connectRequested, this, [this] { m_connections.openDialog(); });
+    connect(welcome, &WelcomePage::connectRequested, this, [this](const QString& seed) {
+        ClusterProfile cluster = makeDefaultProfile();
+        cluster.settings.seeds = seed.isEmpty() ? QStringList() : QStringList{seed};
+        m_connections.openDialog(cluster);
+    });
     connect(welcome, &WelcomePage::recentClusterRequested, &m_connections,
             &ConnectionController::startRecentCluster);
     connect(welcome, &WelcomePage::demoRequested, this, &MainWindow::startDemo);

@@ -203,7 +203,8 @@ QWidget* WelcomePage::makeObserveCard() {
             [this] { requestSession(AccessMode::Join); });
     connect(m_seed, &QLineEdit::returnPressed, this, observe);
     connect(m_seed, &QLineEdit::textEdited, this, [this] { setError({}); });
-    connect(m_more, &QPushButton::clicked, this, &WelcomePage::connectRequested);
+    connect(m_more, &QPushButton::clicked, this,
+            [this] { Q_EMIT connectRequested(m_seed->text().trimmed()); });
     connect(m_recent, &QListWidget::itemClicked, this,
             [this](QListWidgetItem* item) { openRecentCluster(m_recent->row(item)); });
     connect(m_recent, &QListWidget::itemActivated, this,

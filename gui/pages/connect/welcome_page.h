@@ -32,7 +32,8 @@ Q_SIGNALS:
     /// Emitted to observe or join a cluster through `seed`. The receiver must confirm a join.
     void sessionRequested(const QString& seed, AccessMode mode);
     /// Emitted to open the connection dialog, which offers all other options.
-    void connectRequested();
+    /// Requests the connection dialog. `seed` is the entered address, which may be empty.
+    void connectRequested(const QString& seed);
     void recentClusterRequested(const RecentCluster& recent);
     void demoRequested(int nodes);
     /// Emitted to start a simulated cluster of `nodes` nodes.

@@ -45,6 +45,7 @@ private Q_SLOTS:
         QCOMPARE(requested.at(1).at(1).value<AccessMode>(), AccessMode::Join);
         m_view->findChild<QPushButton*>("welcomeMore")->click();
         QCOMPARE(dialog.count(), 1);
+        QCOMPARE(dialog.at(0).at(0).toString(), QStringLiteral("10.0.0.1:7946"));
     }
 
     void reopensRecentCluster() {
