@@ -6322,14 +6322,6 @@
             <translation>已有 {0} 未收到数据</translation>
         </message>
         <message>
-            <source>Cannot open {0}: {1}. Check that the user is in the socket&apos;s group.</source>
-            <translation>无法打开 {0}：{1}。请检查该用户是否属于此套接字的用户组。</translation>
-        </message>
-        <message>
-            <source>Cannot open {0}: {1}. Check that swimscope-node serve is running.</source>
-            <translation>无法打开 {0}：{1}。请检查 swimscope-node serve 是否正在运行。</translation>
-        </message>
-        <message>
             <source>The other side runs swimscope-node {0}, but this program requires {1}. Install the same version on both sides.</source>
             <translation>对端运行的是 swimscope-node {0}，但本程序需要 {1}。请在两端安装相同版本。</translation>
         </message>
@@ -6414,14 +6406,6 @@
             <translation>无法连接：{0}</translation>
         </message>
         <message>
-            <source>The connection was lost before the result arrived</source>
-            <translation>连接在收到结果之前已断开</translation>
-        </message>
-        <message>
-            <source>{0} (retrying in {1})</source>
-            <translation>{0}（{1}后重试）</translation>
-        </message>
-        <message>
             <source>Disconnected from the remote host</source>
             <translation>已与远程主机断开连接</translation>
         </message>
@@ -6460,6 +6444,30 @@
         <message>
             <source>The leave is not confirmed, because the connection is closed. A remote engine leaves by itself when its connection ends.</source>
             <translation>连接已关闭，因此无法确认是否已离开。远程引擎会在连接结束时自行离开。</translation>
+        </message>
+        <message>
+            <source>{0}: {1}. Check that the user is in the socket&apos;s group.</source>
+            <translation>{0}：{1}。请检查该用户是否属于此套接字的用户组。</translation>
+        </message>
+        <message>
+            <source>{0}: {1}. Check that swimscope-node serve is running.</source>
+            <translation>{0}：{1}。请检查 swimscope-node serve 是否正在运行。</translation>
+        </message>
+        <message>
+            <source>{0} Check the password, load the key into an ssh agent or set SSH_ASKPASS.</source>
+            <translation>{0} 请检查密码、将密钥加载到 ssh agent，或设置 SSH_ASKPASS。</translation>
+        </message>
+        <message>
+            <source>The connection was lost. The command may have been executed.</source>
+            <translation>连接已断开。该命令可能已经执行。</translation>
+        </message>
+        <message>
+            <source>Cannot reconnect: {0}</source>
+            <translation>无法重新连接：{0}</translation>
+        </message>
+        <message>
+            <source>{0} (retry interval: {1})</source>
+            <translation>{0}（重试间隔：{1}）</translation>
         </message>
     </context>
     <context>
@@ -12922,8 +12930,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>取消测试</translation>
         </message>
         <message>
-            <source>Only seeds can be tested</source>
-            <translation>只能测试种子</translation>
+            <source>A connection to a service cannot be tested</source>
+            <translation>无法测试与服务的连接</translation>
         </message>
     </context>
     <context>

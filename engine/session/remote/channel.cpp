@@ -190,11 +190,10 @@ base::Result<std::unique_ptr<Channel>> Channel::connect(net::Loop& loop, const s
         const std::string reason = std::generic_category().message(error);
         return base::Error{
             error == EACCES
-                ? base::phrase(
-                      "Cannot open {0}: {1}. Check that the user is in the socket's group.", path,
-                      reason)
-                : base::phrase("Cannot open {0}: {1}. Check that swimscope-node serve is running.",
-                               path, reason)};
+                ? base::phrase("{0}: {1}. Check that the user is in the socket's group.", path,
+                               reason)
+                : base::phrase("{0}: {1}. Check that swimscope-node serve is running.", path,
+                               reason)};
     }
     platform::Descriptor output = platform::duplicate(socket.get());
     return std::make_unique<Channel>(loop, std::move(socket), std::move(output),

@@ -19,6 +19,9 @@ namespace {
 constexpr std::size_t kMaxViaLength = 4096;
 /// Exit status with which ssh reports its own errors.
 constexpr int kSshFailure = 255;
+/// The start of OpenSSH's last message after a failed login. OpenSSH is not translated.
+constexpr std::array<std::string_view, 2> kSshAuthenticationErrors{
+    "Permission denied (", "Too many authentication failures"};
 /// Time for a command to exit after it has closed its output.
 constexpr std::chrono::milliseconds kExitGrace(250);
 
@@ -165,8 +168,10 @@ void Launcher::runCommand(Step step) {
     m_process = std::make_unique<platform::ChildProcess>();
     // These arguments need no quoting, so they work with and without a shell on the remote side.
     const char* program = step == Step::Shell ? " sh" : " swimscope-node stream";
-    if (const auto error =
-            m_process->start({"/bin/sh", "-c", "exec " + m_settings.via + program})) {
+    // exec lets signals reach the command, but would skip the rest of a list. env accepts leading
+    // variable assignments.
+    const char* prefix = m_settings.via.find_first_of(";&") == std::string::npos ? "exec env " : "";
+    if (const auto error = m_process->start({"/bin/sh", "-c", prefix + m_settings.via + program})) {
         return fail({base::phrase("Cannot run /bin/sh: {0}", error.message())});
     }
     m_errors = std::make_unique<ErrorReader>(m_loop, *std::move(m_process->errors));
@@ -214,7 +219,7 @@ void Launcher::handleMissingProgram(const std::string& architecture, const std::
                           problem)});
     }
     if (!m_settings.allowUpload) {
-        return fail({problem, /*isUploadRequired=*/true});
+        return fail({problem, Failure::Kind::UploadRequired});
     }
     if (const auto error = platform::readFile(path, kMaxUploadBytes, m_upload)) {
         return fail({base::phrase("Cannot read {0}: {1}", path, error.message())});
@@ -240,6 +245,15 @@ void Launcher::handleClosed(const base::Phrase& reason) {
         return runCommand(Step::Direct);
     }
     const std::string output = m_errors->text();
+    for (const std::string_view message : kSshAuthenticationErrors) {
+        if (const auto at = output.find(message); at != output.npos && status == kSshFailure) {
+            return fail(
+                {base::phrase("{0} Check the password, load the key into an ssh agent or set "
+                              "SSH_ASKPASS.",
+                              output.substr(at)),
+                 Failure::Kind::Authentication});
+        }
+    }
     if (m_step == Step::Upload && status != kSshFailure) {
         return fail(
             {base::phrase("The upload failed: {0}. To use another folder, add \"env "

@@ -20,9 +20,15 @@ base::Status checkViaCommand(const std::string& command);
 class Launcher {
 public:
     struct Failure {
+        enum class Kind : std::uint8_t {
+            Other,
+            /// The attempt would succeed with RemoteSettings::allowUpload.
+            UploadRequired,
+            /// The ssh server rejected the credentials.
+            Authentication,
+        };
         base::Phrase reason;
-        /// True if the attempt would succeed with RemoteSettings::allowUpload.
-        bool isUploadRequired = false;
+        Kind kind = Kind::Other;
     };
     struct Handlers {
         std::function<void(base::Phrase)> onProgress;

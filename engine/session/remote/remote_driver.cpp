@@ -140,7 +140,7 @@ void RemoteDriver::handleClosed(const Launcher::Failure& failure) {
         return m_onFinished ? std::exchange(m_onFinished, {})() : void();
     }
     if (!m_hasConnected) {
-        if (failure.isUploadRequired) {
+        if (failure.kind == Launcher::Failure::Kind::UploadRequired) {
             reportState(StateKind::UploadRequired, failure.reason);
         }
         return end(base::phrase("Cannot connect: {0}", failure.reason));
@@ -150,15 +150,18 @@ void RemoteDriver::handleClosed(const Launcher::Failure& failure) {
         return endByLeave(*leave);
     }
     m_phase = Phase::Waiting;
+    m_follower.endConnection();
+    failPendingCommands(
+        base::phrase("The connection was lost. The command may have been executed."));
+    // Repeated attempts could lock the account.
+    if (failure.kind == Launcher::Failure::Kind::Authentication) {
+        return end(base::phrase("Cannot reconnect: {0}", failure.reason));
+    }
     const base::Duration delay = m_reconnectDelay;
     m_reconnectDelay = std::min(2 * delay, kMaxReconnectDelay);
     m_timer.after(delay, [this] { connect(); });
-    m_follower.endConnection();
-    for (const swim::CommandId id : m_tracker.listPendingCommands()) {
-        reply(id, false, base::phrase("The connection was lost before the result arrived"));
-    }
-    reportState(StateKind::Reconnecting,
-                base::phrase("{0} (retrying in {1})", failure.reason, base::formatDuration(delay)));
+    reportState(StateKind::Reconnecting, base::phrase("{0} (retry interval: {1})", failure.reason,
+                                                      base::formatDuration(delay)));
 }
 
 void RemoteDriver::end(const base::Phrase& reason) {
@@ -167,6 +170,13 @@ void RemoteDriver::end(const base::Phrase& reason) {
     m_launcher.reset();
     m_follower.close();
     m_follower.report(events::SessionEnded{reason}, readWallClock());
+    failPendingCommands(reason);
+}
+
+void RemoteDriver::failPendingCommands(const base::Phrase& reason) {
+    for (events::MessageSent& sent : m_tracker.listUnannouncedMessages()) {
+        m_follower.report(std::move(sent), readWallClock());
+    }
     for (const swim::CommandId id : m_tracker.listPendingCommands()) {
         reply(id, false, reason);
     }

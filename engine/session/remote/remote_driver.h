@@ -42,6 +42,7 @@ private:
     base::Status handleHistory(const HistoryChunk& chunk);
     void handleClosed(const Launcher::Failure& failure);
     void end(const base::Phrase& reason);
+    void failPendingCommands(const base::Phrase& reason);
     /// Completes a leave without a connection, and ends the session.
     void endByLeave(swim::CommandId id);
     /// Reports the state of the connection to the engine, as opposed to the cluster.

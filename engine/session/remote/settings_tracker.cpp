@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/session/sent_message.h"
+
 namespace swimscope::session::remote {
 
 void SettingsTracker::addCommand(swim::CommandId id, const SessionCommand& command) {
@@ -15,6 +17,8 @@ void SettingsTracker::handleEvent(const events::SessionEvent& event) {
         if (const auto pending = m_pending.extract(result->id); pending && result->ok) {
             apply(pending.mapped());
         }
+    } else if (const auto* sent = std::get_if<events::MessageSent>(&event)) {
+        m_lastAnnouncedId = sent->id;
     } else if (state && state->mode != AccessMode::Join && m_settings.mode == AccessMode::Join) {
         // The engine can end Join mode by itself. Only a command may start it, because the events
         // are untrusted.
@@ -28,6 +32,16 @@ std::vector<swim::CommandId> SettingsTracker::listPendingCommands() const {
         ids.push_back(pending.first);
     }
     return ids;
+}
+
+std::vector<events::MessageSent> SettingsTracker::listUnannouncedMessages() const {
+    std::vector<events::MessageSent> messages;
+    for (const auto& [id, command] : m_pending) {
+        if (auto sent = id > m_lastAnnouncedId ? describeSentMessage(id, command) : std::nullopt) {
+            messages.push_back(*std::move(sent));
+        }
+    }
+    return messages;
 }
 
 std::optional<swim::CommandId> SettingsTracker::findPendingLeave() const {

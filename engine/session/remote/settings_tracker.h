@@ -21,6 +21,8 @@ public:
     void handleEvent(const events::SessionEvent& event);
     /// Returns the IDs of the commands that have no final result yet.
     std::vector<swim::CommandId> listPendingCommands() const;
+    /// Returns the messages of pending commands for which no MessageSent event has arrived.
+    std::vector<events::MessageSent> listUnannouncedMessages() const;
     /// Returns the ID of a LeaveCommand that has no final result yet.
     std::optional<swim::CommandId> findPendingLeave() const;
 
@@ -31,6 +33,8 @@ private:
     LiveSettings m_settings;
     bool m_isPollingPaused = false;
     std::map<swim::CommandId, SessionCommand> m_pending;
+    /// The ID of the last MessageSent event. The engine runs commands in ascending order.
+    swim::CommandId m_lastAnnouncedId = 0;
 };
 
 }  // namespace swimscope::session::remote

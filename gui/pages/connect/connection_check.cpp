@@ -121,7 +121,8 @@ void ConnectionCheck::reset() {
 void ConnectionCheck::updateButton() {
     const QString reason = m_running                             ? tr("A test is in progress")
                            : !m_form.validationError().isEmpty() ? m_form.validationError()
-                           : m_form.settings().attach            ? tr("Only seeds can be tested")
+                           : m_form.settings().attach
+                               ? tr("A connection to a service cannot be tested")
                            : m_form.settings().seeds.isEmpty() ? tr("Enter a seed address to test")
                                                                : QString();
     // The status label shows either test results or the reason why the test button is disabled.

@@ -137,7 +137,7 @@ TEST(RemoteSession, BacksOffUntilAPollRoundCompletes) {
         host.route(observerSettings(addressOf(peer)), "rm fail 2>/dev/null && exit 255"));
     const auto awaitRetryDelay = [&session](const std::string& delay) {
         return session.awaitEvent<events::ConnectionState>([&](const auto& state) {
-            return state.text.english().ends_with("(retrying in " + delay + ")");
+            return state.text.english().ends_with("(retry interval: " + delay + ")");
         });
     };
     ASSERT_TRUE(awaitAlive(session, 1));
@@ -182,6 +182,45 @@ TEST(RemoteSession, FailsCommandsWhileDisconnected) {
     EXPECT_FALSE(session.execute(PingCommand{"peer"}).ok);
     EXPECT_TRUE(session.execute(LeaveCommand{}).ok);
     EXPECT_TRUE(session.awaitEvent<events::SessionEnded>());
+}
+
+TEST(RemoteSession, ReportsMessageThatWasPendingWhenTheConnectionBroke) {
+    const RemoteHost host;
+    host.install();
+    SessionHarness peer(memberSettings("peer"));
+    SessionHarness session(host.route(joinerSettings(peer)));
+    ASSERT_TRUE(awaitConnection(session, ConnectionKind::Joined));
+    host.killEngine(SIGSTOP);
+    const swim::CommandResult result = session.execute(SendCommand{"peer", base::Bytes(1, 'x')});
+    EXPECT_FALSE(result.ok);
+    EXPECT_THAT(result.text.text(), HasSubstr("may have been executed"));
+    EXPECT_EQ(std::ranges::count_if(session.reports, SessionHarness::find<events::MessageSent>), 1);
+}
+
+TEST(RemoteSession, StopsReconnectingAfterAuthenticationFailure) {
+    const RemoteHost host;
+    host.install();
+    SessionHarness peer(memberSettings("peer"));
+    SessionHarness session(host.route(
+        observerSettings(addressOf(peer)),
+        "[ -e used ] && echo 'a@b: Permission denied (password).' >&2 && exit 255; : >used"));
+    ASSERT_TRUE(awaitAlive(session, 1));
+    host.killEngine();
+    const auto* ended = session.awaitEvent<events::SessionEnded>();
+    ASSERT_TRUE(ended);
+    EXPECT_THAT(ended->reason.text(), HasSubstr("Permission denied (password). Check"));
+}
+
+TEST(RemoteSession, AcceptsAssignmentsAndListsInCommand) {
+    const RemoteHost host;
+    host.install();
+    SessionHarness peer(memberSettings("peer"));
+    for (const char* prefix : {"A=1 ", "export A=1; ", "cd / && A=1 "}) {
+        LiveSettings settings = host.route(observerSettings(addressOf(peer)), "[ $A ] || exit 255");
+        settings.remote.via.insert(0, prefix);
+        SessionHarness session(settings);
+        EXPECT_TRUE(awaitAlive(session, 1)) << prefix;
+    }
 }
 
 TEST(RemoteSession, DoesNotRejoinIfConnectionBreaksDuringLeave) {
