@@ -11,6 +11,7 @@
 #include "engine/cli/output/wall_time.h"
 #include "engine/cli/terminal/async_stream.h"
 #include "engine/command_line/parser.h"
+#include "engine/platform/allocator.h"
 #include "engine/platform/terminal.h"
 #include "engine/service/service.h"
 
@@ -118,6 +119,8 @@ int runServe(const ServeOptions& options, const Stdio& stdio) {
         const int error = writeText(stdio.output, "The configuration is valid.\n");
         return exitCodeAfterWrite(error, stdio.errors, EXIT_SUCCESS);
     }
+    // Compressing a history segment briefly needs several megabytes.
+    platform::releaseLargeBlocksOnFree();
     return ServeProgram(stdio).run(options.configPath, *config);
 }
 

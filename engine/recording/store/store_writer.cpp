@@ -134,6 +134,8 @@ base::Status StoreWriter::Impl::open(const std::string& location, const std::str
     }
     // With NORMAL, a power cut could lose all commits since the last checkpoint.
     database->run("PRAGMA synchronous = FULL");
+    // In KiB. The writer rarely rereads a page, and the default cache of 2 MB fills over hours.
+    database->run("PRAGMA cache_size = -256");
     database->run("PRAGMA secure_delete = FAST");
     database->run("PRAGMA journal_size_limit = 4194304");
     database->run(isInMemory ? "PRAGMA journal_mode = MEMORY" : "PRAGMA journal_mode = WAL");

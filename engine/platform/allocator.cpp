@@ -1,0 +1,14 @@
+#include "engine/platform/allocator.h"
+
+#include <malloc.h>
+
+namespace swimscope::platform {
+
+void releaseLargeBlocksOnFree() {
+#ifdef M_MMAP_THRESHOLD
+    // This is the initial value. Setting it disables the dynamic adjustment; see mallopt(3).
+    ::mallopt(M_MMAP_THRESHOLD, 128 * 1024);
+#endif
+}
+
+}  // namespace swimscope::platform
