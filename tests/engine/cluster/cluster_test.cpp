@@ -20,6 +20,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "tests/support/descriptor_limit.h"
 #include "tests/support/loopback_address.h"
 
 namespace swimscope {
@@ -119,10 +120,7 @@ TEST(Cluster, DeliversMessagesUnchanged) {
 
 TEST(Cluster, DeliversEverySuccessfulSendOfBurst) {
     // Raise the descriptor limit, because both ends of every stream are in this process.
-    rlimit files{};
-    ::getrlimit(RLIMIT_NOFILE, &files);
-    files.rlim_cur = files.rlim_max;
-    ::setrlimit(RLIMIT_NOFILE, &files);
+    test::raiseDescriptorLimit();
     TestNode a("a");
     TestNode b("b", {a->address()});
     ASSERT_TRUE(dispatchUntil({&a, &b}, [&] { return b.joined.size() == 2; }));

@@ -8,6 +8,7 @@
 #include "engine/net/asio_address.h"
 #include "engine/net/limits.h"
 #include "run_until.h"
+#include "tests/support/descriptor_limit.h"
 
 namespace swimscope::net {
 namespace {
@@ -192,6 +193,7 @@ TEST_F(TcpChannelTest, ReportsPeerResetAsFailure) {
 }
 
 TEST_F(TcpChannelTest, EvictsIdleConnectionsAtLimit) {
+    test::raiseDescriptorLimit();
     server.start();
     std::vector<tcp::socket> peers;
     const auto dial = [&](std::size_t count) {
