@@ -82,8 +82,9 @@ class ManualTest(unittest.TestCase):
 
     def test_fish_completes_subcommands_options_and_values(self):
         self.assertEqual(self.fish("swimscope-node do"), ["doctor"])
-        self.assertEqual(self.fish("swimscope-node status --ra"), ["--rate", "--rate-limit"])
         # fish 4 also offers options that contain the typed letters as a subsequence.
+        self.assertEqual(self.fish("swimscope-node status --rate-"), ["--rate-limit"])
+        self.assertIn("--rate", self.fish("swimscope-node status --ra"))
         self.assertNotIn("--rate", self.fish("swimscope-node --ra"))
         self.assertEqual(self.fish("swimscope-node study l"), ["lifeguard"])
         self.assertEqual(self.fish("swimscope --timing l"), ["lan", "local"])
