@@ -29,7 +29,12 @@ class LessonEndToEndTest : public QObject {
 
     LabModel& lab() { return m_fixture->bridge->lab(); }
     QString text(const char* label) { return m_fixture->find<QLabel>(label).text(); }
-    bool isFinished() { return lab().frame().now >= base::Instant(lab().frame().script->duration); }
+    /// A running frame can be past the end just before the lesson seeks back to a question.
+    bool isFinished() {
+        const sim::LabFrame& frame = lab().frame();
+        return !frame.running && !frame.seekProgress &&
+               frame.now >= base::Instant(frame.script->duration);
+    }
     static bool isChinese(const QString& string) {
         return std::any_of(string.begin(), string.end(),
                            [](QChar letter) { return letter.script() == QChar::Script_Han; });
