@@ -29,8 +29,8 @@ const QStringList& themeNames() {
     return names;
 }
 
-/// Space for the title bar, whose size is unknown until the window is shown.
-constexpr QSize kFrameAllowance(0, 40);
+/// Space for the window frame, whose size is unknown until the window is shown.
+constexpr QSize kFrameAllowance(16, 48);
 
 const QStringList& languageCodes() {
     static const QStringList names{QStringLiteral("system"), QStringLiteral("en"),
