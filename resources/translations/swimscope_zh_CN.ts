@@ -1250,9 +1250,9 @@
             <translation>请确认 {0} 已永久下线。如果是，请在 {1} 上对它运行 force-leave。</translation>
         </message>
         <message numerus="yes">
-            <source>Stale entry: {0} was forced to leave, but {1} list it as dead</source>
+            <source>Stale entry: {0} has left, but {1} list it as dead</source>
             <translation>
-                <numerusform>过期条目：{0} 已被强制离开，但 {1} 仍将其列为失效</numerusform>
+                <numerusform>过期条目：{0} 已离开，但 {1} 仍将其列为失效</numerusform>
             </translation>
         </message>
         <message numerus="yes">

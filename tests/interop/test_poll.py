@@ -130,7 +130,7 @@ class PollTest(Case):
         for agent in agents[:3]:
             agent.rpc("force-leave", "d")
             agent.wait_status("d", "left")
-        _, finding = poller.wait_finding("stale-member", "forced to leave")
+        _, finding = poller.wait_finding("stale-member", "as dead")
         # Gossip of the failure may also have missed an agent, so compare with the member lists.
         reported = poller.seen(lambda e: e == finding or
                                (e["event"] == "member" and e["node"] == "d"))

@@ -31,8 +31,9 @@ NodeVerdict verdictFromPeers(const VerdictInputs& votes) {
     const Tally tally = dropSingleOutlier(counted);
     const bool isDown = tally.liveCount() == 0;
     // A report of "left" takes precedence. An observer that received the leave has better
-    // information than one that omits the member or has not received the leave yet.
-    const bool leftGracefully = tally.left > 0 && (isDown || 2 * tally.left > tally.total());
+    // information than one that omits or suspects the member because it missed the leave.
+    const bool leftGracefully =
+        tally.left > 0 && (tally.alive == 0 || 2 * tally.left > tally.total());
     if (votes.hasLeft || leftGracefully || (isDown && votes.serfLeft > votes.serfFailed)) {
         return {Verdict::Left, false, false};
     }

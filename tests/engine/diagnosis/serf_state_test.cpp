@@ -179,7 +179,7 @@ TEST(SerfState, ReportsForceLeftMemberUntilReaped) {
         view.dead("db-3", 2).state(makeSerfState(5, {"db-3"}));
     });
     ASSERT_EQ(scenario.text(CauseCode::StaleMember),
-              "Stale entry: db-3 was forced to leave, but s-01, s-02 and s-03 list it as dead");
+              "Stale entry: db-3 has left, but s-01, s-02 and s-03 list it as dead");
     EXPECT_EQ(scenario.find(CauseCode::StaleMember)->severity, Severity::Info);
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
     scenario.wait(5s).pollAll(

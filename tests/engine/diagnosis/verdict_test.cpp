@@ -59,6 +59,11 @@ TEST(Verdict, FollowsObserverConsensus) {
     EXPECT_EQ(computeVerdict(makeVotes(0, 0, 0, 0, 4)).verdict, Verdict::Dead);
 }
 
+TEST(Verdict, LeaveOverridesSuspicionOfPeersThatMissedIt) {
+    EXPECT_EQ(computeVerdict(makeVotes(0, 1, 0, 1)).verdict, Verdict::Left);
+    EXPECT_NE(computeVerdict(makeVotes(1, 1, 0, 1)).verdict, Verdict::Left);
+}
+
 TEST(Verdict, UsesSerfStatusForLeftAndFailed) {
     VerdictInputs votes = makeVotes(0, 0, 3, 0);
     votes.serfLeft = 3;

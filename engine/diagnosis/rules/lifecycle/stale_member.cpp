@@ -132,7 +132,7 @@ void reportStaleFailedEntry(const RuleContext& context, std::string_view node, b
                    node, failed.front()));
 }
 
-/// Reports the dead entry of a node that Serf lists as left, which is the result of a force-leave.
+/// Reports the dead entry of a node that Serf lists as left, after a force-leave or a missed leave.
 void reportForcedLeave(const ClusterSnapshot& snapshot, const NodeEvidence& node,
                        const ObserversByState& sides, Reporter& out) {
     const std::vector<std::string> reporters = snapshot.responderNames(sides.dead);
@@ -144,9 +144,8 @@ void reportForcedLeave(const ClusterSnapshot& snapshot, const NodeEvidence& node
     finding.severity(Severity::Info)
         .culprit(node.name())
         .nodes(reporters)
-        .text(plural(reporters.size(),
-                     "Stale entry: {0} was forced to leave, but {1} lists it as dead",
-                     "Stale entry: {0} was forced to leave, but {1} list it as dead", node.name(),
+        .text(plural(reporters.size(), "Stale entry: {0} has left, but {1} lists it as dead",
+                     "Stale entry: {0} has left, but {1} list it as dead", node.name(),
                      formatList(reporters)))
         .evidence(phrase("No node lists the entry as alive, so it cannot be revived"))
         .advice(phrase("No action is needed. Dead entries are reaped after 30 to 60 seconds."));
