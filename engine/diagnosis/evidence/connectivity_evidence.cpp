@@ -36,6 +36,11 @@ public:
         m_out.links = readLinkMatrix(m_snapshot, m_observed.store.links,
                                      m_snapshot.isOneShot() ? base::Instant::min() : validFrom,
                                      [this](const std::string& name) { return isEvaluated(name); });
+        // When a separation ends, its links appear to be broken until each one has been retested.
+        if (m_out.links.cutOffNodes.empty() && !m_observed.partitions.isPartitioned() &&
+            history.separatedAt > m_snapshot.now() - kLinkRetestTime) {
+            m_out.links.failedLinks.clear();
+        }
         addLinkFacts();
         addReachedByPeersFacts();
         addBlockFacts();
