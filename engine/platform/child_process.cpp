@@ -53,7 +53,11 @@ std::error_code ChildProcess::start(const std::vector<std::string>& arguments) {
     ::posix_spawnattr_setsigmask(&attributes, &signals);
     ::sigaddset(&signals, SIGPIPE);
     ::posix_spawnattr_setsigdefault(&attributes, &signals);
-    ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
+    // A process group lets stop() reach descendants, such as ssh's askpass program. With a
+    // controlling terminal, the child must stay in the foreground group to read a password.
+    const Descriptor terminal(::open("/dev/tty", O_RDONLY | O_NONBLOCK | O_CLOEXEC));
+    constexpr short kFlags = POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF;
+    ::posix_spawnattr_setflags(&attributes, terminal ? kFlags : kFlags | POSIX_SPAWN_SETPGROUP);
 
     std::vector<char*> argv(arguments.size() + 1);
     for (std::size_t i = 0; i < arguments.size(); ++i) {
@@ -78,7 +82,7 @@ std::optional<int> ChildProcess::stop(std::chrono::milliseconds grace) {
     }
     // A process of another user, such as sudo, ignores both signals, so no wait is unlimited.
     for (const int signal : {SIGTERM, SIGKILL}) {
-        ::kill(pid, signal);
+        ::kill(::getpgid(pid) == pid ? -pid : pid, signal);
         if (awaitExit(pid, std::chrono::seconds(1), status)) {
             break;
         }

@@ -22,6 +22,7 @@ public:
     /// environment. Must not be called again after a success.
     std::error_code start(const std::vector<std::string>& arguments);
     /// Waits up to `grace` for the process to exit. Then sends SIGTERM, and SIGKILL a second later.
+    /// The signals also reach its descendants, unless this process has a controlling terminal.
     /// Returns the exit status, or nullopt if the process was not running or ended by a signal.
     std::optional<int> stop(std::chrono::milliseconds grace);
 

@@ -6,7 +6,9 @@
 #include <gtest/gtest.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
+#include <unistd.h>
 
+#include "engine/platform/child_process.h"
 #include "engine/platform/descriptor.h"
 #include "engine/platform/file.h"
 #include "engine/platform/network.h"
@@ -35,6 +37,22 @@ TEST(WakeupEvent, IsReadableUntilCleared) {
     EXPECT_TRUE(waitReadable({event.fd()}, {}));
     event.clear();
     EXPECT_FALSE(waitReadable({event.fd()}, std::chrono::seconds(-1)));
+}
+
+TEST(ChildProcess, StopsDescendantsWithoutAControllingTerminal) {
+    const auto stopsDescendant = [] {
+        ChildProcess shell;
+        char byte = 0;
+        if (::setsid() < 0 || shell.start({"/bin/sh", "-c", "sleep 30 & echo; wait"}) ||
+            ::read(shell.output->get(), &byte, 1) != 1) {
+            return false;
+        }
+        shell.stop({});
+        // The pipe reaches its end when the last process that inherited it has exited.
+        return waitReadable({shell.output->get()}, std::chrono::seconds(20));
+    };
+    // EXPECT_EXIT forks, so the test program keeps its own session.
+    EXPECT_EXIT(::_exit(stopsDescendant() ? 0 : 1), testing::ExitedWithCode(0), "");
 }
 
 TEST(File, ReplacementIsPrivateAndLeavesNoTemporaryFile) {
