@@ -1024,8 +1024,8 @@
             <translation>请检查这些进程是否仍在运行，或是否有防火墙拒绝本机。其中 {0} 个节点此前有响应，现在拒绝连接。其他节点需要一段时间才能检测到故障。</translation>
         </message>
         <message>
-            <source>Check whether these addresses are reachable from this host. If not, connect through a host that reaches them, such as with --via &apos;ssh HOST&apos;. The results do not include the member views of these nodes.</source>
-            <translation>请检查本机能否访问这些地址。如果不能，请通过能够访问它们的主机连接，例如使用 --via &apos;ssh HOST&apos;。当前结果不包含这些节点的成员视图。</translation>
+            <source>Check whether these addresses are reachable from this host. If not, connect through a host that reaches them (CLI: --via &apos;ssh HOST&apos;). The results do not include the member views of these nodes.</source>
+            <translation>请检查本机能否访问这些地址。如果不能，请通过能够访问它们的主机连接（命令行：--via &apos;ssh HOST&apos;）。当前结果不包含这些节点的成员视图。</translation>
         </message>
         <message>
             <source>Cannot poll {0}: {1}</source>
@@ -4680,28 +4680,28 @@
             <translation>密钥不一致：{0} 使用未知的 Gossip 密钥</translation>
         </message>
         <message>
-            <source>Remove --label if the cluster uses none. Otherwise set the cluster&apos;s label on this node.</source>
-            <translation>如果集群不使用标签（label），请去掉 --label；否则请在该节点上设置集群的标签。</translation>
+            <source>Remove the label from the connection settings (CLI: --label) if the cluster uses none. Otherwise set the cluster&apos;s label on this node.</source>
+            <translation>如果集群不使用标签（label），请从连接设置中删除标签（命令行：--label）；否则请在该节点上设置集群的标签。</translation>
         </message>
         <message>
-            <source>Check the node&apos;s -memberlist.cluster-label. If its peers have another label, correct the node. Otherwise set --label to that label.</source>
-            <translation>请检查该节点的 -memberlist.cluster-label。如果其对等节点使用其他标签（label），请更正该节点；否则请将 --label 设为该标签。</translation>
+            <source>Check the node&apos;s -memberlist.cluster-label. If its peers have another label, correct the node. Otherwise set that label in the connection settings (CLI: --label).</source>
+            <translation>请检查该节点的 -memberlist.cluster-label。如果其对等节点使用其他标签（label），请更正该节点；否则请在连接设置中填写该标签（命令行：--label）。</translation>
         </message>
         <message>
-            <source>Check the node&apos;s label. If its peers have another label, correct the node. Otherwise set --label to that label.</source>
-            <translation>请检查该节点的标签（label）。如果其对等节点使用其他标签，请更正该节点；否则请将 --label 设为该标签。</translation>
+            <source>Check the node&apos;s label. If its peers have another label, correct the node. Otherwise set that label in the connection settings (CLI: --label).</source>
+            <translation>请检查该节点的标签（label）。如果其对等节点使用其他标签，请更正该节点；否则请在连接设置中填写该标签（命令行：--label）。</translation>
         </message>
         <message>
             <source>Label mismatch: cannot poll {0}</source>
             <translation>标签（label）不一致：无法轮询 {0}</translation>
         </message>
         <message>
-            <source>Set --key or --key-file to the cluster&apos;s gossip key. The cluster is partway through enabling encryption.</source>
-            <translation>请通过 --key 或 --key-file 指定集群的 Gossip 密钥。该集群尚未完全启用加密。</translation>
+            <source>Set the gossip key in the connection settings (CLI: --key or --key-file). The cluster is partway through enabling encryption.</source>
+            <translation>请在连接设置中填写 Gossip 密钥（命令行：--key 或 --key-file）。该集群尚未完全启用加密。</translation>
         </message>
         <message>
-            <source>Set --key or --key-file to the cluster&apos;s gossip key. In Consul, Nomad and Serf, this is the &apos;encrypt&apos; setting.</source>
-            <translation>请通过 --key 或 --key-file 指定集群的 Gossip 密钥。在 Consul、Nomad 和 Serf 中即“encrypt”配置项。</translation>
+            <source>Set the gossip key in the connection settings (CLI: --key or --key-file). In Consul, Nomad and Serf, the key is the &apos;encrypt&apos; setting.</source>
+            <translation>请在连接设置中填写 Gossip 密钥（命令行：--key 或 --key-file）。在 Consul、Nomad 和 Serf 中即“encrypt”配置项。</translation>
         </message>
         <message>
             <source>No gossip key configured: cannot poll {0}</source>
@@ -4728,8 +4728,8 @@
             <translation>请先在所有节点上安装 Gossip 密钥，再启用出站校验，最后启用入站校验。</translation>
         </message>
         <message>
-            <source>Install the gossip key on all nodes or on none. Set --key to poll the encrypted nodes.</source>
-            <translation>请在所有节点上都安装 Gossip 密钥，或都不安装。如需轮询已加密的节点，请设置 --key。</translation>
+            <source>Install the gossip key on all nodes or on none. To poll the encrypted nodes, set the key in the connection settings (CLI: --key).</source>
+            <translation>请在所有节点上都安装 Gossip 密钥，或都不安装。如需轮询已加密的节点，请在连接设置中填写密钥（命令行：--key）。</translation>
         </message>
         <message>
             <source>Finish enabling encryption on the cluster. Observe mode can poll the node meanwhile.</source>
@@ -4756,12 +4756,12 @@
             <translation>推拉同步被拒绝：协议版本不兼容</translation>
         </message>
         <message>
-            <source>Set --key to the current gossip key, which &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; shows. If the key is right, set --label: a node that has a label and skips the inbound label check fails in the same way.</source>
-            <translation>请将 --key 设为当前的 Gossip 密钥，可通过“serf keys -list”或“consul keyring -list”查看。如果密钥正确，请设置 --label：节点设有标签（label）且跳过入站标签检查时，也会出现同样的错误。</translation>
+            <source>Set the current gossip key in the connection settings (CLI: --key). &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; shows the key. If the key is right, set the label (CLI: --label). A node that has a label and skips the inbound label check fails in the same way.</source>
+            <translation>请在连接设置中填写当前的 Gossip 密钥（命令行：--key），可通过“serf keys -list”或“consul keyring -list”查看。如果密钥正确，请设置标签（命令行：--label）。节点设有标签（label）且跳过入站标签检查时，也会出现同样的错误。</translation>
         </message>
         <message>
-            <source>Set --key to the current gossip key, which &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; shows.</source>
-            <translation>请将 --key 设为当前的 Gossip 密钥，可通过“serf keys -list”或“consul keyring -list”查看。</translation>
+            <source>Set the current gossip key in the connection settings (CLI: --key). &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; shows the key.</source>
+            <translation>请在连接设置中填写当前的 Gossip 密钥（命令行：--key），可通过“serf keys -list”或“consul keyring -list”查看。</translation>
         </message>
         <message>
             <source>Wrong gossip key: cannot poll {0}</source>

@@ -6,7 +6,7 @@ from citations import citations, names_in_documents
 from class_sizes import class_sizes
 from source_tree import Violation
 from terms import chinese_terms
-from translations import engine_translations, gui_translations
+from translations import engine_translations, gui_translations, options_in_findings
 
 # The layers that each engine layer may include, with transitive dependencies.
 LAYERS = {
@@ -416,4 +416,5 @@ RULES = [layers, gui_layers, full_include_paths, libraries, system_headers_in_pl
          no_clocks_below_session, ordered_iteration, class_sizes, colors_in_theme,
          no_change_event_overrides, close_on_exec_sockets, no_work_markers, no_retired_names,
          no_skipped_tests, no_sleeping_tests, unique_test_addresses, parity_table, citations,
-         names_in_documents, engine_translations, gui_translations, chinese_terms]
+         names_in_documents, engine_translations, gui_translations, chinese_terms,
+         options_in_findings]

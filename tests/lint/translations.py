@@ -50,6 +50,14 @@ def engine_translations(tree):
         yield Violation(CHINESE, 1, f"obsolete translation: {key}")
 
 
+def options_in_findings(tree):
+    """The GUI also shows findings, so their text names an option only as "(CLI: --option)"."""
+    for source, line, key, _ in engine_templates(tree):
+        if str(source.path).startswith("engine/diagnosis/") and re.search(
+                r" --[a-z]", re.sub(r"\(CLI: [^)]*\)", "", key)):
+            yield Violation(source.path, line, f'option outside "(CLI: ...)": {key}')
+
+
 def gui_translations(tree):
     """Every translation context that a GUI class declares exists in the translation file."""
     file = tree.root / CHINESE

@@ -10,20 +10,22 @@ EndpointMessage describeLabelMismatch(const poller::EndpointCheckResult& check) 
     if (poller::omitsLabel(last.request.kind)) {
         return {phrase("The node at {0} does not use a label, but label {1} is configured.",
                        address, quoteUntrusted(check.label)),
-                phrase("Remove --label if the cluster uses none. Otherwise set the cluster's label "
-                       "on this node."),
+                phrase("Remove the label from the connection settings (CLI: --label) if the "
+                       "cluster uses none. Otherwise set the cluster's label on this node."),
                 &last};
     }
-    return {check.label.empty()
-                ? phrase("The node at {0} requires a label, but none is configured.", address)
-                : phrase("The label {1} does not match the one used by the node at {0}.", address,
-                         quoteUntrusted(check.label)),
-            poller::usesDskit(last.request.kind)
-                ? phrase("Check the node's -memberlist.cluster-label. If its peers have another "
-                         "label, correct the node. Otherwise set --label to that label.")
-                : phrase("Check the node's label. If its peers have another label, correct the "
-                         "node. Otherwise set --label to that label."),
-            &check.first()};
+    return {
+        check.label.empty()
+            ? phrase("The node at {0} requires a label, but none is configured.", address)
+            : phrase("The label {1} does not match the one used by the node at {0}.", address,
+                     quoteUntrusted(check.label)),
+        poller::usesDskit(last.request.kind)
+            ? phrase("Check the node's -memberlist.cluster-label. If its peers have another label, "
+                     "correct the node. Otherwise set that label in the connection settings (CLI: "
+                     "--label).")
+            : phrase("Check the node's label. If its peers have another label, correct the node. "
+                     "Otherwise set that label in the connection settings (CLI: --label)."),
+        &check.first()};
 }
 
 }  // namespace

@@ -10,17 +10,16 @@ EndpointMessage describeMissingKey(const poller::EndpointCheckResult& check) {
         return {phrase("The cluster at {0} requires encryption, but no gossip key is configured. "
                        "The node returned a plaintext error: {1}.",
                        check.address.toString(), quoteUntrusted(first.detail)),
-                phrase("Set --key or --key-file to the cluster's gossip key. The cluster is "
-                       "partway through enabling "
-                       "encryption."),
+                phrase("Set the gossip key in the connection settings (CLI: --key or --key-file). "
+                       "The cluster is partway through enabling encryption."),
                 &first};
     }
     const unsigned version = first.bytes.size() > 5 ? first.bytes[5] : 0;
     return {phrase("The cluster at {0} is encrypted (encryption version {1}), but no gossip key is "
                    "configured.",
                    check.address.toString(), version),
-            phrase("Set --key or --key-file to the cluster's gossip key. In Consul, Nomad and "
-                   "Serf, this is the 'encrypt' setting."),
+            phrase("Set the gossip key in the connection settings (CLI: --key or --key-file). In "
+                   "Consul, Nomad and Serf, the key is the 'encrypt' setting."),
             &first};
 }
 

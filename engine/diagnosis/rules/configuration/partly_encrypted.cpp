@@ -49,10 +49,12 @@ void reportMixedEncryption(const RuleContext& context, Reporter& out) {
                   : phrase("Encryption partly enabled: plaintext from {0}", formatList(minority)))
         .evidence(formatLabeledNames(phrase("Plaintext"), plaintext))
         .evidence(formatLabeledNames(phrase("Encrypted"), encrypted))
-        .advice(unreadable.empty() ? phrase("Install the gossip key on all nodes, then enable "
-                                            "outgoing and finally incoming verification.")
-                                   : phrase("Install the gossip key on all nodes or on none. Set "
-                                            "--key to poll the encrypted nodes."));
+        .advice(
+            unreadable.empty()
+                ? phrase("Install the gossip key on all nodes, then enable "
+                         "outgoing and finally incoming verification.")
+                : phrase("Install the gossip key on all nodes or on none. To poll the encrypted "
+                         "nodes, set the key in the connection settings (CLI: --key)."));
     for (const std::string& name : minority) {
         finding.culprit(name);
         if (context.factsOf(name).has(Fact::ReportedDead)) {

@@ -33,7 +33,7 @@ Phrase formatUnreachableAdvice(const ClusterSnapshot& snapshot,
     }
     return phrase(
         "Check whether these addresses are reachable from this host. If not, connect through a "
-        "host that reaches them, such as with --via 'ssh HOST'. The results do not include the "
+        "host that reaches them (CLI: --via 'ssh HOST'). The results do not include the "
         "member "
         "views of these nodes.");
 }
