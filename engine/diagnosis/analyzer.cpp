@@ -68,10 +68,15 @@ void Analyzer::Impl::updateCoverageGap(base::Instant now, bool isConnected) {
 std::vector<Finding> Analyzer::Impl::collectFindings(const ClusterSnapshot& snapshot,
                                                      const Partitions& partitions) {
     store.suspicions.updateMutualSuspicions(snapshot, store.separation.separatedAt + kRefuteTime);
-    const Observations observed{snapshot, partitions, store, [&](std::string_view node) {
+    const bool wasPartitioned =
+        !snapshot.isOneShot() &&
+        findingTracker.wasCriticalSince(CauseCode::Partition, snapshot.now() - kLinkRetestTime);
+    const Observations observed{snapshot, partitions, store,
+                                [&](std::string_view node) {
                                     return findingTracker.suspicionsExplainedUntil(snapshot.now(),
                                                                                    node);
-                                }};
+                                },
+                                wasPartitioned};
     const Evidence evidence = collectEvidence(observed);
     store.separation.record(snapshot.now(), partitions.isPartitioned(),
                             evidence.connectivity.isSeparated);

@@ -17,6 +17,7 @@ add_executable(swimscope-study main.cpp diagnosis_report.cpp)
 target_link_libraries(swimscope-study PRIVATE swimscope_studies CLI11::CLI11)
 
 add_executable(studies_test chaos_runner_test.cpp incident_test.cpp replay_test.cpp
+  partition_series_test.cpp
   checks/invariant_checker_test.cpp checks/row_invariants_test.cpp checks/row_tracker_test.cpp
   checks/run_invariants_test.cpp)
 target_link_libraries(studies_test PRIVATE swimscope_studies GTest::gtest_main)

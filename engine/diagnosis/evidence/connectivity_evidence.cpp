@@ -27,20 +27,7 @@ public:
           m_out(evidence.connectivity) {}
 
     void collect() {
-        const SeparationHistory& history = m_observed.store.separation;
-        // Links between nodes that list each other as dead are not retested, so their last failures
-        // must not outlive the partition.
-        const base::Instant validFrom =
-            std::max(history.viewsDivergedAt, m_snapshot.now() - kLinkFailureLifetime) -
-            kLinkRetestTime;
-        m_out.links = readLinkMatrix(m_snapshot, m_observed.store.links,
-                                     m_snapshot.isOneShot() ? base::Instant::min() : validFrom,
-                                     [this](const std::string& name) { return isEvaluated(name); });
-        // When a separation ends, its links appear to be broken until each one has been retested.
-        if (m_out.links.cutOffNodes.empty() && !m_observed.partitions.isPartitioned() &&
-            history.separatedAt > m_snapshot.now() - kLinkRetestTime) {
-            m_out.links.failedLinks.clear();
-        }
+        m_out.links = readCurrentLinks();
         addLinkFacts();
         addReachedByPeersFacts();
         addBlockFacts();
@@ -80,6 +67,34 @@ private:
         return status && !status->isSwimscopeNode() && status->verdict() != Verdict::Dead &&
                status->verdict() != Verdict::Left && !(reach && reach->hasAmbiguousAddress()) &&
                !m_evidence.factsOf(m_snapshot, name).hasAny(kFaultsThatFailLinks);
+    }
+
+    /// Returns the pattern of the failed links, without the remains of a separation. Links are
+    /// retested one at a time, so a healed partition briefly resembles a partial partition, then
+    /// isolated nodes, and finally broken links.
+    LinkPattern readCurrentLinks() const {
+        const SeparationHistory& history = m_observed.store.separation;
+        // Links between nodes that list each other as dead are not retested, so their last failures
+        // must not outlive the partition.
+        const base::Instant validFrom =
+            std::max(history.viewsDivergedAt, m_snapshot.now() - kLinkFailureLifetime) -
+            kLinkRetestTime;
+        LinkPattern links =
+            readLinkMatrix(m_snapshot, m_observed.store.links,
+                           m_snapshot.isOneShot() ? base::Instant::min() : validFrom,
+                           [this](const std::string& name) { return isEvaluated(name); });
+        if (m_observed.wasPartitioned) {
+            links.cutOffNodes.clear();
+            if (!links.bridges.empty()) {
+                links.groups.clear();
+                links.bridges.clear();
+            }
+        }
+        if (links.cutOffNodes.empty() && !m_observed.partitions.isPartitioned() &&
+            history.separatedAt > m_snapshot.now() - kLinkRetestTime) {
+            links.failedLinks.clear();
+        }
+        return links;
     }
 
     /// Returns true if the node is suspected, or was recently. memberlist falls back to a TCP ping,
@@ -384,6 +399,10 @@ private:
                      m_snapshot.now()});
             }
             m_out.groups = std::move(groups);
+            return;
+        }
+        // After a partition, nodes rejoin one at a time.
+        if (m_observed.wasPartitioned) {
             return;
         }
         // A brief suspicion or a restart must not be taken for isolation.

@@ -26,6 +26,9 @@ struct Observations {
     const ObservationStore& store;
     /// Returns the time until which a past fault elsewhere explains the suspicions of a node.
     std::function<base::Instant(std::string_view)> suspicionsExplainedUntil;
+    /// True if a partition was reported within the last kLinkRetestTime. Always false in a one-shot
+    /// run.
+    bool wasPartitioned = false;
 };
 
 /// An observation that is inconsistent with a healthy cluster.

@@ -226,8 +226,9 @@ NodeGroups findLossyGroups(const LinkTracker& links, base::Instant from,
         if (findLatestOnset(link) > from && isEvaluated(names.first) && isEvaluated(names.second)) {
             lossy.push_back(&entry);
             lastOnset = std::max(lastOnset, findLatestOnset(link));
-            if (const auto at = std::max(link.briefLossAt, link.repairedAt); at > from) {
-                recoveries.push_back(at);
+            // If the link is failing, its last recovery may have been the end of a partition.
+            if (link.failures() == 0) {
+                recoveries.push_back(std::max(link.briefLossAt, link.repairedAt));
             }
         }
     }

@@ -175,6 +175,15 @@ base::Instant FindingTracker::suspicionsExplainedUntil(base::Instant now,
                                               : *latest->until + kSeparationEcho;
 }
 
+bool FindingTracker::wasCriticalSince(CauseCode cause, base::Instant since) const {
+    const auto matches = [&](const Finding& finding) {
+        return finding.cause == cause && finding.severity == Severity::Critical &&
+               finding.until.value_or(base::Instant::max()) > since;
+    };
+    return std::ranges::any_of(m_findings, matches) ||
+           std::ranges::any_of(m_resolvedFindings, matches);
+}
+
 bool FindingTracker::shouldHold(base::Instant now, const Finding& finding,
                                 const std::vector<Finding>& detected) const {
     const History& history = m_histories.at({finding.cause, finding.subject});

@@ -39,6 +39,8 @@ public:
     /// `node`, or Instant::min(). Recurring findings count, and causes that list the node but have
     /// another subject.
     base::Instant suspicionsExplainedUntil(base::Instant now, std::string_view node) const;
+    /// Returns true if a critical finding with `cause` is active or was resolved after `since`.
+    bool wasCriticalSince(CauseCode cause, base::Instant since) const;
     /// Returns a change for each finding that began or was resolved since the last call.
     std::vector<Change> takeChanges() { return std::exchange(m_changes, {}); }
 

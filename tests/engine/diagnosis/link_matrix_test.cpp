@@ -96,9 +96,8 @@ TEST(LinkMatrix, FailedBlockWithoutSuspicionsIsBlockedUdpAfterNextPoll) {
     EXPECT_EQ(scenario.count(CauseCode::Partition), 0u) << scenario.dump();
 }
 
-TEST(LinkMatrix, FailuresOfPartitionThatHealedDuringGapAreIgnored) {
-    AnalyzerFixture scenario;
-    const auto all = memberNames("a", 7);
+/// Separates a-01 to a-04 from the other nodes, in both the member views and the probes.
+void feedPartition(AnalyzerFixture& scenario, const std::vector<std::string>& all) {
     for (int round = 0; round < 3; ++round) {
         scenario.wait(5s).pollRound(all, [&](test::ViewBuilder& view) {
             for (const std::string& name : all) {
@@ -110,10 +109,33 @@ TEST(LinkMatrix, FailuresOfPartitionThatHealedDuringGapAreIgnored) {
         scenario.status();
     }
     ASSERT_EQ(scenario.count(CauseCode::Partition), 1u) << scenario.dump();
+}
+
+TEST(LinkMatrix, FailuresOfPartitionThatHealedDuringGapAreIgnored) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 7);
+    feedPartition(scenario, all);
     scenario.wait(30s).feed(SystemResumed{}).pollRound(all);
     scenario.status();
     scenario.wait(10s).pollRound(all);
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+TEST(LinkMatrix, ReportsLinkAfterPartitionOnlyIfItKeepsFailing) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 7);
+    feedPartition(scenario, all);
+    scenario.pollRound(all);
+    scenario.feed(makeLinkResult("a-01", "a-05", /*reaches=*/true));
+    scenario.feed(makeLinkResult("a-05", "a-01", /*reaches=*/true));
+    EXPECT_EQ(scenario.count(CauseCode::LinkBroken), 0u) << scenario.dump();
+    for (int round = 0; round < 6; ++round) {
+        scenario.wait(5s).pollRound(all);
+        cutLinks(scenario, all,
+                 [](const auto& a, const auto& b) { return a == "a-02" && b == "a-06"; });
+        scenario.status();
+    }
+    EXPECT_EQ(scenario.count(CauseCode::LinkBroken), 1u) << scenario.dump();
 }
 
 TEST(LinkMatrix, NamesBridgeOfPartialPartition) {
