@@ -202,6 +202,11 @@ void ExchangeManager::handleStreamEnded(io::ExchangeId id) {
     }
     if (exchange->kind() == Exchange::Kind::UserMessage &&
         exchange->decoder().bytesReceived() == 0) {
+        // The peer also closes the connection when its own TCP timeout expires. That timeout can
+        // start as early as the connection attempt, so a later close does not confirm delivery.
+        if (m_core.now - exchange->startedAt() >= m_core.options.tcpTimeout) {
+            return handleTimeout(id);
+        }
         m_core.emitResult(
             exchange->commandId(), exchange->isOpened(),
             base::phrase("Sent to {0} (TCP, {1} B)", exchange->peerName(), exchange->length()));

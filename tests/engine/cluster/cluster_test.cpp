@@ -31,9 +31,9 @@ using namespace std::chrono_literals;
 /// A Cluster on loopback that records all its events.
 class TestNode {
 public:
-    explicit TestNode(Config config) {
+    explicit TestNode(Config config, Timing timing = Timing::Local) {
         config.bind = config.bind == Config().bind ? test::anyPort() : config.bind;
-        config.timing = Timing::Local;
+        config.timing = timing;
         config.onJoin = [this](const Member& member) { joined.push_back(member); };
         config.onLeave = [this](const Member& member) { departed.push_back(member); };
         config.onUpdate = [this](const Member& member) { updated.push_back(member); };
@@ -121,8 +121,9 @@ TEST(Cluster, DeliversMessagesUnchanged) {
 TEST(Cluster, DeliversEverySuccessfulSendOfBurst) {
     // Raise the descriptor limit, because both ends of every stream are in this process.
     test::raiseDescriptorLimit();
-    TestNode a("a");
-    TestNode b("b", {a->address()});
+    // With the 1 s TCP timeout of Timing::Local, every send could fail on a loaded machine.
+    TestNode a(TestNode::makeConfig("a"), Timing::Lan);
+    TestNode b(TestNode::makeConfig("b", {a->address()}), Timing::Lan);
     ASSERT_TRUE(dispatchUntil({&a, &b}, [&] { return b.joined.size() == 2; }));
     constexpr std::size_t kBurst = 1500;
     std::size_t ended = 0;

@@ -217,6 +217,25 @@ TEST(Reliable, FailsIfPeerIsFrozen) {
     EXPECT_NE(result->text.find("may not have read"), std::string::npos);
 }
 
+TEST(Reliable, FailsIfPeerMayHaveClosedOnTimeout) {
+    TestCluster pair(2);
+    Node& sender = *pair.a().node;
+    const base::Instant start = pair.network.now();
+    sender.submitCommand(start, CommandId{1}, SendReliable{"b", base::Bytes{1}});
+    std::vector<io::Action> actions;
+    sender.takeActions(actions);
+    const io::ExchangeId id = std::get<io::OpenStream>(actions.at(0)).id;
+    // The sender is stalled until the peer has closed the idle connection.
+    const base::Instant resumed = start + sender.options().tcpTimeout;
+    sender.streamOpened(resumed, id);
+    sender.streamEnded(resumed, id);
+    std::vector<Event> events;
+    sender.takeEvents(events);
+    const auto& result = std::get<CommandResult>(events.at(0));
+    EXPECT_FALSE(result.ok);
+    EXPECT_NE(result.text.find("may not have read"), std::string::npos);
+}
+
 TEST(Reliable, FailsIfPeerIsDead) {
     TestCluster pair(2);
     pair.network.kill(pair.b());
