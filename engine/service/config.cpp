@@ -291,6 +291,12 @@ ConfigDefaults ConfigDefaults::fromEnvironment() {
 
 base::Result<Config> parseConfig(std::string_view text, const std::string& path,
                                  const ConfigDefaults& defaults) {
+    // toml++ recurses once per part of a dotted key and does not limit the depth.
+    constexpr std::ptrdiff_t kMaxDots = 5000;
+    if (std::ranges::count(text, '.') > kMaxDots) {
+        return base::Error{base::verbatim(path + ":1: Invalid configuration: expected at most " +
+                                          std::to_string(kMaxDots) + " dots in the file")};
+    }
     try {
         const toml::table root = toml::parse(text);
         return readConfig({root, std::filesystem::path(path).parent_path()}, defaults);

@@ -107,6 +107,16 @@ TEST(Config, ErrorsNameTheFileAndTheLine) {
     }
 }
 
+TEST(Config, DeeplyNestedKeyYieldsAnError) {
+    for (const int depth : {5000, 200'000}) {
+        std::string key = "a";
+        for (int level = 0; level < depth; ++level) {
+            key += ".a";
+        }
+        EXPECT_TRUE(errorOf(key + " = 1").starts_with("/etc/s.toml:1: ")) << depth;
+    }
+}
+
 TEST(Config, ErrorsNeverQuoteAPastedKey) {
     for (const std::string& line :
          {"key = '" + kGossipKey + "'", "key_file = '" + kGossipKey + "'", "key = " + kGossipKey,
