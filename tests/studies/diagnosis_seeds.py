@@ -9,8 +9,8 @@
 first less often than in the stored result, or if harmful advice or false health reports increase.
 It then repeats the regression incidents in diagnosis_incidents.txt.
 
---random prints its first seed; set SWIMSCOPE_SEED to repeat a run. It fails on harmful advice, a
-crash or a timeout, and if a failure is significantly more frequent than in FAILURE_RATES.
+--random prints its first seed; set SWIMSCOPE_SEED to repeat a run. It fails on harmful advice or
+a crash, and if a failure is significantly more frequent than in FAILURE_RATES.
 """
 
 import json
@@ -24,7 +24,6 @@ import sys
 MODES = ("observe-tcp", "observe", "join")
 FIXED = 5
 RANDOM = 3
-TIMEOUT_SECONDS = 300
 # Measured shares of the incidents of all modes together, rounded up.
 FAILURE_RATES = {"not ranked first": 0.06, "wrong cause": 0.05, "reported as healthy": 0.03}
 # Probability that one of these checks fails although its rate is unchanged.
@@ -33,13 +32,10 @@ FOLDER = "tests/studies"
 
 
 def study(program, *options):
-    """Returns the study's JSON result. Exits the test if the study crashes or times out."""
+    """Returns the study's JSON result. Exits the test if the study crashes."""
     command = [program, "diagnosis", "--json", *map(str, options)]
-    try:
-        run = subprocess.run(command, capture_output=True, text=True, check=False,
-                             timeout=TIMEOUT_SECONDS)
-    except subprocess.TimeoutExpired:
-        sys.exit(f"{' '.join(command)}: timed out after {TIMEOUT_SECONDS} s")
+    # The duration depends on the load of the machine, so only CTest's timeout applies.
+    run = subprocess.run(command, capture_output=True, text=True, check=False)
     if run.returncode not in (0, 1):
         sys.exit(f"{' '.join(command)}: exited with {run.returncode}\n{run.stderr}")
     return json.loads(run.stdout)
