@@ -23,11 +23,12 @@ build_packages=(
 )
 window_packages=('qt6-svg-plugins?' qt6-translations-l10n fonts-dejavu-core fonts-noto-cjk)
 virtual_display_packages=(xvfb xauth)
+# QtTest prints a backtrace after a crash only if gdb is installed.
 test_packages=(
     "${build_packages[@]}" "${window_packages[@]}" "${virtual_display_packages[@]}"
     libgtest-dev libgmock-dev nlohmann-json3-dev python3 fonts-noto-core
     serf prometheus prometheus-alertmanager golang-go golang-github-hashicorp-memberlist-dev
-    iproute2 nftables dbus-daemon doxygen man-db fish zsh
+    iproute2 nftables dbus-daemon doxygen man-db fish zsh gdb
 )
 developer_packages=(openssh-server clang clang-tidy clang-format libclang-rt-dev libbenchmark-dev)
 
