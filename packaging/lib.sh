@@ -174,7 +174,7 @@ debian_suite() (
 # minimal Debian root. Only the compiler cache is kept between runs, in build/ccache-SUITE.
 in_fresh_debian() {
     local work cache="$root/build/ccache-$1" status=0
-    need_packages mmdebstrap
+    need_packages mmdebstrap mount
     mkdir -p "$cache"
     work="$(mktemp -d)"
     tar -c -f "$work/sources.tar" --exclude=./build --exclude=./.git .
