@@ -724,6 +724,10 @@
             <translation>可疑</translation>
         </message>
         <message>
+            <source>failed</source>
+            <translation>故障</translation>
+        </message>
+        <message>
             <source>dead</source>
             <translation>失效</translation>
         </message>
@@ -5698,8 +5702,8 @@
             <translation>请检查 {0} 所在主机是否正在运行且可访问。Swimscope 无法区分主机故障与网络中断。</translation>
         </message>
         <message>
-            <source>Restart {0} with its data directory. Do not remove it while another server is suspect or unresponsive.</source>
-            <translation>请使用原有数据目录重启 {0}。当另有服务器可疑或无响应时，请勿移除该节点。</translation>
+            <source>Restart {0} with its data directory. Do not remove it yet, because the servers may have lost their quorum.</source>
+            <translation>请使用原有数据目录重启 {0}。服务器可能已失去法定人数，请暂勿移除该节点。</translation>
         </message>
         <message>
             <source>Further polls, to detect a restart</source>

@@ -14,7 +14,9 @@ void collectApplicationEvidence(const Observations& observed, Evidence& evidence
                          observed.partitions.groups().size() > evidence.pools.size());
     for (const Pool& pool : evidence.pools) {
         for (const ServerSet& set : pool.serverSets) {
-            evidence.cluster.add(Fact::QuorumLost, set.quorum == ServerSet::Quorum::Lost);
+            evidence.cluster.add(Fact::QuorumLost,
+                                 set.quorum == ServerSet::Quorum::Lost ||
+                                     set.quorum == ServerSet::Quorum::NeverElected);
             for (std::size_t i = 0; i < std::min(set.untagged.size(), kStatusLookupCount); ++i) {
                 evidence.probeRequests.push_back({Probe::StatusLookup, set.untagged[i], {}});
             }

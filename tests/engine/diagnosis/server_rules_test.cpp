@@ -130,6 +130,22 @@ TEST(ServerRules, AdvisesNoRemovalWithoutQuorum) {
     EXPECT_FALSE(scenario.find(CauseCode::Dead)->advisesRemoval);
 }
 
+TEST(ServerRules, AdvisesNoRemovalIfNoLeaderWasAnnounced) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pool.leaders = {};
+    pollConsul(scenario, {pool});
+    pool.depart("s2", pool.failed);
+    pool.depart("s3", pool.failed);
+    for (int i = 0; i < 3; ++i) {
+        pollConsul(scenario.feedNoResponse("s2", poller::FetchError::Refused), {pool});
+    }
+    scenario.feedNoResponse("s2", poller::FetchError::Refused);
+    ASSERT_TRUE(scenario.find(CauseCode::NoQuorum)) << scenario.dump();
+    ASSERT_TRUE(scenario.find(CauseCode::Dead)) << scenario.dump();
+    EXPECT_FALSE(scenario.find(CauseCode::Dead)->advisesRemoval);
+}
+
 TEST(ServerRules, LookupShowsThatReapedNodeWasClient) {
     test::AnalyzerFixture scenario;
     ConsulPool pool = makeConsulServers(2);

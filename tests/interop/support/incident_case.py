@@ -69,6 +69,6 @@ class IncidentCase(DiagnosisCase):
         for finding in findings:
             advice = recommended_actions(finding)
             if not may_restart:
-                self.assertNotRegex(advice, _RESTART)
+                self.assertNotRegex(advice, _RESTART, describe(findings))
             if not may_force_leave:
-                self.assertNotIn("force-leave", advice)
+                self.assertNotIn("force-leave", advice, describe(findings))

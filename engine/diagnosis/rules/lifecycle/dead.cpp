@@ -8,18 +8,23 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Returns true if `name` may be a server, and another server of its site is suspect or does not
-/// respond. The quorum may then be lost already.
-bool hasFailingPeerServer(const RuleContext& context, std::string_view name) {
+/// Returns true if `name` may be a server of a site whose quorum is not known to be present. A
+/// server that is suspect or does not respond may have cost the quorum already.
+bool isQuorumInDoubt(const RuleContext& context, std::string_view name) {
     using enum Fact;
     const auto isFailing = [&context](const std::string& server) {
         return context.factsOf(server).hasAny(
             {ReportedSuspect, ReportedDead, Refused, NoRoute, Unresponsive});
     };
     for (const Pool& pool : context.evidence.pools) {
+        if (pool.summary.hasServers() && !context.snapshot.isOneShot() &&
+            !context.snapshot.hasCompletedRound()) {
+            return true;  // The server sets have not been evaluated yet.
+        }
         for (const ServerSet& set : pool.serverSets) {
             if (std::ranges::count(set.lost, name) + std::ranges::count(set.untagged, name) > 0 &&
-                std::ranges::any_of(set.alive, isFailing)) {
+                (set.quorum != ServerSet::Quorum::Present ||
+                 std::ranges::any_of(set.alive, isFailing))) {
                 return true;
             }
         }
@@ -59,10 +64,10 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
             phrase("Restart {0} with its data directory. Do not remove it while the servers have "
                    "no quorum.",
                    name));
-    } else if (hasFailingPeerServer(context, name)) {
+    } else if (isQuorumInDoubt(context, name)) {
         finding.advice(
-            phrase("Restart {0} with its data directory. Do not remove it while another server is "
-                   "suspect or unresponsive.",
+            phrase("Restart {0} with its data directory. Do not remove it yet, because the "
+                   "servers may have lost their quorum.",
                    name));
     } else if (command.empty()) {
         finding.advice(
