@@ -5,6 +5,8 @@
 #include <map>
 #include <tuple>
 
+#include "engine/recording/summary_product.h"
+
 namespace swimscope::recording::report {
 
 namespace {
@@ -66,7 +68,10 @@ auto rankNode(const NodeHistory& node) {
 }  // namespace
 
 Incident::Incident(const Summary& source)
-    : summary(source), findings(selectFindings(source)), gaps(findGaps(source)) {
+    : summary(source),
+      findings(selectFindings(source)),
+      gaps(findGaps(source)),
+      callsDeadNodesFailed(recording::callsDeadNodesFailed(source)) {
     for (const NodeLane& lane : summary.nodes) {
         nodes.push_back({&lane, findProblems(lane)});
     }
@@ -103,14 +108,14 @@ int rankState(LaneState state) {
     return static_cast<int>(std::ranges::find(kOrder, state) - kOrder.begin());
 }
 
-base::Phrase describeLaneState(LaneState state) {
+base::Phrase describeLaneState(LaneState state, bool callsDeadNodesFailed) {
     switch (state) {
         case LaneState::Alive:
             return base::phrase("alive");
         case LaneState::Suspect:
             return base::phrase("suspect");
         case LaneState::Dead:
-            return base::phrase("dead");
+            return callsDeadNodesFailed ? base::phrase("failed") : base::phrase("dead");
         case LaneState::Left:
             return base::phrase("left");
         case LaneState::Partitioned:

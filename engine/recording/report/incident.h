@@ -45,11 +45,13 @@ struct Incident {
     std::size_t affectedCount = 0;
     /// The parts of the range that were not observed.
     std::vector<TimeRange> gaps;
+    /// See recording::callsDeadNodesFailed().
+    bool callsDeadNodesFailed;
 };
 
 /// Returns a higher number for a more severe state.
 int rankState(LaneState state);
-base::Phrase describeLaneState(LaneState state);
+base::Phrase describeLaneState(LaneState state, bool callsDeadNodesFailed);
 /// Returns the part of `time` that is in `range`.
 TimeRange clip(TimeRange time, TimeRange range);
 /// Returns the ID of the element that has the details of the finding with this number.

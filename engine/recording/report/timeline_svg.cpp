@@ -260,7 +260,7 @@ void TimelinePainter::drawLegend() {
     for (const LaneState state : {Alive, Suspect, Dead, Partitioned, Disputed, Left, Unknown}) {
         add(drawPath(std::string("lane ") + storage::stateColumnValue(state),
                      moveTo(x, m_y) + "h14"),
-            describeLaneState(state));
+            describeLaneState(state, m_incident.callsDeadNodesFailed));
     }
     add(drawRect("gap", x, m_y - 6, 14, 12), base::phrase("not observed"));
 }

@@ -9,14 +9,14 @@
 
 namespace swimscope::gui {
 
-QString OverviewText::stateLabel(recording::LaneState state) {
+QString OverviewText::stateLabel(recording::LaneState state, bool callsDeadNodesFailed) {
     switch (state) {
         case recording::LaneState::Alive:
             return TextFormat::stateLabel(MemberState::Alive);
         case recording::LaneState::Suspect:
             return TextFormat::stateLabel(MemberState::Suspect);
         case recording::LaneState::Dead:
-            return TextFormat::stateLabel(MemberState::Dead);
+            return TextFormat::stateLabel(MemberState::Dead, callsDeadNodesFailed);
         case recording::LaneState::Left:
             return TextFormat::stateLabel(MemberState::Left);
         case recording::LaneState::Partitioned:
@@ -36,8 +36,10 @@ QString OverviewText::period(const recording::TimeRange& time) {
              TextFormat::duration(time.length().count()));
 }
 
-QString OverviewText::describeInterval(const recording::StateInterval& interval) {
-    return tr("%1: %2", "state and period").arg(stateLabel(interval.state), period(interval.time));
+QString OverviewText::describeInterval(const recording::StateInterval& interval,
+                                       bool callsDeadNodesFailed) {
+    return tr("%1: %2", "state and period")
+        .arg(stateLabel(interval.state, callsDeadNodesFailed), period(interval.time));
 }
 
 QString OverviewText::describeGap(const recording::TimeRange& gap) {
@@ -110,13 +112,13 @@ QString OverviewText::rowLabel(const LaneRow& row) {
     return row.name;
 }
 
-QString OverviewText::describeRow(const LaneRow& row) {
+QString OverviewText::describeRow(const LaneRow& row, bool callsDeadNodesFailed) {
     constexpr qsizetype kMaxParts = 8;
     QStringList parts{rowLabel(row)};
     for (auto it = row.intervals.rbegin(); it != row.intervals.rend() && parts.size() < kMaxParts;
          ++it) {
         if (it->state != recording::LaneState::Alive || it == row.intervals.rbegin()) {
-            parts << describeInterval(*it);
+            parts << describeInterval(*it, callsDeadNodesFailed);
         }
     }
     if (!row.suspicions.empty()) {

@@ -13,10 +13,12 @@ class OverviewText {
     Q_DECLARE_TR_FUNCTIONS(OverviewText)
 
 public:
-    static QString stateLabel(recording::LaneState state);
+    /// See recording::callsDeadNodesFailed().
+    static QString stateLabel(recording::LaneState state, bool callsDeadNodesFailed);
     /// Formats a period, as in "03:12:41 to 03:14:02 (1 min 21 s)".
     static QString period(const recording::TimeRange& time);
-    static QString describeInterval(const recording::StateInterval& interval);
+    static QString describeInterval(const recording::StateInterval& interval,
+                                    bool callsDeadNodesFailed);
     static QString describeGap(const recording::TimeRange& gap);
     static QString describeSuspicion(const recording::SummarySuspicion& suspicion);
     static QString describeRtt(const recording::RttRollup& rollup);
@@ -30,7 +32,7 @@ public:
 
     static QString rowLabel(const LaneRow& row);
     /// Returns the label of a row and its most recent problems, for screen readers.
-    static QString describeRow(const LaneRow& row);
+    static QString describeRow(const LaneRow& row, bool callsDeadNodesFailed);
 };
 
 }  // namespace swimscope::gui

@@ -103,6 +103,7 @@ void NodeReportView::showNode(const NodeTableModel& model, const NodeRecord& rec
     m_summary->setText(summary.join(QStringLiteral("  ·  ")));
     showStatusBanner(record, now);
     m_roundTrip->showNode(record, recorded, now);
+    m_historyBar->setCallsDeadNodesFailed(record.callsDeadNodesFailed);
     recorded ? m_historyBar->setRecording(*recorded)
              : m_historyBar->setHistory(record.history, now);
     const int suspicions = m_historyBar->suspicionCount();

@@ -193,7 +193,7 @@ void OverviewPainter::paintRows() {
         }
         const int margin = (m_scene.rowHeight - barHeight) / 2;
         paintLane(m_painter, m_scene.scale, box.top() + margin, barHeight, row.intervals,
-                  row.suspicions);
+                  row.suspicions, m_scene.callsDeadNodesFailed);
         paintFocus(item, {QPointF(label.left() - 4, box.top()),
                           QPointF(m_scene.scale.right + 3, box.bottom())});
     }
@@ -255,8 +255,8 @@ void OverviewPainter::paintLegend() {
         swatch.moveLeft(text.right() + scaled(14));
     };
     for (const recording::LaneState state : m_scene.states) {
-        paintLaneState(m_painter, swatch, state);
-        finishEntry(OverviewText::stateLabel(state));
+        paintLaneState(m_painter, swatch, state, m_scene.callsDeadNodesFailed);
+        finishEntry(OverviewText::stateLabel(state, m_scene.callsDeadNodesFailed));
     }
     paintSuspicionTick(m_painter, swatch.right() - 3, swatch.top(), swatch.height());
     finishEntry(tr("suspicion"));

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <set>
 
+#include "engine/recording/summary_product.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/overview/overview_text.h"
 #include "gui/widgets/style/type_scale.h"
@@ -90,7 +91,7 @@ QString describeLanePosition(const OverviewScene& scene, const LaneRow& row, dou
     constexpr qsizetype kMaxLines = 8;
     for (const recording::StateInterval& interval : row.intervals) {
         if (overlaps(interval.time, reach) && lines.size() < kMaxLines) {
-            lines << OverviewText::describeInterval(interval);
+            lines << OverviewText::describeInterval(interval, scene.callsDeadNodesFailed);
         }
     }
     for (const recording::SummarySuspicion& suspicion : scene.summary->suspicions) {
@@ -153,6 +154,7 @@ OverviewScene OverviewScene::create(const HistoryModel& history, LaneOptions opt
         }
     }
     scene.states = listLegendStates(scene.rows);
+    scene.callsDeadNodesFailed = recording::callsDeadNodesFailed(summary);
     const int rowCount = std::max(static_cast<int>(scene.rows.size()), 1);
     scene.rowHeight =
         std::clamp(availableHeight / rowCount, scaled(kMinLaneHeight), scaled(kMaxLaneHeight));
@@ -189,7 +191,7 @@ QString OverviewScene::itemKey(int item) const {
 
 QString OverviewScene::describeItem(int item) const {
     return band(item) != nullptr ? OverviewText::describeBand(*band(item))
-                                 : OverviewText::describeRow(*row(item));
+                                 : OverviewText::describeRow(*row(item), callsDeadNodesFailed);
 }
 
 QRectF OverviewScene::itemRect(int item) const {

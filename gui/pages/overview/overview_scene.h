@@ -41,6 +41,8 @@ struct OverviewScene {
     std::vector<LaneRow> rows;
     /// The states that the legend explains.
     std::vector<recording::LaneState> states;
+    /// See recording::callsDeadNodesFailed().
+    bool callsDeadNodesFailed = false;
 
     /// The areas have the full width. `rttArea` is empty if no RTT was measured or if lanes with
     /// problems need its space.

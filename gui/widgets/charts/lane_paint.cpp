@@ -78,7 +78,8 @@ void paintStateMark(QPainter& painter, const QPointF& center, LaneState state,
 
 }  // namespace
 
-void paintLaneState(QPainter& painter, const QRectF& box, LaneState state) {
+void paintLaneState(QPainter& painter, const QRectF& box, LaneState state,
+                    bool callsDeadNodesFailed) {
     const LaneStyle style = laneStyle(state);
     const double inset =
         isQuietState(state) ? std::round(box.height() * (1 - kQuietHeightShare) / 2) : 0;
@@ -102,7 +103,7 @@ void paintLaneState(QPainter& painter, const QRectF& box, LaneState state) {
                        style.text);
     }
     const QRectF textBox = bar.adjusted(hasOutline ? scaled(5) : markWidth, 0, -3, 0);
-    const QString label = OverviewText::stateLabel(state);
+    const QString label = OverviewText::stateLabel(state, callsDeadNodesFailed);
     painter.setFont(fontForRole(FontRole::Tiny));
     const QFontMetrics metrics = painter.fontMetrics();
     if (metrics.ascent() <= bar.height() + 1 &&
@@ -120,7 +121,7 @@ void paintSuspicionTick(QPainter& painter, double x, double top, double height) 
 
 void paintLane(QPainter& painter, const WallTimeScale& scale, double top, double height,
                std::span<const recording::StateInterval> intervals,
-               std::span<const recording::WallTime> suspicions) {
+               std::span<const recording::WallTime> suspicions, bool callsDeadNodesFailed) {
     // Short problems are widened, so they are painted over the quiet states.
     const auto paintStates = [&](bool quiet) {
         QRectF previous;
@@ -135,7 +136,7 @@ void paintLane(QPainter& painter, const WallTimeScale& scale, double top, double
                 interval.state == LaneState::Alive ? width : std::max(width, kMinStateWidth),
                 height);
             if (box.width() > 0 && (box != previous || interval.state == LaneState::Dead)) {
-                paintLaneState(painter, box, interval.state);
+                paintLaneState(painter, box, interval.state, callsDeadNodesFailed);
                 previous = box;
             }
         }

@@ -19,6 +19,8 @@ public:
     void setHistory(const std::vector<StateSpan>& history, qint64 now);
     /// Shows a recorded history in its time range.
     void setRecording(const NodeHistory& history);
+    /// See NodeRecord::callsDeadNodesFailed. Call it before setting the history.
+    void setCallsDeadNodesFailed(bool enabled) { m_callsDeadNodesFailed = enabled; }
     /// Returns how many times the node was suspected.
     int suspicionCount() const;
     QSize sizeHint() const override { return {300, 36}; }
@@ -41,6 +43,7 @@ private:
     /// The incarnation in each interval of a node record.
     std::vector<std::uint32_t> m_incarnations;
     bool m_isRecording = false;
+    bool m_callsDeadNodesFailed = false;
     double m_zoom = 1;
 };
 

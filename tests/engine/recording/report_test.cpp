@@ -67,6 +67,16 @@ TEST_F(IncidentReport, ContainsFindingsAffectedNodesAndGaps) {
     EXPECT_FALSE(has("10.0.0.3")) << "a node that left before the range is not affected";
 }
 
+TEST_F(IncidentReport, CallsDeadConsulNodesFailed) {
+    addDeadNode("web-1");
+    summary.nodes.push_back(
+        {"web-2", "10.0.0.2:7946", {{"role", "node"}, {"dc", "dc1"}, {"id", "2"}}, {}});
+    render();
+    EXPECT_TRUE(has("failed: 12:10:00"));
+    EXPECT_TRUE(has(">failed</text>")) << "the legend";
+    EXPECT_FALSE(has(">dead</text>"));
+}
+
 TEST_F(IncidentReport, EscapesAllTextFromPeersAndFiles) {
     const std::string hostile = "\"></title><script src=//x>&amp;\xff\x1b\xe2\x80\xae";
     diagnosis::Finding& finding = addDeadNode(hostile);

@@ -104,6 +104,14 @@ private Q_SLOTS:
         QVERIFY(scene().describePosition(scene().rttArea.center()).contains("Slowest node: n1"));
     }
 
+    void callsDeadConsulNodesFailed() {
+        SummaryBuilder builder;
+        builder.nodes("a", 2, {{"role", "node"}, {"dc", "dc1"}, {"id", "1"}});
+        builder.state("a2", State::Dead, 200, 600).load(*m_history);
+        const auto consul = OverviewScene::create(*m_history, {}, {976, 300});
+        QVERIFY(consul.describeItem(consul.findItem("node a2")).contains("failed: "));
+    }
+
     void clickingABandSeeksIntoTheFinding() {
         QSignalSpy activated(timeline(), &OverviewTimeline::findingActivated);
         connect(m_history.get(), &HistoryModel::findingRequested, m_history.get(),
