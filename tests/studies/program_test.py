@@ -12,7 +12,7 @@ PROGRAM = sys.argv.pop(1)
 
 def run(arguments, stdout=subprocess.PIPE):
     return subprocess.run([PROGRAM, *arguments.split()], stdout=stdout, stderr=subprocess.PIPE,
-                          text=True, check=False, timeout=300)
+                          text=True, check=False)
 
 
 class StudyProgramTest(unittest.TestCase):

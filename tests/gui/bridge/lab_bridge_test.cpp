@@ -57,6 +57,17 @@ class LabBridgeTest : public QObject {
         lab().requestFault(sim::Kill{77});
         QTRY_COMPARE_WITH_TIMEOUT(refused.count(), 1, kLabTimeoutMs);
     }
+    /// Advances one second at a time. The event queue coalesces status updates, so a longer step
+    /// may skip a node state.
+    void stepUntil(int lastSecond) {
+        const auto now =
+            std::chrono::duration_cast<std::chrono::seconds>(lab().frame().now.time_since_epoch());
+        for (int second = static_cast<int>(now.count()) + 1; second <= lastSecond; ++second) {
+            lab().requestCommand(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 1});
+            QTRY_VERIFY_WITH_TIMEOUT(isAt(second), kLabTimeoutMs);
+            waitForEvents();
+        }
+    }
     /// Counts the event log rows with `kind` and `node`. An empty argument matches any value.
     int countEvents(const QString& kind, const QString& node) {
         int count = 0;
@@ -134,13 +145,12 @@ private Q_SLOTS:
 
     void seekingBackRemovesLaterEvents() {
         startPausedLab(6);
-        lab().requestCommand(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 2});
-        QTRY_VERIFY_WITH_TIMEOUT(isAt(2), kLabTimeoutMs);
+        lab().requestCommand(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 1});
+        QTRY_VERIFY_WITH_TIMEOUT(isAt(1), kLabTimeoutMs);
+        stepUntil(2);
         lab().requestFault(sim::Kill{3});
-        lab().requestCommand(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 38});
-        QTRY_VERIFY_WITH_TIMEOUT(countEvents("dead", "n-0003") == 1, kLabTimeoutMs);
-        QTRY_VERIFY_WITH_TIMEOUT(isAt(40), kLabTimeoutMs);
-        waitForEvents();
+        stepUntil(40);
+        QCOMPARE(countEvents("dead", "n-0003"), 1);
         const NodeRecord* record = m_bridge->nodes().record("n-0002");
         QVERIFY(record != nullptr && record->rtt.size() > 1);
         const int lines = countEvents({}, {});
@@ -159,9 +169,7 @@ private Q_SLOTS:
             QVERIFY(sample.at <= now);
         }
 
-        lab().requestCommand(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 39});
-        QTRY_VERIFY_WITH_TIMEOUT(isAt(40), kLabTimeoutMs);
-        waitForEvents();
+        stepUntil(40);
         // The replay produces the same events, plus one for the seek.
         QCOMPARE(countEvents("dead", "n-0003"), 1);
         QCOMPARE(countEvents({}, {}), lines + 1);

@@ -89,6 +89,10 @@ class TextClippingTest : public QObject {
 
     void checkWidget(const QString& context, QWidget& root) {
         processEvents();
+        measureWidget(context, root);
+    }
+
+    void measureWidget(const QString& context, QWidget& root) {
         const QSize available = root.isWindow() ? m_screen : root.size();
         if (root.width() > available.width() || root.height() > available.height()) {
             addViolation(context, root.size(), QStringLiteral("is larger than the screen"));
@@ -259,12 +263,12 @@ class TextClippingTest : public QObject {
         }
     }
 
+    /// Does not process events, because a focus change would close the menu and may delete it.
     void checkMenu(QMenu& menu) {
-        processEvents();
         if (menu.sizeHint().height() > m_screen.height()) {
             addViolation(menu.objectName(), menu.sizeHint(), QStringLiteral("scrolls"));
         }
-        checkWidget(menu.objectName(), menu);
+        measureWidget(menu.objectName(), menu);
         menu.close();
     }
 
