@@ -152,7 +152,9 @@ public:
     /// the oldest ones fail.
     void broadcast(std::string_view bytes, Callback callback = {});
     /// Sends up to 20 MiB to the named member over a new TCP connection. Completes when the member
-    /// has read the data. As in memberlist, the receiver discards an empty message.
+    /// closes the connection within the TCP timeout. The protocol has no acknowledgment, so a
+    /// member with a shorter timeout may not have read the data. As in memberlist, the receiver
+    /// discards an empty message.
     void send(std::string_view member, std::string_view bytes, Callback callback = {});
     /// Sends one UDP packet to the named member. Success does not confirm delivery.
     void sendBestEffort(std::string_view member, std::string_view bytes, Callback callback = {});
