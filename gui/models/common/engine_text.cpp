@@ -48,13 +48,13 @@ void appendWithCjkSpacing(QString& text, const QString& piece) {
 }
 
 /// Returns true if the first letter comes from a template rather than from an argument such as a
-/// node name.
+/// node name. A translation may put an argument first.
 bool startsWithTemplateText(const base::Phrase& phrase) {
-    const char* pattern = phrase.englishTemplate();
-    if (pattern[0] != '{') {
+    const QString pattern = translateTemplate(phrase);
+    if (pattern.size() < 2 || pattern.front() != QLatin1Char('{')) {
         return true;
     }
-    const auto number = static_cast<std::size_t>(pattern[1] - '0');
+    const auto number = static_cast<std::size_t>(pattern.at(1).digitValue());
     return number < phrase.arguments().size() && !phrase.arguments()[number].nested.empty() &&
            startsWithTemplateText(phrase.arguments()[number].nested);
 }

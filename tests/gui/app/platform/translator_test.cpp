@@ -76,6 +76,14 @@ private Q_SLOTS:
         QCOMPARE(translatePhrase(phrase), englishText(phrase));
     }
 
+    void doesNotCapitalizeANameThatTheTranslationPutsFirst() {
+        Translator translator;
+        translator.setLanguage("zh_CN");
+        const base::Phrase phrase =
+            base::phrase("No quorum in {0}: Consul has never elected a leader", std::string("dc1"));
+        QVERIFY(translateCapitalized(phrase).startsWith("dc1 "));
+    }
+
     void defaultsToSystemLanguage() {
         Translator translator;
         translator.setLanguage({});
