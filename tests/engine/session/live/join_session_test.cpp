@@ -155,9 +155,13 @@ TEST(JoinSession, DeliversReliableBestEffortAndBroadcastMessages) {
 }
 
 TEST(JoinSession, DeliversOneMegabyteOverTcp) {
-    Pair pair;
+    // The local preset's TCP timeout of 1 s is too short for sanitizer builds on a loaded host.
+    LiveSettings one = memberSettings("one");
+    LiveSettings two = memberSettings("two");
+    one.timing = two.timing = swim::Timing::Wan;
+    Pair pair(one, two);
     const base::Bytes payload(1 << 20, 'x');
-    EXPECT_TRUE(pair.a.execute(SendCommand{"two", payload}).ok);
+    ASSERT_TRUE(pair.a.execute(SendCommand{"two", payload}).ok);
     EXPECT_TRUE(pair.b.awaitEvent<apps::AppMessage>(
         [&](const auto& m) { return m.bytes.size() == payload.size(); }));
 }
