@@ -6,8 +6,8 @@
 
 namespace swimscope::recording {
 
-/// Returns true if the summary is of Consul or Nomad, whose CLIs show a dead node as "failed". The
-/// first node with tags that is not a Swimscope node determines the product.
+/// Returns true if the cluster runs Consul or Nomad, which use the term "failed" for a dead node.
+/// Detects the product from the first tagged node, ignoring Swimscope nodes.
 inline bool callsDeadNodesFailed(const Summary& summary) {
     for (const NodeLane& lane : summary.nodes) {
         if (!lane.tags.empty() && !lane.tags.contains(std::string(apps::kSwimscopeTag))) {

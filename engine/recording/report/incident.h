@@ -45,7 +45,7 @@ struct Incident {
     std::size_t affectedCount = 0;
     /// The parts of the range that were not observed.
     std::vector<TimeRange> gaps;
-    /// See recording::callsDeadNodesFailed().
+    /// If true, the dead state is labeled "failed", as in Consul and Nomad.
     bool callsDeadNodesFailed;
 };
 

@@ -13,7 +13,7 @@ class OverviewText {
     Q_DECLARE_TR_FUNCTIONS(OverviewText)
 
 public:
-    /// See recording::callsDeadNodesFailed().
+    /// Returns the name of a state. The dead state is "failed" if `callsDeadNodesFailed` is true.
     static QString stateLabel(recording::LaneState state, bool callsDeadNodesFailed);
     /// Formats a period, as in "03:12:41 to 03:14:02 (1 min 21 s)".
     static QString period(const recording::TimeRange& time);

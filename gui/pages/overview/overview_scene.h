@@ -41,7 +41,7 @@ struct OverviewScene {
     std::vector<LaneRow> rows;
     /// The states that the legend explains.
     std::vector<recording::LaneState> states;
-    /// See recording::callsDeadNodesFailed().
+    /// If true, the dead state is labeled "failed", as in Consul and Nomad.
     bool callsDeadNodesFailed = false;
 
     /// The areas have the full width. `rttArea` is empty if no RTT was measured or if lanes with

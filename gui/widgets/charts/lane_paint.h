@@ -12,7 +12,7 @@ class QPainter;
 namespace swimscope::gui {
 
 /// Paints one state in `box`, which has the full height of a lane. A wide box gets the state's
-/// name; see recording::callsDeadNodesFailed().
+/// name. The dead state is labeled "failed" if `callsDeadNodesFailed` is true.
 void paintLaneState(QPainter& painter, const QRectF& box, recording::LaneState state,
                     bool callsDeadNodesFailed);
 /// Paints the tick of a suspicion, centered on `x`.

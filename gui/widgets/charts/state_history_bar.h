@@ -19,7 +19,7 @@ public:
     void setHistory(const std::vector<StateSpan>& history, qint64 now);
     /// Shows a recorded history in its time range.
     void setRecording(const NodeHistory& history);
-    /// See NodeRecord::callsDeadNodesFailed. Call it before setting the history.
+    /// If enabled, the dead state is labeled "failed". Call this before setting the history.
     void setCallsDeadNodesFailed(bool enabled) { m_callsDeadNodesFailed = enabled; }
     /// Returns how many times the node was suspected.
     int suspicionCount() const;

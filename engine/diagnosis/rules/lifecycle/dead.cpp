@@ -8,8 +8,8 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Returns true if `name` may be a server of a site whose quorum is not known to be present. A
-/// server that is suspect or does not respond may have cost the quorum already.
+/// Returns true if `name` may be a server and the quorum of its site is unconfirmed, or another
+/// server is suspect or unresponsive. Also true for any node before the first poll round completes.
 bool isQuorumInDoubt(const RuleContext& context, std::string_view name) {
     using enum Fact;
     const auto isFailing = [&context](const std::string& server) {
