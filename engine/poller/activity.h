@@ -36,7 +36,7 @@ struct PollerContext {
         : options(initialOptions),
           security(std::move(initialSecurity)),
           random(seed),
-          sender(peerSecurity, random.next()),
+          sender(peerSecurity, random.next(), options.nonceSource),
           knownMembers(options.defaultPort) {}
     PollerContext(const PollerContext&) = delete;
     PollerContext& operator=(const PollerContext&) = delete;

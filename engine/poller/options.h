@@ -7,6 +7,7 @@
 #include "engine/base/address.h"
 #include "engine/base/time.h"
 #include "engine/poller/limits.h"
+#include "engine/wire/cipher.h"
 
 namespace swimscope::poller {
 
@@ -51,6 +52,7 @@ struct PollerOptions {
     double linkSamplesPerSecond = 1;
     /// Replaces `linksPerHelper` for SampleLinks and ScanLinks, whose probes come in short bursts.
     double scanLinksPerHelper = 5;
+    wire::NonceSource nonceSource = wire::NonceSource::Secure;
 };
 
 }  // namespace swimscope::poller

@@ -39,8 +39,7 @@ public:
         bool operator==(const Counters&) const = default;
     };
 
-    /// `seed` determines all randomness, including encryption nonces. It must be unpredictable
-    /// outside of simulations.
+    /// `seed` determines all random choices.
     Poller(PollerOptions options, wire::Security security, std::uint64_t seed);
     ~Poller() override;
 

@@ -41,8 +41,9 @@ constexpr std::uint8_t kTlsHello[] = {
 
 }  // namespace
 
-Sender::Sender(const PeerSecurity& security, std::uint64_t seed)
+Sender::Sender(const PeerSecurity& security, std::uint64_t seed, wire::NonceSource nonceSource)
     : m_security(security),
+      m_nonceSource(nonceSource),
       m_random(seed),
       // Start the sequence numbers in a range that members are unlikely to reach, so that the
       // poller's numbers cannot be confused with a member's own.
@@ -164,7 +165,7 @@ void Sender::takeActions(std::vector<io::Action>& out) {
 
 void Sender::sendPacket(const base::Endpoint& to, base::BytesView message) {
     wire::PacketOptions options{.compress = false};
-    m_random.fill(options.nonce);
+    options.nonce = wire::generateNonce(m_nonceSource, m_random);
     base::Bytes bytes =
         wire::encodePacket(std::span(&message, 1), m_security.forRequests(to), options);
     ++m_packetsSent;
@@ -174,8 +175,7 @@ void Sender::sendPacket(const base::Endpoint& to, base::BytesView message) {
 
 void Sender::sendStreamMessage(io::ExchangeId id, base::BytesView message,
                                const wire::Security& security) {
-    wire::Nonce nonce{};
-    m_random.fill(nonce);
+    const wire::Nonce nonce = wire::generateNonce(m_nonceSource, m_random);
     sendRaw(id, wire::encodeStream(message, security, /*compress=*/false, nonce));
 }
 

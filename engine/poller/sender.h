@@ -7,6 +7,7 @@
 #include "engine/base/random.h"
 #include "engine/io/action.h"
 #include "engine/poller/peer_security.h"
+#include "engine/wire/cipher.h"
 #include "engine/wire/message.h"
 
 namespace swimscope::poller {
@@ -16,8 +17,9 @@ namespace swimscope::poller {
 /// poller cannot send alive, suspect or dead messages or node records.
 class Sender {
 public:
-    /// `security` must outlive the sender. `seed` seeds the generator for encryption nonces.
-    Sender(const PeerSecurity& security, std::uint64_t seed);
+    /// `security` must outlive the sender. `seed` determines the sequence numbers.
+    Sender(const PeerSecurity& security, std::uint64_t seed,
+           wire::NonceSource nonceSource = wire::NonceSource::Secure);
 
     /// Returns the next ping sequence number, which is never 0.
     std::uint32_t nextSeqNo();
@@ -74,6 +76,7 @@ private:
     void sendRaw(io::ExchangeId id, base::Bytes bytes);
 
     const PeerSecurity& m_security;
+    const wire::NonceSource m_nonceSource;
     base::Random m_random;
     std::uint32_t m_seqNo = 0;
     std::uint64_t m_lastStream = 0;

@@ -46,7 +46,7 @@ struct TimerSnapshot {
 class Node final : public io::StateMachine {
 public:
     /// `options` must have passed validate(), and `delegate` must outlive the node. `seed`
-    /// determines all random choices and cipher nonces. Nodes on the same thread may share `pools`,
+    /// determines all random choices. Nodes on the same thread may share `pools`,
     /// which stores member data and scratch buffers, to save memory. If it is null, the node
     /// creates its own.
     Node(Options options, wire::Security security, Delegate& delegate, std::uint64_t seed,

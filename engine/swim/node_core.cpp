@@ -59,11 +59,8 @@ void NodeCore::applyHealthDelta(std::int64_t delta) {
 }
 
 wire::Nonce NodeCore::generateNonce() {
-    wire::Nonce nonce{};
-    if (security.encryptionEnabled()) {
-        random.fill(nonce);
-    }
-    return nonce;
+    return security.encryptionEnabled() ? wire::generateNonce(options.nonceSource, random)
+                                        : wire::Nonce{};
 }
 
 std::optional<base::Endpoint> NodeCore::resolveTarget(

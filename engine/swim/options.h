@@ -12,6 +12,7 @@
 #include "engine/base/result.h"
 #include "engine/base/time.h"
 #include "engine/swim/member.h"
+#include "engine/wire/cipher.h"
 
 namespace swimscope::swim {
 
@@ -60,6 +61,7 @@ struct Options {
     /// Announced versions. The default is protocol 2 in the range 1..5, and delegate version 0 in
     /// the range 0..255. Set dCur as the application requires.
     Versions versions{1, 5, 2, 0, 255, 0};
+    wire::NonceSource nonceSource = wire::NonceSource::Secure;
 
     static Options preset(Timing timing);
     /// Checks all settings. The error names the first one that is out of range.

@@ -3,7 +3,9 @@
 #include <algorithm>
 
 #include <openssl/evp.h>
+#include <openssl/rand.h>
 
+#include "engine/base/check.h"
 #include "engine/wire/keyring.h"
 
 namespace swimscope::wire {
@@ -43,6 +45,21 @@ int asInt(std::size_t length) {
 
 }  // namespace
 
+Nonce generateNonce() {
+    Nonce nonce;
+    base::check(RAND_bytes(nonce.data(), asInt(nonce.size())) == 1);
+    return nonce;
+}
+
+Nonce generateNonce(NonceSource source, base::Random& seeded) {
+    if (source == NonceSource::Secure) {
+        return generateNonce();
+    }
+    Nonce nonce;
+    seeded.fill(nonce);
+    return nonce;
+}
+
 /// The contexts cache the expanded key and GCM tables, so each message only sets its nonce.
 struct Cipher::Impl {
     Context sealing{EVP_CIPHER_CTX_new()};
@@ -77,22 +94,18 @@ void Cipher::seal(std::uint8_t version, const Nonce& nonce, base::BytesView plai
     next = std::copy(nonce.begin(), nonce.end(), next);
     EVP_CIPHER_CTX* context = m_impl->sealing.get();
     int written = 0;
-    EVP_EncryptInit_ex(context, nullptr, nullptr, nullptr, nonce.data());
-    if (!aad.empty()) {
-        EVP_EncryptUpdate(context, nullptr, &written, aad.data(), asInt(aad.size()));
-    }
-    if (!plain.empty()) {
-        EVP_EncryptUpdate(context, next, &written, plain.data(), asInt(plain.size()));
-        next += plain.size();
-    }
-    if (pad > 0) {
-        std::array<std::uint8_t, kBlock> padding;
-        padding.fill(static_cast<std::uint8_t>(pad));
-        EVP_EncryptUpdate(context, next, &written, padding.data(), asInt(pad));
-        next += pad;
-    }
-    EVP_EncryptFinal_ex(context, next, &written);
-    EVP_CIPHER_CTX_ctrl(context, EVP_CTRL_GCM_GET_TAG, asInt(kTag), next);
+    const auto update = [&](std::uint8_t* to, base::BytesView from) {
+        return from.empty() ||
+               EVP_EncryptUpdate(context, to, &written, from.data(), asInt(from.size())) == 1;
+    };
+    std::array<std::uint8_t, kBlock> padding;
+    padding.fill(static_cast<std::uint8_t>(pad));
+    std::uint8_t* tag = next + plain.size() + pad;
+    base::check(EVP_EncryptInit_ex(context, nullptr, nullptr, nullptr, nonce.data()) == 1 &&
+                update(nullptr, aad) && update(next, plain) &&
+                update(next + plain.size(), {padding.data(), pad}) &&
+                EVP_EncryptFinal_ex(context, tag, &written) == 1 &&
+                EVP_CIPHER_CTX_ctrl(context, EVP_CTRL_GCM_GET_TAG, asInt(kTag), tag) == 1);
 }
 
 bool Cipher::open(base::BytesView block, base::BytesView aad, base::Bytes& out) {
@@ -109,15 +122,14 @@ bool Cipher::open(base::BytesView block, base::BytesView aad, base::Bytes& out) 
     EVP_CIPHER_CTX* context = m_impl->opening.get();
     int written = 0;
     std::uint8_t none = 0;
-    EVP_DecryptInit_ex(context, nullptr, nullptr, nullptr, nonce.data());
-    if (!aad.empty()) {
-        EVP_DecryptUpdate(context, nullptr, &written, aad.data(), asInt(aad.size()));
-    }
-    if (!text.empty()) {
-        EVP_DecryptUpdate(context, out.data() + start, &written, text.data(), asInt(text.size()));
-    }
-    EVP_CIPHER_CTX_ctrl(context, EVP_CTRL_GCM_SET_TAG, asInt(kTag), tag.data());
-    bool good = EVP_DecryptFinal_ex(context, &none, &written) == 1;
+    const auto update = [&](std::uint8_t* to, base::BytesView from) {
+        return from.empty() ||
+               EVP_DecryptUpdate(context, to, &written, from.data(), asInt(from.size())) == 1;
+    };
+    bool good = EVP_DecryptInit_ex(context, nullptr, nullptr, nullptr, nonce.data()) == 1 &&
+                update(nullptr, aad) && update(out.data() + start, text) &&
+                EVP_CIPHER_CTX_ctrl(context, EVP_CTRL_GCM_SET_TAG, asInt(kTag), tag.data()) == 1 &&
+                EVP_DecryptFinal_ex(context, &none, &written) == 1;
     std::size_t pad = 0;
     if (good && block[0] == 0) {
         // Validate the padding length even though the block was authenticated. A peer that has the

@@ -5,13 +5,26 @@
 #include <memory>
 
 #include "engine/base/bytes.h"
+#include "engine/base/random.h"
 #include "engine/base/result.h"
 
 namespace swimscope::wire {
 
-/// An AES-GCM nonce, which must never be reused with the same key. The caller supplies it, so that
-/// simulations are reproducible.
+/// An AES-GCM nonce, which must never be reused with the same key.
 using Nonce = std::array<std::uint8_t, 12>;
+
+enum class NonceSource : std::uint8_t {
+    /// OpenSSL's cryptographically secure generator.
+    Secure,
+    /// The caller's seeded generator, which makes a simulation reproducible. A few packets reveal
+    /// the state of that generator, so never use it on a real network.
+    Seeded,
+};
+
+/// Returns a nonce from OpenSSL. Aborts if the system has no entropy. Callable from any thread.
+Nonce generateNonce();
+/// Returns a nonce from `source`. `seeded` advances only for NonceSource::Seeded.
+Nonce generateNonce(NonceSource source, base::Random& seeded);
 
 /// AES-GCM with one key of 16, 24 or 32 bytes. Caches the key schedule (protocol.md 3.3).
 class Cipher {
@@ -20,7 +33,8 @@ public:
     ~Cipher();
 
     /// Encrypts `plain` and appends the version, nonce, ciphertext and tag to `out`. Version 0 uses
-    /// PKCS#7 padding, and version 1 has no padding.
+    /// PKCS#7 padding, and version 1 has no padding. Aborts if OpenSSL fails, because `out` could
+    /// then be encrypted with the previous nonce.
     void seal(std::uint8_t version, const Nonce& nonce, base::BytesView plain, base::BytesView aad,
               base::Bytes& out);
     /// Decrypts a complete block and appends the plaintext to `out`. Returns false if

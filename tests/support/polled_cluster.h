@@ -15,6 +15,11 @@
 /// Test fixtures that run a poller against a simulated cluster of real nodes.
 namespace swimscope::test {
 
+inline poller::PollerOptions withSeededNonces(poller::PollerOptions options) {
+    options.nonceSource = wire::NonceSource::Seeded;
+    return options;
+}
+
 using namespace std::chrono_literals;
 
 /// Wraps a poller and passes each of its actions to a callback.
@@ -81,7 +86,7 @@ public:
     explicit PolledCluster(sim::ClusterOptions clusterOptions, poller::PollerOptions options = {},
                            std::uint64_t seed = 1)
         : cluster(std::move(clusterOptions)),
-          spy(options, cluster.options().security.toWireSecurity(), seed) {
+          spy(withSeededNonces(options), cluster.options().security.toWireSecurity(), seed) {
         m_id = cluster.attach(spy, kPollerAddress, [this] { drainEvents(); });
     }
     PolledCluster(const PolledCluster&) = delete;

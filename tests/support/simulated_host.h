@@ -34,6 +34,8 @@ public:
         return settings;
     }
     base::Status start(LiveSettings settings) {
+        settings.tuneNode = withSeededNonces(std::move(settings.tuneNode));
+        settings.tunePoller = withSeededNonces(std::move(settings.tunePoller));
         auto config = checkSettings(std::move(settings));
         if (!config) {
             return base::Error{config.error()};
@@ -284,6 +286,16 @@ private:
     };
 
     base::Instant now() const { return m_cluster.now() - m_suspendedTime; }
+
+    template <typename Options>
+    static std::function<void(Options&)> withSeededNonces(std::function<void(Options&)> tune) {
+        return [tune = std::move(tune)](Options& options) {
+            options.nonceSource = wire::NonceSource::Seeded;
+            if (tune) {
+                tune(options);
+            }
+        };
+    }
 
     void applyFault(const sim::Fault& fault) {
         base::check(static_cast<bool>(m_cluster.apply(fault)));

@@ -10,9 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "engine/base/random.h"
 #include "engine/platform/network.h"
-#include "engine/session/entropy.h"
 #include "engine/session/limits.h"
 #include "engine/swim/reply_address.h"
 #include "engine/wire/packet_codec.h"
@@ -89,7 +87,6 @@ struct FallbackPingResponder::Impl final : wire::PacketSink {
     /// A legitimate ping never decompresses to more than the maximum packet size.
     wire::PacketDecoder decoder{wire::kMaxDatagram};
     wire::Scratch scratch;
-    base::Random random{randomSeed()};
 
     std::mutex mutex;
     wire::Security security;
@@ -174,8 +171,8 @@ void FallbackPingResponder::Impl::sendAck(const base::Endpoint& to, std::uint32_
         return;
     }
     wire::PacketOptions options;
-    random.fill(options.nonce);
-    const base::Bytes ack = wire::encoded(wire::Ack{seqNo, std::nullopt});
+    options.nonce = wire::generateNonce();
+    const base::Bytes ack = wire::encoded(wire::Ack{seqNo, node.ackPayload});
     const base::BytesView only(ack);
     const base::Bytes packet = wire::encodePacket({&only, 1}, security, options);
     platform::sendPacket(socket, packet, {base::toBytes(to.ip.unmapped().bytes()), to.ip.scopeId()},

@@ -117,6 +117,7 @@ void Host::boot(std::uint64_t seed, std::shared_ptr<swim::SharedPools> pools) {
     options.name = m_config.nodeName.empty() ? m_config.name : m_config.nodeName;
     options.advertise = m_config.advertised.value_or(m_address);
     options.bindPort = m_address.port;
+    options.nonceSource = wire::NonceSource::Seeded;
     m_node = std::make_unique<swim::Node>(std::move(options), m_config.security.toWireSecurity(),
                                           *m_application, seed, std::move(pools));
 }
