@@ -3610,8 +3610,8 @@
             <translation>已拒绝推拉同步：已有 {0} 个正在进行</translation>
         </message>
         <message>
-            <source>Sent to {0} (TCP, {1} B)</source>
-            <translation>已发送至 {0}（TCP，{1} 字节）</translation>
+            <source>Sent to the address of {0} (TCP, {1} B, unacknowledged)</source>
+            <translation>已发送至 {0} 的地址（TCP，{1} 字节，无确认）</translation>
         </message>
         <message>
             <source>unexpected message type on an inbound TCP connection</source>
@@ -6304,10 +6304,6 @@
         <message>
             <source>Sent, unacknowledged</source>
             <translation>已发送，不确认送达</translation>
-        </message>
-        <message>
-            <source>Sent, {0}</source>
-            <translation>已发送，{0}</translation>
         </message>
         <message>
             <source>Waiting for responses</source>

@@ -207,9 +207,10 @@ void ExchangeManager::handleStreamEnded(io::ExchangeId id) {
         if (m_core.now - exchange->startedAt() >= m_core.options.tcpTimeout) {
             return handleTimeout(id);
         }
-        m_core.emitResult(
-            exchange->commandId(), exchange->isOpened(),
-            base::phrase("Sent to {0} (TCP, {1} B)", exchange->peerName(), exchange->length()));
+        // Any listener can read and close, so the result does not claim that the node received it.
+        m_core.emitResult(exchange->commandId(), exchange->isOpened(),
+                          base::phrase("Sent to the address of {0} (TCP, {1} B, unacknowledged)",
+                                       exchange->peerName(), exchange->length()));
         close(id);
     } else {
         handleDecodeProgress(*exchange, exchange->decoder().endOfInput());

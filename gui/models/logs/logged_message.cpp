@@ -227,12 +227,8 @@ base::Phrase LoggedMessage::summarizeResult() const {
         status() != SendStatus::Done) {
         return describeResult();
     }
-    // In a simulation, the result is immediate and precedes the transfer.
-    const base::Duration elapsed = nodeResults.first().elapsed.value_or(base::Duration::zero());
-    return content.delivery == events::Delivery::BestEffort ? base::phrase("Sent, unacknowledged")
-           : elapsed > base::Duration::zero()
-               ? base::phrase("Sent, {0}", base::formatMilliseconds(elapsed))
-               : base::phrase("Sent");
+    // memberlist acknowledges neither a packet nor a reliable message.
+    return base::phrase("Sent, unacknowledged");
 }
 
 base::Phrase LoggedMessage::describeResult() const {

@@ -140,7 +140,8 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(events.commandResult(1, true, "written to web-1"));
         applyEvents(events.add(swimscope::events::SessionEnded{}));
-        QCOMPARE(rows(*m_model, {Log::Result}), (QStringList{"Sent", "Unknown (session ended)"}));
+        QCOMPARE(rows(*m_model, {Log::Result}),
+                 (QStringList{"Sent, unacknowledged", "Unknown (session ended)"}));
     }
 
     void countsUnreadMessages() {
@@ -170,9 +171,9 @@ private Q_SLOTS:
         applyEvents(events.commandResult(1, true, "written to web-1 in 1.2 ms")
                         .commandResult(2, true, "written to db-1 in 1.2 ms")
                         .message("other", "x"));
-        QCOMPARE(rows(*m_model, {Log::Result}), QStringList{"Sent"});
+        QCOMPARE(rows(*m_model, {Log::Result}), QStringList{"Sent, unacknowledged"});
         m_model->setFilter("");
-        QCOMPARE(result(0), QStringLiteral("Sent"));
+        QCOMPARE(result(0), QStringLiteral("Sent, unacknowledged"));
         QCOMPARE(m_model->rowCount(), 3);
     }
 
@@ -191,7 +192,7 @@ private Q_SLOTS:
         addSent(2, "web-2", "last");
         applyEvents(events.commandResult(2, true, "written to web-2 in 1.2 ms"));
         QCOMPARE(m_model->rowCount(), Log::kMaxRows);
-        QCOMPARE(result(Log::kMaxRows - 1), QStringLiteral("Sent"));
+        QCOMPARE(result(Log::kMaxRows - 1), QStringLiteral("Sent, unacknowledged"));
     }
 
     void showsSentUserEvents() {
@@ -256,7 +257,7 @@ private Q_SLOTS:
 
     void measuresSendTimeFromEvents() {
         applyEvents(EventBuilder().sent(1, "a", "x").after(12).commandResult(1, true, "Sent to a"));
-        QCOMPARE(result(0), QStringLiteral("Sent, 12.0 ms"));
+        QVERIFY(m_model->message(0).nodeResults["a"].elapsed == std::chrono::milliseconds(12));
     }
 
     void showsPartialBroadcastAsPartial() {
