@@ -1301,6 +1301,10 @@
             <source>Complete the upgrade if one is in progress.</source>
             <translation>如果正在升级，请完成升级。</translation>
         </message>
+        <message>
+            <source>Check that the servers have a quorum before you remove {0}.</source>
+            <translation>移除 {0} 之前，请检查服务器是否达到法定人数。</translation>
+        </message>
         <message numerus="yes">
             <source>Key mismatch: {0} cannot decrypt messages from their peers</source>
             <translation>

@@ -146,6 +146,27 @@ TEST(ServerRules, AdvisesNoRemovalIfNoLeaderWasAnnounced) {
     EXPECT_FALSE(scenario.find(CauseCode::Dead)->advisesRemoval);
 }
 
+TEST(ServerRules, NoFindingAdvisesForceLeaveWithoutQuorum) {
+    for (const bool hasQuorum : {true, false}) {
+        test::AnalyzerFixture scenario;
+        ConsulPool pool = makeConsulServers(3);
+        pool.running["watcher"] = {{"swimscope", "1.0"}};
+        pollConsul(scenario, {pool});
+        pool.depart("watcher", pool.failed);
+        if (!hasQuorum) {
+            pool.depart("s2", pool.failed);
+            pool.depart("s3", pool.failed);
+        }
+        for (int i = 0; i < 3; ++i) {
+            pollConsul(scenario.feedNoResponse("watcher", poller::FetchError::Refused), {pool});
+        }
+        scenario.feedNoResponse("watcher", poller::FetchError::Refused);
+        ASSERT_TRUE(scenario.find(CauseCode::StaleSelfEntry)) << scenario.dump();
+        EXPECT_EQ(scenario.count(CauseCode::NoQuorum), hasQuorum ? 0u : 1u);
+        EXPECT_EQ(scenario.find(CauseCode::StaleSelfEntry)->advisesRemoval, hasQuorum);
+    }
+}
+
 TEST(ServerRules, LookupShowsThatReapedNodeWasClient) {
     test::AnalyzerFixture scenario;
     ConsulPool pool = makeConsulServers(2);

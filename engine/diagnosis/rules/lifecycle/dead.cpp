@@ -1,36 +1,11 @@
-#include <algorithm>
-
 #include "engine/apps/member_role.h"
 #include "engine/diagnosis/rules/lifecycle/product.h"
+#include "engine/diagnosis/rules/lifecycle/removal.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
 
 namespace {
-
-/// Returns true if `name` may be a server and the quorum of its site is unconfirmed, or another
-/// server is suspect or unresponsive. Also true for any node before the first poll round completes.
-bool isQuorumInDoubt(const RuleContext& context, std::string_view name) {
-    using enum Fact;
-    const auto isFailing = [&context](const std::string& server) {
-        return context.factsOf(server).hasAny(
-            {ReportedSuspect, ReportedDead, Refused, NoRoute, Unresponsive});
-    };
-    for (const Pool& pool : context.evidence.pools) {
-        if (pool.summary.hasServers() && !context.snapshot.isOneShot() &&
-            !context.snapshot.hasCompletedRound()) {
-            return true;  // The server sets have not been evaluated yet.
-        }
-        for (const ServerSet& set : pool.serverSets) {
-            if (std::ranges::count(set.lost, name) + std::ranges::count(set.untagged, name) > 0 &&
-                (set.quorum != ServerSet::Quorum::Present ||
-                 std::ranges::any_of(set.alive, isFailing))) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
 
 void reportDeadNode(const RuleContext& context, const NodeEvidence& node, FindingBuilder& finding) {
     const MemberStatus& status = node.status;
@@ -64,7 +39,7 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
             phrase("Restart {0} with its data directory. Do not remove it while the servers have "
                    "no quorum.",
                    name));
-    } else if (isQuorumInDoubt(context, name)) {
+    } else if (!canAdviseRemoval(context, name)) {
         finding.advice(
             phrase("Restart {0} with its data directory. Do not remove it yet, because the "
                    "servers may have lost their quorum.",

@@ -1,3 +1,4 @@
+#include "engine/diagnosis/rules/lifecycle/removal.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
@@ -119,17 +120,21 @@ void reportStaleFailedEntry(const RuleContext& context, std::string_view node, b
     if (failed.empty() || failed.size() > left.size()) {
         return;
     }
-    out.add(node)
-        .culprit(node)
+    FindingBuilder& finding = out.add(node);
+    finding.culprit(node)
         .nodes(failed)
         .text(plural(failed.size(), "Stale entry: {0} has left, but {1} still lists it as failed",
                      "Stale entry: {0} has left, but {1} still list it as failed", node,
                      formatList(failed)))
         .evidence(formatLabeledNames(phrase("Listed as left by"), left))
-        .evidence(phrase("Agents keep trying to reconnect to a failed node and would readmit it"))
-        .advice(
-            phrase("Check that {0} is permanently gone. If it is, run force-leave for it on {1}.",
-                   node, failed.front()));
+        .evidence(phrase("Agents keep trying to reconnect to a failed node and would readmit it"));
+    if (!canAdviseRemoval(context, node)) {
+        finding.advice(phrase("Check that the servers have a quorum before you remove {0}.", node));
+        return;
+    }
+    finding.advice(
+        phrase("Check that {0} is permanently gone. If it is, run force-leave for it on {1}.", node,
+               failed.front()));
 }
 
 /// Reports the dead entry of a node that Serf lists as left, after a force-leave or a missed leave.

@@ -1,5 +1,6 @@
 #include "engine/apps/member_role.h"
 #include "engine/diagnosis/rules/lifecycle/product.h"
+#include "engine/diagnosis/rules/lifecycle/removal.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
@@ -29,7 +30,8 @@ void reportStaleSelfEntries(const RuleContext& context, Reporter& out) {
         // A node whose polls time out may still be running behind a partition.
         const std::string command =
             apps::forceLeaveCommand(findNodeProduct(context.snapshot, status), name);
-        if (!command.empty() && (!node->reach || node->facts.has(Fact::ProcessExited))) {
+        if (!command.empty() && canAdviseRemoval(context, name) &&
+            (!node->reach || node->facts.has(Fact::ProcessExited))) {
             finding
                 .advice(phrase("Join the cluster as {0} and then leave gracefully, or remove the "
                                "entry by running: {1}",

@@ -1,0 +1,32 @@
+#include "engine/diagnosis/rules/lifecycle/removal.h"
+
+#include <algorithm>
+
+namespace swimscope::diagnosis {
+
+bool canAdviseRemoval(const RuleContext& context, std::string_view name) {
+    using enum Fact;
+    const auto isFailing = [&context](const std::string& server) {
+        return context.factsOf(server).hasAny(
+            {ReportedSuspect, ReportedDead, Refused, NoRoute, Unresponsive});
+    };
+    // The server sets are not evaluated before the first poll round completes.
+    const bool areServersKnown =
+        context.snapshot.isOneShot() || context.snapshot.hasCompletedRound();
+    for (const Pool& pool : context.evidence.pools) {
+        if (pool.summary.hasServers() &&
+            (!areServersKnown || context.evidence.cluster.hasAny({QuorumLost, PoolPartitioned}))) {
+            return false;
+        }
+        for (const ServerSet& set : pool.serverSets) {
+            if (std::ranges::count(set.lost, name) + std::ranges::count(set.untagged, name) > 0 &&
+                (set.quorum != ServerSet::Quorum::Present ||
+                 std::ranges::any_of(set.alive, isFailing))) {
+                return false;
+            }
+        }
+    }
+    return true;
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,17 @@
+#pragma once
+
+#include <string_view>
+
+#include "engine/diagnosis/rules/rule.h"
+
+namespace swimscope::diagnosis {
+
+/// Returns true if advice may recommend force-leave for the node `name`. Every rule must call this
+/// function first, so that no advice contradicts the no-quorum finding.
+///
+/// Returns false while any Consul or Nomad site lacks a quorum, is partitioned or has not been
+/// polled completely. For a node that may be a server, also returns false if the quorum of its site
+/// is unconfirmed, or if another server is suspect or unresponsive.
+bool canAdviseRemoval(const RuleContext& context, std::string_view name);
+
+}  // namespace swimscope::diagnosis
