@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "engine/apps/display_tags.h"
 #include "engine/apps/event.h"
 #include "engine/base/result.h"
 #include "engine/base/time.h"
@@ -68,7 +69,7 @@ public:
     /// no queries, checkQuery() fails, no node is expected to reply or the query is too large.
     virtual base::Result<swim::Broadcast> startQuery(base::Instant now, const UserQuery& query,
                                                      const QueryContext& context) = 0;
-    /// Stores tags in the node metadata; the plain protocol encodes them as "k=v k=v". Fails
+    /// Stores tags in the node metadata; the plain protocol uses AppOptions::formats. Fails
     /// without changes if the result would exceed kMaxMetaBytes or overwrite raw metadata.
     virtual base::Status setTags(Tags tags) = 0;
     virtual Tags tags() const = 0;
@@ -101,6 +102,15 @@ Tags readTagsAsSerf(base::BytesView meta);
 /// tag map (ff 80).
 base::BytesView displayableMeta(base::BytesView meta);
 
+/// The formats in which the plain protocol encodes its tags for the peers' delegates.
+struct PayloadFormats {
+    PayloadFormat meta = PayloadFormat::TagText;
+    /// The ack payload contains only kSwimscopeTag.
+    PayloadFormat ack = PayloadFormat::Empty;
+
+    bool operator==(const PayloadFormats&) const = default;
+};
+
 struct AppOptions {
     std::string nodeName;
     Tags tags;
@@ -116,6 +126,10 @@ struct AppOptions {
     /// added if `tags` already contains it, if raw metadata is set, or if the metadata would become
     /// too large.
     std::string swimscopeVersion;
+    /// Used by the plain protocol only.
+    PayloadFormats formats = {};
+    /// Raw ack payload of the plain protocol, which replaces the default of `formats`.
+    std::optional<base::Bytes> ackPayload = std::nullopt;
 };
 
 std::unique_ptr<AppProtocol> makePlainProtocol(AppOptions options);

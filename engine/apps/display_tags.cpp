@@ -10,6 +10,7 @@
 #include "engine/apps/app_protocol.h"
 #include "engine/apps/limits.h"
 #include "engine/apps/msgpack_json.h"
+#include "engine/apps/tags.h"
 
 namespace swimscope::apps {
 
@@ -31,13 +32,18 @@ public:
 
     /// Returns no fields unless the whole input is one object within the limits.
     Tags read() {
-        const bool ok = accept('{') && readObject("", 1);
-        skipWhitespace();
-        return ok && m_rest.empty() && m_fields.size() <= kMaxMetaFields ? std::move(m_fields)
-                                                                         : Tags{};
+        return readDocument("") && m_fields.size() <= kMaxMetaFields ? std::move(m_fields) : Tags{};
     }
+    /// Returns true if the whole input is one object, with any number of fields.
+    bool isObject() { return readDocument(std::nullopt); }
 
 private:
+    bool readDocument(const std::optional<std::string>& prefix) {
+        const bool ok = accept('{') && readObject(prefix, 1);
+        skipWhitespace();
+        return ok && m_rest.empty();
+    }
+
     void skipWhitespace() {
         m_rest.remove_prefix(std::min(m_rest.find_first_not_of(" \t\r\n"), m_rest.size()));
     }
@@ -166,6 +172,19 @@ private:
 };
 
 }  // namespace
+
+PayloadFormat detectPayloadFormat(base::BytesView payload) {
+    if (payload.empty()) {
+        return PayloadFormat::Empty;
+    }
+    if (JsonFieldReader(base::asText(payload)).isObject()) {
+        return PayloadFormat::Json;
+    }
+    if (const auto converted = msgpackToJson(payload); converted && converted->starts_with('{')) {
+        return PayloadFormat::Msgpack;
+    }
+    return decodeTagText(payload).empty() ? PayloadFormat::Unknown : PayloadFormat::TagText;
+}
 
 Tags readDisplayTags(base::BytesView meta) {
     if (meta.size() <= kMaxMetaBytes) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 
 #include "engine/apps/event.h"
 #include "engine/base/bytes.h"
@@ -10,6 +11,17 @@ namespace swimscope::apps {
 /// Maximum number of fields and maximum nesting depth of JSON or msgpack metadata.
 inline constexpr std::size_t kMaxMetaFields = 64;
 inline constexpr std::size_t kMaxMetaDepth = 8;
+
+/// The encoding of a plain program's metadata or ack payload.
+enum class PayloadFormat : std::uint8_t {
+    Empty,
+    TagText,  ///< "k=v k=v"
+    Json,     ///< A JSON object
+    Msgpack,  ///< A msgpack map
+    Unknown,
+};
+/// Callable from any thread.
+PayloadFormat detectPayloadFormat(base::BytesView payload);
 
 /// Returns the tags by which a node is displayed, filtered and grouped: the fields of a JSON object
 /// or msgpack map, or else readTags(). Nested keys are joined with dots, and a value other than a

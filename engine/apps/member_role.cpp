@@ -76,7 +76,7 @@ bool hasDatacenterSuffix(std::string_view name, std::string_view datacenter) {
 MemberRole describeMember(base::BytesView meta) {
     constexpr std::uint8_t kTagMap = 0xff;
     if (isSwimscope(meta)) {
-        return roleFromGenericTags("Swimscope", readTags(meta), std::string(kSwimscopeTag));
+        return roleFromGenericTags("Swimscope", readDisplayTags(meta), std::string(kSwimscopeTag));
     }
     if (meta.empty() || meta[0] != kTagMap) {
         return {};
@@ -104,7 +104,7 @@ bool isSwimscope(base::BytesView meta) {
     if (base::asText(meta).find(kSwimscopeTag) == std::string_view::npos) {
         return false;
     }
-    const Tags tags = readTags(meta);
+    const Tags tags = readDisplayTags(meta);
     const auto found = tags.find(std::string(kSwimscopeTag));
     return found != tags.end() && !found->second.empty();
 }

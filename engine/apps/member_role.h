@@ -53,8 +53,8 @@ bool isInServerPool(const MemberRole& member, std::string_view name);
 
 /// Tag that identifies Swimscope nodes. Its value is the Swimscope version.
 inline constexpr std::string_view kSwimscopeTag = "swimscope";
-/// Returns true if Serf or plain metadata contains kSwimscopeTag. Rejects most other metadata
-/// without decoding it.
+/// Returns true if Serf, text, JSON or msgpack metadata contains kSwimscopeTag. Rejects most other
+/// metadata without decoding it.
 bool isSwimscope(base::BytesView meta);
 
 /// Returns the shell command that force-removes a failed member, such as "consul force-leave db-1",

@@ -11,7 +11,14 @@ PlainProtocol::PlainProtocol(AppOptions options)
       m_tags{{}, std::move(options.swimscopeVersion)},
       m_meta(options.meta.value_or(base::Bytes())),
       m_raw(options.meta.has_value()),
+      m_metaFormat(options.formats.meta),
+      m_ackPayload(std::move(options.ackPayload)),
       m_random(options.seed) {
+    if (!m_ackPayload && options.formats.ack != PayloadFormat::Empty) {
+        if (auto payload = encodeTags(m_tags.advertisedTags(), options.formats.ack)) {
+            m_ackPayload = *std::move(payload);
+        }
+    }
     // If the initial tags cannot be encoded, they are silently dropped. A caller that needs the
     // error can try setTags() on a temporary instance first, or check tags() afterward.
     if (!options.tags.empty()) {
@@ -62,12 +69,12 @@ base::Result<swim::Broadcast> PlainProtocol::startQuery(base::Instant, const Use
 }
 
 base::Status PlainProtocol::setTags(Tags tags) {
-    if (!m_meta.empty() && m_tags.configured.empty()) {
+    if (m_raw && !m_meta.empty() && m_tags.configured.empty()) {
         return base::Error{
             base::phrase("Cannot set tags: they would overwrite the local node's raw metadata. Run "
                          "\"meta\" with no arguments to clear the metadata first.")};
     }
-    auto meta = encodeTagText(tags);
+    auto meta = encodeTags(tags, m_metaFormat);
     if (!meta) {
         return base::Error{meta.error()};
     }
@@ -85,7 +92,7 @@ base::Bytes PlainProtocol::nodeMeta(std::size_t limit) {
     if (m_raw) {
         return m_meta;
     }
-    const auto marked = encodeTagText(m_tags.advertisedTags());
+    const auto marked = encodeTags(m_tags.advertisedTags(), m_metaFormat);
     return marked && marked->size() <= limit ? *marked : m_meta;
 }
 

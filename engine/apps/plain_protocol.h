@@ -8,8 +8,8 @@
 namespace swimscope::apps {
 
 /// Protocol for plain memberlist clusters. Wraps outgoing messages in the Swimscope envelope and
-/// passes other messages through unchanged. Uses free-form metadata and no push/pull state, so it
-/// is compatible with any memberlist program.
+/// passes other messages through unchanged. Sends no push/pull state. The metadata and the ack
+/// payload have the formats in AppOptions::formats.
 class PlainProtocol final : public AppProtocol {
 public:
     explicit PlainProtocol(AppOptions options);
@@ -37,6 +37,7 @@ public:
     void expire(base::Instant, AppOutput&) override {}
 
     base::Bytes nodeMeta(std::size_t limit) override;
+    std::optional<base::Bytes> ackPayload() override { return m_ackPayload; }
 
 private:
     std::string m_nodeName;
@@ -44,6 +45,8 @@ private:
     base::Bytes m_meta;
     /// True if the metadata was set as raw bytes instead of being encoded from tags.
     bool m_raw = false;
+    const PayloadFormat m_metaFormat;
+    std::optional<base::Bytes> m_ackPayload;
     base::Random m_random;
     SeenIds m_seen;
 };

@@ -3,6 +3,7 @@
 #include "engine/apps/app_protocol.h"
 #include "engine/apps/limits.h"
 #include "engine/apps/member_role.h"
+#include "engine/apps/msgpack_json.h"
 #include "engine/apps/serf/msgpack.h"
 
 namespace swimscope::apps {
@@ -105,6 +106,23 @@ Tags decodeTagText(base::BytesView meta) {
                               std::string(word.substr(equals + 1)));
     }
     return tags;
+}
+
+base::Result<base::Bytes> encodeTags(const Tags& tags, PayloadFormat format) {
+    if (format != PayloadFormat::Json && format != PayloadFormat::Msgpack) {
+        return encodeTagText(tags);
+    }
+    base::Bytes map = encodeTagMap(tags);
+    map.erase(map.begin());
+    if (format == PayloadFormat::Msgpack) {
+        return map;
+    }
+    const std::optional<std::string> json = msgpackToJson(map);
+    if (!json) {
+        return base::Error{
+            base::phrase("Tags too large: {0} bytes (maximum {1})", map.size(), kMaxMetaBytes)};
+    }
+    return base::toBytes(std::string_view(*json));
 }
 
 Tags readTags(base::BytesView meta) {

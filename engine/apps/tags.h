@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/apps/display_tags.h"
 #include "engine/apps/event.h"
 #include "engine/base/bytes.h"
 #include "engine/base/result.h"
@@ -28,5 +29,9 @@ Tags decodeTagMap(base::BytesView meta);
 base::Result<base::Bytes> encodeTagText(const Tags& tags);
 /// Decodes "k=v k=v" text. Returns no tags unless every token has that form.
 Tags decodeTagText(base::BytesView meta);
+
+/// Encodes tags as a JSON object or a msgpack map of strings. For any other format, returns the
+/// result of encodeTagText().
+base::Result<base::Bytes> encodeTags(const Tags& tags, PayloadFormat format);
 
 }  // namespace swimscope::apps

@@ -90,8 +90,10 @@ inline constexpr std::size_t kMaxOutOfSubnetHosts = 256;
 inline constexpr base::Duration kSeedBackoffMin = std::chrono::seconds(1);
 inline constexpr base::Duration kSeedBackoffMax = std::chrono::seconds(4);
 /// Before joining, the session fetches a member list to detect which application (such as Serf) the
-/// cluster runs. This is the maximum time that the join waits for that list.
+/// cluster runs. This is the time that a responding seed has to return that list.
 inline constexpr base::Duration kPreJoinPollTimeout = std::chrono::seconds(2);
+/// Time between a warning about the peers' payload format and the join, in which the user can quit.
+inline constexpr base::Duration kJoinWarningDelay = std::chrono::seconds(10);
 /// The local node counts as isolated if it has several peers and receives nothing from them for
 /// this long.
 inline constexpr base::Duration kIsolationTimeout = std::chrono::seconds(8);

@@ -130,6 +130,12 @@ struct LiveSettings {
     std::optional<base::Bytes> meta;
     /// Allows tags that make Consul or Nomad agents treat the local node as one of their servers.
     bool allowServerTags = false;
+    /// Payload of the local node's acks in a plain cluster, at most 512 bytes. If unset, the
+    /// payload follows the format that the peers use; see AppCheck.
+    std::optional<base::Bytes> ackPayload;
+    /// Joins an application that is refused by default, such as Alertmanager, and does not pause
+    /// after a warning. The name and merge checks still apply.
+    bool force = false;
     /// CIDR blocks from which members are accepted, such as "10.0.0.0/8". Empty allows all.
     std::vector<std::string> allow;
     /// Target maximum size of a UDP packet in bytes, 256 to 65507.

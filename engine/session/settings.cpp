@@ -46,6 +46,10 @@ base::Status checkMetadata(const LiveSettings& settings) {
         return base::Error{
             base::phrase("Metadata too large: {0} bytes (maximum 512)", settings.meta->size())};
     }
+    if (settings.ackPayload && settings.ackPayload->size() > wire::kMaxMeta) {
+        return base::Error{base::phrase("Ack payload too large: {0} bytes (maximum 512)",
+                                        settings.ackPayload->size())};
+    }
     if (settings.meta && !settings.tags.empty()) {
         return base::Error{
             base::phrase("Cannot set both tags and metadata: tags are stored in the metadata")};

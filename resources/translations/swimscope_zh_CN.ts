@@ -268,6 +268,34 @@
             <translation>元数据过大：{0} 字节（上限 512 字节）</translation>
         </message>
         <message>
+            <source>Ack payload too large: {0} bytes (maximum 512)</source>
+            <translation>应答载荷过大：{0} 字节（最大 512）</translation>
+        </message>
+        <message>
+            <source>The metadata of the nodes has an unknown format. A program that parses metadata strictly may crash when the local node joins. Set metadata in the program's format (CLI: --meta).</source>
+            <translation>节点的元数据格式未知。严格解析元数据的程序可能在本地节点加入时崩溃。请按该程序的格式设置元数据（命令行：--meta）。</translation>
+        </message>
+        <message>
+            <source>The ack payload of the nodes has an unknown format. A program that parses it strictly may crash on the empty payload of the local node. Set a payload in the program's format (CLI: --ack-payload).</source>
+            <translation>节点的应答载荷格式未知。严格解析该载荷的程序可能因本地节点的空载荷而崩溃。请按该程序的格式设置载荷（命令行：--ack-payload）。</translation>
+        </message>
+        <message>
+            <source>Alertmanager counts a joined Swimscope as a replica, which can hide a lost replica from alerts. After Swimscope leaves, each replica reports a failed peer for 6 hours.</source>
+            <translation>Alertmanager 会把已加入的 Swimscope 计为副本，这可能使告警无法发现丢失的副本。Swimscope 离开后，每个副本都会在 6 小时内报告一个失效的对等节点。</translation>
+        </message>
+        <message>
+            <source>No seed has returned a member list</source>
+            <translation>没有种子返回成员表</translation>
+        </message>
+        <message>
+            <source>Swimscope joins {0} seconds after the warning. Disconnect or quit to cancel.</source>
+            <translation>Swimscope 将在警告 {0} 秒后加入。如需取消，请断开连接或退出。</translation>
+        </message>
+        <message>
+            <source>Joining as {0}, because a name that sorts before an Alertmanager replica delays its notifications.</source>
+            <translation>以 {0} 的名称加入，因为排序在 Alertmanager 副本之前的名称会延迟该副本的通知。</translation>
+        </message>
+        <message>
             <source>Duplicate node name: {0} is already used by {1}</source>
             <translation>节点名称重复：{0} 已被 {1} 使用</translation>
         </message>
@@ -1253,6 +1281,10 @@
             <source>Check that {0} is permanently gone. If it is, run force-leave for it on {1}.</source>
             <translation>请确认 {0} 已永久下线。如果是，请在 {1} 上对它运行 force-leave。</translation>
         </message>
+        <message>
+            <source>Check that the servers have a quorum before you remove {0}.</source>
+            <translation>移除 {0} 之前，请检查服务器是否达到法定人数。</translation>
+        </message>
         <message numerus="yes">
             <source>Stale entry: {0} has left, but {1} list it as dead</source>
             <translation>
@@ -1300,10 +1332,6 @@
         <message>
             <source>Complete the upgrade if one is in progress.</source>
             <translation>如果正在升级，请完成升级。</translation>
-        </message>
-        <message>
-            <source>Check that the servers have a quorum before you remove {0}.</source>
-            <translation>移除 {0} 之前，请检查服务器是否达到法定人数。</translation>
         </message>
         <message numerus="yes">
             <source>Key mismatch: {0} cannot decrypt messages from their peers</source>
@@ -2386,8 +2414,8 @@
             <translation>无法加入：该集群与 Loki、Mimir、Tempo 和 Cortex 一样仅使用 TCP，其节点不接收 UDP 数据包。请使用“观察”模式。</translation>
         </message>
         <message>
-            <source>{0} Swimscope is observing instead. Join again to try anyway (CLI: &quot;mode join&quot;).</source>
-            <translation>{0}Swimscope 改为仅观察。如仍要尝试，请再次选择“加入”（命令行：“mode join”）。</translation>
+            <source>{0} Swimscope is observing instead. Join again to try anyway (CLI: &quot;mode join&quot; or --force).</source>
+            <translation>{0}Swimscope 改为仅观察。如仍要尝试，请再次选择“加入”（命令行：“mode join”或 --force）。</translation>
         </message>
         <message>
             <source>{0} belongs to a different cluster, and joining it would merge the two clusters. To merge them, run &quot;join --merge {0}&quot;.</source>

@@ -16,7 +16,7 @@ class AlertmanagerTest(Case):
         return Alertmanager(title, self.network.address(), self.scratch, join)
 
     def local(self, name, join=()):
-        return SwimscopeNode(name, self.network.address(), join, timing="lan")
+        return SwimscopeNode(name, self.network.address(), join, timing="lan", more=["--force"])
 
     def pair(self):
         manager = self.manager("am")
@@ -30,6 +30,18 @@ class AlertmanagerTest(Case):
         self.assertEqual(manager.peers()["local"], local.address)
         manager.wait(lambda line: "NotifyJoin" in line and "node=local" in line,
                      "NotifyJoin for the local node")
+
+    def test_refuses_to_join_by_default(self):
+        manager = self.manager("am")
+        local = SwimscopeNode("local", self.network.address(), [manager.address], app="auto")
+        _, refusal = local.wait_event("connection", state="refused")
+        self.assertIn("Alertmanager", refusal["text"])
+        self.assertEqual(set(manager.peers()), {manager.name})
+
+    def test_forced_join_keeps_the_notification_order(self):
+        manager = self.manager("am")
+        self.local("0-monitor", [manager.address])
+        manager.wait_peers({manager.name, "~0-monitor"})
 
     def test_accepts_a_join(self):
         local = self.local("local")

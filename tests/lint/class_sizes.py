@@ -12,6 +12,7 @@ MAX_EXCEPTIONS = 10
 EXCEPTIONS = {
     "diagnosis::ViewMatrix": "Each view updates the names, columns and cached counts together, and "
                              "most methods are one-line queries of that table.",
+    "session::JoinMachine": "One state machine. Its transition table covers all of its methods.",
     "session::LiveCluster": "Implements LabWorld and HostControl, which alone have over 30 methods.",
     "sim::Cluster": "The facade of the simulator. It implements LabWorld and TransportHandler and "
                     "delegates to the clock, the hosts, the transport and the monitor.",

@@ -275,7 +275,10 @@ private:
         }
         bool isIdle() const override { return m_port->streams.empty(); }
         std::uint64_t droppedPackets() const override { return 0; }
-        base::Status startFallbackResponder(const swim::Node&) override { return {}; }
+        base::Status startFallbackResponder(const swim::Node&,
+                                            std::optional<base::Bytes>) override {
+            return {};
+        }
         void pauseFallbackResponder(base::Duration) override {}
 
     private:

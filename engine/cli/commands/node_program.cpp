@@ -30,6 +30,16 @@ void addNodeOptions(CLI::App& app, session::LiveSettings& settings) {
     app.add_flag(
         "--allow-server-tags", settings.allowServerTags,
         "Allow role=consul and role=nomad, which make agents treat the local node as a server");
+    app.add_flag("--force", settings.force,
+                 "Join even if the application may be harmed, as Alertmanager is");
+    app.add_option_function<std::string>(
+           "--ack-payload",
+           [&settings](const std::string& text) {
+               settings.ackPayload = base::toBytes(std::string_view(text));
+           },
+           "Send this payload in acks to a plain memberlist program (default: empty, or "
+           "{\"swimscope\":\"VERSION\"} if the nodes use JSON or msgpack)")
+        ->type_name("TEXT");
     app.add_option("--allow", settings.allow,
                    "Accept only nodes in this network; repeatable (default: any network)")
         ->type_name("ADDRESS/PREFIX");

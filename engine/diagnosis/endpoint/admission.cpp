@@ -3,6 +3,7 @@
 #include <string>
 
 #include "engine/apps/member_role.h"
+#include "engine/apps/user_state.h"
 
 namespace swimscope::diagnosis {
 
@@ -23,6 +24,15 @@ std::optional<base::Phrase> describeJoinRestriction(const std::vector<poller::Vi
     return product == "Nomad"
                ? base::phrase("This is a Nomad server cluster, which only Nomad servers can join.")
                : base::phrase("This is a Consul WAN pool, which only Consul servers can join.");
+}
+
+std::optional<base::Phrase> describeJoinHarm(base::BytesView userState) {
+    if (!std::holds_alternative<apps::AlertmanagerState>(apps::decodeUserState(userState))) {
+        return std::nullopt;
+    }
+    return base::phrase(
+        "Alertmanager counts a joined Swimscope as a replica, which can hide a lost replica from "
+        "alerts. After Swimscope leaves, each replica reports a failed peer for 6 hours.");
 }
 
 }  // namespace swimscope::diagnosis

@@ -12,4 +12,8 @@ namespace swimscope::diagnosis {
 /// only servers of that product can join. Returns nullopt for any other cluster.
 std::optional<base::Phrase> describeJoinRestriction(const std::vector<poller::ViewRow>& members);
 
+/// Returns the lasting effects of a join if this push/pull state comes from Alertmanager or Grafana
+/// (protocol.md 9). Returns nullopt for any other application.
+std::optional<base::Phrase> describeJoinHarm(base::BytesView userState);
+
 }  // namespace swimscope::diagnosis

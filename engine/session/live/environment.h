@@ -32,9 +32,10 @@ public:
     /// Returns true if all stream data has been sent and no stream is open.
     virtual bool isIdle() const = 0;
     virtual std::uint64_t droppedPackets() const = 0;
-    /// Starts a FallbackPingResponder for `node`, or updates its keys. Returns an error the first
-    /// time that the responder cannot start; later calls retry.
-    virtual base::Status startFallbackResponder(const swim::Node& node) = 0;
+    /// Starts a FallbackPingResponder for `node`, or updates its keys. Its acks carry `ackPayload`.
+    /// Returns an error the first time that the responder cannot start; later calls retry.
+    virtual base::Status startFallbackResponder(const swim::Node& node,
+                                                std::optional<base::Bytes> ackPayload) = 0;
     /// See FallbackPingResponder::sleepFor().
     virtual void pauseFallbackResponder(base::Duration time) = 0;
 };

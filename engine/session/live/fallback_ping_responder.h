@@ -2,6 +2,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "engine/base/address.h"
@@ -23,6 +24,7 @@ public:
         /// If true, pings without a source node name are ignored, as with memberlist's
         /// RequireNodeNames.
         bool namesRequired = false;
+        std::optional<base::Bytes> ackPayload = std::nullopt;
     };
     /// Called on the engine thread for each packet that the responder has read.
     using PacketHandler = std::function<void(const base::Endpoint& from, base::BytesView bytes)>;

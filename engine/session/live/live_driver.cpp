@@ -38,7 +38,8 @@ public:
     }
     bool isIdle() const override { return m_driver->isIdle(); }
     std::uint64_t droppedPackets() const override { return m_driver->droppedPackets(); }
-    base::Status startFallbackResponder(const swim::Node& node) override;
+    base::Status startFallbackResponder(const swim::Node& node,
+                                        std::optional<base::Bytes> ackPayload) override;
     void pauseFallbackResponder(base::Duration time) override {
         if (m_fallback) {
             m_fallback->sleepFor(time);
@@ -58,7 +59,8 @@ private:
     bool m_fallbackFailed = false;
 };
 
-base::Status SocketTransport::startFallbackResponder(const swim::Node& node) {
+base::Status SocketTransport::startFallbackResponder(const swim::Node& node,
+                                                     std::optional<base::Bytes> ackPayload) {
     if (m_fallback) {
         m_fallback->setSecurity(node.security());
         return {};
@@ -66,7 +68,8 @@ base::Status SocketTransport::startFallbackResponder(const swim::Node& node) {
     try {
         m_fallback.emplace(
             m_loop, m_udpSocket,
-            FallbackPingResponder::Node{node.options().name, node.options().requireNodeNames},
+            FallbackPingResponder::Node{node.options().name, node.options().requireNodeNames,
+                                        std::move(ackPayload)},
             node.security(), [this](const base::Endpoint& from, base::BytesView bytes) {
                 m_machine->datagram(m_loop.now(), from, bytes);
                 flush();

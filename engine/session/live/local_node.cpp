@@ -95,7 +95,14 @@ base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
     auto protocol =
         apps::makeAppProtocol(effectiveApp(settings, m_machine.detectedApp()),
                               {settings.name, settings.tags, settings.meta, options->retransmitMult,
-                               m_environment.drawSeed(), SWIMSCOPE_VERSION});
+                               m_environment.drawSeed(), SWIMSCOPE_VERSION,
+                               m_machine.gate().appCheck().formats(), settings.ackPayload});
+    // The tags are larger in JSON than in the formats that checkSettings() has tried.
+    if (base::Status status =
+            settings.tags.empty() ? base::Status() : protocol->setTags(settings.tags);
+        !status) {
+        return status;
+    }
     m_node = std::make_unique<apps::AppNode>(*std::move(options), *std::move(security),
                                              std::move(protocol), m_environment.drawSeed());
     m_countedTraffic = {};
@@ -158,6 +165,15 @@ base::Status LocalNode::expire(base::Instant now) {
         return {};
     }
     releaseNode();
+    if (std::string name = m_machine.gate().nodeName(); name != m_config.settings.name) {
+        m_outbox.notify(
+            events::SessionNotice::Severity::Info,
+            base::phrase("Joining as {0}, because a name that sorts before an Alertmanager "
+                         "replica delays its notifications.",
+                         name));
+        m_monitor.detachLocalNode(now);
+        m_config.settings.name = std::move(name);
+    }
     base::Status status = createNode(m_machine.address().listenAddresses(restarting->port));
     if (status) {
         start(now);
@@ -322,7 +338,10 @@ void LocalNode::tick(base::Instant now) {
     if (!m_machine.in<join::Left>()) {
         publishView(now);
     }
-    if (const base::Status status = m_transport->startFallbackResponder(node()); !status) {
+    // Serf's payload is a network coordinate, which would become stale. Agents accept an empty one.
+    auto ackPayload = protocol().name() == "plain" ? protocol().ackPayload() : std::nullopt;
+    if (const auto status = m_transport->startFallbackResponder(node(), std::move(ackPayload));
+        !status) {
         warn(status.error().phrase());
     }
     apply(now, join::Tick{});

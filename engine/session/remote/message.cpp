@@ -61,14 +61,14 @@ static void transfer(Archive& archive, session::remote::StartRequest& request) {
     auto& [mode, seeds, bind, advertise, keys, label, skipInboundLabelCheck, protocolVersion, app,
            dnsConfig, stateFile, recording, entrySink, knownMembers, remote, pollInterval,
            rateLimit, emitMetrics, autoStart, allowAnySubnet, tunePoller, name, allowNameReuse,
-           allowMerge, timing, verifyIncoming, verifyOutgoing, tags, meta, allowServerTags, allow,
-           udpBufferSize, compression, deadNodeReclaimTime, requireNodeNames, tcpPings,
-           noTcpPingsTo, tuneNode] = request.settings;
+           allowMerge, timing, verifyIncoming, verifyOutgoing, tags, meta, allowServerTags,
+           ackPayload, force, allow, udpBufferSize, compression, deadNodeReclaimTime,
+           requireNodeNames, tcpPings, noTcpPingsTo, tuneNode] = request.settings;
     archive(mode, seeds, bind, advertise, keys, label, skipInboundLabelCheck, protocolVersion, app,
             dnsConfig, knownMembers, remote.keyFile, pollInterval, rateLimit, emitMetrics,
             autoStart, allowAnySubnet, name, allowNameReuse, allowMerge, timing, verifyIncoming,
-            verifyOutgoing, tags, meta, allowServerTags, allow, udpBufferSize, compression,
-            deadNodeReclaimTime, requireNodeNames, tcpPings, noTcpPingsTo);
+            verifyOutgoing, tags, meta, allowServerTags, ackPayload, force, allow, udpBufferSize,
+            compression, deadNodeReclaimTime, requireNodeNames, tcpPings, noTcpPingsTo);
     transferPollerOverrides(archive, tunePoller);
 }
 

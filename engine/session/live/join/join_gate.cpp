@@ -1,5 +1,6 @@
 #include "engine/session/live/join/join_gate.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "engine/diagnosis/endpoint/admission.h"
@@ -7,25 +8,6 @@
 #include "engine/swim/membership/member_table.h"
 
 namespace swimscope::session {
-
-namespace {
-
-/// Returns the reason why the cluster in this view cannot be joined, or nullopt if it can.
-std::optional<base::Phrase> findRestriction(const poller::MemberView& view) {
-    if (view.tcpOnly) {
-        return base::phrase(
-            "Cannot join: this cluster uses only TCP, like Loki, Mimir, Tempo and Cortex, and its "
-            "nodes do not accept UDP packets. Use Observe mode.");
-    }
-    const auto barrier = diagnosis::describeJoinRestriction(view.rows);
-    return barrier ? std::optional(base::phrase(
-                         "{0} Swimscope is observing instead. Join again to try anyway (CLI: "
-                         "\"mode join\").",
-                         *barrier))
-                   : std::nullopt;
-}
-
-}  // namespace
 
 base::Phrase describeNameInUse(const std::string& name, const base::Endpoint& owner) {
     return base::phrase("The name {0} is in use by the node at {1}. Join with a different name.",
@@ -35,13 +17,43 @@ base::Phrase describeNameInUse(const std::string& name, const base::Endpoint& ow
 JoinGate::JoinGate(const SessionConfig& config, JoinActions& actions)
     : m_settings(config.settings),
       m_actions(actions),
-      m_nameCheck(m_settings.name, config.hasDefaultName || m_settings.allowNameReuse) {}
+      m_nameCheck(m_settings.name, config.hasDefaultName || m_settings.allowNameReuse),
+      m_appCheck(m_settings, actions),
+      m_isForced(m_settings.force) {}
 
-void JoinGate::awaitSeeds(base::Instant now, base::Instant deadline, bool allowsMerge) {
-    m_firstViewDeadline = deadline;
+void JoinGate::awaitSeeds(bool allowsMerge) {
+    m_firstViewDeadline = base::Instant::max();
     if (!allowsMerge) {
-        m_seedClusters = SeedClusterCheck(m_settings.seeds, now + kPreJoinPollTimeout);
+        m_seedClusters = SeedClusterCheck(m_settings.seeds);
     }
+}
+
+void JoinGate::limitWait(base::Instant deadline) {
+    if (m_firstViewDeadline) {
+        m_firstViewDeadline = std::min(*m_firstViewDeadline, deadline);
+    }
+}
+
+std::optional<base::Phrase> JoinGate::findRestriction(const poller::MemberView& view) const {
+    if (m_isForced) {
+        return std::nullopt;
+    }
+    if (view.tcpOnly) {
+        return base::phrase(
+            "Cannot join: this cluster uses only TCP, like Loki, Mimir, Tempo and Cortex, and its "
+            "nodes do not accept UDP packets. Use Observe mode.");
+    }
+    std::optional<base::Phrase> reason = diagnosis::describeJoinHarm(view.userState);
+    if (!reason && !m_settings.allowServerTags) {
+        reason = diagnosis::describeJoinRestriction(view.rows);
+    }
+    if (!reason) {
+        return std::nullopt;
+    }
+    return base::phrase(
+        "{0} Swimscope is observing instead. Join again to try anyway (CLI: \"mode join\" or "
+        "--force).",
+        *reason);
 }
 
 void JoinGate::handleView(const JoinContext& context, const poller::MemberView& view,
@@ -52,12 +64,18 @@ void JoinGate::handleView(const JoinContext& context, const poller::MemberView& 
         }
     }
     const bool isFromPeer = view.observer != m_settings.name;
+    if (isFromPeer && !hasLivePeers && (!m_isOpen || !m_commands.empty())) {
+        m_appCheck.handleView(context.now, view);
+    }
     if (!m_isOpen && isFromPeer) {
         checkFirstJoin(context.now, view, owner);
     }
     for (auto command = m_commands.begin(); command != m_commands.end();) {
         const bool isAwaited = !hasLivePeers || containsAddress(command->join.seeds, view.address);
-        auto blocker = findCommandBlocker(context, command->join, view, hasLivePeers);
+        if (isFromPeer) {
+            command->seedClusters.handleView(context.now, view, m_settings.name);
+        }
+        auto blocker = findCommandBlocker(context, *command, view, hasLivePeers);
         if (!blocker && isAwaited && owner) {
             blocker = describeNameInUse(m_settings.name, *owner);
         }
@@ -71,9 +89,9 @@ void JoinGate::handleView(const JoinContext& context, const poller::MemberView& 
 
 void JoinGate::checkFirstJoin(base::Instant now, const poller::MemberView& view,
                               const std::optional<base::Endpoint>& owner) {
-    m_seedClusters.handleView(view, m_settings.name);
-    if (std::exchange(m_firstViewDeadline, std::nullopt) && !m_isWaived &&
-        !m_settings.allowServerTags) {
+    m_seedClusters.handleView(now, view, m_settings.name);
+    // A later list may come from another cluster, which the merge check reports.
+    if (std::exchange(m_firstViewDeadline, std::nullopt)) {
         m_restriction = findRestriction(view);
     }
     if (owner && !m_ownerDeadline) {
@@ -87,8 +105,8 @@ void JoinGate::checkFirstJoin(base::Instant now, const poller::MemberView& view,
 bool JoinGate::tryOpen(base::Instant now) {
     const auto hasPassed = [now](const auto& deadline) { return !deadline || now >= *deadline; };
     m_isOpen = m_isOpen || (hasPassed(m_firstViewDeadline) && hasPassed(m_ownerDeadline) &&
-                            !m_nameCheck.isBlockingJoin() && !m_seedClusters.isAwaitingSeeds(now) &&
-                            !refusal(now));
+                            !m_nameCheck.isBlockingJoin() && !m_appCheck.isBlockingJoin() &&
+                            !m_seedClusters.isAwaitingSeeds(now) && !refusal(now));
     return m_isOpen;
 }
 
@@ -109,41 +127,47 @@ std::optional<base::Phrase> JoinGate::refusal(base::Instant now) const {
 }
 
 void JoinGate::waive() {
-    m_isWaived = true;
-    m_restriction.reset();
-    m_seedClusters = {};
+    m_appCheck.skipDelay();
+    if (m_restriction) {
+        m_isForced = true;
+        m_restriction.reset();
+    } else if (m_seedClusters.hasMultipleClusters()) {
+        m_seedClusters = {};
+    }
 }
 
 void JoinGate::addCommand(base::Instant now, swim::CommandId id, JoinCommand command) {
     if (m_isOpen && m_commands.empty()) {
         m_nameCheck.reset();
+        m_appCheck.reset();
     }
     for (const std::string& seed : command.seeds) {
         m_actions.emplace_back(poller::PollerCommand(poller::FetchMembers{seed}));
     }
-    m_commands.push_back({id, std::move(command), now + kPreJoinPollTimeout});
+    SeedClusterCheck seedClusters(command.seeds);
+    m_commands.push_back(
+        {id, std::move(command), now + kPreJoinPollTimeout, std::move(seedClusters)});
 }
 
 std::optional<base::Phrase> JoinGate::findCommandBlocker(const JoinContext& context,
-                                                         const JoinCommand& command,
+                                                         const WaitingCommand& command,
                                                          const poller::MemberView& view,
                                                          bool hasLivePeers) const {
-    if (command.allowMerge) {
-        return std::nullopt;
-    }
     // After a partition, each group reaps the nodes of the other group. Nodes seen earlier
     // therefore also count as known, so that rejoining them is allowed.
     const auto isKnown = [&context](const std::string& name) {
         return context.node.table().find(name) != swim::MemberTable::kNone ||
                context.status.find(name) != nullptr;
     };
-    if (hasLivePeers && isDisjointCluster(view, m_settings.name, isKnown)) {
+    const bool merges = hasLivePeers ? isDisjointCluster(view, m_settings.name, isKnown)
+                                     : command.seedClusters.hasMultipleClusters();
+    if (merges && !command.join.allowMerge) {
         return base::phrase(
             "{0} belongs to a different cluster, and joining it would merge the two "
             "clusters. To merge them, run \"join --merge {0}\".",
             view.address.toString());
     }
-    return !m_settings.allowServerTags && containsAddress(command.seeds, view.address)
+    return !hasLivePeers || containsAddress(command.join.seeds, view.address)
                ? findRestriction(view)
                : std::nullopt;
 }
@@ -151,7 +175,9 @@ std::optional<base::Phrase> JoinGate::findCommandBlocker(const JoinContext& cont
 void JoinGate::resumeCommands(base::Instant now) {
     for (WaitingCommand& command : std::exchange(m_commands, {})) {
         const bool hasExpired = now >= command.deadline;
-        if (!m_nameCheck.isBlockingJoin() && (command.hasView || hasExpired)) {
+        if (m_appCheck.isBlockingJoin() || command.seedClusters.isAwaitingSeeds(now)) {
+            m_commands.push_back(std::move(command));
+        } else if (!m_nameCheck.isBlockingJoin() && (command.hasView || hasExpired)) {
             m_actions.emplace_back(
                 NodeCommand{swim::Join{std::move(command.join.seeds)}, command.id});
         } else if (hasExpired) {

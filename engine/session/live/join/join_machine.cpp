@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/apps/user_state.h"
+#include "engine/diagnosis/endpoint/admission.h"
 #include "engine/session/limits.h"
 #include "engine/swim/limits.h"
 
@@ -49,6 +50,7 @@ void JoinMachine::setBound(const base::Endpoint& bound) {
 void JoinMachine::start(const JoinContext& context) {
     m_silence.handleRestart(context.now);
     m_peers.handleRestart();
+    m_nodeFormats = m_gate.appCheck().formats();
     if (in<join::Restarting>()) {
         // Without a member list, there is no node to ask for a reverse probe.
         m_udp = m_udp == UdpCheck::NotDue && !m_detectedApp.empty() ? UdpCheck::Due : m_udp;
@@ -61,11 +63,9 @@ void JoinMachine::start(const JoinContext& context) {
     // Wait for a member list. It shows which application the cluster runs and whether the node's
     // name is in use, and both must be right from the first message.
     if (m_config.settings.autoStart && !m_seeds.seeds().empty()) {
-        m_gate.awaitSeeds(context.now, context.now + kPreJoinPollTimeout,
-                          m_options.allowsMerge || m_config.settings.allowMerge);
+        m_gate.awaitSeeds(m_options.allowsMerge || m_config.settings.allowMerge);
         if (m_config.settings.keys.size() > 1) {
             // Polls fail if the primary key is the wrong one. Check which key the seeds accept.
-            m_gate.extendWait(context.now + 2 * kPreJoinPollTimeout);
             m_seeds.diagnose();
         }
     }
@@ -98,6 +98,12 @@ void JoinMachine::apply(const JoinContext& context, join::Input input) {
         if ((in<join::CheckingUdp>() || in<join::Unreachable>()) &&
             probe->node != m_config.settings.name) {
             passUdpCheck(context, UdpCheck::Passed);
+        }
+    } else if (const auto* ping = std::get_if<poller::PingCompleted>(&input)) {
+        const diagnosis::MemberStatus* sender = context.status.find(ping->node);
+        if (ping->node != m_config.settings.name && !(sender && sender->isSwimscopeNode())) {
+            m_gate.appCheck().handleAck(context.now, ping->payload);
+            proceed(context);
         }
     } else if (std::holds_alternative<join::Force>(input)) {
         force(context);
@@ -136,12 +142,29 @@ void JoinMachine::expire(const JoinContext& context) {
     }
 }
 
+bool JoinMachine::isNodeOutdated() const {
+    return m_gate.nodeName() != m_config.settings.name ||
+           m_gate.appCheck().formats() != m_nodeFormats;
+}
+
+void JoinMachine::proceed(const JoinContext& context) {
+    if (in<join::Preparing>() || (isRunning() && isNodeOutdated())) {
+        enterNext(context);
+    }
+    // After a restart, start() resumes the commands on the new node.
+    if (isRunning()) {
+        m_gate.resumeCommands(context.now);
+    }
+}
+
 void JoinMachine::enterNext(const JoinContext& context) {
     const auto replacement = m_address.findReplacement();
     const bool mayBeKnown =
         m_gate.isOpen() && m_udp != UdpCheck::Failed &&
         (!m_address.advertised().ip.isLoopback() || m_peers.countLive(context.node) > 0);
-    if (replacement && !mayBeKnown) {
+    if (isNodeOutdated()) {
+        restart(m_address.bound().port, /*keepsLostAddress=*/true);
+    } else if (replacement && !mayBeKnown) {
         restart(m_address.bound().port, /*keepsLostAddress=*/false);
     } else if (m_udp == UdpCheck::Failed) {
         m_state = join::Unreachable{};
@@ -151,6 +174,9 @@ void JoinMachine::enterNext(const JoinContext& context) {
             poller::PollerCommand(poller::RunReverseProbes{kReverseProbeInterval}));
     } else if (!m_gate.tryOpen(context.now)) {
         m_state = join::Preparing{};
+        if (m_gate.isAwaitingList()) {
+            m_seeds.watch(context.now + kPreJoinPollTimeout);
+        }
     } else {
         if (!replacement) {
             m_state = join::Announced{};
@@ -199,7 +225,9 @@ void JoinMachine::force(const JoinContext& context) {
             return restart(m_config.listen.front().port, /*keepsLostAddress=*/false);
         }
     }
-    m_gate.waive();
+    if (m_udp != UdpCheck::Failed) {
+        m_gate.waive();
+    }
     m_seeds.clearRefusal();
     passUdpCheck(context, UdpCheck::Waived);
 }
@@ -212,6 +240,9 @@ void JoinMachine::handleView(const JoinContext& context, const poller::MemberVie
         !m_address.adopt(entry->identity->address())) {
         owner = entry->identity->address();
     }
+    if (m_gate.isAwaitingList() && view.observer != m_config.settings.name) {
+        m_seeds.finish();
+    }
     m_gate.handleView(context, view, owner, m_peers.countLive(context.node) > 0);
     if (view.observer == m_config.settings.name) {
         if (owner && !m_gate.isOpen()) {
@@ -223,13 +254,7 @@ void JoinMachine::handleView(const JoinContext& context, const poller::MemberVie
     if (m_detectedApp.empty()) {
         detectApp(context, view);
     }
-    if (in<join::Preparing>()) {
-        enterNext(context);
-    }
-    // After a restart, start() resumes the commands on the new node.
-    if (isRunning()) {
-        m_gate.resumeCommands(context.now);
-    }
+    proceed(context);
 }
 
 void JoinMachine::detectApp(const JoinContext& context, const poller::MemberView& view) {
@@ -241,6 +266,9 @@ void JoinMachine::detectApp(const JoinContext& context, const poller::MemberView
     }
     if (m_seeds.seeds().empty()) {
         return;
+    }
+    if (auto harm = settings.force ? diagnosis::describeJoinHarm(view.userState) : std::nullopt) {
+        m_actions.emplace_back(SessionNotice{SessionNotice::Severity::Warning, *std::move(harm)});
     }
     if (settings.app != "auto" && (m_detectedApp == "serf") != (before == "serf")) {
         m_actions.emplace_back(SessionNotice{
@@ -272,23 +300,29 @@ void JoinMachine::handleSeedsDiagnosed(const JoinContext& context) {
         return;
     }
     const bool hasSwitchedKey = m_seeds.switchKey(context.node);
-    if (hasSwitchedKey && !m_gate.isOpen() && m_detectedApp.empty()) {
-        m_gate.extendWait(context.now + kPreJoinPollTimeout);
+    if (m_gate.isAwaitingList() && (hasSwitchedKey || m_seeds.hasHealthySeed())) {
+        // A healthy seed may never return a usable list, for example if it is the local node.
+        if (!hasSwitchedKey) {
+            m_gate.limitWait(context.now + kPreJoinPollTimeout);
+        }
         m_actions.emplace_back(PollNow{});
-    } else if (!hasSwitchedKey && m_gate.isOpen()) {
+    } else if (!hasSwitchedKey && m_seeds.hasFailed()) {
         m_seeds.reportFailure();
     }
 }
 
 void JoinMachine::tick(const JoinContext& context) {
+    m_gate.appCheck().tick(context.now);
     JoinStateInputs inputs = m_peers.update(context);
+    inputs.isDelayed = m_gate.appCheck().isDelayingJoin();
     inputs.leaving = in<join::Leaving>() != nullptr;
     inputs.left = in<join::Left>() != nullptr;
     inputs.leaveUnacked = inputs.left && in<join::Left>()->isUnacked;
     inputs.hasSeeds = hasSeeds();
     inputs.checkingInbound = in<join::CheckingUdp>() != nullptr;
     inputs.inboundBlocked = m_udp == UdpCheck::Failed;
-    inputs.refusal = m_gate.isOpen() ? m_seeds.refusal() : m_gate.refusal(context.now);
+    inputs.refusal = m_gate.isOpen() || m_gate.isAwaitingList() ? m_seeds.refusal()
+                                                                : m_gate.refusal(context.now);
     if (auto state = m_connection.update(context.now, inputs)) {
         m_actions.emplace_back(*std::move(state));
     }

@@ -35,9 +35,10 @@ struct JoinVia {
 struct Leave {
     swim::CommandId id;
 };
-using Input = std::variant<Tick, Resumed, SelfConnected, NameClaimed, Force, JoinVia, Leave,
-                           poller::MemberViewRef, poller::ReverseProbeReceived,
-                           diagnosis::EndpointDiagnosis, apps::SerfMemberAddress>;
+using Input =
+    std::variant<Tick, Resumed, SelfConnected, NameClaimed, Force, JoinVia, Leave,
+                 poller::MemberViewRef, poller::ReverseProbeReceived, poller::PingCompleted,
+                 diagnosis::EndpointDiagnosis, apps::SerfMemberAddress>;
 
 /// Waits until the JoinGate has found in the polled member lists that a join is safe.
 struct Preparing {};
@@ -104,7 +105,8 @@ struct JoinOptions {
 /// The node is *announced* once it has contacted the seeds. It is *running* in the first five
 /// states. *Next* is the first of these that applies:
 ///
-/// 1. Restarting, if the address is lost and no peer can know the node by that address.
+/// 1. Restarting, if the AppCheck requires another name or payload format, or if the address is
+///    lost and no peer can know the node by that address.
 /// 2. Unreachable, if the inbound UDP check has failed.
 /// 3. CheckingUdp, if that check is due and the cluster admits the node. The check becomes due with
 ///    the first member list if the application is "auto", with a restart after that list, when
@@ -114,7 +116,7 @@ struct JoinOptions {
 ///
 /// | State       | Input or condition                                 | New state          |
 /// |-------------|----------------------------------------------------|--------------------|
-/// | Preparing   | start(), member list, Tick                         | next               |
+/// | Preparing   | start(), member list, ack, Tick                    | next               |
 /// | CheckingUdp | reverse probe                                      | next               |
 /// | CheckingUdp | deadline, with live peers                          | Withdrawing        |
 /// | CheckingUdp | deadline, without live peers                       | Restarting         |
@@ -129,6 +131,7 @@ struct JoinOptions {
 /// | running     | any other Force, Resumed                           | next               |
 /// | running     | first member list confirms the "auto" application  | next               |
 /// | running     | first member list needs another protocol or family | Restarting         |
+/// | running     | AppCheck requires another name or payload format   | Restarting         |
 /// | running     | node is isolated (see SilenceDetector)             | Restarting         |
 /// | running     | peers list another local address (not in Moving)   | Restarting         |
 /// | running     | a failed agent owns the name and the node's port   | Restarting         |
@@ -162,6 +165,8 @@ public:
         return std::get_if<State>(&m_state);
     }
     const NodeAddress& address() const { return m_address; }
+    /// Provides the name and the payload formats for the next node.
+    const JoinGate& gate() const { return m_gate; }
     /// Returns the cluster's user state format, as given by apps::userStateName(), or "plain".
     /// Empty before the first member list.
     const std::string& detectedApp() const { return m_detectedApp; }
@@ -175,7 +180,11 @@ private:
     enum class UdpCheck : std::uint8_t { NotDue, Due, Passed, Failed, Waived };
 
     bool isRunning() const;
+    /// Returns true if the node lacks the name or the payload formats that the gate requires.
+    bool isNodeOutdated() const;
     void enterNext(const JoinContext& context);
+    /// Continues the first join and the waiting commands after the gate has received an input.
+    void proceed(const JoinContext& context);
     void restart(std::uint16_t port, bool keepsLostAddress);
     void withdraw();
     void passUdpCheck(const JoinContext& context, UdpCheck result);
@@ -196,6 +205,8 @@ private:
     JoinActions m_actions;
     UdpCheck m_udp = UdpCheck::NotDue;
     std::string m_detectedApp;
+    /// The formats with which the current node was created.
+    apps::PayloadFormats m_nodeFormats;
     NodeAddress m_address;
     JoinGate m_gate;
     SeedJoiner m_seeds;

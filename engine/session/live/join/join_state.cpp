@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "engine/session/limits.h"
+
 namespace swimscope::session {
 
 std::optional<events::ConnectionState> JoinStateTracker::update(base::Instant now,
@@ -43,10 +45,10 @@ JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now,
     }
     if (inputs.livePeers == 0) {
         m_unlistedSince.reset();
-        return inputs.checkingInbound            ? Kind::Joining
-               : m_wasListed || !inputs.hasSeeds ? Kind::Alone
-               : inputs.observers > 0            ? Kind::Joining
-                                                 : Kind::Connecting;
+        return inputs.checkingInbound || inputs.isDelayed ? Kind::Joining
+               : m_wasListed || !inputs.hasSeeds          ? Kind::Alone
+               : inputs.observers > 0                     ? Kind::Joining
+                                                          : Kind::Connecting;
     }
     // The local node is joined if a peer lists it as alive. It also stays joined while it is only
     // suspected and can still refute.
@@ -78,6 +80,11 @@ base::Phrase JoinStateTracker::describe(Kind kind, const JoinStateInputs& inputs
         case Kind::Joining:
             if (inputs.checkingInbound) {
                 return base::phrase("Checking that nodes can ping this host before joining.");
+            }
+            if (inputs.isDelayed) {
+                return base::phrase(
+                    "Swimscope joins {0} seconds after the warning. Disconnect or quit to cancel.",
+                    kJoinWarningDelay / std::chrono::seconds(1));
             }
             if (inputs.unrefutable) {
                 return base::phrase(

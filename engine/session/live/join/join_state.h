@@ -36,6 +36,8 @@ struct JoinStateInputs {
     /// failed.
     bool checkingInbound = false;
     bool inboundBlocked = false;
+    /// True while the join is delayed after a warning.
+    bool isDelayed = false;
     /// Reason why the local node cannot join with its current configuration, with advice.
     std::optional<base::Phrase> refusal;
     /// `conflictAddress` is set if peers list the local node's name at a different address.

@@ -1,8 +1,10 @@
 #include "engine/session/live/join/seed_cluster_check.h"
 
+#include <algorithm>
 #include <cstddef>
 
 #include "engine/base/seed.h"
+#include "engine/session/limits.h"
 #include "engine/session/settings.h"
 
 namespace swimscope::session {
@@ -17,6 +19,11 @@ std::set<base::Endpoint> seedAddresses(const std::vector<std::string>& seeds) {
         }
     }
     return addresses;
+}
+
+bool isHostName(const std::string& seed) {
+    const auto parsed = base::parseSeed(seed, kDefaultPort);
+    return parsed && !parsed->ip;
 }
 
 base::Endpoint unmapped(const base::Endpoint& address) {
@@ -41,19 +48,23 @@ bool isDisjointCluster(const poller::MemberView& view, const std::string& self,
         }
         liveCount += row.state == wire::NodeState::Alive ? 1 : 0;
     }
-    return liveCount > 1;
+    return liveCount > 0;
 }
 
-SeedClusterCheck::SeedClusterCheck(const std::vector<std::string>& seeds, base::Instant deadline)
-    : m_enabled(seeds.size() > 1),
-      m_pending(m_enabled ? seedAddresses(seeds) : std::set<base::Endpoint>()),
-      m_deadline(deadline) {}
+SeedClusterCheck::SeedClusterCheck(const std::vector<std::string>& seeds)
+    : m_hasHostName(std::ranges::any_of(seeds, isHostName)),
+      m_enabled(m_hasHostName || seeds.size() > 1),
+      m_pending(m_enabled ? seedAddresses(seeds) : std::set<base::Endpoint>()) {}
 
-void SeedClusterCheck::handleView(const poller::MemberView& view, const std::string& self) {
+void SeedClusterCheck::handleView(base::Instant now, const poller::MemberView& view,
+                                  const std::string& self) {
     if (!m_enabled) {
         return;
     }
     m_pending.erase(unmapped(view.address));
+    if (m_firstNames.empty()) {
+        m_deadline = now + kPreJoinPollTimeout;
+    }
     if (m_firstNames.empty() || view.address == m_firstAddress) {
         m_firstAddress = view.address;
         m_firstNames.clear();
@@ -62,8 +73,7 @@ void SeedClusterCheck::handleView(const poller::MemberView& view, const std::str
                 m_firstNames.emplace(row.name());
             }
         }
-    } else if (m_firstNames.size() > 1 &&
-               isDisjointCluster(view, self, [this](const std::string& name) {
+    } else if (isDisjointCluster(view, self, [this](const std::string& name) {
                    return m_firstNames.contains(name);
                })) {
         m_foreignSeeds.insert(view.address);

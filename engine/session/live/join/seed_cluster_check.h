@@ -11,7 +11,7 @@
 
 namespace swimscope::session {
 
-/// Returns true if the view lists several live members and none of its members satisfies `isKnown`.
+/// Returns true if the view lists a live member and none of its members satisfies `isKnown`.
 /// Joining there would merge two clusters. The node named `self` is ignored.
 bool isDisjointCluster(const poller::MemberView& view, const std::string& self,
                        const std::function<bool(const std::string&)>& isKnown);
@@ -23,15 +23,20 @@ bool containsAddress(const std::vector<std::string>& seeds, const base::Endpoint
 class SeedClusterCheck {
 public:
     SeedClusterCheck() = default;
-    /// Waits for the seeds' member lists until `deadline`. A single seed needs no check.
-    SeedClusterCheck(const std::vector<std::string>& seeds, base::Instant deadline);
+    /// A single IP address needs no check.
+    explicit SeedClusterCheck(const std::vector<std::string>& seeds);
 
-    void handleView(const poller::MemberView& view, const std::string& self);
-    bool isAwaitingSeeds(base::Instant now) const { return !m_pending.empty() && now < m_deadline; }
+    void handleView(base::Instant now, const poller::MemberView& view, const std::string& self);
+    /// Returns true until all seeds have responded, but at most for kPreJoinPollTimeout after the
+    /// first one. A host name can have any number of addresses, so it takes the whole time.
+    bool isAwaitingSeeds(base::Instant now) const {
+        return (m_hasHostName || !m_pending.empty()) && now < m_deadline;
+    }
     /// Returns true if the member lists of two seeds have no member in common.
     bool hasMultipleClusters() const { return !m_foreignSeeds.empty(); }
 
 private:
+    bool m_hasHostName = false;
     bool m_enabled = false;
     std::set<base::Endpoint> m_pending;
     base::Instant m_deadline{};

@@ -23,15 +23,34 @@ void SeedJoiner::start(const std::vector<std::string>& peers) {
     }
 }
 
+void SeedJoiner::watch(base::Instant from) {
+    if (!m_nextAttempt) {
+        m_nextAttempt = from;
+        m_backoff = kSeedBackoffMin;
+    }
+}
+
+void SeedJoiner::finish() {
+    stop();
+    m_failure = m_lastNotice = {};
+    m_refusal.reset();
+}
+
 void SeedJoiner::stop() {
     m_targets.clear();
     m_nextAttempt.reset();
 }
 
 void SeedJoiner::expire(base::Instant now) {
-    if (m_nextAttempt && now >= *m_nextAttempt) {
-        contact();
+    if (!m_nextAttempt || now < *m_nextAttempt) {
+        return;
     }
+    if (isActive()) {
+        contact();
+        return;
+    }
+    m_actions.emplace_back(PollNow{});
+    scheduleRetry(now, base::phrase("No seed has returned a member list"));
 }
 
 void SeedJoiner::contact() {
@@ -46,16 +65,19 @@ void SeedJoiner::handleResult(const JoinContext& context, const swim::CommandRes
     }
     const auto alive = context.node.countByState()[static_cast<std::size_t>(swim::State::Alive)];
     if (result.ok && (!m_hasDialedSelf || alive > 1)) {
-        stop();
-        m_failure = m_lastNotice = {};
-        m_refusal.reset();
+        finish();
         m_actions.emplace_back(SessionNotice{SessionNotice::Severity::Info, result.text});
         return;
     }
-    m_failure = result.ok ? base::phrase("Cannot join any seed: {0}",
-                                         base::phrase("the address belongs to the local node"))
-                          : result.text.phrase();
-    m_nextAttempt = context.now + m_backoff;
+    scheduleRetry(context.now,
+                  result.ok ? base::phrase("Cannot join any seed: {0}",
+                                           base::phrase("the address belongs to the local node"))
+                            : result.text.phrase());
+}
+
+void SeedJoiner::scheduleRetry(base::Instant now, base::LocalizedText failure) {
+    m_failure = std::move(failure);
+    m_nextAttempt = now + m_backoff;
     m_backoff = std::min(2 * m_backoff, kSeedBackoffMax);
     diagnose();
 }
@@ -92,6 +114,10 @@ bool SeedJoiner::switchKey(const swim::Node& node) {
         }
     }
     return false;
+}
+
+bool SeedJoiner::hasHealthySeed() const {
+    return std::ranges::any_of(m_diagnoses, &diagnosis::EndpointDiagnosis::isHealthy);
 }
 
 void SeedJoiner::reportFailure() {

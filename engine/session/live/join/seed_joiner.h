@@ -19,7 +19,12 @@ public:
     const std::vector<std::string>& seeds() const { return m_seeds; }
     /// Contacts the seeds and `peers` now, unless there are none.
     void start(const std::vector<std::string>& peers);
+    /// Polls and diagnoses the seeds instead of contacting them, starting at `from`. Does nothing
+    /// if an attempt is already scheduled.
+    void watch(base::Instant from);
     void stop();
+    /// Stops and discards the last failure, because a seed has responded.
+    void finish();
     /// Returns true while the seeds are being contacted and none has responded.
     bool isActive() const { return !m_targets.empty(); }
     /// Records that the local node has accepted a connection from itself.
@@ -36,6 +41,8 @@ public:
     /// If a seed accepts one of the node's secondary gossip keys, makes that key the primary key
     /// and returns true.
     bool switchKey(const swim::Node& node);
+    /// Returns true if the last diagnoses found a seed without a fault.
+    bool hasHealthySeed() const;
     bool hasFailed() const { return !m_failure.empty(); }
     /// Reports why the last attempt failed, once per reason.
     void reportFailure();
@@ -45,6 +52,7 @@ public:
 
 private:
     void contact();
+    void scheduleRetry(base::Instant now, base::LocalizedText failure);
 
     const std::vector<std::string> m_seeds;
     JoinActions& m_actions;

@@ -211,6 +211,8 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
         m_polls.handleProgress(*progress);
     } else if (const auto* probe = std::get_if<poller::ReverseProbeReceived>(&event)) {
         output.inputs.emplace_back(*probe);
+    } else if (pinged && pinged->rtt && !pinged->viaTcp) {
+        output.inputs.emplace_back(*pinged);
     }
     // The member lists of peers must not be mistaken for the local node's list, so only the states
     // combined from them are reported.

@@ -51,6 +51,7 @@ struct BusyNode {
         wire::Scratch scratch;
         const auto ack =
             wire::decodeAck(base::BytesView(seen.messages.at(0)).subspan(/*type=*/1), scratch);
+        lastPayload = ack && ack->payload ? base::toBytes(*ack->payload) : base::Bytes();
         return ack ? ack->seqNo : 0;
     }
     asio::ip::udp::socket& peer() { return peerSockets->boundSockets().front().udp; }
@@ -61,9 +62,17 @@ struct BusyNode {
     const std::unique_ptr<net::Sockets> localSockets = *net::Sockets::bind(loop, anyPort);
     const std::unique_ptr<net::Sockets> peerSockets = *net::Sockets::bind(loop, anyPort);
     std::size_t sent = 0;
+    base::Bytes lastPayload;
     std::vector<base::Bytes> forwarded;
     std::unique_ptr<FallbackPingResponder> responder;
 };
+
+TEST(FallbackPingResponder, AcksCarryThePayloadOfTheNode) {
+    BusyNode node({.name = "busy", .ackPayload = base::Bytes{'{', '}'}});
+    node.ping(7, "busy");
+    EXPECT_EQ(node.ackedSeqNo(), 7u);
+    EXPECT_EQ(base::asText(node.lastPayload), "{}");
+}
 
 TEST(FallbackPingResponder, AcksPingsAndForwardsAllPackets) {
     BusyNode node({"busy"});

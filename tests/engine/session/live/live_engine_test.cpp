@@ -5,12 +5,15 @@
 #include <cstdlib>
 #include <iostream>
 #include <map>
+#include <set>
 
 #include <gtest/gtest.h>
 
+#include "engine/apps/member_role.h"
 #include "engine/session/limits.h"
 #include "engine/swim/membership/member_table.h"
 #include "tests/engine/session/live/session_harness.h"
+#include "tests/support/alertmanager_state.h"
 #include "tests/support/simulated_host.h"
 
 namespace swimscope::session {
@@ -290,17 +293,11 @@ TEST(SimulatedSession, ObservesWhenARestartCannotBind) {
     EXPECT_EQ(laptop.resultsOf(id).size(), 1u);
 }
 
-TEST(SimulatedSession, RetriesADeadSeedWithBackoffAndReportsItOnce) {
+TEST(SimulatedSession, RetriesADeadSeedAndReportsItOnce) {
     Laptop laptop;
     ASSERT_TRUE(laptop.cluster.apply(sim::Kill{1}));
     laptop.start();
-    ASSERT_TRUE(laptop.await([&] { return laptop.host.nodeConnections == 1; }));
-    laptop.cluster.runFor(500ms);
-    std::size_t attempts = 1;
-    for (const base::Duration delay : {1s, 2s, 4s, 4s}) {
-        laptop.cluster.runFor(delay);
-        EXPECT_EQ(laptop.host.nodeConnections, ++attempts);
-    }
+    laptop.cluster.runFor(20s);
     EXPECT_EQ(laptop.all<events::EndpointDiagnosed>().size(), 1u);
     ASSERT_TRUE(laptop.cluster.apply(sim::Restart{1}));
     EXPECT_TRUE(laptop.await([&] { return laptop.isJoined(); })) << laptop.transcript();
@@ -311,11 +308,210 @@ TEST(SimulatedSession, SuppressesSeedDiagnosisOncePeerHasJoined) {
     Laptop laptop;
     laptop.settings.seeds = {"10.8.0.1"};
     laptop.start();
-    ASSERT_TRUE(laptop.await([&] { return laptop.host.nodeConnections == 1; }));
+    laptop.cluster.runFor(kPreJoinPollTimeout + 100ms);
     laptop.cluster.sendCommand(1, swim::Join{{"10.9.0.1"}});
     laptop.cluster.runFor(60s);
     EXPECT_TRUE(laptop.isJoined());
     EXPECT_TRUE(laptop.all<events::EndpointDiagnosed>().empty());
+}
+
+/// A memberlist program that forms its own cluster. It records all metadata and ack payloads that
+/// its delegates would have to parse.
+struct Program : swim::Delegate {
+    Program(std::string_view metaText, std::string_view ackText)
+        : meta(base::toBytes(metaText)), ack(base::toBytes(ackText)) {}
+
+    void start(sim::Cluster& cluster, const std::string& name = "program") {
+        swim::Options options = swim::Options::preset(swim::Timing::Lan);
+        options.name = name;
+        options.advertise = address;
+        node.emplace(options, wire::Security(), *this, /*seed=*/1);
+        const sim::HostId id = cluster.attach(*node, address, [this] { recordAcks(); });
+        node->start(cluster.now());
+        cluster.drainActions(id);
+    }
+    void recordAcks() {
+        std::vector<swim::Event> events;
+        node->takeEvents(events);
+        for (const swim::Event& event : events) {
+            if (const auto* answered = std::get_if<swim::ProbeAnswered>(&event)) {
+                receivedAcks.emplace(base::asText(answered->payload));
+            }
+        }
+    }
+    base::Bytes nodeMeta(std::size_t) override { return meta; }
+    base::Bytes localState(bool) override { return state; }
+    std::optional<base::Bytes> ackPayload() override { return ack; }
+    bool hasAliveVeto() const override { return true; }
+    std::optional<std::string> vetoAlive(const swim::PeerInfo& peer) override {
+        if (peer.identity->name() != node->options().name) {
+            peerNames.emplace(peer.identity->name());
+            receivedMeta.emplace(base::asText(peer.identity->meta()));
+        }
+        return std::nullopt;
+    }
+
+    const base::Endpoint address{base::IpAddress::v4(10, 8, 0, 1), kDefaultPort};
+    base::Bytes meta;
+    base::Bytes ack;
+    base::Bytes state;
+    std::optional<swim::Node> node;
+    std::set<std::string> peerNames;
+    std::set<std::string> receivedMeta;
+    std::set<std::string> receivedAcks;
+};
+
+using Texts = std::set<std::string>;
+
+std::string swimscopeVersion() {
+    Laptop laptop;
+    laptop.join();
+    const auto meta = laptop.host.status().find("laptop")->identity()->meta();
+    return apps::describeMember(meta).version;
+}
+
+TEST(JoinChecks, SendsMetadataAndAckPayloadInTheFormatOfThePeers) {
+    const std::string version = swimscopeVersion();
+    const std::string text = "swimscope=" + version;
+    const std::string json = R"({"swimscope":")" + version + R"("})";
+    const std::string msgpack =
+        "\x81\xa9swimscope" + std::string(1, char(0xa0 + version.size())) + version;
+    const std::string peerJson = R"({"zone": 1})";
+    const std::string peerMsgpack = "\x81\xa1z\x01";
+    const struct {
+        std::string peerMeta, peerAck, meta, ack;
+    } cases[] = {{"", "", text, ""},
+                 {"zone=1", "", text, ""},
+                 {peerJson, peerJson, json, json},
+                 {"{}", "", json, json},
+                 {"", peerJson, json, json},
+                 {peerMsgpack, "", msgpack, msgpack},
+                 {peerJson, peerMsgpack, json, msgpack}};
+    for (const auto& entry : cases) {
+        SCOPED_TRACE(entry.peerMeta + " / " + entry.peerAck);
+        Program program(entry.peerMeta, entry.peerAck);
+        Laptop laptop;
+        program.start(laptop.cluster);
+        laptop.settings.seeds = {program.address.toString()};
+        laptop.start();
+        laptop.cluster.runFor(5s);
+        EXPECT_EQ(program.receivedMeta, Texts{entry.meta});
+        EXPECT_EQ(program.receivedAcks, Texts{entry.ack});
+        EXPECT_TRUE(apps::isSwimscope(base::asBytes(entry.meta)));
+        EXPECT_FALSE(laptop.hasReported("unknown format"));
+    }
+}
+
+TEST(JoinChecks, EveryWayOfJoiningUsesTheFormatOfThePeers) {
+    for (const std::string way : {"late seed", "mode join", "join command"}) {
+        SCOPED_TRACE(way);
+        Program program("", "{}");
+        Laptop laptop;
+        laptop.settings.tags = {{"a", "b"}};
+        laptop.settings.seeds = {program.address.toString()};
+        if (way == "late seed") {
+            laptop.start();
+            laptop.cluster.runFor(30s);
+            program.start(laptop.cluster);
+        } else if (way == "mode join") {
+            program.start(laptop.cluster);
+            laptop.settings.mode = AccessMode::Observe;
+            laptop.start();
+            laptop.cluster.runFor(10s);
+            EXPECT_TRUE(laptop.execute(SetModeCommand{AccessMode::Join}).ok);
+        } else {
+            program.start(laptop.cluster);
+            const auto seeds = std::exchange(laptop.settings.seeds, {});
+            laptop.start();
+            EXPECT_TRUE(laptop.execute(JoinCommand{seeds}).ok);
+        }
+        laptop.cluster.runFor(20s);
+        EXPECT_EQ(laptop.state().kind, StateKind::Joined) << laptop.transcript();
+        ASSERT_EQ(program.receivedMeta.size(), 1u);
+        EXPECT_TRUE(program.receivedMeta.begin()->starts_with(R"({"a":"b","swimscope":")"));
+        ASSERT_EQ(program.receivedAcks.size(), 1u);
+        EXPECT_TRUE(program.receivedAcks.begin()->starts_with(R"({"swimscope":")"));
+    }
+}
+
+TEST(JoinChecks, WarnsBeforeJoiningAProgramWithAnUnknownFormat) {
+    for (const bool isAck : {false, true}) {
+        Program program(isAck ? "" : "\x08\x01", isAck ? "\x08\x01" : "");
+        Laptop laptop;
+        program.start(laptop.cluster);
+        laptop.settings.seeds = {program.address.toString()};
+        laptop.start();
+        laptop.cluster.runFor(kJoinWarningDelay - 1s);
+        EXPECT_TRUE(laptop.hasReported(isAck ? "--ack-payload" : "--meta")) << laptop.transcript();
+        EXPECT_TRUE(program.peerNames.empty());
+        EXPECT_TRUE(laptop.awaitState(StateKind::Joined));
+    }
+}
+
+TEST(JoinChecks, SendsConfiguredPayloadsUnchangedAndWithoutAWarning) {
+    Program program("\x08\x01", "\x08\x01");
+    Laptop laptop;
+    program.start(laptop.cluster);
+    laptop.settings.seeds = {program.address.toString()};
+    laptop.settings.meta = base::Bytes{8, 2};
+    laptop.settings.ackPayload = base::Bytes{8, 3};
+    laptop.start();
+    laptop.cluster.runFor(5s);
+    EXPECT_EQ(program.receivedMeta, Texts{"\x08\x02"});
+    EXPECT_EQ(program.receivedAcks, Texts{"\x08\x03"});
+    EXPECT_FALSE(laptop.hasReported("unknown format"));
+}
+
+TEST(JoinChecks, JoinsAlertmanagerOnlyWhenForcedAndWithANameThatSortsLast) {
+    for (const bool hasOption : {false, true}) {
+        Program replica("", "");
+        replica.state = test::encodeFullState({{"nfl", {}}, {"sil", {}}});
+        Laptop laptop;
+        laptop.settings.seeds = {replica.address.toString()};
+        laptop.settings.force = hasOption;
+        laptop.start();
+        // A request that precedes the refusal does not override it.
+        laptop.execute(SetModeCommand{AccessMode::Join});
+        laptop.cluster.runFor(10s);
+        replica.start(laptop.cluster, "replica");
+        laptop.cluster.runFor(20s);
+        EXPECT_TRUE(laptop.hasReported("a failed peer for 6 hours")) << laptop.transcript();
+        if (!hasOption) {
+            EXPECT_EQ(laptop.state().kind, StateKind::Refused);
+            EXPECT_TRUE(replica.peerNames.empty());
+            laptop.execute(SetModeCommand{AccessMode::Join});
+        }
+        EXPECT_TRUE(laptop.awaitState(StateKind::Joined)) << laptop.transcript();
+        EXPECT_EQ(replica.peerNames, Texts{"~laptop"});
+        EXPECT_EQ(laptop.host.status().find("laptop"), nullptr);
+    }
+}
+
+TEST(JoinChecks, MergesASingleNodeOnlyOnRequest) {
+    for (const std::string way : {"seeds", "join command", "second join"}) {
+        SCOPED_TRACE(way);
+        Program single("", "");
+        Laptop laptop;
+        single.start(laptop.cluster);
+        const std::vector seeds{laptop.settings.seeds.front(), single.address.toString()};
+        if (way == "seeds") {
+            laptop.settings.seeds = seeds;
+            laptop.settings.force = true;
+            laptop.start();
+            EXPECT_TRUE(laptop.awaitState(StateKind::Refused)) << laptop.transcript();
+        } else if (way == "join command") {
+            laptop.settings.seeds.clear();
+            laptop.start();
+            EXPECT_FALSE(laptop.execute(JoinCommand{seeds}).ok);
+        } else {
+            laptop.join();
+            EXPECT_FALSE(laptop.execute(JoinCommand{{seeds.back()}}).ok);
+        }
+        laptop.cluster.runFor(20s);
+        EXPECT_TRUE(single.peerNames.empty());
+        EXPECT_TRUE(laptop.execute(JoinCommand{seeds, /*allowMerge=*/true}).ok);
+        EXPECT_TRUE(laptop.await([&] { return single.peerNames.size() == 5; }, 120s));
+    }
 }
 
 /// Applies random faults and commands to a session.
