@@ -338,6 +338,19 @@ def _parity_row(tree, tests, place, where, evidence):
             yield Violation(*place, f"missing test: {test}")
 
 
+def security_tests(tree):
+    """Each test that the security policy names for a promise exists."""
+    path = "docs/SECURITY.md"
+    file = tree.root / path
+    text = file.read_text(encoding="utf-8") if file.exists() else ""
+    tests = _named_tests(tree)
+    for reference in re.finditer(r"\(tests?:\s([^)]*)\)", text):
+        for name in re.findall(r"`([^`]+)`", reference[1]):
+            if name not in tests and not (tree.root / name).is_file():
+                yield Violation(path, text.count("\n", 0, reference.start()) + 1,
+                                f"missing test: {name}")
+
+
 def _named_tests(tree):
     pattern = re.compile(r"\bTEST(?:_[FP])?\(\s*(\w+)\s*,\s*(\w+)\s*\)")
     return {f"{match[1]}.{match[2]}" for source in tree.tests()
@@ -418,4 +431,4 @@ RULES = [layers, gui_layers, full_include_paths, libraries, system_headers_in_pl
          no_change_event_overrides, close_on_exec_sockets, no_work_markers, no_retired_names,
          no_skipped_tests, no_sleeping_tests, unique_test_addresses, parity_table, citations,
          names_in_documents, engine_translations, gui_translations, chinese_terms,
-         options_in_findings]
+         options_in_findings, security_tests]

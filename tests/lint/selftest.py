@@ -319,6 +319,16 @@ class ParityRule(RuleTest):
         self.assertEqual(self.violations(self.table(**{"1.2": row})), [])
 
 
+class SecurityTestsRule(RuleTest):
+    def test_named_tests_must_exist(self):
+        self.assertViolates(rules.security_tests, "docs/SECURITY.md", "(test: `A.Gone`)\n")
+        for names, count in [("`A.Works`, `tests/engine/a_test.cpp`", 0), ("`A.Gone`", 1),
+                             ("`A.Works`,\n`tests/gone.py`", 1)]:
+            files = {"tests/engine/a_test.cpp": "TEST(A, Works) {}\n",
+                     "docs/SECURITY.md": f"A promise (test: {names}).\n"}
+            self.assertEqual(len(self.found(rules.security_tests, files)), count, names)
+
+
 class CitationRule(RuleTest):
     """Every citation resolves."""
 
