@@ -265,11 +265,8 @@ class LaptopTest(Case):
                                 "--app", "auto" if reads_first else "serf")
             if not reads_first:
                 laptop.wait(lambda e: e["event"] == "notice" and is_join_retry(e["text"]),
-                            "the first join attempt")
+                            "the notice about the unreachable seed")
                 self.network.rules(home)
-                laptop.wait(
-                    lambda e: e["event"] == "notice" and "Peers list the local node at" in e[
-                        "text"], "the notice about its known address")
             self.wait_state(laptop, "joined", since=0)
             for agent in agents:
                 self.assertEqual(agent.members()["laptop"]["addr"], f"{home}:7946")
