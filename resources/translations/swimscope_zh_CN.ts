@@ -272,11 +272,11 @@
             <translation>应答载荷过大：{0} 字节（最大 512）</translation>
         </message>
         <message>
-            <source>The metadata of the nodes has an unknown format. A program that parses metadata strictly may crash when the local node joins. Set metadata in the program's format (CLI: --meta).</source>
+            <source>The metadata of the nodes has an unknown format. A program that parses metadata strictly may crash when the local node joins. Set metadata in the program&apos;s format (CLI: --meta).</source>
             <translation>节点的元数据格式未知。严格解析元数据的程序可能在本地节点加入时崩溃。请按该程序的格式设置元数据（命令行：--meta）。</translation>
         </message>
         <message>
-            <source>The ack payload of the nodes has an unknown format. A program that parses it strictly may crash on the empty payload of the local node. Set a payload in the program's format (CLI: --ack-payload).</source>
+            <source>The ack payload of the nodes has an unknown format. A program that parses it strictly may crash on the empty payload of the local node. Set a payload in the program&apos;s format (CLI: --ack-payload).</source>
             <translation>节点的应答载荷格式未知。严格解析该载荷的程序可能因本地节点的空载荷而崩溃。请按该程序的格式设置载荷（命令行：--ack-payload）。</translation>
         </message>
         <message>
