@@ -133,7 +133,7 @@ class SectionTest(unittest.TestCase):
     def test_user_guide_alertmanager(self):
         self.require("prometheus-alertmanager", "amtool")
         self.run_section({"swimscope-node members": r"silence \S+ by ops: maintenance",
-                          "swimscope --join": "states +2 alive"})
+                          "swimscope --observe": "states +1 alive"})
 
     def test_user_guide_loki_and_mimir(self):
         self.require(str(PEERS / "dskitpeer"))

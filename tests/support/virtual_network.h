@@ -32,6 +32,7 @@ public:
                            7946});
         options.advertise = host->address;
         options.bindPort = host->address.port;
+        options.nonceSource = wire::NonceSource::Seeded;
         host->delegate.meta = base::toBytes(std::string_view(config.meta));
         wire::Security security;
         security.label = config.label;
