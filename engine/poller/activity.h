@@ -12,6 +12,7 @@
 #include "engine/io/failure.h"
 #include "engine/poller/command.h"
 #include "engine/poller/event.h"
+#include "engine/poller/fetch/view_budget.h"
 #include "engine/poller/known_members.h"
 #include "engine/poller/options.h"
 #include "engine/poller/probe/indirect_probe_limiter.h"
@@ -58,6 +59,7 @@ struct PollerContext {
     base::Random random;
     Sender sender;
     KnownMembers knownMembers;
+    ViewBudget viewBudget;
     LocalNodeSource localNode;
     /// Activities wait for TrafficBudget::availableAt() before they start a request.
     TrafficBudget budget{options.bytesPerSecond};

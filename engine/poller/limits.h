@@ -15,6 +15,13 @@ inline constexpr std::size_t kMaxNameBytes = 1024;
 inline constexpr std::size_t kMaxMetaBytes = 4096;
 /// Maximum size of the application state stored per response.
 inline constexpr std::size_t kMaxUserStateBytes = 20u << 20;
+/// Maximum total size of the retained member views; see ViewBudget.
+inline constexpr std::size_t kMaxViewBytes = 512u << 20;
+/// Maximum total size of the node identities that are shared between member views.
+inline constexpr std::size_t kMaxSharedIdentityBytes = 48u << 20;
+/// A response counts toward the rate limit with at least its decompressed size divided by this
+/// ratio, which bounds the CPU time for decompression. Real member lists stay far below it.
+inline constexpr std::size_t kMaxFreeCompressionRatio = 32;
 /// Maximum number of hosts contacted in a poll round.
 inline constexpr std::size_t kMaxHosts = 16384;
 /// Maximum number of gossip messages tracked for deduplication.

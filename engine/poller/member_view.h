@@ -92,6 +92,8 @@ struct MemberView {
     /// True if rows or user state are missing. `reason` gives the cause.
     bool partial = false;
     base::LocalizedText reason;
+    /// This view's share of the poller's ViewBudget. Empty for a view from another source.
+    std::shared_ptr<const void> lease = {};
 
     /// Returns the row for `name`, or null if the node is not listed.
     const ViewRow* find(std::string_view name) const;

@@ -72,6 +72,8 @@ public:
     std::optional<std::size_t> keyIndex() const { return m_unwrapper.keyIndex(); }
     /// Returns true if the body was compressed.
     bool wasCompressed() const { return m_unwrapper.wasCompressed(); }
+    /// Returns the number of bytes allocated for decompression, even if it failed.
+    std::size_t decompressionBufferSize() const { return m_unwrapper.decompressionBufferSize(); }
 
 private:
     Progress advance();

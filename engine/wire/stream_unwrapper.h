@@ -56,6 +56,7 @@ public:
     /// Returns the keyring index of the key that decrypted the stream, or nullopt for plaintext.
     std::optional<std::size_t> keyIndex() const { return m_keyIndex; }
     bool wasCompressed() const { return m_layer == &m_inflated; }
+    std::size_t decompressionBufferSize() const { return m_inflated.capacity(); }
 
 private:
     /// Stages in order. The function of a stage leaves m_step unchanged if it needs more input.

@@ -6501,6 +6501,14 @@
             <source>{0} (retry interval: {1})</source>
             <translation>{0}（重试间隔：{1}）</translation>
         </message>
+        <message>
+            <source>{0} of {1} member list entries exceed the memory limit</source>
+            <translation>{1} 个成员表条目中有 {0} 个超出内存限制</translation>
+        </message>
+        <message>
+            <source>the application state ({0} bytes, CRC-32 {1}) exceeds the memory limit</source>
+            <translation>应用状态（{0} 字节，CRC-32 {1}）超出内存限制</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

@@ -20,7 +20,9 @@ void readState(base::BytesView state) {
 
 void readMemberList(base::BytesView body) {
     static poller::IdentityCache identities;
-    const poller::FetchResponse response = poller::parseFetchResponse(body, identities, 7946);
+    poller::ViewBudget budget;
+    const poller::FetchResponse response =
+        poller::parseFetchResponse(body, identities, budget, 7946);
     require(response.partial == !response.reason.empty());
     for (std::size_t i = 0; i < response.rows.size(); ++i) {
         const wire::Identity& record = *response.rows[i].identity;

@@ -96,7 +96,7 @@ void transfer(Archive& archive, std::string_view& serfStatus) {
 void transfer(Archive& archive, poller::MemberView& view) {
     auto& [observer, address, expectedName, nameBefore, nameAfter, rows, userState, requestedAt,
            receivedAt, wireBytes, encrypted, keyIndex, expectsEncryption, compressed, tcpOnly,
-           partial, reason] = view;
+           partial, reason, lease] = view;
     archive(observer, address, expectedName, nameBefore, nameAfter, requestedAt, receivedAt,
             wireBytes, encrypted, keyIndex, expectsEncryption, compressed, tcpOnly, partial,
             reason);

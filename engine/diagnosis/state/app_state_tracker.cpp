@@ -9,6 +9,11 @@ namespace swimscope::diagnosis {
 
 void AppStateTracker::handleView(const poller::MemberView& view,
                                  std::optional<apps::WallTime> wallTime) {
+    if (view.partial && view.userState.empty()) {
+        // Data decoded from an earlier state must not outlive its share of the memory budget.
+        remove(view.observer);
+        return;
+    }
     AppStateInfo info = decodeState(view, wallTime);
     if (view.partial || (info.undecoded.empty() && info.product.empty())) {
         m_infos.erase(view.observer);

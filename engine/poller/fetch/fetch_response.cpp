@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/poller/limits.h"
+#include "engine/wire/checksum.h"
 #include "engine/wire/push_pull_reader.h"
 
 namespace swimscope::poller {
@@ -28,18 +29,21 @@ void sortAndDeduplicate(std::vector<ViewRow>& rows) {
     rows.shrink_to_fit();
 }
 
-base::Phrase formatMissingRows(std::size_t missing, std::size_t read) {
-    return base::phrase("{0} of {1} member list entries are missing", missing, missing + read);
+/// Marks the response as partial. The first reason is kept.
+void markPartial(FetchResponse& response, base::Phrase reason) {
+    if (!response.partial) {
+        response.partial = true;
+        response.reason = std::move(reason);
+    }
 }
 
-}  // namespace
-
-FetchResponse parseFetchResponse(base::BytesView body, IdentityCache& identities,
-                                 std::uint16_t port) {
-    FetchResponse response;
-    wire::PushPullReader reader(body);
+/// Returns the number of bytes that the rows add to the shared identities.
+std::size_t readRows(wire::PushPullReader& reader, IdentityCache& identities,
+                     std::size_t availableBytes, std::uint16_t port, FetchResponse& response) {
+    std::vector<ViewRow>& rows = response.rows;
+    std::size_t bytes = 0;
     std::size_t tooLong = 0;
-    while (response.rows.size() < kMaxRows) {
+    while (rows.size() < kMaxRows && bytes <= availableBytes) {
         const auto node = reader.next();
         if (!node) {
             break;
@@ -48,28 +52,64 @@ FetchResponse parseFetchResponse(base::BytesView body, IdentityCache& identities
             ++tooLong;
             continue;
         }
-        response.rows.push_back(
-            {identities.intern(*node, port), node->incarnation, wire::parseNodeState(node->state)});
+        wire::IdentityRef identity = identities.intern(*node, port);
+        bytes += sizeof(ViewRow) + (identity.isShared() ? 0 : estimateSize(*identity));
+        rows.push_back({std::move(identity), node->incarnation, wire::parseNodeState(node->state)});
     }
-    if (reader.unreadNodeCount() > 0) {
-        response.partial = true;
-        response.reason = response.rows.size() == kMaxRows
-                              ? base::phrase("only the first {0} nodes are shown", kMaxRows)
-                              : formatMissingRows(reader.unreadNodeCount(), response.rows.size());
+    if (const std::size_t missing = reader.unreadNodeCount(); missing > 0) {
+        if (rows.size() == kMaxRows) {
+            markPartial(response, base::phrase("only the first {0} nodes are shown", kMaxRows));
+        } else if (bytes > availableBytes) {
+            markPartial(response,
+                        base::phrase("{0} of {1} member list entries exceed the memory limit",
+                                     missing, missing + rows.size()));
+        } else {
+            markPartial(response, base::phrase("{0} of {1} member list entries are missing",
+                                               missing, missing + rows.size()));
+        }
     }
-    if (!response.partial && tooLong > 0) {
-        response.partial = true;
-        response.reason = base::plural(
-            tooLong, "{0} node is omitted because its name or metadata is too long",
-            "{0} nodes are omitted because their names or metadata are too long", tooLong);
+    if (tooLong > 0) {
+        markPartial(
+            response,
+            base::plural(tooLong, "{0} node is omitted because its name or metadata is too long",
+                         "{0} nodes are omitted because their names or metadata are too long",
+                         tooLong));
     }
+    sortAndDeduplicate(rows);
+    return bytes;
+}
+
+std::string formatChecksum(base::BytesView bytes) {
+    const std::uint32_t checksum = wire::crc32(bytes);
+    base::Bytes bigEndian;
+    for (const int shift : {24, 16, 8, 0}) {
+        bigEndian.push_back(static_cast<std::uint8_t>(checksum >> shift));
+    }
+    return base::toHex(bigEndian);
+}
+
+}  // namespace
+
+FetchResponse parseFetchResponse(base::BytesView body, IdentityCache& identities,
+                                 ViewBudget& budget, std::uint16_t port) {
+    FetchResponse response;
+    wire::PushPullReader reader(body);
+    const std::size_t rowBytes =
+        readRows(reader, identities, budget.availableBytes(), port, response);
+
     const base::BytesView state = reader.userState();
-    response.userState = base::toBytes(state.first(std::min(state.size(), kMaxUserStateBytes)));
-    if (!response.partial && !reader.isUserStateComplete()) {
-        response.partial = true;
-        response.reason = base::phrase("the application state is truncated");
+    if (!reader.isUserStateComplete()) {
+        markPartial(response, base::phrase("the application state is truncated"));
     }
-    sortAndDeduplicate(response.rows);
+    if (budget.canKeepState(state.size())) {
+        response.userState = base::toBytes(state.first(std::min(state.size(), kMaxUserStateBytes)));
+    } else {
+        markPartial(
+            response,
+            base::phrase("the application state ({0} bytes, CRC-32 {1}) exceeds the memory limit",
+                         state.size(), formatChecksum(state)));
+    }
+    response.lease = budget.lease(rowBytes + response.userState.size());
     return response;
 }
 

@@ -6,6 +6,7 @@
 #include "engine/base/bytes.h"
 #include "engine/base/localized_text.h"
 #include "engine/poller/fetch/identity_cache.h"
+#include "engine/poller/fetch/view_budget.h"
 #include "engine/poller/member_view.h"
 
 namespace swimscope::poller {
@@ -18,12 +19,13 @@ struct FetchResponse {
     /// True if some of the announced data is missing. `reason` describes what is missing.
     bool partial = false;
     base::LocalizedText reason;
+    ViewBudget::Lease lease;
 };
 
 /// Parses a possibly truncated push/pull body (see StreamDecoder::partialPushPull). Keeps at most
-/// kMaxRows rows and kMaxUserStateBytes bytes of user state. `port` is the default for rows without
-/// a port.
+/// kMaxRows rows and kMaxUserStateBytes bytes of user state, and drops what exceeds `budget`.
+/// `port` is the default for rows without a port.
 FetchResponse parseFetchResponse(base::BytesView body, IdentityCache& identities,
-                                 std::uint16_t port);
+                                 ViewBudget& budget, std::uint16_t port);
 
 }  // namespace swimscope::poller

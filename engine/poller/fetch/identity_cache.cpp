@@ -4,6 +4,8 @@
 #include <string_view>
 #include <utility>
 
+#include "engine/poller/limits.h"
+
 namespace swimscope::poller {
 
 namespace {
@@ -51,6 +53,11 @@ bool matches(const wire::Identity& known, const wire::PushNodeState& node,
 
 }  // namespace
 
+std::size_t estimateSize(const wire::Identity& identity) {
+    return sizeof identity + identity.name().size() + identity.ipBytes().size() +
+           identity.versionBytes().size() + identity.meta().size();
+}
+
 IdentityCache::IdentityCache() : m_slots(kSlots + kWays) {}
 
 wire::IdentityRef IdentityCache::intern(const wire::PushNodeState& node, std::uint16_t port) {
@@ -72,15 +79,29 @@ wire::IdentityRef IdentityCache::intern(const wire::PushNodeState& node, std::ui
         free = known.isShared() ? free : slot;
     }
     evictUnused();
-    return m_slots[free] = wire::Identity::create(node.name, address, node.meta, node.vsn);
+    wire::IdentityRef identity = wire::Identity::create(node.name, address, node.meta, node.vsn);
+    const std::size_t size = estimateSize(*identity);
+    if (!m_slots[free].isShared() && m_storedBytes + size <= kMaxSharedIdentityBytes) {
+        clear(m_slots[free]);
+        m_slots[free] = identity;
+        m_storedBytes += size;
+    }
+    return identity;
 }
 
 void IdentityCache::evictUnused() {
     for (std::size_t i = 0; i < kSlotsPerEviction; ++i) {
         m_evictionCursor = m_evictionCursor + 1 == m_slots.size() ? 0 : m_evictionCursor + 1;
         if (!m_slots[m_evictionCursor].isShared()) {
-            m_slots[m_evictionCursor] = {};
+            clear(m_slots[m_evictionCursor]);
         }
+    }
+}
+
+void IdentityCache::clear(wire::IdentityRef& slot) {
+    if (slot) {
+        m_storedBytes -= estimateSize(*slot);
+        slot = {};
     }
 }
 

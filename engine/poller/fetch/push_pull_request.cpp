@@ -135,8 +135,9 @@ void PushPullRequest::finishWithPartialView(base::Instant now, const base::Local
 /// A response without any decodable member is treated as a failure.
 void PushPullRequest::finishResponse(base::Instant now, FetchError errorKind,
                                      const base::LocalizedText& truncationReason) {
-    FetchResponse response = parseFetchResponse(m_decoder->partialPushPull(), m_identities,
-                                                context().options.defaultPort);
+    FetchResponse response =
+        parseFetchResponse(m_decoder->partialPushPull(), m_identities, context().viewBudget,
+                           context().options.defaultPort);
     if (response.rows.empty()) {
         return fail(errorKind, !truncationReason.empty() ? truncationReason
                                : response.partial
@@ -147,6 +148,7 @@ void PushPullRequest::finishResponse(base::Instant now, FetchError errorKind,
     result.address = address();
     result.rows = std::move(response.rows);
     result.userState = std::move(response.userState);
+    result.lease = std::move(response.lease);
     result.requestedAt = m_requestedAt;
     result.receivedAt = now;
     result.wireBytes = m_decoder->bytesReceived();
@@ -163,12 +165,16 @@ void PushPullRequest::finishResponse(base::Instant now, FetchError errorKind,
                             ? truncationReason
                             : base::phrase("{0}; {1}", truncationReason, response.reason);
     }
+    chargeDecompression(*m_decoder);
     finish();
 }
 
 void PushPullRequest::fail(FetchError errorKind, base::LocalizedText reason) {
     m_errorKind = errorKind;
     m_reason = std::move(reason);
+    if (m_decoder) {
+        chargeDecompression(*m_decoder);
+    }
     finish();
 }
 

@@ -33,6 +33,7 @@ void StreamPing::read(base::Instant now, base::BytesView bytes) {
         }
         m_ignoresNames = std::holds_alternative<wire::PushPull>(m_decoder->message());
     }
+    chargeDecompression(*m_decoder);
     finish();
 }
 

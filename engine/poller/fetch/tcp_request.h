@@ -80,6 +80,13 @@ protected:
         return m_context.peerSecurity.handleResponse(
             m_address, response.keyIndex(), std::holds_alternative<wire::Err>(response.message()));
     }
+    /// Delays later polls if `response` expanded by more than kMaxFreeCompressionRatio.
+    void chargeDecompression(const wire::StreamDecoder& response) {
+        const std::size_t cost = response.decompressionBufferSize() / kMaxFreeCompressionRatio;
+        if (cost > response.bytesReceived()) {
+            m_context.budget.chargeTcp(m_lastReceivedAt, cost - response.bytesReceived());
+        }
+    }
     void finish() {
         m_done = true;
         close();

@@ -27,8 +27,9 @@ const base::Endpoint kHostileAddress{base::IpAddress::v4(10, 0, 0, 66), 7946};
 class HostilePeer {
 public:
     explicit HostilePeer(std::vector<base::Bytes> keys = {},
-                         PollerCommand command = FetchMembers{"10.0.0.66"})
-        : m_poller({}, test::makeSecurity(keys), /*seed=*/1) {
+                         PollerCommand command = FetchMembers{"10.0.0.66"},
+                         const PollerOptions& options = {})
+        : m_poller(options, test::makeSecurity(keys), /*seed=*/1) {
         m_poller.submitCommand(m_now, 1, std::move(command));
         drain();
         test::g_heap.peak = test::g_heap.current;
@@ -231,6 +232,31 @@ TEST(Hostile, LimitsDecompressionBomb) {
     EXPECT_LT(peer.peakMemory(), 100 * kMiB);
     EXPECT_NE(peer.reason().find("decompressed message exceeds the size limit"), std::string::npos)
         << peer.reason();
+}
+
+TEST(Hostile, DecompressionCountsTowardTheRateLimit) {
+    base::Bytes bomb = header(1, 8 * static_cast<std::int64_t>(kMiB));
+    const base::Bytes node = nodeNamed("evil");
+    bomb.insert(bomb.end(), node.begin(), node.end());
+    bomb.resize(bomb.size() + 8 * kMiB);
+    const base::Bytes stream = wire::encodeStream(bomb, {}, /*compress=*/true, {});
+    PollerOptions options;
+    options.bytesPerSecond = 32'000;
+    ASSERT_LT(static_cast<double>(stream.size()), options.bytesPerSecond);
+    HostilePeer peer({}, FetchMembers{"10.0.0.66"}, options);
+    peer.feed(stream);
+    // Fail the pings that would identify the node.
+    for (int i = 0; i < 10 && !peer.isDone(); ++i) {
+        peer.reset();
+    }
+    ASSERT_TRUE(peer.isDone());
+
+    const std::size_t streams = peer.streams();
+    peer.poller().submitCommand(base::Instant{} + peer.elapsed(), 2, FetchMembers{"10.0.0.66"});
+    peer.wait(5s);
+    EXPECT_EQ(peer.streams(), streams);
+    peer.wait(15s);
+    EXPECT_GT(peer.streams(), streams);
 }
 
 TEST(Hostile, SlowResponseTimesOutAsPartial) {
