@@ -37,11 +37,24 @@ struct PollerContext {
         : options(initialOptions),
           security(std::move(initialSecurity)),
           random(seed),
-          sender(peerSecurity, random.next(), options.nonceSource),
-          knownMembers(options.defaultPort) {}
+          contacts(options.contacts ? options.contacts : std::make_shared<io::ContactPolicy>()),
+          sender(peerSecurity, *contacts, random.next(), options.nonceSource),
+          knownMembers(options.defaultPort, [this](const base::Endpoint& address) {
+              return contacts->canContact(address);
+          }) {
+        allowOwnAddresses();
+    }
     PollerContext(const PollerContext&) = delete;
     PollerContext& operator=(const PollerContext&) = delete;
 
+    /// Allows the poller's addresses as the targets of reverse probes.
+    void allowOwnAddresses() {
+        for (const auto& address : {options.self, options.otherSelf}) {
+            if (address) {
+                contacts->addSeed(*address);
+            }
+        }
+    }
     /// Appends an event to the poller's output queue.
     void emitEvent(PollerEvent event) { events.push_back(std::move(event)); }
     /// Emits the final result of a command. An activity calls this exactly once for each command it
@@ -57,6 +70,7 @@ struct PollerContext {
     wire::Security security;
     PeerSecurity peerSecurity{security};
     base::Random random;
+    const std::shared_ptr<io::ContactPolicy> contacts;
     Sender sender;
     KnownMembers knownMembers;
     ViewBudget viewBudget;

@@ -42,7 +42,7 @@ enum class FetchError : std::uint8_t {
     Truncated,           ///< The response ended before any usable data.
     KeyMismatch,         ///< The response is encrypted with a key that is not configured.
     InvalidResponse,     ///< The response is not a member list.
-    Skipped,             ///< Not attempted because of backoff or an unresolved host name.
+    Skipped,             ///< Not attempted, because the contact policy refuses the address.
     Other,
 };
 /// Returns the JSON name of the error, such as "refused" or "timedOut".

@@ -43,7 +43,6 @@ bool isInAnyNetwork(const std::vector<base::Cidr>& networks, const base::IpAddre
 }  // namespace
 
 void KnownMembers::addView(const MemberViewRef& view) {
-    m_isClusterLocal = m_isClusterLocal || view->address.ip.unmapped().isLoopback();
     const std::string nameless = kUnknownObserverPrefix + view->address.toString();
     if (view->observer.empty()) {
         replaceView(nameless, view);
@@ -149,12 +148,6 @@ bool KnownMembers::isOutsideSubnets(const base::Endpoint& address) const {
 
 bool KnownMembers::canPoll(const base::Endpoint& address) const {
     return m_outsideCount <= m_maxOutsideHosts || !isOutsideSubnets(address);
-}
-
-bool KnownMembers::canDial(const base::Endpoint& address) const {
-    const base::IpAddress ip = address.ip.unmapped();
-    return (ip.isV4() || ip.isV6()) && !ip.isUnspecified() &&
-           (m_isClusterLocal || !ip.isLoopback()) && canPoll(address);
 }
 
 void KnownMembers::setTcpOnly(const base::Endpoint& address, bool only) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -43,8 +44,12 @@ struct KnownMember {
 /// valid until the next list is added or removed.
 class KnownMembers {
 public:
-    /// `defaultPort` is used for rows without a port, as in memberlist.
-    explicit KnownMembers(std::uint16_t defaultPort) : m_defaultPort(defaultPort) {}
+    using AddressFilter = std::function<bool(const base::Endpoint&)>;
+
+    /// `defaultPort` is used for rows without a port, as in memberlist. `pingFilter`, if set,
+    /// returns false for an address that must not be pinged.
+    explicit KnownMembers(std::uint16_t defaultPort, AddressFilter pingFilter = {})
+        : m_defaultPort(defaultPort), m_pingFilter(std::move(pingFilter)) {}
 
     /// Stores a fetched member list in place of the previous list from the same node. Also removes
     /// any list that was fetched from the same address before its sender was identified.
@@ -62,9 +67,6 @@ public:
     bool canPoll(const KnownMember& member) const {
         return m_outsideCount <= m_maxOutsideHosts || !member.outsideSubnets;
     }
-    /// Like canPoll(), but also rejects a missing or wildcard address, and a loopback address
-    /// unless a node has responded at one, which shows that the cluster runs on this host.
-    bool canDial(const base::Endpoint& address) const;
     bool isOutsideSubnets(const base::Endpoint& address) const;
     /// Returns the number of live members that are not polled because they are outside the seeds'
     /// subnets and the limit on such hosts is exceeded.
@@ -79,7 +81,10 @@ public:
     void setTcpOnly(const base::Endpoint& address, bool only);
     /// Returns true if the member may be pinged over UDP.
     bool canPing(const KnownMember& member) const {
-        return member.isLive() && canPoll(member) && !isTcpOnly(member.address());
+        return member.isLive() && canPoll(member) && canPing(member.address());
+    }
+    bool canPing(const base::Endpoint& address) const {
+        return canPoll(address) && !isTcpOnly(address) && (!m_pingFilter || m_pingFilter(address));
     }
 
     /// Returns the members that have disappeared from all views since the last call, at most
@@ -120,6 +125,7 @@ private:
     void countOutsideHosts();
 
     std::uint16_t m_defaultPort;
+    AddressFilter m_pingFilter;
     std::vector<KnownMember> m_all;
     std::vector<KnownMember> m_reaped;
     /// The latest member list of each polled node. Keyed by the node's name, or by the polled
@@ -127,7 +133,6 @@ private:
     std::map<std::string, StoredView, std::less<>> m_views;
     std::size_t m_liveCount = 0;
     bool m_hasUnlisted = false;
-    bool m_isClusterLocal = false;
     std::uint64_t m_version = 0;
     std::set<base::Endpoint> m_tcpOnly;
     std::vector<base::Cidr> m_networks;

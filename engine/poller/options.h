@@ -2,10 +2,12 @@
 
 #include <cstdint>
 #include <limits>
+#include <memory>
 #include <optional>
 
 #include "engine/base/address.h"
 #include "engine/base/time.h"
+#include "engine/io/contact_policy.h"
 #include "engine/poller/limits.h"
 #include "engine/wire/cipher.h"
 
@@ -52,6 +54,8 @@ struct PollerOptions {
     double linkSamplesPerSecond = 1;
     /// Replaces `linksPerHelper` for SampleLinks and ScanLinks, whose probes come in short bursts.
     double scanLinksPerHelper = 5;
+    /// Decides which addresses are contacted. If null, the poller uses a policy without seeds.
+    std::shared_ptr<io::ContactPolicy> contacts;
     wire::NonceSource nonceSource = wire::NonceSource::Secure;
 };
 

@@ -81,7 +81,11 @@ void Poller::Impl::onMessage(wire::MessageType type, base::BytesView body) {
     switch (type) {
         case MessageType::Ack:
             return pass(wire::decodeAck(body, scratch), [&](Activity& activity, const auto& ack) {
-                return activity.handleAck(now, sender, ack);
+                if (!activity.handleAck(now, sender, ack)) {
+                    return false;
+                }
+                context.contacts->addResponder(sender);
+                return true;
             });
         case MessageType::Nack:
             return pass(wire::decodeNack(body, scratch), [&](Activity& activity, const auto& nack) {
@@ -142,11 +146,13 @@ void Poller::setRateLimit(base::Instant now, double bytesPerSecond) {
 void Poller::setLocalAddresses(const base::Endpoint& self, std::optional<base::Endpoint> other) {
     m_impl->context.options.self = self;
     m_impl->context.options.otherSelf = other;
+    m_impl->context.allowOwnAddresses();
 }
 
 void Poller::setLocalNode(const base::Endpoint& address,
                           std::function<MemberViewRef(base::Instant)> read) {
     m_impl->context.localNode = {address, std::move(read)};
+    m_impl->context.contacts->addResponder(address);
 }
 
 void Poller::takeEvents(std::vector<PollerEvent>& out) {
@@ -162,6 +168,10 @@ void Poller::setGossipCapture(bool enabled) {
 void Poller::takeGossip(std::vector<GossipMessage>& out) {
     out.clear();
     out.swap(m_impl->gossip);
+}
+
+io::ContactPolicy& Poller::contacts() {
+    return *m_impl->context.contacts;
 }
 
 Poller::Counters Poller::counters() const {
@@ -219,6 +229,9 @@ void Poller::streamFailed(base::Instant now, io::ExchangeId id, const io::Networ
 void Poller::resolved(base::Instant now, io::ResolveId id,
                       std::span<const base::Endpoint> addresses,
                       const base::LocalizedText& reason) {
+    for (const base::Endpoint& address : addresses) {
+        m_impl->context.contacts->addSeed(address);
+    }
     m_impl->dispatch([&](Activity& activity) {
         return activity.handleHostResolved(now, id, addresses, reason);
     });
@@ -226,12 +239,19 @@ void Poller::resolved(base::Instant now, io::ResolveId id,
 
 void Poller::expire(base::Instant now) {
     m_impl->now = now;
+    for (const io::OpenStream& refused : m_impl->context.sender.takeRefusedStreams()) {
+        streamFailed(now, refused.id,
+                     {io::Failure::Other, io::ContactPolicy::describeRefusal(refused.to)});
+    }
     for (const auto& activity : m_impl->activities) {
         activity->expire(now);
     }
 }
 
 std::optional<base::Instant> Poller::deadline() const {
+    if (m_impl->context.sender.hasRefusedStreams()) {
+        return m_impl->now;
+    }
     std::optional<base::Instant> first;
     for (const auto& activity : m_impl->activities) {
         const auto due = activity->deadline();

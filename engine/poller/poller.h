@@ -62,6 +62,7 @@ public:
     /// Moves the gossip buffered since the last call into `out`.
     void takeGossip(std::vector<GossipMessage>& out);
     Counters counters() const;
+    io::ContactPolicy& contacts();
 
     void datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) override;
     void datagramFailed(base::Instant now, const base::Endpoint& to,

@@ -41,8 +41,10 @@ constexpr std::uint8_t kTlsHello[] = {
 
 }  // namespace
 
-Sender::Sender(const PeerSecurity& security, std::uint64_t seed, wire::NonceSource nonceSource)
+Sender::Sender(const PeerSecurity& security, const io::ContactPolicy& contacts, std::uint64_t seed,
+               wire::NonceSource nonceSource)
     : m_security(security),
+      m_contacts(contacts),
       m_nonceSource(nonceSource),
       m_random(seed),
       // Start the sequence numbers in a range that members are unlikely to reach, so that the
@@ -56,11 +58,12 @@ std::uint32_t Sender::nextSeqNo() {
 }
 
 void Sender::sendPing(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node) {
-    sendPacket(to, encodePing(seqNo, node));
+    sendPacket(to, encodePing(seqNo, filterName(to, node)));
 }
 
 void Sender::sendPaddedPing(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node,
                             std::size_t size) {
+    node = filterName(to, node);
     const auto encode = [&](std::size_t padding) {
         return wire::encodePaddedPing({seqNo, node, {}, 0, {}}, padding);
     };
@@ -76,11 +79,14 @@ void Sender::sendPaddedPing(const base::Endpoint& to, std::uint32_t seqNo, std::
 
 void Sender::sendIndirectPing(const base::Endpoint& helper, std::uint32_t seqNo,
                               const base::Endpoint& target, std::string_view node) {
+    if (!m_contacts.canContact(target)) {
+        return;
+    }
     wire::IndirectPing ping;
     ping.seqNo = seqNo;
     ping.target = target.ip.bytes();
     ping.port = target.port;
-    ping.node = node;
+    ping.node = filterName(helper, filterName(target, node));
     ping.nack = true;
     sendPacket(helper, wire::encoded(ping));
 }
@@ -88,12 +94,15 @@ void Sender::sendIndirectPing(const base::Endpoint& helper, std::uint32_t seqNo,
 void Sender::sendPingWithReplyAddress(const base::Endpoint& to, std::uint32_t seqNo,
                                       std::string_view node, const base::Endpoint& replyTo,
                                       std::string_view replyName) {
+    if (!m_contacts.canContact(replyTo)) {
+        return;
+    }
     wire::Ping ping;
     ping.seqNo = seqNo;
-    ping.node = node;
+    ping.node = filterName(to, node);
     ping.sourceAddr = replyTo.ip.bytes();
     ping.sourcePort = replyTo.port;
-    ping.sourceNode = replyName;
+    ping.sourceNode = filterName(to, replyName);
     sendPacket(to, wire::encoded(ping));
 }
 
@@ -106,7 +115,12 @@ void Sender::sendAppQuery(const base::Endpoint& to, base::BytesView payload) {
 io::ExchangeId Sender::open(const base::Endpoint& to, base::Duration timeout,
                             std::string_view node) {
     const io::ExchangeId id{m_lastStream += 2};
-    m_actions.emplace_back(io::OpenStream{id, to, timeout, std::string(node)});
+    io::OpenStream request{id, to, timeout, std::string(node)};
+    if (m_contacts.canContact(to)) {
+        m_actions.emplace_back(std::move(request));
+    } else {
+        m_refusedStreams.push_back(std::move(request));
+    }
     return id;
 }
 
@@ -121,9 +135,9 @@ void Sender::sendEmptyPushPull(io::ExchangeId id, const wire::Security& security
     sendStreamMessage(id, wire::encodePushPull(/*join=*/false, {}, {}), security);
 }
 
-void Sender::sendStreamPing(io::ExchangeId id, std::uint32_t seqNo, std::string_view node,
-                            const wire::Security& security) {
-    sendStreamMessage(id, encodePing(seqNo, node), security);
+void Sender::sendStreamPing(io::ExchangeId id, const base::Endpoint& to, std::uint32_t seqNo,
+                            std::string_view node, const wire::Security& security) {
+    sendStreamMessage(id, encodePing(seqNo, filterName(to, node)), security);
 }
 
 void Sender::sendDskitStreamType(io::ExchangeId id) {
@@ -164,6 +178,9 @@ void Sender::takeActions(std::vector<io::Action>& out) {
 }
 
 void Sender::sendPacket(const base::Endpoint& to, base::BytesView message) {
+    if (!m_contacts.canContact(to)) {
+        return;
+    }
     wire::PacketOptions options{.compress = false};
     options.nonce = wire::generateNonce(m_nonceSource, m_random);
     base::Bytes bytes =

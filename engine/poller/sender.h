@@ -1,11 +1,13 @@
 #pragma once
 
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "engine/base/address.h"
 #include "engine/base/random.h"
 #include "engine/io/action.h"
+#include "engine/io/contact_policy.h"
 #include "engine/poller/peer_security.h"
 #include "engine/wire/cipher.h"
 #include "engine/wire/message.h"
@@ -15,10 +17,13 @@ namespace swimscope::poller {
 /// Encodes all outgoing traffic of the poller. Supports only pings, indirect pings, the empty
 /// push/pull, fixed byte sequences for endpoint checks, and application queries. By design, the
 /// poller cannot send alive, suspect or dead messages or node records.
+///
+/// Enforces the contact policy. A packet is dropped if the policy refuses its destination or an
+/// address that the receiver would send to. A name that the policy refuses is left out of a ping.
 class Sender {
 public:
-    /// `security` must outlive the sender. `seed` determines the sequence numbers.
-    Sender(const PeerSecurity& security, std::uint64_t seed,
+    /// `security` and `contacts` must outlive the sender. `seed` determines the sequence numbers.
+    Sender(const PeerSecurity& security, const io::ContactPolicy& contacts, std::uint64_t seed,
            wire::NonceSource nonceSource = wire::NonceSource::Secure);
 
     /// Returns the next ping sequence number, which is never 0.
@@ -42,14 +47,15 @@ public:
     /// Sends a user message to a single member over UDP.
     void sendAppQuery(const base::Endpoint& to, base::BytesView payload);
 
+    /// Opens a stream. If the policy refuses `to`, the stream appears in takeRefusedStreams().
     io::ExchangeId open(const base::Endpoint& to, base::Duration timeout,
                         std::string_view node = {});
     /// Sends the label header if a label is configured. Call once per stream, before any message.
     void sendLabel(io::ExchangeId stream);
     /// Sends a push/pull without nodes, user state or join flag.
     void sendEmptyPushPull(io::ExchangeId stream, const wire::Security& security);
-    void sendStreamPing(io::ExchangeId stream, std::uint32_t seqNo, std::string_view node,
-                        const wire::Security& security);
+    void sendStreamPing(io::ExchangeId stream, const base::Endpoint& to, std::uint32_t seqNo,
+                        std::string_view node, const wire::Security& security);
     /// Sends the byte that starts a stream in dskit's transport. Must precede the label.
     void sendDskitStreamType(io::ExchangeId stream);
     /// sendLabelPrefix() sends the first byte of a label header, and sendLabelSuffix() completes
@@ -68,14 +74,20 @@ public:
     std::uint64_t packetsSent() const { return m_packetsSent; }
     std::uint64_t bytesSent() const { return m_bytesSent; }
     void takeActions(std::vector<io::Action>& out);
+    bool hasRefusedStreams() const { return !m_refusedStreams.empty(); }
+    std::vector<io::OpenStream> takeRefusedStreams() { return std::exchange(m_refusedStreams, {}); }
 
 private:
+    std::string_view filterName(const base::Endpoint& to, std::string_view name) const {
+        return m_contacts.canSendName(to, name) ? name : std::string_view();
+    }
     void sendPacket(const base::Endpoint& to, base::BytesView message);
     void sendStreamMessage(io::ExchangeId id, base::BytesView message,
                            const wire::Security& security);
     void sendRaw(io::ExchangeId id, base::Bytes bytes);
 
     const PeerSecurity& m_security;
+    const io::ContactPolicy& m_contacts;
     const wire::NonceSource m_nonceSource;
     base::Random m_random;
     std::uint32_t m_seqNo = 0;
@@ -84,6 +96,7 @@ private:
     std::uint64_t m_packetsSent = 0;
     std::uint64_t m_bytesSent = 0;
     std::vector<io::Action> m_actions;
+    std::vector<io::OpenStream> m_refusedStreams;
 };
 
 }  // namespace swimscope::poller

@@ -114,9 +114,8 @@ void CommandHandler::sendUserDatagram(CommandId id, const base::Endpoint& to,
                 "Message too large for UDP: {0} bytes (maximum {1}). Send it over TCP instead.",
                 bytes.size(), kMaxUdpPayload - overhead));
     }
-    if (!isSendable(to)) {
-        return m_core.emitResult(id, false,
-                                 base::phrase("{0} advertises an invalid address", recipient));
+    if (!m_core.resolveTarget(id, recipient, to)) {
+        return;
     }
     const base::Bytes message = encodeUserMessage(bytes);
     const base::BytesView messages[] = {message};

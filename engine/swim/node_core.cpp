@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "engine/io/contact_policy.h"
 #include "engine/swim/limits.h"
 #include "engine/swim/reply_address.h"
 
@@ -63,6 +64,23 @@ wire::Nonce NodeCore::generateNonce() {
                                         : wire::Nonce{};
 }
 
+bool NodeCore::canContact(const base::Endpoint& to) const {
+    const auto& contacts = options.contacts;
+    return !contacts || (contacts->canContact(to) && (!hasUnsafeName || contacts->isResponder(to)));
+}
+
+void NodeCore::recordName(std::string_view name) {
+    if (options.contacts && io::hasControlCharacters(name)) {
+        hasUnsafeName = true;
+    }
+}
+
+void NodeCore::recordResponder() {
+    if (options.contacts) {
+        options.contacts->addResponder(source);
+    }
+}
+
 std::optional<base::Endpoint> NodeCore::resolveTarget(
     CommandId id, std::string_view node, const std::optional<base::Endpoint>& requested) {
     const Slot row = table.find(node);
@@ -74,6 +92,13 @@ std::optional<base::Endpoint> NodeCore::resolveTarget(
                                         : destinationAddress(table.identity(row));
     if (!isSendable(to)) {
         emitResult(id, false, base::phrase("{0} advertises an invalid address", node));
+        return std::nullopt;
+    }
+    recordName(node);
+    if (!canContact(to)) {
+        emitResult(
+            id, false,
+            base::phrase("Cannot send to {0}: {1}", node, io::ContactPolicy::describeRefusal(to)));
         return std::nullopt;
     }
     return to;

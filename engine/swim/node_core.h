@@ -65,6 +65,17 @@ struct NodeCore {
                     std::optional<base::Duration> elapsed = std::nullopt);
     void applyHealthDelta(std::int64_t delta);
 
+    /// Returns false if Options::contacts refuses the address. Any packet or stream can carry any
+    /// known name, so only responders are contacted once a name has had control characters.
+    bool canContact(const base::Endpoint& to) const;
+    bool canContactRow(Slot row) const {
+        return !options.contacts || canContact(table.identity(row).address());
+    }
+    /// Records a name from a peer that the node may send on.
+    void recordName(std::string_view name);
+    /// Records that the last packet was a valid ping or ack.
+    void recordResponder();
+
     /// Returns `requested` if set, or else the address of the named member. Fails the command and
     /// returns nullopt if the member is unknown or the address is unusable.
     std::optional<base::Endpoint> resolveTarget(CommandId id, std::string_view node,
@@ -100,6 +111,7 @@ struct NodeCore {
     std::uint32_t seqNo = 0;
     bool started = false;
     bool hasLeft = false;
+    bool hasUnsafeName = false;
 };
 
 /// Returns the address to send to for a member, with mapped IPv4 converted to plain IPv4.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "engine/io/contact_policy.h"
 #include "engine/swim/limits.h"
 
 namespace swimscope::swim {
@@ -11,14 +12,6 @@ using std::chrono::milliseconds;
 using std::chrono::seconds;
 
 namespace {
-
-/// Returns true for multicast and IPv4 broadcast addresses, which cannot accept TCP connections.
-bool isMulticastOrBroadcast(const base::IpAddress& ip) {
-    const base::IpAddress plain = ip.unmapped();
-    const std::uint8_t first = plain.bytes().front();
-    return ip.isV4() ? first >> 4 == 0xe || plain == base::IpAddress::v4(255, 255, 255, 255)
-                     : first == 0xff;
-}
 
 void applyWanPreset(Options& options) {
     options.tcpTimeout = seconds(30);
@@ -120,7 +113,8 @@ base::Status Options::validate() const {
     if (!advertise.ip.isV4() && !advertise.ip.isV6()) {
         return base::Error{base::phrase("the advertise address must be an IPv4 or IPv6 address")};
     }
-    if (advertise.ip.isUnspecified() || isMulticastOrBroadcast(advertise.ip)) {
+    if (advertise.ip.isUnspecified() ||
+        io::findScope(advertise.ip) == io::AddressScope::Multicast) {
         return base::Error{base::phrase(
             "the advertise address must not be a wildcard, multicast or broadcast address")};
     }

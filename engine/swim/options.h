@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,6 +14,10 @@
 #include "engine/base/time.h"
 #include "engine/swim/member.h"
 #include "engine/wire/cipher.h"
+
+namespace swimscope::io {
+class ContactPolicy;
+}
 
 namespace swimscope::swim {
 
@@ -51,6 +56,9 @@ struct Options {
     /// Addresses allowed in the member list. Must include the advertised address (protocol.md
     /// 4.10).
     base::AllowList allowed;
+    /// Restricts the addresses that the node sends to. If null, the node contacts every address, as
+    /// memberlist does.
+    std::shared_ptr<io::ContactPolicy> contacts;
     /// If true, nothing is sent to an address without a node name (protocol.md 6.1).
     bool requireNodeNames = false;
     /// Reports joining peers as NodeJoinBatch instead of NodeJoined events. This is an extension to

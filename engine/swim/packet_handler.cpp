@@ -98,6 +98,7 @@ void PacketHandler::onPing(base::BytesView body) {
     if (!checkSourceName(ping->sourceNode)) {
         return;
     }
+    m_core.recordResponder();
     if (m_updater.conflictingAddress() && !ping->node.empty() && !ping->sourceNode.empty()) {
         // A peer sent a ping for the local node's name to this address, so that peer no longer
         // lists the name at another node's address. Clear the recorded name conflict.
@@ -127,6 +128,8 @@ void PacketHandler::onIndirectPing(base::BytesView body) {
     if (!checkSourceName(request->sourceNode)) {
         return;
     }
+    m_core.recordResponder();
+    m_core.recordName(request->node);
     m_prober.relayPing(*request, target,
                        replyAddress(request->sourceAddr, request->sourcePort, m_core.source));
 }
@@ -152,6 +155,7 @@ void PacketHandler::onSuspect(base::BytesView body) {
     if (!suspect) {
         return reportUndecodable(wire::MessageType::Suspect, suspect.error());
     }
+    m_core.recordName(suspect->from);
     m_updater.handleSuspect(suspect->incarnation, suspect->node, suspect->from);
 }
 
@@ -160,6 +164,7 @@ void PacketHandler::onDead(base::BytesView body) {
     if (!dead) {
         return reportUndecodable(wire::MessageType::Dead, dead.error());
     }
+    m_core.recordName(dead->from);
     m_updater.handleDead(dead->incarnation, dead->node, dead->from);
 }
 

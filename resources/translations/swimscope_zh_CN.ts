@@ -5568,10 +5568,6 @@
             <translation>轮询已排队</translation>
         </message>
         <message>
-            <source>Cannot ping {0}: the node is TCP-only or outside the seeds&apos; subnets</source>
-            <translation>无法 ping {0}：该节点仅使用 TCP，或位于种子节点所在子网之外</translation>
-        </message>
-        <message>
             <source>Cannot ping {0}: earlier probes are still pending</source>
             <translation>无法 ping {0}：先前的探测尚未完成</translation>
         </message>
@@ -6508,6 +6504,26 @@
         <message>
             <source>the application state ({0} bytes, CRC-32 {1}) exceeds the memory limit</source>
             <translation>应用状态（{0} 字节，CRC-32 {1}）超出内存限制</translation>
+        </message>
+        <message>
+            <source>The node at {0} advertises {1}, which is not a routable address.</source>
+            <translation>{0} 处的节点通告的地址 {1} 不可路由。</translation>
+        </message>
+        <message>
+            <source>the node advertises a multicast address, which peers cannot connect to</source>
+            <translation>节点通告的是组播地址，其他节点无法连接</translation>
+        </message>
+        <message>
+            <source>the node advertises a link-local address, which is contacted only as a seed</source>
+            <translation>节点通告的是链路本地地址，仅在作为种子节点时才会连接</translation>
+        </message>
+        <message>
+            <source>a node name contains control characters, and the address has not responded yet</source>
+            <translation>节点名称包含控制字符，且该地址尚未响应</translation>
+        </message>
+        <message>
+            <source>Cannot ping {0}: the node is TCP-only or excluded from pings</source>
+            <translation>无法 ping {0}：该节点仅使用 TCP，或已被排除在 ping 之外</translation>
         </message>
     </context>
     <context>

@@ -144,6 +144,8 @@ public:
     /// Receives the events of the session. If it is not set, they are stored in `records`.
     std::function<void(const events::EventRecord&)> onRecord;
     std::deque<events::EventRecord> records;
+    /// Receives the actions of the poller and the local node.
+    std::function<void(const io::Action&)> onAction;
     /// Number of TCP connections that a local node has opened. A join starts with one.
     std::size_t nodeConnections = 0;
     bool failsToBind = false;
@@ -217,6 +219,9 @@ private:
             out.clear();
             deliver([&](auto& from, auto) { from.takeActions(out); });
             for (const io::Action& action : out) {
+                if (host.onAction) {
+                    host.onAction(action);
+                }
                 if (const auto* open = std::get_if<io::OpenStream>(&action)) {
                     streams.insert(open->id.value);
                     host.nodeConnections += dynamic_cast<apps::AppNode*>(machine) ? 1 : 0;

@@ -289,7 +289,7 @@ void ReachabilityTracker::handleView(const poller::MemberView& view) {
 
 void ReachabilityTracker::handleFetchFailure(base::Instant now,
                                              const poller::FetchFailed& failure) {
-    if (failure.error == poller::FetchError::Skipped && !failure.name.empty()) {
+    if (failure.error == poller::FetchError::Skipped) {
         return;
     }
     Reachability* reach =

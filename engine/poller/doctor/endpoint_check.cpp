@@ -229,6 +229,9 @@ void EndpointCheck::open(base::Instant now, CheckRequest request) {
         m_otherKey =
             withPrimaryKey(m_context.security, m_context.security.keyring.keys()[request.key]);
     }
+    if (request.kind == CheckKind::AdvertisedPing) {
+        m_context.contacts->addAdvertisedAddress(m_result.address, *request.otherAddress);
+    }
     m_connection.emplace(Connection{});
     Connection& connection = *m_connection;
     connection.startedAt = now;
@@ -259,8 +262,8 @@ void EndpointCheck::sendRequest(const CheckRequest& request) {
         sender.sendLabel(id);
     }
     if (kind == CheckKind::Ping || kind == CheckKind::NamedPing || request.otherAddress) {
-        return sender.sendStreamPing(id, sender.nextSeqNo(), request.targetName,
-                                     selectSecurity(kind));
+        return sender.sendStreamPing(id, request.otherAddress.value_or(m_result.address),
+                                     sender.nextSeqNo(), request.targetName, selectSecurity(kind));
     }
     sender.sendEmptyPushPull(id, selectSecurity(kind));
 }
@@ -354,6 +357,9 @@ void EndpointCheck::finishRequest(base::Instant now, RawCheckResponse::End end) 
     CheckResponse response = classifyResponse(std::move(connection.request), connection.raw,
                                               done ? &connection.decoder->message() : nullptr);
     response.address = at;
+    if (done) {
+        m_context.contacts->addResponder(at);
+    }
     if (done && response.reply == CheckReply::MemberList &&
         (kind == CheckKind::AsConfigured || kind == CheckKind::OtherKey)) {
         readMemberList(std::get<wire::PushPull>(connection.decoder->message()));

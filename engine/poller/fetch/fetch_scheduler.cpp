@@ -200,6 +200,11 @@ void FetchScheduler::schedule(base::Instant now, Request request) {
     if (const MemberViewRef view = isLocal ? localNode.read(now) : nullptr) {
         return m_listener.onFetchSucceeded(now, request, view);
     }
+    if (!m_context.contacts->canContact(request.target.address)) {
+        return omit(
+            now, request,
+            {FetchError::Skipped, io::ContactPolicy::describeRefusal(request.target.address)});
+    }
     const auto running = m_running.find(request.target.address);
     const base::Instant from = m_throttle.hostReadyAt(request.target.address);
     const bool isRequired = request.commandId || request.isInRound();
@@ -219,6 +224,16 @@ void FetchScheduler::schedule(base::Instant now, Request request) {
         start(now, std::move(request));
     } else if (isRequired) {
         m_deferred.emplace(from, std::move(request));
+    }
+}
+
+void FetchScheduler::omit(base::Instant now, const Request& request,
+                          const MemberFetch::FailureInfo& failure) {
+    m_listener.onFetchFailed(now, request, failure);
+    if (request.commandId) {
+        m_listener.onCommandFailed(now, *request.commandId, failure);
+    } else if (request.isInRound()) {
+        m_listener.onRoundFetchFailed(now, request, failure);
     }
 }
 

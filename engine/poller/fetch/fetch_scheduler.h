@@ -94,6 +94,8 @@ private:
     void finish(base::Instant now, const ActiveFetch& running);
     void startQueuedFetches(base::Instant now);
     void schedule(base::Instant now, Request request);
+    /// Completes a request with `failure` without contacting the node.
+    void omit(base::Instant now, const Request& request, const MemberFetch::FailureInfo& failure);
     void start(base::Instant now, Request request);
 
     PollerContext& m_context;

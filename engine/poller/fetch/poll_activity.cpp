@@ -28,6 +28,18 @@ base::Phrase formatFetchResult(const MemberView& view) {
     return view.partial ? base::phrase("{0} (incomplete: {1})", listed, view.reason) : listed;
 }
 
+/// Returns the row of the node that sent `view`, or null. An unidentified sender is taken to be the
+/// node at the polled address only if all rows have one scope, so that the choice cannot matter.
+const ViewRow* findOwnRow(const MemberView& view) {
+    if (!view.observer.empty()) {
+        return view.find(view.observer);
+    }
+    const bool hasOneScope = std::ranges::all_of(view.rows, [&view](const ViewRow& row) {
+        return io::findScope(row.identity->address().ip) == io::findScope(view.address.ip);
+    });
+    return hasOneScope && !view.partial ? view.find(view.expectedName) : nullptr;
+}
+
 }  // namespace
 
 PollProgress PollActivity::ActivePoll::progress(base::Instant now, const KnownMembers& knownMembers,
@@ -50,7 +62,7 @@ bool PollActivity::handleCommand(base::Instant now, PollerCommandId id,
         begin(now, id, *members);
     } else if (const auto* seek = std::get_if<AddFormerMember>(&command)) {
         m_former.add(now, seek->name, seek->address);
-        if (context().knownMembers.canDial(seek->address)) {
+        if (context().knownMembers.canPoll(seek->address)) {
             m_scheduler.add({{seek->address, seek->name}, std::nullopt, /*presumedDown=*/true});
         }
         context().completeCommand(id, /*ok=*/true,
@@ -90,7 +102,7 @@ void PollActivity::begin(base::Instant now, PollerCommandId id, const PollMember
             continue;
         }
         const base::Endpoint address = member ? member->address() : former->second.address;
-        if (context().knownMembers.canDial(address) &&
+        if (context().knownMembers.canPoll(address) &&
             !m_sampler.wasPolledAfter(address, now - kMinUrgentPollInterval)) {
             m_scheduler.add({{address, name},
                              std::nullopt,
@@ -337,7 +349,9 @@ bool PollActivity::queueRoundTargets() {
     bool any = false;
     PollTarget target;
     while (m_poll && m_poll->round && m_poll->round->takeNextTarget(target)) {
-        if (!context().knownMembers.canPoll(target.address)) {
+        if (!context().knownMembers.canPoll(target.address) ||
+            (!context().contacts->canContact(target.address) &&
+             m_poll->round->hasNodeResponded(target.name))) {
             m_poll->round->skipTarget(target);
             continue;
         }
@@ -372,7 +386,8 @@ bool PollActivity::queueDownNodes() {
         targets.push_back({former.address, name});
     }
     std::erase_if(targets, [this](const PollTarget& target) {
-        return !context().knownMembers.canDial(target.address) ||
+        return !context().knownMembers.canPoll(target.address) ||
+               !context().contacts->canContact(target.address) ||
                m_poll->round->hasResponseFrom(target.address);
     });
     targets = m_sampler.selectDownNodes(std::move(targets));
@@ -431,6 +446,9 @@ std::string PollActivity::nameAtAddress(const base::Endpoint& address) const {
 
 void PollActivity::onFetchSucceeded(base::Instant now, const FetchScheduler::Request& request,
                                     const MemberViewRef& view) {
+    if (const ViewRow* own = findOwnRow(*view)) {
+        context().contacts->addAdvertisedAddress(view->address, own->identity->address());
+    }
     m_sampler.recordView(now, *view);
     context().knownMembers.addView(view);
     context().emitEvent(FetchSucceeded{view});
@@ -444,20 +462,18 @@ void PollActivity::onFetchSucceeded(base::Instant now, const FetchScheduler::Req
         if (m_sampler.scope() == PollScope::Wide) {
             m_sampler.selectMembers();
         }
-        std::vector<FetchFailed> unusable;
-        m_poll->round->recordResponse(request.target, *view, unusable);
-        for (FetchFailed& entry : unusable) {
-            context().emitEvent(std::move(entry));
-        }
+        m_poll->round->recordResponse(request.target, *view);
         emitProgress(now);
     }
 }
 
 void PollActivity::onFetchFailed(base::Instant now, const FetchScheduler::Request& request,
                                  const MemberFetch::FailureInfo& failure) {
-    ++context().failed;
     m_sampler.recordFailure(now, request.target.address);
-    context().knownMembers.removeView(request.target.name);
+    if (failure.kind != FetchError::Skipped) {
+        ++context().failed;
+        context().knownMembers.removeView(request.target.name);
+    }
     // A seed has no name, and its pending fetch prevents a second one for a former member there.
     const auto former = std::ranges::find_if(m_former.all(), [&request](const auto& entry) {
         return request.target.name.empty() && entry.second.address == request.target.address;

@@ -18,29 +18,6 @@ constexpr std::size_t kMaxAlternateAddresses = 3;
 constexpr std::size_t kMaxListedFailures = 3;
 constexpr std::size_t kMaxProcessedIdentities = 8 * kMaxHosts;
 
-bool isUsable(const base::IpAddress& ip, const base::Endpoint& seenFrom) {
-    return (ip.isV4() || ip.isV6()) && !ip.isUnspecified() &&
-           (!ip.isLoopback() || seenFrom.ip.isLoopback());
-}
-
-/// Returns the reason why an advertised address cannot be polled, or an empty phrase if it is
-/// usable.
-base::Phrase unusableReason(const base::Endpoint& address, const base::Endpoint& seenFrom) {
-    const base::IpAddress ip = address.ip.unmapped();
-    if (!ip.isV4() && !ip.isV6()) {
-        return base::phrase("the node advertises no address");
-    }
-    if (ip.isUnspecified()) {
-        return base::phrase(
-            "the node advertises a wildcard address, which peers cannot connect to");
-    }
-    if (!isUsable(ip, seenFrom)) {
-        return base::phrase(
-            "the node advertises a loopback address, which other hosts cannot reach");
-    }
-    return {};
-}
-
 std::string formatTarget(const PollTarget& target) {
     return target.name.empty() ? target.address.toString()
                                : target.name + " (" + target.address.toString() + ")";
@@ -106,8 +83,7 @@ bool PollRound::takeNextTarget(PollTarget& out) {
     return true;
 }
 
-void PollRound::recordResponse(const PollTarget& target, const MemberView& view,
-                               std::vector<FetchFailed>& unusable) {
+void PollRound::recordResponse(const PollTarget& target, const MemberView& view) {
     countResponse(target);
     // Mark the responding node as polled only if the address is its own. If it responded at an
     // address that is listed for another node, its own address still has to be polled.
@@ -122,31 +98,24 @@ void PollRound::recordResponse(const PollTarget& target, const MemberView& view,
         if (isFull()) {
             break;
         }
-        if (!isLiveState(row.state) || row.name().empty() || isFiltered(row, view) ||
+        if (!isLiveState(row.state) || row.name().empty() ||
+            (m_filter && !m_filter(row.identity->address())) ||
             m_processedIdentities.contains(row.identity.get())) {
             continue;
         }
         if (m_processedIdentities.size() < kMaxProcessedIdentities) {
             m_processedIdentities.emplace(row.identity.get(), row.identity);
         }
-        queueListedNode(row, view, unusable);
+        queueListedNode(row);
     }
     queueAdvertisedAddress(view);
-}
-
-/// Returns true if the round's address filter excludes this member from polling. An unusable
-/// address (missing, wildcard or remote loopback) bypasses the filter, so that it is later reported
-/// as an error instead of being skipped silently.
-bool PollRound::isFiltered(const ViewRow& row, const MemberView& view) const {
-    const base::Endpoint address = row.identity->address();
-    return m_filter && !m_filter(address) && isUsable(address.ip, view.address);
 }
 
 void PollRound::queueAdvertisedAddress(const MemberView& view) {
     const ViewRow* selfRow = view.find(view.observer);
     if (selfRow && selfRow->identity->address().isSameAddress(view.address)) {
         m_advertisedAddressReached = true;
-    } else if (selfRow && unusableReason(selfRow->identity->address(), view.address).empty()) {
+    } else if (selfRow) {
         m_advertisedTargets.push_back({selfRow->identity->address(), view.observer});
     }
     if (m_advertisedAddressReached) {
@@ -174,8 +143,12 @@ void PollRound::countResponse(const PollTarget& target) {
 }
 
 bool PollRound::isNodeUnpolled(const std::string& name, const base::Endpoint& address) const {
+    return !m_addresses.contains(address) && !hasNodeResponded(name);
+}
+
+bool PollRound::hasNodeResponded(const std::string& name) const {
     const auto known = m_names.find(name);
-    return !m_addresses.contains(address) && (known == m_names.end() || !known->second.responded);
+    return known != m_names.end() && known->second.responded;
 }
 
 bool PollRound::hasResponseFrom(const base::Endpoint& address) const {
@@ -183,8 +156,7 @@ bool PollRound::hasResponseFrom(const base::Endpoint& address) const {
     return found != m_addresses.end() && found->second == AddressState::Responded;
 }
 
-void PollRound::queueListedNode(const ViewRow& row, const MemberView& view,
-                                std::vector<FetchFailed>& unusable) {
+void PollRound::queueListedNode(const ViewRow& row) {
     const base::Endpoint address = row.identity->address();
     if (isFull() || m_addresses.contains(address)) {
         return;
@@ -193,13 +165,7 @@ void PollRound::queueListedNode(const ViewRow& row, const MemberView& view,
     if (known.responded) {
         return;
     }
-    if (const base::Phrase reason = unusableReason(address, view.address); !reason.empty()) {
-        if (!known.pending) {
-            m_addresses.emplace(address, AddressState::Unusable);
-            addUnusable(row.name(), reason);
-            unusable.push_back({address, std::string(row.name()), reason, FetchError::Skipped});
-        }
-    } else if (!known.pending) {
+    if (!known.pending) {
         add({address, std::string(row.name())});
     } else if (known.alternateAddresses.size() < kMaxAlternateAddresses) {
         known.alternateAddresses.push_back(address);

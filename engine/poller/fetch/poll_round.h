@@ -52,9 +52,7 @@ public:
     /// Takes the next queued target. Returns false if the queue is empty.
     bool takeNextTarget(PollTarget& out);
     /// Records a response, even from an unscheduled target, and queues the nodes that it lists.
-    /// Nodes with unusable addresses are appended to `unusable`.
-    void recordResponse(const PollTarget& target, const MemberView& view,
-                        std::vector<FetchFailed>& unusable);
+    void recordResponse(const PollTarget& target, const MemberView& view);
     void recordFailure(const PollTarget& target, const base::LocalizedText& reason);
     /// Removes a target returned by next() from the round without polling it.
     void skipTarget(const PollTarget& target);
@@ -67,6 +65,7 @@ public:
     PollProgress progress(base::Instant now) const;
     bool hasAnyResponse() const { return m_progress.answered > 0; }
     bool hasResponseFrom(const base::Endpoint& address) const;
+    bool hasNodeResponded(const std::string& name) const;
     /// Returns true if this round neither queued the address nor received a response from the node.
     /// This can happen to a live node. A round finds its targets in the member lists that it
     /// fetches, so it can miss a node that is listed as live only in the node's own list.
@@ -87,10 +86,8 @@ private:
     /// unreachable from this host, so they are queued only after some node has responded at its
     /// advertised address.
     void queueAdvertisedAddress(const MemberView& view);
-    void queueListedNode(const ViewRow& row, const MemberView& view,
-                         std::vector<FetchFailed>& unusable);
+    void queueListedNode(const ViewRow& row);
     bool isFull() const { return m_progress.known >= kMaxHosts; }
-    bool isFiltered(const ViewRow& row, const MemberView& view) const;
     void countResponse(const PollTarget& target);
 
     PollProgress m_progress;

@@ -17,7 +17,7 @@ void StreamPing::sendRequest(base::Instant now) {
     m_decoder = std::make_unique<wire::StreamDecoder>(context().peerSecurity.forResponses(),
                                                       wire::StreamDecoder::Role::Dialer);
     ++context().pings;
-    context().sender.sendStreamPing(stream(), m_seqNo, m_name, requestSecurity());
+    context().sender.sendStreamPing(stream(), address(), m_seqNo, m_name, requestSecurity());
 }
 
 void StreamPing::read(base::Instant now, base::BytesView bytes) {

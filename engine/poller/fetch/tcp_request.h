@@ -77,6 +77,7 @@ protected:
     /// Records the encryption of a complete response. Returns true if the node rejected the
     /// request's encryption and another configured setting may work.
     bool recordEncryption(const wire::StreamDecoder& response) {
+        m_context.contacts->addResponder(m_address);
         return m_context.peerSecurity.handleResponse(
             m_address, response.keyIndex(), std::holds_alternative<wire::Err>(response.message()));
     }

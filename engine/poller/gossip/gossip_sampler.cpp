@@ -120,7 +120,7 @@ const KnownMember* GossipSampler::nextTarget() {
     while (!std::exchange(m_lastWasRetry, false) && !m_retryQueue.empty()) {
         const KnownMember* retry = context().knownMembers.find(m_retryQueue.front());
         m_retryQueue.pop_front();
-        if (retry != nullptr && retry->isLive()) {
+        if (retry != nullptr && context().knownMembers.canPing(*retry)) {
             m_lastWasRetry = true;
             return retry;
         }

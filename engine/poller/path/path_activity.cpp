@@ -22,11 +22,10 @@ bool PathActivity::handleCommand(base::Instant now, PollerCommandId id,
 
 void PathActivity::enqueue(PollerCommandId id, const Command& command,
                            const base::Endpoint& address) {
-    const KnownMembers& known = context().knownMembers;
-    if (!known.canPoll(address) || known.isTcpOnly(address)) {
+    if (!context().knownMembers.canPing(address)) {
         context().completeCommand(
             id, /*ok=*/false,
-            base::phrase("Cannot ping {0}: the node is TCP-only or outside the seeds' subnets",
+            base::phrase("Cannot ping {0}: the node is TCP-only or excluded from pings",
                          address.toString()));
     } else if (m_tasks.size() >= kMaxPathProbes ||
                std::ranges::find(m_tasks, command, &Task::command) != m_tasks.end()) {

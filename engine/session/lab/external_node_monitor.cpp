@@ -42,6 +42,8 @@ base::Status ExternalNodeMonitor::bind(const base::IpAddress& address) {
     options.self = (*sockets)->localEndpoint();
     m_poller = std::make_unique<poller::Poller>(
         options, m_world.options().security.toWireSecurity(), randomSeed());
+    // The lab runs in the scope of its own address.
+    m_poller->contacts().addAdvertisedAddress(*options.self, *options.self);
     m_driver = std::make_unique<net::Driver>(m_loop, *std::move(sockets), *m_poller,
                                              [this](base::Instant) { drainEvents(); });
     return {};

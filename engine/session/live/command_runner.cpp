@@ -48,6 +48,27 @@ bool needsLocalNode(const SessionCommand& command) {
         command);
 }
 
+/// Returns the addresses that the user has entered in a command.
+std::vector<std::string> listEnteredAddresses(const SessionCommand& command) {
+    const auto* request = std::get_if<poller::PollerCommand>(&command);
+    if (const auto* join = std::get_if<JoinCommand>(&command)) {
+        return join->seeds;
+    }
+    if (const auto* ping = std::get_if<PingCommand>(&command)) {
+        return {ping->address};
+    }
+    if (const auto* poll = std::get_if<poller::PollCluster>(request)) {
+        return poll->seeds;
+    }
+    if (const auto* fetch = std::get_if<poller::FetchMembers>(request)) {
+        return {fetch->address};
+    }
+    if (const auto* check = std::get_if<poller::CheckEndpoint>(request)) {
+        return {check->address};
+    }
+    return {};
+}
+
 }  // namespace
 
 void CommandRunner::run(base::Instant now, swim::CommandId id, SessionCommand command) {
@@ -64,6 +85,9 @@ void CommandRunner::run(base::Instant now, swim::CommandId id, SessionCommand co
     }
     if (sendsMessage && localNode().machine().in<join::Left>()) {
         return reply(false, base::phrase("The local node has already left"));
+    }
+    for (const std::string& address : listEnteredAddresses(command)) {
+        m_monitor.poller().contacts()->addSeed(address, kDefaultPort);
     }
     std::visit(*this, command);
 }

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/io/contact_policy.h"
 #include "engine/platform/network.h"
 #include "engine/session/limits.h"
 #include "engine/swim/reply_address.h"
@@ -167,7 +168,10 @@ void FallbackPingResponder::Impl::onMessage(wire::MessageType type, base::BytesV
 }
 
 void FallbackPingResponder::Impl::sendAck(const base::Endpoint& to, std::uint32_t seqNo) {
-    if (!to.ip.isV4() && !to.ip.isV6()) {
+    // The session's policy belongs to the engine thread, which sends any ack that is omitted here.
+    io::ContactPolicy contacts;
+    contacts.addResponder(from);
+    if (!contacts.canContact(to)) {
         return;
     }
     wire::PacketOptions options;

@@ -88,6 +88,12 @@ base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
     m_machine.setBound((*transport)->localEndpoint());
     options->advertise = m_machine.address().advertised();
     options->bulkEvents = true;
+    options->contacts = m_monitor.poller().contacts();
+    if (settings.seeds.empty()) {
+        // The first node of a cluster is its own seed.
+        options->contacts->addSeed(options->advertise);
+        options->contacts->addAdvertisedAddress(options->advertise, options->advertise);
+    }
     if (base::Status status = options->validate(); !status) {
         return status;
     }

@@ -71,6 +71,9 @@ void Gossip::updateTickets(const base::Endpoint* to) {
 }
 
 void Gossip::sendDatagram(const base::Endpoint& to, base::Bytes bytes) {
+    if (!m_core.canContact(to)) {
+        return;
+    }
     ++m_core.counters.packetsOut;
     m_core.counters.bytesOut += bytes.size();
     m_core.actions.emplace_back(io::SendDatagram{to, std::move(bytes)});
@@ -169,7 +172,7 @@ void Gossip::runRound() {
         return runRestrictedRound();
     }
     const auto isEligible = [this](Slot row) {
-        if (row == m_core.self) {
+        if (row == m_core.self || !m_core.canContactRow(row)) {
             return false;
         }
         switch (m_core.table.state(row)) {

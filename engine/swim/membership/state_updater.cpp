@@ -150,6 +150,7 @@ Slot StateUpdater::insertRow(const AliveUpdate& update, const base::Endpoint& so
             source, base::phrase("node \"{0}\" rejected: the member list is full", update.node));
         return MemberTable::kNone;
     }
+    m_core.recordName(update.node);
     const Slot row = m_core.table.insert(makeIdentityView(update, parseVersions(update.vsn)),
                                          /*incarnation=*/0, State::Dead, m_core.now, m_core.random);
     if (m_core.isSelf(update.node)) {

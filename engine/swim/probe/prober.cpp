@@ -38,7 +38,8 @@ Slot Prober::pickTarget() {
             continue;
         }
         const State state = m_core.table.state(row);
-        if (row != m_core.self && (state == State::Alive || state == State::Suspect)) {
+        if (row != m_core.self && (state == State::Alive || state == State::Suspect) &&
+            m_core.canContactRow(row)) {
             return row;
         }
     }
@@ -86,7 +87,8 @@ void Prober::probeIndirectly() {
     }
     const auto canRelay = [this, row](Slot other) {
         return m_core.table.state(other) == State::Alive && other != row && other != m_core.self &&
-               isSendable(destinationAddress(m_core.table.identity(other)));
+               isSendable(destinationAddress(m_core.table.identity(other))) &&
+               m_core.canContactRow(other);
     };
     const Identity& target = m_core.table.identity(row);
     for (const Slot slot :
@@ -227,6 +229,7 @@ void Prober::handleRelayTimeout(std::uint32_t seqNo) {
 
 void Prober::handleAck(std::uint32_t seqNo, base::BytesView payload) {
     if (m_probe && m_probe->seqNo() == seqNo) {
+        m_core.recordResponder();
         return handleProbeAck(payload);
     }
     if (const auto found = m_appPings.find(seqNo); found != m_appPings.end()) {

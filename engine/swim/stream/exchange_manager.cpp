@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "engine/io/contact_policy.h"
 #include "engine/swim/limits.h"
 #include "engine/swim/reply_address.h"
 #include "engine/wire/message_codec.h"
@@ -55,11 +56,17 @@ Exchange* ExchangeManager::find(io::ExchangeId id) {
 
 void ExchangeManager::open(Exchange exchange, base::Duration timeout) {
     const auto id = exchange.id();
-    ++m_core.counters.streamsOut;
-    m_core.actions.emplace_back(io::OpenStream{id, exchange.peer(), timeout, exchange.peerName()});
-    // The driver enforces the dial timeout. This timer is only a safety net.
-    m_core.timers.set({TimerKind::Exchange, id.value},
-                      m_core.now + timeout + m_core.options.tcpTimeout);
+    if (m_core.canContact(exchange.peer())) {
+        ++m_core.counters.streamsOut;
+        m_core.actions.emplace_back(
+            io::OpenStream{id, exchange.peer(), timeout, exchange.peerName()});
+        // The driver enforces the dial timeout. This timer is only a safety net.
+        m_core.timers.set({TimerKind::Exchange, id.value},
+                          m_core.now + timeout + m_core.options.tcpTimeout);
+    } else {
+        // The caller does not expect a result yet, so handleTimeout() reports the refusal.
+        m_core.timers.set({TimerKind::Exchange, id.value}, m_core.now);
+    }
     exchange.setStartedAt(m_core.now);
     m_exchanges.emplace(id, std::move(exchange));
 }
@@ -323,6 +330,8 @@ void ExchangeManager::handleTimeout(io::ExchangeId id) {
         m_core.emitRejection(
             exchange->peer(),
             base::phrase("TCP connection closed: no complete message within {0}", waited));
+    } else if (!m_core.canContact(exchange->peer())) {
+        failOutbound(*exchange, io::ContactPolicy::describeRefusal(exchange->peer()));
     } else if (exchange->kind() == Exchange::Kind::UserMessage && exchange->isOpened()) {
         m_core.emitResult(exchange->commandId(), /*ok=*/false,
                           base::phrase("Timeout after {2}: {0} did not close the connection and "

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "engine/io/contact_policy.h"
+
 namespace swimscope::swim {
 
 void JoinManager::start(CommandId id, Join command) {
@@ -25,6 +27,11 @@ void JoinManager::handleResolved(io::ResolveId id, std::span<const base::Endpoin
     }
     const std::uint64_t join = found->second;
     m_lookups.erase(found);
+    if (m_core.options.contacts) {
+        for (const base::Endpoint& address : addresses) {
+            m_core.options.contacts->addSeed(address);
+        }
+    }
     if (const auto joining = m_active.find(join); joining != m_active.end()) {
         joining->second.plan.lookupFinished(addresses, reason);
         advance(join);

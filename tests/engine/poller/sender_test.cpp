@@ -8,12 +8,13 @@
 namespace swimscope::poller {
 namespace {
 
-const base::Endpoint kPeer{base::IpAddress::v4(127, 0, 0, 1), 7946};
+const base::Endpoint kPeer{base::IpAddress::v4(10, 0, 0, 1), 7946};
+const io::ContactPolicy kNoSeeds;
 
 TEST(Sender, EncodesEmptyPushPull) {
     wire::Security plain;
     const PeerSecurity peers(plain);
-    Sender sender(peers, /*seed=*/1);
+    Sender sender(peers, kNoSeeds, /*seed=*/1);
     const auto id = sender.open(kPeer, std::chrono::seconds(1));
     sender.sendLabel(id);
     sender.sendEmptyPushPull(id, peers.forRequests({}));
@@ -30,7 +31,7 @@ TEST(Sender, SendsLabelHeaderFirst) {
     wire::Security labeled;
     labeled.label = "eu";
     const PeerSecurity peers(labeled);
-    Sender sender(peers, /*seed=*/1);
+    Sender sender(peers, kNoSeeds, /*seed=*/1);
     const auto id = sender.open(kPeer, std::chrono::seconds(1));
     sender.sendLabel(id);
     std::vector<io::Action> actions;
@@ -42,7 +43,7 @@ TEST(Sender, SendsLabelHeaderFirst) {
 TEST(Sender, IncrementsSeqNoAndCountsTraffic) {
     wire::Security plain;
     const PeerSecurity peers(plain);
-    Sender sender(peers, /*seed=*/7);
+    Sender sender(peers, kNoSeeds, /*seed=*/7);
     const std::uint32_t first = sender.nextSeqNo();
     EXPECT_NE(first, 0u);
     EXPECT_EQ(sender.nextSeqNo(), first + 1);
@@ -60,7 +61,7 @@ TEST(Sender, IncrementsSeqNoAndCountsTraffic) {
 TEST(Sender, PingCanSetReplyAddress) {
     wire::Security plain;
     const PeerSecurity peers(plain);
-    Sender sender(peers, /*seed=*/1);
+    Sender sender(peers, kNoSeeds, /*seed=*/1);
     const base::Endpoint other{base::IpAddress::v4(10, 0, 0, 2), 7947};
     sender.sendPingWithReplyAddress(kPeer, 5, "b", other, "a");
     std::vector<io::Action> actions;
@@ -78,10 +79,42 @@ TEST(Sender, PingCanSetReplyAddress) {
     EXPECT_EQ(ping->sourceNode, "a");
 }
 
+TEST(Sender, EnforcesTheContactPolicyForEveryRequest) {
+    wire::Security plain;
+    const PeerSecurity peers(plain);
+    Sender sender(peers, kNoSeeds, /*seed=*/1);
+    const base::Endpoint service{base::IpAddress::v4(127, 0, 0, 1), 11211};
+    sender.sendPing(service, 1, "a");
+    sender.sendPaddedPing(service, 2, "a", 500);
+    sender.sendIndirectPing(service, 3, kPeer, "a");
+    sender.sendIndirectPing(kPeer, 4, service, "a");
+    sender.sendPingWithReplyAddress(kPeer, 5, "a", service, "b");
+    sender.sendAppQuery(service, {});
+    sender.open(service, std::chrono::seconds(1));
+    std::vector<io::Action> actions;
+    sender.takeActions(actions);
+    EXPECT_TRUE(actions.empty());
+
+    const std::string name = "\r\nflush_all\r\n";
+    sender.sendPing(kPeer, 1, name);
+    sender.sendPaddedPing(kPeer, 2, name, 500);
+    sender.sendIndirectPing(kPeer, 3, kPeer, name);
+    sender.sendPingWithReplyAddress(kPeer, 4, name, kPeer, name);
+    sender.sendStreamPing({1}, kPeer, 5, name, plain);
+    sender.takeActions(actions);
+    ASSERT_EQ(actions.size(), 5u);
+    for (const io::Action& action : actions) {
+        const auto* packet = std::get_if<io::SendDatagram>(&action);
+        const base::Bytes& bytes =
+            packet ? packet->bytes : std::get<io::SendOnStream>(action).bytes;
+        EXPECT_EQ(base::asText(bytes).find("flush_all"), std::string::npos);
+    }
+}
+
 TEST(Sender, EncodesEndpointCheckBytes) {
     wire::Security plain;
     const PeerSecurity peers(plain);
-    Sender sender(peers, /*seed=*/1);
+    Sender sender(peers, kNoSeeds, /*seed=*/1);
     sender.sendDskitStreamType({1});
     sender.sendLineTerminators({1});
     sender.sendTlsHello({1});

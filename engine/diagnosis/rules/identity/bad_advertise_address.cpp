@@ -1,5 +1,6 @@
 #include "engine/diagnosis/rules/rule.h"
 #include "engine/diagnosis/state/addresses.h"
+#include "engine/io/contact_policy.h"
 
 namespace swimscope::diagnosis {
 
@@ -43,8 +44,12 @@ void reportBadAdvertiseAddresses(const RuleContext& context, Reporter& out) {
 
 EndpointMessage describeBadAdvertiseAddress(const poller::EndpointCheckResult& check) {
     const poller::CheckResponse& advertised = *check.find(poller::CheckKind::AdvertisedPing);
-    return {phrase("The node at {0} advertises {1}, but does not respond there.",
-                   check.address.toString(), advertised.address.toString()),
+    const std::string at = check.address.toString();
+    const std::string address = advertised.address.toString();
+    return {io::findScope(advertised.address.ip) == io::AddressScope::Routable
+                ? phrase("The node at {0} advertises {1}, but does not respond there.", at, address)
+                : phrase("The node at {0} advertises {1}, which is not a routable address.", at,
+                         address),
             phrase("Check the node's advertise address. Peers send all traffic to that address, so "
                    "they must be able to reach it."),
             &check.first()};

@@ -17,7 +17,11 @@ base::Status PollerHost::bind() {
     }
     m_transport = *std::move(transport);
     m_address = selectAddress();
+    for (const auto& seed : m_config.seedAddresses) {
+        m_contacts->addSeed(seed.first);
+    }
     poller::PollerOptions options;
+    options.contacts = m_contacts;
     options.self = m_address;
     options.bytesPerSecond = static_cast<double>(m_config.settings.rateLimit);
     options.otherSelf = selectSecondaryAddress();

@@ -22,6 +22,8 @@ public:
     base::Status bind();
     poller::Poller& poller() { return *m_poller; }
     Transport& transport() { return *m_transport; }
+    /// Returns the contact policy of the session. Available before bind().
+    const std::shared_ptr<io::ContactPolicy>& contacts() const { return m_contacts; }
     const base::Endpoint& address() const { return m_address; }
     /// Selects the address again, in case this host has moved to another network.
     void updateAddress();
@@ -50,6 +52,7 @@ private:
 
     const SessionConfig& m_config;
     Environment& m_environment;
+    const std::shared_ptr<io::ContactPolicy> m_contacts = std::make_shared<io::ContactPolicy>();
     std::unique_ptr<poller::Poller> m_poller;
     std::unique_ptr<Transport> m_transport;
     base::Endpoint m_address;

@@ -107,6 +107,7 @@ TEST(MemberFetch, NameSearchResumesInLaterRounds) {
         member.table.push_back({"n-" + std::to_string(100 + i), "10.1.0.1:7946"});
     }
     member.attachTo(peer);
+    peer.poller.contacts().addSeed("127.0.0.1", 17946);
     peer.command(1, FetchMembers{"127.0.0.1:17946"});
     peer.run(20s);
     ASSERT_FALSE(eventsOfType<FetchSucceeded>(peer).empty());

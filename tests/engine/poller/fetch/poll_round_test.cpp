@@ -21,41 +21,34 @@ std::vector<PollTarget> takeTargets(PollRound& round) {
 
 TEST(PollRound, QueuesEachLiveNodeOnce) {
     PollRound round(7, 1, {});
-    std::vector<FetchFailed> unusable;
     ASSERT_TRUE(round.add({nodeAddress(1), ""}));
     EXPECT_FALSE(round.add({nodeAddress(1), ""}));
     const auto seeds = takeTargets(round);
     ASSERT_EQ(seeds.size(), 1u);
-    round.recordResponse(seeds[0],
-                         makeView("a", nodeAddress(1),
-                                  {makeRow("a", nodeAddress(1)),
-                                   makeRow("b", nodeAddress(2), wire::NodeState::Suspect),
-                                   makeRow("c", nodeAddress(3), wire::NodeState::Dead),
-                                   makeRow("d", nodeAddress(4), wire::NodeState::Left)}),
-                         unusable);
+    round.recordResponse(seeds[0], makeView("a", nodeAddress(1),
+                                            {makeRow("a", nodeAddress(1)),
+                                             makeRow("b", nodeAddress(2), wire::NodeState::Suspect),
+                                             makeRow("c", nodeAddress(3), wire::NodeState::Dead),
+                                             makeRow("d", nodeAddress(4), wire::NodeState::Left)}));
     const auto more = takeTargets(round);
     ASSERT_EQ(more.size(), 1u);
     EXPECT_EQ(more[0], (PollTarget{nodeAddress(2), "b"}));
     EXPECT_FALSE(round.isComplete());
-    round.recordResponse(
-        more[0],
-        makeView("b", nodeAddress(2), {makeRow("a", nodeAddress(1)), makeRow("b", nodeAddress(2))}),
-        unusable);
+    round.recordResponse(more[0],
+                         makeView("b", nodeAddress(2),
+                                  {makeRow("a", nodeAddress(1)), makeRow("b", nodeAddress(2))}));
     EXPECT_TRUE(round.isComplete());
     EXPECT_EQ(round.progress({}).known, 2u);
     EXPECT_EQ(round.progress({}).answered, 2u);
-    EXPECT_TRUE(unusable.empty());
 }
 
 TEST(PollRound, SkipsNodeThatRespondedAtOtherAddress) {
     PollRound round(7, 1, {});
-    std::vector<FetchFailed> unusable;
     const base::Endpoint forward{base::IpAddress::v4(127, 0, 0, 1), 17946};
     round.add({forward, ""});
     round.recordResponse(
         takeTargets(round)[0],
-        makeView("a", forward, {makeRow("a", nodeAddress(1)), makeRow("b", nodeAddress(2))}),
-        unusable);
+        makeView("a", forward, {makeRow("a", nodeAddress(1)), makeRow("b", nodeAddress(2))}));
     const auto more = takeTargets(round);
     ASSERT_EQ(more.size(), 1u);
     EXPECT_EQ(more[0].name, "b");
@@ -63,14 +56,13 @@ TEST(PollRound, SkipsNodeThatRespondedAtOtherAddress) {
 
 TEST(PollRound, PollsAdvertisedAddressBehindLoadBalancer) {
     PollRound round(7, 1, {});
-    std::vector<FetchFailed> unusable;
     const base::Endpoint balancer{base::IpAddress::v4(192, 0, 2, 50), 7946};
     const std::vector<ViewRow> rows{makeRow("a", nodeAddress(1)), makeRow("b", nodeAddress(2))};
     round.add({balancer, ""});
-    round.recordResponse(takeTargets(round)[0], makeView("a", balancer, rows), unusable);
+    round.recordResponse(takeTargets(round)[0], makeView("a", balancer, rows));
     const auto second = takeTargets(round);
     ASSERT_EQ(second.size(), 1u);
-    round.recordResponse(second[0], makeView("b", nodeAddress(2), rows), unusable);
+    round.recordResponse(second[0], makeView("b", nodeAddress(2), rows));
     const auto third = takeTargets(round);
     ASSERT_EQ(third.size(), 1u);
     EXPECT_EQ(third[0], (PollTarget{nodeAddress(1), "a"}));
@@ -78,18 +70,15 @@ TEST(PollRound, PollsAdvertisedAddressBehindLoadBalancer) {
 
 TEST(PollRound, TriesAlternateAddressAfterFailure) {
     PollRound round(7, 1, {});
-    std::vector<FetchFailed> unusable;
     round.add({nodeAddress(1), ""});
     round.add({nodeAddress(2), ""});
     const auto seeds = takeTargets(round);
-    round.recordResponse(
-        seeds[0],
-        makeView("a", nodeAddress(1), {makeRow("a", nodeAddress(1)), makeRow("c", nodeAddress(3))}),
-        unusable);
-    round.recordResponse(
-        seeds[1],
-        makeView("b", nodeAddress(2), {makeRow("b", nodeAddress(2)), makeRow("c", nodeAddress(4))}),
-        unusable);
+    round.recordResponse(seeds[0],
+                         makeView("a", nodeAddress(1),
+                                  {makeRow("a", nodeAddress(1)), makeRow("c", nodeAddress(3))}));
+    round.recordResponse(seeds[1],
+                         makeView("b", nodeAddress(2),
+                                  {makeRow("b", nodeAddress(2)), makeRow("c", nodeAddress(4))}));
     const auto first = takeTargets(round);
     ASSERT_EQ(first.size(), 1u);
     round.recordFailure(first[0], base::verbatim("connection refused"));
@@ -100,37 +89,6 @@ TEST(PollRound, TriesAlternateAddressAfterFailure) {
     round.recordFailure(second[0], base::verbatim("connection refused"));
     EXPECT_TRUE(round.isComplete());
     EXPECT_EQ(round.progress({}).failed, 2u);
-}
-
-TEST(PollRound, ReportsUnusableAddressesWithoutPolling) {
-    PollRound round(7, 1, {});
-    std::vector<FetchFailed> unusable;
-    round.add({nodeAddress(1), ""});
-    const base::Endpoint loopback{base::IpAddress::v4(127, 0, 0, 1), 7946};
-    const base::Endpoint wildcard{base::IpAddress::v4(0, 0, 0, 0), 7946};
-    round.recordResponse(takeTargets(round)[0],
-                         makeView("a", nodeAddress(1),
-                                  {makeRow("a", nodeAddress(1)), makeRow("b", loopback),
-                                   makeRow("c", wildcard), makeRow("d", {})}),
-                         unusable);
-    EXPECT_TRUE(round.isComplete());
-    ASSERT_EQ(unusable.size(), 3u);
-    EXPECT_NE(unusable[0].reason.find("loopback"), std::string::npos);
-    EXPECT_NE(unusable[1].reason.find("wildcard"), std::string::npos);
-    EXPECT_NE(unusable[2].reason.find("no address"), std::string::npos);
-}
-
-TEST(PollRound, AllowsLoopbackInLocalCluster) {
-    PollRound round(7, 1, {});
-    std::vector<FetchFailed> unusable;
-    const base::Endpoint first{base::IpAddress::v4(127, 0, 0, 1), 7946};
-    const base::Endpoint second{base::IpAddress::v4(127, 0, 0, 1), 7947};
-    round.add({first, ""});
-    round.recordResponse(takeTargets(round)[0],
-                         makeView("a", first, {makeRow("a", first), makeRow("b", second)}),
-                         unusable);
-    EXPECT_EQ(takeTargets(round).size(), 1u);
-    EXPECT_TRUE(unusable.empty());
 }
 
 TEST(PollRound, SummaryListsFailures) {
@@ -146,7 +104,6 @@ TEST(PollRound, SummaryListsFailures) {
 
 TEST(PollRound, EnforcesHostLimit) {
     PollRound round(7, 1, {});
-    std::vector<FetchFailed> unusable;
     round.add({nodeAddress(1), ""});
     std::vector<ViewRow> rows;
     for (std::uint32_t i = 0; i < kMaxHosts + 100; ++i) {
@@ -155,8 +112,7 @@ TEST(PollRound, EnforcesHostLimit) {
                                 static_cast<std::uint8_t>(i >> 8), static_cast<std::uint8_t>(i));
         rows.push_back(makeRow("n" + std::to_string(i), {where, 7946}));
     }
-    round.recordResponse(takeTargets(round)[0], makeView("a", nodeAddress(1), std::move(rows)),
-                         unusable);
+    round.recordResponse(takeTargets(round)[0], makeView("a", nodeAddress(1), std::move(rows)));
     EXPECT_EQ(takeTargets(round).size(), kMaxHosts - 1);
 }
 

@@ -70,6 +70,7 @@ TEST(PushPullRequest, IdentifiesObserverBehindPortForward) {
     PolledCluster polled(convergedCluster(9));
     const base::Endpoint forwardedAddress{base::IpAddress::v4(127, 0, 0, 1), 17946};
     polled.cluster.forwardPort(forwardedAddress, 6);
+    polled.poller().contacts().addSeed(forwardedAddress);
     const auto result = polled.run(FetchMembers{forwardedAddress.toString()});
     ASSERT_TRUE(result && result->ok);
     const auto responses = polled.all<FetchSucceeded>();
