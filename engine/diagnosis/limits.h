@@ -24,6 +24,8 @@ inline constexpr std::size_t kMaxResolvedFindings = 500;
 /// Maximum numbers of downtime periods and of refutations recorded per node.
 inline constexpr std::size_t kMaxAbsences = 8;
 inline constexpr std::size_t kMaxRefutations = 16;
+/// Maximum number of nodes with the same address that are compared with each other.
+inline constexpr std::size_t kMaxComparedAddressUsers = 256;
 /// Maximum number of name changes recorded per address.
 inline constexpr std::size_t kMaxAddressPeriods = 16;
 /// Maximum number of suspecting peers listed for one suspected node.

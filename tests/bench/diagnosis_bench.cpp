@@ -294,4 +294,31 @@ void EvaluateFiftyThousandAgain(benchmark::State& state) {
 }
 BENCHMARK(EvaluateFiftyThousandAgain)->Unit(benchmark::kMillisecond);
 
+/// Two hostile member lists in which `perAddress` members share each address. The second list has
+/// other addresses for the same names. The time must grow about linearly with `members`.
+void EvaluateHostileLists(benchmark::State& state) {
+    const auto members = static_cast<std::size_t>(state.range(0));
+    const auto perAddress = static_cast<std::size_t>(state.range(1));
+    diagnosis::Analyzer analyzer;
+    for (std::size_t observer = 0; observer < 2; ++observer) {
+        std::vector<wire::IdentityRef> all = makeIdentities(2);
+        for (std::size_t i = 2; i < members; ++i) {
+            base::Endpoint address = memberAddress(2 + i / perAddress);
+            address.port = static_cast<std::uint16_t>(address.port + observer);
+            all.push_back(wire::Identity::create({memberName(i), address, {}, {1, 5, 2, 2, 5, 4}}));
+        }
+        analyzer.apply(base::Instant{} + 1s, makeFetchEvent(all, observer, 0));
+    }
+    base::Instant now = base::Instant{} + 5s;
+    for (auto _ : state) {
+        now += 20s;
+        benchmark::DoNotOptimize(analyzer.evaluate(now));
+    }
+}
+BENCHMARK(EvaluateHostileLists)
+    ->ArgNames({"members", "perAddress"})
+    ->ArgsProduct({{2000, 8000}, {1, 2, kMany}})
+    ->Iterations(3)
+    ->Unit(benchmark::kMillisecond);
+
 }  // namespace

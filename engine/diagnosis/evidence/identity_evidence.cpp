@@ -6,6 +6,7 @@
 #include "engine/base/allow_list.h"
 #include "engine/diagnosis/evidence/evidence.h"
 #include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/state/addresses.h"
 #include "engine/diagnosis/thresholds.h"
 
@@ -238,9 +239,13 @@ void addAddressReuseFacts(const Observations& observed, Evidence& evidence) {
     std::map<base::Endpoint, std::vector<std::size_t>> byAddress;
     const auto add = [&](std::size_t member) {
         const base::Endpoint address = ownAddress(snapshot, member);
-        if (isComparable(snapshot.status(member)) && !address.ip.empty() &&
-            !address.ip.isUnspecified() && std::ranges::count(byAddress[address], member) == 0) {
-            byAddress[address].push_back(member);
+        if (!isComparable(snapshot.status(member)) || address.ip.empty() ||
+            address.ip.isUnspecified()) {
+            return;
+        }
+        std::vector<std::size_t>& members = byAddress[address];
+        if (members.size() < kMaxComparedAddressUsers && std::ranges::count(members, member) == 0) {
+            members.push_back(member);
         }
     };
     std::ranges::for_each(snapshot.memberIndex().addressCollisions, add);

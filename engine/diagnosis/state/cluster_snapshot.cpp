@@ -1,8 +1,10 @@
 #include "engine/diagnosis/state/cluster_snapshot.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 
+#include "engine/diagnosis/state/addresses.h"
 #include "engine/diagnosis/state/member_tracker.h"
 
 namespace swimscope::diagnosis {
@@ -67,6 +69,25 @@ ClusterSnapshot::ClusterSnapshot(base::Instant now, const ViewMatrix& matrix,
 bool ClusterSnapshot::usesMinorityKey(std::string_view name) const {
     const auto responder = findResponder(name);
     return responder && view(*responder).key() != m_majorityKey;
+}
+
+bool ClusterSnapshot::isAddressUsedByAnother(std::size_t member) const {
+    if (!m_addressUsers) {
+        // The index covers the listed addresses. Only a polled node can report another one.
+        std::vector<std::size_t> candidates;
+        std::ranges::set_union(m_memberIndex.addressCollisions, m_nontrivialRows,
+                               std::back_inserter(candidates));
+        m_addressUsers.emplace();
+        for (const std::size_t user : candidates) {
+            const base::Endpoint address = ownAddress(*this, user);
+            const bool isLive = verdict(user) != Verdict::Dead && verdict(user) != Verdict::Left;
+            if (isLive && m_addressUsers->count(address) < 2) {
+                m_addressUsers->emplace(address, user);
+            }
+        }
+    }
+    const auto [first, last] = m_addressUsers->equal_range(ownAddress(*this, member));
+    return std::any_of(first, last, [member](const auto& user) { return user.second != member; });
 }
 
 bool ClusterSnapshot::isResponding(std::size_t member) const {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -64,6 +65,9 @@ public:
     Verdict verdict(std::size_t member) const { return status(member).verdict(); }
     /// Returns true if the member has responded in the current round.
     bool isResponding(std::size_t member) const;
+    /// Returns true if another member that is neither dead nor left has the same ownAddress(). The
+    /// first call indexes the addresses, so that a call for every member takes O(n log n) in total.
+    bool isAddressUsedByAnother(std::size_t member) const;
     /// Returns true if any node has packet loss, which can explain suspicions and refutations
     /// throughout the cluster.
     bool hasAnyPacketLoss() const { return m_hasAnyPacketLoss; }
@@ -126,6 +130,8 @@ private:
     /// The time after which another poll is needed. Mutable because the diagnosis rules request
     /// that poll through a const snapshot.
     mutable std::optional<base::Instant> m_recheckTime;
+    /// For each address, up to two of the members that use it.
+    mutable std::optional<std::multimap<base::Endpoint, std::size_t>> m_addressUsers;
 };
 
 /// Returns the status of the member with this name, or null if there is none.
