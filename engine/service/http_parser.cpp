@@ -45,4 +45,13 @@ std::string HttpParser::path() const {
     return {target.data(), std::min(target.size(), target.find('?'))};
 }
 
+std::string HttpParser::host() const {
+    const auto field = m_impl->parser.get()[http::field::host];
+    const std::string_view text(field.data(), field.size());
+    if (text.starts_with('[')) {
+        return std::string(text.substr(1, text.find(']') - 1));
+    }
+    return std::string(text.substr(0, text.find(':')));
+}
+
 }  // namespace swimscope::service

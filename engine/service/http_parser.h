@@ -27,6 +27,9 @@ public:
     std::string method() const;
     /// Returns the target of a complete request without the query.
     std::string path() const;
+    /// Returns the Host header of a complete request without the port and brackets, or "" if the
+    /// header is missing.
+    std::string host() const;
 
 private:
     struct Impl;

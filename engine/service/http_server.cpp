@@ -30,6 +30,11 @@ std::string formatHeader(const HttpResponse& response) {
            "\r\nAllow: GET, HEAD\r\nX-Content-Type-Options: nosniff\r\nConnection: close\r\n\r\n";
 }
 
+/// Returns false for a name that a web page could have pointed at loopback (DNS rebinding).
+bool isLocalHostName(const std::string& host) {
+    return host.empty() || host == "localhost" || base::IpAddress::parse(host).has_value();
+}
+
 /// One request and its response. The pending operations own the object.
 class HttpConnection : public std::enable_shared_from_this<HttpConnection> {
 public:
@@ -75,7 +80,16 @@ private:
         if (method != "GET" && method != "HEAD") {
             return respond({"405 Method Not Allowed", "Invalid method: expected GET or HEAD\n"});
         }
+        if (isLoopback() && !isLocalHostName(m_parser.host())) {
+            return respond({"421 Misdirected Request",
+                            "Invalid Host header: expected localhost or an IP address\n"});
+        }
         respond(m_handler(m_parser.path()), /*includeBody=*/method == "GET");
+    }
+
+    bool isLoopback() const {
+        asio::error_code ignored;
+        return net::fromAsio(m_socket.local_endpoint(ignored)).ip.unmapped().isLoopback();
     }
 
     void respond(const HttpResponse& response, bool includeBody = true) {

@@ -49,7 +49,8 @@ class ServiceTest(Case):
 
     def test_check_validates_the_configuration(self):
         example = ROOT / "packaging/service/swimscope.toml"
-        self.assertEqual(run_cli("serve", "--check", "--config", example).returncode, 0)
+        done = run_cli("serve", "--check", "--config", example)
+        self.assertEqual(done.returncode, 0, done.stderr)
         broken = Path(self.scratch, "broken.toml")
         broken.write_text("\nlisten = 9946\n", encoding="utf-8")
         for options in (["--check"], []):
@@ -57,11 +58,33 @@ class ServiceTest(Case):
             self.assertEqual(done.returncode, 2)
             self.assertIn(f"{broken}:2: Invalid listen", done.stderr)
 
+    def test_check_rejects_what_the_service_cannot_use(self):
+        config = Path(self.scratch, "check.toml")
+
+        def check(listen="127.0.0.1:0", socket_path="", folder="history/new"):
+            config.write_text(f'listen = "{listen}"\nsocket = "{socket_path}"\n'
+                              f'[history]\nfolder = "{folder}"\n' + self.unreachable_cluster(),
+                              encoding="utf-8")
+            return run_cli("serve", "--check", "--config", config)
+
+        files = set(Path(self.scratch).iterdir()) | {config}
+        self.assertEqual(check(socket_path="attach.sock").returncode, 0)
+        self.assertEqual(set(Path(self.scratch).iterdir()), files)
+        for done, error in ((check(listen="192.0.2.1:9946"), "Cannot listen on 192.0.2.1:9946"),
+                            (check(socket_path="missing/attach.sock"), "missing/attach.sock"),
+                            (check(socket_path="check.toml"), "Cannot listen on"),
+                            (check(folder="check.toml/history"), "history folder")):
+            self.assertEqual(done.returncode, 1, error)
+            self.assertIn(error, done.stderr)
+
     def test_a_port_in_use_is_an_error(self):
         service = self.serve(self.unreachable_cluster())
         done = run_cli("serve", "--config", service.config)
         self.assertEqual(done.returncode, 1)
         self.assertIn(f"Cannot listen on {service.address}", done.stderr)
+        done = run_cli("serve", "--check", "--config", service.config)
+        self.assertEqual(done.returncode, 0, "a reload must be possible")
+        self.assertIn(f"{service.address} is in use", done.stdout)
 
     def test_alert_rules_pass_their_unit_tests(self):
         promtool("test", "rules", Path(__file__).parent / "service/alerts_test.yml")
@@ -184,6 +207,9 @@ class ServiceTest(Case):
                 (b"GET /metrics HTTP/9.9\r\n\r\n", 400),
                 (header + b"Content-Length: -1\r\n\r\n", 400),
                 (header + b"A\0: b\r\n\r\n", 400),
+                (b"GET /metrics HTTP/1.1\r\nHost: localhost:9946\r\n\r\n", 200),
+                (b"GET /metrics HTTP/1.1\r\nHost: [::1]:9946\r\n\r\n", 200),
+                (b"GET /metrics HTTP/1.1\r\nHost: rebound.example:9946\r\n\r\n", 421),
                 (b"GET /../../etc/passwd HTTP/1.1\r\n\r\n", 404),
                 (b"POST /metrics HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\nzz", 405),
                 (b"GET /" + b"a" * 100_000, 431),

@@ -13,6 +13,7 @@
 #include "engine/command_line/parser.h"
 #include "engine/platform/allocator.h"
 #include "engine/platform/terminal.h"
+#include "engine/service/resource_check.h"
 #include "engine/service/service.h"
 
 namespace swimscope::cli {
@@ -88,6 +89,20 @@ private:
     std::optional<service::Service> m_service;
 };
 
+int reportResourceCheck(const service::Config& config, const Stdio& stdio) {
+    const auto inUse = service::checkResources(config);
+    if (!inUse) {
+        printError(stdio.errors, inUse.error());
+        return EXIT_FAILURE;
+    }
+    std::string text = "The configuration is valid.\n";
+    for (const std::string& address : *inUse) {
+        text += base::printable(address) +
+                " is in use. A reload works, but a new service cannot start.\n";
+    }
+    return exitCodeAfterWrite(writeText(stdio.output, text), stdio.errors, EXIT_SUCCESS);
+}
+
 }  // namespace
 
 command_line::Parsed<ServeOptions> parseServeOptions(command_line::Arguments arguments) {
@@ -97,7 +112,7 @@ command_line::Parsed<ServeOptions> parseServeOptions(command_line::Arguments arg
         ->type_name("FILE")
         ->required();
     app.add_flag("--check", options.checkOnly,
-                 "Validate the configuration and its key files, then exit");
+                 "Check the configuration, key files, addresses and folders, then exit");
     app.footer(
         "Observes each configured cluster without joining it, records its history and prints\n"
         "findings as they begin and resolve. Metrics are at http://127.0.0.1:9946/metrics by\n"
@@ -116,8 +131,7 @@ int runServe(const ServeOptions& options, const Stdio& stdio) {
         return command_line::kExitUsage;
     }
     if (options.checkOnly) {
-        const int error = writeText(stdio.output, "The configuration is valid.\n");
-        return exitCodeAfterWrite(error, stdio.errors, EXIT_SUCCESS);
+        return reportResourceCheck(*config, stdio);
     }
     // Compressing a history segment briefly needs several megabytes.
     platform::releaseLargeBlocksOnFree();
