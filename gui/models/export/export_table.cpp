@@ -5,6 +5,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QRegularExpression>
 #include <QSaveFile>
 #include <algorithm>
 
@@ -19,29 +20,30 @@ QJsonValue cellToJson(const QVariant& cell) {
                                                  : QJsonValue::fromVariant(cell);
 }
 
-/// Returns true if a spreadsheet would treat the text as a formula. Leading whitespace is ignored,
-/// and East Asian locales also accept the full-width operators.
-bool isFormula(const QString& text) {
-    const auto first = std::find_if(text.begin(), text.end(), [](QChar c) { return !c.isSpace(); });
-    return first != text.end() && QStringView(u"=+-@\uff1d\uff0b\uff0d\uff20").contains(*first);
+/// Inserts an apostrophe wherever a spreadsheet could read the start of a formula. That is at the
+/// start of the cell and, in locales that split CSV at semicolons and therefore ignore the quotes,
+/// after a semicolon or line break. East Asian locales also accept the full-width operators.
+QString escapeFormulas(QString text) {
+    static const QRegularExpression formula(
+        QStringLiteral(R"((^|[;\n\r])(?=[\s"]*[=+\-@\x{ff1d}\x{ff0b}\x{ff0d}\x{ff20}]))"),
+        QRegularExpression::UseUnicodePropertiesOption);
+    return text.replace(formula, QStringLiteral("\\1'"));
 }
 
 QString cellToText(const QVariant& cell) {
     switch (cell.typeId()) {
-        case QMetaType::QString: {
-            const QString text = cell.toString();
-            return isFormula(text) ? QLatin1Char('\'') + text : text;
-        }
+        case QMetaType::QString:
+            return escapeFormulas(cell.toString());
         case QMetaType::Double:
             return QString::number(cell.toDouble(), 'g', QLocale::FloatingPointShortest);
         case QMetaType::QStringList:
             return cell.toStringList().isEmpty()
                        ? QString()
-                       : QString::fromUtf8(QJsonDocument(cellToJson(cell).toArray())
-                                               .toJson(QJsonDocument::Compact));
+                       : escapeFormulas(QString::fromUtf8(QJsonDocument(cellToJson(cell).toArray())
+                                                              .toJson(QJsonDocument::Compact)));
         case QMetaType::QVariantMap:
-            return QString::fromUtf8(
-                QJsonDocument(cellToJson(cell).toObject()).toJson(QJsonDocument::Compact));
+            return escapeFormulas(QString::fromUtf8(
+                QJsonDocument(cellToJson(cell).toObject()).toJson(QJsonDocument::Compact)));
         case QMetaType::QDateTime:
             return cellToJson(cell).toString();
         default:
@@ -51,8 +53,8 @@ QString cellToText(const QVariant& cell) {
 
 QString escapeCsv(QString text) {
     const bool plain = std::none_of(text.begin(), text.end(), [](QChar c) {
-        return c == QLatin1Char(',') || c == QLatin1Char('"') || c == QLatin1Char('\n') ||
-               c == QLatin1Char('\r');
+        return c == QLatin1Char(',') || c == QLatin1Char(';') || c == QLatin1Char('"') ||
+               c == QLatin1Char('\n') || c == QLatin1Char('\r');
     });
     return plain ? text
                  : QLatin1Char('"') + text.replace(QLatin1Char('"'), QLatin1String("\"\"")) +

@@ -66,6 +66,9 @@ private Q_SLOTS:
             QVERIFY2(toTsv(makeTable({QString::fromUtf8(text)})).contains("\n'"), text);
         }
         QCOMPARE(csv(QVariant("a=1")), QByteArray("a=1"));
+        // Some locales split at semicolons, even between quotes.
+        QCOMPARE(csv(QVariant("a;=1+1;")), QByteArray("\"a;'=1+1;\""));
+        QVERIFY(csv(QVariantMap{{"role", "a;=1+1;"}}).contains(";'=1+1"));
     }
 
     void jsonOmitsUnknownValues() {
