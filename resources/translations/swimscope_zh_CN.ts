@@ -6525,6 +6525,10 @@
             <source>Cannot ping {0}: the node is TCP-only or excluded from pings</source>
             <translation>无法 ping {0}：该节点仅使用 TCP，或已被排除在 ping 之外</translation>
         </message>
+        <message>
+            <source>This report contains node names, addresses and tag values. Check it before you share it.</source>
+            <translation>本报告包含节点名称、地址和标签值。分享前请先检查。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

@@ -291,6 +291,8 @@ Markup ReportWriter::write(const RecordingInfo& info) const {
     Markup body = element("h1", title) +
                   note(phrase("{0} to {1} ({2})", formatDateTime(range.from),
                               formatDateTime(range.until), describeLength(range.length()))) +
+                  note(phrase("This report contains node names, addresses and tag values. Check it "
+                              "before you share it.")) +
                   element("h2", text(phrase("Summary"))) + writeTiles() + writeFindingTable();
     if (m_incident.supersededCount > 0) {
         body += note(counted(m_incident.supersededCount, "{0} superseded info finding is omitted.",

@@ -60,7 +60,7 @@ TEST_F(IncidentReport, ContainsFindingsAffectedNodesAndGaps) {
          {"2026-01-31 12:00:00 UTC to 2026-01-31 13:00:00 UTC", "<svg", "1. Node down: web-1",
           "<li>Connection refused</li>", "Restart the agent.",
           "dead: 12:10:00 to 13:00:00 (50 min 0 s)", "Not observed: 12:20:00 to 12:25:00",
-          "highest p99: 7.0 ms", "web-2"}) {
+          "highest p99: 7.0 ms", "web-2", "contains node names, addresses and tag values"}) {
         EXPECT_TRUE(has(text)) << text;
     }
     EXPECT_FALSE(has("10.0.0.2")) << "a healthy node is not affected";
