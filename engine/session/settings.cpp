@@ -177,6 +177,13 @@ std::string defaultNodeName() {
     return host.empty() ? "swimscope" : "swimscope-" + host;
 }
 
+void addSeeds(LiveSettings& settings, const std::vector<std::string>& seeds) {
+    for (const std::string& seed : seeds) {
+        std::erase(settings.seeds, seed);
+    }
+    settings.seeds.insert(settings.seeds.begin(), seeds.begin(), seeds.end());
+}
+
 base::Result<wire::Security> makeSecurity(const std::vector<base::Bytes>& keys,
                                           const std::string& label) {
     for (const base::Bytes& key : keys) {

@@ -51,6 +51,9 @@ base::Status checkRateLimit(std::uint64_t bytesPerSecond);
 /// Validates the settings as far as possible without network access.
 base::Result<SessionConfig> checkSettings(LiveSettings settings);
 
+/// Puts `seeds` in front of the configured ones, without repeating any.
+void addSeeds(LiveSettings& settings, const std::vector<std::string>& seeds);
+
 /// Creates security settings from raw keys, primary key first, and a label. Each node needs its own
 /// instance.
 base::Result<wire::Security> makeSecurity(const std::vector<base::Bytes>& keys,

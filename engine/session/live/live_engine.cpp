@@ -80,6 +80,22 @@ void LiveEngine::expire(base::Instant now) {
     }
 }
 
+SessionState LiveEngine::state() const {
+    const LiveSettings& settings = m_config.settings;
+    const LiveSettings& polling = m_monitor.settings();
+    return {.mode = m_modes.selectedMode(),
+            .seeds = settings.seeds,
+            .keys = settings.keys,
+            .verifyIncoming = settings.verifyIncoming,
+            .verifyOutgoing = settings.verifyOutgoing,
+            .tags = settings.tags,
+            .meta = settings.meta,
+            .pollInterval = polling.pollInterval,
+            .rateLimit = polling.rateLimit,
+            .allowAnySubnet = polling.allowAnySubnet,
+            .isPollingPaused = m_monitor.polls().isPaused()};
+}
+
 bool LiveEngine::isIdle(base::Instant now) {
     return !m_config.settings.emitMetrics && m_monitor.hasLocalNode() &&
            m_monitor.polls().isIdle(m_monitor.status()) && now >= m_lastActivity + kHealthyInterval;

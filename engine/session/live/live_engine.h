@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "engine/session/live/command_runner.h"
+#include "engine/session/session_state.h"
 
 namespace swimscope::session {
 
@@ -32,6 +33,7 @@ public:
 
     bool hasEnded() const { return m_modes.hasEnded(); }
     events::MemberListing memberListing() const { return m_modes.memberListing(); }
+    SessionState state() const;
     LiveAnalyzer& analyzer() { return m_monitor.analyzer(); }
 
 private:

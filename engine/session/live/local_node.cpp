@@ -161,7 +161,14 @@ void LocalNode::releaseNode() {
         m_outbox.reply(id, false,
                        base::phrase("Cannot finish the command: the local node has stopped"));
     }
-    m_config.settings.keys = node().security().keyring.keys();
+    m_pendingSeeds.clear();
+}
+
+void LocalNode::storeSecurity() {
+    const wire::Security& security = node().security();
+    m_config.settings.keys = security.keyring.keys();
+    m_config.settings.verifyIncoming = security.verifyIncoming;
+    m_config.settings.verifyOutgoing = security.verifyOutgoing;
 }
 
 base::Status LocalNode::expire(base::Instant now) {
@@ -194,6 +201,9 @@ void LocalNode::apply(base::Instant now, join::Input input) {
 void LocalNode::submit(base::Instant now, swim::CommandId id, swim::Command command) {
     if (id < kInternalIds) {
         m_pendingCommands.insert(id);
+        if (const auto* request = std::get_if<swim::Join>(&command)) {
+            m_pendingSeeds[id] = request->seeds;
+        }
     }
     m_node->submitCommand(now, id, std::move(command));
     m_transport->flush();
@@ -250,6 +260,7 @@ bool LocalNode::drain(base::Instant now, bool isIdle) {
                       : handleAppEvent(now, std::get<apps::AppEvent>(std::move(event)));
         }
     } while (!nodeEvents.empty());
+    storeSecurity();
     // While the join is refused, the cluster is displayed from the polled member lists only.
     if (m_machine.isAdmitted() != m_monitor.hasLocalNode()) {
         m_machine.isAdmitted() ? attachToMonitor(now)
@@ -324,6 +335,9 @@ void LocalNode::handleNodeEvent(base::Instant now, swim::Event event, bool isDef
         }
         if (result->final) {
             m_pendingCommands.erase(result->id);
+            if (const auto seeds = m_pendingSeeds.extract(result->id); seeds && result->ok) {
+                addSeeds(m_config.settings, seeds.mapped());
+            }
         }
     } else if (const auto* exchange = std::get_if<swim::PushPullDone>(&event)) {
         if (m_transport->hasOutboundStream(exchange->peer)) {

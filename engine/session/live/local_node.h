@@ -1,5 +1,6 @@
 #pragma once
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -17,15 +18,15 @@ namespace swimscope::session {
 /// passes the node's events to the machine, the monitor and the outbox. Performs no I/O.
 class LocalNode {
 public:
-    /// All references must outlive the object. A restart uses the tags and metadata that are then
-    /// in `config`.
+    /// All references must outlive the object. The node's current keys, verification flags and
+    /// seeds are stored in `config`, and a restart uses the settings that are then in it.
     LocalNode(SessionConfig& config, Environment& environment, ClusterMonitor& monitor,
               EventOutbox& outbox, JoinOptions options);
 
     /// Binds the sockets and creates the node. Must succeed before any other call.
     base::Status bind() { return createNode(m_config.listen); }
     void start(base::Instant now);
-    /// Fails all unfinished commands and saves the node's keys in the configuration.
+    /// Fails all unfinished commands.
     void cancelCommands();
     /// Replaces the node if the machine is in the state join::Restarting. After an error, the
     /// object must be destroyed.
@@ -63,8 +64,9 @@ private:
     void attachToMonitor(base::Instant now);
     void handleAppEvent(base::Instant now, apps::AppEvent event);
     void handleNodeEvent(base::Instant now, swim::Event event, bool isDeferred);
-    /// Fails the commands that the node has not finished and saves its keys for the next node.
+    /// Fails the commands that the node has not finished.
     void releaseNode();
+    void storeSecurity();
     void reportStarted();
     void warn(const std::optional<base::Phrase>& warning);
 
@@ -79,6 +81,8 @@ private:
     SetupWarningDetector m_warnings{{}};
     /// The user's commands that the node has not finished.
     std::set<swim::CommandId> m_pendingCommands;
+    /// The seeds of the pending joins. They become seeds of the session if the join succeeds.
+    std::map<swim::CommandId, std::vector<std::string>> m_pendingSeeds;
     events::NodeMetrics m_lastMetrics;
     /// The counters as they were last added to the session's total traffic.
     swim::Counters m_countedTraffic;

@@ -52,6 +52,14 @@ std::optional<AccessMode>* ModeMachine::nextMode() {
     return leaving ? &leaving->next : draining ? &draining->next : nullptr;
 }
 
+AccessMode ModeMachine::selectedMode() const {
+    if (const auto* leaving = std::get_if<Leaving>(&m_state); leaving && leaving->next) {
+        return *leaving->next;
+    }
+    const auto* draining = std::get_if<Draining>(&m_state);
+    return draining && draining->next ? *draining->next : m_config.settings.mode;
+}
+
 void ModeMachine::setMode(base::Instant now, swim::CommandId id, AccessMode mode,
                           JoinOptions options) {
     if (std::optional<AccessMode>* next = nextMode(); next && *next) {
@@ -88,8 +96,7 @@ void ModeMachine::setMode(base::Instant now, swim::CommandId id, AccessMode mode
 
 void ModeMachine::join(base::Instant now, swim::CommandId id, JoinCommand command) {
     if (!m_node) {
-        std::vector<std::string>& seeds = m_config.settings.seeds;
-        seeds.insert(seeds.begin(), command.seeds.begin(), command.seeds.end());
+        addSeeds(m_config.settings, command.seeds);
         setMode(now, id, AccessMode::Join, {.allowsMerge = command.allowMerge});
     } else if (m_config.settings.autoStart) {
         m_node->apply(now, join::JoinVia{id, std::move(command)});

@@ -47,6 +47,8 @@ public:
     std::optional<base::Instant> deadline() const;
 
     bool hasEnded() const { return std::holds_alternative<Ended>(m_state); }
+    /// Returns the current mode, or the mode that follows a leave in progress.
+    AccessMode selectedMode() const;
     /// Returns null in the Observe modes.
     LocalNode* localNode() const { return m_node.get(); }
     /// Returns the local node's member list plus the non-alive members that it has reaped. Without

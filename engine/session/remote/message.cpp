@@ -70,6 +70,7 @@ static void transfer(Archive& archive, session::remote::StartRequest& request) {
             verifyOutgoing, tags, meta, allowServerTags, ackPayload, force, allow, udpBufferSize,
             compression, deadNodeReclaimTime, requireNodeNames, tcpPings, noTcpPingsTo);
     transferPollerOverrides(archive, tunePoller);
+    archive(request.previous);
 }
 
 }  // namespace swimscope::diagnosis

@@ -7,18 +7,27 @@
 
 #include "engine/base/result.h"
 #include "engine/session/remote/limits.h"
-#include "engine/session/session.h"
+#include "engine/session/session_state.h"
 
 /// The stream protocol between a session and an engine in another process; see docs/remote.md. The
 /// session is the client. Both sides treat their input as untrusted.
 namespace swimscope::session::remote {
 
 struct Heartbeat {};
+/// The state of the server's engine. It is sent after each change, before the resulting entries.
+struct StateReport {
+    SessionState state{};
+    /// Replaces `state.keys` if the server has a key file, so that no key leaves that host. It is
+    /// encrypted with the first key of the file.
+    base::Bytes sealedKeys{};
+};
 /// Starts a live session. It is the first message of a client, unless that is AttachRequest.
 struct StartRequest {
     /// `stateFile`, `recording`, `entrySink`, `tuneNode` and, except for its key file, `remote` are
     /// not transferred. Of `tunePoller`, only the effect on the rates and on `self` is transferred.
     LiveSettings settings;
+    /// The last report of the previous engine. It overrides `settings`.
+    std::optional<StateReport> previous{};
 };
 /// Requests the history and then the entries of a service's cluster.
 struct AttachRequest {
@@ -45,7 +54,7 @@ struct Refusal {
 };
 
 using Message = std::variant<Heartbeat, StartRequest, AttachRequest, CommandRequest, ChunkRequest,
-                             HistoryChunk, EntryBlock, Refusal>;
+                             HistoryChunk, EntryBlock, Refusal, StateReport>;
 
 /// Start of the text line that a server sends first. buildId() follows.
 inline constexpr std::string_view kGreetingPrefix = "swimscope-stream ";

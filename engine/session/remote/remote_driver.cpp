@@ -41,9 +41,9 @@ diagnosis::ClusterStatusRef markDisconnected(const diagnosis::ClusterStatus& pau
 RemoteDriver::RemoteDriver(net::Loop& loop, LiveSettings settings, Sink sink)
     : m_loop(loop),
       m_sink(std::move(sink)),
-      m_tracker(std::move(settings)),
-      m_recorder(makeRecorder(m_tracker.settings())),
-      m_follower(m_tracker.settings().stateFile, remote().attach.has_value(), m_recorder.get(),
+      m_request{std::move(settings)},
+      m_recorder(makeRecorder(m_request.settings)),
+      m_follower(m_request.settings.stateFile, remote().attach.has_value(), m_recorder.get(),
                  readWallClock()),
       m_timer(loop) {}
 
@@ -68,17 +68,18 @@ void RemoteDriver::connect() {
 
 void RemoteDriver::sendRequest() {
     m_phase = Phase::Requested;
-    StartRequest request{m_tracker.settings()};
-    request.settings.knownMembers = m_follower.beginConnection(readWallClock());
+    m_isCatchingUp = m_hasConnected;
+    m_request.settings.knownMembers = m_follower.beginConnection(readWallClock());
     if (remote().attach) {
         m_download.emplace();
         AttachRequest attach{*remote().attach};
         attach.settings.history = m_recorder ? attach.settings.history : base::Duration();
         return m_launcher->send(attach);
     }
-    m_launcher->send(request);
-    for (const CommandRequest& command : std::exchange(m_earlyCommands, {})) {
-        m_launcher->send(command);
+    m_launcher->send(m_request);
+    // These commands were submitted during the first attempt to connect.
+    for (const auto& [id, command] : m_pending.all()) {
+        m_launcher->send(CommandRequest{id, command});
     }
 }
 
@@ -89,6 +90,10 @@ base::Status RemoteDriver::handleMessage(const Message& message) {
     if (const auto* chunk = std::get_if<HistoryChunk>(&message); chunk && m_download) {
         return handleHistory(*chunk);
     }
+    if (const auto* report = std::get_if<StateReport>(&message); report && !remote().attach) {
+        handleState(*report);
+        return {};
+    }
     const auto* block = std::get_if<EntryBlock>(&message);
     if (!block || m_download) {
         return protocolError();
@@ -96,7 +101,7 @@ base::Status RemoteDriver::handleMessage(const Message& message) {
     base::Status status = m_follower.applyBlock(base::asBytes(block->data), readWallClock());
     if (status && m_phase == Phase::Requested) {
         m_phase = Phase::Streaming;
-        m_isCatchingUp = std::exchange(m_hasConnected, true);
+        m_hasConnected = true;
     }
     return status;
 }
@@ -128,6 +133,14 @@ base::Status RemoteDriver::handleHistory(const HistoryChunk& chunk) {
     return {};
 }
 
+void RemoteDriver::handleState(StateReport report) {
+    // A new engine is paused only after its first poll round.
+    if (m_isCatchingUp && isPollingPaused()) {
+        report.state.isPollingPaused = true;
+    }
+    m_request.previous = std::move(report);
+}
+
 void RemoteDriver::handleClosed(const Launcher::Failure& failure) {
     m_launcher.reset();
     m_download.reset();
@@ -146,7 +159,7 @@ void RemoteDriver::handleClosed(const Launcher::Failure& failure) {
         return end(base::phrase("Cannot connect: {0}", failure.reason));
     }
     // Ctrl-C in a terminal causes a leave and also terminates the command.
-    if (const auto leave = m_tracker.findPendingLeave()) {
+    if (const auto leave = m_pending.findLeave()) {
         return endByLeave(*leave);
     }
     m_phase = Phase::Waiting;
@@ -174,11 +187,11 @@ void RemoteDriver::end(const base::Phrase& reason) {
 }
 
 void RemoteDriver::failPendingCommands(const base::Phrase& reason) {
-    for (events::MessageSent& sent : m_tracker.listUnannouncedMessages()) {
+    for (events::MessageSent& sent : m_pending.listUnannouncedMessages()) {
         m_follower.report(std::move(sent), readWallClock());
     }
-    for (const swim::CommandId id : m_tracker.listPendingCommands()) {
-        reply(id, false, reason);
+    for (const auto& pending : m_pending.all()) {
+        reply(pending.first, false, reason);
     }
     deliverEvents();
 }
@@ -198,10 +211,11 @@ void RemoteDriver::execute(swim::CommandId id, SessionCommand command) {
         return endByLeave(id);
     }
     if (!remote().attach && (isConnected || isStarting)) {
-        m_tracker.addCommand(id, command);
-        CommandRequest request{id, std::move(command)};
-        return isConnected ? m_launcher->send(request)
-                           : m_earlyCommands.push_back(std::move(request));
+        m_pending.add(id, command);
+        if (isConnected) {
+            m_launcher->send(CommandRequest{id, std::move(command)});
+        }
+        return;
     }
     if (auto sent = describeSentMessage(id, command)) {
         m_follower.report(*std::move(sent), readWallClock());
@@ -223,7 +237,10 @@ void RemoteDriver::reportState(StateKind kind, base::Phrase text) {
     const auto now = readWallClock();
     const events::ConnectionState& previous = m_follower.connection();
     events::ConnectionState state;
-    state.mode = remote().attach ? AccessMode::Observe : m_tracker.settings().mode;
+    state.mode = m_request.previous ? m_request.previous->state.mode : m_request.settings.mode;
+    if (remote().attach) {
+        state.mode = AccessMode::Observe;
+    }
     state.kind = kind;
     state.since = previous.kind == kind ? previous.since : m_follower.timeAt(now);
     state.text = std::move(text);
@@ -245,7 +262,7 @@ void RemoteDriver::deliverEvents() {
         m_follower.report(*std::move(notice), readWallClock());
     }
     for (events::EventRecord& record : m_follower.takeEvents()) {
-        m_tracker.handleEvent(record.event);
+        m_pending.handleEvent(record.event);
         const auto* round =
             std::get_if<poller::PollProgress>(std::get_if<poller::PollerEvent>(&record.event));
         auto* update = std::get_if<events::StatusUpdated>(&record.event);
@@ -255,7 +272,7 @@ void RemoteDriver::deliverEvents() {
             m_phase = Phase::Ended;
         } else if (round && round->done && m_launcher && std::exchange(m_isCatchingUp, false)) {
             m_reconnectDelay = kMinReconnectDelay;
-            if (m_tracker.isPollingPaused()) {
+            if (isPollingPaused()) {
                 m_launcher->send(CommandRequest{kInternalIds, SetPollingCommand{.paused = true}});
             }
         }

@@ -8,14 +8,15 @@
 #include "engine/session/live/recorder.h"
 #include "engine/session/remote/history_download.h"
 #include "engine/session/remote/launcher.h"
-#include "engine/session/remote/settings_tracker.h"
+#include "engine/session/remote/pending_commands.h"
 #include "engine/session/remote/stream_follower.h"
 
 namespace swimscope::session::remote {
 
 /// The counterpart of LiveDriver for an engine in another process. A failure of the first
-/// connection ends the session, and a later one leads to a reconnection. Use only on the loop's
-/// thread, except where noted.
+/// connection ends the session, and a later one leads to a reconnection. Only the engine
+/// executes commands, and the next engine starts in the state that it last reported. Use only on
+/// the loop's thread, except where noted.
 class RemoteDriver {
 public:
     using Sink = std::function<void(events::EventRecord)>;
@@ -35,11 +36,15 @@ public:
 private:
     enum class Phase : std::uint8_t { Launching, Requested, Streaming, Waiting, Ended };
 
-    const RemoteSettings& remote() const { return m_tracker.settings().remote; }
+    const RemoteSettings& remote() const { return m_request.settings.remote; }
+    bool isPollingPaused() const {
+        return m_request.previous && m_request.previous->state.isPollingPaused;
+    }
     void connect();
     void sendRequest();
     base::Status handleMessage(const Message& message);
     base::Status handleHistory(const HistoryChunk& chunk);
+    void handleState(StateReport report);
     void handleClosed(const Launcher::Failure& failure);
     void end(const base::Phrase& reason);
     void failPendingCommands(const base::Phrase& reason);
@@ -53,15 +58,14 @@ private:
 
     net::Loop& m_loop;
     const Sink m_sink;
-    SettingsTracker m_tracker;
+    StartRequest m_request;
+    PendingCommands m_pending;
     /// The local copy of a service's history. It outlives the recorder that writes to it.
     std::unique_ptr<TemporaryRecording> m_attachedHistory;
     const std::unique_ptr<Recorder> m_recorder;
     StreamFollower m_follower;
     std::optional<HistoryDownload> m_download;
     std::optional<Launcher> m_launcher;
-    /// Commands that were submitted during the first attempt to connect.
-    std::vector<CommandRequest> m_earlyCommands;
     std::function<void()> m_onFinished;
     net::TimerSet m_timer;
     Phase m_phase = Phase::Launching;

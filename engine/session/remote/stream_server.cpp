@@ -3,10 +3,44 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/diagnosis/archive/archive.h"
 #include "engine/session/key_sources.h"
 #include "engine/session/settings.h"
 
 namespace swimscope::session::remote {
+
+namespace {
+
+/// Associated data that distinguishes sealed keys from gossip under the same key.
+constexpr std::string_view kSealedKeysContext = "swimscope sealed keys";
+
+base::Bytes sealKeys(const std::vector<base::Bytes>& keys, const base::Bytes& fileKey) {
+    base::Bytes sealed;
+    if (const auto cipher = wire::Cipher::create(fileKey)) {
+        (*cipher)->seal(/*version=*/1, wire::generateNonce(), diagnosis::Archive::save(keys),
+                        base::asBytes(kSealedKeysContext), sealed);
+    }
+    return sealed;
+}
+
+/// Returns nullopt if none of `fileKeys` has sealed the keys.
+std::optional<std::vector<base::Bytes>> unsealKeys(base::BytesView sealed,
+                                                   const std::vector<base::Bytes>& fileKeys) {
+    const auto security = makeSecurity(fileKeys, {});
+    if (!security) {
+        return std::nullopt;
+    }
+    const auto plain =
+        wire::decryptWithKeyring(security->keyring, sealed, base::asBytes(kSealedKeysContext));
+    std::vector<base::Bytes> keys;
+    if (!plain ||
+        diagnosis::Archive::load(*plain, keys) != diagnosis::Archive::LoadResult::Loaded) {
+        return std::nullopt;
+    }
+    return keys;
+}
+
+}  // namespace
 
 StreamServer::StreamServer(net::Loop& loop, platform::Descriptor input, platform::Descriptor output,
                            std::function<void(const base::Phrase&)> onFinished)
@@ -48,13 +82,14 @@ base::Status StreamServer::handleMessage(Message message) {
         return {};
     }
     if (auto* start = std::get_if<StartRequest>(&message); start && !m_sender) {
-        return startEngine(std::move(start->settings));
+        return startEngine(std::move(*start));
     }
     const auto* attach = std::get_if<AttachRequest>(&message);
     return attach && !m_sender ? relayToService(*attach) : protocolError();
 }
 
-base::Status StreamServer::startEngine(LiveSettings settings) {
+base::Status StreamServer::startEngine(StartRequest request) {
+    LiveSettings& settings = request.settings;
     if (const std::string file = std::exchange(settings.remote, {}).keyFile; !file.empty()) {
         const auto keys = readKeySources({{}, file}, std::nullopt);
         if (!keys) {
@@ -63,6 +98,15 @@ base::Status StreamServer::startEngine(LiveSettings settings) {
         std::ranges::copy_if(*keys, std::back_inserter(settings.keys), [&](const auto& key) {
             return std::ranges::count(settings.keys, key) == 0;
         });
+        m_fileKeys = *keys;
+    }
+    if (std::optional<StateReport>& previous = request.previous) {
+        if (!m_fileKeys.empty()) {
+            // If the sealing key has been replaced, the file is more recent than the report.
+            previous->state.keys =
+                unsealKeys(previous->sealedKeys, m_fileKeys).value_or(settings.keys);
+        }
+        previous->state.applyTo(settings);
     }
     const auto feed = std::make_shared<EntryFeed>();
     m_sender.emplace(m_loop, feed, *m_client, /*includePayloads=*/true);
@@ -72,14 +116,26 @@ base::Status StreamServer::startEngine(LiveSettings settings) {
         return base::Error{config.error()};
     }
     // The entries include the events.
-    auto engine =
-        std::make_unique<LiveDriver>(m_loop, *std::move(config), [](const events::EventRecord&) {});
+    auto engine = std::make_unique<LiveDriver>(
+        m_loop, *std::move(config), [this](const events::EventRecord&) { reportState(); });
     base::Status status = engine->bind();
     if (status) {
         m_engine = std::move(engine);
         m_engine->start();
     }
     return status;
+}
+
+void StreamServer::reportState() {
+    StateReport report{m_engine->state()};
+    if (!m_client || report.state == m_reportedState) {
+        return;
+    }
+    m_reportedState = report.state;
+    if (!m_fileKeys.empty()) {
+        report.sealedKeys = sealKeys(std::exchange(report.state.keys, {}), m_fileKeys.front());
+    }
+    m_client->send(report);
 }
 
 base::Status StreamServer::relayToService(const AttachRequest& request) {

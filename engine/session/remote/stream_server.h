@@ -24,7 +24,9 @@ public:
 
 private:
     base::Status handleMessage(Message message);
-    base::Status startEngine(LiveSettings settings);
+    base::Status startEngine(StartRequest request);
+    /// Sends the engine's state if it has changed.
+    void reportState();
     base::Status relayToService(const AttachRequest& request);
 
     net::Loop& m_loop;
@@ -34,6 +36,9 @@ private:
     std::unique_ptr<Channel> m_service;
     std::optional<EntrySender> m_sender;
     std::unique_ptr<LiveDriver> m_engine;
+    std::optional<SessionState> m_reportedState;
+    /// The keys in this host's key file when the engine started.
+    std::vector<base::Bytes> m_fileKeys;
 };
 
 }  // namespace swimscope::session::remote

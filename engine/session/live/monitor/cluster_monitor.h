@@ -59,6 +59,9 @@ public:
 
     PollerHost& poller() { return m_poller; }
     PollSchedule& polls() { return m_polls; }
+    const PollSchedule& polls() const { return m_polls; }
+    /// Returns the settings with the poller's current keys and rates.
+    const LiveSettings& settings() const { return m_config.settings; }
     ProbeSchedule& probes() { return m_probes; }
     LiveAnalyzer& analyzer() { return m_analyzer; }
     const diagnosis::ClusterStatus& status() const { return m_analyzer.status(); }

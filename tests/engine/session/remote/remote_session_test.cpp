@@ -7,6 +7,8 @@
 #include <unistd.h>
 
 #include "engine/apps/app_protocol.h"
+#include "engine/apps/member_role.h"
+#include "engine/base/text_file.h"
 #include "engine/platform/process.h"
 #include "engine/recording/store/store_reader.h"
 #include "engine/session/remote/attach_server.h"
@@ -18,6 +20,7 @@ namespace swimscope::session::remote {
 namespace {
 
 using testing::HasSubstr;
+using testing::Not;
 using ConnectionKind = events::ConnectionState::Kind;
 
 /// A remote host that is a folder. Its PATH contains only system tools and `bin`.
@@ -169,6 +172,74 @@ TEST(RemoteSession, RestoresModeAndTagsAfterReconnection) {
         [](const swim::NodeJoined& event) { return event.member.name() == "remote"; });
     ASSERT_TRUE(joined);
     EXPECT_EQ(apps::readTags(joined->member.identity->meta())["zone"], "b");
+}
+
+/// Ends the remote engine and waits until the next one has joined.
+bool rejoin(const RemoteHost& host, SessionHarness& session) {
+    host.killEngine(SIGTERM);
+    if (!awaitConnection(session, ConnectionKind::Reconnecting)) {
+        return false;
+    }
+    session.reports.clear();
+    return awaitConnection(session, ConnectionKind::Joined);
+}
+
+TEST(RemoteSession, KeepsKeysMetadataAndSeedsAfterReconnection) {
+    const RemoteHost host;
+    host.install();
+    const base::Bytes primary(32, 'p');
+    const base::Bytes added(16, 'a');
+    LiveSettings settings = memberSettings("peer");
+    settings.keys = {primary};
+    SessionHarness peer(settings);
+    std::ofstream(host.folder / "keys") << base::toHex(primary);
+    settings = host.route(memberSettings("remote"));
+    settings.remote.keyFile = "keys";
+    SessionHarness session(settings);
+    ASSERT_TRUE(session.execute(JoinCommand{{addressOf(peer)}}).ok);
+    ASSERT_TRUE(awaitConnection(session, ConnectionKind::Joined));
+    ASSERT_TRUE(session.execute(KeysCommand{KeysCommand::Action::Add, added}).ok);
+    ASSERT_TRUE(session.execute(SetMetaCommand{}).ok);
+
+    ASSERT_TRUE(rejoin(host, session));
+    const auto* joined = session.awaitEvent<swim::NodeJoined>(
+        [](const swim::NodeJoined& event) { return event.member.name() == "remote"; });
+    ASSERT_TRUE(joined);
+    EXPECT_TRUE(apps::isSwimscope(joined->member.identity->meta()));
+    EXPECT_THAT(session.execute(KeysCommand{}).text.text(), HasSubstr("2 keys"));
+    EXPECT_TRUE(session.execute(KeysCommand{KeysCommand::Action::Remove, added}).ok)
+        << "the added key is not the primary key";
+}
+
+TEST(RemoteSession, StaysPausedAfterReconnection) {
+    const RemoteHost host;
+    host.install();
+    SessionHarness peer(memberSettings("peer"));
+    SessionHarness session(host.route(observerSettings(addressOf(peer))));
+    ASSERT_TRUE(awaitAlive(session, 1));
+    ASSERT_TRUE(session.execute(SetPollingCommand{.paused = true, .rateLimit = 64'000}).ok);
+    session.clearEvents();
+    host.killEngine();
+    EXPECT_TRUE(session.awaitEvent<events::PollingState>(
+        [](const auto& state) { return state.isPaused && state.rateLimit == 64'000; }));
+}
+
+TEST(RemoteSession, NeverReceivesTheKeysOfTheRemoteKeyFile) {
+    const RemoteHost host;
+    LiveSettings encrypted = memberSettings("peer");
+    encrypted.keys = {base::Bytes(16, 'k')};
+    SessionHarness peer(encrypted);
+    std::ofstream(host.folder / "keys") << base::toHex(encrypted.keys.front());
+    host.writeScript("bin/swimscope-node", "'" SWIMSCOPE_NODE "' \"$@\" | tee output");
+    LiveSettings settings = host.route(joinerSettings(peer));
+    settings.remote.keyFile = "keys";
+    SessionHarness session(settings);
+    ASSERT_TRUE(awaitConnection(session, ConnectionKind::Joined));
+    session.end();
+    const auto output = base::readFile(host.folder / "output", kMaxMessageBytes);
+    ASSERT_TRUE(output);
+    EXPECT_THAT(*output, HasSubstr("peer"));
+    EXPECT_THAT(*output, Not(HasSubstr(std::string(16, 'k'))));
 }
 
 TEST(RemoteSession, FailsCommandsWhileDisconnected) {
