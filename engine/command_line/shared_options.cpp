@@ -84,6 +84,9 @@ void addTiming(CLI::App& app, swim::Timing& timing) {
 void addClusterOptions(CLI::App& app, session::LiveSettings& settings,
                        EnvironmentKeys environment) {
     addCommonOptions(app, settings, std::move(environment));
+    app.get_option("--key-file")->each([&settings](const std::string& path) {
+        settings.keyFile = path;
+    });
     app.add_option("--advertise", settings.advertise,
                    "Set the address at which nodes can reach this host (default: auto-detect)")
         ->type_name("IP:PORT");

@@ -190,6 +190,7 @@ std::vector<base::Bytes> readKeys(TableReader& table) {
 ClusterConfig readCluster(TableReader table, ClusterConfig cluster) {
     table.readText("name", cluster.name);
     cluster.keys = readKeys(table);
+    table.readPath("key_file", cluster.keyFile);
     table.readText("label", cluster.label);
     table.readText("app", cluster.app);
     table.readText("bind", cluster.bind);
@@ -262,6 +263,7 @@ session::LiveSettings ClusterConfig::toLiveSettings() const {
     settings.mode = isTcpOnly ? session::AccessMode::ObserveTcp : session::AccessMode::Observe;
     settings.seeds = seeds;
     settings.keys = keys;
+    settings.keyFile = keyFile;
     settings.label = label;
     settings.app = app;
     settings.bind = bind;

@@ -24,6 +24,7 @@ struct ClusterConfig {
     std::vector<std::string> seeds;
     /// Contents of the key file at the time of loading.
     std::vector<base::Bytes> keys;
+    std::string keyFile;
     std::string label;
     std::string app = "auto";
     std::string bind;

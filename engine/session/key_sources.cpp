@@ -1,5 +1,7 @@
 #include "engine/session/key_sources.h"
 
+#include <filesystem>
+
 #include "engine/base/key_parser.h"
 #include "engine/base/text_file.h"
 #include "engine/session/limits.h"
@@ -49,6 +51,14 @@ KeysResult readKeySources(const KeySources& sources,
         all.insert(all.end(), keys->begin(), keys->end());
     }
     return all;
+}
+
+KeysResult rereadKeyFile(const std::string& path) {
+    std::error_code ignored;
+    if (path.empty() || std::filesystem::is_other(path, ignored)) {
+        return std::vector<base::Bytes>();
+    }
+    return readKeyFile(path);
 }
 
 }  // namespace swimscope::session

@@ -22,4 +22,8 @@ struct KeySources {
 base::Result<std::vector<base::Bytes>> readKeySources(
     const KeySources& sources, const std::optional<std::string>& environment);
 
+/// Reads a key file for a running session. Returns no keys if `path` is empty or a pipe, which can
+/// be read only once and could block the engine thread.
+base::Result<std::vector<base::Bytes>> rereadKeyFile(const std::string& path);
+
 }  // namespace swimscope::session

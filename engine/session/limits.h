@@ -12,6 +12,9 @@ namespace swimscope::session {
 inline constexpr std::size_t kMaxNodeName = 255;
 /// Maximum size of a key file in bytes. A larger file is assumed not to be a key file.
 inline constexpr std::size_t kMaxKeyFile = 65536;
+/// Initial and maximum interval between the reads of a key file after a decryption failure.
+inline constexpr base::Duration kKeyReloadMin = std::chrono::seconds(1);
+inline constexpr base::Duration kKeyReloadMax = std::chrono::seconds(15);
 /// Maximum size of a lab script or saved run in bytes.
 inline constexpr std::size_t kMaxScriptFile = 16u << 20;
 /// Maximum length of user input that is quoted in an error message.

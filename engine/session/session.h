@@ -63,6 +63,9 @@ struct LiveSettings {
     std::string advertise;
     /// Raw gossip keys, primary first.
     std::vector<base::Bytes> keys;
+    /// File on this host from which `keys` were read, or empty. The session reads it again after a
+    /// decryption failure; see KeyReloader.
+    std::string keyFile;
     std::string label;
     /// Set this if a proxy strips the label from incoming traffic (protocol.md 3.5).
     bool skipInboundLabelCheck = false;

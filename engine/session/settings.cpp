@@ -10,6 +10,7 @@
 #include "engine/base/key_parser.h"
 #include "engine/base/seed.h"
 #include "engine/platform/process.h"
+#include "engine/session/key_sources.h"
 #include "engine/session/limits.h"
 #include "engine/session/remote/launcher.h"
 #include "engine/wire/limits.h"
@@ -327,6 +328,9 @@ base::Result<SessionConfig> checkSettings(LiveSettings settings) {
     if (config.settings.name.empty()) {
         config.settings.name = defaultNodeName();
         config.hasDefaultName = true;
+    }
+    if (!config.settings.keyFile.empty()) {
+        config.readKeys = [path = config.settings.keyFile] { return rereadKeyFile(path); };
     }
     if (const std::string& via = config.settings.remote.via; !via.empty()) {
         if (base::Status status = remote::checkViaCommand(via); !status) {

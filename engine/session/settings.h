@@ -32,6 +32,8 @@ struct SessionConfig {
     std::vector<std::string> seedNames;
     /// IP address of the first seed, used to select the interface that faces the cluster.
     std::optional<base::IpAddress> clusterIp;
+    /// Returns the current keys of the key file. Empty if there is no file.
+    std::function<base::Result<std::vector<base::Bytes>>()> readKeys;
 };
 
 /// Returns "swimscope-HOST". Serf, Consul and Nomad default to the bare host name, which must stay

@@ -89,6 +89,7 @@ base::Result<session::LiveSettings> mapClusterSettings(const ConnectionSettings&
     mapped.seeds = collectSeeds(settings);
     mapped.allowMerge = settings.allowMerge;
     mapped.keys = collectKeys(settings);
+    mapped.keyFile = settings.keyFile.toStdString();
     mapped.rateLimit = settings.rateLimit.value_or(mapped.rateLimit);
     mapped.stateFile = settings.stateFile.toStdString();
     mapped.recording = settings.recording;

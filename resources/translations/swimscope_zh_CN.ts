@@ -4732,12 +4732,12 @@
             <translation>标签（label）不一致：无法轮询 {0}</translation>
         </message>
         <message>
-            <source>Set the gossip key in the connection settings (CLI: --key or --key-file). The cluster is partway through enabling encryption.</source>
-            <translation>请在连接设置中填写 Gossip 密钥（命令行：--key 或 --key-file）。该集群尚未完全启用加密。</translation>
+            <source>Set the gossip key in the connection settings (CLI: --key-file). The cluster is partway through enabling encryption.</source>
+            <translation>请在连接设置中填写 Gossip 密钥（命令行：--key-file）。该集群尚未完全启用加密。</translation>
         </message>
         <message>
-            <source>Set the gossip key in the connection settings (CLI: --key or --key-file). In Consul, Nomad and Serf, the key is the &apos;encrypt&apos; setting.</source>
-            <translation>请在连接设置中填写 Gossip 密钥（命令行：--key 或 --key-file）。在 Consul、Nomad 和 Serf 中即“encrypt”配置项。</translation>
+            <source>Set the gossip key in the connection settings (CLI: --key-file). In Consul, Nomad and Serf, the key is the &apos;encrypt&apos; setting.</source>
+            <translation>请在连接设置中填写 Gossip 密钥（命令行：--key-file）。在 Consul、Nomad 和 Serf 中即“encrypt”配置项。</translation>
         </message>
         <message>
             <source>No gossip key configured: cannot poll {0}</source>
@@ -4764,8 +4764,8 @@
             <translation>请先在所有节点上安装 Gossip 密钥，再启用出站校验，最后启用入站校验。</translation>
         </message>
         <message>
-            <source>Install the gossip key on all nodes or on none. To poll the encrypted nodes, set the key in the connection settings (CLI: --key).</source>
-            <translation>请在所有节点上都安装 Gossip 密钥，或都不安装。如需轮询已加密的节点，请在连接设置中填写密钥（命令行：--key）。</translation>
+            <source>Install the gossip key on all nodes or on none. To poll the encrypted nodes, set the key in the connection settings (CLI: --key-file).</source>
+            <translation>请在所有节点上都安装 Gossip 密钥，或都不安装。如需轮询已加密的节点，请在连接设置中填写密钥（命令行：--key-file）。</translation>
         </message>
         <message>
             <source>Finish enabling encryption on the cluster. Observe mode can poll the node meanwhile.</source>
@@ -4792,12 +4792,12 @@
             <translation>推拉同步被拒绝：协议版本不兼容</translation>
         </message>
         <message>
-            <source>Set the current gossip key in the connection settings (CLI: --key). &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; shows the key. If the key is right, set the label (CLI: --label). A node that has a label and skips the inbound label check fails in the same way.</source>
-            <translation>请在连接设置中填写当前的 Gossip 密钥（命令行：--key），可通过“serf keys -list”或“consul keyring -list”查看。如果密钥正确，请设置标签（命令行：--label）。节点设有标签（label）且跳过入站标签检查时，也会出现同样的错误。</translation>
+            <source>Set the current gossip key in the connection settings (CLI: --key-file). &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; shows the key. If the key is right, set the label (CLI: --label). A node that has a label and skips the inbound label check fails in the same way.</source>
+            <translation>请在连接设置中填写当前的 Gossip 密钥（命令行：--key-file），可通过“serf keys -list”或“consul keyring -list”查看。如果密钥正确，请设置标签（命令行：--label）。节点设有标签（label）且跳过入站标签检查时，也会出现同样的错误。</translation>
         </message>
         <message>
-            <source>Set the current gossip key in the connection settings (CLI: --key). &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; shows the key.</source>
-            <translation>请在连接设置中填写当前的 Gossip 密钥（命令行：--key），可通过“serf keys -list”或“consul keyring -list”查看。</translation>
+            <source>Set the current gossip key in the connection settings (CLI: --key-file). &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; shows the key.</source>
+            <translation>请在连接设置中填写当前的 Gossip 密钥（命令行：--key-file），可通过“serf keys -list”或“consul keyring -list”查看。</translation>
         </message>
         <message>
             <source>Wrong gossip key: cannot poll {0}</source>
@@ -6528,6 +6528,16 @@
         <message>
             <source>This report contains node names, addresses and tag values. Check it before you share it.</source>
             <translation>本报告包含节点名称、地址和标签值。分享前请先检查。</translation>
+        </message>
+        <message>
+            <source>Cannot reload the gossip keys: {0}</source>
+            <translation>无法重新加载 Gossip 密钥：{0}</translation>
+        </message>
+        <message numerus="yes">
+            <source>Loaded {0} new gossip keys from the key file.</source>
+            <translation>
+                <numerusform>已从密钥文件加载 {0} 个新的 Gossip 密钥。</numerusform>
+            </translation>
         </message>
     </context>
     <context>

@@ -14,6 +14,7 @@ LiveEngine::LiveEngine(base::Instant now, SessionConfig config, Environment& env
       m_monitor(now, m_config, environment, m_outbox),
       m_modes(m_config, environment, m_monitor, m_outbox),
       m_commands(m_config.settings, environment, m_monitor, m_modes, m_outbox),
+      m_keys(m_config, m_monitor, m_modes, m_outbox),
       m_clocks(environment.clocksAt(now)) {}
 
 base::Status LiveEngine::bind() {
@@ -46,6 +47,7 @@ void LiveEngine::drain(base::Instant now) {
     m_outbox.setTime(now);
     do {
         ClusterMonitor::Output output = m_monitor.drain(now);
+        m_keys.handlePolls(now, output);
         if (LocalNode* node = m_modes.localNode()) {
             node->injectGossip(now, output.gossip);
             for (join::Input& input : output.inputs) {
@@ -108,6 +110,7 @@ void LiveEngine::tick(base::Instant now) {
             m_modes.localNode()->apply(now, join::Resumed{});
         }
     }
+    m_keys.tick(now);
     if (!isIdle(now) || now >= m_lastRefresh + kHealthyInterval - kTickInterval / 2) {
         m_lastRefresh = now;
         m_monitor.tick(now);

@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "engine/session/live/command_runner.h"
+#include "engine/session/live/key_reloader.h"
 #include "engine/session/session_state.h"
 
 namespace swimscope::session {
@@ -48,6 +49,7 @@ private:
     ClusterMonitor m_monitor;
     ModeMachine m_modes;
     CommandRunner m_commands;
+    KeyReloader m_keys;
     ClockJumpDetector m_clocks;
     base::Instant m_nextTick{};
     /// Time of the last command or non-routine node event, and of the last periodic work.

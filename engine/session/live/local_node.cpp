@@ -275,7 +275,7 @@ void LocalNode::perform(base::Instant now, JoinAction action) {
     } else if (auto* request = std::get_if<poller::PollerCommand>(&action)) {
         m_monitor.submitInternal(std::move(*request));
     } else if (std::holds_alternative<PollNow>(action)) {
-        m_view.syncKeys(node().security(), m_monitor);
+        syncKeys();
         m_monitor.polls().requestPoll();
     } else if (const auto* lookup = std::get_if<LookUpName>(&action)) {
         m_monitor.submitInternal(poller::SendAppQuery{

@@ -44,6 +44,8 @@ public:
     bool drain(base::Instant now, bool isIdle);
     /// Passes the member list to the analyzer if that is due.
     void publishView(base::Instant now) { m_view.publish(now, *m_node, m_monitor); }
+    /// Passes the node's keys to the poller.
+    void syncKeys() { m_view.syncKeys(node().security(), m_monitor); }
     void tick(base::Instant now);
     /// Returns the delay until the session's next periodic tick. The tick is aligned with the
     /// node's next probe, so that the thread wakes once for both. In a small cluster, the

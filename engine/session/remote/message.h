@@ -23,8 +23,9 @@ struct StateReport {
 };
 /// Starts a live session. It is the first message of a client, unless that is AttachRequest.
 struct StartRequest {
-    /// `stateFile`, `recording`, `entrySink`, `tuneNode` and, except for its key file, `remote` are
-    /// not transferred. Of `tunePoller`, only the effect on the rates and on `self` is transferred.
+    /// `keyFile`, `stateFile`, `recording`, `entrySink`, `tuneNode` and, except for its key file,
+    /// `remote` are not transferred. Of `tunePoller`, only the effect on the rates and on `self` is
+    /// transferred.
     LiveSettings settings;
     /// The last report of the previous engine. It overrides `settings`.
     std::optional<StateReport> previous{};
@@ -48,13 +49,18 @@ struct HistoryChunk {
 struct EntryBlock {
     std::string data;
 };
+/// Asks the client to read its key file again. The client responds with KeyList if it has keys.
+struct KeyRequest {};
+struct KeyList {
+    std::vector<base::Bytes> keys;
+};
 /// The server has rejected the request. The client must close the connection.
 struct Refusal {
     base::Phrase reason;
 };
 
 using Message = std::variant<Heartbeat, StartRequest, AttachRequest, CommandRequest, ChunkRequest,
-                             HistoryChunk, EntryBlock, Refusal, StateReport>;
+                             HistoryChunk, EntryBlock, Refusal, StateReport, KeyRequest, KeyList>;
 
 /// Start of the text line that a server sends first. buildId() follows.
 inline constexpr std::string_view kGreetingPrefix = "swimscope-stream ";

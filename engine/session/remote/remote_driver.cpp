@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/session/key_sources.h"
 #include "engine/session/sent_message.h"
 
 namespace swimscope::session::remote {
@@ -92,6 +93,12 @@ base::Status RemoteDriver::handleMessage(const Message& message) {
     }
     if (const auto* report = std::get_if<StateReport>(&message); report && !remote().attach) {
         handleState(*report);
+        return {};
+    }
+    if (std::holds_alternative<KeyRequest>(message) && !remote().attach) {
+        if (const auto keys = rereadKeyFile(m_request.settings.keyFile); keys && !keys->empty()) {
+            m_launcher->send(KeyList{*keys});
+        }
         return {};
     }
     const auto* block = std::get_if<EntryBlock>(&message);

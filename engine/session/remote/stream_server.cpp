@@ -81,6 +81,10 @@ base::Status StreamServer::handleMessage(Message message) {
         m_engine->execute(request->id, std::move(request->command));
         return {};
     }
+    if (auto* list = std::get_if<KeyList>(&message); list && m_engine) {
+        m_clientKeys = std::move(list->keys);
+        return {};
+    }
     if (auto* start = std::get_if<StartRequest>(&message); start && !m_sender) {
         return startEngine(std::move(*start));
     }
@@ -90,7 +94,8 @@ base::Status StreamServer::handleMessage(Message message) {
 
 base::Status StreamServer::startEngine(StartRequest request) {
     LiveSettings& settings = request.settings;
-    if (const std::string file = std::exchange(settings.remote, {}).keyFile; !file.empty()) {
+    const std::string file = std::exchange(settings.remote, {}).keyFile;
+    if (!file.empty()) {
         const auto keys = readKeySources({{}, file}, std::nullopt);
         if (!keys) {
             return base::Error{keys.error()};
@@ -115,6 +120,7 @@ base::Status StreamServer::startEngine(StartRequest request) {
     if (!config) {
         return base::Error{config.error()};
     }
+    config->readKeys = [this, file] { return rereadKeys(file); };
     // The entries include the events.
     auto engine = std::make_unique<LiveDriver>(
         m_loop, *std::move(config), [this](const events::EventRecord&) { reportState(); });
@@ -124,6 +130,17 @@ base::Status StreamServer::startEngine(StartRequest request) {
         m_engine->start();
     }
     return status;
+}
+
+base::Result<std::vector<base::Bytes>> StreamServer::rereadKeys(const std::string& file) {
+    if (m_client) {
+        m_client->send(KeyRequest{});
+    }
+    auto keys = rereadKeyFile(file);
+    if (keys) {
+        keys->insert(keys->end(), m_clientKeys.begin(), m_clientKeys.end());
+    }
+    return keys;
 }
 
 void StreamServer::reportState() {

@@ -25,6 +25,9 @@ public:
 private:
     base::Status handleMessage(Message message);
     base::Status startEngine(StartRequest request);
+    /// Returns the keys in `file` and those that the client has sent, and asks the client to send
+    /// its current keys for the next call.
+    base::Result<std::vector<base::Bytes>> rereadKeys(const std::string& file);
     /// Sends the engine's state if it has changed.
     void reportState();
     base::Status relayToService(const AttachRequest& request);
@@ -39,6 +42,7 @@ private:
     std::optional<SessionState> m_reportedState;
     /// The keys in this host's key file when the engine started.
     std::vector<base::Bytes> m_fileKeys;
+    std::vector<base::Bytes> m_clientKeys;
 };
 
 }  // namespace swimscope::session::remote

@@ -142,6 +142,7 @@ ConnectionSettings toConnectionSettings(const CLI::App& app, const session::Live
     settings.via = RemoteCommand::approved(QString::fromStdString(live.remote.via));
     settings.allowUpload = live.remote.allowUpload;
     settings.remoteKeyFile = QString::fromStdString(live.remote.keyFile);
+    settings.keyFile = QByteArray::fromStdString(live.keyFile);
     settings.attach = live.remote.attach;
     for (const base::Bytes& key : live.keys) {
         settings.keys << toByteArray(key);

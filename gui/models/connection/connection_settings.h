@@ -30,6 +30,8 @@ struct ConnectionSettings {
     QString advertise;
     QString label;
     QVector<QByteArray> keys;
+    /// The file from which the command line has read `keys`. Never saved.
+    QByteArray keyFile;
     /// True if the cluster uses encryption keys. This flag is saved instead of the keys.
     bool encrypted = false;
     /// Timing preset: "lan", "wan" or "local".
@@ -77,6 +79,7 @@ struct ConnectionSettings {
     void clearKeys() {
         encrypted = encrypted || !keys.isEmpty();
         keys.clear();
+        keyFile.clear();
     }
     LabKind labKind() const {
         if (lab) {

@@ -1,9 +1,12 @@
 #include "engine/service/config.h"
 
+#include <cstdio>
+#include <fstream>
 #include <iostream>
 #include <random>
 
 #include <gtest/gtest.h>
+#include <unistd.h>
 
 namespace swimscope::service {
 namespace {
@@ -115,6 +118,16 @@ TEST(Config, DeeplyNestedKeyYieldsAnError) {
         }
         EXPECT_TRUE(errorOf(key + " = 1").starts_with("/etc/s.toml:1: ")) << depth;
     }
+}
+
+TEST(Config, PassesTheKeyFileToTheSession) {
+    const std::string path = testing::TempDir() + "service-keys-" + std::to_string(::getpid());
+    std::ofstream(path) << kGossipKey;
+    const auto config =
+        parseConfig(kMinimalCluster + "key_file = '" + path + "'", "/etc/s.toml", {"/var", {}});
+    std::remove(path.c_str());
+    ASSERT_TRUE(config) << config.error();
+    EXPECT_EQ(config->clusters.front().toLiveSettings().keyFile, path);
 }
 
 TEST(Config, ErrorsNeverQuoteAPastedKey) {

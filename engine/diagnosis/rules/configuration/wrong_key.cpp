@@ -13,11 +13,11 @@ EndpointMessage describeWrongKey(const poller::EndpointCheckResult& check) {
             // The label is authenticated with each message, but a node reveals a label mismatch
             // before decryption unless it skips the label check.
             check.label.empty()
-                ? phrase("Set the current gossip key in the connection settings (CLI: --key). "
+                ? phrase("Set the current gossip key in the connection settings (CLI: --key-file). "
                          "'serf keys -list' or 'consul keyring -list' shows the key. If the key is "
                          "right, set the label (CLI: --label). A node that has a label and skips "
                          "the inbound label check fails in the same way.")
-                : phrase("Set the current gossip key in the connection settings (CLI: --key). "
+                : phrase("Set the current gossip key in the connection settings (CLI: --key-file). "
                          "'serf keys -list' or 'consul keyring -list' shows the key."),
             &check.first()};
 }

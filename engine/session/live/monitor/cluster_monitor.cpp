@@ -209,6 +209,8 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
             m_analyzer.endRound(now, m_polls.isPaused());
         }
         m_polls.handleProgress(*progress);
+    } else if (const auto* failed = std::get_if<poller::FetchFailed>(&event)) {
+        output.hasKeyMismatch |= failed->error == poller::FetchError::KeyMismatch;
     } else if (const auto* probe = std::get_if<poller::ReverseProbeReceived>(&event)) {
         output.inputs.emplace_back(*probe);
     } else if (pinged && pinged->rtt && !pinged->viaTcp) {

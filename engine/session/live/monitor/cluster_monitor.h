@@ -21,6 +21,8 @@ public:
     struct Output {
         std::vector<poller::GossipMessage> gossip;
         std::vector<join::Input> inputs;
+        /// True if no key has decrypted a response.
+        bool hasKeyMismatch = false;
     };
 
     ClusterMonitor(base::Instant now, SessionConfig config, Environment& environment,

@@ -1,7 +1,10 @@
+#include <cstdio>
+#include <fstream>
 #include <string>
 #include <vector>
 
 #include <gtest/gtest.h>
+#include <unistd.h>
 
 #include "engine/cli/commands/lab_program.h"
 #include "engine/cli/commands/node_program.h"
@@ -52,6 +55,15 @@ TEST(KeyOptions, AreRepeatableInEverySubcommand) {
             {"--key", "MDEyMzQ1Njc4OWFiY2RlZg==", "--key", "ZmVkY2JhOTg3NjU0MzIxMA=="});
         EXPECT_EQ(keys, 2u) << subcommand.name << ": " << output;
     }
+}
+
+TEST(KeyOptions, PassTheKeyFileToTheSession) {
+    const std::string path = testing::TempDir() + "option-keys-" + std::to_string(::getpid());
+    std::ofstream(path) << "MDEyMzQ1Njc4OWFiY2RlZg==";
+    const auto parsed = parseNodeOptions({"--key-file", path}, std::nullopt);
+    std::remove(path.c_str());
+    ASSERT_TRUE(parsed.options) << parsed.error;
+    EXPECT_EQ(parsed.options->settings.keyFile, path);
 }
 
 TEST(LogOptions, ExistInEverySubcommand) {

@@ -326,6 +326,25 @@ TEST(RemoteSession, UsesKeysFromPipeOrRemoteFile) {
     EXPECT_TRUE(awaitAlive(fromPipe, 1));
 }
 
+TEST(RemoteSession, ReadsEitherKeyFileAgainAfterADecryptionFailure) {
+    const RemoteHost host;
+    host.install();
+    LiveSettings encrypted = memberSettings("peer");
+    encrypted.keys = {base::Bytes(32, 'n')};
+    SessionHarness peer(encrypted);
+    const base::Bytes outdated(32, 'o');
+    for (const bool isRemote : {true, false}) {
+        std::ofstream(host.folder / "keys") << base::toHex(outdated);
+        LiveSettings settings = host.route(observerSettings(addressOf(peer)));
+        settings.keys = {outdated};
+        (isRemote ? settings.remote.keyFile : settings.keyFile) = host.folder / "keys";
+        SessionHarness session(settings);
+        ASSERT_TRUE(session.awaitEvent<poller::FetchFailed>());
+        std::ofstream(host.folder / "keys") << base::toHex(encrypted.keys.front());
+        EXPECT_TRUE(awaitAlive(session, 1)) << isRemote;
+    }
+}
+
 TEST(RemoteSession, RunsProgramDirectlyWithoutRemoteShell) {
     const RemoteHost host;
     host.install();
