@@ -44,8 +44,10 @@ target_link_libraries(recording_test PRIVATE SQLite::SQLite3)
 
 add_dependencies(unit_tests swimscope-node)
 # Remote sessions run this program.
-add_dependencies(session_test swimscope-node)
-target_compile_definitions(session_test PRIVATE SWIMSCOPE_NODE="$<TARGET_FILE:swimscope-node>")
+foreach(test session_test cli_test)
+  add_dependencies(${test} swimscope-node)
+  target_compile_definitions(${test} PRIVATE SWIMSCOPE_NODE="$<TARGET_FILE:swimscope-node>")
+endforeach()
 
 # tests/studies runs every demo. This test covers the CLI's script option.
 add_test(NAME cli.simulate_script COMMAND swimscope-node simulate

@@ -6539,6 +6539,10 @@
                 <numerusform>已从密钥文件加载 {0} 个新的 Gossip 密钥。</numerusform>
             </translation>
         </message>
+        <message>
+            <source>No current results have arrived for {0}</source>
+            <translation>已有 {0} 未收到最新结果</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

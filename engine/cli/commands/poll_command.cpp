@@ -18,6 +18,7 @@ namespace {
 constexpr base::Duration kDiagnosisWait = std::chrono::seconds(20);
 /// Maximum time to wait for the session to stop polling.
 constexpr base::Duration kStopWait = std::chrono::seconds(2);
+constexpr base::Duration kRemoteStopWait = std::chrono::seconds(5);
 
 /// Poll interval of `status` without --watch. It allows several rounds within the time limit.
 constexpr base::Duration kOneShotStatusInterval = std::chrono::seconds(2);
@@ -96,7 +97,11 @@ void PollCommand::handle(const events::EventRecord& record) {
         return;
     }
     if (m_stopId) {
-        return result != nullptr && result->id == m_stopId ? printFinalOutput() : void();
+        if (result != nullptr && result->id == m_stopId) {
+            // Ctrl-C also terminates the --via command, and an attached session is read-only.
+            handleStop(result->ok || m_loop.isInterrupted() || m_options.settings.remote.attach);
+        }
+        return;
     }
     if (const auto* event = std::get_if<poller::PollerEvent>(&record.event)) {
         handlePollerEvent(*event);
@@ -228,7 +233,18 @@ void PollCommand::finish() {
     // The session reports its current status and traffic before the result of any command.
     if (!m_stopId) {
         m_stopId = submit(poller::StopPolling{});
-        m_loop.after(kStopWait, [this] { printFinalOutput(); });
+        m_loop.after(m_options.settings.remote.isEnabled() ? kRemoteStopWait : kStopWait,
+                     [this] { handleStop(/*isConfirmed=*/false); });
+    }
+}
+
+void PollCommand::handleStop(bool isConfirmed) {
+    // A run can end before the session detects that the results have stopped.
+    if (!isConfirmed && m_options.settings.remote.isEnabled() && m_hasResponded &&
+        !m_isConnectionLost) {
+        abandon("Cannot complete the run: the remote engine has stopped responding");
+    } else {
+        printFinalOutput();
     }
 }
 

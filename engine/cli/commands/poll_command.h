@@ -66,6 +66,8 @@ private:
     void handlePollerEvent(const poller::PollerEvent& event);
     void reportSkippedNodes(std::size_t count);
     void finishIfUnreachable();
+    /// Ends the run. `isConfirmed` is true if the engine has executed the stop command.
+    void handleStop(bool isConfirmed);
     void printFinalOutput();
 
     std::unique_ptr<session::Session> m_session;

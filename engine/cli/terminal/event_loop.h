@@ -51,6 +51,7 @@ public:
     /// nothing for a second. A signal, a failed write, a closed output and the end of terminal
     /// input also call this.
     void interrupt();
+    bool isInterrupted() const { return m_interrupted; }
     /// Stops calling the handlers.
     void stop();
 

@@ -31,9 +31,12 @@ inline constexpr base::Duration kBatchInterval = std::chrono::milliseconds(100);
 /// Each side sends a message at least this often.
 inline constexpr base::Duration kHeartbeatInterval = std::chrono::seconds(2);
 /// Time without input after which a connection counts as broken. The server waits longer, because
-/// a client sends nothing while it imports a history.
+/// it then leaves the cluster.
 inline constexpr base::Duration kClientTimeout = std::chrono::seconds(8);
 inline constexpr base::Duration kServerTimeout = std::chrono::seconds(30);
+/// A connection also counts as broken once the engine's entries are this far behind. An idle engine
+/// produces an entry every kHealthyInterval.
+inline constexpr base::Duration kMaxResultLag = std::chrono::seconds(15);
 /// Time for a command to start the remote engine. The first attempt allows for a password prompt.
 inline constexpr base::Duration kFirstStartTimeout = std::chrono::minutes(2);
 inline constexpr base::Duration kRestartTimeout = std::chrono::seconds(30);

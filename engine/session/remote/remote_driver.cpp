@@ -70,6 +70,8 @@ void RemoteDriver::connect() {
 void RemoteDriver::sendRequest() {
     m_phase = Phase::Requested;
     m_isCatchingUp = m_hasConnected;
+    m_lag = {};
+    watchResults();
     m_request.settings.knownMembers = m_follower.beginConnection(readWallClock());
     if (remote().attach) {
         m_download.emplace();
@@ -105,7 +107,11 @@ base::Status RemoteDriver::handleMessage(const Message& message) {
     if (!block || m_download) {
         return protocolError();
     }
+    const base::Instant before = m_follower.entryTime();
     base::Status status = m_follower.applyBlock(base::asBytes(block->data), readWallClock());
+    // The additional percent keeps a slow remote clock from accumulating a lag.
+    const base::Duration covered = std::max(m_follower.entryTime() - before, {});
+    m_lag -= std::min(covered + covered / 100, m_lag);
     if (status && m_phase == Phase::Requested) {
         m_phase = Phase::Streaming;
         m_hasConnected = true;
@@ -140,6 +146,19 @@ base::Status RemoteDriver::handleHistory(const HistoryChunk& chunk) {
     return {};
 }
 
+void RemoteDriver::watchResults() {
+    m_timer.after(kTickInterval, [this] {
+        const bool expectsResults = m_phase != Phase::Ended && !isPollingPaused() && !m_download;
+        m_lag = expectsResults ? m_lag + kTickInterval : base::Duration();
+        if (m_lag > kMaxResultLag) {
+            handleClosed({base::phrase("No current results have arrived for {0}",
+                                       base::formatDuration(kMaxResultLag))});
+        } else {
+            watchResults();
+        }
+    });
+}
+
 void RemoteDriver::handleState(StateReport report) {
     // A new engine is paused only after its first poll round.
     if (m_isCatchingUp && isPollingPaused()) {
@@ -149,6 +168,7 @@ void RemoteDriver::handleState(StateReport report) {
 }
 
 void RemoteDriver::handleClosed(const Launcher::Failure& failure) {
+    m_timer.cancel();
     m_launcher.reset();
     m_download.reset();
     // A queued SessionEnded event must be handled first, because it prevents a reconnection.

@@ -44,6 +44,9 @@ private:
     void sendRequest();
     base::Status handleMessage(const Message& message);
     base::Status handleHistory(const HistoryChunk& chunk);
+    /// Ends the connection once `m_lag` exceeds kMaxResultLag. Heartbeats and parts of a message
+    /// show only that the transport works.
+    void watchResults();
     void handleState(StateReport report);
     void handleClosed(const Launcher::Failure& failure);
     void end(const base::Phrase& reason);
@@ -74,6 +77,9 @@ private:
     base::Duration m_reconnectDelay = kMinReconnectDelay;
     /// True until the first poll round after a reconnection has ended.
     bool m_isCatchingUp = false;
+    /// Time that has passed on this host, minus the time that the entries cover. It is counted in
+    /// timer intervals, so that a suspend or a clock jump does not increase it.
+    base::Duration m_lag{};
 };
 
 }  // namespace swimscope::session::remote

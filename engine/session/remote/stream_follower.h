@@ -37,6 +37,8 @@ public:
     /// Returns the events reported since the last call, and adds them to the recording.
     std::vector<events::EventRecord> takeEvents() { return m_outbox.take(); }
     const events::ConnectionState& connection() const { return m_outbox.connection(); }
+    /// Returns the time of the latest entry.
+    base::Instant entryTime() const { return m_now; }
     /// Returns the time that corresponds to `now`. It never precedes the last entry.
     base::Instant timeAt(WallClock now) const;
     events::MemberListing memberListing() const;

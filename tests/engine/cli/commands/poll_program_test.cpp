@@ -107,6 +107,18 @@ PollOutput run(const PollProgramOptions& options, std::FILE* output = std::tmpfi
     return result;
 }
 
+TEST(PollProgram, FailsIfTheRemoteEngineStopsRespondingBeforeTheEnd) {
+    const SingleNode node;
+    // The filter forwards the start request and discards all commands.
+    const std::string via =
+        "read -r script; { dd bs=65536 count=1 2>/dev/null; cat >/dev/null; :; } | '" SWIMSCOPE_NODE
+        "' stream #";
+    const PollOutput result =
+        run(makeOptions(PollSubcommand::Status, node.address, {"--via", via}));
+    EXPECT_EQ(result.code, kExitUnreachable);
+    EXPECT_NE(result.errors.find("stopped responding"), std::string::npos) << result.errors;
+}
+
 TEST(PollProgram, FetchesOnceAndExits) {
     SingleNode member;
     const PollOutput result = run(makeOptions(PollSubcommand::Members, member.address));

@@ -132,6 +132,40 @@ TEST(RemoteSession, ReconnectsAndLeavesGapInHistory) {
     EXPECT_EQ((*reader)->readOutline(*(*reader)->readInfo()->extent)->observed.size(), 2U);
 }
 
+/// Returns the messages for an engine that starts and evaluates once.
+std::string encodeFirstResults() {
+    recording::SegmentEncoder encoder(true, recording::SegmentEncoder::Purpose::Stream);
+    base::Bytes block;
+    encoder.encode({{}, {}, recording::Keyframe{}}, block);
+    encoder.encode({{}, {}, recording::Evaluation{}}, block);
+    return encodeMessage(EntryBlock{std::string(base::asText(block))});
+}
+
+TEST(RemoteSession, IsNotCurrentWhileOnlyHeartbeatsOrSingleBytesArrive) {
+    const RemoteHost host;
+    std::ofstream(host.folder / "start") << kGreetingPrefix << buildId() << "\n"
+                                         << encodeFirstResults();
+    std::ofstream(host.folder / "heartbeat") << encodeMessage(Heartbeat{});
+    std::deque<SessionHarness> sessions;
+    for (const std::string filler : {"cat heartbeat", "printf '\\1'"}) {
+        const std::string name = "engine" + std::to_string(sessions.size());
+        host.writeScript(name, "cd " + host.folder.string() + "; cat start\n" +
+                                   "for i in $(seq 200); do " + filler + " || exit; sleep 1; done");
+        LiveSettings settings = observerSettings("127.0.0.1:1");
+        settings.remote.via = host.folder / name;
+        sessions.emplace_back(settings);
+    }
+    for (SessionHarness& session : sessions) {
+        const auto* lost = session.awaitEvent<events::ConnectionState>(
+            [](const auto& state) { return state.kind == ConnectionKind::Reconnecting; });
+        ASSERT_TRUE(lost);
+        EXPECT_THAT(lost->text.english(), HasSubstr("No current results"));
+        EXPECT_TRUE(session.awaitEvent<events::StatusUpdated>([](const auto& update) {
+            return update.status->connectionLostSince && !update.status->headline.healthy;
+        }));
+    }
+}
+
 TEST(RemoteSession, BacksOffUntilAPollRoundCompletes) {
     const RemoteHost host;
     host.install();
