@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -22,5 +23,9 @@ constexpr bool isValidKeyLength(std::size_t bytes) {
 /// A 32-digit token that is valid as both hex and base64 yields both keys, hex first. A byte order
 /// mark is skipped. Fails if the text contains no key. Error messages never include key material.
 Result<std::vector<Bytes>> parseKeys(std::string_view text);
+
+/// Replaces each word that has the form of a Base64 or hex key with asterisks. Use it for text that
+/// is stored or printed as an error, and that may quote a key that was entered in the wrong place.
+std::string maskKeys(std::string text);
 
 }  // namespace swimscope::base

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "engine/base/key_parser.h"
 #include "engine/diagnosis/archive/archive.h"
 #include "engine/recording/codec/mapping.h"
 
@@ -7,25 +8,10 @@ namespace swimscope::recording::codec {
 
 namespace {
 
-/// Replaces each word that has the form of a Base64-encoded key of 16, 24 or 32 bytes.
-std::string maskKeys(std::string text) {
-    constexpr std::string_view kDigits =
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    for (std::size_t from = text.find_first_of(kDigits); from != std::string::npos;) {
-        const std::size_t end = std::min(text.find_first_not_of(kDigits, from), text.size());
-        const std::size_t length = end - from;
-        if (length == 32 || ((length == 22 || length == 43) && text[end] == '=')) {
-            text.replace(from, length, length, '*');
-        }
-        from = text.find_first_of(kDigits, end);
-    }
-    return text;
-}
-
 base::Phrase maskKeys(const base::Phrase& phrase) {
     std::vector<base::Argument> arguments = phrase.arguments();
     for (base::Argument& argument : arguments) {
-        argument.text = maskKeys(argument.text);
+        argument.text = base::maskKeys(argument.text);
         argument.nested = maskKeys(argument.nested);
     }
     return arguments == phrase.arguments()
@@ -180,7 +166,11 @@ void map(Mapper& mapper, pb::UserEvent& pb, apps::UserEvent& value) {
 
 void map(Mapper& mapper, pb::QueryReceived& pb, apps::QueryReceived& value) {
     // The summary quotes the payload.
-    value.summary = mapper.omitsPayloads() ? "" : maskKeys(value.summary);
+    if (mapper.omitsPayloads()) {
+        value.summary.clear();
+    } else if (!mapper.isStream()) {
+        value.summary = base::maskKeys(value.summary);
+    }
     PB_FIELD(name, name);
     PB_FIELD(from, from);
     PB_FIELD(summary, summary);
@@ -237,8 +227,11 @@ void map(Mapper& mapper, pb::BroadcastCoverage& pb, swim::BroadcastCoverage& val
 }
 
 void map(Mapper& mapper, pb::CommandResult& pb, swim::CommandResult& value) {
-    // The result of a mistyped key command can quote its arguments.
-    value.text = maskKeys(value.text.phrase());
+    // The result of a mistyped key command can quote its arguments. A stream is not stored, and
+    // its client masks its own recording.
+    if (!mapper.isStream()) {
+        value.text = maskKeys(value.text.phrase());
+    }
     PB_FIELD(id, id);
     PB_FIELD(final, final);
     PB_FIELD(ok, ok);

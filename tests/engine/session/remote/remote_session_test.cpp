@@ -105,6 +105,14 @@ TEST(RemoteSession, JoinsSendsAndLeavesWhenDestroyed) {
     EXPECT_TRUE(peer.awaitNode<swim::NodeLeft>("remote"));
 }
 
+TEST(RemoteSession, DoesNotMaskResults) {
+    const RemoteHost host;
+    host.install();
+    SessionHarness session(host.route(memberSettings("remote")));
+    const std::string name(32, 'n');
+    EXPECT_THAT(session.execute(AcknowledgeCommand{name}).text.text(), HasSubstr(name));
+}
+
 TEST(RemoteSession, ReconnectsAndLeavesGapInHistory) {
     const RemoteHost host;
     host.install();
