@@ -4,6 +4,7 @@
 #include <cstdio>
 #include <cstdlib>
 
+#include "engine/base/key_parser.h"
 #include "engine/logging/log.h"
 
 namespace swimscope::command_line {
@@ -61,7 +62,7 @@ std::optional<EarlyExit> parseArguments(CLI::App& app, Arguments arguments,
         return EarlyExit{0, std::string(version.what()) + "\n", {}};
     } catch (const CLI::ParseError& error) {
         const std::string program = app.get_name().substr(0, app.get_name().find(' '));
-        return EarlyExit{kExitUsage, {}, program + ": " + error.what() + "\n"};
+        return EarlyExit{kExitUsage, {}, program + ": " + base::maskKeys(error.what()) + "\n"};
     }
 }
 

@@ -76,6 +76,12 @@ base::Status checkSeeds(SessionConfig& config) {
         return base::Error{base::phrase("Observe mode requires the address of at least one node")};
     }
     for (const std::string& seed : settings.seeds) {
+        // A key would otherwise be sent to the DNS server and appear in the findings.
+        if (base::maskKeys(seed) != seed && base::parseKeys(seed)) {
+            return base::Error{base::phrase(
+                "Invalid seed: expected an address, not a gossip key. If it is a host name, add "
+                "the port.")};
+        }
         const auto parsed = base::parseSeed(seed, kDefaultPort);
         if (!parsed) {
             return base::Error{

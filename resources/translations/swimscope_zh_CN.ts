@@ -6543,6 +6543,10 @@
             <source>No current results have arrived for {0}</source>
             <translation>已有 {0} 未收到最新结果</translation>
         </message>
+        <message>
+            <source>Invalid seed: expected an address, not a gossip key. If it is a host name, add the port.</source>
+            <translation>种子节点无效：应为地址，而不是 Gossip 密钥。如果是主机名，请加上端口。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

@@ -5,6 +5,7 @@
 #include <iterator>
 #include <utility>
 
+#include "engine/base/key_parser.h"
 #include "engine/cli/output/event_json.h"
 #include "engine/platform/process.h"
 #include "engine/platform/terminal.h"
@@ -163,8 +164,9 @@ void EventLoop::scheduleSummaries() {
 }
 
 void EventLoop::printInputError(const std::string& reason) {
-    print(m_json ? inputErrorJson(reason, std::chrono::system_clock::now())
-                 : "failed     " + base::printable(reason) + "\n");
+    const std::string masked = base::maskKeys(reason);
+    print(m_json ? inputErrorJson(masked, std::chrono::system_clock::now())
+                 : "failed     " + base::printable(masked) + "\n");
 }
 
 void EventLoop::printConsoleHelp() {

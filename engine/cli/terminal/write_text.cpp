@@ -6,6 +6,7 @@
 #include <system_error>
 
 #include "engine/base/bytes.h"
+#include "engine/base/key_parser.h"
 #include "engine/platform/terminal.h"
 
 namespace swimscope::cli {
@@ -35,7 +36,8 @@ int writeText(int descriptor, std::string_view text) {
 }
 
 void printError(int descriptor, std::string_view message) {
-    writeText(descriptor, "swimscope-node: " + base::printable(message) + "\n");
+    writeText(descriptor,
+              "swimscope-node: " + base::printable(base::maskKeys(std::string(message))) + "\n");
 }
 
 int exitCodeAfterWrite(int error, int errors, int code, int failure) {

@@ -20,7 +20,7 @@ TextStyle detectTextStyle(int descriptor);
 /// Writes all of `text` to a descriptor, blocking for a slow reader. Returns 0 on success or if the
 /// reader has closed its end, and otherwise the errno value.
 int writeText(int descriptor, std::string_view text);
-/// Writes the program name and the escaped message as one line.
+/// Writes the program name and the escaped message as one line, with keys masked.
 void printError(int descriptor, std::string_view message);
 
 /// Returns `code` if `error` is 0 or means that the reader has closed its end. Otherwise prints the

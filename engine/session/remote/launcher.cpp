@@ -171,7 +171,9 @@ void Launcher::runCommand(Step step) {
     // exec lets signals reach the command, but would skip the rest of a list. env accepts leading
     // variable assignments.
     const char* prefix = m_settings.via.find_first_of(";&") == std::string::npos ? "exec env " : "";
-    if (const auto error = m_process->start({"/bin/sh", "-c", prefix + m_settings.via + program})) {
+    // The command could pass its environment on, as ssh does with SendEnv.
+    const std::string script = "unset SWIMSCOPE_KEYS; " + (prefix + m_settings.via) + program;
+    if (const auto error = m_process->start({"/bin/sh", "-c", script})) {
         return fail({base::phrase("Cannot run /bin/sh: {0}", error.message())});
     }
     m_errors = std::make_unique<ErrorReader>(m_loop, *std::move(m_process->errors));

@@ -66,6 +66,21 @@ TEST(KeyOptions, PassTheKeyFileToTheSession) {
     EXPECT_EQ(parsed.options->settings.keyFile, path);
 }
 
+TEST(KeyOptions, ErrorsNeverQuoteAMisplacedKey) {
+    for (const std::string key : {"MDEyMzQ1Njc4OWFiY2RlZg==", "MDEyMzQ1Njc4/WFiY2RlZjAxMjM0NTY3",
+                                  "MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=",
+                                  "000102030405060708090a0b0c0d0e0f1011121314151617"}) {
+        for (const KeyParser& subcommand : kKeyParsers) {
+            for (const Arguments& arguments :
+                 std::vector<Arguments>{{key}, {"--key-file", key}, {"--timing", key}}) {
+                const std::string error = subcommand.parse(arguments).second;
+                EXPECT_NE(error, "") << subcommand.name << " " << arguments.front();
+                EXPECT_EQ(error.find(key.substr(2, 8)), std::string::npos) << error;
+            }
+        }
+    }
+}
+
 TEST(LogOptions, ExistInEverySubcommand) {
     for (const KeyParser& subcommand : kKeyParsers) {
         EXPECT_EQ(subcommand.parse({"-vv"}).second, "") << subcommand.name;

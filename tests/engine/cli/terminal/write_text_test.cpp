@@ -43,6 +43,15 @@ TEST(WriteText, WritesEverythingToSlowNonBlockingPipe) {
     EXPECT_EQ(read, text);
 }
 
+TEST(WriteText, ErrorsMaskKeysButNotPaths) {
+    TextPipe pipe;
+    const std::string path = "/var/lib/swimscope/history/prod1";
+    printError(pipe.ends[1], "Cannot open MDEyMzQ1Njc4OWFiY2RlZg== in " + path);
+    std::string text(200, '\0');
+    text.resize(static_cast<std::size_t>(::read(pipe.ends[0], text.data(), text.size())));
+    EXPECT_EQ(text, "swimscope-node: Cannot open " + std::string(22, '*') + "== in " + path + "\n");
+}
+
 TEST(WriteText, StopsWhenReaderIsGone) {
     std::signal(SIGPIPE, SIG_IGN);
     TextPipe pipe;

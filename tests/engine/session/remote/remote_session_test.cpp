@@ -418,6 +418,15 @@ TEST(RemoteSession, ExplainsFailureToStart) {
     EXPECT_THAT(reason, HasSubstr("remote host runs Linux m68k"));
 }
 
+TEST(RemoteSession, CommandDoesNotInheritKeys) {
+    const RemoteHost host;
+    ::setenv("SWIMSCOPE_KEYS", "secret", /*replace=*/1);
+    const std::string reason = awaitEndReason(
+        host.route(observerSettings("127.0.0.1:1"), "echo \"[$SWIMSCOPE_KEYS]\" >&2; exit 255"));
+    ::unsetenv("SWIMSCOPE_KEYS");
+    EXPECT_THAT(reason, HasSubstr("[]"));
+}
+
 TEST(RemoteSession, RejectsCommandWithControlCharacters) {
     LiveSettings settings = observerSettings("127.0.0.1:1");
     settings.remote.via = "ssh bastion\nrm file";
