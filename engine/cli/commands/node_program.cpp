@@ -127,6 +127,8 @@ private:
     void handleLine(const std::string& text);
     void execute(session::ConsoleLine line);
     void resumeScript();
+    /// Stops reading a terminal while the --via command may read a password from it.
+    void yieldTerminal(bool isConnecting);
     void quit();
     void handleEvent(const events::EventRecord& record);
     void printEvent(const events::EventRecord& record);
@@ -162,6 +164,7 @@ int NodeProgram::run(const session::LiveSettings& settings) {
         return 1;
     }
     m_session = *std::move(session);
+    yieldTerminal(settings.remote.isEnabled());
     const int error = m_loop.run(
         *m_session, {[this](const auto& record) { handleEvent(record); },
                      [this](const auto& line) { handleLine(line); }, [this] { quit(); }});
@@ -193,6 +196,12 @@ void NodeProgram::resumeScript() {
     }
 }
 
+void NodeProgram::yieldTerminal(bool isConnecting) {
+    if (m_loop.isInteractive()) {
+        m_loop.setInputPaused(isConnecting);
+    }
+}
+
 void NodeProgram::execute(session::ConsoleLine line) {
     if (const auto* command = std::get_if<session::SessionCommand>(&line)) {
         m_gate.recordSubmission(m_session->submit(*command), *command);
@@ -221,16 +230,22 @@ void NodeProgram::handleEvent(const events::EventRecord& record) {
         m_exitCode = m_quitId ? 0 : 1;
         return m_loop.stop();
     }
+    const auto* state = std::get_if<events::ConnectionState>(&record.event);
+    if (state && state->kind == events::ConnectionState::Kind::Reconnecting) {
+        yieldTerminal(true);
+    }
     printEvent(record);
     m_hasFailedCommand = m_hasFailedCommand || (result != nullptr && result->final && !result->ok);
-    if (const auto* state = std::get_if<events::ConnectionState>(&record.event)) {
+    if (state) {
         m_mustLeave = m_mustLeave && state->mode == session::AccessMode::Join;
     } else if (const auto* started = std::get_if<events::SessionStarted>(&record.event)) {
         m_name = started->name;
         m_hasStarted = true;
         m_mustLeave = true;
+        yieldTerminal(false);
     } else if (std::holds_alternative<events::SessionEnded>(record.event)) {
         m_mustLeave = false;
+        yieldTerminal(false);
         m_quitId ? m_loop.stop() : void();
     }
     m_gate.handle(record.event);

@@ -1,5 +1,6 @@
 #include "engine/cli/terminal/async_stream.h"
 
+#include <atomic>
 #include <cerrno>
 #include <mutex>
 #include <system_error>
@@ -27,6 +28,7 @@ struct AsyncStream::Shared {
     }
 
     const platform::Descriptor descriptor;
+    std::atomic<bool> isPaused = false;
     std::mutex mutex;
     /// Null once the stream is destroyed.
     net::Loop* loop;
@@ -42,10 +44,17 @@ AsyncStream::~AsyncStream() {
 
 void AsyncStream::read(std::function<void(std::string)> done) {
     if (!m_busy) {
-        start([done = std::move(done)](int fd) {
+        start([done = std::move(done), shared = m_shared](int fd) -> std::function<void()> {
+            if (fd >= 0 && (!platform::waitReadable({fd}) || shared->isPaused)) {
+                return [] {};
+            }
             return [done, text = platform::readSome(fd)] { done(text); };
         });
     }
+}
+
+void AsyncStream::setPaused(bool isPaused) {
+    m_shared->isPaused = isPaused;
 }
 
 void AsyncStream::write(std::string_view text) {

@@ -24,6 +24,8 @@ public:
     /// Passes the next input to `done`, or an empty string at the end of the input. Does
     /// nothing while a read is in progress.
     void read(std::function<void(std::string)> done);
+    /// While paused, a read in progress ends without consuming input and without calling `done`.
+    void setPaused(bool isPaused);
     /// Queues `text`. Does nothing after a write has failed.
     void write(std::string_view text);
 

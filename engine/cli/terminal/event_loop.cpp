@@ -55,6 +55,7 @@ void EventLoop::after(base::Duration delay, std::function<void()> work) {
 
 void EventLoop::setInputPaused(bool paused) {
     m_inputPaused = paused;
+    m_input.setPaused(paused);
     wake();
 }
 

@@ -3,6 +3,8 @@
 #include <array>
 #include <chrono>
 #include <csignal>
+#include <cstdlib>
+#include <fstream>
 #include <optional>
 #include <string>
 #include <thread>
@@ -339,6 +341,36 @@ TEST(NodeProgram, RejectsOverlongLineAndTruncatesEcho) {
               std::string::npos);
     program.input.writeAll(std::string(3000, 'x') + "\n");
     EXPECT_LT(program.await("result")["text"].get<std::string>().size(), 200u);
+}
+
+TEST(NodeProgram, LeavesTheTerminalToTheViaCommandWhileConnecting) {
+    Program program;
+    ::close(program.input.ends[0]);
+    program.input.closeWriter();
+    const int terminal = program.input.ends[1] = ::posix_openpt(O_RDWR | O_NOCTTY | O_CLOEXEC);
+    ASSERT_EQ(::unlockpt(terminal), 0);
+    const std::string device = ::ptsname(terminal);
+    program.input.ends[0] = ::open(device.c_str(), O_RDWR | O_NOCTTY | O_CLOEXEC);
+    const std::string pidFile = testing::TempDir() + "via-pid-" + std::to_string(::getpid());
+    program.options.settings.remote.via = "echo $$ >" + pidFile + "; read -r script; head -n 1 " +
+                                          device + " | grep -qx password || exit 255; " +
+                                          "exec '" SWIMSCOPE_NODE "' stream #";
+    program.input.write("password\n");
+    program.start();
+    ASSERT_TRUE(program.await("started").is_object());
+    program.input.write("keys\n");
+    EXPECT_EQ(program.await("result")["ok"], true);
+
+    int pid = 0;
+    ASSERT_TRUE(std::ifstream(pidFile) >> pid);
+    ::kill(pid, SIGKILL);
+    json state;
+    do {
+        state = program.await("connection");
+    } while (state.is_object() && state["state"] != "reconnecting");
+    program.input.write("password\n");
+    EXPECT_TRUE(program.await("started").is_object());
+    std::remove(pidFile.c_str());
 }
 
 }  // namespace
