@@ -47,4 +47,30 @@ base::Status HistoryDownload::import(const std::string& path) {
     return info->extent ? (*reader)->exportRange(*info->extent, path) : base::Status();
 }
 
+bool AttachedHistory::beginDownload() {
+    if (m_import.valid()) {
+        return false;
+    }
+    m_download = std::make_unique<HistoryDownload>();
+    return true;
+}
+
+void AttachedHistory::beginImport() {
+    m_nextCopy = std::make_unique<TemporaryRecording>();
+    const auto work = [download = std::shared_ptr(std::move(m_download)),
+                       target = m_nextCopy->path()] { return download->import(target); };
+    // The deferred policy is the fallback if no thread can be started.
+    m_import = std::async(std::launch::async | std::launch::deferred, work);
+}
+
+std::optional<base::Status> AttachedHistory::takeImportResult() {
+    if (!m_import.valid() ||
+        m_import.wait_for(std::chrono::seconds(0)) == std::future_status::timeout) {
+        return std::nullopt;
+    }
+    base::Status status = m_import.get();
+    m_copy = std::move(m_nextCopy);
+    return status;
+}
+
 }  // namespace swimscope::session::remote

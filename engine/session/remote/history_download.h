@@ -1,6 +1,9 @@
 #pragma once
 
 #include <fstream>
+#include <future>
+#include <memory>
+#include <optional>
 #include <string>
 
 #include "engine/session/remote/message.h"
@@ -35,6 +38,29 @@ private:
     TemporaryRecording m_file;
     std::ofstream m_stream{m_file.path(), std::ios::binary};
     std::uint64_t m_receivedBytes = 0;
+};
+
+/// The local copy of a service's history, which each connection replaces. The import runs on its
+/// own thread, and the destructor waits for it.
+class AttachedHistory {
+public:
+    /// Returns false if the previous download is still being imported.
+    bool beginDownload();
+    /// Returns null unless a download is in progress.
+    HistoryDownload* download() const { return m_download.get(); }
+    void cancelDownload() { m_download.reset(); }
+    /// Ends the download and starts its import.
+    void beginImport();
+    /// Returns the result of an import once, after it has finished. path() is then the new copy,
+    /// which is empty after an error.
+    std::optional<base::Status> takeImportResult();
+    const std::string& path() const { return m_copy->path(); }
+
+private:
+    std::unique_ptr<HistoryDownload> m_download;
+    std::unique_ptr<TemporaryRecording> m_copy;
+    std::unique_ptr<TemporaryRecording> m_nextCopy;
+    std::future<base::Status> m_import;
 };
 
 }  // namespace swimscope::session::remote

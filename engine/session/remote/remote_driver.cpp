@@ -74,9 +74,10 @@ void RemoteDriver::sendRequest() {
     watchResults();
     m_request.settings.knownMembers = m_follower.beginConnection(readWallClock());
     if (remote().attach) {
-        m_download.emplace();
         AttachRequest attach{*remote().attach};
-        attach.settings.history = m_recorder ? attach.settings.history : base::Duration();
+        if (!m_recorder || !m_history.beginDownload()) {
+            attach.settings.history = {};
+        }
         return m_launcher->send(attach);
     }
     m_launcher->send(m_request);
@@ -90,7 +91,7 @@ base::Status RemoteDriver::handleMessage(const Message& message) {
     if (const auto* refusal = std::get_if<Refusal>(&message)) {
         return base::Error{refusal->reason};
     }
-    if (const auto* chunk = std::get_if<HistoryChunk>(&message); chunk && m_download) {
+    if (const auto* chunk = std::get_if<HistoryChunk>(&message); chunk && remote().attach) {
         return handleHistory(*chunk);
     }
     if (const auto* report = std::get_if<StateReport>(&message); report && !remote().attach) {
@@ -104,7 +105,7 @@ base::Status RemoteDriver::handleMessage(const Message& message) {
         return {};
     }
     const auto* block = std::get_if<EntryBlock>(&message);
-    if (!block || m_download) {
+    if (!block || m_history.download()) {
         return protocolError();
     }
     const base::Instant before = m_follower.entryTime();
@@ -120,35 +121,45 @@ base::Status RemoteDriver::handleMessage(const Message& message) {
 }
 
 base::Status RemoteDriver::handleHistory(const HistoryChunk& chunk) {
-    if (!chunk.data.empty()) {
-        m_launcher->send(ChunkRequest{});
-        reportProgress(base::phrase("Downloading the history: {0} of {1} MB.",
-                                    m_download->receivedBytes() / 1'000'000,
-                                    chunk.totalBytes / 1'000'000 + 1));
-        return m_download->append(chunk);
-    }
-    if (m_recorder) {
-        auto file = std::make_unique<TemporaryRecording>();
-        if (const base::Status status = m_download->import(file->path()); !status) {
-            m_follower.report(
-                events::SessionNotice{
-                    events::SessionNotice::Severity::Warning,
-                    base::phrase("Cannot load the service's history: {0}", status.error())},
-                readWallClock());
+    HistoryDownload* download = m_history.download();
+    if (chunk.data.empty()) {
+        if (download) {
+            m_history.beginImport();
         }
-        m_recorder->reconfigure({.file = file->path(),
-                                 .clusterName = remote().attach->cluster,
-                                 .retention = {std::chrono::seconds(0), kMaxHistoryBytes}},
-                                /*clear=*/false);
-        m_attachedHistory = std::move(file);
+        return {};
     }
-    m_download.reset();
-    return {};
+    if (!download) {
+        return protocolError();
+    }
+    m_launcher->send(ChunkRequest{});
+    reportProgress(base::phrase("Downloading the history: {0} of {1} MB.",
+                                download->receivedBytes() / 1'000'000,
+                                chunk.totalBytes / 1'000'000 + 1));
+    return download->append(chunk);
+}
+
+void RemoteDriver::adoptHistory() {
+    const std::optional<base::Status> status = m_history.takeImportResult();
+    if (!status) {
+        return;
+    }
+    if (!*status) {
+        m_follower.report(
+            events::SessionNotice{
+                events::SessionNotice::Severity::Warning,
+                base::phrase("Cannot load the service's history: {0}", status->error())},
+            readWallClock());
+    }
+    m_recorder->reconfigure({.file = m_history.path(),
+                             .clusterName = remote().attach->cluster,
+                             .retention = {std::chrono::seconds(0), kMaxHistoryBytes}},
+                            /*clear=*/false);
 }
 
 void RemoteDriver::watchResults() {
     m_timer.after(kTickInterval, [this] {
-        const bool expectsResults = m_phase != Phase::Ended && !isPollingPaused() && !m_download;
+        const bool expectsResults =
+            m_phase != Phase::Ended && !isPollingPaused() && !m_history.download();
         m_lag = expectsResults ? m_lag + kTickInterval : base::Duration();
         if (m_lag > kMaxResultLag) {
             handleClosed({base::phrase("No current results have arrived for {0}",
@@ -170,7 +181,7 @@ void RemoteDriver::handleState(StateReport report) {
 void RemoteDriver::handleClosed(const Launcher::Failure& failure) {
     m_timer.cancel();
     m_launcher.reset();
-    m_download.reset();
+    m_history.cancelDownload();
     // A queued SessionEnded event must be handled first, because it prevents a reconnection.
     deliverEvents();
     if (m_onFinished || m_phase == Phase::Ended) {
@@ -285,6 +296,7 @@ void RemoteDriver::reply(swim::CommandId id, bool ok, base::Phrase text) {
 }
 
 void RemoteDriver::deliverEvents() {
+    adoptHistory();
     if (auto notice = m_recorder ? m_recorder->takeNotice() : std::nullopt) {
         m_follower.report(*std::move(notice), readWallClock());
     }

@@ -44,6 +44,8 @@ private:
     void sendRequest();
     base::Status handleMessage(const Message& message);
     base::Status handleHistory(const HistoryChunk& chunk);
+    /// Continues the recording in the imported history, if the import has finished.
+    void adoptHistory();
     /// Ends the connection once `m_lag` exceeds kMaxResultLag. Heartbeats and parts of a message
     /// show only that the transport works.
     void watchResults();
@@ -63,11 +65,10 @@ private:
     const Sink m_sink;
     StartRequest m_request;
     PendingCommands m_pending;
-    /// The local copy of a service's history. It outlives the recorder that writes to it.
-    std::unique_ptr<TemporaryRecording> m_attachedHistory;
+    /// Outlives the recorder that writes to it.
+    AttachedHistory m_history;
     const std::unique_ptr<Recorder> m_recorder;
     StreamFollower m_follower;
-    std::optional<HistoryDownload> m_download;
     std::optional<Launcher> m_launcher;
     std::function<void()> m_onFinished;
     net::TimerSet m_timer;

@@ -2,8 +2,10 @@
 #include <filesystem>
 #include <fstream>
 
+#include <fcntl.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "engine/apps/app_protocol.h"
@@ -477,6 +479,49 @@ TEST(AttachedSession, ShowsServiceHistoryAndIsReadOnly) {
     EXPECT_FALSE(std::filesystem::exists(copy));
     loop.stop();
     thread.join();
+}
+
+/// Returns the temporary recording that this process has opened to download a history.
+std::string findOpenDownload() {
+    for (const auto& entry : std::filesystem::directory_iterator("/proc/self/fd")) {
+        std::error_code ignored;
+        const std::filesystem::path target = std::filesystem::read_symlink(entry, ignored);
+        if (target.filename().string().starts_with("swimscope-history")) {
+            return target;
+        }
+    }
+    return {};
+}
+
+TEST(AttachedSession, FollowsLiveDataDuringTheImport) {
+    const RemoteHost host;
+    std::ofstream(host.folder / "start") << kGreetingPrefix << buildId() << "\n"
+                                         << encodeMessage(HistoryChunk{"history", 7});
+    ASSERT_EQ(::mkfifo((host.folder / "rest").c_str(), 0600), 0);
+    LiveSettings settings = host.route({}, "exec cat start rest");
+    settings.remote.attach.emplace();
+    settings.recording.emplace();
+    SessionHarness attached(settings);
+    ASSERT_TRUE(attached.awaitEvent<events::ConnectionState>(
+        [](const auto& state) { return state.text.english().starts_with("Downloading"); }));
+
+    // The import waits for this lock.
+    const platform::Descriptor file(::open(findOpenDownload().c_str(), O_RDWR | O_CLOEXEC));
+    struct flock lock {};
+    lock.l_type = F_WRLCK;
+    ASSERT_EQ(::fcntl(file.get(), F_OFD_SETLK, &lock), 0);
+    std::ofstream rest(host.folder / "rest");
+    rest << encodeMessage(HistoryChunk{}) << encodeFirstResults() << std::flush;
+    ASSERT_TRUE(attached.awaitEvent<events::StatusUpdated>());
+    EXPECT_FALSE(std::ranges::any_of(attached.reports, SessionHarness::find<events::SessionNotice>))
+        << "the import has not ended";
+
+    lock.l_type = F_UNLCK;
+    ASSERT_EQ(::fcntl(file.get(), F_OFD_SETLK, &lock), 0);
+    rest.close();
+    EXPECT_TRUE(attached.awaitEvent<events::SessionNotice>([](const auto& notice) {
+        return notice.text.text().starts_with("Cannot load the service's history");
+    }));
 }
 
 TEST(StreamParser, ReassemblesMessagesAndEnforcesLimit) {
