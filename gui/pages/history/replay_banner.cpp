@@ -51,14 +51,14 @@ void ReplayBanner::refresh(const ClusterHeadline& live, const QString& error) {
         tr("Replay of %1").arg(TextFormat::dayAndTime(toEpochTime(*m_history.cursor()))));
     m_text->setText(error.isEmpty() ? describeCursor() : error);
     m_text->setToolTip(TextFormat::toolTip(m_text->text()));
-    using Level = ClusterHeadline::Level;
-    const bool hasProblem = live.level() == Level::Critical || live.level() == Level::Warning;
+    const bool hasProblem = live.level() == ClusterHeadline::Level::Critical ||
+                            live.level() == ClusterHeadline::Level::Warning;
     m_live->setText(hasProblem ? tr("Now: %1").arg(live.shortText()) : tr("Now: no problems"));
     m_live->setToolTip(TextFormat::toolTip(live.text()));
     setStyleProperty(*m_live, "tone",
                      hasProblem ? QStringLiteral("replayAlert") : QStringLiteral("replay"));
     m_live->setVisible(m_history.source() == HistoryModel::Source::RunningSession &&
-                       live.level() != Level::Unknown);
+                       live.level() != ClusterHeadline::Level::Unknown);
 }
 
 }  // namespace swimscope::gui
