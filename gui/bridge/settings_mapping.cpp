@@ -6,6 +6,8 @@
 #include <optional>
 
 #include "engine/recording/store/store_reader.h"
+#include "engine/session/console.h"
+#include "engine/session/sent_message.h"
 #include "engine/session/settings.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
@@ -163,6 +165,20 @@ base::Result<session::LabSettings> toLabSettings(const LabRequest& request) {
     }
     mapped.app = request.app.toStdString();
     return mapped;
+}
+
+QStringList selectStorableLines(QStringList lines, const HistoryPreferences& preferences) {
+    if (!preferences.isEnabled) {
+        return {};
+    }
+    if (!preferences.includePayloads) {
+        lines.removeIf([](const QString& line) {
+            const auto parsed = session::parseConsoleLine(line.toStdString());
+            const auto* command = parsed ? std::get_if<session::SessionCommand>(&*parsed) : nullptr;
+            return !parsed || (command != nullptr && session::describeSentMessage(0, *command));
+        });
+    }
+    return lines;
 }
 
 }  // namespace swimscope::gui

@@ -4,6 +4,7 @@
 #include "engine/session/lab.h"
 #include "engine/session/session.h"
 #include "gui/models/connection/connection_settings.h"
+#include "gui/models/history/history_preferences.h"
 
 namespace swimscope::gui {
 
@@ -20,6 +21,9 @@ QString joinWarning(const ConnectionSettings& settings);
 /// Returns a translated error if `path` is not a readable recording with data, or an empty string.
 /// Blocks on I/O.
 QString checkRecordingFile(const QString& path);
+/// Returns the console lines that `preferences` allow on disk. Unless payloads are stored, this
+/// omits the lines that send a message, and invalid lines, which may be mistyped messages.
+QStringList selectStorableLines(QStringList lines, const HistoryPreferences& preferences);
 /// Converts a lab request to lab settings. The session validates the script.
 base::Result<session::LabSettings> toLabSettings(const LabRequest& request);
 

@@ -1,13 +1,17 @@
 #include "gui/app/window/window_appearance.h"
 
+#include <QDir>
+#include <QFileInfo>
 #include <QMainWindow>
 #include <QScreen>
 #include <QSettings>
 #include <algorithm>
 
+#include "engine/platform/file.h"
 #include "gui/app/platform/translator.h"
 #include "gui/app/window/window_layout.h"
 #include "gui/app/window/window_menus.h"
+#include "gui/bridge/settings_mapping.h"
 #include "gui/models/logs/console_model.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_page.h"
@@ -36,6 +40,13 @@ const QStringList& languageCodes() {
     static const QStringList names{QStringLiteral("system"), QStringLiteral("en"),
                                    QStringLiteral("zh_CN")};
     return names;
+}
+
+/// Creates the settings file if necessary and sets mode 0600, which QSettings preserves. Returns
+/// false if that fails.
+bool restrictToOwner(const QSettings& settings) {
+    return QDir().mkpath(QFileInfo(settings.fileName()).path()) &&
+           !platform::createPrivateFile(QFile::encodeName(settings.fileName()).toStdString());
 }
 
 }  // namespace
@@ -118,6 +129,7 @@ void WindowAppearance::restoreGeometry(const QByteArray& geometry) {
 
 void WindowAppearance::restore(WindowLayout& layout, NodesPage& nodes, ConsoleModel& console) {
     const QSettings settings;
+    restrictToOwner(settings);
     Zoom::instance().setPercent(settings.value(QStringLiteral("zoom"), 100).toInt());
     restoreGeometry(settings.value(QStringLiteral("window/geometry")).toByteArray());
     m_window.restoreState(settings.value(QStringLiteral("window/state")).toByteArray(),
@@ -139,7 +151,10 @@ void WindowAppearance::save(const WindowLayout& layout, NodesPage& nodes,
     settings.setValue(QStringLiteral("nodes/columns"), nodes.table().columnStates());
     settings.setValue(QStringLiteral("nodes/filters"), nodes.filterHistory());
     settings.setValue(QStringLiteral("window/details"), layout.isDetailsEnabled());
-    settings.setValue(QStringLiteral("console/history"), console.history());
+    settings.setValue(QStringLiteral("console/history"),
+                      restrictToOwner(settings)
+                          ? selectStorableLines(console.history(), HistoryPreferences::load())
+                          : QStringList());
     settings.setValue(QStringLiteral("zoom"), layout.zoom());
     settings.setValue(QStringLiteral("motion"),
                       MotionSettings::preferenceName(MotionSettings::instance().preference()));

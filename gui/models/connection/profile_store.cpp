@@ -106,6 +106,8 @@ private:
     QString& m_error;
 };
 
+constexpr QFile::Permissions kOwnerOnly = QFile::ReadOwner | QFile::WriteOwner;
+
 QString readProfileFile(const QString& path, QByteArray& text) {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly)) {
@@ -119,7 +121,8 @@ QString readProfileFile(const QString& path, QByteArray& text) {
 
 QString writeProfileFile(const QString& path, const QByteArray& text) {
     QSaveFile file(path);
-    if (!file.open(QIODevice::WriteOnly) || file.write(text) != text.size() || !file.commit()) {
+    if (!file.open(QIODevice::WriteOnly) || !file.setPermissions(kOwnerOnly) ||
+        file.write(text) != text.size() || !file.commit()) {
         return ProfileStore::tr("Cannot write %1: %2").arg(path, file.errorString());
     }
     return {};
@@ -273,6 +276,10 @@ void ProfileStore::reload() {
     const QFileInfoList files =
         QDir(m_directory).entryInfoList({QStringLiteral("*.json")}, QDir::Files, QDir::Name);
     for (const QFileInfo& file : files.mid(0, kMaxProfiles)) {
+        // The target of a link is outside the store, and other users may need to read it.
+        if (!file.isSymLink()) {
+            QFile::setPermissions(file.filePath(), file.permissions() & kOwnerOnly);
+        }
         QByteArray text;
         QString error = readProfileFile(file.filePath(), text);
         ClusterProfile profile = error.isEmpty() ? profileFromJson(text, error) : ClusterProfile{};

@@ -15,7 +15,9 @@ namespace {
 constexpr qsizetype kMaxHistory = 500;
 
 bool isPossibleEncryptionKey(const QString& word) {
-    return static_cast<bool>(base::parseKeys(word.toStdString()));
+    // A key can also be the value of a tag or an option.
+    return base::parseKeys(word.toStdString()) ||
+           base::parseKeys(word.section(QLatin1Char('='), 1).toStdString());
 }
 
 }  // namespace

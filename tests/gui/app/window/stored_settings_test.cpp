@@ -1,0 +1,79 @@
+#include <QDir>
+#include <QFile>
+#include <QFileInfo>
+#include <QSettings>
+
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/window_fixture.h"
+
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class StoredSettingsTest : public QObject {
+    Q_OBJECT
+
+    static bool isPrivate(const QString& path) {
+        const QFile::Permissions others =
+            QFile::ReadGroup | QFile::WriteGroup | QFile::ReadOther | QFile::WriteOther;
+        return QFile::exists(path) && !QFile::permissions(path).testAnyFlags(others);
+    }
+    static void restart(WindowFixture& fixture) {
+        fixture.window->close();
+        fixture.close();
+        QSettings().sync();
+        fixture.open();
+    }
+
+private Q_SLOTS:
+    void consoleHistoryFollowsTheHistorySettings_data() {
+        QTest::addColumn<bool>("isEnabled");
+        QTest::addColumn<bool>("includePayloads");
+        QTest::addColumn<QStringList>("stored");
+        QTest::newRow("default") << true << false << QStringList{"members"};
+        QTest::newRow("payloads") << true << true
+                                  << QStringList{"members",      "send a text",  "broadcast text",
+                                                 "event a text", "query a text", "sned a text"};
+        QTest::newRow("off") << false << true << QStringList();
+    }
+    void consoleHistoryFollowsTheHistorySettings() {
+        QFETCH(bool, isEnabled);
+        QFETCH(bool, includePayloads);
+        QFETCH(QStringList, stored);
+        WindowFixture fixture;
+        HistoryPreferences{.isEnabled = isEnabled, .includePayloads = includePayloads}.save();
+        const QString key = QByteArray(32, 'k').toBase64();
+        for (const QString& line :
+             QStringList{"members", "send a text", "broadcast text", "event a text", "query a text",
+                         "sned a text", "keys install " + key, "tags secret=" + key}) {
+            fixture.bridge->submitLine(line);
+        }
+        restart(fixture);
+        QCOMPARE(QSettings().value("console/history").toStringList(), stored);
+        QCOMPARE(fixture.bridge->console().history(), stored);
+    }
+
+    void restrictsNewAndExistingFilesToTheOwner() {
+        WindowFixture fixture;
+        ClusterProfile profile = makeDefaultProfile();
+        profile.name = "production";
+        QCOMPARE(fixture.profiles->save(profile), QString());
+        QSettings().setValue("theme", "dark");
+        QSettings().sync();
+        const QStringList paths{QSettings().fileName(),
+                                ProfileStore::defaultDirectory() + '/' + profile.id + ".json"};
+        fixture.close();
+        for (const QString& path : paths) {
+            QVERIFY2(isPrivate(path), qPrintable(path));
+            QVERIFY(QFile::setPermissions(path, QFile::permissions(path) | QFile::ReadOther));
+        }
+        fixture.open();
+        for (const QString& path : paths) {
+            QVERIFY2(isPrivate(path), qPrintable(path));
+        }
+        restart(fixture);
+        QVERIFY(isPrivate(paths.first()));
+    }
+};
+
+SWIMSCOPE_GUI_TEST(StoredSettingsTest)
+#include "stored_settings_test.moc"
