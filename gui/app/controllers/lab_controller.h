@@ -54,6 +54,8 @@ public:
     void exportCounters();
 
 Q_SIGNALS:
+    /// Emitted when a lab has been requested successfully. If another session must end first, the
+    /// lab and its page exist only after SessionBridge::labStarting().
     void started();
     /// Emitted with a message for the status line, for example after a file was written.
     void statusMessage(const QString& message);

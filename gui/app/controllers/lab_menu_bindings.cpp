@@ -11,6 +11,7 @@
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
 #include "gui/bridge/lesson_library.h"
+#include "gui/bridge/session_bridge.h"
 #include "gui/lab/lab_page.h"
 #include "gui/lab/lessons/lesson_card.h"
 #include "gui/lab/lessons/lesson_text.h"
@@ -22,14 +23,16 @@
 
 namespace swimscope::gui {
 
-LabMenuBindings::LabMenuBindings(LabModel& lab, LabController& labs, const LessonLibrary& lessons,
-                                 const WindowWidgets& parts, const WindowMenus& menus,
-                                 QMainWindow& window)
+LabMenuBindings::LabMenuBindings(SessionBridge& bridge, LabController& labs,
+                                 const LessonLibrary& lessons, const WindowWidgets& parts,
+                                 const WindowMenus& menus, QMainWindow& window)
     : QObject(&window), m_labs(labs), m_lessons(lessons), m_widgets(parts), m_menus(menus) {
     QMenuBar& bar = *window.menuBar();
-    bar.insertMenu(menus.helpMenu()->menuAction(), new LabMenu(lab, &bar));
+    bar.insertMenu(menus.helpMenu()->menuAction(), new LabMenu(bridge.lab(), &bar));
     connectWelcomeView();
-    connectMenus(lab);
+    connectMenus(bridge.lab());
+    connect(&bridge, &SessionBridge::labStarting, this, &LabMenuBindings::connectLessons,
+            Qt::SingleShotConnection);
     connect(&labs, &LabController::statusMessage, parts.status, &StatusLine::setProgress);
     connect(&lessons, &LessonLibrary::changed, this, &LabMenuBindings::rebuildLessonActions);
 }
@@ -40,8 +43,6 @@ void LabMenuBindings::connectWelcomeView() {
     connect(welcome, &WelcomePage::openSavedRunRequested, &m_labs, [this] { m_labs.open(); });
     connect(welcome, &WelcomePage::newLabRequested, &m_labs, &LabController::openNewLabDialog);
     connect(welcome, &WelcomePage::lessonRequested, &m_labs, &LabController::startLesson);
-    connect(&m_labs, &LabController::started, this, &LabMenuBindings::connectLessons,
-            Qt::SingleShotConnection);
 }
 
 void LabMenuBindings::connectLessons() {

@@ -11,6 +11,7 @@ namespace swimscope::gui {
 class LabController;
 class LabModel;
 class LessonLibrary;
+class SessionBridge;
 class WindowMenus;
 class WindowWidgets;
 
@@ -19,7 +20,7 @@ class LabMenuBindings final : public QObject {
     Q_OBJECT
 
 public:
-    LabMenuBindings(LabModel& lab, LabController& labs, const LessonLibrary& lessons,
+    LabMenuBindings(SessionBridge& bridge, LabController& labs, const LessonLibrary& lessons,
                     const WindowWidgets& parts, const WindowMenus& menus, QMainWindow& window);
     /// Rebuilds the lesson lists with titles in the current UI language.
     void rebuildLessonActions();

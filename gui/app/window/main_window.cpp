@@ -59,7 +59,7 @@ MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileSto
       m_navigator(bridge, m_widgets, m_menus, m_layout, this),
       m_sending(bridge, m_widgets, m_connections, *this),
       m_title(bridge, m_widgets, m_layout, m_connections, m_labs, *this),
-      m_labBindings(bridge.lab(), m_labs, m_lessons, m_widgets, m_menus, *this),
+      m_labBindings(bridge, m_labs, m_lessons, m_widgets, m_menus, *this),
       m_actionEnabler(bridge, m_widgets, m_menus, m_layout, m_navigator, m_labs, this),
       m_shutdown(bridge, *m_widgets.status, *this),
       m_appearance(m_menus, translator, *this) {
@@ -91,6 +91,8 @@ void MainWindow::connectSession() {
         m_layout.setSessionVisible(true);
         if (m_bridge.history().source() == HistoryModel::Source::File) {
             m_navigator.showPage(SideBar::Overview);
+        } else if (m_bridge.status().isLabView()) {
+            m_navigator.showPage(SideBar::Lab);
         }
     });
     connect(&m_bridge, &SessionBridge::timeChanged, this, &MainWindow::tick);
@@ -101,7 +103,6 @@ void MainWindow::connectSession() {
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this, &MainWindow::refresh);
     connect(&m_connections, &ConnectionController::started, this,
             [this] { m_navigator.showPage(SideBar::Overview); });
-    connect(&m_labs, &LabController::started, this, [this] { m_navigator.showPage(SideBar::Lab); });
     connect(&m_navigator, &PageNavigator::pageShown, this, &MainWindow::tick);
     auto* ticker = new QTimer(this);
     connect(ticker, &QTimer::timeout, this, &MainWindow::tick);

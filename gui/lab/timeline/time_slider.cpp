@@ -97,7 +97,7 @@ bool TimeSlider::updateScale() {
     m_marks = frame.marks;
     m_clusters.clear();
     if (m_marks != nullptr) {
-        m_clusters = clusterMarks(*m_marks, m_scale, scaled(1) * kMarkSpacing);
+        m_clusters = clusterMarks(*m_marks, m_scale, scaledF(kMarkSpacing));
     }
     return true;
 }
@@ -126,17 +126,17 @@ void TimeSlider::paintEvent(QPaintEvent*) {
     paintTicks(painter);
     paintGroove(painter);
     paintMarks(painter);
-    paintSliderHandle(painter, *this, {handleX(), scaled(1) * kRailY});
+    paintSliderHandle(painter, *this, {handleX(), scaledF(kRailY)});
     if (m_hoverX && isEnabled()) {
         const double x = std::clamp(*m_hoverX, m_scale.left(), m_scale.right());
-        paintSliderPreview(painter, *this, {x, scaled(1) * kRailY},
+        paintSliderPreview(painter, *this, {x, scaledF(kRailY)},
                            TimeText::formatTime(m_scale.xToTime(x)), m_dragging);
     }
 }
 
 void TimeSlider::paintGroove(QPainter& painter) const {
     const auto bar = [&](double to, const QColor& color) {
-        paintSliderGroove(painter, m_scale.left(), to, scaled(1) * kRailY, color);
+        paintSliderGroove(painter, m_scale.left(), to, scaledF(kRailY), color);
     };
     bar(m_scale.right(), theme().border);
     bar(m_scale.timeToX(m_model.frame().end), theme().borderStrong);
@@ -144,8 +144,8 @@ void TimeSlider::paintGroove(QPainter& painter) const {
 }
 
 void TimeSlider::paintTicks(QPainter& painter) const {
-    const std::vector<base::Instant> ticks = m_scale.ticks(scaled(1) * kTickSpacing);
-    const double top = scaled(1) * (kRailY + 6);
+    const std::vector<base::Instant> ticks = m_scale.ticks(scaledF(kTickSpacing));
+    const double top = scaledF(kRailY + 6);
     for (std::size_t i = 0; i < ticks.size(); ++i) {
         const double x = std::round(m_scale.timeToX(ticks[i])) + 0.5;
         painter.setPen(QPen(theme().borderStrong, 1));
@@ -153,7 +153,7 @@ void TimeSlider::paintTicks(QPainter& painter) const {
         const double seconds = base::toSeconds(ticks[i].time_since_epoch());
         const QString number = QLocale().toString(seconds, 'g', 6);
         const QString text = i + 1 == ticks.size() ? tr("%1 s").arg(number) : number;
-        const double half = scaled(1) * kTickSpacing / 2;
+        const double half = scaledF(kTickSpacing) / 2;
         QRectF box(x - half, top + scaled(4), 2 * half, scaled(16));
         Qt::Alignment alignment = Qt::AlignHCenter;
         if (i == 0) {
@@ -170,10 +170,10 @@ void TimeSlider::paintTicks(QPainter& painter) const {
 }
 
 void TimeSlider::paintMarks(QPainter& painter) const {
-    const double size = scaled(1) * kMarkSize;
+    const double size = scaledF(kMarkSize);
     for (std::size_t i = 0; i < m_clusters.size(); ++i) {
         const MarkCluster& cluster = m_clusters[i];
-        const QRectF box(cluster.x - size / 2, scaled(1) * kMarkY - size / 2, size, size);
+        const QRectF box(cluster.x - size / 2, scaledF(kMarkY) - size / 2, size, size);
         paintMarkGlyph(painter, box, cluster.mark.kind);
         const double next = i + 1 < m_clusters.size() ? m_clusters[i + 1].x - size / 2
                                                       : static_cast<double>(width());
@@ -193,7 +193,7 @@ QString TimeSlider::toolTipAt(double x) const {
                                        [x](const MarkCluster& a, const MarkCluster& b) {
                                            return std::abs(a.x - x) < std::abs(b.x - x);
                                        });
-    if (near == m_clusters.end() || std::abs(near->x - x) > scaled(1) * kMarkSpacing / 2) {
+    if (near == m_clusters.end() || std::abs(near->x - x) > scaledF(kMarkSpacing) / 2) {
         return {};
     }
     QStringList lines;

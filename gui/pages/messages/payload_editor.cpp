@@ -2,12 +2,12 @@
 
 #include <QFileInfo>
 #include <QLabel>
-#include <QPlainTextEdit>
 #include <QToolButton>
 
 #include "engine/base/bytes.h"
 #include "gui/models/common/text_format.h"
 #include "gui/widgets/file_dialogs.h"
+#include "gui/widgets/text_editor.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
@@ -31,7 +31,7 @@ std::optional<QByteArray> parseHex(const QString& text) {
 PayloadEditor::PayloadEditor(QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("payloadBox"));
     setProperty("panel", QStringLiteral("editor"));
-    m_text = makeWidget<QPlainTextEdit>(this, QStringLiteral("payloadText"));
+    m_text = makeWidget<TextEditor>(this, QStringLiteral("payloadText"));
     m_text->setFrameShape(QFrame::NoFrame);
     m_text->setFont(fontForRole(FontRole::Mono));
     m_text->setTabChangesFocus(true);

@@ -1,7 +1,6 @@
 #include "gui/pages/nodes/metadata_dialog.h"
 
 #include <QLabel>
-#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QShortcut>
 #include <QStackedWidget>
@@ -16,6 +15,7 @@
 #include "gui/models/common/text_format.h"
 #include "gui/pages/messages/payload_editor.h"
 #include "gui/widgets/style/zoom.h"
+#include "gui/widgets/text_editor.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
@@ -32,7 +32,7 @@ MetadataDialog::MetadataDialog(base::BytesView meta, bool isSerf, QWidget* paren
     auto* formatRow = makeRowLayout(nullptr);
     for (int format = 0; format < titles.size(); ++format) {
         auto* text =
-            makeWidget<QPlainTextEdit>(m_editors, QStringLiteral("metadataText%1").arg(format));
+            makeWidget<TextEditor>(m_editors, QStringLiteral("metadataText%1").arg(format));
         text->setFont(fontForRole(FontRole::Mono));
         text->setTabChangesFocus(true);
         text->setAccessibleName(titles[format]);

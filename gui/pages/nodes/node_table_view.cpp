@@ -3,6 +3,7 @@
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QMenu>
+#include <QScopedValueRollback>
 
 #include "gui/models/nodes/node_columns.h"
 #include "gui/pages/nodes/node_delegate.h"
@@ -164,32 +165,45 @@ void NodeTableView::setColumnStates(const QVariantMap& states) {
 }
 
 void NodeTableView::selectNode(const QString& name) {
+    // The window passes nodeSelected() back before Qt has applied the click to the selection.
+    if (m_isSyncing) {
+        return;
+    }
     m_selected = name;
-    restoreSelection();
+    const int row = findSelectedRow();
+    if (row >= 0 && (currentIndex().row() != row || !selectionModel()->isRowSelected(row))) {
+        selectOnly(row);
+    }
 }
 
 void NodeTableView::restoreSelection() {
-    const int row = m_model == nullptr || m_selected.isEmpty() ? -1 : m_model->findRow(m_selected);
-    if (row < 0) {
-        return;
+    // The selection model follows rows that move, and the user may have deselected the current row.
+    const int row = findSelectedRow();
+    if (row >= 0 && currentIndex().row() != row) {
+        selectOnly(row);
     }
-    if (currentIndex().row() != row || !selectionModel()->isRowSelected(row)) {
-        m_restoring = true;
-        // Avoid selectRow(), which behaves differently while Ctrl or Shift is pressed.
-        selectionModel()->setCurrentIndex(
-            m_model->index(row, qMax(0, currentIndex().column())),
-            QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
-        m_restoring = false;
-    }
+}
+
+int NodeTableView::findSelectedRow() const {
+    return m_model == nullptr || m_selected.isEmpty() ? -1 : m_model->findRow(m_selected);
+}
+
+void NodeTableView::selectOnly(int row) {
+    const QScopedValueRollback syncing(m_isSyncing, true);
+    // Avoid selectRow(), which behaves differently while Ctrl or Shift is pressed.
+    selectionModel()->setCurrentIndex(
+        m_model->index(row, qMax(0, currentIndex().column())),
+        QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
 }
 
 void NodeTableView::currentChanged(const QModelIndex& current, const QModelIndex& previous) {
     QTableView::currentChanged(current, previous);
     const QString name = current.data(NodeTableModel::NodeNameRole).toString();
-    if (m_restoring || name.isEmpty() || name == m_selected) {
+    if (m_isSyncing || name.isEmpty() || name == m_selected) {
         return;
     }
     m_selected = name;
+    const QScopedValueRollback syncing(m_isSyncing, true);
     Q_EMIT nodeSelected(name);
 }
 

@@ -59,6 +59,9 @@ private:
     void updateAppSpecificColumns();
     void restoreColumns();
     void restoreSelection();
+    /// Returns the row of selectedNode(), or -1 if the table does not list that node.
+    int findSelectedRow() const;
+    void selectOnly(int row);
     void retranslate();
 
     NodeTableModel* m_model = nullptr;
@@ -78,7 +81,8 @@ private:
     QString m_selected;
     QTimer m_unfreezeTimer;
     QTimer m_highlightTimer;
-    bool m_restoring = false;
+    /// True while a change passes between selectedNode() and the selection model.
+    bool m_isSyncing = false;
 };
 
 }  // namespace swimscope::gui

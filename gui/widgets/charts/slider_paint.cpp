@@ -18,7 +18,7 @@ void paintSliderGroove(QPainter& painter, double from, double to, double y, cons
 }
 
 void paintSliderHandle(QPainter& painter, const QWidget& slider, QPointF center) {
-    const double radius = scaled(1) * 6.5;
+    const double radius = scaledF(6.5);
     if (slider.hasFocus()) {
         painter.setPen(QPen(theme().focus, 1.5));
         painter.setBrush(Qt::NoBrush);

@@ -37,6 +37,9 @@ public:
     }
 
     QPixmap pixmap(const QSize& size, QIcon::Mode mode, QIcon::State) override {
+        if (size.isEmpty()) {
+            return {};
+        }
         const int side = qMin(size.width(), size.height());
         QPixmap drawn = iconPixmap(m_name, colorFor(mode), side, 1.0);
         if (size.width() <= side) {

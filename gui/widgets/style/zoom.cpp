@@ -77,6 +77,11 @@ void runPreservingFonts(const std::function<void()>& work) {
 }
 
 int scaled(int pixels) {
+    const int result = pixels * Zoom::instance().percent() / 100;
+    return result == 0 ? pixels : result;
+}
+
+double scaledF(double pixels) {
     return pixels * Zoom::instance().percent() / 100;
 }
 

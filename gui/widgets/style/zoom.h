@@ -36,8 +36,11 @@ private:
 /// Runs `work`, which restyles widgets, and then restores explicitly set font sizes. The style
 /// sheet would otherwise reset them to their initial values.
 void runPreservingFonts(const std::function<void()>& work);
-/// Converts pixels at 100% zoom to pixels at the current zoom.
+/// Converts pixels at 100% zoom to pixels at the current zoom. Rounds down, but a length never
+/// becomes zero.
 int scaled(int pixels);
+/// Like scaled(), but does not round.
+double scaledF(double pixels);
 /// Gives the widget a fixed height that scales with the zoom. `pixels` is the height at 100%.
 void setScaledHeight(QWidget& widget, int pixels);
 

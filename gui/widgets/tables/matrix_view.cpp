@@ -64,7 +64,7 @@ void MatrixView::setGroupBreaks(std::vector<int> rowBreaks, std::vector<int> col
 void MatrixView::rebuild() {
     updateMetrics();
     m_hovered = {-1, -1};
-    if (m_selected.y() >= rows() || m_selected.x() >= columns()) {
+    if (!hasSelection()) {
         m_selected = {-1, -1};
     }
     updateScrollRanges();
@@ -455,7 +455,7 @@ bool MatrixView::viewportEvent(QEvent* event) {
 }
 
 void MatrixView::updateAccessibleDescription() {
-    const QString text = m_selected.x() < 0
+    const QString text = !hasSelection()
                              ? tr("%1 rows, %2 columns. Use the arrow keys to select a cell.")
                                    .arg(rows())
                                    .arg(columns())

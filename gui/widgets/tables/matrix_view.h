@@ -28,8 +28,10 @@ public:
     void rebuild();
     /// Selects a cell without emitting cellSelected(). (-1, -1) clears the selection.
     void setSelectedCell(int row, int column);
-    int selectedRow() const { return m_selected.y(); }
-    int selectedColumn() const { return m_selected.x(); }
+    /// Return -1 if no cell is selected. A result is always in range, even if the content has
+    /// shrunk since the last rebuild(), as it does while the matrix is hidden.
+    int selectedRow() const { return hasSelection() ? m_selected.y() : -1; }
+    int selectedColumn() const { return hasSelection() ? m_selected.x() : -1; }
     /// Returns a cell's rectangle in viewport coordinates.
     QRect cellRect(int row, int column) const;
     /// Returns the range of visible cells, with columns as x and rows as y. The rectangle is empty
@@ -80,6 +82,9 @@ private:
         int indexAt(int offset, int count) const;
     };
 
+    bool hasSelection() const {
+        return m_selected.x() >= 0 && m_selected.x() < columns() && m_selected.y() < rows();
+    }
     void updateMetrics();
     /// Returns the position of the first cell, ignoring scrolling.
     QPoint gridOrigin() const;

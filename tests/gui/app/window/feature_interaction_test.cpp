@@ -1,0 +1,138 @@
+#include <QApplication>
+#include <QClipboard>
+#include <QMimeData>
+#include <QPlainTextEdit>
+
+#include "gui/lab/lab_page.h"
+#include "gui/lab/timeline/time_slider.h"
+#include "gui/pages/connectivity/connectivity_page.h"
+#include "gui/pages/frame/session_pages.h"
+#include "gui/pages/nodes/metadata_dialog.h"
+#include "gui/pages/nodes/node_table_view.h"
+#include "gui/widgets/style/icons.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/tables/matrix_view.h"
+#include "tests/gui/support/images.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/window_fixture.h"
+
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+/// Sequences of actions that involve several features.
+class FeatureInteractionTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<WindowFixture> m_fixture;
+
+    MainWindow& window() { return *m_fixture->window; }
+    SessionPages& pages() { return m_fixture->find<SessionPages>("sessionPages"); }
+    void openDemo(int nodes) {
+        QCOMPARE(m_fixture->startDemo(nodes), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), nodes + 1, kTimeoutMs);
+    }
+    void openLab() {
+        LabRequest request;
+        request.nodes = 3;
+        request.running = false;
+        QCOMPARE(window().startLab(request), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(
+            m_fixture->bridge->status().isLabView() && m_fixture->bridge->lab().hasNodes(),
+            kTimeoutMs);
+    }
+    static QStringList listSelectedNodes(const NodeTableView& table) {
+        QStringList names;
+        for (const QModelIndex& row : table.selectionModel()->selectedRows()) {
+            names << row.data(NodeTableModel::NodeNameRole).toString();
+        }
+        names.sort();
+        return names;
+    }
+
+private Q_SLOTS:
+    void init() { m_fixture = std::make_unique<WindowFixture>(); }
+    void cleanup() {
+        m_fixture.reset();
+        Zoom::instance().setPercent(100);
+    }
+
+    void pastesAnEmptyClipboardIntoEveryEditor() {
+        new MetadataDialog({}, /*isSerf=*/false, &window());
+        QList<QPlainTextEdit*> editors = window().findChildren<QPlainTextEdit*>();
+        editors.removeIf([](const QPlainTextEdit* editor) { return editor->isReadOnly(); });
+        QVERIFY(editors.size() >= 4);
+        for (QPlainTextEdit* editor : editors) {
+            editor->clear();
+            QApplication::clipboard()->setMimeData(new QMimeData);
+            editor->paste();
+            QApplication::clipboard()->setText("text");
+            editor->paste();
+            QCOMPARE(editor->toPlainText(), QString("text"));
+        }
+    }
+
+    void showsTheSliderHandleAtEveryZoom() {
+        openLab();
+        auto& slider = m_fixture->find<TimeSlider>("labTimeSlider");
+        const auto measureHandle = [&slider] {
+            return countPixels(grabImage(slider), theme().accent);
+        };
+        const int normal = measureHandle();
+        QVERIFY(normal > 0);
+        Zoom::instance().setPercent(90);
+        QVERIFY(scaled(1) > 0);
+        QVERIFY(measureHandle() > normal / 2);
+    }
+
+    void keepsSeveralSelectedNodesWhenTheOrderChanges() {
+        openDemo(4);
+        auto& table = m_fixture->find<NodeTableView>("nodeTable");
+        table.sortByColumn(NodeTableModel::Name, Qt::AscendingOrder);
+        const auto click = [&table](int row, Qt::KeyboardModifier modifier) {
+            const QRect cell = table.visualRect(table.model()->index(row, NodeTableModel::Name));
+            QTest::mouseClick(table.viewport(), Qt::LeftButton, modifier, cell.center());
+        };
+        click(0, Qt::NoModifier);
+        click(2, Qt::ShiftModifier);
+        click(3, Qt::ControlModifier);
+        QCOMPARE(listSelectedNodes(table).size(), 4);
+        click(1, Qt::ControlModifier);
+        const QStringList selected = listSelectedNodes(table);
+        QCOMPARE(selected.size(), 3);
+        table.sortByColumn(NodeTableModel::Name, Qt::DescendingOrder);
+        QCOMPARE(listSelectedNodes(table), selected);
+    }
+
+    void dropsTheSelectedCellOfAHiddenMatrix() {
+        openDemo(2);
+        window().showView(SideBar::Connectivity);
+        m_fixture->bridge->submitLine("connectivity");
+        auto& matrix = m_fixture->find<MatrixView>("linksMatrix");
+        QTRY_VERIFY_WITH_TIMEOUT(matrix.rows() >= 2, kTimeoutMs);
+        pages().connectivity().selectPair(matrix.rowName(0), matrix.rowName(1));
+        QCOMPARE(matrix.selectedColumn(), 1);
+        window().showView(SideBar::Nodes);
+        openLab();
+        QCOMPARE(matrix.selectedColumn(), -1);
+        m_fixture->translator.setLanguage("zh_CN");
+        QCoreApplication::processEvents();
+    }
+
+    void opensTheFirstLabDuringALiveSession() {
+        ConnectionSettings settings;
+        settings.mode = AccessMode::ObserveTcp;
+        settings.seeds = QStringList{closedAddress(201)};
+        QCOMPARE(window().startSession(settings), QString());
+        openLab();
+        QVERIFY(qobject_cast<LabPage*>(pages().currentPage()) != nullptr);
+    }
+
+    void drawsNoIconInAnEmptyArea() {
+        QTest::failOnWarning(QRegularExpression("QPainter"));
+        QVERIFY(icon("lab").pixmap(QSize(20, 0)).isNull());
+    }
+};
+
+SWIMSCOPE_GUI_TEST(FeatureInteractionTest)
+#include "feature_interaction_test.moc"
