@@ -59,6 +59,8 @@ add_subdirectory(engine)
 # In sanitizer builds, optimizing the remaining targets takes longer than running them.
 if(CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   add_compile_options(-O0)
+  # Qt 6.4 passes null pointers to memcmp() when it compares empty lists (qarraydataops.h).
+  add_compile_options(-fno-sanitize=nonnull-attribute)
 endif()
 if(SWIMSCOPE_GUI)
   find_package(Qt6 6.4 REQUIRED COMPONENTS Core DBus Gui Widgets Svg LinguistTools)

@@ -58,7 +58,7 @@ QString ConnectionDoctor::checkSeeds(const ConnectionSettings& settings) {
         return tr("Enter at least one seed address to test");
     }
     const std::vector<std::string> seeds = liveSettings.seeds;
-    auto session = session::startLive(std::move(liveSettings), [] {});
+    auto session = m_factory(std::move(liveSettings), [] {});
     if (!session) {
         return translatePhrase(session.error().phrase());
     }

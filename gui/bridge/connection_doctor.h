@@ -3,6 +3,7 @@
 #include <QObject>
 #include <QString>
 #include <QTimer>
+#include <functional>
 #include <future>
 #include <map>
 #include <memory>
@@ -20,9 +21,13 @@ class ConnectionDoctor final : public QObject {
     Q_OBJECT
 
 public:
+    using SessionFactory = std::function<decltype(session::startLive)>;
+
     explicit ConnectionDoctor(QObject* parent = nullptr);
     ~ConnectionDoctor() override;
 
+    /// Replaces session::startLive() for later checks.
+    void setSessionFactory(SessionFactory factory) { m_factory = std::move(factory); }
     /// Starts checking the seeds in `settings`. Returns an error message if the check cannot start,
     /// otherwise an empty string.
     QString checkSeeds(const ConnectionSettings& settings);
@@ -44,6 +49,7 @@ private:
     /// Ends the check and returns true if `record` reports that the remote host is unavailable.
     bool handleRemoteFailure(const events::EventRecord& record);
 
+    SessionFactory m_factory = session::startLive;
     QTimer m_timer;
     std::unique_ptr<session::Session> m_session;
     /// Destroys the previous session in the background, because a remote one can take a second.

@@ -74,6 +74,17 @@ if(TARGET gui_app_test AND TARGET swimscope_gopeer)
   add_dependencies(gui_app_test swimscope_gopeer)
 endif()
 
+# The random-action test (docs/testing.md). packaging/test runs it with random seeds.
+if(TARGET swimscope_app)
+  add_executable(gui_random_actions_test random_actions/main.cpp random_actions/random_user.cpp
+    random_actions/session_factory.cpp)
+  target_link_libraries(gui_random_actions_test PRIVATE swimscope_app Qt6::Test)
+  foreach(seed 1 2 3 4)
+    add_test(NAME gui.random_actions.seed_${seed} COMMAND gui_random_actions_test ${seed} 150)
+    set_tests_properties(gui.random_actions.seed_${seed} PROPERTIES LABELS gui TIMEOUT 300)
+  endforeach()
+endif()
+
 # A high-DPI scale factor changes the text layout.
 if(TARGET gui_app_test)
   add_test(NAME gui.app.text_clipping_dense COMMAND gui_app_test text_clipping)

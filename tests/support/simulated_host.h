@@ -133,7 +133,7 @@ public:
     std::optional<base::IpAddress> findRoute(const base::IpAddress&) const override { return m_ip; }
     ClockReading clocksAt(base::Instant time) const override {
         const base::Duration sinceBoot = time - base::Instant{} + m_suspendedTime;
-        return {time, sinceBoot, std::chrono::system_clock::time_point(sinceBoot)};
+        return {time, sinceBoot, bootTime + sinceBoot};
     }
     base::Duration cpuTime() const override {
         return readCpuTime ? readCpuTime() : base::Duration();
@@ -149,6 +149,8 @@ public:
     /// Number of TCP connections that a local node has opened. A join starts with one.
     std::size_t nodeConnections = 0;
     bool failsToBind = false;
+    /// Wall time at which the simulation began.
+    std::chrono::system_clock::time_point bootTime;
     /// The CPU clock. If it is not set, work takes no time.
     std::function<base::Duration()> readCpuTime;
     /// If set before start(), receives the recording of the session.

@@ -89,8 +89,8 @@ private:
     AccessMode m_requestedMode = AccessMode::ObserveTcp;
     /// ID of the profile to start once its keys have been fetched.
     QString m_pendingProfileId;
-    ConnectionDoctor m_sessionDoctor;
-    ConnectionDoctor m_testDoctor;
+    ConnectionDoctor m_sessionDoctor{this};
+    ConnectionDoctor m_testDoctor{this};
     QPointer<ConnectionDialog> m_dialog;
 };
 

@@ -1,0 +1,97 @@
+// The random-action test; see docs/testing.md.
+
+#include <QApplication>
+#include <QDir>
+#include <QTemporaryDir>
+#include <cstdio>
+#include <cstdlib>
+#include <random>
+
+#include "gui/bridge/connection_doctor.h"
+#include "gui/widgets/style/eliding_proxy_style.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/type_scale.h"
+#include "gui/widgets/wheel_guard.h"
+#include "tests/gui/random_actions/random_user.h"
+#include "tests/gui/random_actions/session_factory.h"
+#include "tests/gui/support/window_fixture.h"
+
+namespace {
+
+using namespace swimscope;
+using namespace swimscope::gui;
+
+void abortOnWarning(QtMsgType type, const QMessageLogContext&, const QString& message) {
+    // The offscreen platform warns about each window manager function that it lacks.
+    if (type == QtDebugMsg || type == QtInfoMsg ||
+        message.startsWith(QLatin1String("This plugin does not support"))) {
+        return;
+    }
+    std::fprintf(stderr, "Error: Qt warning: %s\n", qUtf8Printable(message));
+    std::abort();
+}
+
+/// Separates the process from the user's files and desktop session.
+void isolate(const QString& folder) {
+    QDir::setCurrent(folder);
+    for (const char* name : {"HOME", "TMPDIR", "XDG_CONFIG_HOME", "XDG_CACHE_HOME", "XDG_DATA_HOME",
+                             "XDG_STATE_HOME", "XDG_RUNTIME_DIR"}) {
+        qputenv(name, QFile::encodeName(folder));
+    }
+    qputenv("DBUS_SESSION_BUS_ADDRESS", "unix:path=/nonexistent");
+    qputenv("QT_QPA_PLATFORM", "offscreen");
+    qunsetenv("QT_QPA_PLATFORMTHEME");
+}
+
+void runActions(std::uint64_t seed, int steps) {
+    gui::test::SessionFactory sessions(seed);
+    gui::test::WindowFixture fixture(
+        [&sessions](const ConnectionSettings& settings) { return sessions.start(settings); });
+    gui::test::RandomUser user(fixture, seed, steps);
+    while (true) {
+        fixture.bridge->recorder().setFolder(QDir::current().filePath(QStringLiteral("history")));
+        for (ConnectionDoctor* doctor : fixture.window->findChildren<ConnectionDoctor*>()) {
+            doctor->setSessionFactory([&sessions](session::LiveSettings settings, const auto&) {
+                return sessions.startSimulated(std::move(settings));
+            });
+        }
+        user.run();
+        fixture.close();
+        if (user.isDone()) {
+            return;
+        }
+        fixture.open();
+    }
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+    if (argc != 3) {
+        std::fputs("Usage: gui_random_actions_test SEED|random STEPS\n", stderr);
+        return 2;
+    }
+    const std::uint64_t seed = qstrcmp(argv[1], "random") == 0 ? std::random_device()()
+                                                               : QByteArray(argv[1]).toULongLong();
+    const int steps = QByteArray(argv[2]).toInt();
+    const QByteArray repeat = "repeat with: gui_random_actions_test " +
+                              QByteArray::number(qulonglong{seed}) + ' ' + argv[2];
+    std::puts(repeat.constData());
+    std::fflush(stdout);
+    const QTemporaryDir folder;
+    if (!folder.isValid()) {
+        std::fputs("Cannot create a temporary folder\n", stderr);
+        return 2;
+    }
+    isolate(folder.path());
+    qInstallMessageHandler(abortOnWarning);
+    QApplication application(argc, argv);
+    QApplication::setQuitOnLastWindowClosed(false);
+    ElidingProxyStyle::install(QStringLiteral("Fusion"));
+    applyBodyFont();
+    installWheelGuard();
+    ThemeNotifier::instance().apply(parseThemeChoice({}));
+    runActions(seed, steps);
+    std::puts("Passed");
+    return 0;
+}

@@ -1,0 +1,74 @@
+#pragma once
+
+#include <QKeyCombination>
+#include <QList>
+#include <QObject>
+#include <QPoint>
+#include <QUrl>
+#include <deque>
+#include <functional>
+
+#include "engine/base/random.h"
+
+class QFileDialog;
+class QWidget;
+
+namespace swimscope::gui::test {
+
+class WindowFixture;
+
+/// Operates the main window at random and prints each action. It finds menus, dialogs and widgets
+/// at run time, and its input passes through the window system, so modality, focus and grabs apply.
+/// Files are saved to and opened from the current directory only.
+class RandomUser final : public QObject {
+    Q_OBJECT
+
+public:
+    RandomUser(WindowFixture& fixture, std::uint64_t seed, int steps);
+    ~RandomUser() override;
+
+    /// Runs the event loop until the application quits. The last step closes the window.
+    void run();
+    bool isDone() const { return m_step >= m_steps; }
+
+private Q_SLOTS:
+    void ignoreUrl(const QUrl&) {}
+
+private:
+    int draw(qsizetype bound);
+    template <typename T>
+    T draw(const QList<T>& items) {
+        return items[draw(items.size())];
+    }
+    QString drawText();
+    /// Returns an enabled widget of `window` that is on the screen, preferably an interactive one.
+    QWidget& drawWidget(QWidget& window);
+    QPoint drawPoint(const QWidget& widget);
+    void log(const QString& action, const QObject* target = nullptr) const;
+
+    void tick();
+    void chooseAction();
+    void operateWindow();
+    void operateWidget(QWidget& window);
+    void answerFileDialog(QFileDialog& dialog);
+    void closeDialog(QWidget& dialog);
+    void triggerMenuAction();
+    void startSession();
+    void useMouse(QWidget& widget);
+    void useKeyboard(QWidget& window);
+    void enterText(QWidget& window);
+    void inspect(QWidget& widget);
+    void queueKey(QWidget& window, QKeyCombination key, const QString& text = {});
+
+    WindowFixture& m_fixture;
+    base::Random m_random;
+    const int m_steps;
+    int m_step = 0;
+    /// The remaining input events of the current action. Any of them may open a nested event loop,
+    /// so each one is sent by its own tick().
+    std::deque<std::function<void()>> m_input;
+    /// Level of the event loop in which a tick() is in progress.
+    int m_busyLevel = -1;
+};
+
+}  // namespace swimscope::gui::test
