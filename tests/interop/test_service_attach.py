@@ -8,8 +8,7 @@ import stat
 from pathlib import Path
 
 from support.cli_runs import CliRun
-from support.diagnosis_case import last_verdicts
-from support.harness import TIMEOUT, JsonProcess, built, wait_until
+from support.harness import TIMEOUT, JsonProcess, built
 from support.incident_case import IncidentCase
 from support.service import Service, cluster_table
 
@@ -51,8 +50,7 @@ class AttachTest(IncidentCase):
             session.wait_event("connection", since=mark, state="observing")
         self.peers[1].rpc("leave")
         for session in sessions:
-            wait_until(lambda lines=session: last_verdicts(lines.seen(bool))["b"]["state"] == "left",
-                       "b has left")
+            session.wait_event("verdict", node="b", state="left")
 
     def test_a_session_above_the_limit_gets_an_error(self):
         for _ in range(16):
