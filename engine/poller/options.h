@@ -47,6 +47,8 @@ struct PollerOptions {
     /// retransmissions.
     double samplesPerSecond = 4;
     double maxSamplesPerSecond = 50;
+    /// Minimum time between two such pings to a member, unless an ack was missed recently.
+    base::Duration sampleSpacing = std::chrono::seconds(2);
     /// Maximum indirect probe requests per second, per helper and in total.
     double linksPerHelper = 1;
     double linksPerSecond = 50;

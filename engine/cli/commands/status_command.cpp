@@ -20,8 +20,8 @@ void addStatusOptions(CLI::App& app, PollProgramOptions& options) {
     app.add_flag("--gossip", options.printGossip,
                  "Print the gossip piggybacked on acks; add --watch to follow it");
     app.add_option("--rate", options.perSecond,
-                   "Set the total pings per second, up to 50 (default: 4 with --watch, "
-                   "otherwise 4 per node)")
+                   "Limit the total pings per second, up to 50; a healthy node is pinged at most "
+                   "every 2 s (default: 4 with --watch, otherwise 4 per node)")
         ->type_name("N");
     app.add_option_function<std::string>(
            "--record",

@@ -11,6 +11,9 @@ namespace swimscope::poller {
 
 namespace {
 
+/// Time for which a missed ack counts as a symptom.
+constexpr base::Duration kSymptomTime = std::chrono::seconds(5);
+
 template <typename T>
 GossipReceived makeStateEvent(GossipKind kind, const T& message) {
     GossipReceived event;
@@ -116,7 +119,7 @@ void GossipSampler::stop(base::Instant) {
 
 /// Returns the next member to ping. Retries for members that missed an ack alternate with the
 /// regular round-robin order, so that retries cannot starve the other members.
-const KnownMember* GossipSampler::nextTarget() {
+const KnownMember* GossipSampler::nextTarget(base::Instant now) {
     while (!std::exchange(m_lastWasRetry, false) && !m_retryQueue.empty()) {
         const KnownMember* retry = context().knownMembers.find(m_retryQueue.front());
         m_retryQueue.pop_front();
@@ -126,9 +129,13 @@ const KnownMember* GossipSampler::nextTarget() {
         }
     }
     const KnownMember* next = context().knownMembers.nextPingable(m_last);
-    if (next != nullptr) {
-        m_last = next->name();
+    std::erase_if(m_recentPings, [&](const auto& entry) {
+        return now < m_symptomEnd || now >= entry.second + context().options.sampleSpacing;
+    });
+    if (next == nullptr || !m_recentPings.emplace(next->name(), now).second) {
+        return nullptr;
     }
+    m_last = next->name();
     return next;
 }
 
@@ -139,7 +146,7 @@ void GossipSampler::recordMiss(const std::string& name) {
 }
 
 void GossipSampler::pingNext(base::Instant now) {
-    const KnownMember* next = nextTarget();
+    const KnownMember* next = nextTarget(now);
     if (next == nullptr) {
         return;
     }
@@ -195,6 +202,7 @@ void GossipSampler::expire(base::Instant now) {
         }
         m_sent.add(lost->seqNo, now + kLateAckTime, *lost);
         recordMiss(lost->name);
+        m_symptomEnd = now + kSymptomTime;
         context().emitEvent(PingCompleted{std::move(lost->name), lost->to, std::nullopt, {}});
     }
     if (m_id && now >= std::max(m_next, context().budget.availableAt())) {

@@ -14,9 +14,9 @@
 namespace swimscope::poller {
 
 /// Collects piggybacked gossip by pinging the live members in turn. Each ack consumes one
-/// retransmission of every broadcast that it carries, so the rate is capped. Pings missed during a
-/// system suspend are not sent later. A member that does not ack is pinged again ahead of its turn,
-/// which quickly distinguishes packet loss from a blocked port.
+/// retransmission of every broadcast that it carries, so the rate is capped in total and per
+/// member. Pings missed during a system suspend are not sent later. A member that does not ack is
+/// pinged again ahead of its turn, which quickly distinguishes packet loss from a blocked port.
 class GossipSampler final : public Activity {
 public:
     using Activity::Activity;
@@ -40,7 +40,7 @@ private:
     };
 
     void pingNext(base::Instant now);
-    const KnownMember* nextTarget();
+    const KnownMember* nextTarget(base::Instant now);
     void recordMiss(const std::string& name);
 
     std::optional<PollerCommandId> m_id;
@@ -48,6 +48,11 @@ private:
     base::Instant m_next{};
     /// Name of the last member pinged in round-robin order.
     std::string m_last;
+    /// Times of the round-robin pings within PollerOptions::sampleSpacing, by member.
+    std::map<std::string, base::Instant, std::less<>> m_recentPings;
+    /// The spacing does not apply before this time, so that the gossip about a failure is
+    /// collected.
+    base::Instant m_symptomEnd = base::Instant::min();
     /// Consecutive missed acks per member, and the members queued for a retry.
     std::map<std::string, std::uint32_t> m_missed;
     std::deque<std::string> m_retryQueue;

@@ -36,6 +36,15 @@ TEST(GossipSampler, PingsLiveMembersInTurn) {
         << "one ping may be in flight";
 }
 
+TEST(GossipSampler, PingsAHealthyNodeAtMostEveryTwoSeconds) {
+    for (const double rate : {4.0, 50.0}) {
+        PolledCluster polled(convergedCluster(3));
+        startSampling(polled, rate);
+        polled.cluster.runFor(19s);
+        EXPECT_EQ(polled.poller().counters().datagramsSent, 3 * 10u) << rate;
+    }
+}
+
 TEST(GossipSampler, StartsOnceMembersAreKnown) {
     PolledCluster polled(convergedCluster(3));
     polled.command(SampleGossip{});

@@ -189,6 +189,7 @@ inline LiveSettings observerSettings(const std::string& seed) {
     settings.tunePoller = [](poller::PollerOptions& options) {
         options.minInterval = std::chrono::milliseconds(50);
         options.samplesPerSecond = 50;
+        options.sampleSpacing = {};
     };
     return settings;
 }
