@@ -13,6 +13,7 @@
 #include "engine/poller/command.h"
 #include "engine/poller/event.h"
 #include "engine/poller/fetch/view_budget.h"
+#include "engine/poller/key_backoff.h"
 #include "engine/poller/known_members.h"
 #include "engine/poller/options.h"
 #include "engine/poller/probe/indirect_probe_limiter.h"
@@ -40,7 +41,7 @@ struct PollerContext {
           contacts(options.contacts ? options.contacts : std::make_shared<io::ContactPolicy>()),
           sender(peerSecurity, *contacts, random.next(), options.nonceSource),
           knownMembers(options.defaultPort, [this](const base::Endpoint& address) {
-              return contacts->canContact(address);
+              return contacts->canContact(address) && !keyBackoff.contains(address);
           }) {
         allowOwnAddresses();
     }
@@ -54,6 +55,16 @@ struct PollerContext {
                 contacts->addSeed(*address);
             }
         }
+    }
+    /// Returns true if a plaintext response from the node `name` at `address` counts. An empty name
+    /// stands for the member listed at the address.
+    bool canTrustPlaintext(const base::Endpoint& address, std::string_view name = {}) const {
+        if (!peerSecurity.isPlaintextRestricted()) {
+            return true;
+        }
+        const KnownMember* member =
+            name.empty() ? knownMembers.findByAddress(address) : knownMembers.find(name);
+        return member && knownMembers.isAliveInEncryptedView(member->name(), address);
     }
     /// Appends an event to the poller's output queue.
     void emitEvent(PollerEvent event) { events.push_back(std::move(event)); }
@@ -69,6 +80,7 @@ struct PollerContext {
     /// Label and encryption keys. The keys may change while polling.
     wire::Security security;
     PeerSecurity peerSecurity{security};
+    KeyBackoff keyBackoff;
     base::Random random;
     const std::shared_ptr<io::ContactPolicy> contacts;
     Sender sender;

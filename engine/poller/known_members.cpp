@@ -293,6 +293,16 @@ bool KnownMembers::areLiveInOneView(std::string_view a, std::string_view b) cons
     });
 }
 
+bool KnownMembers::isAliveInEncryptedView(std::string_view name,
+                                          const base::Endpoint& address) const {
+    return std::ranges::any_of(m_views, [&](const auto& entry) {
+        const MemberView& view = *entry.second.view;
+        const ViewRow* row = view.encrypted && view.observer != name ? view.find(name) : nullptr;
+        return row && row->state == wire::NodeState::Alive && view.address != address &&
+               row->identity->address().isSameAddress(address);
+    });
+}
+
 MemberViewRef KnownMembers::findView(std::string_view observer) const {
     const auto found = m_views.find(observer);
     return found == m_views.end() ? nullptr : found->second.view;

@@ -109,6 +109,8 @@ public:
     /// Returns true if one stored member list reports both nodes alive or suspect. Only such nodes
     /// may be asked to probe each other, because piggybacked gossip could merge separate clusters.
     bool areLiveInOneView(std::string_view a, std::string_view b) const;
+    /// Returns true if an encrypted member list from another node has `name` alive at `address`.
+    bool isAliveInEncryptedView(std::string_view name, const base::Endpoint& address) const;
 
 private:
     struct StoredView {

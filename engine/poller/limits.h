@@ -83,6 +83,9 @@ inline constexpr std::size_t kMaxPathProbes = 64;
 inline constexpr std::size_t kMaxRunningPathProbes = 10;
 /// Time after a ping's timeout during which its ack is still reported, as late.
 inline constexpr base::Duration kLateAckTime = std::chrono::seconds(10);
+/// Range of the delay between the polls of a node whose responses cannot be decrypted.
+inline constexpr base::Duration kMinKeyBackoff = std::chrono::seconds(10);
+inline constexpr base::Duration kMaxKeyBackoff = std::chrono::minutes(5);
 /// Maximum number of pending pings and indirect probes.
 inline constexpr std::size_t kMaxPendingAcks = 4096;
 

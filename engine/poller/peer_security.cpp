@@ -36,16 +36,19 @@ void PeerSecurity::reset() {
     m_variants.emplace_back().label = m_configured.label;
     m_peerCounts.assign(m_variants.size(), 0);
     m_peers.clear();
+    m_isPlaintextRestricted = m_isPlaintextRestricted && m_variants.size() > 1;
 }
 
 std::size_t PeerSecurity::selectVariant(const base::Endpoint& peer) const {
     if (const auto known = m_peers.find(peer); known != m_peers.end()) {
         return known->second.variant;
     }
-    if (m_peers.empty() && !m_configured.verifyOutgoing) {
+    if (m_peers.empty() && !m_configured.verifyOutgoing && !m_isPlaintextRestricted) {
         return m_variants.size() - 1;
     }
-    return static_cast<std::size_t>(std::ranges::max_element(m_peerCounts) - m_peerCounts.begin());
+    const auto end = m_peerCounts.end() - (m_isPlaintextRestricted ? 1 : 0);
+    return static_cast<std::size_t>(std::max_element(m_peerCounts.begin(), end) -
+                                    m_peerCounts.begin());
 }
 
 const wire::Security& PeerSecurity::forRequests(const base::Endpoint& peer) const {

@@ -16,6 +16,15 @@ wire::Security withPrimaryKey(const wire::Security& security, base::BytesView pr
 /// Records which of the configured keys each node accepts, or that the node requires plaintext.
 /// Nodes differ during a key rotation and while encryption is being enabled. An address that has
 /// not responded yet gets the setting that most nodes accept.
+///
+/// Any host can respond in plaintext. Such responses are therefore trusted only until an encrypted
+/// member list proves that the cluster has a configured key. Afterward plaintext is *restricted*:
+///
+/// 1. An address that has not responded yet always gets an encrypted request.
+/// 2. A plaintext list or ack counts only while an encrypted list has its sender alive at that
+///    address, as during a migration to encryption; see PollerContext::canTrustPlaintext().
+/// 3. Such a list adds no node or address. Its application state and piggybacked gossip could add
+///    them too, so both are dropped.
 class PeerSecurity {
 public:
     /// `configured` must outlive this object.
@@ -34,6 +43,9 @@ public:
     /// Returns true if the response is an error and the next request will use other settings.
     bool handleResponse(const base::Endpoint& peer, std::optional<std::size_t> keyIndex,
                         bool isError);
+    /// Restricts plaintext. Does nothing without a key.
+    void recordEncryptedList() { m_isPlaintextRestricted = m_variants.size() > 1; }
+    bool isPlaintextRestricted() const { return m_isPlaintextRestricted; }
 
 private:
     struct Peer {
@@ -51,6 +63,8 @@ private:
     std::vector<std::size_t> m_peerCounts;
     /// At most kMaxHosts entries.
     std::map<base::Endpoint, Peer> m_peers;
+    /// Survives a change of the keys, unless no key remains.
+    bool m_isPlaintextRestricted = false;
 };
 
 }  // namespace swimscope::poller

@@ -47,8 +47,9 @@ void Poller::Impl::handlePacket(base::Instant at, const base::Endpoint& from,
     bytesReceived += bytes.size();
     chargeUdp(wireBytesReceived, bytes.size());
     const PeerSecurity& peers = context.peerSecurity;
-    decoder.decode(bytes, peers.respondsInPlaintext(from) ? peers.forResponses() : context.security,
-                   *this);
+    const bool acceptsPlaintext =
+        peers.respondsInPlaintext(from) && context.canTrustPlaintext(from);
+    decoder.decode(bytes, acceptsPlaintext ? peers.forResponses() : context.security, *this);
 }
 
 void Poller::Impl::chargeUdp(std::uint64_t& counter, std::size_t payload) {
@@ -99,6 +100,10 @@ void Poller::Impl::onMessage(wire::MessageType type, base::BytesView body) {
         case MessageType::Suspect:
         case MessageType::Dead:
         case MessageType::User:
+            if (context.peerSecurity.isPlaintextRestricted() &&
+                context.peerSecurity.respondsInPlaintext(sender)) {
+                return;
+            }
             // The local node must not receive plaintext that it would reject itself.
             if (captureGossip && !(context.security.verifyIncoming &&
                                    context.peerSecurity.respondsInPlaintext(sender))) {
@@ -136,6 +141,7 @@ void Poller::submitCommand(base::Instant now, PollerCommandId id, PollerCommand 
 void Poller::setSecurity(wire::Security security) {
     m_impl->context.security = std::move(security);
     m_impl->context.peerSecurity.reset();
+    m_impl->context.keyBackoff.clear();
 }
 
 void Poller::setRateLimit(base::Instant now, double bytesPerSecond) {

@@ -6547,6 +6547,14 @@
             <source>Invalid seed: expected an address, not a gossip key. If it is a host name, add the port.</source>
             <translation>种子节点无效：应为地址，而不是 Gossip 密钥。如果是主机名，请加上端口。</translation>
         </message>
+        <message>
+            <source>new nodes and application state are ignored in plaintext</source>
+            <translation>明文中的新节点和应用状态已被忽略</translation>
+        </message>
+        <message>
+            <source>plaintext response ignored, because no encrypted member list has this node alive</source>
+            <translation>已忽略明文响应，因为没有任何加密的成员表显示该节点存活</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

@@ -50,15 +50,16 @@ class DiagnosisProtocolsTest(IncidentCase):
             "HTTP server", [sys.executable, "-m", "http.server", "-d", self.scratch, str(PORT)],
             host))
 
-    def test_plaintext_and_encrypted_nodes_are_read_in_one_run(self):
+    def test_plaintext_nodes_are_reported_if_a_key_is_configured(self):
         key = new_key()
         plain = SerfAgent("plain", self.network.address(), timing="lan")
         run = CliRun("status", plain.address, more=["--key", key])
         found = active_problems(active_findings(run.objects))
         self.assertEqual([f["cause"] for f in found], ["not-encrypted"], describe(found))
         encrypted = SerfAgent("encrypted", self.network.address(), key=key)
-        run = CliRun("members", plain.address, encrypted.address, more=["--key", key])
-        self.assertEqual(set(run.member_lists()), {"plain", "encrypted"}, run.errors)
+        run = CliRun("status", plain.address, encrypted.address, more=["--key", key])
+        found = active_problems(active_findings(run.objects))
+        self.assertIn("partly-encrypted", [f["cause"] for f in found], describe(found))
 
     def test_missing_key(self):
         run = CliRun("status", self.agents(key=new_key())[0].address)

@@ -8,8 +8,9 @@ namespace {
 /// The facts that identify what responds. The other facts of a check describe the path at that time
 /// and would contradict newer measurements.
 constexpr Facts kProtocolFacts{
-    Fact::Http,     Fact::Tls,         Fact::UnknownProtocol, Fact::Encrypted,
-    Fact::WrongKey, Fact::KeyRequired, Fact::LabelMismatch,   Fact::LabelNotExpected};
+    Fact::Http,      Fact::Tls,           Fact::UnknownProtocol, Fact::Encrypted,
+    Fact::WrongKey,  Fact::KeyRequired,   Fact::LabelMismatch,   Fact::LabelNotExpected,
+    Fact::Plaintext, Fact::KeyUnsupported};
 
 /// Adds the results of protocol checks to the evidence, and requests the missing checks.
 class ProtocolEvidenceCollector {

@@ -15,6 +15,11 @@ constexpr base::Duration kBusyPause = std::chrono::milliseconds(10);
 /// identify the node.
 constexpr std::size_t kFetchDirections = 6;
 
+std::uint32_t findIncarnation(const KnownMembers& known, const std::string& name) {
+    const KnownMember* member = known.find(name);
+    return member ? member->incarnation : 0;
+}
+
 }  // namespace
 
 void FetchScheduler::add(Request request) {
@@ -129,6 +134,9 @@ void FetchScheduler::dispatchUpdates(base::Instant now, ActiveFetch& running) {
     if (updates.view) {
         running.inRound = false;
         m_throttle.recordSuccess();
+        if (updates.view->encrypted) {
+            m_context.peerSecurity.recordEncryptedList();
+        }
         m_context.bytesPerFetch = estimateTcpBytes(kFetchDirections, updates.view->wireBytes);
         m_listener.onFetchSucceeded(now, running.request, updates.view);
         running.request.commandId.reset();
@@ -155,6 +163,13 @@ void FetchScheduler::dispatchUpdates(base::Instant now, ActiveFetch& running) {
 void FetchScheduler::finish(base::Instant now, const ActiveFetch& finished) {
     const base::Endpoint& address = finished.request.target.address;
     m_throttle.startCooldown(now, address);
+    if (finished.fetch->hasFailed() && finished.fetch->failure()->kind == FetchError::KeyMismatch) {
+        m_context.keyBackoff.add(
+            now, address, finished.fetch->failure()->reason,
+            findIncarnation(m_context.knownMembers, finished.request.target.name));
+    } else {
+        m_context.keyBackoff.remove(address);
+    }
     if (m_responders.size() < kMaxHosts || m_responders.contains(address)) {
         m_responders[address] = finished.fetch->task().responder;
     }
@@ -204,6 +219,11 @@ void FetchScheduler::schedule(base::Instant now, Request request) {
         return omit(
             now, request,
             {FetchError::Skipped, io::ContactPolicy::describeRefusal(request.target.address)});
+    }
+    const KeyBackoff::Entry* delay = m_context.keyBackoff.findDelay(
+        now, request.target.address, findIncarnation(m_context.knownMembers, request.target.name));
+    if (delay && !request.commandId) {
+        return omit(now, request, {FetchError::KeyMismatch, delay->reason});
     }
     const auto running = m_running.find(request.target.address);
     const base::Instant from = m_throttle.hostReadyAt(request.target.address);

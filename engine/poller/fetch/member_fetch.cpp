@@ -52,6 +52,19 @@ std::string nameAtAddress(const MemberView& view, const std::string& expectedNam
     return name.empty() ? expectedName : name;
 }
 
+/// Removes everything from a plaintext list that could add a node or an address.
+void restrictToKnownMembers(MemberView& view, const KnownMembers& known) {
+    const std::size_t removed = std::erase_if(view.rows.edit(), [&known](const ViewRow& row) {
+        const KnownMember* member = known.find(row.name());
+        return !member || !member->address().isSameAddress(row.identity->address());
+    });
+    if (removed > 0 || !view.userState.empty()) {
+        view.userState = {};
+        view.partial = true;
+        view.reason = base::phrase("new nodes and application state are ignored in plaintext");
+    }
+}
+
 MemberFetch::FailureInfo makeTimeoutFailure(const TcpRequest& request, base::Duration waited) {
     return request.isConnectionAccepted()
                ? MemberFetch::FailureInfo{FetchError::Unresponsive,
@@ -71,7 +84,9 @@ MemberFetch::MemberFetch(base::Instant now, PollerContext& context, IdentityCach
     if (responder.name.empty()) {
         responder.name = m_task.expectedName;
     }
-    if (responder.name.empty() || responder.isStable()) {
+    // A node with another key would log an error for the ping too.
+    if (responder.name.empty() || responder.isStable() ||
+        context.keyBackoff.contains(m_task.address)) {
         startFetch(now);
     } else {
         dial(now);
@@ -204,6 +219,17 @@ void MemberFetch::handleFetchDone(base::Instant now) {
     m_task.responder.closesOnBothTransports = false;
     MemberView& view = *request->view();
     view.expectedName = nameAtAddress(view, m_task.expectedName);
+    if (!view.encrypted && m_context.peerSecurity.isPlaintextRestricted()) {
+        restrictToKnownMembers(view, m_context.knownMembers);
+        if (!view.find(view.expectedName) ||
+            !m_context.canTrustPlaintext(view.address, view.expectedName)) {
+            return fail(now,
+                        {FetchError::InvalidResponse,
+                         base::phrase("plaintext response ignored, because no encrypted member "
+                                      "list has this node alive")},
+                        /*accepted=*/false);
+        }
+    }
     m_step = Step::Identifying;
     m_search = std::make_unique<NameSearch>(now, m_context, std::move(view), m_task.responder,
                                             m_nameBefore);

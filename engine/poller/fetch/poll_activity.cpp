@@ -136,6 +136,7 @@ void PollActivity::begin(base::Instant now, PollerCommandId id, const PollCluste
     m_poll->command = pollCommand;
     m_isStopped = false;
     m_sampler.restart(now);
+    context().keyBackoff.clear();
     context().knownMembers.setOutsideHostLimit(
         pollCommand.anySubnet ? kMaxHosts : context().options.maxOutsideHosts);
     startRound(now);

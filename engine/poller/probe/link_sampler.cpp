@@ -87,7 +87,8 @@ std::optional<std::pair<LinkNode, LinkNode>> LinkSampler::resolve(const Link& li
 
 void LinkSampler::updateNodes() {
     const KnownMembers& known = context().knownMembers;
-    if (std::exchange(m_revision, known.revision()) == known.revision() && m_nodes.size() > 1) {
+    const std::uint64_t revision = known.revision() + context().keyBackoff.revision();
+    if (std::exchange(m_revision, revision) == revision && m_nodes.size() > 1) {
         return;
     }
     std::vector<std::pair<std::uint64_t, std::string_view>> order;

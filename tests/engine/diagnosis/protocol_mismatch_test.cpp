@@ -115,6 +115,16 @@ TEST_F(ProtocolMismatchTest, EncryptedNodeAmongPlaintextNodes) {
     expectOnlyFinding(CauseCode::PartlyEncrypted, {"a-03"});
 }
 
+TEST_F(ProtocolMismatchTest, IgnoredPlaintextNodeAmongEncryptedNodes) {
+    for (int round = 0; round < 3; ++round) {
+        m_scenario.wait(5s).pollRound(
+            {"a-01", "a-02"}, [](test::ViewBuilder& view) { view.encrypted().dead("a-03"); });
+        m_scenario.feedNoResponse("a-03", FetchError::InvalidResponse);
+        runChecks(test::makeSecurity({test::testKey('k')}), {});
+    }
+    expectOnlyFinding(CauseCode::PartlyEncrypted, {"a-03"});
+}
+
 TEST_F(ProtocolMismatchTest, NodeWithALabel) {
     m_scenario.feedNoResponse("a-03", FetchError::Closed);
     runChecks({}, test::makeSecurity({}, "eu"));

@@ -58,5 +58,79 @@ TEST(PeerSecurity, UnknownAddressGetsTheMostCommonSetting) {
     EXPECT_FALSE(peers.respondsInPlaintext(at("10.0.0.4:1")));
 }
 
+TEST(PeerSecurity, PlaintextMajorityDoesNotChangeTheDefault) {
+    const wire::Security configured = makeSecurity({testKey('a')});
+    PeerSecurity peers(configured);
+    const auto at = [](const char* text) { return *base::Endpoint::parse(text); };
+    peers.handleResponse(at("10.0.0.1:1"), std::nullopt, /*isError=*/true);
+    EXPECT_FALSE(peers.forRequests(at("10.0.0.2:1")).encryptionEnabled());
+    peers.recordEncryptedList();
+    EXPECT_TRUE(peers.forRequests(at("10.0.0.2:1")).encryptionEnabled());
+    peers.reset();
+    peers.handleResponse(at("10.0.0.1:1"), std::nullopt, /*isError=*/true);
+    EXPECT_TRUE(peers.forRequests(at("10.0.0.2:1")).encryptionEnabled());
+}
+
+/// Node "a" encrypts. The host at the address of "b" has no key.
+class PlaintextPolicy : public ::testing::Test {
+protected:
+    PlaintextPolicy() {
+        m_encrypted.security = makeSecurity({testKey('a')});
+        m_encrypted.table = {{"a"}, {"b", "10.0.0.2:7946"}, {"c", "10.0.0.3:7946"}};
+        m_plaintext.name = "b";
+        m_plaintext.table = m_encrypted.table;
+    }
+    /// Polls both hosts. Returns the list that is accepted from the second one, or null.
+    MemberViewRef pollBoth() {
+        EXPECT_TRUE(fetchFrom(m_peer, m_encrypted));
+        m_plaintext.attachTo(m_peer);
+        m_peer.events.clear();
+        m_peer.command(2, FetchMembers{"10.0.0.2:7946"});
+        m_peer.run();
+        MemberViewRef view;
+        for (const PollerEvent& event : m_peer.events) {
+            if (const auto* fetched = std::get_if<FetchSucceeded>(&event)) {
+                view = fetched->view;
+            }
+        }
+        return view;
+    }
+
+    test::ScriptedPeer m_peer{{}, makeSecurity({testKey('a')})};
+    test::FakeMember m_encrypted;
+    test::FakeMember m_plaintext;
+};
+
+TEST_F(PlaintextPolicy, ListAddsNoNodeOrAddress) {
+    m_plaintext.table[2].address = "10.0.0.9:7946";
+    m_plaintext.table.push_back({"ghost", "10.0.0.2:8001"});
+    const MemberViewRef view = pollBoth();
+    ASSERT_TRUE(view);
+    EXPECT_EQ(view->observer, "b");
+    EXPECT_EQ(view->rows.size(), 2u);
+    EXPECT_FALSE(view->find("c") || view->find("ghost"));
+}
+
+TEST_F(PlaintextPolicy, CountsOnlyWhileAnEncryptedListHasTheSenderAlive) {
+    EXPECT_TRUE(pollBoth());
+    m_encrypted.table[1].state = wire::NodeState::Dead;
+    EXPECT_FALSE(pollBoth());
+    for (const PollerEvent& event : m_peer.events) {
+        const auto* ping = std::get_if<PingCompleted>(&event);
+        EXPECT_FALSE(ping && ping->rtt) << "a plaintext ack does not count either";
+    }
+    m_encrypted.table[1] = {"b", "10.0.0.4:7946"};
+    EXPECT_FALSE(pollBoth());
+}
+
+TEST_F(PlaintextPolicy, SenderCannotTakeTheNameOfAnotherNode) {
+    m_plaintext.name = "a";
+    const MemberViewRef view = pollBoth();
+    ASSERT_TRUE(view);
+    EXPECT_EQ(view->observer, "");
+    m_plaintext.table = {{"a"}};
+    EXPECT_FALSE(pollBoth());
+}
+
 }  // namespace
 }  // namespace swimscope::poller

@@ -32,9 +32,12 @@ void reportMixedEncryption(const RuleContext& context, Reporter& out) {
         }
     }
     std::vector<std::string> unreadable;
+    std::vector<std::string> ignored;
     for (const ProtocolMismatch& mismatch : context.evidence.mismatches) {
         if (mismatch.facts.hasAny({Fact::Encrypted, Fact::KeyRequired})) {
             encrypted.push_back(unreadable.emplace_back(mismatch.name));
+        } else if (mismatch.facts.hasAny({Fact::Plaintext, Fact::KeyUnsupported})) {
+            plaintext.push_back(ignored.emplace_back(mismatch.name));
         }
     }
     if (plaintext.empty() || encrypted.empty()) {
@@ -61,7 +64,7 @@ void reportMixedEncryption(const RuleContext& context, Reporter& out) {
             finding.severity(Severity::Critical);
         }
     }
-    finding.nodes(unreadable);
+    finding.nodes(unreadable).nodes(ignored);
     for (const std::string& name : isMostlyPlaintext ? plaintext : encrypted) {
         if (isDownOnlyForMinority(context.snapshot, name, minority)) {
             finding.node(name);

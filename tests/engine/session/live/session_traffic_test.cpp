@@ -98,5 +98,49 @@ TEST(SessionTraffic, SendsControlCharactersOnlyToMemberlistNodes) {
     }
 }
 
+TEST(SessionTraffic, TcpOnlyModeSendsNoPacketsToAHealthyCluster) {
+    TappedSession tapped(AccessMode::ObserveTcp);
+    ASSERT_TRUE(tapped.host.start(tapped.settings));
+    tapped.cluster.runFor(30s);
+    ASSERT_EQ(tapped.sent.size(), 3u);
+    for (const auto& [address, traffic] : tapped.sent) {
+        EXPECT_EQ(traffic.packets, 0u) << address.toString();
+    }
+}
+
+TEST(SessionTraffic, BacksOffWhileNoKeyWorks) {
+    using Step = sim::RotateKey::Step;
+    const base::Bytes oldKey(16, 'a');
+    const base::Bytes newKey(16, 'b');
+    sim::ClusterOptions options = threeNodeCluster();
+    options.security.keys = {oldKey};
+    TappedSession tapped(AccessMode::Observe, options);
+    const auto applyToAll = [&tapped](Step step, const base::Bytes& key) {
+        for (sim::HostId host = 1; host <= 3; ++host) {
+            ASSERT_TRUE(tapped.cluster.apply(sim::RotateKey{host, step, key}));
+        }
+    };
+    ASSERT_TRUE(tapped.host.start(tapped.settings));
+    tapped.cluster.runFor(10s);
+    applyToAll(Step::Add, newKey);
+    applyToAll(Step::Use, newKey);
+    applyToAll(Step::Remove, oldKey);
+    tapped.cluster.runFor(60s);
+    tapped.sent.clear();
+    tapped.cluster.runFor(120s);
+    for (sim::HostId host = 1; host <= 3; ++host) {
+        const TappedSession::Traffic& traffic = tapped.sent[tapped.cluster.addressOf(host)];
+        EXPECT_EQ(traffic.packets, 0u);
+        EXPECT_LE(traffic.connections, 2u);
+    }
+    EXPECT_TRUE(tapped.hasFinding(diagnosis::CauseCode::WrongKey));
+
+    applyToAll(Step::Add, oldKey);
+    applyToAll(Step::Use, oldKey);
+    tapped.cluster.runFor(180s);
+    EXPECT_FALSE(tapped.hasFinding(diagnosis::CauseCode::WrongKey));
+    EXPECT_GT(tapped.sent[tapped.cluster.addressOf(2)].packets, 0u);
+}
+
 }  // namespace
 }  // namespace swimscope::session
