@@ -161,6 +161,8 @@ private:
                                           make<base::Bytes>(), make<base::Bytes>());
     }
     void fill(poller::ViewRows& rows) { rows = make<std::vector<poller::ViewRow>>(); }
+    /// The lease of a member view is not recorded.
+    void fill(std::shared_ptr<const void>&) {}
     /// A recording keeps only the counters that the GUI displays.
     void fill(swim::Counters& counters) {
         fill(counters.rejected);
@@ -218,6 +220,7 @@ std::string dumpFields(const T& value) {
                                      base::toHex(value->meta()),
                                      base::toHex(value->versionBytes())));
     } else if constexpr (std::is_same_v<T, diagnosis::ClusterStatusRef> ||
+                         std::is_same_v<T, std::shared_ptr<const void>> ||
                          std::is_same_v<T, diagnosis::Change> ||
                          std::is_same_v<T, diagnosis::SuspectedNode>) {
         return "derived";
