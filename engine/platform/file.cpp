@@ -64,17 +64,29 @@ std::error_code createPrivateFile(const std::string& path) {
     return file && ::fchmod(file.get(), 0600) == 0 ? std::error_code() : lastError();
 }
 
+std::error_code renameDurably(const std::string& from, const std::string& to) {
+    const Descriptor file(::open(from.c_str(), O_RDONLY | O_CLOEXEC));
+    if (!file || ::fsync(file.get()) != 0 || ::rename(from.c_str(), to.c_str()) != 0) {
+        return lastError();
+    }
+    // The file has been replaced, so a folder that cannot be read or synced is not an error.
+    const std::filesystem::path parent = std::filesystem::path(to).parent_path() / ".";
+    if (const Descriptor folder(::open(parent.c_str(), O_RDONLY | O_CLOEXEC)); folder) {
+        ::fsync(folder.get());
+    }
+    return {};
+}
+
 std::error_code replacePrivateFile(const std::string& path, std::string_view text) {
     // mkostemp() chooses a unique name and mode 0600, so concurrent writers do not interfere.
     std::string temporary = path + "." + std::string(6, 'X');
-    Descriptor file(::mkostemp(temporary.data(), O_CLOEXEC));
+    const Descriptor file(::mkostemp(temporary.data(), O_CLOEXEC));
     if (!file) {
         return lastError();
     }
     std::error_code error(writeAll(file.get(), text), std::generic_category());
-    if (!error &&
-        (::close(file.release()) != 0 || ::rename(temporary.c_str(), path.c_str()) != 0)) {
-        error = lastError();
+    if (!error) {
+        error = renameDurably(temporary, path);
     }
     if (error) {
         ::unlink(temporary.c_str());

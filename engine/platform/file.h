@@ -17,6 +17,10 @@ std::error_code readFile(const std::string& path, std::size_t maxBytes, std::str
 /// Creates the file if necessary and restricts it to its owner. Keeps existing contents.
 std::error_code createPrivateFile(const std::string& path);
 
+/// Renames a file, replacing `to`. Blocks until the contents and the new name are on the disk, so
+/// that a power cut leaves either the previous file or the complete new one.
+std::error_code renameDurably(const std::string& from, const std::string& to);
+
 /// Atomically replaces the file with one that contains `text` and that only its owner can access.
 std::error_code replacePrivateFile(const std::string& path, std::string_view text);
 

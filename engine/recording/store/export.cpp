@@ -136,7 +136,7 @@ base::Status exportDatabase(Database& source, TimeRange range, const std::string
     if (written) {
         // SQLite would apply the log of the replaced database to the new file.
         deleteJournals(path);
-        std::filesystem::rename(temporary, path, error);
+        error = platform::renameDurably(temporary, path);
         written = error ? makeWriteError(path, error) : written;
     }
     std::filesystem::remove(temporary, error);

@@ -1,11 +1,13 @@
 #include <array>
 #include <csignal>
 #include <filesystem>
+#include <functional>
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 #include "engine/platform/child_process.h"
@@ -14,8 +16,35 @@
 #include "engine/platform/network.h"
 #include "engine/platform/process.h"
 
+namespace {
+std::function<void(int)> onFsync;
+}  // namespace
+
+/// Replaces the function of the C library in this program.
+extern "C" int fsync(int fd) {
+    if (onFsync) {
+        onFsync(fd);
+    }
+    return static_cast<int>(::syscall(SYS_fsync, fd));
+}
+
 namespace swimscope::platform {
 namespace {
+
+TEST(File, IsSyncedBeforeTheRenameAndItsFolderAfterward) {
+    std::string path = testing::TempDir() + "swimscope-sync";
+    ASSERT_FALSE(createTemporaryFile(path));
+    std::string calls;
+    onFsync = [&](int fd) {
+        calls += std::filesystem::is_directory("/proc/self/fd/" + std::to_string(fd)) ? "folder"
+                                                                                      : "file";
+        calls += std::filesystem::is_empty(path) ? " before, " : " after";
+    };
+    EXPECT_FALSE(replacePrivateFile(path, "new"));
+    onFsync = nullptr;
+    std::filesystem::remove(path);
+    EXPECT_EQ(calls, "file before, folder after");
+}
 
 TEST(Descriptor, IsCloseOnExecAndClosedByItsLastOwner) {
     Descriptor first = createSocket(AF_INET, SOCK_DGRAM);
