@@ -3,7 +3,40 @@
 #include <type_traits>
 #include <utility>
 
+#include "engine/events/event_queue.h"
+
 namespace swimscope::recording {
+
+namespace {
+
+template <typename Input>
+std::size_t estimateInputSize(const Input& input) {
+    if constexpr (std::is_same_v<Input, poller::FetchSucceeded>) {
+        return input.view ? events::estimateSize({0, {}, {}, poller::PollerEvent(input)}) : 0;
+    } else if constexpr (requires { input.payload.size(); }) {
+        return input.payload.size();
+    } else if constexpr (requires { input.bytes.size(); }) {
+        return input.bytes.size();
+    } else if constexpr (requires { input.members.size(); }) {
+        return input.members.size() * sizeof(input.members[0]);
+    } else {
+        return 0;
+    }
+}
+
+}  // namespace
+
+std::size_t estimateSize(const Entry& entry) {
+    std::size_t size = sizeof(Entry);
+    if (const auto* input = std::get_if<diagnosis::Input>(&entry.content)) {
+        size += std::visit([](const auto& value) { return estimateInputSize(value); }, *input);
+    } else if (const auto* event = std::get_if<events::SessionEvent>(&entry.content)) {
+        size += events::estimateSize({0, {}, {}, *event});
+    } else if (const auto* keyframe = std::get_if<Keyframe>(&entry.content)) {
+        size += keyframe->analyzerState.size() + estimateInputSize(*keyframe);
+    }
+    return size;
+}
 
 std::optional<events::SessionEvent> toSessionEvent(diagnosis::Input input) {
     return std::visit(

@@ -33,6 +33,9 @@ struct Entry {
     std::variant<diagnosis::Input, Evaluation, events::SessionEvent, Keyframe> content;
 };
 
+/// Returns the approximate memory use of an entry in bytes, including data that it shares.
+std::size_t estimateSize(const Entry& entry);
+
 /// Returns the event of the poller or the local node that an input contains, if sessions emit it.
 std::optional<events::SessionEvent> toSessionEvent(diagnosis::Input input);
 

@@ -3,6 +3,7 @@
 #include <chrono>
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "engine/base/phrase.h"
 
@@ -20,15 +21,21 @@ struct Retention {
 struct RecordingSettings {
     /// Database to create or continue. It takes precedence over `folder`.
     std::string file{};
-    /// Folder with one database per cluster; see locateHistory().
+    /// Folder with one database per cluster; see locateHistory(). It is created when it is missing,
+    /// also if `file` is set.
     std::string folder{};
     /// See ClusterIdentity.
     std::string profileId{};
     std::string label{};
+    std::string via{};
+    std::vector<std::string> seeds{};
     std::string clusterName{};
     Retention retention{};
     /// Stores the payloads of messages and user events instead of only their size.
     bool includePayloads = false;
+    /// If the clock is at most this far behind the end of the database, entries get the time of
+    /// that end. SessionWriter describes the effect of a larger difference.
+    std::chrono::seconds clockTolerance{15};
 
     bool operator==(const RecordingSettings&) const = default;
 };

@@ -6,7 +6,10 @@
 
 #include "engine/diagnosis/analyzer.h"
 #include "engine/events/event_digest.h"
+#include "engine/platform/process.h"
+#include "engine/poller/fetch/view_budget.h"
 #include "engine/recording/codec/segment_codec.h"
+#include "engine/recording/store/files.h"
 
 namespace swimscope::recording {
 
@@ -22,12 +25,23 @@ constexpr std::size_t kStepBytes = 32'000'000;
 /// Number of changes from before the keyframe that a reset includes.
 constexpr std::size_t kEarlierChanges = 1'000;
 
+/// Returns a reference to `view` that holds `lease` until the last copy is destroyed.
+poller::MemberViewRef attachLease(poller::MemberViewRef view, poller::ViewBudget::Lease lease) {
+    const auto owner = std::make_shared<std::pair<poller::MemberViewRef, decltype(lease)>>(
+        std::move(view), std::move(lease));
+    return {owner, owner->first.get()};
+}
+
 }  // namespace
 
 struct Replayer::Impl {
-    explicit Impl(StoreReader& reader) : store(reader) {}
+    Impl(StoreReader& reader, ReplayLimits replayLimits) : store(reader), limits(replayLimits) {}
 
     StoreReader& store;
+    const ReplayLimits limits;
+    poller::ViewBudget budget{limits.maxBytes};
+    /// CPU time that the current segment has used.
+    std::chrono::nanoseconds cpuTime{};
     /// The current segment, unset before the first step and after an error.
     std::optional<SegmentInfo> segment;
     base::Bytes bytes;
@@ -45,6 +59,9 @@ struct Replayer::Impl {
     /// Applies the entries of `info` up to `time`, continuing if it is the current segment.
     base::Status advance(const SegmentInfo& info, WallTime time, const EventHandler& onEvent);
     base::Status decodeUntil(WallTime time, const EventHandler& onEvent);
+    /// Fills `next`, unless the segment has ended.
+    base::Status decodeNext();
+    base::Status checkLimits();
     void apply(Entry entry, const EventHandler& onEvent);
     void restore(const Entry& entry, const Keyframe& keyframe, const EventHandler& onEvent);
     void prependEarlierChanges(std::vector<events::EventRecord>& records) const;
@@ -55,6 +72,7 @@ base::Status Replayer::Impl::advance(const SegmentInfo& info, WallTime time,
     const bool isCurrent = segment && segment->id == info.id;
     if (!isCurrent) {
         offset = 0;
+        cpuTime = {};
         decoder.emplace();
         next.reset();
     }
@@ -70,30 +88,70 @@ base::Status Replayer::Impl::advance(const SegmentInfo& info, WallTime time,
     if (!result) {
         segment.reset();
         analyzer.reset();
+        status = nullptr;
+        next.reset();
     }
     return result;
 }
 
 base::Status Replayer::Impl::decodeUntil(WallTime time, const EventHandler& onEvent) {
-    while (true) {
-        if (!next) {
-            base::BytesView rest = base::BytesView(bytes).subspan(std::min(offset, bytes.size()));
-            const bool isFirst = offset == 0;
-            auto decoded = decoder->decode(rest);
-            if (!decoded) {
-                return base::Error{decoded.error()};
-            }
-            offset = bytes.size() - rest.size();
-            next = *std::move(decoded);
-            if (next && isFirst != std::holds_alternative<Keyframe>(next->content)) {
-                return base::Error{base::phrase("Invalid recording: misplaced keyframe")};
-            }
+    for (auto before = platform::threadCpuTime();;) {
+        if (base::Status decoded = next ? base::Status() : decodeNext(); !decoded) {
+            return decoded;
+        }
+        const auto now = platform::threadCpuTime();
+        cpuTime += now - std::exchange(before, now);
+        if (base::Status checked = checkLimits(); !checked) {
+            return checked;
         }
         if (!next || std::chrono::floor<std::chrono::milliseconds>(next->wallTime) > time) {
             return {};
         }
         apply(*std::exchange(next, std::nullopt), onEvent);
     }
+}
+
+base::Status Replayer::Impl::decodeNext() {
+    base::BytesView rest = base::BytesView(bytes).subspan(std::min(offset, bytes.size()));
+    const bool isFirst = offset == 0;
+    const std::uint64_t expansion = decoder->expansion();
+    auto decoded = decoder->decode(rest);
+    if (!decoded) {
+        return base::Error{decoded.error()};
+    }
+    offset = bytes.size() - rest.size();
+    next = *std::move(decoded);
+    if (!next) {
+        return {};
+    }
+    if (isFirst != std::holds_alternative<Keyframe>(next->content)) {
+        return base::Error{base::phrase("Invalid recording: misplaced keyframe")};
+    }
+    if (auto* fetch =
+            std::get_if<poller::FetchSucceeded>(std::get_if<diagnosis::Input>(&next->content))) {
+        // The estimate includes shared rows, and the expansion includes temporary objects.
+        const std::uint64_t size =
+            std::min<std::uint64_t>(estimateSize(*next), decoder->expansion() - expansion);
+        fetch->view = attachLease(fetch->view, budget.lease(sizeof(poller::MemberView) + size));
+    }
+    store.progress().percent = static_cast<int>(100 * std::uint64_t{offset} / bytes.size());
+    return {};
+}
+
+base::Status Replayer::Impl::checkLimits() {
+    if (store.progress().isCanceled) {
+        return storage::makeCanceledError();
+    }
+    // The decoder copies the definitions, which can fill the segment.
+    if (2 * bytes.size() >= budget.availableBytes()) {
+        return base::Error{
+            base::phrase("Cannot replay this part of the recording: it needs too much memory")};
+    }
+    if (cpuTime > limits.maxCpuTime) {
+        return base::Error{
+            base::phrase("Cannot replay this part of the recording: it needs too much CPU time")};
+    }
+    return {};
 }
 
 void Replayer::Impl::apply(Entry entry, const EventHandler& onEvent) {
@@ -193,7 +251,8 @@ void Replayer::Impl::prependEarlierChanges(std::vector<events::EventRecord>& rec
     records.insert(records.begin(), changes.rbegin(), changes.rend());
 }
 
-Replayer::Replayer(StoreReader& store) : m_impl(std::make_unique<Impl>(store)) {}
+Replayer::Replayer(StoreReader& store, ReplayLimits limits)
+    : m_impl(std::make_unique<Impl>(store, limits)) {}
 Replayer::~Replayer() = default;
 
 base::Result<ReplayStep> Replayer::seek(WallTime time) {
@@ -216,7 +275,7 @@ base::Result<ReplayStep> Replayer::seek(WallTime time) {
     ReplayStep step;
     step.isReset = time < m_impl->position || !(isCurrent(*target) || entersNext);
     if (step.isReset) {
-        m_impl = std::make_unique<Impl>(m_impl->store);
+        m_impl = std::make_unique<Impl>(m_impl->store, m_impl->limits);
     }
     // The digest omits suspicions that have ended, which a continuing consumer must still clear.
     events::EventDigest digest(kStepEvents, kStepBytes);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <functional>
 #include <memory>
 #include <vector>
@@ -19,11 +20,20 @@ struct ReplayStep {
     std::vector<events::EventRecord> records;
 };
 
-/// Runs the recorded inputs through a diagnosis::Analyzer. All methods block. Not thread-safe.
+/// Limits on the replay of one segment, whose contents are untrusted.
+struct ReplayLimits {
+    /// Memory for the segment, its definitions and the member views that remain in use.
+    std::size_t maxBytes = std::size_t{512} << 20;
+    /// A live session ends a segment after a small fraction of this time.
+    std::chrono::nanoseconds maxCpuTime = std::chrono::seconds(30);
+};
+
+/// Runs the recorded inputs through a diagnosis::Analyzer. All methods block, and fail if a segment
+/// exceeds the limits or StoreReader::progress() is canceled. Not thread-safe.
 class Replayer {
 public:
     /// `store` must outlive the replayer.
-    explicit Replayer(StoreReader& store);
+    explicit Replayer(StoreReader& store, ReplayLimits limits = {});
     ~Replayer();
 
     /// Moves to `time`. A short step forward continues from the current position, and any other

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/recording/store/database.h"
 #include "engine/recording/store/files.h"
 #include "engine/recording/store/history_folder.h"
 
@@ -14,7 +15,9 @@ namespace {
 /// the host or the process was suspended.
 constexpr auto kMaxSilence = std::chrono::seconds(15);
 constexpr auto kRetentionInterval = std::chrono::minutes(1);
-constexpr auto kReopenInterval = std::chrono::minutes(1);
+constexpr auto kReopenInterval = std::chrono::seconds(30);
+/// Time for which a clock that was set back must run before a database is rewound.
+constexpr auto kSetbackConfirmation = std::chrono::seconds(30);
 constexpr Retention kMemoryRetention{std::chrono::hours(24), 32'000'000};
 /// Session events are dropped beyond this size, which bounds a segment during a message flood.
 constexpr std::size_t kMaxSegmentEventBytes = 32'000'000;
@@ -38,7 +41,7 @@ void SessionWriter::reconfigure(RecordingSettings settings, bool clear) {
         clear && m_state.isPersistent ? deleteHistory(m_location) : base::Status();
     m_settings = std::move(settings);
     m_state = {};
-    if (!m_settings.file.empty() || (!m_settings.folder.empty() && !m_settings.profileId.empty())) {
+    if (!m_settings.file.empty()) {
         openPersistent({});
     } else {
         openInMemory({});
@@ -58,20 +61,14 @@ void SessionWriter::interrupt() {
 }
 
 void SessionWriter::add(Entry entry) {
-    const auto wallTime = std::chrono::floor<std::chrono::milliseconds>(entry.wallTime);
-    if (m_store && m_encoder && wallTime > m_now + kMaxSilence) {
-        m_store->beginGap(m_now);
-    }
-    m_now = std::max(m_now, wallTime);
+    followClock(std::chrono::floor<std::chrono::milliseconds>(entry.wallTime));
     entry.wallTime = m_now;
     const auto* event = std::get_if<events::SessionEvent>(&entry.content);
     if (auto* keyframe = std::get_if<Keyframe>(&entry.content); keyframe && m_store) {
         beginSegment(*keyframe);
     }
-    if (m_store && m_encoder && (!event || m_segment.size() < kMaxSegmentEventBytes)) {
-        const std::size_t offset = m_segment.size();
-        m_encoder->encode(entry, m_segment);
-        m_store->append(base::BytesView(m_segment).subspan(offset));
+    if (m_store && m_encoder) {
+        encode(entry);
     }
     if (event) {
         const events::EventRecord record{0, entry.at, entry.wallTime, *event};
@@ -88,6 +85,73 @@ void SessionWriter::add(Entry entry) {
     }
 }
 
+void SessionWriter::followClock(WallTime time) {
+    const bool isSetBack = time + m_settings.clockTolerance < m_now;
+    if (isSetBack || time > m_now + kMaxSilence) {
+        if (isSetBack) {
+            interrupt();
+        } else if (m_store && m_encoder) {
+            m_store->beginGap(m_now);
+        }
+        m_now = m_lastJump = m_nextAttempt = time;
+        m_lastRetention = {};
+    }
+    m_now = std::max(m_now, time);
+    if (!m_store || !isAhead(*m_store)) {
+        return;
+    }
+    const base::Status rewound = rewindIfAhead(*m_store, m_location);
+    if (rewound) {
+        m_encoder.reset();
+        m_segment.clear();
+        ++m_generation;
+    } else if (m_state.isPersistent) {
+        openInMemory(rewound.error().phrase());
+    }
+}
+
+bool SessionWriter::isAhead(const StoreWriter& store) const {
+    return store.endTime() > m_now + m_settings.clockTolerance;
+}
+
+base::Status SessionWriter::rewindIfAhead(StoreWriter& store, const std::string& location) {
+    if (!isAhead(store)) {
+        return {};
+    }
+    const bool isFile = !storage::isMemoryLocation(location);
+    if ((isFile && !canSetAside(location)) ||
+        (m_now < m_lastJump + kSetbackConfirmation && !store.hasUnconfirmedFuture(m_now))) {
+        return base::Error{base::phrase(
+            "Cannot write {0}: the recording ends in the future. Check the system clock.",
+            location)};
+    }
+    const std::string path = isFile ? storage::makeSetAsidePath(location) : std::string();
+    // The current segment is carried over, so the database must end before that segment.
+    base::Status rewound =
+        store.rewind(m_encoder ? std::max(m_segmentStart, m_lastJump) : m_now, path);
+    if (rewound) {
+        m_warnings.push_back(
+            isFile ? base::phrase("The system clock was set back. The history with later times was "
+                                  "moved to {0}.",
+                                  path)
+                   : base::phrase("The system clock was set back. The unsaved history with later "
+                                  "times was discarded."));
+    }
+    return rewound;
+}
+
+void SessionWriter::encode(const Entry& entry) {
+    const std::size_t offset = m_segment.size();
+    const bool hasRoom = offset < kMaxSegmentEventBytes ||
+                         !std::holds_alternative<events::SessionEvent>(entry.content);
+    if (hasRoom && m_encoder->encode(entry, m_segment)) {
+        m_store->append(base::BytesView(m_segment).subspan(offset));
+    } else if (!std::exchange(m_hasDroppedEntry, true)) {
+        m_warnings.push_back(
+            base::phrase("The history is incomplete: some data exceeds the size limits."));
+    }
+}
+
 void SessionWriter::beginSegment(Keyframe& keyframe) {
     keyframe.context = m_digest.records();
     std::erase_if(keyframe.context, [this](const events::EventRecord& record) {
@@ -98,6 +162,7 @@ void SessionWriter::beginSegment(Keyframe& keyframe) {
     m_encoder.emplace(m_settings.includePayloads);
     m_segment.clear();
     m_segmentStart = m_now;
+    m_hasDroppedEntry = false;
     m_store->beginSegment(m_now);
 }
 
@@ -111,25 +176,32 @@ void SessionWriter::handleStatus(const diagnosis::ClusterStatus& status) {
     }
     // A Swimscope node can have the same name in several clusters. Such nodes identify a cluster
     // only if it has no other nodes, and a local node that has not joined yet identifies none.
-    std::vector<std::string> names;
-    std::vector<std::string> swimscopeNames;
+    std::map<std::string, std::string> nodes;
+    std::map<std::string, std::string> swimscopeNodes;
     for (const diagnosis::MemberStatus& member : status.members) {
         if (member.wasEverListed()) {
-            (member.isSwimscopeNode() ? swimscopeNames : names).emplace_back(member.name());
+            (member.isSwimscopeNode() ? swimscopeNodes : nodes)
+                .emplace(member.name(), member.address().toString());
         }
     }
-    if (!names.empty() || swimscopeNames.size() > 1) {
-        openPersistent(std::move(names.empty() ? swimscopeNames : names));
+    if (!nodes.empty() || swimscopeNodes.size() > 1) {
+        openPersistent(std::move(nodes.empty() ? swimscopeNodes : nodes));
     }
 }
 
-void SessionWriter::openPersistent(std::vector<std::string> nodeNames) {
-    const base::Result<std::string> path =
-        m_settings.file.empty()
-            ? locateHistory(m_settings.folder,
-                            {m_settings.profileId, m_settings.label, std::move(nodeNames)})
-            : m_settings.file;
-    const base::Status opened = path ? open(*path) : base::Error{path.error()};
+void SessionWriter::openPersistent(std::map<std::string, std::string> nodes) {
+    base::Status opened =
+        m_settings.folder.empty() ? base::Status() : createHistoryFolder(m_settings.folder);
+    if (opened) {
+        const ClusterIdentity cluster{m_settings.profileId, m_settings.label, std::move(nodes),
+                                      m_settings.seeds, m_settings.via};
+        const std::string path =
+            m_settings.file.empty() ? locateHistory(m_settings.folder, cluster) : m_settings.file;
+        opened = open(path);
+        if (!opened && setAside(path, opened.error().phrase())) {
+            opened = open(path);
+        }
+    }
     if (opened) {
         m_state.isPersistent = true;
         m_state.error = {};
@@ -156,13 +228,29 @@ void SessionWriter::setError(base::Phrase error) {
     m_state.error = std::move(error);
 }
 
+bool SessionWriter::setAside(const std::string& path, const base::Phrase& error) {
+    if (!storage::isContentError(error) || !canSetAside(path)) {
+        return false;
+    }
+    const base::Result<std::string> target = setHistoryAside(path);
+    if (target) {
+        m_warnings.push_back(base::phrase(
+            "The history continues in a new file. The previous file was moved to {0}. {1}", *target,
+            error));
+    }
+    return static_cast<bool>(target);
+}
+
 base::Status SessionWriter::open(const std::string& location) {
     auto store = StoreWriter::open(location, m_settings.clusterName, m_settings.includePayloads);
     if (!store) {
         return base::Error{store.error()};
     }
-    if (base::Status copied = m_encoder ? carryOver(**store) : base::Status(); !copied) {
-        return copied;
+    if (m_encoder) {
+        const base::Status rewound = rewindIfAhead(**store, location);
+        if (base::Status copied = rewound ? carryOver(**store) : rewound; !copied) {
+            return copied;
+        }
     }
     m_store = *std::move(store);
     m_location = location;
@@ -181,6 +269,10 @@ base::Status SessionWriter::carryOver(StoreWriter& store) {
         store.append(m_segment);
     }
     for (const events::EventRecord& record : m_digest.records()) {
+        // The digest can contain records from before the clock was set back.
+        if (record.wallTime > m_now) {
+            continue;
+        }
         if (overlaps
                 ? record.wallTime > end && std::holds_alternative<diagnosis::Change>(record.event)
                 : record.wallTime >= m_segmentStart) {
@@ -201,19 +293,25 @@ void SessionWriter::commit() {
     }
     base::Status stored = m_store->commit(m_now);
     if (stored && m_now >= m_lastRetention + kRetentionInterval) {
-        if (m_lastRetention == WallTime{} && m_state.isPersistent && m_settings.file.empty()) {
-            deleteExpiredHistories(m_settings.folder, m_now, m_settings.retention);
+        const bool isNewHour = std::chrono::floor<std::chrono::hours>(m_now) > m_lastRetention;
+        if (isNewHour && m_state.isPersistent && m_settings.file.empty()) {
+            deleteExpiredHistories(m_settings.folder, m_store->confirmedTime(m_settings.retention),
+                                   m_settings.retention);
         }
         m_lastRetention = m_now;
-        stored = m_store->applyRetention(
-            m_now, m_state.isPersistent ? m_settings.retention : kMemoryRetention);
+        stored =
+            m_store->applyRetention(m_state.isPersistent ? m_settings.retention : kMemoryRetention);
     }
     if (stored) {
         m_state.location = m_location;
         m_state.generation = m_generation;
         m_state.sizeBytes = m_store->sizeBytes();
     } else {
+        const std::string failed = m_location;
         openInMemory(stored.error().phrase());
+        if (setAside(failed, stored.error().phrase())) {
+            m_nextAttempt = m_now + kReopenInterval;
+        }
     }
 }
 

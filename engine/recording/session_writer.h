@@ -1,8 +1,11 @@
 #pragma once
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "engine/events/event_digest.h"
 #include "engine/recording/codec/segment_codec.h"
@@ -16,7 +19,17 @@ namespace swimscope::recording {
 ///
 /// The recording is in memory until the cluster is identified, and after a storage error. The
 /// current segment moves to the new database in both cases. After an error, the file is retried
-/// once a minute unless its contents are the cause. Blocks on I/O. Not thread-safe.
+/// every 30 seconds. A file whose contents cannot be continued is set aside and replaced, or is
+/// never retried if canSetAside() is false.
+///
+/// Time never decreases within a database, and any reading of the wall clock can be wrong:
+/// - A jump forward is a gap. Retention ignores it at first; see StoreWriter::confirmedTime().
+/// - If the database ends in the future, the part after the present moves to another file, and the
+///   recording continues with the present time. This happens at once if the clock was evidently
+///   ahead (StoreWriter::hasUnconfirmedFuture()). Otherwise the clock may be behind now, so the
+///   file stays unchanged until the clock has run for 30 seconds without a jump.
+///
+/// Blocks on I/O. Not thread-safe.
 class SessionWriter final : public EntrySink {
 public:
     explicit SessionWriter(RecordingSettings settings);
@@ -32,15 +45,26 @@ public:
     /// Closes the database and continues with `settings`. If `clear` is set, deletes the database.
     void reconfigure(RecordingSettings settings, bool clear);
     const RecordingState& state() const { return m_state; }
+    /// Returns the warnings since the last call about data that was set aside or not recorded.
+    std::vector<base::Phrase> takeWarnings() { return std::exchange(m_warnings, {}); }
 
 private:
+    /// Advances `m_now` to the time of an entry, and handles a jump of the clock.
+    void followClock(WallTime time);
+    /// Ensures that `store`, which is at `location`, does not end in the future. Fails if the clock
+    /// is not trusted yet.
+    base::Status rewindIfAhead(StoreWriter& store, const std::string& location);
+    bool isAhead(const StoreWriter& store) const;
+    void encode(const Entry& entry);
     void beginSegment(Keyframe& keyframe);
     void handleStatus(const diagnosis::ClusterStatus& status);
     /// Moves to the file that the settings select for a cluster with these nodes.
-    void openPersistent(std::vector<std::string> nodeNames);
+    void openPersistent(std::map<std::string, std::string> nodes);
     /// Moves to memory. `error` is the reason, or empty.
     void openInMemory(base::Phrase error);
     void setError(base::Phrase error);
+    /// Sets the file aside if its contents are the cause of `error`. Returns true on success.
+    bool setAside(const std::string& path, const base::Phrase& error);
     /// Moves to `location`. Keeps the current database on failure.
     base::Status open(const std::string& location);
     /// Copies the part of the current segment that `store` lacks, and commits it.
@@ -55,12 +79,17 @@ private:
     /// The encoded entries of the current segment.
     base::Bytes m_segment;
     WallTime m_segmentStart{};
-    /// Time of the last entry. It does not follow the system clock backward.
+    /// True if an entry of the current segment was too large.
+    bool m_hasDroppedEntry = false;
+    /// Time of the last entry. It does not follow the clock backward within the tolerance.
     WallTime m_now{};
+    /// Time of the first entry after the last jump of the clock.
+    WallTime m_lastJump{};
     WallTime m_lastRetention{};
     /// Earliest time of the next attempt to move from memory to the file.
     WallTime m_nextAttempt{};
     events::EventDigest m_digest;
+    std::vector<base::Phrase> m_warnings;
 };
 
 }  // namespace swimscope::recording

@@ -273,7 +273,10 @@ session::LiveSettings ClusterConfig::toLiveSettings() const {
     settings.rateLimit = rateLimit;
     settings.allowAnySubnet = allowAnySubnet;
     settings.stateFile = historyFolder + "/" + name + ".state";
-    settings.recording = {.file = databasePath(), .clusterName = name, .retention = retention};
+    settings.recording = {.file = databasePath(),
+                          .folder = historyFolder,
+                          .clusterName = name,
+                          .retention = retention};
     return settings;
 }
 

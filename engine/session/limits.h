@@ -65,10 +65,10 @@ inline constexpr base::Duration kMinSegmentCpuTime = std::chrono::milliseconds(1
 inline constexpr base::Duration kSegmentCpuTimePerNode = std::chrono::microseconds(600);
 /// Interval between the commits of a recording, which bounds what a crash can lose.
 inline constexpr base::Duration kCommitInterval = std::chrono::seconds(2);
-/// Numbers of queued recording entries at which a commit starts early, and at which entries are
+/// Sizes of the queued recording entries at which a commit starts early, and at which entries are
 /// lost.
-inline constexpr std::size_t kEarlyCommitEntries = 2'000;
-inline constexpr std::size_t kMaxQueuedEntries = 100'000;
+inline constexpr std::size_t kEarlyCommitBytes = 4u << 20;
+inline constexpr std::size_t kMaxQueuedEntryBytes = 128u << 20;
 /// Interval between writes of the state file, and the maximum file size that is read.
 inline constexpr base::Duration kSaveInterval = std::chrono::seconds(30);
 inline constexpr std::size_t kMaxStateFile = 8u << 20;

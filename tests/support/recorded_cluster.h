@@ -40,6 +40,7 @@ struct RecordedCluster {
         auto& host = *hosts.emplace_back(std::make_unique<session::SimulatedHost>(cluster));
         host.setAddress(base::IpAddress::v4(10, 9, 0, static_cast<std::uint8_t>(hosts.size())));
         host.entrySink = writer.get();
+        host.bootTime += wallOffset;
         host.onRecord = [](const events::EventRecord&) {};
         session::LiveSettings live = host.makeSettings(events::AccessMode::Observe);
         live.seeds = {cluster.addressOf(1).toString()};
@@ -53,6 +54,13 @@ struct RecordedCluster {
             writer->commit();
         }
     }
+    /// Sets the wall clock of the current and all later sessions to now() plus `offset`.
+    void setWallOffset(base::Duration offset) {
+        wallOffset = offset;
+        if (!hosts.empty()) {
+            hosts.back()->bootTime = std::chrono::system_clock::time_point(offset);
+        }
+    }
     recording::WallTime now() const {
         return recording::WallTime(
             std::chrono::floor<std::chrono::milliseconds>(cluster.now().time_since_epoch()));
@@ -62,6 +70,7 @@ struct RecordedCluster {
     }
 
     sim::Cluster cluster;
+    base::Duration wallOffset{};
     std::unique_ptr<recording::SessionWriter> writer;
     /// The simulator cannot detach a host, so the hosts of earlier sessions stay.
     std::vector<std::unique_ptr<session::SimulatedHost>> hosts;

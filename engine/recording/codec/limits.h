@@ -20,6 +20,8 @@ inline constexpr std::size_t kMaxTableBytes = std::size_t{320} << 20;
 /// Maximum number of bytes to which one entry, and all entries of a segment, may expand.
 inline constexpr std::uint64_t kMaxEntryExpansion = std::uint64_t{256} << 20;
 inline constexpr std::uint64_t kMaxSegmentExpansion = std::uint64_t{8} << 30;
+/// Maximum number of consecutive records of unknown types.
+inline constexpr std::size_t kMaxSkippedRecords = 100'000;
 /// Number of earlier lists of each kind that a list can use as its base.
 inline constexpr std::size_t kRecentLists = 8;
 /// Maximum number of recorded reports of rejected input per minute. The metrics count all of them.

@@ -13,6 +13,8 @@ constexpr std::uint64_t kLengthDelimited = 2;
 constexpr int kWireTypeBits = 3;
 /// Estimated memory use of a definition in addition to its content.
 constexpr std::size_t kDefinitionOverhead = 96;
+/// A header counts this many bytes toward the expansion limits, which bounds the number of headers.
+constexpr std::size_t kHeaderCost = 64'000;
 
 void appendRecord(int number, std::string_view content, base::Bytes& out) {
     out.push_back(static_cast<std::uint8_t>(number << kWireTypeBits | kLengthDelimited));
@@ -75,10 +77,10 @@ std::string_view Mapper::resolve(Reference reference) {
     return charge(content.size()) ? content : std::string_view();
 }
 
-void Mapper::write(int number, const google::protobuf::MessageLite& message, base::Bytes& out) {
+bool Mapper::write(int number, const google::protobuf::MessageLite& message, base::Bytes& out) {
     if (!require(message.ByteSizeLong() <= kMaxMessageBytes)) {
         reset();
-        return;
+        return false;
     }
     if (!std::exchange(m_hasHeader, true)) {
         pb::Header header;
@@ -93,6 +95,7 @@ void Mapper::write(int number, const google::protobuf::MessageLite& message, bas
     if (m_tables.definitionBytes > kTableResetBytes) {
         reset();
     }
+    return true;
 }
 
 std::optional<Record> Mapper::read(base::BytesView& bytes) {
@@ -107,7 +110,7 @@ std::optional<Record> Mapper::read(base::BytesView& bytes) {
             reset();
             pb::Header header;
             m_isNewerVersion = parse(header, record->content) && header.version() > kFormatVersion;
-            m_hasHeader = require(header.version() == kFormatVersion);
+            m_hasHeader = require(header.version() == kFormatVersion) && charge(kHeaderCost);
         } else if (record->number == pb::Segment::kDefinitionFieldNumber) {
             addDefinition(record->content);
         } else {

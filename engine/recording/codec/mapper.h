@@ -114,8 +114,9 @@ public:
     std::string_view resolve(Reference reference);
 
     /// Appends a header if needed, the new definitions and `message` to `out`. If the mapper is
-    /// invalid or a limit is exceeded, appends nothing and starts over with empty tables.
-    void write(int number, const google::protobuf::MessageLite& message, base::Bytes& out);
+    /// invalid or a limit is exceeded, appends nothing, starts over with empty tables and returns
+    /// false.
+    bool write(int number, const google::protobuf::MessageLite& message, base::Bytes& out);
     /// Removes records from the front of `bytes` up to the first one that is neither a header nor a
     /// definition, and returns it. Returns nullopt at the end of `bytes` or on an error.
     std::optional<Record> read(base::BytesView& bytes);

@@ -130,10 +130,10 @@ SegmentEncoder::SegmentEncoder(bool includePayloads, Purpose purpose)
 
 SegmentEncoder::~SegmentEncoder() = default;
 
-void SegmentEncoder::encode(const Entry& entry, base::Bytes& out) {
+bool SegmentEncoder::encode(const Entry& entry, base::Bytes& out) {
     if (codec::isRoutine(entry, m_impl->mapper.isStream()) ||
         (codec::isRejection(entry) && !m_impl->admitRejection(entry.at))) {
-        return;
+        return true;
     }
     codec::Mapper& mapper = m_impl->mapper;
     codec::Mapper::Tables& tables = mapper.tables();
@@ -142,10 +142,10 @@ void SegmentEncoder::encode(const Entry& entry, base::Bytes& out) {
     pb::Entry message;
     codec::mapTimes(mapper, message, copy);
     if (codec::mapContent(mapper, message, copy.content)) {
-        mapper.write(pb::Segment::kEntryFieldNumber, message, out);
-    } else {
-        std::tie(tables.now, tables.wallOffset) = previousTimes;
+        return mapper.write(pb::Segment::kEntryFieldNumber, message, out);
     }
+    std::tie(tables.now, tables.wallOffset) = previousTimes;
+    return true;
 }
 
 struct SegmentDecoder::Impl {
@@ -164,9 +164,15 @@ void SegmentDecoder::resetExpansionLimit() {
     m_impl->mapper.resetExpansion();
 }
 
+std::uint64_t SegmentDecoder::expansion() const {
+    return m_impl->mapper.expansion();
+}
+
 base::Result<std::optional<Entry>> SegmentDecoder::decode(base::BytesView& bytes) {
     codec::Mapper& mapper = m_impl->mapper;
+    std::size_t skipped = 0;
     while (const std::optional<codec::Record> record = mapper.read(bytes)) {
+        mapper.require(skipped++ <= codec::kMaxSkippedRecords);
         pb::Entry message;
         if (record->number != pb::Segment::kEntryFieldNumber ||
             !mapper.parse(message, record->content)) {

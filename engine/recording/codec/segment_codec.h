@@ -25,7 +25,8 @@ public:
     ~SegmentEncoder();
 
     /// Appends the encoding of `entry` to `out`, or nothing if the entry is not on the allow-list.
-    void encode(const Entry& entry, base::Bytes& out);
+    /// Appends nothing and returns false if the entry exceeds a limit of the format.
+    bool encode(const Entry& entry, base::Bytes& out);
 
 private:
     struct Impl;
@@ -42,6 +43,8 @@ public:
 
     /// Restarts the count toward the limit on the decoded size of a segment, for an endless stream.
     void resetExpansionLimit();
+    /// Returns that count: the number of bytes that the entries have allocated so far.
+    std::uint64_t expansion() const;
     /// Decodes the next entry and removes its bytes from the front of `bytes`. Skips entries of
     /// unknown types. Returns nullopt once `bytes` is empty, and an error for malformed input.
     base::Result<std::optional<Entry>> decode(base::BytesView& bytes);

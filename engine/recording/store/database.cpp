@@ -140,10 +140,11 @@ void Database::configure() {
     sqlite3_limit(connection, SQLITE_LIMIT_ATTACHED, 0);
     setWaitsForLocks(true);
     if (m_access != Access::Write) {
-        const auto isOverLimit = [](void* steps) -> int {
-            return (*static_cast<std::uint64_t*>(steps) += kStepsPerCallback) > kMaxReadSteps;
+        const auto mustStop = [](void* context) -> int {
+            auto& self = *static_cast<Database*>(context);
+            return (self.m_steps += kStepsPerCallback) > kMaxReadSteps || self.isCanceled();
         };
-        sqlite3_progress_handler(connection, kStepsPerCallback, isOverLimit, &m_steps);
+        sqlite3_progress_handler(connection, kStepsPerCallback, mustStop, this);
     }
     run("PRAGMA cell_size_check = ON");
     run("PRAGMA mmap_size = 0");
@@ -151,6 +152,12 @@ void Database::configure() {
 
 void Database::setWaitsForLocks(bool waits) {
     sqlite3_busy_timeout(m_connection.get(), waits ? kBusyTimeoutMs : 0);
+}
+
+bool Database::hasMoved() const {
+    int moved = 0;
+    sqlite3_file_control(m_connection.get(), "main", SQLITE_FCNTL_HAS_MOVED, &moved);
+    return moved != 0;
 }
 
 base::Status Database::transact(const std::function<void()>& work, std::uint64_t maxBytes) {
@@ -162,6 +169,7 @@ base::Status Database::transact(const std::function<void()>& work, std::uint64_t
     run("COMMIT");
     if (m_error) {
         m_steps = 0;
+        m_isCanceled = nullptr;
         sqlite3_exec(m_connection.get(), "ROLLBACK", nullptr, nullptr, nullptr);
     }
     return status();
@@ -215,7 +223,9 @@ void Database::chargeRow(sqlite3_stmt* statement) {
             bytes += static_cast<std::uint64_t>(sqlite3_column_bytes(statement, column));
         }
     }
-    if (bytes > m_remainingBytes) {
+    if (isCanceled()) {
+        fail(makeCanceledError());
+    } else if (bytes > m_remainingBytes) {
         fail(makeLimitError(m_displayName));
     } else {
         m_remainingBytes -= bytes;
@@ -250,7 +260,7 @@ bool Database::check(int code) {
             break;
         case SQLITE_INTERRUPT:
         case SQLITE_TOOBIG:
-            fail(makeLimitError(m_displayName));
+            fail(isCanceled() ? makeCanceledError() : makeLimitError(m_displayName));
             break;
         case SQLITE_BUSY:
             fail({base::phrase("Cannot access {0}: another program has locked the file",

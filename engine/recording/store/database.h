@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <concepts>
 #include <cstdint>
 #include <functional>
@@ -97,6 +98,11 @@ public:
     std::uint64_t querySize();
     /// Sets whether statements wait for the locks of other connections. The default is true.
     void setWaitsForLocks(bool waits);
+    /// Makes the statements of a reader fail while `*flag` is true, until a transaction has failed.
+    /// `flag` may be null.
+    void setCancellationFlag(const std::atomic<bool>* flag) { m_isCanceled = flag; }
+    /// Returns true if the file has been deleted, renamed or replaced since it was opened.
+    bool hasMoved() const;
 
     base::Status status() const;
     const std::string& displayName() const { return m_displayName; }
@@ -111,6 +117,7 @@ private:
     };
 
     void configure();
+    bool isCanceled() const { return m_isCanceled != nullptr && *m_isCanceled; }
     sqlite3_stmt* prepare(std::string_view sql);
     /// Records the error if `code` is one. Returns true if no error has occurred.
     bool check(int code);
@@ -123,6 +130,7 @@ private:
     std::optional<base::Error> m_error;
     std::uint64_t m_remainingBytes = kMaxReadBytes;
     std::uint64_t m_steps = 0;
+    const std::atomic<bool>* m_isCanceled = nullptr;
 };
 
 inline constexpr std::string_view kMemoryPrefix = "memdb:/";

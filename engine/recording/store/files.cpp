@@ -50,6 +50,10 @@ base::Error makeDamagedError(const std::string& path) {
     return {base::phrase("Cannot read {0}: the file is damaged", path)};
 }
 
+base::Error makeCanceledError() {
+    return {base::phrase("Loading was canceled")};
+}
+
 bool isContentError(const base::Phrase& error) {
     return std::ranges::any_of(
         std::array{makeNotRecordingError, makeNewerVersionError, makeDamagedError},
@@ -73,6 +77,17 @@ bool isCheckpointed(const std::string& path) {
         return std::filesystem::is_empty(makeSiblingPath(path, suffix), error) || error;
     };
     return isEmpty("-wal") && isEmpty("-journal");
+}
+
+std::string makeSetAsidePath(const std::string& path) {
+    const std::string name = std::filesystem::path(path).filename().string();
+    std::filesystem::path unused = path;
+    std::error_code ignored;
+    int number = 0;
+    do {
+        unused.replace_filename("set-aside-" + std::to_string(++number) + "-" + name);
+    } while (exists(unused, ignored));
+    return unused.string();
 }
 
 void deleteJournals(const std::string& path) {

@@ -14,6 +14,7 @@ base::Error makeWriteError(const std::string& path, std::error_code error);
 base::Error makeNotRecordingError(const std::string& path);
 base::Error makeNewerVersionError(const std::string& path);
 base::Error makeDamagedError(const std::string& path);
+base::Error makeCanceledError();
 /// Returns true for the errors that describe the contents of a file, which a retry cannot fix.
 bool isContentError(const base::Phrase& error);
 
@@ -23,5 +24,8 @@ base::Status lockDatabase(platform::FileLock& lock, const std::string& path);
 bool isCheckpointed(const std::string& path);
 /// Deletes the files that SQLite keeps next to a database. Ignores errors.
 void deleteJournals(const std::string& path);
+
+/// Returns an unused path in the same folder for data that is removed from the database at `path`.
+std::string makeSetAsidePath(const std::string& path);
 
 }  // namespace swimscope::recording::storage

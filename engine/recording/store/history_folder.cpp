@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <set>
 
+#include "engine/base/address.h"
 #include "engine/recording/store/files.h"
 #include "engine/recording/store/store_reader.h"
 
@@ -43,19 +44,48 @@ std::set<std::string> listDatabases(const std::string& folder, const std::string
     return paths;
 }
 
-/// Returns how many of `names` the database contains, or 0 if they are too few to identify it.
-std::size_t countMatchingNames(const std::string& path, const std::set<std::string>& names) {
+/// Returns how many of the cluster's nodes the database contains, or 0 if they are too few to
+/// identify the cluster.
+std::size_t countMatchingNodes(const std::string& path, const ClusterIdentity& cluster,
+                               bool hasSameSeeds) {
     const auto reader = StoreReader::open(path);
-    if (!reader) {
-        return 0;
-    }
-    const auto stored = (*reader)->listNodeNames();
+    const auto stored = reader ? (*reader)->listNodes() : base::Error{reader.error()};
     if (!stored) {
         return 0;
     }
-    const auto count = static_cast<std::size_t>(std::ranges::count_if(
-        *stored, [&](const std::string& name) { return names.contains(name); }));
-    return 4 * count >= std::min(names.size(), stored->size()) ? count : 0;
+    std::size_t count = 0;
+    for (const auto& [name, address] : cluster.nodes) {
+        const auto node = stored->find(name);
+        if (node != stored->end() && (hasSameSeeds || node->second == address)) {
+            ++count;
+        }
+    }
+    return 4 * count >= std::min(cluster.nodes.size(), stored->size()) ? count : 0;
+}
+
+/// Returns true if a seed of the form "[NAME/]HOST[:PORT]" names this host.
+bool isLoopbackSeed(std::string_view seed) {
+    seed.remove_prefix(seed.find('/') + 1);
+    const std::size_t colon = seed.rfind(':');
+    if (seed.starts_with('[')) {
+        seed = seed.substr(1, seed.find(']') - 1);
+    } else if (colon == seed.find(':')) {
+        seed = seed.substr(0, colon);
+    }
+    const auto ip = base::IpAddress::parse(seed);
+    return ip ? ip->isLoopback() || ip->isUnspecified()
+              : seed.empty() || seed.find("localhost") != std::string_view::npos;
+}
+
+/// Returns the sorted seeds that identify a cluster, one per line.
+std::string joinIdentifyingSeeds(const std::vector<std::string>& seeds) {
+    std::string joined;
+    for (const std::string& seed : std::set(seeds.begin(), seeds.end())) {
+        if (!isLoopbackSeed(seed)) {
+            joined += seed + '\n';
+        }
+    }
+    return joined;
 }
 
 WallTime lastRecordedTime(const StoredHistory& history) {
@@ -74,38 +104,61 @@ std::string defaultHistoryFolder() {
     return (root / "swimscope/history").string();
 }
 
-base::Result<std::string> locateHistory(const std::string& folder, const ClusterIdentity& cluster) {
+base::Status createHistoryFolder(const std::string& folder) {
     std::error_code error;
     if (std::filesystem::create_directories(folder, error)) {
         std::filesystem::permissions(folder, std::filesystem::perms::owner_all, error);
     }
-    if (error) {
-        return storage::makeWriteError(folder, error);
-    }
-    const auto makePath = [&](const std::string& prefix, std::string_view key) {
-        const std::string name = prefix + storage::hashForFileName(key) + storage::kExtension;
-        return (std::filesystem::path(folder) / name).string();
-    };
-    if (!cluster.profileId.empty()) {
-        return makePath("profile-", cluster.profileId);
-    }
-    const std::string prefix = "cluster-" + storage::hashForFileName(cluster.label) + "-";
-    const std::set<std::string> names(cluster.nodeNames.begin(), cluster.nodeNames.end());
+    return error ? base::Status(storage::makeWriteError(folder, error)) : base::Status();
+}
+
+std::string locateHistory(const std::string& folder, const ClusterIdentity& cluster) {
+    using storage::hashForFileName;
+    const std::string via = cluster.via.empty() ? std::string() : '\0' + cluster.via;
+    const std::string prefix = cluster.profileId.empty()
+                                   ? "cluster-" + hashForFileName(cluster.label + via)
+                                   : "profile-" + hashForFileName(cluster.profileId + via);
+    const std::string seeds = storage::joinIdentifyingSeeds(cluster.seeds);
+    const std::string seedPrefix =
+        (std::filesystem::path(folder) / prefix).string() + "-" + hashForFileName(seeds) + "-";
     // The default depends only on the cluster. Two sessions that start together therefore compete
     // for one file, and a file that has become unreadable is reported instead of being bypassed.
-    std::string allNames;
-    for (const std::string& name : names) {
-        allNames += name + '\n';
+    std::string allNodes;
+    for (const auto& [name, address] : cluster.nodes) {
+        allNodes += name + '\n' + address + '\n';
     }
-    std::string best = makePath(prefix, allNames);
+    std::string best = seedPrefix + hashForFileName(allNodes) + storage::kExtension;
     std::size_t bestCount = 0;
     for (const std::string& path : storage::listDatabases(folder, prefix)) {
-        if (const std::size_t count = storage::countMatchingNames(path, names); count > bestCount) {
+        const std::size_t count = storage::countMatchingNodes(
+            path, cluster, /*hasSameSeeds=*/!seeds.empty() && path.starts_with(seedPrefix));
+        if (count > bestCount) {
             best = path;
             bestCount = count;
         }
     }
     return best;
+}
+
+bool canSetAside(const std::string& path) {
+    std::error_code ignored;
+    return path.ends_with(storage::kExtension) && std::filesystem::is_regular_file(path, ignored);
+}
+
+base::Result<std::string> setHistoryAside(const std::string& path) {
+    platform::FileLock lock;
+    if (const base::Status locked = storage::lockDatabase(lock, path); !locked) {
+        return base::Error{locked.error()};
+    }
+    const std::string target = storage::makeSetAsidePath(path);
+    std::error_code error;
+    std::filesystem::rename(path, target, error);
+    if (error) {
+        return storage::makeWriteError(path, error);
+    }
+    std::filesystem::rename(path + "-wal", target + "-wal", error);
+    storage::deleteJournals(path);
+    return target;
 }
 
 std::vector<StoredHistory> listHistories(const std::string& folder) {

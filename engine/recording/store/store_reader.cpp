@@ -37,18 +37,22 @@ struct StoreReader::Impl {
     template <typename Query>
     auto read(Query query) -> base::Result<decltype(query(std::declval<storage::Database&>()))> {
         decltype(query(*database)) result{};
-        if (const base::Status status = database->transact([&] { result = query(*database); });
-            !status) {
+        database->setCancellationFlag(&progress->isCanceled);
+        const base::Status status = database->transact([&] { result = query(*database); });
+        database->setCancellationFlag(nullptr);
+        if (!status) {
             return base::Error{status.error()};
         }
         return result;
     }
 
+    std::shared_ptr<LoadProgress> progress;
     std::optional<storage::Database> database;
     storage::FindingCache findings;
 };
 
-base::Result<std::unique_ptr<StoreReader>> StoreReader::open(const std::string& location) {
+base::Result<std::unique_ptr<StoreReader>> StoreReader::open(
+    const std::string& location, std::shared_ptr<LoadProgress> progress) {
     const bool isFile = !storage::isMemoryLocation(location);
     // Opening a pipe would block.
     if (std::error_code error; isFile && !std::filesystem::is_regular_file(location, error)) {
@@ -56,6 +60,7 @@ base::Result<std::unique_ptr<StoreReader>> StoreReader::open(const std::string& 
                      : storage::makeNotRecordingError(location);
     }
     auto impl = std::make_unique<Impl>();
+    impl->progress = std::move(progress);
     const base::Status opened = impl->open(location, storage::Database::Access::Read);
     // In a read-only folder, SQLite cannot create the index of a database in WAL mode.
     if (!opened && !(isFile && storage::isCheckpointed(location) &&
@@ -67,6 +72,10 @@ base::Result<std::unique_ptr<StoreReader>> StoreReader::open(const std::string& 
 
 StoreReader::StoreReader(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
 StoreReader::~StoreReader() = default;
+
+LoadProgress& StoreReader::progress() {
+    return *m_impl->progress;
+}
 
 base::Result<RecordingInfo> StoreReader::readInfo() {
     return m_impl->read([](storage::Database& database) {
@@ -127,12 +136,12 @@ base::Result<std::vector<RttRollup>> StoreReader::readNodeRtt(const std::string&
     });
 }
 
-base::Result<std::vector<std::string>> StoreReader::listNodeNames() {
+base::Result<std::map<std::string, std::string>> StoreReader::listNodes() {
     return m_impl->read([](storage::Database& database) {
-        std::vector<std::string> names;
-        database.run("SELECT name FROM nodes ORDER BY name", {},
-                     [&](const storage::Row& row) { names.push_back(row.text(0)); });
-        return names;
+        std::map<std::string, std::string> nodes;
+        database.run("SELECT name, address FROM nodes", {},
+                     [&](const storage::Row& row) { nodes[row.text(0)] = row.text(1); });
+        return nodes;
     });
 }
 

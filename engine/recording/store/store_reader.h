@@ -1,6 +1,8 @@
 #pragma once
 
+#include <atomic>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -19,13 +21,25 @@ struct SegmentInfo {
     bool startsSession = false;
 };
 
+/// Lets another thread follow and cancel the work of a StoreReader and its Replayers.
+struct LoadProgress {
+    /// While it is true, reads and replays fail. An export is not canceled.
+    std::atomic<bool> isCanceled = false;
+    /// How much of the current segment a Replayer has decoded, from 0 to 100.
+    std::atomic<int> percent = 0;
+};
+
 /// Reads a history database or an exported recording, also while a StoreWriter appends to it. The
 /// file is untrusted and is never modified. All methods block on I/O. Not thread-safe.
 class StoreReader {
 public:
     /// Fails if the file is missing, is not a recording or has a newer format.
-    static base::Result<std::unique_ptr<StoreReader>> open(const std::string& location);
+    static base::Result<std::unique_ptr<StoreReader>> open(
+        const std::string& location,
+        std::shared_ptr<LoadProgress> progress = std::make_shared<LoadProgress>());
     ~StoreReader();
+
+    LoadProgress& progress();
 
     base::Result<RecordingInfo> readInfo();
     base::Result<Summary> readSummary(TimeRange range);
@@ -39,8 +53,8 @@ public:
     /// minutes, depending on the cluster size, and appears when it has ended.
     base::Result<std::vector<RttRollup>> readNodeRtt(const std::string& node, TimeRange range);
 
-    /// Returns the names of all recorded nodes, sorted.
-    base::Result<std::vector<std::string>> listNodeNames();
+    /// Returns the last address of each recorded node by name. An unknown address is empty.
+    base::Result<std::map<std::string, std::string>> listNodes();
 
     /// Returns all segments, oldest first.
     base::Result<std::vector<SegmentInfo>> listSegments();

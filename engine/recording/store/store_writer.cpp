@@ -8,6 +8,7 @@
 
 #include "engine/platform/file.h"
 #include "engine/recording/store/database.h"
+#include "engine/recording/store/export.h"
 #include "engine/recording/store/files.h"
 #include "engine/recording/store/schema.h"
 #include "engine/recording/store/segments.h"
@@ -18,9 +19,8 @@ namespace swimscope::recording {
 namespace storage {
 namespace {
 
-/// A session that starts further before the end of the recording is refused. All its data would
-/// be stored at that end, and retention would never delete it.
-constexpr auto kMaxClockSetback = std::chrono::hours(24);
+/// Time that must be observed after a gap before the clock is trusted.
+constexpr WallTime::duration kClockConfirmation = std::chrono::hours(1);
 
 base::Status prepareFile(platform::FileLock& lock, const std::string& path) {
     std::error_code error;
@@ -61,6 +61,21 @@ void deleteBefore(Database& database, const SegmentInfo& first) {
           "DELETE FROM events WHERE at_ms < ?", "DELETE FROM suspicions WHERE at_ms < ?",
           "DELETE FROM cluster_rtt WHERE from_ms < ?", "DELETE FROM node_rtt WHERE from_ms < ?"}) {
         database.run(sql, {first.time.from});
+    }
+}
+
+/// Deletes the rows after `time` and clips those that span it. No row may be open.
+void deleteAfter(Database& database, WallTime time) {
+    database.run("UPDATE findings SET is_resolved = 0 WHERE until_ms > ?", {time});
+    for (const std::string table : {"segments", "periods", "node_states", "findings"}) {
+        database.run("DELETE FROM " + table + " WHERE from_ms > ?", {time});
+        database.run("UPDATE " + table + " SET until_ms = ?1 WHERE until_ms > ?1", {time});
+    }
+    for (const char* sql :
+         {"DELETE FROM events WHERE at_ms > ?", "DELETE FROM suspicions WHERE at_ms > ?",
+          "DELETE FROM cluster_rtt WHERE until_ms >= ?",
+          "DELETE FROM node_rtt WHERE until_ms >= ?"}) {
+        database.run(sql, {time});
     }
 }
 
@@ -213,12 +228,6 @@ StoreWriter::~StoreWriter() {
 }
 
 void StoreWriter::beginSegment(WallTime at) {
-    if (at + storage::kMaxClockSetback < m_impl->latest) {
-        m_impl->database->fail(
-            {base::phrase("Cannot write {0}: the recording ends in the future. Check the system "
-                          "clock.",
-                          m_impl->database->displayName())});
-    }
     // During a gap, the previous segment does not extend to the new one.
     if (m_impl->summarizer.isObserving()) {
         m_impl->advance(at);
@@ -254,6 +263,10 @@ void StoreWriter::beginGap(WallTime at) {
 base::Status StoreWriter::commit(WallTime now) {
     m_impl->summarizer.flush(m_impl->advance(now));
     m_impl->flushSegment();
+    if (m_impl->database->hasMoved()) {
+        m_impl->database->fail({base::phrase("Cannot write {0}: the file was deleted or moved",
+                                             m_impl->database->displayName())});
+    }
     return m_impl->write([&] {
         m_impl->runBatch();
         const std::int64_t current = m_impl->lastSegmentId;
@@ -263,7 +276,8 @@ base::Status StoreWriter::commit(WallTime now) {
     });
 }
 
-base::Status StoreWriter::applyRetention(WallTime now, const Retention& retention) {
+base::Status StoreWriter::applyRetention(const Retention& retention) {
+    const WallTime now = confirmedTime(retention);
     storage::Database& database = *m_impl->database;
     bool hasShrunk = false;
     const base::Status applied = m_impl->write([&] {
@@ -278,6 +292,47 @@ base::Status StoreWriter::applyRetention(WallTime now, const Retention& retentio
         database.run("PRAGMA wal_checkpoint(PASSIVE)");
     }
     return database.status();
+}
+
+WallTime StoreWriter::confirmedTime(const Retention& retention) {
+    const auto required =
+        std::min<WallTime::duration>(storage::kClockConfirmation, retention.maxAge);
+    WallTime confirmed{};
+    WallTime::duration observedLater{};
+    m_impl->database->run("SELECT from_ms, until_ms FROM periods ORDER BY id DESC", {},
+                          [&](const storage::Row& row) {
+                              const TimeRange period = row.range(0);
+                              if (observedLater < required) {
+                                  confirmed = period.until + observedLater;
+                                  observedLater += period.length();
+                              }
+                          });
+    return observedLater < required ? WallTime{} : confirmed;
+}
+
+bool StoreWriter::hasUnconfirmedFuture(WallTime now) {
+    return m_impl->database->queryInteger(
+               "SELECT min(until_ms) <= ?1 AND total((until_ms > ?1) * (until_ms - from_ms)) < ?2 "
+               "FROM periods",
+               {now, storage::kClockConfirmation.count()}) == 1;
+}
+
+base::Status StoreWriter::rewind(WallTime time, const std::string& path) {
+    storage::Database& database = *m_impl->database;
+    beginGap(m_impl->latest);
+    base::Status saved = commit(m_impl->latest);
+    if (saved && !path.empty()) {
+        saved = storage::exportDatabase(database, {time, m_impl->latest}, path);
+    }
+    if (!saved) {
+        return saved;
+    }
+    m_impl->segmentBytes.reset();
+    m_impl->latest = time;
+    return m_impl->write([&] {
+        storage::compactSegments(database, m_impl->lastSegmentId + 1);
+        storage::deleteAfter(database, time);
+    });
 }
 
 std::uint64_t StoreWriter::sizeBytes() const {

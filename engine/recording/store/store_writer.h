@@ -40,10 +40,23 @@ public:
     /// suspended. The next cluster status that is not paused starts a new period.
     void beginGap(WallTime at);
     /// Stores everything in one transaction and extends the recording to `now`. After a failure,
-    /// such as a full disk, earlier commits stay valid and the writer must not be used again.
+    /// such as a full disk or a deleted file, earlier commits stay valid and the writer must not be
+    /// used again.
     base::Status commit(WallTime now);
-    /// Deletes old segments and their summary rows. The current segment is always kept.
-    base::Status applyRetention(WallTime now, const Retention& retention);
+    /// Deletes old segments and their summary rows. Their age is measured from confirmedTime(). The
+    /// current segment is always kept.
+    base::Status applyRetention(const Retention& retention);
+    /// Returns the end of the recording, but ignores a gap until an hour has been observed after
+    /// that gap, or `retention.maxAge` if that is shorter. A clock error looks like a gap, so it
+    /// does not affect the result unless it lasts that long. Returns the epoch if less was
+    /// observed.
+    WallTime confirmedTime(const Retention& retention);
+    /// Returns true if a period has ended by `now`, and the other periods cover less than an hour.
+    /// A clock that was briefly ahead leaves such a recording.
+    bool hasUnconfirmedFuture(WallTime now);
+    /// Ends the current segment and moves everything after `time` to a new file at `path`, so that
+    /// the recording can continue at `time`. Discards that data if `path` is empty.
+    base::Status rewind(WallTime time, const std::string& path);
     /// Returns the size after the last commit, without the write-ahead log.
     std::uint64_t sizeBytes() const;
     /// Returns the latest time in the recording, or the epoch if the recording is empty.

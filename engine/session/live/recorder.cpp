@@ -20,15 +20,11 @@ Recorder::~Recorder() {
 
 void Recorder::add(recording::Entry entry) {
     const std::lock_guard lock(m_mutex);
-    m_hasOverflowed = m_hasOverflowed || m_queue.size() >= kMaxQueuedEntries;
-    if (m_hasOverflowed) {
-        return;
-    }
-    if (std::holds_alternative<recording::Keyframe>(entry.content)) {
+    const bool isKeyframe = std::holds_alternative<recording::Keyframe>(entry.content);
+    if (m_queue.push(std::move(entry)) && isKeyframe) {
         m_needsKeyframe = false;
     }
-    m_queue.push_back(std::move(entry));
-    if (m_queue.size() == kEarlyCommitEntries) {
+    if (m_queue.bytes() >= kEarlyCommitBytes) {
         m_wakeUp.notify_one();
     }
 }
@@ -46,19 +42,31 @@ recording::RecordingState Recorder::state() const {
 }
 
 std::optional<events::SessionNotice> Recorder::takeNotice() {
-    using Severity = events::SessionNotice::Severity;
     const std::lock_guard lock(m_mutex);
-    if (!std::exchange(m_hasErrorChanged, false)) {
+    if (m_notices.empty()) {
         return std::nullopt;
     }
+    events::SessionNotice notice = std::move(m_notices.front());
+    m_notices.pop_front();
+    return notice;
+}
+
+void Recorder::publish(recording::SessionWriter& writer) {
+    using Severity = events::SessionNotice::Severity;
+    for (base::Phrase& warning : writer.takeWarnings()) {
+        m_notices.push_back({Severity::Warning, std::move(warning)});
+    }
+    if (std::exchange(m_state, writer.state()).error == writer.state().error) {
+        return;
+    }
     const bool hasError = !m_state.error.empty();
-    return events::SessionNotice{
-        hasError ? Severity::Warning : Severity::Info,
-        hasError
-            ? base::phrase("History is not being saved. Monitoring continues. {0}", m_state.error)
-        : m_state.isPersistent ? base::phrase("History is being saved again.")
-                               : base::phrase("History is kept in memory only."),
-        /*persistent=*/true};
+    m_notices.push_back(
+        {hasError ? Severity::Warning : Severity::Info,
+         hasError
+             ? base::phrase("History is not being saved. Monitoring continues. {0}", m_state.error)
+         : m_state.isPersistent ? base::phrase("History is being saved again.")
+                                : base::phrase("History is kept in memory only."),
+         /*persistent=*/true});
 }
 
 void Recorder::run(recording::RecordingSettings settings) {
@@ -67,16 +75,19 @@ void Recorder::run(recording::RecordingSettings settings) {
     base::Duration delay = kCommitInterval / 8;
     for (bool isLast = false; !isLast; delay = std::min(2 * delay, kCommitInterval)) {
         std::unique_lock lock(m_mutex);
-        if (writer.state().error != m_state.error) {
-            m_hasErrorChanged = true;
-        }
-        m_state = writer.state();
+        publish(writer);
         m_wakeUp.wait_for(lock, delay, [this] {
-            return m_isStopping || m_reconfiguration || m_queue.size() >= kEarlyCommitEntries;
+            return m_isStopping || m_reconfiguration || m_queue.bytes() >= kEarlyCommitBytes;
         });
-        std::vector<recording::Entry> entries = std::exchange(m_queue, {});
+        const bool hasOverflowed = m_queue.hasOverflowed();
+        if (hasOverflowed) {
+            m_notices.push_back(
+                {events::SessionNotice::Severity::Warning,
+                 base::phrase(
+                     "The history has a gap: data arrived faster than it could be saved.")});
+        }
+        std::vector<recording::Entry> entries = m_queue.take();
         auto reconfiguration = std::exchange(m_reconfiguration, std::nullopt);
-        const bool hasOverflowed = std::exchange(m_hasOverflowed, false);
         isLast = m_isStopping;
         lock.unlock();
 

@@ -2,13 +2,14 @@
 
 #include <atomic>
 #include <condition_variable>
+#include <deque>
 #include <mutex>
 #include <optional>
 #include <thread>
 #include <utility>
-#include <vector>
 
 #include "engine/recording/session_writer.h"
+#include "engine/session/entry_queue.h"
 
 namespace swimscope::session {
 
@@ -26,20 +27,22 @@ public:
     /// See recording::SessionWriter::reconfigure(). Returns before the change takes effect.
     void reconfigure(recording::RecordingSettings settings, bool clear);
     recording::RecordingState state() const;
-    /// Returns a persistent notice if a storage error has occurred or ended since the last call.
+    /// Returns the next notice about the recording. It is persistent if a storage error has
+    /// occurred or ended.
     std::optional<events::SessionNotice> takeNotice();
 
 private:
     void run(recording::RecordingSettings settings);
+    /// Copies the state and the warnings of `writer`. Requires a lock on `m_mutex`.
+    void publish(recording::SessionWriter& writer);
 
     mutable std::mutex m_mutex;
     std::condition_variable m_wakeUp;
-    std::vector<recording::Entry> m_queue;
+    EntryQueue m_queue;
     std::optional<std::pair<recording::RecordingSettings, bool>> m_reconfiguration;
-    bool m_hasOverflowed = false;
     bool m_isStopping = false;
     recording::RecordingState m_state;
-    bool m_hasErrorChanged = false;
+    std::deque<events::SessionNotice> m_notices;
     std::atomic<bool> m_needsKeyframe = true;
     std::thread m_thread;
 };

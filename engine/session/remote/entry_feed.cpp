@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/session/entry_queue.h"
 #include "engine/session/limits.h"
 
 namespace swimscope::session::remote {
 
 struct EntryFeed::Subscription {
-    std::vector<recording::Entry> entries;
+    EntryQueue entries;
     bool hasKeyframe = false;
-    bool hasOverflowed = false;
 };
 
 void EntryFeed::add(recording::Entry entry) {
@@ -28,10 +28,7 @@ void EntryFeed::add(recording::Entry entry) {
             continue;
         }
         subscription->hasKeyframe = true;
-        subscription->hasOverflowed |= subscription->entries.size() >= kMaxQueuedEntries;
-        if (!subscription->hasOverflowed) {
-            subscription->entries.push_back(entry);
-        }
+        subscription->entries.push(entry);
     }
 }
 
@@ -52,11 +49,11 @@ std::shared_ptr<EntryFeed::Subscription> EntryFeed::subscribe() {
 
 base::Result<std::vector<recording::Entry>> EntryFeed::take(Subscription& subscription) {
     const std::lock_guard lock(m_mutex);
-    if (m_isClosed || subscription.hasOverflowed) {
+    if (m_isClosed || subscription.entries.hasOverflowed()) {
         return base::Error{m_isClosed ? base::phrase("The service closed the connection")
                                       : base::phrase("The connection is too slow")};
     }
-    return std::exchange(subscription.entries, {});
+    return subscription.entries.take();
 }
 
 void EntryFeed::close() {
@@ -81,7 +78,12 @@ void EntrySender::flush() {
     }
     base::Bytes block;
     for (const recording::Entry& entry : *entries) {
-        m_encoder.encode(entry, block);
+        if (!m_encoder.encode(entry, block)) {
+            const events::SessionNotice notice{
+                events::SessionNotice::Severity::Warning,
+                base::phrase("The remote host omitted data that exceeds the size limits.")};
+            m_encoder.encode({entry.at, entry.wallTime, notice}, block);
+        }
         if (!block.empty() && (&entry == &entries->back() || block.size() >= kHistoryChunkBytes)) {
             m_channel.send(EntryBlock{std::string(base::asText(block))});
             block.clear();

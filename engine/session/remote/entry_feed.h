@@ -24,8 +24,8 @@ public:
 
     /// The subscription ends when the returned object is destroyed.
     std::shared_ptr<Subscription> subscribe();
-    /// Returns the entries since the last call. Fails after close(), and if more than
-    /// kMaxQueuedEntries arrived.
+    /// Returns the entries since the last call. Fails after close(), and if the entries
+    /// exceeded kMaxQueuedEntryBytes.
     base::Result<std::vector<recording::Entry>> take(Subscription& subscription);
     /// Marks the end of the session.
     void close();

@@ -150,9 +150,11 @@ void RemoteDriver::adoptHistory() {
                 base::phrase("Cannot load the service's history: {0}", status->error())},
             readWallClock());
     }
+    // The history has the times of the service's clock, which may be ahead.
     m_recorder->reconfigure({.file = m_history.path(),
                              .clusterName = remote().attach->cluster,
-                             .retention = {std::chrono::seconds(0), kMaxHistoryBytes}},
+                             .retention = {std::chrono::seconds(0), kMaxHistoryBytes},
+                             .clockTolerance = std::chrono::hours(24)},
                             /*clear=*/false);
 }
 

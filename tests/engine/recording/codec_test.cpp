@@ -376,6 +376,20 @@ TEST(SegmentCodec, SkipsUnknownRecordsAndEntries) {
     EXPECT_EQ(decoded[0].at, base::Instant(6ns));
 }
 
+TEST(SegmentCodec, LimitsRecordsWithoutAnEntry) {
+    const auto repeat = [](const std::string& hex, int count) {
+        std::string repeated;
+        for (int i = 0; i < count; ++i) {
+            repeated += hex;
+        }
+        return repeated;
+    };
+    for (const char* record : {"7a00", "0a020801"}) {
+        EXPECT_TRUE(isValidAfterHeader(repeat(record, 100)));
+        EXPECT_FALSE(isValidAfterHeader(repeat(record, 110'000)));
+    }
+}
+
 TEST(SegmentCodec, RejectsMalformedRecords) {
     EXPECT_TRUE(isValidAfterHeader("1a061a0412022001"));
     EXPECT_FALSE(isValidAfterHeader("1a061a0412022063")) << "unknown enumerator";

@@ -28,7 +28,33 @@ protected:
             return change && change->kind == kind;
         });
     }
+    /// Kills a node, and expects that the file has this death and all earlier ones, and ends now.
+    void expectDeathIsSaved(sim::HostId host, std::size_t deaths) {
+        ASSERT_TRUE(cluster.apply(sim::Kill{host}));
+        run(50s);
+        ASSERT_TRUE(writer->state().isPersistent) << writer->state().error.english();
+        const auto store = openReader();
+        const TimeRange extent = *store->readInfo()->extent;
+        const auto end = now() + std::chrono::floor<std::chrono::seconds>(wallOffset);
+        EXPECT_LE(std::chrono::abs(extent.until - end), 6s);
+        EXPECT_EQ(std::ranges::count(store->readSummary(extent)->events,
+                                     diagnosis::Change::Kind::Died, &SummaryEvent::kind),
+                  static_cast<std::ptrdiff_t>(deaths));
+        Replayer replayer(*store);
+        ASSERT_TRUE(replayer.seek(extent.until));
+        EXPECT_GE(replayer.status()->counts.dead, 1u);
+    }
+    /// Starts a history of two segments that contains one death.
+    void recordFirstDeath() {
+        setWallOffset(kToday);
+        connect({.folder = folder});
+        run(10s);
+        expectDeathIsSaved(3, 1);
+        connect({.folder = folder});
+        run(10s);
+    }
 
+    static constexpr std::chrono::days kToday{20'000};
     const std::string folder =
         testing::TempDir() + "swimscope-history-" + std::to_string(std::random_device()());
 };
@@ -143,6 +169,122 @@ TEST_F(RecordedSession, SavingResumesAfterAFullDisk) {
     }));
     EXPECT_LE(deaths, 2) << "no time is replayed twice";
     EXPECT_EQ(replayer.status()->counts.dead, 2u);
+}
+
+TEST_F(RecordedSession, ClockThatIsBrieflyAheadDeletesNothing) {
+    const std::string other = folder + "/other.swimscope";
+    recordFirstDeath();
+    ASSERT_TRUE(openReader()->exportRange({WallTime{}, WallTime::max()}, other));
+    setWallOffset(kToday + 720h);
+    run(10s);
+    setWallOffset(kToday);
+    run(6s);
+
+    EXPECT_TRUE(writer->state().isPersistent);
+    EXPECT_EQ(writer->takeWarnings().size(), 1u);
+    expectDeathIsSaved(4, 2);
+    EXPECT_TRUE(std::filesystem::exists(other));
+    const std::vector<StoredHistory> histories = listHistories(folder);
+    ASSERT_EQ(histories.size(), 3u);
+    EXPECT_GT(histories[0].info.extent->until, now() + kToday + 719h) << "the part that was ahead";
+}
+
+TEST_F(RecordedSession, ClockThatIsAheadForOneSessionDeletesNothing) {
+    recordFirstDeath();
+    for (const base::Duration error : {720h, 0h}) {
+        kill();
+        setWallOffset(kToday + error);
+        connect({.folder = folder});
+        run(10s);
+        EXPECT_TRUE(writer->state().isPersistent);
+    }
+    expectDeathIsSaved(4, 2);
+}
+
+TEST_F(RecordedSession, ClockThatIsBrieflyBehindLeavesTheFileUnchanged) {
+    recordFirstDeath();
+    setWallOffset(kToday - 720h);
+    run(10s);
+    EXPECT_FALSE(writer->state().error.empty());
+    setWallOffset(kToday);
+    run(10s);
+
+    expectDeathIsSaved(4, 2);
+    EXPECT_EQ(listHistories(folder).size(), 1u);
+}
+
+TEST_F(RecordedSession, ClockThatStaysBehindSetsTheLaterHistoryAside) {
+    recordFirstDeath();
+    setWallOffset(kToday - 2h);
+    expectDeathIsSaved(4, 1);
+
+    const std::vector<StoredHistory> histories = listHistories(folder);
+    ASSERT_EQ(histories.size(), 2u);
+    EXPECT_GE(histories[0].info.extent->length(), 65s);
+}
+
+TEST_F(RecordedSession, HistoryInMemoryFollowsACorrectedClock) {
+    connect({});
+    run(20s);
+    setWallOffset(2h);
+    run(10s);
+    setWallOffset(0h);
+    run(20s);
+
+    EXPECT_LE(openReader()->readInfo()->extent->until, now());
+    EXPECT_EQ(readAll().observed.size(), 2u);
+}
+
+TEST_F(RecordedSession, DeletedFolderIsReportedAndCreatedAgain) {
+    connect({.file = folder + "/a.swimscope", .folder = folder});
+    run(10s);
+    std::filesystem::remove_all(folder);
+    run(2s);
+    EXPECT_FALSE(writer->state().isPersistent);
+    EXPECT_TRUE(writer->state().error.english().ends_with("deleted or moved"));
+
+    expectDeathIsSaved(3, 1);
+}
+
+TEST_F(RecordedSession, DamagedFileIsSetAside) {
+    const std::string path = folder + "/a.swimscope";
+    connect({.file = path});
+    run(10s);
+    kill();
+    std::filesystem::resize_file(path, 5000);
+    connect({.file = path});
+    run(10s);
+
+    expectDeathIsSaved(3, 1);
+    EXPECT_EQ(std::filesystem::file_size(folder + "/set-aside-1-a.swimscope"), 5000u);
+    EXPECT_EQ(writer->takeWarnings().size(), 1u);
+}
+
+TEST_F(RecordedSession, OversizedEntryIsReportedOncePerSegment) {
+    connect({});
+    run(10s);
+    const diagnosis::LocalAddressesFound input{std::vector(5'000'000, *hosts.back()->address())};
+    for (int i = 0; i < 2; ++i) {
+        writer->add({cluster.now(), now(), diagnosis::Input(input)});
+    }
+    run(10s);
+
+    EXPECT_EQ(writer->takeWarnings().size(), 1u);
+    EXPECT_TRUE(Replayer(*openReader()).seek(now()));
+}
+
+TEST_F(RecordedSession, ViaCommandIsNotStored) {
+    connect({.folder = folder, .via = "sshpass -p confidential ssh host"});
+    run(10s);
+    const std::string path = writer->state().location;
+    std::string contents = path;
+    for (const char* suffix : {"", "-wal"}) {
+        std::ifstream file(path + suffix);
+        contents.append(std::istreambuf_iterator<char>(file), {});
+    }
+
+    EXPECT_NE(contents.find("zone"), std::string::npos);
+    EXPECT_EQ(contents.find("confidential"), std::string::npos);
 }
 
 TEST_F(RecordedSession, NodesThatFailedBeforeTheSessionAreNoOutage) {

@@ -37,6 +37,15 @@ private:
     __user_cap_data_struct m_capabilities[2] = {};
 };
 
+/// Returns one node per letter. By default, they have the address that makeMember() uses.
+std::map<std::string, std::string> makeNodes(std::string_view names, std::uint8_t host = 1) {
+    std::map<std::string, std::string> nodes;
+    for (const char name : names) {
+        nodes[std::string(1, name)] = test::nodeAddress(host).toString();
+    }
+    return nodes;
+}
+
 constexpr fs::perms kOwnerOnly = fs::perms::owner_read | fs::perms::owner_write;
 constexpr const char* kDamaged = "the file is damaged";
 constexpr const char* kNotRecording = "the file is not a Swimscope recording";
@@ -72,11 +81,12 @@ protected:
         }
     }
     std::string recordCluster(const ClusterIdentity& cluster, Offset at = 0s) {
-        path = valueOf(locateHistory(folder + "/history", cluster));
+        EXPECT_TRUE(createHistoryFolder(folder + "/history"));
+        path = locateHistory(folder + "/history", cluster);
         startSession(at);
         diagnosis::ClusterStatus status;
-        for (const std::string& name : cluster.nodeNames) {
-            status.members.append(makeMember(name));
+        for (const auto& node : cluster.nodes) {
+            status.members.append(makeMember(node.first));
         }
         emit(at, status);
         commit(at + 1s);
@@ -172,9 +182,6 @@ TEST_F(Store, TimeNeverDecreases) {
     emit(5s, makeStatus({makeMember("n1")}));
     commit(20s);
     EXPECT_EQ(readAll().observed, (std::vector{between(0s, 10s), between(10s, 20s)}));
-    startSession(-48h);
-    EXPECT_EQ(reasonOf(writer->commit(kStart - 48h)),
-              "the recording ends in the future. Check the system clock.");
 }
 
 TEST_F(Store, ReaderOnAnotherThreadSeesWholeCommits) {
@@ -237,7 +244,7 @@ TEST_F(Store, ReportsAReadOnlyFolder) {
     const ReadOnlyFolder readOnly(folder);
     const std::string reason = "the file or its folder is read-only";
     EXPECT_EQ(reasonOf(StoreWriter::open(path, "prod", false)), reason);
-    EXPECT_EQ(reasonOf(locateHistory(folder + "/history", {})), reason);
+    EXPECT_EQ(reasonOf(createHistoryFolder(folder + "/history")), reason);
 }
 
 TEST_F(Store, ReportsAReadOnlyFile) {
@@ -347,9 +354,9 @@ TEST_F(Store, DamageInAnyPageIsReportedOrHarmless) {
 
 TEST_F(Store, RetentionByAgeDeletesSegmentsAndSummaryRows) {
     recordSegments(6);
-    ASSERT_EQ(reasonOf(writer->applyRetention(kStart + 1h, {0s, 0})), "");
+    ASSERT_EQ(reasonOf(writer->applyRetention({0s, 0})), "");
     EXPECT_EQ(readAll().nodes.size(), 7U);
-    ASSERT_EQ(reasonOf(writer->applyRetention(kStart + 1h, {15min, 0})), "");
+    ASSERT_EQ(reasonOf(writer->applyRetention({15min, 0})), "");
     const Summary summary = readAll();
     EXPECT_EQ(valueOf(openReader()->readInfo()).extent, between(40min, 1h));
     EXPECT_EQ(summary.observed, std::vector{between(40min, 1h)});
@@ -360,13 +367,27 @@ TEST_F(Store, RetentionByAgeDeletesSegmentsAndSummaryRows) {
     EXPECT_EQ(runSql(path, "SELECT count(*) FROM nodes; SELECT count(*) FROM node_tags"), "3;2;");
 }
 
+TEST_F(Store, RetentionCountsAGapOnlyAfterAnHourOfRecording) {
+    recordSegments(8);
+    const auto recordAndCountSegments = [&](Offset from, Offset length) {
+        startSession(from);
+        emit(from, makeHealthyStatus(1));
+        commit(from + length);
+        EXPECT_TRUE(writer->applyRetention({24h, 0}));
+        return valueOf(openReader()->listSegments()).size();
+    };
+    EXPECT_EQ(recordAndCountSegments(720h, 30min), 9U);
+    EXPECT_EQ(recordAndCountSegments(721h, 29min), 10U);
+    EXPECT_EQ(recordAndCountSegments(722h, 2min), 3U);
+}
+
 TEST_F(Store, RetentionBySizeShrinksTheFileAndKeepsTheCurrentSegment) {
     recordSegments(12);
-    ASSERT_EQ(reasonOf(writer->applyRetention(kStart + 2h, {0s, 600'000})), "");
+    ASSERT_EQ(reasonOf(writer->applyRetention({0s, 600'000})), "");
     EXPECT_LE(fs::file_size(path), 600'000U);
     EXPECT_GT(fs::file_size(path), 450'000U);
     EXPECT_EQ(writer->sizeBytes(), fs::file_size(path));
-    ASSERT_EQ(reasonOf(writer->applyRetention(kStart + 2h, {0s, 1})), "");
+    ASSERT_EQ(reasonOf(writer->applyRetention({0s, 1})), "");
     EXPECT_EQ(valueOf(openReader()->listSegments()).at(0).id, 12);
 }
 
@@ -383,7 +404,7 @@ TEST_F(Store, MemoryStaysFlatOverAWeek) {
         emit(hour * 1h, status);
         emit(hour * 1h, makePing(name, 1ms));
         commit(hour * 1h);
-        ASSERT_TRUE(writer->applyRetention(kStart + hour * 1h, {24h, 0}));
+        ASSERT_TRUE(writer->applyRetention({24h, 0}));
         afterTwoDays = hour == 48 ? sqlite3_memory_used() : afterTwoDays;
     }
     EXPECT_LE(sqlite3_memory_used(), afterTwoDays + afterTwoDays / 10);
@@ -434,29 +455,65 @@ TEST_F(Store, ExportRefusesAnEmptyRangeAndAnOpenDatabase) {
     EXPECT_EQ(reasonOf(reader->exportRange(kAllTime, other)), kHasWriter);
 }
 
-TEST_F(Store, IdentifiesAClusterByProfileOrByLabelAndNames) {
+TEST_F(Store, IdentifiesAClusterByProfileOrLabelAndByItsNodes) {
     const auto locate = [&](const ClusterIdentity& cluster) {
-        return valueOf(locateHistory(folder + "/history", cluster));
+        return locateHistory(folder + "/history", cluster);
     };
-    const std::string saved = recordCluster({"../id", "eu", {"a", "b"}});
+    const std::string saved = recordCluster({"../id", "eu", makeNodes("ab")});
     EXPECT_EQ(fs::path(saved).parent_path(), folder + "/history");
     EXPECT_EQ(fs::status(folder + "/history").permissions(), fs::perms::owner_all);
-    EXPECT_EQ(locate({"../id", "us", {}}), saved);
-    const std::string unsaved = recordCluster({"", "eu", {"a", "b", "c", "d", "e"}});
+    EXPECT_EQ(locate({"../id", "us", makeNodes("bc")}), saved);
+    EXPECT_NE(locate({"../id", "eu", makeNodes("xy")}), saved);
+    const std::string unsaved = recordCluster({"", "eu", makeNodes("abcde")});
     EXPECT_NE(unsaved, saved);
-    EXPECT_EQ(locate({"", "eu", {"d", "e", "f"}}), unsaved);
-    EXPECT_NE(locate({"", "us", {"a", "b", "c", "d", "e"}}), unsaved);
-    EXPECT_NE(locate({"", "eu", {"a", "w", "x", "y", "z"}}), unsaved);
+    EXPECT_EQ(locate({"", "eu", makeNodes("def")}), unsaved);
+    EXPECT_NE(locate({"", "us", makeNodes("abcde")}), unsaved);
+    EXPECT_NE(locate({"", "eu", makeNodes("awxyz")}), unsaved);
     writer.reset();
     fs::resize_file(unsaved, 5000);
-    EXPECT_EQ(locate({"", "eu", {"a", "b", "c", "d", "e"}}), unsaved);
+    EXPECT_EQ(locate({"", "eu", makeNodes("abcde")}), unsaved);
+}
+
+TEST_F(Store, EqualNamesDoNotIdentifyACluster) {
+    const std::string history = folder + "/history";
+    for (const std::string profile : {"", "id"}) {
+        const std::string known = recordCluster({profile, "", makeNodes("ab"), {"prod"}, "ssh a"});
+        const auto matches = [&](std::uint8_t host, const char* seed, const char* via) {
+            return locateHistory(history, {profile, "", makeNodes("ab", host), {seed}, via}) ==
+                   known;
+        };
+        EXPECT_TRUE(matches(1, "other", "ssh a")) << "same addresses";
+        EXPECT_TRUE(matches(2, "prod", "ssh a")) << "same seeds";
+        EXPECT_FALSE(matches(2, "staging", "ssh a"));
+        EXPECT_FALSE(matches(1, "prod", "ssh b"));
+        EXPECT_FALSE(matches(1, "prod", ""));
+    }
+}
+
+TEST_F(Store, LoopbackSeedDoesNotIdentifyACluster) {
+    for (const char* seed : {"127.0.0.1", "a/127.0.0.2:7946", "localhost:1", "::1", "[::1]:7946"}) {
+        const std::string known = recordCluster({"", seed, makeNodes("ab"), {seed}});
+        EXPECT_EQ(locateHistory(folder + "/history", {"", seed, makeNodes("a"), {seed}}), known);
+        EXPECT_NE(locateHistory(folder + "/history", {"", seed, makeNodes("ab", 2), {seed}}),
+                  known);
+    }
+}
+
+TEST_F(Store, CancellationStopsReadsButNotAnExport) {
+    recordSample();
+    const auto reader = openReader();
+    reader->progress().isCanceled = true;
+    EXPECT_FALSE(reader->readSummary(kAllTime));
+    EXPECT_TRUE(reader->exportRange(kAllTime, folder + "/export"));
+    reader->progress().isCanceled = false;
+    EXPECT_TRUE(reader->readSummary(kAllTime));
 }
 
 TEST_F(Store, DeletesExpiredHistoriesWithoutAWriter) {
     const std::string history = folder + "/history";
-    const std::string recent = recordCluster({"recent", "", {"a"}}, 47h);
-    recordCluster({"expired", "", {"a"}}, 1h);
-    const std::string inUse = recordCluster({"in use", "", {"a"}});
+    const std::string recent = recordCluster({"recent", "", makeNodes("a")}, 47h);
+    recordCluster({"expired", "", makeNodes("a")}, 1h);
+    const std::string inUse = recordCluster({"in use", "", makeNodes("a")});
     deleteExpiredHistories(history, kStart + 48h, {0s, 0});
     EXPECT_EQ(listHistories(history).size(), 3U);
     deleteExpiredHistories(history, kStart + 48h, {24h, 0});

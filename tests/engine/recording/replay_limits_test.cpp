@@ -1,0 +1,69 @@
+// Tests the replay of recordings that are small but expensive.
+#include <gtest/gtest.h>
+
+#include "engine/recording/replayer.h"
+#include "engine/recording/session_writer.h"
+#include "tests/support/view_builder.h"
+
+namespace swimscope::recording::replay_limits_test {
+namespace {
+
+using namespace std::chrono_literals;
+
+class CraftedRecording : public testing::Test {
+protected:
+    CraftedRecording() { writer.add({{}, {}, Keyframe{}}); }
+
+    /// Adds a poll with 1 MB of state, of which the recording has only the size.
+    void addPoll(int observer) {
+        const std::string name = "n" + std::to_string(observer);
+        const auto view = test::ViewBuilder(name).alive(name).state(base::Bytes(1'000'000));
+        writer.add({{}, {}, diagnosis::Input(view.buildEvent())});
+        writer.add({{}, {}, Evaluation{}});
+    }
+    std::unique_ptr<StoreReader> open() {
+        writer.commit();
+        return *StoreReader::open(writer.state().location);
+    }
+    /// Returns the error of a replay, or an empty string.
+    std::string replay(ReplayLimits limits) {
+        const auto store = open();
+        const base::Status played = Replayer(*store, limits).play(WallTime{}, [](const auto&) {});
+        return played ? "" : played.error().text();
+    }
+
+    SessionWriter writer{RecordingSettings{}};
+};
+
+TEST_F(CraftedRecording, RetainedViewsShareOneMemoryBudget) {
+    for (int poll = 0; poll < 20; ++poll) {
+        addPoll(1);
+    }
+    EXPECT_EQ(replay({.maxBytes = 8'000'000}), "") << "replaced views do not count";
+    for (int observer = 2; observer < 20; ++observer) {
+        addPoll(observer);
+    }
+    EXPECT_TRUE(replay({.maxBytes = 8'000'000}).ends_with("too much memory"));
+}
+
+TEST_F(CraftedRecording, CpuTimeIsLimited) {
+    for (int i = 0; i < 5'000; ++i) {
+        writer.add({base::Instant(i * 1min), {}, Evaluation{}});
+    }
+    EXPECT_TRUE(replay({.maxCpuTime = 1ms}).ends_with("too much CPU time"));
+}
+
+TEST_F(CraftedRecording, ReplayReportsProgressAndCanBeCanceled) {
+    for (int i = 0; i < 100; ++i) {
+        writer.add({base::Instant(i * 1min), {}, Evaluation{}});
+    }
+    const auto store = open();
+    LoadProgress& progress = store->progress();
+    EXPECT_FALSE(Replayer(*store).play(
+        WallTime{}, [&](const auto&) { progress.isCanceled = progress.percent >= 50; }));
+    EXPECT_GE(progress.percent, 50);
+    EXPECT_LT(progress.percent, 60);
+}
+
+}  // namespace
+}  // namespace swimscope::recording::replay_limits_test
