@@ -309,6 +309,40 @@ TEST(Hostile, BoundsMemoryForUnfinishedEncryptedBlock) {
     EXPECT_LT(peer.peakMemory(), 64 * kMiB);
 }
 
+TEST(Hostile, LimitsTheBytesOfAllIncompleteResponses) {
+    constexpr std::size_t kStateBytes = 16 * kMiB;
+    constexpr std::size_t kPeers = kMaxBufferedBytes / kStateBytes + 1;
+    base::Bytes incomplete = header(0, kStateBytes + 1);
+    incomplete.resize(incomplete.size() + kStateBytes);
+    Poller poller({}, test::makeSecurity({}), /*seed=*/1);
+    for (std::size_t i = 1; i <= kPeers; ++i) {
+        poller.submitCommand({}, i, FetchMembers{"10.0.0." + std::to_string(i)});
+    }
+    const base::Instant now = base::Instant{} + 1s;
+    std::vector<io::ExchangeId> streams;
+    std::vector<io::Action> actions;
+    for (base::Instant time{}; time <= now; time += 10ms) {
+        poller.expire(time);
+        poller.takeActions(actions);
+        for (const io::Action& action : actions) {
+            if (const auto* open = std::get_if<io::OpenStream>(&action)) {
+                streams.push_back(open->id);
+            }
+        }
+    }
+    ASSERT_EQ(streams.size(), kPeers);
+    for (const io::ExchangeId stream : streams) {
+        poller.streamOpened(now, stream);
+        poller.streamData(now, stream, incomplete);
+    }
+    poller.expire(now);
+    poller.takeActions(actions);
+    const auto closed = std::ranges::count_if(actions, [](const io::Action& action) {
+        return std::holds_alternative<io::CloseStream>(action);
+    });
+    EXPECT_EQ(closed, 2) << "only as many responses as exceed the limit";
+}
+
 TEST(Hostile, LimitsNameGuesses) {
     base::Bytes stream = header(5000, 0);
     for (int i = 0; i < 5000; ++i) {

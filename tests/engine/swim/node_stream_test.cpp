@@ -132,6 +132,25 @@ TEST(Streams, LimitsInboundStreams) {
     EXPECT_EQ(actions.size(), 5u);
 }
 
+TEST(Streams, LimitsTheBytesOfAllIncompleteMessages) {
+    VirtualNetwork network;
+    Host& a = network.add(namedConfig("a"));
+    constexpr std::size_t kStateBytes = 16u << 20;
+    base::Bytes incomplete = wire::encodePushPull(false, {}, base::Bytes(kStateBytes));
+    incomplete.pop_back();
+    std::vector<io::Action> actions;
+    std::size_t streams = 0;
+    while (actions.empty() && streams < 2 * kMaxInboundBytes / kStateBytes) {
+        const io::ExchangeId id{1000 + 2 * streams++};
+        a.node->streamAccepted(network.now(), id, kExternalAddress);
+        a.node->streamData(network.now(), id, incomplete);
+        a.node->takeActions(actions);
+    }
+    EXPECT_EQ(streams, kMaxInboundBytes / kStateBytes);
+    ASSERT_EQ(actions.size(), 1u);
+    EXPECT_TRUE(std::holds_alternative<io::CloseStream>(actions[0]));
+}
+
 /// Returns a push/pull whose only node entry is incomplete.
 base::Bytes truncatedPushPull() {
     wire::PushNodeState node;
