@@ -15,6 +15,8 @@ using recording::TimeRange;
 using recording::WallTime;
 
 constexpr auto kHistoryRefreshInterval = std::chrono::seconds(2);
+constexpr auto kProgressDelay = std::chrono::seconds(1);
+constexpr auto kProgressInterval = std::chrono::milliseconds(100);
 /// A summary is reloaded when its range has grown by this fraction, which is less than a pixel.
 constexpr int kVisibleGrowthDivisor = 2000;
 /// Limits on the search for the instant at which a finding was first reported.
@@ -51,7 +53,7 @@ base::Result<WallTime> findDetectionTime(StoreReader& store, WallTime since, con
 
 base::Status HistoryBridge::Source::open() {
     if (!store) {
-        auto opened = StoreReader::open(location);
+        auto opened = StoreReader::open(location, progress);
         if (!opened) {
             return base::Error{opened.error()};
         }
@@ -61,17 +63,48 @@ base::Status HistoryBridge::Source::open() {
 }
 
 HistoryBridge::HistoryBridge(HistoryModel& model, QObject* parent)
-    : QObject(parent), m_model(model), m_source(std::make_shared<Source>()) {
+    : QObject(parent),
+      m_model(model),
+      m_progress(std::make_shared<recording::LoadProgress>()),
+      m_source(new Source{{}, m_progress}) {
     m_timer.setInterval(kHistoryRefreshInterval);
     connect(&m_timer, &QTimer::timeout, this, &HistoryBridge::refresh);
     connect(&model, &HistoryModel::selectionChanged, this, &HistoryBridge::loadSummary);
     connect(&model, &HistoryModel::cursorChanged, this, &HistoryBridge::replay);
     connect(&model, &HistoryModel::findingRequested, this, &HistoryBridge::seekToFinding);
+    connect(&m_progressTimer, &QTimer::timeout, this, [this] {
+        m_progressTimer.setInterval(kProgressInterval);
+        Q_EMIT loadProgressed(m_progress->percent);
+    });
+}
+
+HistoryBridge::~HistoryBridge() {
+    m_progress->isCanceled = true;
+}
+
+void HistoryBridge::cancel() {
+    m_progress->isCanceled = true;
+    m_worker.run([progress = m_progress] { progress->isCanceled = false; }, [] {});
+    endLoad();
+}
+
+bool HistoryBridge::isLoading() const {
+    return m_infoRequest.isRunning || m_summaryRequest.isRunning || m_replayRequest.isRunning;
+}
+
+void HistoryBridge::endLoad() {
+    if (m_progressTimer.isActive()) {
+        m_progressTimer.stop();
+        Q_EMIT loadEnded();
+    }
 }
 
 void HistoryBridge::open(const std::string& location) {
+    if (m_progressTimer.isActive()) {
+        cancel();
+    }
     // NOLINTNEXTLINE(modernize-make-shared): Clang 14 cannot use it for an immovable aggregate.
-    std::shared_ptr<Source> source(new Source{location});
+    std::shared_ptr<Source> source(new Source{location, m_progress});
     // The worker closes the previous database, because closing blocks on I/O.
     m_worker.run([previous = std::exchange(m_source, std::move(source))] {}, [] {});
     m_infoRequest = m_summaryRequest = m_replayRequest = m_stepRequest = {};
@@ -97,6 +130,10 @@ void HistoryBridge::submit(Request& request, void (HistoryBridge::*repeat)(), Jo
     if (request.isRepeated) {
         return;
     }
+    if (m_model.source() == HistoryModel::Source::File && !m_progressTimer.isActive()) {
+        m_progress->percent = 0;
+        m_progressTimer.start(kProgressDelay);
+    }
     read(std::move(job), this,
          [this, &request, repeat, done, source = std::weak_ptr(m_source)](auto result) {
              if (source.lock() != m_source) {
@@ -104,6 +141,9 @@ void HistoryBridge::submit(Request& request, void (HistoryBridge::*repeat)(), Jo
              }
              const bool isRepeated = std::exchange(request, {}).isRepeated;
              done(std::move(result));
+             if (!isLoading()) {
+                 endLoad();
+             }
              if (isRepeated) {
                  (this->*repeat)();
              }

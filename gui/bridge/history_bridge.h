@@ -23,6 +23,8 @@ class HistoryBridge final : public QObject {
 
 public:
     explicit HistoryBridge(HistoryModel& model, QObject* parent = nullptr);
+    /// Cancels the running request, so that no recording can delay the exit.
+    ~HistoryBridge() override;
 
     /// Switches to the database at `location`. An empty location clears the model.
     void open(const std::string& location);
@@ -36,6 +38,8 @@ public:
     void noteChange(recording::WallTime time) { m_lastChange = time; }
     /// Moves the cursor to the next or previous event. After the last event, it goes live.
     void step(bool forward);
+    /// Makes the running and queued reads fail with an error.
+    void cancel();
     /// Returns why the instant at the cursor cannot be replayed, or an empty phrase.
     const base::Phrase& replayError() const { return m_replayError; }
 
@@ -64,6 +68,10 @@ Q_SIGNALS:
     void replayed(const recording::ReplayStep& step);
     /// Emitted when a summary cannot be read, unless the previous error was the same.
     void failed(const QString& message);
+    /// Emitted periodically once a file has been loading for a second. `percent` is 0 if unknown.
+    void loadProgressed(int percent);
+    /// Emitted when the loading of a file has ended for any reason.
+    void loadEnded();
 
 private:
     /// One database. Only the worker thread uses the reader and the replayer.
@@ -71,6 +79,7 @@ private:
         base::Status open();
 
         const std::string location;
+        const std::shared_ptr<recording::LoadProgress> progress;
         std::unique_ptr<recording::StoreReader> store{};
         std::optional<recording::Replayer> replayer{};
     };
@@ -85,6 +94,8 @@ private:
     /// already, `repeat` is called after it instead.
     template <typename Job, typename Done>
     void submit(Request& request, void (HistoryBridge::*repeat)(), Job job, Done done);
+    bool isLoading() const;
+    void endLoad();
     void loadSummary();
     void replay();
     void takeStep();
@@ -92,6 +103,7 @@ private:
     void reportError(const base::Phrase& error);
 
     HistoryModel& m_model;
+    const std::shared_ptr<recording::LoadProgress> m_progress;
     std::shared_ptr<Source> m_source;
     Request m_infoRequest;
     Request m_summaryRequest;
@@ -105,6 +117,8 @@ private:
     base::Phrase m_replayError;
     base::Phrase m_readError;
     QTimer m_timer;
+    /// Runs while a file is loading.
+    QTimer m_progressTimer;
     TaskRunner m_worker;
 };
 

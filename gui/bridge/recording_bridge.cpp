@@ -22,6 +22,10 @@ recording::RecordingSettings RecordingBridge::makeSettings(
     recording::RecordingSettings settings;
     settings.profileId = connection.profileId.toStdString();
     settings.label = connection.label.toStdString();
+    settings.via = connection.via.text().toStdString();
+    for (const QString& seed : connection.seeds) {
+        settings.seeds.push_back(seed.toStdString());
+    }
     settings.clusterName = connection.clusterName.toStdString();
     settings.includePayloads = m_preferences.includePayloads;
     if (m_preferences.isEnabled && connection.labKind() == LabKind::None) {

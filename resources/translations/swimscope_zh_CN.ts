@@ -6555,6 +6555,46 @@
             <source>plaintext response ignored, because no encrypted member list has this node alive</source>
             <translation>已忽略明文响应，因为没有任何加密的成员表显示该节点存活</translation>
         </message>
+        <message>
+            <source>Cannot replay this part of the recording: it needs too much memory</source>
+            <translation>无法回放录制的这一部分：所需内存过多</translation>
+        </message>
+        <message>
+            <source>Cannot replay this part of the recording: it needs too much CPU time</source>
+            <translation>无法回放录制的这一部分：所需 CPU 时间过长</translation>
+        </message>
+        <message>
+            <source>The system clock was set back. The history with later times was moved to {0}.</source>
+            <translation>系统时钟已回拨。时间更晚的历史记录已移至 {0}。</translation>
+        </message>
+        <message>
+            <source>The system clock was set back. The unsaved history with later times was discarded.</source>
+            <translation>系统时钟已回拨。时间更晚且未保存的历史记录已丢弃。</translation>
+        </message>
+        <message>
+            <source>The history is incomplete: some data exceeds the size limits.</source>
+            <translation>历史记录不完整：部分数据超出大小限制。</translation>
+        </message>
+        <message>
+            <source>The history continues in a new file. The previous file was moved to {0}. {1}</source>
+            <translation>历史记录将继续写入新文件。原文件已移至 {0}。{1}</translation>
+        </message>
+        <message>
+            <source>Loading was canceled</source>
+            <translation>加载已取消</translation>
+        </message>
+        <message>
+            <source>Cannot write {0}: the file was deleted or moved</source>
+            <translation>无法写入 {0}：文件已被删除或移动</translation>
+        </message>
+        <message>
+            <source>The history has a gap: data arrived faster than it could be saved.</source>
+            <translation>历史记录存在中断：数据到达的速度超过了保存速度。</translation>
+        </message>
+        <message>
+            <source>The remote host omitted data that exceeds the size limits.</source>
+            <translation>远程主机省略了超出大小限制的数据。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -14957,6 +14997,14 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Service history</source>
             <translation>服务历史记录</translation>
+        </message>
+        <message>
+            <source>Loading the recording…</source>
+            <translation>正在加载录制…</translation>
+        </message>
+        <message>
+            <source>Cancel</source>
+            <translation>取消</translation>
         </message>
     </context>
     <context>

@@ -6,7 +6,9 @@
 #include <QMainWindow>
 #include <QMenu>
 #include <QMimeData>
+#include <QProgressDialog>
 #include <QStatusBar>
+#include <utility>
 
 #include "engine/recording/report/report.h"
 #include "engine/recording/store/history_folder.h"
@@ -28,6 +30,7 @@ namespace {
 
 constexpr QLatin1String kRecordingSuffix(".swimscope");
 constexpr int kMaxHistoryNameWidth = 280;
+constexpr int kLoadDialogWidth = 360;
 
 QStringList recordingFileFilters() {
     return {RecordingController::tr("Swimscope recordings (*.swimscope)"),
@@ -75,6 +78,13 @@ RecordingController::RecordingController(SessionBridge& bridge, const WindowMenu
     connect(menus.historySettings, &QAction::triggered, this, &RecordingController::editSettings);
     connect(&bridge.recorder(), &RecordingBridge::stateChanged, this,
             &RecordingController::refreshStatusItem);
+    connect(&bridge.historyBridge(), &HistoryBridge::loadProgressed, this,
+            &RecordingController::showLoadProgress);
+    connect(&bridge.historyBridge(), &HistoryBridge::loadEnded, this, [this] {
+        if (m_loadDialog != nullptr) {
+            std::exchange(m_loadDialog, nullptr)->deleteLater();
+        }
+    });
     onLanguageChange(*m_statusItem, [this] { refreshStatusItem(); });
 }
 
@@ -119,6 +129,22 @@ void RecordingController::openRecording(const QString& path) {
 
 void RecordingController::showOpenError(QWidget& window, const QString& error) {
     ConfirmDialog::showError(window, tr("Cannot open recording"), error);
+}
+
+void RecordingController::showLoadProgress(int percent) {
+    if (m_loadDialog == nullptr) {
+        m_loadDialog =
+            new QProgressDialog(tr("Loading the recording…"), tr("Cancel"), 0, 0, &m_window);
+        m_loadDialog->setWindowTitle(tr("Open recording"));
+        m_loadDialog->setAutoReset(false);
+        m_loadDialog->setMinimumWidth(scaled(kLoadDialogWidth));
+        connect(m_loadDialog, &QProgressDialog::canceled, &m_bridge.historyBridge(),
+                &HistoryBridge::cancel);
+        m_loadDialog->show();
+    }
+    // A maximum of 0 shows a busy indicator.
+    m_loadDialog->setMaximum(percent > 0 ? 100 : 0);
+    m_loadDialog->setValue(percent);
 }
 
 void RecordingController::fillHistoriesMenu() {

@@ -8,6 +8,7 @@
 
 class QLabel;
 class QMainWindow;
+class QProgressDialog;
 class QWidget;
 
 namespace swimscope::gui {
@@ -36,6 +37,7 @@ public:
 private:
     /// Opens a recording or shows the error. Ending a running session requires confirmation.
     void openRecording(const QString& path);
+    void showLoadProgress(int percent);
     void fillHistoriesMenu();
     void exportRecording();
     /// Writes the incident report of the visible time range.
@@ -57,6 +59,8 @@ private:
     const bool m_persistent;
     QMainWindow& m_window;
     QLabel* m_statusItem;
+    /// Null unless a recording is loading slowly.
+    QProgressDialog* m_loadDialog = nullptr;
 };
 
 }  // namespace swimscope::gui

@@ -3,9 +3,12 @@
 #include <QLabel>
 #include <QListView>
 #include <QMimeData>
+#include <QProgressDialog>
 #include <QPushButton>
 #include <QSpinBox>
 
+#include "engine/diagnosis/analyzer.h"
+#include "engine/recording/session_writer.h"
 #include "gui/app/platform/command_line.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/side_bar.h"
@@ -45,6 +48,23 @@ class HistoryEndToEndTest : public QObject {
         return row >= 0 && row < bridge().findings().activeCount();
     }
 
+    /// Writes a recording whose replay takes much longer than a second.
+    static void writeSlowRecording(const std::string& path) {
+        using namespace swimscope;
+        const auto now = std::chrono::system_clock::now();
+        diagnosis::MembersRestored restored;
+        for (int i = 0; i < 2'000; ++i) {
+            restored.members.push_back({std::to_string(i), {}, diagnosis::Verdict::Dead, now, now});
+        }
+        recording::SessionWriter writer({.file = path});
+        writer.add({{}, now, recording::Keyframe{}});
+        writer.add({{}, now, diagnosis::Input(diagnosis::WallClockSynced{now})});
+        writer.add({{}, now, diagnosis::Input(restored)});
+        for (int i = 0; i < 100'000; ++i) {
+            writer.add(
+                {base::Instant(i * diagnosis::kReevaluateInterval), now, recording::Evaluation{}});
+        }
+    }
     void recordHealthyDemo() {
         QCOMPARE(m_fixture->startDemo(3), QString());
         WAIT_FOR_HISTORY(m_fixture->aliveCount() == 4);
@@ -242,6 +262,36 @@ private Q_SLOTS:
         QVERIFY(bridge().isRunning());
     }
 
+    void slowRecordingShowsProgressAndCanBeCanceled() {
+        ConnectionSettings settings;
+        settings.recordingFile = m_folder->filePath("slow.swimscope");
+        writeSlowRecording(settings.recordingFile.toStdString());
+        const auto findDialog = [this] { return m_fixture->window->findChild<QProgressDialog*>(); };
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        WAIT_FOR_HISTORY(findDialog() && findDialog()->isVisible());
+        findDialog()->findChild<QPushButton*>()->click();
+        WAIT_FOR_HISTORY(!findDialog() && !bridge().historyBridge().replayError().empty());
+        QCOMPARE(bridge().historyBridge().replayError().english(), "Loading was canceled");
+
+        // Destroying the bridge cancels the reads too.
+        HistoryModel model;
+        auto reader = std::make_unique<HistoryBridge>(model);
+        reader->open(settings.recordingFile.toStdString());
+        std::atomic<bool> hasStarted = false;
+        std::string error;
+        reader->read(
+            [&](swimscope::recording::StoreReader& store) {
+                hasStarted = true;
+                auto step = swimscope::recording::Replayer(store).seek(WallTime::max());
+                error = step ? "" : step.error().text();
+                return step;
+            },
+            this, [](const auto&) {});
+        WAIT_FOR_HISTORY(hasStarted);
+        reader.reset();
+        QCOMPARE(error, "Loading was canceled");
+    }
+
     void continuesAndClearsSavedHistory() {
         observeCluster();
         const QLabel& item = m_fixture->find<QLabel>("statusRecording");
@@ -299,11 +349,15 @@ private Q_SLOTS:
         ConnectionSettings connection;
         connection.profileId = "id";
         connection.label = "label";
+        connection.via = RemoteCommand::approved("ssh host");
+        connection.seeds = QStringList{"seed"};
         connection.clusterName = "prod";
         const swimscope::recording::RecordingSettings expected{
             .folder = m_folder->path().toStdString(),
             .profileId = "id",
             .label = "label",
+            .via = "ssh host",
+            .seeds = {"seed"},
             .clusterName = "prod"};
         QVERIFY(bridge().recorder().makeSettings(connection) == expected);
         QVERIFY(SessionBridge().recorder().makeSettings(connection).folder.empty());
