@@ -266,8 +266,8 @@ void MapPointer::showToolTip(const QPoint& pos, const QPoint& global) {
     const VisibleFlight* flight =
         node < 0 ? flightAt(m_map.scene(), m_map.flights().visible(), pos) : nullptr;
     if (flight == nullptr) {
-        QToolTip::showText(global, TextFormat::toolTip(MapText::describeNode(m_map.scene(), node)),
-                           &m_map);
+        const QString text = node < 0 ? QString() : MapText::describeNode(m_map.scene(), node);
+        QToolTip::showText(global, TextFormat::toolTip(text), &m_map);
         return;
     }
     // The simulator decodes the message asynchronously. onFrame() updates the tooltip when the

@@ -2,8 +2,10 @@
 #include <QClipboard>
 #include <QMimeData>
 #include <QPlainTextEdit>
+#include <QToolTip>
 
 #include "gui/lab/lab_page.h"
+#include "gui/lab/map/lab_map.h"
 #include "gui/lab/timeline/time_slider.h"
 #include "gui/pages/connectivity/connectivity_page.h"
 #include "gui/pages/frame/session_pages.h"
@@ -126,6 +128,20 @@ private Q_SLOTS:
         QCOMPARE(window().startSession(settings), QString());
         openLab();
         QVERIFY(qobject_cast<LabPage*>(pages().currentPage()) != nullptr);
+    }
+
+    void showsNoToolTipOnTheEmptyPartOfTheMap() {
+        openLab();
+        auto& map = m_fixture->find<LabMap>("labMap");
+        const auto requestToolTip = [&map](QPoint point) {
+            QHelpEvent help(QEvent::ToolTip, point, map.mapToGlobal(point));
+            QCoreApplication::sendEvent(&map, &help);
+        };
+        requestToolTip({0, 0});
+        QVERIFY(!QToolTip::isVisible());
+        requestToolTip(map.scene().nodeRect(0).center());
+        QVERIFY(QToolTip::text().contains(m_fixture->bridge->lab().nodeName(1)));
+        QToolTip::hideText();
     }
 
     void drawsNoIconInAnEmptyArea() {
