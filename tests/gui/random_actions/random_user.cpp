@@ -27,6 +27,7 @@ namespace {
 
 /// Time between input events, in which the window paints and fetches the session's events.
 constexpr int kInputIntervalMs = 4;
+constexpr int kInspectedPoints = 6;
 constexpr const char* kUrlSchemes[] = {"file", "http", "https", "mailto"};
 
 bool isInteractive(const QWidget& widget) {
@@ -208,8 +209,12 @@ void RandomUser::operateWidget(QWidget& window) {
 void RandomUser::answerFileDialog(QFileDialog& dialog) {
     QString path = QDir::current().filePath(QStringLiteral("file%1").arg(m_step));
     if (dialog.acceptMode() == QFileDialog::AcceptOpen) {
+        // Usually opens a file of the expected type. A filter has the form "Name (*.a *.b)".
+        const QString filter = draw(4) == 0 ? QStringLiteral("(*)") : dialog.selectedNameFilter();
+        const QStringList patterns = filter.section('(', -1).chopped(1).split(' ');
         QStringList files;
-        for (QDirIterator file(QDir::currentPath(), QDir::Files, QDirIterator::Subdirectories);
+        for (QDirIterator file(QDir::currentPath(), patterns, QDir::Files,
+                               QDirIterator::Subdirectories);
              file.hasNext();) {
             files << file.next();
         }
@@ -359,32 +364,41 @@ void RandomUser::enterText(QWidget& window) {
     }
 }
 
-/// Reads the widget like a screen reader, requests its tool tip and turns the wheel over it.
+/// Reads the widget like a screen reader, requests tool tips and turns the wheel over it.
 void RandomUser::inspect(QWidget& widget) {
-    const QPoint point = drawPoint(widget);
-    log(QStringLiteral("inspect at %1,%2").arg(point.x()).arg(point.y()), &widget);
-    if (const QAccessibleInterface* parent = QAccessible::queryAccessibleInterface(&widget)) {
-        const int count = parent->childCount();
-        const QAccessibleInterface* child = count > 0 ? parent->child(draw(count)) : parent;
-        for (const auto part : {QAccessible::Name, QAccessible::Value, QAccessible::Description}) {
-            parent->text(part);
-            if (child != nullptr) {
-                child->text(part);
-            }
+    log(QStringLiteral("inspect"), &widget);
+    for (int i = 0; i < kInspectedPoints; ++i) {
+        readAccessibleText(widget);
+        const QPoint global = widget.window()->mapToGlobal(drawPoint(widget));
+        QWidget* target = widget.window()->childAt(widget.window()->mapFromGlobal(global));
+        if (target == nullptr) {
+            continue;
+        }
+        QHelpEvent help(QEvent::ToolTip, target->mapFromGlobal(global), global);
+        QApplication::sendEvent(target, &help);
+        if (i == kInspectedPoints - 1) {
+            const QPoint angle(0, 120 * (draw(7) - 3));
+            QWheelEvent wheel(help.pos(), global, {}, angle, Qt::NoButton,
+                              draw(2) == 0 ? Qt::NoModifier : Qt::ControlModifier,
+                              Qt::NoScrollPhase, /*inverted=*/false);
+            QApplication::sendEvent(target, &wheel);
         }
     }
-    QWidget* target = widget.window()->childAt(point);
-    if (target == nullptr) {
+}
+
+void RandomUser::readAccessibleText(QWidget& widget) {
+    const QAccessibleInterface* parent = QAccessible::queryAccessibleInterface(&widget);
+    if (parent == nullptr) {
         return;
     }
-    const QPoint global = widget.window()->mapToGlobal(point);
-    QHelpEvent help(QEvent::ToolTip, target->mapFromGlobal(global), global);
-    QApplication::sendEvent(target, &help);
-    const QPoint angle(0, 120 * (draw(7) - 3));
-    QWheelEvent wheel(help.pos(), global, {}, angle, Qt::NoButton,
-                      draw(2) == 0 ? Qt::NoModifier : Qt::ControlModifier, Qt::NoScrollPhase,
-                      /*inverted=*/false);
-    QApplication::sendEvent(target, &wheel);
+    const int count = parent->childCount();
+    const QAccessibleInterface* child = count > 0 ? parent->child(draw(count)) : nullptr;
+    for (const auto part : {QAccessible::Name, QAccessible::Value, QAccessible::Description}) {
+        parent->text(part);
+        if (child != nullptr) {
+            child->text(part);
+        }
+    }
 }
 
 }  // namespace swimscope::gui::test

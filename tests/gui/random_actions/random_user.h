@@ -58,6 +58,7 @@ private:
     void useKeyboard(QWidget& window);
     void enterText(QWidget& window);
     void inspect(QWidget& widget);
+    void readAccessibleText(QWidget& widget);
     void queueKey(QWidget& window, QKeyCombination key, const QString& text = {});
 
     WindowFixture& m_fixture;
