@@ -38,6 +38,7 @@ MemberRole roleFromGenericTags(const char* product, const Tags& tags, const std:
 }
 
 /// Quotes `argument` for a POSIX shell. Unprintable bytes need the $'...' syntax of bash and zsh.
+/// A quote is then written as \x27, because dash would end the string at \'.
 std::string shellQuote(std::string_view argument) {
     constexpr std::string_view kPlain =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.:-@%+/";
@@ -48,9 +49,9 @@ std::string shellQuote(std::string_view argument) {
                            argument.find_first_of("\t\r\n") == std::string_view::npos;
     std::string text = printable ? "'" : "$'";
     for (const char c : argument) {
-        if (c == '\'' || (c == '\\' && !printable)) {
-            text += printable ? "'\\''" : std::string("\\") + c;
-        } else if (printable || (c >= ' ' && c < 0x7f)) {
+        if (printable && c == '\'') {
+            text += "'\\''";
+        } else if (printable || (c >= ' ' && c < 0x7f && c != '\'' && c != '\\')) {
             text += c;
         } else {
             const auto byte = static_cast<std::uint8_t>(c);

@@ -116,7 +116,7 @@ TEST(ProductCommand, QuotesUntrustedNames) {
               "serf force-leave 'a b; rm -rf $HOME'");
     EXPECT_EQ(forceLeaveCommand("Serf", "it's"), "serf force-leave 'it'\\''s'");
     EXPECT_EQ(forceLeaveCommand("Serf", "-prune"), "serf force-leave -- -prune");
-    EXPECT_EQ(forceLeaveCommand("Serf", "a\n'\\\xff"), "serf force-leave $'a\\x0a\\'\\\\\\xff'");
+    EXPECT_EQ(forceLeaveCommand("Serf", "a\n'\\\xff"), "serf force-leave $'a\\x0a\\x27\\x5c\\xff'");
     EXPECT_EQ(forceLeaveCommand("Serf", ""), "serf force-leave ''");
 }
 
