@@ -29,6 +29,12 @@ inline constexpr std::size_t kMaxDecodedBytes = 1u << 20;
 /// Maximum number of silences, notifications or ring instances that are decoded from one payload.
 inline constexpr std::size_t kMaxDecodedRecords = 1000;
 
+/// Maximum number of array elements and map entries in one Serf message or state. An element of one
+/// byte can take 64 bytes after decoding. The state of kMaxSerfMembers members fits.
+inline constexpr std::size_t kMaxUnpackedElements = 1u << 19;
+/// Maximum length of a node name in a Serf state or intent. Member lists have the same limit.
+inline constexpr std::size_t kMaxSerfNameBytes = 1024;
+
 inline constexpr std::size_t kMaxTags = 256;
 /// memberlist's limit for node metadata.
 inline constexpr std::size_t kMaxMetaBytes = 512;

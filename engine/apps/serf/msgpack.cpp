@@ -3,6 +3,7 @@
 #include <bit>
 #include <cmath>
 
+#include "engine/apps/limits.h"
 #include "engine/wire/msgpack_writer.h"
 
 namespace swimscope::apps {
@@ -75,8 +76,12 @@ bool Unpacker::readCollectionHeader(wire::MsgpackReader::StructForm expected,
         count = 0;
         return true;
     }
+    if (!m_reader.readStruct(form, count) || form != expected) {
+        return false;
+    }
+    m_elementCount += count;
     // Each element takes at least one byte, so an impossible count can be rejected up front.
-    return m_reader.readStruct(form, count) && form == expected && count <= m_reader.remaining();
+    return count <= m_reader.remaining() && m_elementCount <= kMaxUnpackedElements;
 }
 
 bool Unpacker::readMap(const std::function<bool(std::string_view key)>& field) {

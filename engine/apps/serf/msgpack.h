@@ -72,7 +72,8 @@ private:
 };
 
 /// Sequential msgpack reader for Serf messages. Every read returns false on malformed or mismatched
-/// input. Strings are copied, because Serf messages are small and outlive the input buffer.
+/// input, and after kMaxUnpackedElements elements. Strings are copied, because Serf messages are
+/// small and outlive the input buffer.
 class Unpacker {
 public:
     explicit Unpacker(base::BytesView bytes) : m_reader(bytes), m_all(bytes) {}
@@ -130,6 +131,7 @@ private:
 
     wire::MsgpackReader m_reader;
     base::BytesView m_all;
+    std::size_t m_elementCount = 0;
 };
 
 }  // namespace swimscope::apps

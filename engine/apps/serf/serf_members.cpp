@@ -161,7 +161,13 @@ void SerfMembers::markSelfLeaving(std::uint64_t ltime) {
 
 SerfMembers::IntentAction SerfMembers::bufferIntent(base::Instant now, const std::string& name,
                                                     std::uint64_t ltime, bool leave) {
-    expireIntents(now);
+    if (name.size() > kMaxSerfNameBytes) {
+        return IntentAction::Ignore;
+    }
+    // One push/pull state can contain many thousands of intents.
+    if (std::exchange(m_intentsExpiredAt, now) != now) {
+        expireIntents(now);
+    }
     const auto known = m_recent.find(name);
     if (known == m_recent.end() ? m_recent.size() >= kMaxRecentIntents
                                 : ltime <= known->second.ltime) {

@@ -83,6 +83,7 @@ private:
     std::string m_self;
     std::map<std::string, Row, std::less<>> m_members;
     std::map<std::string, RecentIntent> m_recent;
+    base::Instant m_intentsExpiredAt{};
     std::vector<StatusChanged> m_changes;
     std::size_t m_liveCount = 0;
 };

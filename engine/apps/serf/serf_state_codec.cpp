@@ -127,7 +127,14 @@ std::optional<SerfStateSummary> summarizeSerfPushPull(base::BytesView state) {
         Field{"EventLTime", summary.eventLTime}, Field{"Events", readSlots},
         Field{"LTime", summary.ltime}, Field{"LeftMembers", summary.leftMembers},
         Field{"QueryLTime", summary.queryLTime}, Field{"StatusLTimes", readStatusTimes});
-    return isValid ? std::optional(std::move(summary)) : std::nullopt;
+    if (!isValid) {
+        return std::nullopt;
+    }
+    const auto isTooLong = [](std::string_view name) { return name.size() > kMaxSerfNameBytes; };
+    std::erase_if(summary.leftMembers, isTooLong);
+    std::erase_if(summary.statusLTimes, [&](const auto& entry) { return isTooLong(entry.first); });
+    std::erase_if(summary.leaders, [&](const auto& entry) { return isTooLong(entry.second); });
+    return summary;
 }
 
 }  // namespace swimscope::apps

@@ -32,7 +32,8 @@ struct SerfStateSummary {
     /// agent/consul/leader.go, leaderLoop).
     std::vector<std::pair<std::uint64_t, std::string_view>> leaders;
 };
-/// Returns nullopt if `state` is not a well-formed Serf push/pull user state.
+/// Returns nullopt if `state` is not a well-formed Serf push/pull user state. Omits names longer
+/// than kMaxSerfNameBytes, because one such node must not hide the rest of the state.
 std::optional<SerfStateSummary> summarizeSerfPushPull(base::BytesView state);
 
 }  // namespace swimscope::apps
