@@ -159,7 +159,8 @@ void KnownMembers::setTcpOnly(const base::Endpoint& address, bool only) {
 }
 
 /// Adds new members and updates changed addresses in one pass over both sorted lists. Returns false
-/// if some members were omitted because of the kMaxHosts limit.
+/// if some members were omitted because of the kMaxHosts limit. An encrypted row outranks a
+/// plaintext row with any incarnation.
 bool KnownMembers::mergeMembers(const MemberView& view) {
     bool complete = true;
     std::vector<KnownMember> newMembers;
@@ -181,11 +182,14 @@ bool KnownMembers::mergeMembers(const MemberView& view) {
         if (next == m_all.end() || next->name() != row.name()) {
             if (m_all.size() + newMembers.size() < kMaxHosts) {
                 newMembers.push_back(KnownMember{row.identity, row.incarnation, 0, 0, false,
-                                                 isOutsideSubnets(address), address.port});
+                                                 isOutsideSubnets(address), address.port,
+                                                 view.encrypted});
             } else {
                 complete = false;
             }
-        } else if (row.incarnation >= next->incarnation) {
+        } else if (view.encrypted == next->isAuthenticated ? row.incarnation >= next->incarnation
+                                                           : view.encrypted) {
+            next->isAuthenticated = view.encrypted;
             if (next->identity != row.identity && next->address() != address) {
                 ++m_version;
                 next->outsideSubnets = isOutsideSubnets(address);

@@ -33,6 +33,8 @@ struct KnownMember {
     bool outsideSubnets = false;
     /// The advertised port, or the default port if none is advertised.
     std::uint16_t port = 0;
+    /// Whether `identity` and `incarnation` come from an encrypted list.
+    bool isAuthenticated = false;
 
     std::string_view name() const { return identity->name(); }
     base::Endpoint address() const { return {identity->address().ip, port}; }

@@ -23,8 +23,9 @@ wire::Security withPrimaryKey(const wire::Security& security, base::BytesView pr
 /// 1. An address that has not responded yet always gets an encrypted request.
 /// 2. A plaintext list or ack counts only while an encrypted list has its sender alive at that
 ///    address, as during a migration to encryption; see PollerContext::canTrustPlaintext().
-/// 3. Such a list adds no node or address. Its application state and piggybacked gossip could add
-///    them too, so both are dropped.
+/// 3. Such a list contributes only states. It adds no node or address, changes no metadata and
+/// raises no incarnation. Its application state and piggybacked gossip could do so too, so both are
+/// dropped.
 class PeerSecurity {
 public:
     /// `configured` must outlive this object.

@@ -168,6 +168,7 @@ struct FakeMember {
         std::string address = "10.0.0.1:7946";
         wire::NodeState state = wire::NodeState::Alive;
         base::Bytes versions = {1, 5, 2, 0, 0, 0};
+        std::uint32_t incarnation = 1;
     };
     std::string name = "a";
     std::vector<Entry> table = {{"a"}};
@@ -245,7 +246,7 @@ struct FakeMember {
             node.name = entry.name;
             node.addr = addresses.back().ip.bytes();
             node.port = addresses.back().port;
-            node.incarnation = 1;
+            node.incarnation = entry.incarnation;
             node.state = static_cast<std::int64_t>(entry.state);
             node.vsn = entry.versions;
             nodes.push_back(node);

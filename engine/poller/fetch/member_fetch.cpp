@@ -52,12 +52,18 @@ std::string nameAtAddress(const MemberView& view, const std::string& expectedNam
     return name.empty() ? expectedName : name;
 }
 
-/// Removes everything from a plaintext list that could add a node or an address.
+/// Reduces a plaintext list to the states of the nodes that encrypted lists contain.
 void restrictToKnownMembers(MemberView& view, const KnownMembers& known) {
     const std::size_t removed = std::erase_if(view.rows.edit(), [&known](const ViewRow& row) {
         const KnownMember* member = known.find(row.name());
-        return !member || !member->address().isSameAddress(row.identity->address());
+        return !member || !member->isAuthenticated ||
+               !member->address().isSameAddress(row.identity->address());
     });
+    for (ViewRow& row : view.rows.edit()) {
+        const KnownMember& member = *known.find(row.name());
+        row.identity = member.identity;
+        row.incarnation = std::min(row.incarnation, member.incarnation);
+    }
     if (removed > 0 || !view.userState.empty()) {
         view.userState = {};
         view.partial = true;

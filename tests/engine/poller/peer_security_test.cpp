@@ -111,6 +111,29 @@ TEST_F(PlaintextPolicy, ListAddsNoNodeOrAddress) {
     EXPECT_FALSE(view->find("c") || view->find("ghost"));
 }
 
+TEST_F(PlaintextPolicy, ListChangesNoIdentityOrIncarnation) {
+    m_plaintext.table[2].versions = {9, 9, 9, 9, 9, 9};
+    m_plaintext.table[2].incarnation = UINT32_MAX;
+    m_plaintext.table[2].state = wire::NodeState::Suspect;
+    const MemberViewRef view = pollBoth();
+    ASSERT_TRUE(view && view->find("c"));
+    EXPECT_EQ(view->find("c")->identity->versionBytes()[0], 1);
+    EXPECT_EQ(view->find("c")->incarnation, 1u);
+    EXPECT_EQ(view->find("c")->state, wire::NodeState::Suspect);
+}
+
+TEST_F(PlaintextPolicy, FirstEncryptedListOverridesEarlierPlaintext) {
+    m_plaintext.table[2].address = "10.0.0.9:7946";
+    m_plaintext.table[2].incarnation = UINT32_MAX;
+    m_plaintext.table.push_back({"ghost", "10.0.0.2:8001"});
+    m_plaintext.attachTo(m_peer);
+    m_peer.command(3, FetchMembers{"10.0.0.2:7946"});
+    m_peer.run();
+    const MemberViewRef view = pollBoth();
+    ASSERT_TRUE(view);
+    EXPECT_FALSE(view->find("c") || view->find("ghost"));
+}
+
 TEST_F(PlaintextPolicy, CountsOnlyWhileAnEncryptedListHasTheSenderAlive) {
     EXPECT_TRUE(pollBoth());
     m_encrypted.table[1].state = wire::NodeState::Dead;
