@@ -6595,6 +6595,10 @@
             <source>The remote host omitted data that exceeds the size limits.</source>
             <translation>远程主机省略了超出大小限制的数据。</translation>
         </message>
+        <message>
+            <source>The results of the remote engine need too much memory or CPU time</source>
+            <translation>远程引擎的结果需要过多的内存或 CPU 时间</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

@@ -12,6 +12,9 @@ namespace swimscope::session::remote {
 inline constexpr std::size_t kMaxMessageBytes = std::size_t{64} << 20;
 /// Maximum size of a message to a service, which accepts only short requests.
 inline constexpr std::size_t kMaxServiceRequestBytes = 16'384;
+/// Maximum decoded size of one block of entries, and the CPU time that applying the block may take.
+inline constexpr std::size_t kMaxBlockExpansion = std::size_t{320} << 20;
+inline constexpr base::Duration kMaxBlockCpuTime = std::chrono::seconds(5);
 /// Maximum amount of text before the greeting, such as the output of a login script.
 inline constexpr std::size_t kMaxPreambleBytes = 65'536;
 /// A connection is closed if this much output is waiting for the peer.

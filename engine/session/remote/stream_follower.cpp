@@ -35,12 +35,18 @@ std::vector<diagnosis::SavedMember> StreamFollower::beginConnection(WallClock no
     return m_analyzer->saveMembers();
 }
 
-base::Status StreamFollower::applyBlock(base::BytesView block, WallClock now) {
+base::Status StreamFollower::applyBlock(base::BytesView block, WallClock now,
+                                        base::Duration maxCpuTime) {
     m_decoder->resetExpansionLimit();
+    const base::Duration cpuDeadline = cpuTime() + maxCpuTime;
     while (true) {
         auto decoded = m_decoder->decode(block);
         if (!decoded || !*decoded) {
             return decoded ? base::Status() : protocolError();
+        }
+        if (m_decoder->expansion() > kMaxBlockExpansion || cpuTime() > cpuDeadline) {
+            return base::Error{
+                base::phrase("The results of the remote engine need too much memory or CPU time")};
         }
         recording::Entry& entry = **decoded;
         if (std::holds_alternative<recording::Keyframe>(entry.content) ==

@@ -6,6 +6,7 @@
 
 #include "engine/recording/codec/segment_codec.h"
 #include "engine/session/live/live_analyzer.h"
+#include "engine/session/remote/limits.h"
 
 namespace swimscope::session::remote {
 
@@ -25,8 +26,10 @@ public:
     /// Prepares for the entries of a new connection. Returns the members that a new engine should
     /// restore.
     std::vector<diagnosis::SavedMember> beginConnection(WallClock now);
-    /// Applies the content of an EntryBlock. After an error, the connection must end.
-    base::Status applyBlock(base::BytesView block, WallClock now);
+    /// Applies the content of an EntryBlock. After an error, the connection must end. A block
+    /// that exceeds kMaxBlockExpansion or takes more than `maxCpuTime` is an error.
+    base::Status applyBlock(base::BytesView block, WallClock now,
+                            base::Duration maxCpuTime = kMaxBlockCpuTime);
     /// Pauses the status as of the last entry, which starts a gap in the recording.
     void endConnection();
     /// Writes the state file and stops the analyzer.

@@ -564,5 +564,28 @@ TEST(StreamFollower, RejectsMissingKeyframeAndFutureTimes) {
         apply({keyframe, {base::Instant(2 * kMaxClockLead), now, recording::Evaluation{}}}));
 }
 
+TEST(StreamFollower, LimitsTheMemoryAndCpuTimeOfABlock) {
+    const StreamFollower::WallClock now(std::chrono::years(55));
+    const auto apply = [now](const recording::Entry& entry, std::size_t count,
+                             base::Duration maxCpuTime) {
+        recording::SegmentEncoder encoder(true, recording::SegmentEncoder::Purpose::Stream);
+        base::Bytes block;
+        encoder.encode({{}, now, recording::Keyframe{}}, block);
+        for (std::size_t i = 0; i < count; ++i) {
+            encoder.encode(entry, block);
+        }
+        StreamFollower follower({}, /*isAttached=*/false, nullptr, now);
+        follower.beginConnection(now);
+        return static_cast<bool>(follower.applyBlock(block, now, maxCpuTime));
+    };
+    constexpr std::size_t kTextBytes = 200'000;
+    events::SessionNotice notice;
+    notice.text = base::verbatim(std::string(kTextBytes, 'x'));
+    const recording::Entry large{{}, now, events::SessionEvent(notice)};
+    EXPECT_TRUE(apply(large, 10, std::chrono::hours(1)));
+    EXPECT_FALSE(apply(large, kMaxBlockExpansion / kTextBytes + 1, std::chrono::hours(1)));
+    EXPECT_FALSE(apply({{}, now, recording::Evaluation{}}, 1000, base::Duration::zero()));
+}
+
 }  // namespace
 }  // namespace swimscope::session::remote
