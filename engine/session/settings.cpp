@@ -76,11 +76,8 @@ base::Status checkSeeds(SessionConfig& config) {
         return base::Error{base::phrase("Observe mode requires the address of at least one node")};
     }
     for (const std::string& seed : settings.seeds) {
-        // A key would otherwise be sent to the DNS server and appear in the findings.
-        if (base::maskKeys(seed) != seed && base::parseKeys(seed)) {
-            return base::Error{base::phrase(
-                "Invalid seed: expected an address, not a gossip key. If it is a host name, add "
-                "the port.")};
+        if (base::Status status = checkNotAKey(seed); !status) {
+            return status;
         }
         const auto parsed = base::parseSeed(seed, kDefaultPort);
         if (!parsed) {
@@ -315,6 +312,15 @@ std::optional<std::uint64_t> parseByteRate(std::string_view text) {
     const double rate =
         number * (prefix == text.npos ? 1 : kFactors[prefix / 2]) / std::max(divisor, 1.0);
     return rate <= double(kMaxRateLimit) ? static_cast<std::uint64_t>(rate) : kMaxRateLimit + 1;
+}
+
+base::Status checkNotAKey(const std::string& address) {
+    if (base::maskKeys(address) != address && base::parseKeys(address)) {
+        return base::Error{base::phrase(
+            "Invalid seed: expected an address, not a gossip key. If it is a host name, add "
+            "the port.")};
+    }
+    return {};
 }
 
 base::Status checkRateLimit(std::uint64_t bytesPerSecond) {

@@ -49,6 +49,9 @@ const char* timingName(swim::Timing timing);
 std::optional<std::uint64_t> parseByteRate(std::string_view text);
 /// Fails if the rate limit is below kMinRateLimit or above kMaxRateLimit.
 base::Status checkRateLimit(std::uint64_t bytesPerSecond);
+/// Rejects a gossip key that was entered as an address. The key would otherwise be sent to the DNS
+/// server and appear in the findings.
+base::Status checkNotAKey(const std::string& address);
 
 /// Validates the settings as far as possible without network access.
 base::Result<SessionConfig> checkSettings(LiveSettings settings);

@@ -87,6 +87,9 @@ void CommandRunner::run(base::Instant now, swim::CommandId id, SessionCommand co
         return reply(false, base::phrase("The local node has already left"));
     }
     for (const std::string& address : listEnteredAddresses(command)) {
+        if (const base::Status status = checkNotAKey(address); !status) {
+            return reply(false, status.error());
+        }
         m_monitor.poller().contacts()->addSeed(address, kDefaultPort);
     }
     std::visit(*this, command);

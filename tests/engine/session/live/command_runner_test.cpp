@@ -203,6 +203,21 @@ TEST_F(Commands, MetadataAndTagsAreAnnounced) {
     EXPECT_FALSE(session.execute(SetTagsCommand{{{"swimscope", ""}}}).ok);
 }
 
+TEST_F(Commands, RejectsAKeyInPlaceOfAnAddress) {
+    const std::string key = "c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0";
+    JoinCommand join;
+    join.seeds = {key};
+    poller::CheckEndpoint check;
+    check.address = key;
+    for (const SessionCommand& command :
+         {SessionCommand(join), SessionCommand(poller::PollerCommand(check)),
+          SessionCommand(poller::PollerCommand(poller::FetchMembers{key}))}) {
+        const auto result = session.execute(command);
+        EXPECT_FALSE(result.ok);
+        EXPECT_NE(std::string(result.text).find("not a gossip key"), std::string::npos);
+    }
+}
+
 TEST_F(Commands, KeysAreCountedButNotPrinted) {
     EXPECT_EQ(session.execute(KeysCommand{}).text, "No keys installed. Traffic is not encrypted.");
     LiveSettings settings = memberSettings("locked");
