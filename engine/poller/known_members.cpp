@@ -40,6 +40,14 @@ bool isInAnyNetwork(const std::vector<base::Cidr>& networks, const base::IpAddre
                        [&ip](const base::Cidr& network) { return network.contains(ip); });
 }
 
+/// An encrypted row outranks a plaintext row with any incarnation.
+bool supersedes(const ViewRow& row, bool isEncrypted, const KnownMember& member) {
+    if (isEncrypted != member.isAuthenticated) {
+        return isEncrypted;
+    }
+    return row.incarnation >= member.incarnation || member.incarnationCount == 0;
+}
+
 }  // namespace
 
 void KnownMembers::addView(const MemberViewRef& view) {
@@ -159,8 +167,7 @@ void KnownMembers::setTcpOnly(const base::Endpoint& address, bool only) {
 }
 
 /// Adds new members and updates changed addresses in one pass over both sorted lists. Returns false
-/// if some members were omitted because of the kMaxHosts limit. An encrypted row outranks a
-/// plaintext row with any incarnation.
+/// if some members were omitted because of the kMaxHosts limit.
 bool KnownMembers::mergeMembers(const MemberView& view) {
     bool complete = true;
     std::vector<KnownMember> newMembers;
@@ -187,8 +194,10 @@ bool KnownMembers::mergeMembers(const MemberView& view) {
             } else {
                 complete = false;
             }
-        } else if (view.encrypted == next->isAuthenticated ? row.incarnation >= next->incarnation
-                                                           : view.encrypted) {
+        } else if (supersedes(row, view.encrypted, *next)) {
+            if (next->incarnation != row.incarnation) {
+                next->incarnationCount = 0;
+            }
             next->isAuthenticated = view.encrypted;
             if (next->identity != row.identity && next->address() != address) {
                 ++m_version;
@@ -229,6 +238,9 @@ void KnownMembers::updateCounts(const MemberView& view, bool added) {
         const bool isLive = next->wasLive && (added || next->isLive());
         if (!added && next->listedCount == 0) {
             continue;
+        }
+        if (row.incarnation == next->incarnation && (added || next->incarnationCount > 0)) {
+            next->incarnationCount += added ? 1 : static_cast<std::uint32_t>(-1);
         }
         next->listedCount += added ? 1 : static_cast<std::uint32_t>(-1);
         m_hasUnlisted = m_hasUnlisted || next->listedCount == 0;

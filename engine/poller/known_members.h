@@ -35,6 +35,8 @@ struct KnownMember {
     std::uint16_t port = 0;
     /// Whether `identity` and `incarnation` come from an encrypted list.
     bool isAuthenticated = false;
+    /// Number of stored lists that confirm `incarnation`. Without any, a lower one replaces it.
+    std::uint32_t incarnationCount = 0;
 
     std::string_view name() const { return identity->name(); }
     base::Endpoint address() const { return {identity->address().ip, port}; }

@@ -48,6 +48,15 @@ TEST(KnownMembers, UsesAddressOfHighestIncarnation) {
     EXPECT_EQ(members.findByAddress(nodeAddress(2)), nullptr);
 }
 
+TEST(KnownMembers, IncarnationCountsOnlyWhileAListHasIt) {
+    KnownMembers members(7946);
+    members.addView(view("a", {row("b", 2, wire::NodeState::Alive, 1)}));
+    members.addView(view("hostile", {row("b", 2, wire::NodeState::Alive, UINT32_MAX)}));
+    members.removeView("hostile");
+    members.addView(view("a", {row("b", 3, wire::NodeState::Alive, 2)}));
+    EXPECT_EQ(members.find("b")->address(), nodeAddress(3));
+}
+
 /// Polling is limited to the seed's subnet. An IPv6 /64 is too large to be a useful limit, so the
 /// subnet of an IPv6 seed is a /120.
 TEST(KnownMembers, Ipv6SeedSubnetHasSameSizeAsIpv4) {
