@@ -14,6 +14,10 @@ inline constexpr std::size_t kMaxFindingNodes = 256;
 inline constexpr std::size_t kMaxFindings = 1000;
 /// Maximum number of nodes for which reachability, pings and settings are tracked.
 inline constexpr std::size_t kMaxTracked = 16384;
+/// Memory for the members that no list contains anymore. The oldest are removed first. Each counts
+/// with its name, its metadata and kMemberOverheadBytes.
+inline constexpr std::size_t kMaxUnlistedBytes = std::size_t{16} << 20;
+inline constexpr std::size_t kMemberOverheadBytes = 1024;
 /// Number of ping series and of stalls stored per node, and of recent RTTs for the whole cluster.
 inline constexpr std::size_t kSeriesHistory = 6;
 inline constexpr std::size_t kRttHistory = 16;

@@ -1,7 +1,10 @@
 #include "engine/diagnosis/state/member_tracker.h"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
+
+#include "engine/diagnosis/limits.h"
 
 namespace swimscope::diagnosis {
 
@@ -45,6 +48,7 @@ void MemberTracker::evaluate(const EvaluationInputs& inputs) {
     } else {
         evaluateAll(inputs, sameMode);
     }
+    expireUnlistedMembers(inputs);
     if (!m_memberIndex) {
         m_memberIndex.emplace(m_members);
     }
@@ -70,6 +74,29 @@ void MemberTracker::evaluateAll(const EvaluationInputs& inputs, bool sameMode) {
         }
         if (isNontrivialRow(row)) {
             m_nontrivialRows.push_back(row);
+        }
+    }
+}
+
+void MemberTracker::expireUnlistedMembers(const EvaluationInputs& inputs) {
+    if (inputs.matrix.responderCount() == 0) {
+        return;
+    }
+    std::vector<std::size_t> unlisted;
+    for (const std::size_t row : m_nontrivialRows) {
+        if (inputs.matrix.tally(row).listedCount() == 0 && !inputs.matrix.selfColumn(row) &&
+            !inputs.serf.contains(m_members[row].name())) {
+            unlisted.push_back(row);
+        }
+    }
+    std::ranges::stable_sort(unlisted, std::greater(),
+                             [this](std::size_t row) { return m_members[row].verdictSince(); });
+    std::size_t bytes = 0;
+    for (const std::size_t row : unlisted) {
+        const MemberStatus& member = m_members[row];
+        bytes += member.name().size() + member.identity()->meta().size() + kMemberOverheadBytes;
+        if (bytes > kMaxUnlistedBytes) {
+            m_expired.emplace_back(member.name());
         }
     }
 }

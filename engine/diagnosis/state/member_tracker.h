@@ -90,6 +90,8 @@ private:
     std::optional<std::size_t> findRow(std::string_view member) const;
     bool isNontrivialRow(std::size_t row) const;
     void evaluateAll(const EvaluationInputs& inputs, bool sameMode);
+    /// Enforces kMaxUnlistedBytes.
+    void expireUnlistedMembers(const EvaluationInputs& inputs);
     void evaluate(const EvaluationInputs& inputs, std::size_t row);
     /// Copies the evaluation of the `cached` member to `row`. Returns false if a full evaluation
     /// could give a different result.

@@ -273,18 +273,23 @@ void ViewMatrix::removeMembers(const std::vector<std::string>& members) {
                         [id](const Column& column) { return column.slot(id).row != 0; })) {
             continue;
         }
-        // Clear the slots, so the next member with this Id does not inherit them.
-        for (Column& column : m_columns) {
-            if (id < column.slotSpan.size()) {
-                std::vector<Slot> slots = *column.slots;
-                slots[id] = Slot{};
-                column.setSlots(std::move(slots));
-            }
-        }
         names.free.push_back(id);
         m_counts.edit(id) = {};
         invalidateSummary(id);
         removed[id] = true;
+    }
+    if (std::ranges::count(removed, true) == 0) {
+        return;
+    }
+    // Clear the slots, so the next member with the same Id does not inherit them.
+    for (Column& column : m_columns) {
+        std::vector<Slot> slots(column.slotSpan.begin(), column.slotSpan.end());
+        for (Id id = 0; id < slots.size(); ++id) {
+            if (removed[id]) {
+                slots[id] = Slot{};
+            }
+        }
+        column.setSlots(std::move(slots));
     }
     m_revision += std::erase_if(names.order, [&removed](Id id) { return removed[id]; });
     names.sorted = names.order.size();

@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/apps/serf/serf_state_codec.h"
+#include "engine/diagnosis/limits.h"
 #include "engine/swim/membership/transition.h"
 #include "tests/support/analyzer_fixture.h"
 #include "tests/support/path_probes.h"
@@ -751,6 +752,25 @@ TEST(Analyzer, LostPingsAreNotDowntime) {
 
 /// While the local node is joining, its member list briefly has no peers. That list must not count
 /// as evidence that the peers are gone.
+TEST(Analyzer, KeepsOnlyTheLatestOfTheMembersThatNoListContains) {
+    constexpr std::size_t kMetaBytes = 4000;
+    constexpr std::size_t kLimit = kMaxUnlistedBytes / (kMetaBytes + kMemberOverheadBytes);
+    constexpr std::size_t kPerPoll = kLimit * 2 / 3;
+    AnalyzerFixture scenario;
+    for (const std::string poll : {"first-", "second-", "third-"}) {
+        scenario.wait(5s).pollRound({"a"}, [&](ViewBuilder& view) {
+            for (std::size_t i = 0; i < kPerPoll; ++i) {
+                view.dead(poll + std::to_string(10000 + i)).meta(std::string(kMetaBytes, 'm'));
+            }
+        });
+        scenario.status();
+    }
+    scenario.wait(5s).pollRound({"a"}).status();
+    EXPECT_LE(scenario.status().members.size(), 1 + kLimit);
+    EXPECT_FALSE(scenario.status().find("first-10000"));
+    EXPECT_TRUE(scenario.status().find("third-10000"));
+}
+
 TEST(Analyzer, EmptyLocalViewDisputesNoMember) {
     AnalyzerFixture scenario;
     scenario.pollRound({"a"});
