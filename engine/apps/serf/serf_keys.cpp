@@ -13,6 +13,8 @@ constexpr std::string_view kInstall = "_serf_install-key";
 constexpr std::string_view kUse = "_serf_use-key";
 constexpr std::string_view kRemove = "_serf_remove-key";
 constexpr std::string_view kList = "_serf_list-keys";
+/// Every packet that fails to decrypt is tried with each key. A rotation needs two or three.
+constexpr std::size_t kMaxInstalledKeys = 64;
 
 KeyQueryResult makeFailure(std::string reason) {
     KeyQueryResult result;
@@ -52,6 +54,9 @@ KeyQueryResult modifyKeyring(std::string_view name, const base::Bytes& key,
     const auto keys = ring.keys();
     const bool known = std::find(keys.begin(), keys.end(), key) != keys.end();
     if (name == kInstall) {
+        if (!known && keys.size() >= kMaxInstalledKeys) {
+            return makeFailure("the keyring is full");
+        }
         const bool fits = key.size() == 16 || key.size() == 24 || key.size() == 32;
         return fits ? makeSuccess(swim::KeyAdd{key})
                     : makeFailure("key size must be 16, 24 or 32 bytes");

@@ -29,6 +29,15 @@ TEST(SerfKeys, InstallAddsKey) {
     EXPECT_EQ(std::get<swim::KeyAdd>(*result.command).key, kSecond);
 }
 
+TEST(SerfKeys, RefusesToGrowAFullKeyring) {
+    std::vector<base::Bytes> keys;
+    for (std::uint8_t i = 1; i <= 64; ++i) {
+        keys.emplace_back(16, i);
+    }
+    EXPECT_FALSE(runKeyQuery("_serf_install-key", kSecond, makeKeyring(keys)).command);
+    EXPECT_TRUE(runKeyQuery("_serf_install-key", kFirst, makeKeyring(keys)).response.result);
+}
+
 TEST(SerfKeys, UseRequiresInstalledKey) {
     const auto good = runKeyQuery("_serf_use-key", kSecond, makeKeyring({kFirst, kSecond}));
     EXPECT_TRUE(good.response.result);
