@@ -10,6 +10,17 @@ namespace swimscope::apps {
 
 namespace {
 
+/// Protobuf tag of a part in the full state.
+constexpr std::uint8_t kPartTag = 0x0a;
+/// Each empty matcher of two bytes takes about 100 bytes after decoding, so both the size of a
+/// record and the number of matchers that are kept have a limit.
+constexpr std::size_t kMaxRecordBytes = 1u << 20;
+constexpr std::size_t kMaxMatchers = 64;
+
+std::string truncateIdentifier(const std::string& text) {
+    return text.substr(0, kMaxIdentifierBytes);
+}
+
 std::optional<WallTime> toWallTime(bool present, const alertmanager::TimePb& time) {
     // Protobuf allows timestamps up to the year 9999, which would overflow the system clock's
     // range.
@@ -43,7 +54,7 @@ base::Result<std::vector<T>> decodeRecords(base::BytesView data, std::size_t lim
             return base::Error{base::phrase("truncated Alertmanager record")};
         }
         Pb pb;
-        if (!parse(pb, data.first(*length))) {
+        if (*length > kMaxRecordBytes || !parse(pb, data.first(*length))) {
             return base::Error{base::phrase("malformed Alertmanager record")};
         }
         records.push_back(convert(pb));
@@ -55,8 +66,11 @@ base::Result<std::vector<T>> decodeRecords(base::BytesView data, std::size_t lim
 AlertmanagerSilence toSilence(const alertmanager::MeshSilencePb& pb) {
     const auto& from = pb.silence();
     AlertmanagerSilence silence;
-    silence.id = from.id();
+    silence.id = truncateIdentifier(from.id());
     for (const auto& matcher : from.matchers()) {
+        if (silence.matchers.size() == kMaxMatchers) {
+            break;
+        }
         silence.matchers.push_back(
             {matcher.name(), matcherOperator(matcher.kind()), matcher.pattern()});
     }
@@ -72,8 +86,8 @@ AlertmanagerNotification toNotification(const alertmanager::MeshEntryPb& pb) {
     const auto& from = pb.entry();
     AlertmanagerNotification notification;
     notification.groupKey = from.group_key();
-    notification.receiver = from.receiver().group_name();
-    notification.integration = from.receiver().integration();
+    notification.receiver = truncateIdentifier(from.receiver().group_name());
+    notification.integration = truncateIdentifier(from.receiver().integration());
     notification.timestamp = toWallTime(from.has_timestamp(), from.timestamp());
     notification.expiresAt = toWallTime(pb.has_expires_at(), pb.expires_at());
     notification.firing = static_cast<std::size_t>(from.firing_size());
@@ -109,23 +123,24 @@ std::optional<AlertmanagerKey> parsePartKey(std::string_view key) {
 
 base::Result<AlertmanagerPart> decodePart(base::BytesView bytes) {
     alertmanager::PartPb pb;
-    if (!parse(pb, bytes) || !parsePartKey(pb.key())) {
+    if (!parse(pb, bytes) || pb.key().size() > kMaxIdentifierBytes || !parsePartKey(pb.key())) {
         return base::Error{base::phrase("not an Alertmanager state update")};
     }
     return toPart(pb);
 }
 
+/// Parses one part at a time, so that the limit applies before the parts use memory.
 base::Result<std::vector<AlertmanagerPart>> decodeFullState(base::BytesView bytes) {
-    alertmanager::FullStatePb pb;
-    if (!parse(pb, bytes)) {
-        return base::Error{base::phrase("not an Alertmanager state")};
-    }
     std::vector<AlertmanagerPart> parts;
-    for (const auto& part : pb.parts()) {
+    while (!bytes.empty()) {
         if (parts.size() == kMaxAlertmanagerParts) {
             return base::Error{base::phrase("too many parts in the Alertmanager state")};
         }
-        parts.push_back(toPart(part));
+        alertmanager::PartPb pb;
+        if (!takeField(bytes, kPartTag, pb) || pb.key().size() > kMaxIdentifierBytes) {
+            return base::Error{base::phrase("not an Alertmanager state")};
+        }
+        parts.push_back(toPart(pb));
     }
     return parts;
 }

@@ -47,7 +47,8 @@ std::string stateName(int state) {
 
 std::optional<DskitPair> decodeDskitMessage(base::BytesView bytes) {
     dskit::PairPb pb;
-    if (!parse(pb, bytes) || pb.key().empty() || pb.codec().empty()) {
+    if (!parse(pb, bytes) || pb.key().empty() || pb.key().size() > kMaxIdentifierBytes ||
+        pb.codec().empty()) {
         return std::nullopt;
     }
     return DskitPair{pb.key(), base::toBytes(std::string_view(pb.value())), pb.codec(),
@@ -75,15 +76,15 @@ std::optional<std::vector<RingInstance>> decodeRing(base::BytesView value, std::
     }
     std::vector<RingInstance> instances;
     for (base::BytesView rest = *inflated; !rest.empty() && instances.size() < limit;) {
-        const bool isEntry = rest.front() == kRingEntryTag;
-        rest = rest.subspan(1);
-        const auto length = base::takeVarint(rest);
         dskit::EntryPb pb;
-        if (!isEntry || !length || *length > rest.size() || !parse(pb, rest.first(*length))) {
+        if (!takeField(rest, kRingEntryTag, pb)) {
             return std::nullopt;
         }
-        rest = rest.subspan(*length);
         const dskit::InstancePb& from = pb.instance();
+        if (std::max({pb.id().size(), from.address().size(), from.zone().size()}) >
+            kMaxIdentifierBytes) {
+            return std::nullopt;
+        }
         instances.push_back({pb.id(), from.address(), stateName(from.state()), from.zone(),
                              from.read_only(), clampTimestamp(from.timestamp()),
                              static_cast<std::size_t>(from.tokens_size()),

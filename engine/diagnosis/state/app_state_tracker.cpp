@@ -7,6 +7,13 @@
 
 namespace swimscope::diagnosis {
 
+namespace {
+
+/// Maximum number of records of all replicas. A record of 6 bytes takes about 500 after decoding.
+constexpr std::size_t kMaxReplicaRecords = 16 * kMaxStateRecords;
+
+}  // namespace
+
 void AppStateTracker::handleView(const poller::MemberView& view,
                                  std::optional<apps::WallTime> wallTime) {
     if (view.partial && view.userState.empty()) {
@@ -42,6 +49,14 @@ AppStateInfo AppStateTracker::decodeState(const poller::MemberView& view,
         if (!view.partial && !view.observer.empty() &&
             (m_replicas.size() < kMaxTracked || m_replicas.contains(view.observer))) {
             m_replicas[view.observer].update(view, *replica);
+            std::size_t records = 0;
+            for (const auto& entry : m_replicas) {
+                records += entry.second.records.size();
+            }
+            if (records > kMaxReplicaRecords) {
+                m_replicas.erase(view.observer);
+                info.undecoded = {{"", view.userState.size()}};
+            }
         }
     }
     return info;

@@ -124,6 +124,38 @@ TEST(UserState, DecodesDskitRingsAndListsOtherParts) {
     EXPECT_EQ(decoded.undecoded, (std::vector<UndecodedPart>{{"partition-ring", 7}}));
 }
 
+TEST(UserState, LimitsIdentifiersInEveryApplication) {
+    const std::string huge(257, '1');
+    const auto countRings = [](const std::string& key, const std::string& id,
+                               const std::string& address, const std::string& zone) {
+        const UserState state =
+            decodeUserState(test::RingBuilder(key).instance(id, address, 0, zone).build());
+        return std::holds_alternative<RingState>(state) ? std::get<RingState>(state).rings.size()
+                                                        : 0;
+    };
+    EXPECT_EQ(countRings("r", "i", "a", "z"), 1u);
+    EXPECT_EQ(countRings(huge, "i", "a", "z"), 0u);
+    EXPECT_EQ(countRings("r", huge, "a", "z"), 0u);
+    EXPECT_EQ(countRings("r", "i", huge, "z"), 0u);
+    EXPECT_EQ(countRings("r", "i", "a", huge), 0u);
+    EXPECT_EQ(userStateName(decodeUserState(test::encodeFullState({{"silences:" + huge, {}}}))),
+              "");
+}
+
+TEST(UserState, LimitsTheDecodedSizeOfASilence) {
+    const auto decode = [](std::size_t matchers) {
+        AlertmanagerState state;
+        state.silences.emplace_back().id = std::string(1000, 'x');
+        state.silences.back().matchers.assign(matchers, {"", "=", ""});
+        return std::get<AlertmanagerState>(decodeUserState(encodeUserState(state)));
+    };
+    const AlertmanagerState large = decode(1000);
+    ASSERT_EQ(large.silences.size(), 1u);
+    EXPECT_EQ(large.silences[0].id.size(), 256u);
+    EXPECT_EQ(large.silences[0].matchers.size(), 64u);
+    EXPECT_EQ(decode(600'000).undecoded.size(), 1u);
+}
+
 TEST(UserState, ListsMalformedRing) {
     const UserState state =
         decodeUserState(test::RingBuilder("r").addOtherKey("broken", apps::kRingCodec, 9).build());

@@ -1,5 +1,6 @@
 #include <gtest/gtest.h>
 
+#include "engine/diagnosis/state/app_state_tracker.h"
 #include "tests/support/alertmanager_state.h"
 #include "tests/support/analyzer_fixture.h"
 
@@ -13,6 +14,22 @@ using test::memberNames;
 using test::pollWithUserState;
 
 const auto kWall = test::WallTime(1763856000s);  // 2025-11-23 00:00:00 UTC
+
+TEST(ReplicaState, ReportsAStateAsUndecodedOnceAllReplicasExceedTheLimit) {
+    apps::AlertmanagerState state;
+    for (std::size_t i = 0; i < apps::kMaxAlertmanagerRecords; ++i) {
+        state.silences.emplace_back().id = std::to_string(i);
+    }
+    poller::MemberView view;
+    view.userState = apps::encodeUserState(state);
+    AppStateTracker tracker;
+    for (const std::string& observer : memberNames("am", 27)) {
+        view.observer = observer;
+        tracker.handleView(view, kWall);
+    }
+    EXPECT_EQ(tracker.replicas().size(), 26u);
+    EXPECT_FALSE(tracker.infos().at(view.observer).undecoded.empty());
+}
 
 TEST(ReplicaState, ReportsSilenceMissingOnOneReplica) {
     AnalyzerFixture scenario;
