@@ -50,7 +50,10 @@ base::Status StateFile::write(const std::vector<diagnosis::SavedMember>& members
         return {};
     }
     std::error_code failed;
-    std::filesystem::create_directories(std::filesystem::path(m_path).parent_path(), failed);
+    const std::filesystem::path folder = std::filesystem::path(m_path).parent_path();
+    if (std::filesystem::create_directories(folder, failed)) {
+        std::filesystem::permissions(folder, std::filesystem::perms::owner_all, failed);
+    }
     if (const std::error_code error = platform::replacePrivateFile(m_path, text)) {
         return base::Error{
             base::phrase("Cannot write the state file {0}: {1}", m_path, error.message())};

@@ -31,6 +31,7 @@ TEST_F(StateFileTest, RoundTripsWithOwnerOnlyPermissions) {
     ASSERT_TRUE(StateFile(path()).write(members));
     EXPECT_EQ(*StateFile(path()).read(), members);
     EXPECT_EQ(fs::status(path()).permissions(), fs::perms::owner_read | fs::perms::owner_write);
+    EXPECT_EQ(fs::status(folder / "state").permissions(), fs::perms::owner_all);
     const auto files = fs::directory_iterator(folder / "state");
     EXPECT_EQ(std::distance(begin(files), end(files)), 1) << "no temporary file remains";
 }
