@@ -66,7 +66,12 @@ wire::Nonce NodeCore::generateNonce() {
 
 bool NodeCore::canContact(const base::Endpoint& to) const {
     const auto& contacts = options.contacts;
-    return !contacts || (contacts->canContact(to) && (!hasUnsafeName || contacts->isResponder(to)));
+    if (!contacts) {
+        return true;
+    }
+    // A Serf relay message names any address, so the allow list applies to more than members.
+    const bool needsResponse = hasUnsafeName || !options.allowed.allows(to.ip);
+    return contacts->canContact(to) && (!needsResponse || contacts->isResponder(to));
 }
 
 void NodeCore::recordName(std::string_view name) {

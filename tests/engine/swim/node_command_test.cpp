@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/base/random.h"
+#include "engine/io/contact_policy.h"
 #include "engine/wire/message_codec.h"
 #include "tests/engine/swim/test_cluster.h"
 
@@ -101,6 +102,21 @@ TEST(Sending, SendsToNonMemberAddress) {
     network.submit(a, SendToAddress{b.address, base::Bytes{5}});
     network.run(1s);
     EXPECT_TRUE(b.hasEvent<MessageReceived>());
+}
+
+TEST(Sending, ContactPolicyAppliesTheAllowListToEveryDestination) {
+    VirtualNetwork network;
+    HostConfig config = namedConfig("a");
+    config.options.contacts = std::make_shared<io::ContactPolicy>();
+    config.options.allowed = *base::AllowList::parse(std::vector<std::string>{"10.0.0.0/8"});
+    Host& a = network.add(config);
+    const auto countPackets = [&](const base::IpAddress& ip) {
+        const auto before = a.node->counters().packetsOut;
+        network.submit(a, SendToAddress{{ip, 8125}, base::Bytes{5}});
+        return a.node->counters().packetsOut - before;
+    };
+    EXPECT_EQ(countPackets(base::IpAddress::v4(10, 9, 9, 9)), 1u);
+    EXPECT_EQ(countPackets(base::IpAddress::v4(192, 168, 0, 1)), 0u);
 }
 
 TEST(Sending, RejectsUnknownMember) {
