@@ -6599,6 +6599,10 @@
             <source>The results of the remote engine need too much memory or CPU time</source>
             <translation>远程引擎的结果需要过多的内存或 CPU 时间</translation>
         </message>
+        <message>
+            <source>the name or payload is too large</source>
+            <translation>名称或载荷过大</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

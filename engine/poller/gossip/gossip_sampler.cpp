@@ -11,6 +11,9 @@ namespace swimscope::poller {
 
 namespace {
 
+/// A packet can decompress to 1 MiB. The largest real broadcast is a Serf user event of 9 KiB.
+constexpr std::size_t kMaxUserGossipBytes = 16u << 10;
+
 /// Time for which a missed ack counts as a symptom.
 constexpr base::Duration kSymptomTime = std::chrono::seconds(5);
 
@@ -42,7 +45,13 @@ std::optional<GossipReceived> toGossipEvent(const base::Result<T>& decoded,
         reason = decoded.error();
         return std::nullopt;
     }
-    return read(*decoded);
+    GossipReceived event = read(*decoded);
+    if (std::max(event.node.size(), event.from.size()) > kMaxNameBytes ||
+        event.bytes.size() > kMaxMetaBytes) {
+        reason = base::phrase("the name or payload is too large");
+        return std::nullopt;
+    }
+    return event;
 }
 
 }  // namespace
@@ -64,6 +73,10 @@ std::optional<GossipReceived> decodeGossip(wire::MessageType type, base::BytesVi
                                      return makeStateEvent(GossipKind::Dead, message);
                                  });
         case wire::MessageType::User: {
+            if (body.size() > kMaxUserGossipBytes) {
+                reason = base::phrase("the name or payload is too large");
+                return std::nullopt;
+            }
             GossipReceived event;
             event.kind = GossipKind::User;
             event.bytes = base::toBytes(body);

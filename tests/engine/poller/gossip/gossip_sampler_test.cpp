@@ -203,6 +203,26 @@ TEST(GossipSampler, RejectsMalformedGossip) {
     EXPECT_TRUE(std::holds_alternative<InputRejected>(context.events[0]));
 }
 
+TEST(DecodeGossip, RejectsOversizedNamesAndPayloads) {
+    const auto decodes = [](wire::MessageType type, const auto& message) {
+        base::LocalizedText reason;
+        const base::Bytes bytes = wire::encoded(message);
+        return decodeGossip(type, base::BytesView(bytes).subspan(1), reason).has_value();
+    };
+    const std::string oversized(kMaxNameBytes + 1, 'x');
+    wire::Dead dead;
+    dead.node = "a";
+    EXPECT_TRUE(decodes(wire::MessageType::Dead, dead));
+    dead.from = oversized;
+    EXPECT_FALSE(decodes(wire::MessageType::Dead, dead));
+    wire::Alive alive;
+    alive.node = oversized;
+    EXPECT_FALSE(decodes(wire::MessageType::Alive, alive));
+    base::LocalizedText reason;
+    EXPECT_TRUE(decodeGossip(wire::MessageType::User, base::Bytes(10'000), reason));
+    EXPECT_FALSE(decodeGossip(wire::MessageType::User, base::Bytes(20'000), reason));
+}
+
 TEST(DecodeGossip, DecodesAllFields) {
     base::LocalizedText reason;
     const base::Bytes meta{1, 2};
