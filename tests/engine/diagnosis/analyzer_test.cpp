@@ -766,6 +766,7 @@ TEST(Analyzer, KeepsOnlyTheLatestOfTheMembersThatNoListContains) {
         scenario.status();
     }
     scenario.wait(5s).pollRound({"a"}).status();
+    scenario.wait(5s).pollRound({"a"});
     EXPECT_LE(scenario.status().members.size(), 1 + kLimit);
     EXPECT_FALSE(scenario.status().find("first-10000"));
     EXPECT_TRUE(scenario.status().find("third-10000"));

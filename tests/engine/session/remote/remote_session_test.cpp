@@ -578,7 +578,7 @@ TEST(StreamFollower, LimitsTheMemoryAndCpuTimeOfABlock) {
         follower.beginConnection(now);
         return static_cast<bool>(follower.applyBlock(block, now, maxCpuTime));
     };
-    constexpr std::size_t kTextBytes = 200'000;
+    constexpr std::size_t kTextBytes = base::kMaxArgumentBytes;
     events::SessionNotice notice;
     notice.text = base::verbatim(std::string(kTextBytes, 'x'));
     const recording::Entry large{{}, now, events::SessionEvent(notice)};
