@@ -201,10 +201,12 @@ private:
         if (!reach || status.verdict() == Verdict::Left) {
             return;
         }
-        // With periodic polling, ignore fetch failures from an outage that has ended.
-        if (reach->isFetchFailing() &&
-            (m_snapshot.isOneShot() || status.verdict() != Verdict::Alive ||
-             reach->lastFailureAt >= status.verdictSince())) {
+        // With periodic polling, ignore fetch failures from an outage that has ended. A node that
+        // closes connections was running, so a refuted suspicion does not explain its failures.
+        const bool hasOutageEnded = !m_snapshot.isOneShot() && status.verdict() == Verdict::Alive &&
+                                    reach->lastFailureAt < status.verdictSince() &&
+                                    reach->failureKind != poller::FetchError::Closed;
+        if (reach->isFetchFailing() && !hasOutageEnded) {
             const bool isConfirmed = m_snapshot.isOneShot() ||
                                      reach->isFetchFailingPersistently(m_snapshot.now()) ||
                                      reach->isConnectionRefused() ||
