@@ -229,7 +229,8 @@ void EndpointCheck::open(base::Instant now, CheckRequest request) {
         m_otherKey =
             withPrimaryKey(m_context.security, m_context.security.keyring.keys()[request.key]);
     }
-    if (request.kind == CheckKind::AdvertisedPing) {
+    // Except for a peer's, the other address is the one that the checked node advertises.
+    if (request.otherAddress && request.kind != CheckKind::PeerPing) {
         m_context.contacts->addAdvertisedAddress(m_result.address, *request.otherAddress);
     }
     m_connection.emplace(Connection{});
