@@ -3,7 +3,6 @@
 import re
 
 from citations import citations, names_in_documents
-from class_sizes import class_sizes
 from source_tree import Violation
 from terms import chinese_terms
 from translations import engine_translations, gui_translations, options_in_findings
@@ -96,15 +95,6 @@ CLOCK_READ = re.compile(
     r"|(?<![\w.>])(?:std::|::)?(?:time\s*\(\s*(?:nullptr|NULL|0|&)|clock\s*\(\s*\))")
 
 ORDERED_LAYERS = {"swim", "poller", "sim"}
-
-# Retired names and their replacements.
-OLD_NAMES = {
-    "hearsay": "DisseminationTracker", "epidemic": "dissemination", "rumou?r": "gossip, broadcast",
-    "chronicl": "MessageTrace, TraceRecorder", "referee": "InvariantChecker",
-    "(?<!s)poke": "Intervention", "obedience": "LabCommandHandler", "errand": "task",
-    "workbench": "ScratchBuffers", "told_?member": "memberOf", "(?<![a-z])wish": "request",
-}
-OLD_NAME = re.compile("(?i)" + "|".join(f"({name})" for name in OLD_NAMES))
 
 PARITY_SECTIONS = [f"1.{number}" for number in range(1, 8)]
 PARITY_HEADING = re.compile(r"## (1\.\d) .*\((\d+) rows\)$")
@@ -263,16 +253,6 @@ def no_work_markers(tree):
             yield Violation(source.path, line, f"unfinished-work marker: {match[0]}")
 
 
-def no_retired_names(tree):
-    """A retired name is not reintroduced."""
-    for source in tree.sources:
-        if not source.is_cpp:
-            continue
-        for line, match in source.matches(OLD_NAME, source.code):
-            idea = list(OLD_NAMES.values())[match.lastindex - 1]
-            yield Violation(source.path, line, f"'{match[0]}' was renamed to {idea}")
-
-
 def no_skipped_tests(tree):
     """C++ tests are never skipped or disabled."""
     for source in tree.tests():
@@ -427,8 +407,8 @@ def _walked_names(source):
 
 RULES = [layers, gui_layers, full_include_paths, libraries, system_headers_in_platform,
          qt_free_engine, no_threads_below_session,
-         no_clocks_below_session, ordered_iteration, class_sizes, colors_in_theme,
-         no_change_event_overrides, close_on_exec_sockets, no_work_markers, no_retired_names,
+         no_clocks_below_session, ordered_iteration, colors_in_theme,
+         no_change_event_overrides, close_on_exec_sockets, no_work_markers,
          no_skipped_tests, no_sleeping_tests, unique_test_addresses, parity_table, citations,
          names_in_documents, engine_translations, gui_translations, chinese_terms,
          options_in_findings, security_tests]

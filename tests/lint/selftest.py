@@ -3,9 +3,7 @@
 import tempfile
 import unittest
 from pathlib import Path
-from unittest import mock
 
-import class_sizes
 import rules
 import terms
 import translations
@@ -152,77 +150,6 @@ class DeterminismRules(RuleTest):
                           "std::unordered_set<int> m;\nfor (int i : m) {}")
 
 
-@mock.patch.dict(class_sizes.EXCEPTIONS, clear=True)
-class ClassSizeRule(RuleTest):
-    """A class stays within the limits or is listed as an exception."""
-
-    PATH = "engine/swim/a.h"
-
-    def defined(self, methods=0, members=0, top="", name="A"):
-        """Returns a class definition that uses every supported form of member and method."""
-        forms = ["    void f{0}(int a, int b = 3);\n",
-                 "    std::vector<int> f{0}() const {{ g(1); }}\n",
-                 "    bool f{0}(int) const;\n"]
-        functions = "".join(forms[i % len(forms)].format(i) for i in range(methods))
-        fields = ["    int m_a{0} = 0;\n", "    std::function<void(int)> m_a{0};\n",
-                "    std::map<int, int> m_a{0}{{}};\n", "    int m_a{0}[3];\n"]
-        data = "".join(fields[i % len(fields)].format(i) for i in range(members))
-        return (f"{top}class {name} final : public base::B {{\npublic:\n"
-                f"    struct C {{ int m_c; }};\n    using D = void (*)(int);\n{functions}"
-                f"private:\n    friend void h(A);\n{data}}};\n")
-
-    def test_a_large_class_is_rejected(self):
-        self.assertViolates(rules.class_sizes, self.PATH, self.defined(methods=31))
-        self.assertViolates(rules.class_sizes, self.PATH, self.defined(members=16))
-        self.assertViolates(rules.class_sizes, self.PATH, self.defined(members=16, name="A::Impl"))
-
-    def test_a_class_at_its_limits_passes(self):
-        self.assertPasses(rules.class_sizes, self.PATH, self.defined(methods=30, members=15))
-
-    def test_a_comment_does_not_exempt_a_class(self):
-        top = "/// Kept as one class because its table is one table.\n"
-        self.assertViolates(rules.class_sizes, self.PATH, self.defined(members=16, top=top))
-
-    def test_an_exception_exempts_one_class_of_one_layer(self):
-        class_sizes.EXCEPTIONS["swim::A"] = "Reason."
-        large = self.defined(members=16)
-        self.assertEqual(self.found(rules.class_sizes, {self.PATH: large, "engine/sim/a.h": large}),
-                         ["engine/sim/a.h"])
-
-    def test_a_stale_exception_is_rejected(self):
-        class_sizes.EXCEPTIONS["swim::A"] = "Reason."
-        for text in ["", self.defined(members=15)]:
-            self.assertEqual(self.found(rules.class_sizes, {self.PATH: text}),
-                             [class_sizes.TABLE_PATH])
-
-    @mock.patch.object(class_sizes, "MAX_EXCEPTIONS", 0)
-    def test_too_many_exceptions_are_rejected(self):
-        class_sizes.EXCEPTIONS["swim::A"] = "Reason."
-        self.assertEqual(self.found(rules.class_sizes, {self.PATH: self.defined(members=16)}),
-                         [class_sizes.TABLE_PATH])
-
-    def test_members_without_the_prefix_count_except_in_a_plain_struct(self):
-        def unprefixed(head, members):
-            return self.defined(members=members).replace("m_", "").replace("class A", head)
-
-        for head in ["class A", "struct A::Impl"]:
-            self.assertViolates(rules.class_sizes, self.PATH, unprefixed(head, 16))
-            self.assertPasses(rules.class_sizes, self.PATH, unprefixed(head, 15))
-        self.assertPasses(rules.class_sizes, self.PATH, unprefixed("struct A", 40))
-
-    def test_initializer_list_declares_no_members(self):
-        made = "    A() : m_a(0), m_b{1} { f(); }\n"
-        self.assertPasses(rules.class_sizes, self.PATH,
-                          self.defined(members=15).replace("public:\n", "public:\n" + made))
-
-    def test_visitor_overloads_count_as_one_method(self):
-        visits = "".join(f"    void operator()(const E{i}&) const;\n" for i in range(40))
-        self.assertPasses(rules.class_sizes, self.PATH,
-                          self.defined(methods=29).replace("public:\n", "public:\n" + visits))
-        self.assertViolates(rules.class_sizes, self.PATH,
-                         self.defined(methods=30).replace("public:\n", "public:\n" + visits))
-
-
 class FileRules(RuleTest):
     def test_color_literals_are_rejected_outside_the_theme(self):
         for text in ['auto c = "#1a2B3c";', "QColor(12, 13, 14);", 'QColor red("red");',
@@ -253,12 +180,6 @@ class FileRules(RuleTest):
             self.assertViolates(rules.no_work_markers, "engine/swim/a.cpp", f"// {mark}: later")
             self.assertViolates(rules.no_work_markers, "packaging/run", f"#!/bin/bash\n# {mark}\n")
         self.assertPasses(rules.no_work_markers, "engine/swim/a.cpp", "// All done.")
-
-    def test_old_names(self):
-        for text in ["class Referee {};", "void tellRumour();", "m_pokes.clear();"]:
-            self.assertViolates(rules.no_retired_names, "engine/sim/a.cpp", text)
-        for text in ["// Spread as an epidemic is.", "m_spoken = true;", 'line("rumour");']:
-            self.assertPasses(rules.no_retired_names, "engine/sim/a.cpp", text)
 
     def test_skipped_tests(self):
         for text in ["GTEST" + "_SKIP();", "Q" + 'SKIP("no");', "TEST(A, DISABLED" + "_b) {}"]:

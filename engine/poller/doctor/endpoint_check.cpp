@@ -229,7 +229,7 @@ void EndpointCheck::open(base::Instant now, CheckRequest request) {
         m_otherKey =
             withPrimaryKey(m_context.security, m_context.security.keyring.keys()[request.key]);
     }
-    // Except for a peer's, the other address is the one that the checked node advertises.
+    // Every request to another address, except a PeerPing, goes to the node's advertised address.
     if (request.otherAddress && request.kind != CheckKind::PeerPing) {
         m_context.contacts->addAdvertisedAddress(m_result.address, *request.otherAddress);
     }
