@@ -96,6 +96,8 @@ CLOCK_READ = re.compile(
 
 ORDERED_LAYERS = {"swim", "poller", "sim"}
 
+STATEMENT_EXPRESSION = re.compile(r"[?:]\s*void\(\)|\breturn\s+Q_EMIT\b")
+
 PARITY_SECTIONS = [f"1.{number}" for number in range(1, 8)]
 PARITY_HEADING = re.compile(r"## (1\.\d) .*\((\d+) rows\)$")
 PARITY_ROW = re.compile(r"\| (1\.\d)\.(\d+) \|([^|]*)\|([^|]*)\| ?([^|]*?) ?\|$")
@@ -253,6 +255,15 @@ def no_work_markers(tree):
             yield Violation(source.path, line, f"unfinished-work marker: {match[0]}")
 
 
+def plain_statements(tree):
+    """A statement is not written as an expression."""
+    for source in tree.sources:
+        if not source.is_cpp:
+            continue
+        for line, match in source.matches(STATEMENT_EXPRESSION, source.code):
+            yield Violation(source.path, line, f"use a plain statement instead of '{match[0]}'")
+
+
 def no_skipped_tests(tree):
     """C++ tests are never skipped or disabled."""
     for source in tree.tests():
@@ -408,7 +419,7 @@ def _walked_names(source):
 RULES = [layers, gui_layers, full_include_paths, libraries, system_headers_in_platform,
          qt_free_engine, no_threads_below_session,
          no_clocks_below_session, ordered_iteration, colors_in_theme,
-         no_change_event_overrides, close_on_exec_sockets, no_work_markers,
+         no_change_event_overrides, close_on_exec_sockets, no_work_markers, plain_statements,
          no_skipped_tests, no_sleeping_tests, unique_test_addresses, parity_table, citations,
          names_in_documents, engine_translations, gui_translations, chinese_terms,
          options_in_findings, security_tests]

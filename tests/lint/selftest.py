@@ -181,6 +181,11 @@ class FileRules(RuleTest):
             self.assertViolates(rules.no_work_markers, "packaging/run", f"#!/bin/bash\n# {mark}\n")
         self.assertPasses(rules.no_work_markers, "engine/swim/a.cpp", "// All done.")
 
+    def test_statements_are_not_written_as_expressions(self):
+        for text in ["a ? f() : void();", "a ? void() : f();", "return Q_EMIT done();"]:
+            self.assertViolates(rules.plain_statements, "gui/pages/a.cpp", text)
+        self.assertPasses(rules.plain_statements, "gui/pages/a.cpp", "std::function<void()> f;")
+
     def test_skipped_tests(self):
         for text in ["GTEST" + "_SKIP();", "Q" + 'SKIP("no");', "TEST(A, DISABLED" + "_b) {}"]:
             self.assertViolates(rules.no_skipped_tests, "tests/gui/pages/a_test.cpp", text)

@@ -246,7 +246,9 @@ void NodeProgram::handleEvent(const events::EventRecord& record) {
     } else if (std::holds_alternative<events::SessionEnded>(record.event)) {
         m_mustLeave = false;
         yieldTerminal(false);
-        m_quitId ? m_loop.stop() : void();
+        if (m_quitId) {
+            m_loop.stop();
+        }
     }
     m_gate.handle(record.event);
     resumeScript();

@@ -126,7 +126,9 @@ bool PollCommand::handleConnectionEvent(const events::EventRecord& record) {
     using Kind = events::ConnectionState::Kind;
     if (std::holds_alternative<events::SessionStarted>(record.event)) {
         // Time limits start here, because a remote engine can take long to start.
-        std::exchange(m_hasStarted, true) ? void() : start();
+        if (!std::exchange(m_hasStarted, true)) {
+            start();
+        }
         return true;
     }
     if (const auto error = findStartError(record.event)) {
@@ -204,8 +206,11 @@ void PollCommand::finishIfUnreachable() {
         return;
     }
     const bool isDiagnosed = m_diagnosedSeeds >= m_options.settings.seeds.size();
-    after(isDiagnosed ? base::Duration{} : kDiagnosisWait,
-          [this] { m_isReachable ? void() : finish(); });
+    after(isDiagnosed ? base::Duration{} : kDiagnosisWait, [this] {
+        if (!m_isReachable) {
+            finish();
+        }
+    });
 }
 
 swim::CommandId PollCommand::submit(session::SessionCommand command) {
@@ -213,7 +218,11 @@ swim::CommandId PollCommand::submit(session::SessionCommand command) {
 }
 
 void PollCommand::after(base::Duration delay, std::function<void()> work) {
-    m_loop.after(delay, [this, work = std::move(work)] { m_stopId ? void() : work(); });
+    m_loop.after(delay, [this, work = std::move(work)] {
+        if (!m_stopId) {
+            work();
+        }
+    });
 }
 
 void PollCommand::printReport() {

@@ -50,7 +50,11 @@ int EventLoop::run(session::Session& session, Handlers handlers) {
 }
 
 void EventLoop::after(base::Duration delay, std::function<void()> work) {
-    m_loop.after(delay, [this, work = std::move(work)] { m_stopped ? void() : work(); });
+    m_loop.after(delay, [this, work = std::move(work)] {
+        if (!m_stopped) {
+            work();
+        }
+    });
 }
 
 void EventLoop::setInputPaused(bool paused) {
@@ -119,7 +123,10 @@ void EventLoop::dispatchLines() {
     while (m_handlers.onLine && !m_inputPaused && !m_interrupted && !m_stopped && !isBacklogged()) {
         const auto line = m_lines.next();
         if (!line && m_lines.hasEnded()) {
-            return m_isInteractive ? interrupt() : void();
+            if (m_isInteractive) {
+                interrupt();
+            }
+            return;
         }
         if (!line) {
             return m_input.read([this](const std::string& text) {

@@ -67,10 +67,18 @@ std::shared_ptr<Value> copyOrDefault(const std::shared_ptr<const Value>& shared)
     pb.set_##field(convertDelta(mapper, {typeid(pb), #field}, pb.field(), value.member))
 #define PB_MESSAGE(field, member) map(mapper, *pb.mutable_##field(), value.member)
 // NOLINTBEGIN(bugprone-macro-parentheses): `member` is a member name, not an expression.
-#define PB_OPTIONAL(field, member) \
-    (mapper.isPresent(pb.has_##field(), value.member) ? PB_FIELD(field, member.value()) : void())
-#define PB_OPTIONAL_MESSAGE(field, member) \
-    (mapper.isPresent(pb.has_##field(), value.member) ? PB_MESSAGE(field, member.value()) : void())
+#define PB_OPTIONAL(field, member)                              \
+    do {                                                        \
+        if (mapper.isPresent(pb.has_##field(), value.member)) { \
+            PB_FIELD(field, member.value());                    \
+        }                                                       \
+    } while (false)
+#define PB_OPTIONAL_MESSAGE(field, member)                      \
+    do {                                                        \
+        if (mapper.isPresent(pb.has_##field(), value.member)) { \
+            PB_MESSAGE(field, member.value());                  \
+        }                                                       \
+    } while (false)
 // NOLINTEND(bugprone-macro-parentheses)
 #define PB_REPEATED(field, member)                      \
     mapper.mapEach(*pb.mutable_##field(), value.member, \

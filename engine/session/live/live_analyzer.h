@@ -49,7 +49,11 @@ public:
     /// Evaluates all events received so far and reports the results immediately.
     void evaluate(base::Instant now);
     /// Calls evaluate() if an event has arrived since the last evaluation.
-    void evaluateIfChanged(base::Instant now) { m_changed ? evaluate(now) : void(); }
+    void evaluateIfChanged(base::Instant now) {
+        if (m_changed) {
+            evaluate(now);
+        }
+    }
     /// Returns when evaluate() must be called, or nullopt if no evaluation is scheduled.
     std::optional<base::Instant> deadline() const { return m_deadline; }
     /// Returns the status from the last evaluation. It is empty before the first one.

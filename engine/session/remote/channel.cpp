@@ -85,7 +85,9 @@ base::Result<bool> Channel::Impl::dispatch() {
     const std::string& text = **line;
     const std::size_t start = text.find(kGreetingPrefix);
     if (start == std::string::npos) {
-        handlers.onLine ? handlers.onLine(text) : void();
+        if (handlers.onLine) {
+            handlers.onLine(text);
+        }
         return true;
     }
     if (const std::string id = text.substr(start + kGreetingPrefix.size()); id != buildId()) {
@@ -114,8 +116,11 @@ void Channel::Impl::write(std::string bytes) {
 
 void Channel::Impl::writeNext() {
     if (queue.empty()) {
-        asio::error_code ignored;
-        return isOutputClosing ? void(output.close(ignored)) : void();
+        if (isOutputClosing) {
+            asio::error_code ignored;
+            output.close(ignored);
+        }
+        return;
     }
     asio::async_write(output, asio::buffer(queue.front()),
                       [this, self = shared_from_this()](asio::error_code error, std::size_t) {

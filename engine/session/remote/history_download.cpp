@@ -19,7 +19,9 @@ TemporaryRecording::~TemporaryRecording() {
     // A reader that has the database open can continue to use it.
     for (const char* suffix : {"", "-wal", "-shm"}) {
         std::error_code ignored;
-        m_path.empty() ? void() : void(std::filesystem::remove(m_path + suffix, ignored));
+        if (!m_path.empty()) {
+            std::filesystem::remove(m_path + suffix, ignored);
+        }
     }
 }
 

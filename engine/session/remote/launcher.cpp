@@ -155,7 +155,11 @@ Channel::Handlers Launcher::makeChannelHandlers() {
                 }
                 onReady();
             },
-            [this](const std::string& line) { m_errors ? handleLine(line) : void(); }};
+            [this](const std::string& line) {
+                if (m_errors) {
+                    handleLine(line);
+                }
+            }};
 }
 
 void Launcher::connectToService() {

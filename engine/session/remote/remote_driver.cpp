@@ -190,7 +190,10 @@ void RemoteDriver::handleClosed(const Launcher::Failure& failure) {
         m_phase = Phase::Ended;
         m_follower.close();
         deliverEvents();
-        return m_onFinished ? std::exchange(m_onFinished, {})() : void();
+        if (m_onFinished) {
+            std::exchange(m_onFinished, {})();
+        }
+        return;
     }
     if (!m_hasConnected) {
         if (failure.kind == Launcher::Failure::Kind::UploadRequired) {

@@ -30,7 +30,9 @@ void connectInstant(CompareDialog& dialog, CompareDialog::Side side, SessionBrid
         });
     QObject::connect(&dialog, &CompareDialog::stepRequested, bridge,
                      [side, bridge](CompareDialog::Side moved, bool forward) {
-                         moved == side ? bridge->step(forward) : void();
+                         if (moved == side) {
+                             bridge->step(forward);
+                         }
                      });
     bridge->open(session.historyBridge().location());
     // The dialog shows no range, and a short one keeps the summaries small.

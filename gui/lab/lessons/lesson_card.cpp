@@ -151,7 +151,8 @@ void LessonCard::updatePredictionWidth() {
 void LessonCard::refresh() {
     setVisible(m_guide->hasSteps());
     if (!m_guide->hasSteps()) {
-        return Q_EMIT captionChanged({});
+        Q_EMIT captionChanged({});
+        return;
     }
     updateCaption();
     updateContinueButton();

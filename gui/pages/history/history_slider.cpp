@@ -232,7 +232,8 @@ void HistorySlider::keyPressEvent(QKeyEvent* event) {
         case Qt::Key_End:
             return m_history.goLive();
         case Qt::Key_Space:
-            return Q_EMIT playRequested();
+            Q_EMIT playRequested();
+            return;
         default:
             QWidget::keyPressEvent(event);
     }

@@ -99,7 +99,8 @@ QLayout* MessageComposer::makeFooter() {
     connect(m_send, &QPushButton::clicked, this, &MessageComposer::sendDraft);
     connect(m_unlock, &QPushButton::clicked, this, [this] {
         if (m_sendLock) {
-            return Q_EMIT unlockRequested();
+            Q_EMIT unlockRequested();
+            return;
         }
         setDelivery(events::Delivery::UserEvent);
         m_serfFields->focusName();

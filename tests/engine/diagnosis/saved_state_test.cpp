@@ -48,11 +48,17 @@ public:
             cluster().runFor(700ms);
             // The state is saved with unevaluated inputs, with pending changes, or with neither.
             const std::uint64_t savePoint = m_random.nextBelow(24);
-            savePoint == 0 ? restore() : void();
+            if (savePoint == 0) {
+                restore();
+            }
             const ClusterStatusRef status = m_original.evaluate(cluster().now());
-            savePoint == 1 ? restore() : void();
+            if (savePoint == 1) {
+                restore();
+            }
             compare(*status);
-            savePoint == 2 ? restore() : void();
+            if (savePoint == 2) {
+                restore();
+            }
         }
     }
 
