@@ -1,5 +1,6 @@
 #include <QApplication>
 #include <QFile>
+#include <QProcess>
 #include <QScopeGuard>
 #include <QSettings>
 #include <QTemporaryDir>
@@ -112,7 +113,15 @@ void leaveAtExit() {
     }
 }
 
+/// Shows the main window until it is closed, and returns the exit status.
 int run(const StartOptions& options) {
+    bool isRestarting = false;
+    // Declared first, so that the new process starts after the session has released its files.
+    const auto restart = qScopeGuard([&isRestarting] {
+        if (isRestarting) {
+            QProcess::startDetached(QCoreApplication::applicationFilePath(), {});
+        }
+    });
     Translator translator;
     translator.setLanguage(optionOrSetting(options.language, "language"));
     ThemeNotifier::instance().apply(parseThemeChoice(optionOrSetting(options.theme, "theme")));
@@ -142,6 +151,10 @@ int run(const StartOptions& options) {
         takesScreenshots ? MainWindow::Persistence::Disabled : MainWindow::Persistence::Enabled);
     const TerminationSignals signals;
     QObject::connect(&signals, &TerminationSignals::received, &window, &QWidget::close);
+    QObject::connect(&window, &MainWindow::restartRequested, &window, [&] {
+        isRestarting = true;
+        window.close();
+    });
     window.show();
     if (takesScreenshots) {
         ScreenshotTour::captureWelcomeScreen(window, options.screenshotDirectory);

@@ -45,6 +45,7 @@ LabPage::LabPage(LabModel& model, QWidget* parent) : QWidget(parent), m_model(mo
     m_errorLabel->hide();
     m_endedLabel = makeParagraph(this, QStringLiteral("labFinished"), FontRole::Small, "secondary");
     m_endedLabel->setContentsMargins(12, 4, 12, 4);
+    m_endedLabel->setText(tr("The lab has ended. Showing its final state."));
     m_endedLabel->hide();
     m_map = new MapView(model, m_stack);
     // The order must match the View enumeration.
@@ -63,10 +64,13 @@ LabPage::LabPage(LabModel& model, QWidget* parent) : QWidget(parent), m_model(mo
     connect(&model, &LabModel::requestFailed, this, &LabPage::showError);
     // Any new command makes the previous error message obsolete.
     connect(&model, &LabModel::commandRequested, this, [this] { showError({}); });
-    onLanguageChange(*this, [this] {
-        showError({});
-        retranslate();
-    });
+    showError({});
+    setAccessibleName(tr("Lab"));
+    const std::array titles = {tr("Map"), tr("Space-time"), tr("Compare"), tr("Dissemination")};
+    for (int view = 0; view < ViewCount; ++view) {
+        m_tabs[view]->setText(titles[static_cast<std::size_t>(view)]);
+        m_tabs[view]->setAccessibleName(titles[static_cast<std::size_t>(view)]);
+    }
     setView(Map);
 }
 
@@ -160,8 +164,9 @@ QWidget* LabPage::makeHeader() {
     QLabel* label =
         makeLabel(head, QStringLiteral("labViewpointLabel"), FontRole::Body, "secondary");
     m_viewpoint = makeNodeComboBox(head, QStringLiteral("labViewpoint"));
+    m_viewpoint->setAccessibleName(tr("Viewpoint node"));
     label->setBuddy(m_viewpoint);
-    onLanguageChange(*label, [label] { label->setText(tr("View from")); });
+    label->setText(tr("View from"));
     row->addSpacing(10);
     row->addWidget(label);
     row->addSpacing(6);
@@ -170,6 +175,8 @@ QWidget* LabPage::makeHeader() {
     row->addWidget(new InvitationButton(m_model, head));
     m_sideButton = makeIconButton(head, QStringLiteral("labSideButton"), QStringLiteral("details"));
     m_sideButton->setCheckable(true);
+    m_sideButton->setAccessibleName(tr("Details panel"));
+    m_sideButton->setToolTip(tr("Details panel"));
     row->addWidget(m_sideButton);
     connect(m_sideButton, &QToolButton::toggled, this, &LabPage::updateLayout);
     connect(m_viewpoint, &QComboBox::activated, this, &LabPage::chooseViewpoint);
@@ -216,20 +223,6 @@ void LabPage::onFrame() {
 
 void LabPage::showError(const QString& message) {
     setTextOrHide(*m_errorLabel, message);
-}
-
-void LabPage::retranslate() {
-    setAccessibleName(tr("Lab"));
-    const std::array titles = {tr("Map"), tr("Space-time"), tr("Compare"), tr("Dissemination")};
-    for (int view = 0; view < ViewCount; ++view) {
-        m_tabs[view]->setText(titles[static_cast<std::size_t>(view)]);
-        m_tabs[view]->setAccessibleName(titles[static_cast<std::size_t>(view)]);
-    }
-    m_endedLabel->setText(tr("The lab has ended. Showing its final state."));
-    m_viewpoint->setAccessibleName(tr("Viewpoint node"));
-    m_sideButton->setAccessibleName(tr("Details panel"));
-    m_sideButton->setToolTip(tr("Details panel"));
-    m_viewpoint->setItemText(0, tr("All nodes"));
 }
 
 }  // namespace swimscope::gui

@@ -50,7 +50,6 @@ private:
     void chooseViewpoint(int row);
     void onFrame();
     void showError(const QString& message);
-    void retranslate();
 
     LabModel& m_model;
     QList<QToolButton*> m_tabs;

@@ -58,9 +58,7 @@ DiagnosisPanel::DiagnosisPanel(QWidget* parent) : QFrame(parent) {
     makeColumnLayout(this, {header, m_body}, {.margins = {1, 1, 1, 1}});
     connect(m_toggle, &QPushButton::clicked, this,
             [this] { setEvidenceVisible(!m_evidenceVisible); });
-    onLanguageChange(*this, [this] {
-        m_diagnosis ? showDiagnosis(diagnosis::EndpointDiagnosis(*m_diagnosis)) : refresh();
-    });
+    refresh();
 }
 
 QLabel* DiagnosisPanel::makeValueLabel(const char* name, bool bytes) {
@@ -80,7 +78,6 @@ void DiagnosisPanel::showDiagnosis(const diagnosis::EndpointDiagnosis& finding) 
     } else {
         showSummary(int(Glyph::Error), "error", summary);
     }
-    m_diagnosis = finding;
     QStringList rest{translatePhrase(finding.joinAdvice), translatePhrase(finding.advice)};
     rest.removeAll(QString());
     setTextOrHide(*m_advice, rest.join(QLatin1Char('\n')));
@@ -106,7 +103,6 @@ void DiagnosisPanel::showSummary(int glyph, const char* banner, const QString& s
     m_summary->setText(summary);
     m_advice->clear();
     m_advice->hide();
-    m_diagnosis.reset();
     m_hasEvidence = false;
     setAccessibleDescription({});
     refresh();

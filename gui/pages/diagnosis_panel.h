@@ -45,8 +45,6 @@ private:
     QLabel* m_evidence;
     QLabel* m_bytesName;
     QLabel* m_bytes;
-    /// Kept so that the panel can be retranslated.
-    std::optional<diagnosis::EndpointDiagnosis> m_diagnosis;
     bool m_hasEvidence = false;
     bool m_evidenceVisible = true;
 };

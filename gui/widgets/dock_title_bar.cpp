@@ -26,12 +26,12 @@ DockTitleBar::DockTitleBar(QDockWidget* dock) : QFrame(dock), m_dock(dock) {
     connect(m_float, &QToolButton::clicked, dock,
             [dock] { dock->setFloating(!dock->isFloating()); });
     connect(m_close, &QToolButton::clicked, dock, &QWidget::close);
-    connect(dock, &QWidget::windowTitleChanged, this, [this] { retranslate(); });
+    connect(dock, &QWidget::windowTitleChanged, this, &DockTitleBar::updateTitle);
     dock->setTitleBarWidget(this);
-    onLanguageChange(*this, [this] { retranslate(); });
+    updateTitle();
 }
 
-void DockTitleBar::retranslate() {
+void DockTitleBar::updateTitle() {
     const QString title = m_dock->windowTitle();
     m_title->setText(title);
     setAccessibleName(title);

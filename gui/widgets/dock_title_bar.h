@@ -17,7 +17,7 @@ public:
     explicit DockTitleBar(QDockWidget* dock);
 
 private:
-    void retranslate();
+    void updateTitle();
 
     QDockWidget* m_dock;
     QLabel* m_title;

@@ -145,11 +145,6 @@ void setStyleProperty(QWidget& widget, const char* property, const QVariant& val
     widget.update();
 }
 
-void onLanguageChange(QWidget& widget, std::function<void()> retranslate) {
-    retranslate();
-    onWidgetEvents(widget, {QEvent::LanguageChange}, std::move(retranslate));
-}
-
 void onWidgetEvents(QWidget& widget, const QList<QEvent::Type>& types,
                     std::function<void()> callback) {
     new EventCallbackFilter(widget, types, std::move(callback));

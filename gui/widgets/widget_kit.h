@@ -29,8 +29,6 @@ namespace swimscope::gui {
 
 /// Sets a dynamic property that the style sheet matches on, and repolishes the widget.
 void setStyleProperty(QWidget& widget, const char* property, const QVariant& value);
-/// Calls `retranslate` now and again whenever the application's language changes.
-void onLanguageChange(QWidget& widget, std::function<void()> retranslate);
 /// Calls `callback` whenever the widget receives an event of one of the given types.
 void onWidgetEvents(QWidget& widget, const QList<QEvent::Type>& types,
                     std::function<void()> callback);

@@ -15128,4 +15128,23 @@ Samples: %4 (latest %5 ago)</source>
             <translation>未连接到远程主机</translation>
         </message>
     </context>
+    <context>
+        <name>WindowAppearance</name>
+        <message>
+            <source>Restart Swimscope?</source>
+            <translation>重启 Swimscope？</translation>
+        </message>
+        <message>
+            <source>The language changes at the next start.</source>
+            <translation>语言将在下次启动时更改。</translation>
+        </message>
+        <message>
+            <source>Restarting now closes the current cluster, recording or lab.</source>
+            <translation>立即重启会关闭当前的集群、录制或实验室。</translation>
+        </message>
+        <message>
+            <source>Restart now</source>
+            <translation>立即重启</translation>
+        </message>
+    </context>
 </TS>

@@ -229,11 +229,11 @@ def colors_in_theme(tree):
 
 
 def no_change_event_overrides(tree):
-    """Widgets handle language and theme changes through the shared helpers, not changeEvent()."""
+    """Widgets handle font and theme changes through the shared helpers, not changeEvent()."""
     for source in tree.gui():
         for line, _ in source.matches(CHANGE_EVENT, source.code):
             yield Violation(source.path, line,
-                            "use onLanguageChange() or onWidgetEvents() of gui/widgets/widget_kit.h")
+                            "use onWidgetEvents() of gui/widgets/widget_kit.h")
 
 
 def close_on_exec_sockets(tree):

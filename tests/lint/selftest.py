@@ -166,7 +166,7 @@ class FileRules(RuleTest):
         self.assertViolates(rules.no_change_event_overrides, "gui/pages/a.h",
                          "void changeEvent(QEvent* event) override;")
         self.assertPasses(rules.no_change_event_overrides, "gui/pages/a.cpp",
-                          "onLanguageChange(*this, [this] { retranslate(); });")
+                          "onWidgetEvents(*this, {QEvent::FontChange}, fit);")
 
     def test_no_socket_is_opened_by_asio(self):
         for text in ["socket.open(to.protocol());", "socket.open(tcp::v4(), error);",

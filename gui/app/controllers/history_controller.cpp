@@ -67,9 +67,6 @@ HistoryController::HistoryController(SessionBridge& bridge, const WindowMenus& m
     connect(&bridge, &SessionBridge::commandRefused, widgets.status,
             &StatusLine::showTemporaryMessage);
     connectPages();
-    // The menus must be retranslated first.
-    onLanguageChange(*m_timeBar,
-                     [this] { QTimer::singleShot(0, this, &HistoryController::refresh); });
     refresh();
 }
 

@@ -35,6 +35,7 @@ LabMenuBindings::LabMenuBindings(SessionBridge& bridge, LabController& labs,
             Qt::SingleShotConnection);
     connect(&labs, &LabController::statusMessage, parts.status, &StatusLine::setProgress);
     connect(&lessons, &LessonLibrary::changed, this, &LabMenuBindings::rebuildLessonActions);
+    rebuildLessonActions();
 }
 
 void LabMenuBindings::connectWelcomeView() {

@@ -22,10 +22,9 @@ class LabMenuBindings final : public QObject {
 public:
     LabMenuBindings(SessionBridge& bridge, LabController& labs, const LessonLibrary& lessons,
                     const WindowWidgets& parts, const WindowMenus& menus, QMainWindow& window);
-    /// Rebuilds the lesson lists with titles in the current UI language.
-    void rebuildLessonActions();
 
 private:
+    void rebuildLessonActions();
     void connectWelcomeView();
     void connectLessons();
     void connectMenus(LabModel& lab);

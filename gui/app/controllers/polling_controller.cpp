@@ -66,7 +66,7 @@ PollingController::PollingController(SessionBridge& bridge, const WindowMenus& m
     connect(widgets.pages, &SessionPages::includeSkippedRequested, &bridge,
             &SessionBridge::includeSkippedNodes);
     connect(&bridge.status(), &SessionStatus::changed, this, &PollingController::refresh);
-    onLanguageChange(*widgets.toolBar, [this] { refresh(); });
+    refresh();
 }
 
 void PollingController::refresh() {

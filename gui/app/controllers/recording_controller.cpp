@@ -85,7 +85,7 @@ RecordingController::RecordingController(SessionBridge& bridge, const WindowMenu
             std::exchange(m_loadDialog, nullptr)->deleteLater();
         }
     });
-    onLanguageChange(*m_statusItem, [this] { refreshStatusItem(); });
+    refreshStatusItem();
 }
 
 bool RecordingController::eventFilter(QObject*, QEvent* event) {

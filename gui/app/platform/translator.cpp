@@ -5,6 +5,18 @@
 #include <QLocale>
 
 namespace swimscope::gui {
+namespace {
+
+/// Returns the code of the translations for a language setting.
+QString resolveLanguage(const QString& language) {
+    if (language != QLatin1String("system")) {
+        return language;
+    }
+    return QLocale::system().language() == QLocale::Chinese ? QStringLiteral("zh_CN")
+                                                            : QStringLiteral("en");
+}
+
+}  // namespace
 
 QString BareNameTranslator::translate(const char* context, const char* sourceText,
                                       const char* disambiguation, int n) const {
@@ -15,14 +27,13 @@ QString BareNameTranslator::translate(const char* context, const char* sourceTex
 
 Translator::Translator(QObject* parent) : QObject(parent) {}
 
-QString Translator::systemLanguage() {
-    return QLocale::system().language() == QLocale::Chinese ? QStringLiteral("zh_CN")
-                                                            : QStringLiteral("en");
+bool Translator::isCurrent(const QString& language) const {
+    return resolveLanguage(language) == resolveLanguage(m_language);
 }
 
 void Translator::setLanguage(const QString& language) {
     m_language = language.isEmpty() ? QStringLiteral("system") : language;
-    const QString code = m_language == QLatin1String("system") ? systemLanguage() : m_language;
+    const QString code = resolveLanguage(m_language);
     QCoreApplication::removeTranslator(&m_appTranslator);
     QCoreApplication::removeTranslator(&m_qtTranslator);
     const QLocale locale(code == QLatin1String("en") ? QStringLiteral("en_US") : code);

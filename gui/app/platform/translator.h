@@ -18,8 +18,8 @@ public:
                       int n) const override;
 };
 
-/// Manages the UI language: "en", "zh_CN", or "system" to follow the desktop. Widgets receive
-/// QEvent::LanguageChange when it changes.
+/// Installs the UI language: "en", "zh_CN", or "system" to follow the desktop. Widgets translate
+/// their text once, so the language must be set before they are created.
 class Translator final : public QObject {
     Q_OBJECT
 
@@ -27,8 +27,8 @@ public:
     explicit Translator(QObject* parent = nullptr);
     void setLanguage(const QString& language);
     QString language() const { return m_language; }
-    /// Returns the language code that "system" currently resolves to.
-    static QString systemLanguage();
+    /// Returns true if `language` selects the translations that are installed.
+    bool isCurrent(const QString& language) const;
 
 private:
     QString m_language;

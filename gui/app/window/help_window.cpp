@@ -44,11 +44,15 @@ HelpWindow::HelpWindow(QWidget* parent) : QDialog(parent) {
     QFrame* side = makePanel(this, QStringLiteral("helpSide"), "profiles");
     side->setFixedWidth(scaled(kContentsWidth));
     m_search = makeWidget<QLineEdit>(side, QStringLiteral("helpSearch"));
+    m_search->setPlaceholderText(tr("Search"));
+    m_search->setAccessibleName(tr("Search help"));
     addClearButton(*m_search);
     m_search->installEventFilter(this);
     m_contents = makeWidget<QListWidget>(side, QStringLiteral("helpContents"));
     m_contents->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_contents->setAccessibleName(tr("Contents"));
     m_text = makeWidget<QTextBrowser>(this, QStringLiteral("helpText"));
+    m_text->setAccessibleName(tr("Help"));
     m_text->document()->setDocumentMargin(kTextMargin);
     makeColumnLayout(side, {m_search, {m_contents, 1}},
                      {.margins = {12, 12, 12, 12}, .spacing = 8});
@@ -66,7 +70,10 @@ HelpWindow::HelpWindow(QWidget* parent) : QDialog(parent) {
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this, &HelpWindow::refresh);
     connect(&Zoom::instance(), &Zoom::changed, this, &HelpWindow::refresh);
     resize(kInitialSize.boundedTo(screen()->availableGeometry().size() * 9 / 10));
-    onLanguageChange(*this, [this] { retranslate(); });
+    setWindowTitle(tr("Help - Swimscope"));
+    setAccessibleName(tr("Help"));
+    loadChapters();
+    refresh();
 }
 
 HelpWindow& HelpWindow::forWindow(QWidget& window) {
@@ -184,17 +191,6 @@ bool HelpWindow::eventFilter(QObject* watched, QEvent* event) {
         }
     }
     return QDialog::eventFilter(watched, event);
-}
-
-void HelpWindow::retranslate() {
-    setWindowTitle(tr("Help - Swimscope"));
-    setAccessibleName(tr("Help"));
-    m_search->setPlaceholderText(tr("Search"));
-    m_search->setAccessibleName(tr("Search help"));
-    m_contents->setAccessibleName(tr("Contents"));
-    m_text->setAccessibleName(tr("Help"));
-    loadChapters();
-    refresh();
 }
 
 DialogHelpFilter::DialogHelpFilter(std::function<int()> page, QObject* parent)

@@ -45,7 +45,6 @@ private:
     void refresh();
     void styleHeadings();
     void highlightMatches(const QStringList& terms);
-    void retranslate();
 
     /// The first chapter describes the pages, in side bar order.
     QList<Chapter> m_chapters;

@@ -17,19 +17,25 @@ LabMenu::LabMenu(LabModel& model, QWidget* parent) : QMenu(parent), m_model(mode
     m_run = addLabAction("labMenuRun", [&model] { TimeRequests(model).toggleRunning(); });
     addSeparator();
     m_event = addLabAction("labMenuStepEvent", step(Unit::Event));
+    m_event->setText(tr("Step to next &event"));
     m_period = addLabAction("labMenuStepPeriod", step(Unit::ProbePeriod));
+    m_period->setText(tr("Step one probe &interval"));
     m_tick = addLabAction("labMenuStepTick", step(Unit::GossipTick));
+    m_tick->setText(tr("Step one &gossip interval"));
     m_back = addLabAction("labMenuBack", [&model] { TimeRequests(model).stepBack(Unit::Event); });
     addSeparator();
     m_faults = addMenu(QString());
     m_faults->setObjectName(QStringLiteral("labMenuFaults"));
     m_faults->setIcon(gui::icon(QStringLiteral("cut-link")));
+    m_faults->setTitle(tr("&Faults"));
+    m_faults->setAccessibleName(tr("Faults"));
     connect(m_faults, &QMenu::aboutToShow, this, [this] { fillFaultMenu(*m_faults, m_model); });
     connect(this, &QMenu::aboutToShow, this, &LabMenu::refresh);
     const auto updateVisibility = [this] { menuAction()->setVisible(m_model.hasNodes()); };
     connect(&model, &LabModel::nodesChanged, this, updateVisibility);
     updateVisibility();
-    onLanguageChange(*this, [this] { retranslate(); });
+    setTitle(tr("&Lab"));
+    m_back->setText(tr("Step &back one event"));
     refresh();
 }
 
@@ -55,17 +61,6 @@ void LabMenu::refresh() {
                                    : disabledReason);
     m_run->setText(frame.running ? tr("&Pause") : tr("&Run"));
     m_run->setIcon(gui::icon(frame.running ? QStringLiteral("pause") : QStringLiteral("run")));
-}
-
-void LabMenu::retranslate() {
-    setTitle(tr("&Lab"));
-    m_event->setText(tr("Step to next &event"));
-    m_period->setText(tr("Step one probe &interval"));
-    m_tick->setText(tr("Step one &gossip interval"));
-    m_back->setText(tr("Step &back one event"));
-    m_faults->setTitle(tr("&Faults"));
-    m_faults->setAccessibleName(tr("Faults"));
-    refresh();
 }
 
 }  // namespace swimscope::gui

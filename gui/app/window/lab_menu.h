@@ -19,7 +19,6 @@ public:
 private:
     QAction* addLabAction(const char* name, const std::function<void()>& slot);
     void refresh();
-    void retranslate();
 
     LabModel& m_model;
     QAction* m_run;

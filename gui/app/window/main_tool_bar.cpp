@@ -53,12 +53,10 @@ QWidget* makePollingControls(QWidget* parent, const WindowMenus& menus) {
 QLabel* makeAttachedBadge(QWidget* parent, const SessionStatus& status) {
     QLabel* badge =
         makeLabel(parent, QStringLiteral("attachedBadge"), FontRole::TinyStrong, "attached");
-    onLanguageChange(*badge, [badge] {
-        badge->setText(MainToolBar::tr("ATTACHED"));
-        badge->setToolTip(
-            MainToolBar::tr("A service monitors this cluster. This window is read-only and sends "
-                            "no traffic to the cluster."));
-    });
+    badge->setText(MainToolBar::tr("ATTACHED"));
+    badge->setToolTip(
+        MainToolBar::tr("A service monitors this cluster. This window is read-only and sends "
+                        "no traffic to the cluster."));
     badge->hide();
     QObject::connect(&status, &SessionStatus::changed, badge, [badge, &status] {
         badge->setVisible(status.remote().isAttached() && status.remote().isConnected() &&
@@ -85,11 +83,9 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const SessionStatus& status,
     m_cluster->setMenu(saved);
     m_production =
         makeLabel(row, QStringLiteral("productionBadge"), FontRole::TinyStrong, "production");
-    onLanguageChange(*m_production, [this] {
-        m_production->setText(tr("PRODUCTION"));
-        m_production->setToolTip(
-            tr("This profile is marked as production. Sending messages requires confirmation."));
-    });
+    m_production->setText(tr("PRODUCTION"));
+    m_production->setToolTip(
+        tr("This profile is marked as production. Sending messages requires confirmation."));
     QLabel* attached = makeAttachedBadge(row, status);
     auto* mode = new ModeSwitch(status, row);
     connect(mode, &ModeSwitch::modeRequested, this, [&menus](AccessMode requested) {

@@ -46,7 +46,7 @@ constexpr int kMaxRecent = 5;
 
 }  // namespace
 
-MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileStore& profiles,
+MainWindow::MainWindow(SessionBridge& bridge, const Translator& translator, ProfileStore& profiles,
                        KeyStore& keyStore, Persistence persistence)
     : m_bridge(bridge),
       m_persistence(persistence),
@@ -81,7 +81,10 @@ MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileSto
         m_appearance.restore(m_layout, m_widgets.pages->nodes(), bridge.console());
         m_connections.restore();
     }
-    onLanguageChange(*this, [this] { retranslate(); });
+    connect(&m_appearance, &WindowAppearance::restartRequested, this,
+            &MainWindow::restartRequested);
+    updateRecentClusters();
+    refresh();
     m_layout.setSessionVisible(false);
 }
 
@@ -352,14 +355,6 @@ void MainWindow::refresh() {
     m_title.refresh();
     m_sending.refresh();
     m_actionEnabler.refresh();
-}
-
-void MainWindow::retranslate() {
-    m_menus.retranslate();
-    m_widgets.retranslate();
-    m_labBindings.rebuildLessonActions();
-    updateRecentClusters();
-    refresh();
 }
 
 }  // namespace swimscope::gui

@@ -27,7 +27,7 @@ public:
     enum class Persistence { Enabled, Disabled };
 
     /// With Persistence::Disabled, settings are neither loaded nor saved.
-    MainWindow(SessionBridge& bridge, Translator& translator, ProfileStore& profiles,
+    MainWindow(SessionBridge& bridge, const Translator& translator, ProfileStore& profiles,
                KeyStore& keyStore, Persistence persistence);
 
     /// Starts a session without a saved profile, or opens a recording. Returns an error message for
@@ -49,6 +49,10 @@ public:
     /// Refreshes all time-dependent text.
     void tick();
 
+Q_SIGNALS:
+    /// Emitted when the user chooses to restart the program in another language.
+    void restartRequested();
+
 protected:
     void closeEvent(QCloseEvent* event) override;
     bool event(QEvent* event) override;
@@ -67,7 +71,6 @@ private:
     void goToStartPage();
     void updateRecentClusters();
     void refresh();
-    void retranslate();
 
     SessionBridge& m_bridge;
     const Persistence m_persistence;

@@ -15,6 +15,7 @@
 #include "gui/models/logs/console_model.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_page.h"
+#include "gui/widgets/confirm_dialog.h"
 #include "gui/widgets/style/motion_settings.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
@@ -51,7 +52,7 @@ bool restrictToOwner(const QSettings& settings) {
 
 }  // namespace
 
-WindowAppearance::WindowAppearance(const WindowMenus& menus, Translator& translator,
+WindowAppearance::WindowAppearance(const WindowMenus& menus, const Translator& translator,
                                    QMainWindow& window)
     : QObject(&window), m_translator(translator), m_window(window) {
     const QSize available = window.screen()->availableSize() - kFrameAllowance;
@@ -93,8 +94,19 @@ void WindowAppearance::connectTheme(const WindowMenus& menus) {
 void WindowAppearance::connectLanguage(const WindowMenus& menus) {
     for (int i = 0; i < menus.languages.size(); ++i) {
         connect(menus.languages[i], &QAction::triggered, this, [this, i] {
-            m_translator.setLanguage(languageCodes()[i]);
             QSettings().setValue(QStringLiteral("language"), languageCodes()[i]);
+            if (m_translator.isCurrent(languageCodes()[i])) {
+                return;
+            }
+            const Confirmation restart{
+                .title = tr("Restart Swimscope?"),
+                .message = tr("The language changes at the next start."),
+                .detail = tr("Restarting now closes the current cluster, recording or lab."),
+                .confirmLabel = tr("Restart now"),
+                .requiredInput = {}};
+            if (ConfirmDialog::confirm(restart, &m_window)) {
+                Q_EMIT restartRequested();
+            }
         });
     }
     const auto language = qMax(qsizetype(0), languageCodes().indexOf(m_translator.language()));

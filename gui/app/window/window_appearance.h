@@ -12,16 +12,19 @@ class Translator;
 class WindowLayout;
 class WindowMenus;
 
-/// Applies the user's theme, language, animation and zoom choices, and saves and restores the
-/// window's appearance between runs.
+/// Applies the user's theme, animation and zoom choices, stores the language for the next start,
+/// and saves and restores the window's appearance between runs.
 class WindowAppearance final : public QObject {
     Q_OBJECT
 
 public:
-    WindowAppearance(const WindowMenus& menus, Translator& translator, QMainWindow& window);
+    WindowAppearance(const WindowMenus& menus, const Translator& translator, QMainWindow& window);
 
     void restore(WindowLayout& layout, NodesPage& nodes, ConsoleModel& console);
     void save(const WindowLayout& layout, NodesPage& nodes, const ConsoleModel& console) const;
+
+Q_SIGNALS:
+    void restartRequested();
 
 private:
     void connectZoom(const WindowMenus& menus);
@@ -31,7 +34,7 @@ private:
     /// Restores the saved geometry, constrained to the current screen.
     void restoreGeometry(const QByteArray& geometry);
 
-    Translator& m_translator;
+    const Translator& m_translator;
     QMainWindow& m_window;
 };
 

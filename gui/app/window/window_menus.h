@@ -4,7 +4,6 @@
 #include <QActionGroup>
 #include <QList>
 #include <QObject>
-#include <utility>
 
 #include "gui/pages/history/history_bar.h"
 
@@ -20,7 +19,6 @@ class WindowMenus final : public QObject {
 
 public:
     explicit WindowMenus(QMainWindow& window);
-    void retranslate();
     /// Gives the Connect and Export shortcuts priority over a focused line edit, which could
     /// otherwise consume the same keys as editing commands.
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -96,13 +94,13 @@ public:
 private:
     struct Choice {
         const char* name;
-        const char* text;
+        QString text;
     };
 
     /// In these functions, `name` is the object name and `text` is the untranslated title.
     template <typename Parent>
-    QMenu* addMenu(Parent* parent, const char* name, const char* text);
-    QAction* createAction(QMenu* menu, const char* name, const char* text, const char* key = "",
+    QMenu* addMenu(Parent* parent, const char* name, const QString& text);
+    QAction* createAction(QMenu* menu, const char* name, const QString& text, const char* key = "",
                           const char* iconName = nullptr);
     QList<QAction*> addChoices(QMenu* menu, std::initializer_list<Choice> choices);
     void makeFileMenu();
@@ -114,8 +112,6 @@ private:
 
     QMainWindow& m_window;
     QMenu* m_help;
-    /// All actions and menus with their untranslated text, in menu order.
-    QList<std::pair<QAction*, const char*>> m_texts;
 };
 
 }  // namespace swimscope::gui

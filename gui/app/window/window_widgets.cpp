@@ -50,7 +50,15 @@ WindowWidgets::WindowWidgets(QMainWindow& window, SessionBridge& bridge, const W
     makeWindowBars(window, bridge);
     makeCentralWidget(window, bridge);
     makeDocks(window, bridge);
-    retranslate();
+    const auto name = [](QWidget& dock, const QString& title) {
+        dock.setWindowTitle(title);
+        dock.setAccessibleName(title);
+    };
+    name(*detailsDock, tr("Node details"));
+    name(*consoleDock, tr("Console"));
+    toolBar->setAccessibleName(tr("Toolbar"));
+    bannerBar->setAccessibleName(tr("Connection status"));
+    sideToolBar->setAccessibleName(tr("Navigation"));
 }
 
 void WindowWidgets::makeWindowBars(QMainWindow& window, SessionBridge& bridge) {
@@ -119,18 +127,6 @@ void WindowWidgets::makeDocks(QMainWindow& window, SessionBridge& bridge) {
 void WindowWidgets::addBanner(QWidget* bar) const {
     auto* column = static_cast<QBoxLayout*>(headline->parentWidget()->layout());
     column->insertWidget(column->indexOf(headline), bar);
-}
-
-void WindowWidgets::retranslate() {
-    const auto name = [](QWidget& dock, const QString& title) {
-        dock.setWindowTitle(title);
-        dock.setAccessibleName(title);
-    };
-    name(*detailsDock, tr("Node details"));
-    name(*consoleDock, tr("Console"));
-    toolBar->setAccessibleName(tr("Toolbar"));
-    bannerBar->setAccessibleName(tr("Connection status"));
-    sideToolBar->setAccessibleName(tr("Navigation"));
 }
 
 }  // namespace swimscope::gui

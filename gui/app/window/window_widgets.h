@@ -32,7 +32,6 @@ class WindowWidgets final {
 public:
     WindowWidgets(QMainWindow& window, SessionBridge& bridge, const WindowMenus& menus,
                   ConnectionController& connections);
-    void retranslate();
     /// Inserts `bar` above the headline.
     void addBanner(QWidget* bar) const;
 

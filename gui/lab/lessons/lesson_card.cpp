@@ -63,7 +63,9 @@ LessonCard::LessonCard(LabModel& model, QWidget* parent)
         }
     });
     connect(&model, &LabModel::nodesChanged, this, &LessonCard::refresh);
-    onLanguageChange(*this, [this] { retranslate(); });
+    setAccessibleName(tr("Lesson"));
+    setCollapsed(collapsed());
+    refresh();
 }
 
 QWidget* LessonCard::makeHeader() {
@@ -81,10 +83,8 @@ QWidget* LessonCard::makeHeader() {
                   {.spacing = 8});
     connect(m_collapseButton, &QToolButton::clicked, this, [this] { setCollapsed(!collapsed()); });
     connect(transcript, &QToolButton::clicked, this, &LessonCard::showTranscript);
-    onLanguageChange(*transcript, [transcript] {
-        transcript->setToolTip(tr("Show transcript"));
-        transcript->setAccessibleName(transcript->toolTip());
-    });
+    transcript->setToolTip(tr("Show transcript"));
+    transcript->setAccessibleName(transcript->toolTip());
     return head;
 }
 
@@ -103,7 +103,10 @@ QWidget* LessonCard::makeCaptionArea() {
 QWidget* LessonCard::makePlaybackRow() {
     auto* container = new QWidget(m_body);
     m_autoPlay = makeWidget<QCheckBox>(container, QStringLiteral("lessonAutoPlay"));
+    m_autoPlay->setText(tr("Auto-play"));
+    m_autoPlay->setToolTip(tr("Play the lesson without pausing at each caption"));
     m_continueButton = makeButton(container, QStringLiteral("lessonContinue"), "primary");
+    m_continueButton->setText(tr("Continue"));
     // The Continue button is visible only while the lesson is paused. Reserve its space, so that
     // the map above is not resized at every pause.
     QSizePolicy policy = m_continueButton->sizePolicy();
@@ -223,15 +226,6 @@ void LessonCard::showTranscript() {
     text->window()->setWindowTitle(LessonText::localize(m_guide->script()->title));
     text->window()->show();
     text->window()->raise();
-}
-
-void LessonCard::retranslate() {
-    setAccessibleName(tr("Lesson"));
-    m_autoPlay->setText(tr("Auto-play"));
-    m_autoPlay->setToolTip(tr("Play the lesson without pausing at each caption"));
-    m_continueButton->setText(tr("Continue"));
-    setCollapsed(collapsed());
-    refresh();
 }
 
 }  // namespace swimscope::gui

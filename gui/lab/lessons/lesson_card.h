@@ -53,7 +53,6 @@ private:
     void updatePredictionWidth();
     void updateProblems();
     void showTranscript();
-    void retranslate();
 
     LabModel& m_model;
     LessonGuide* m_guide;

@@ -28,10 +28,8 @@ LessonProgress::LessonProgress(QWidget* parent) : QWidget(parent) {
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     setFocusPolicy(Qt::TabFocus);
     setCursor(Qt::PointingHandCursor);
-    onLanguageChange(*this, [this] {
-        setAccessibleName(tr("Lesson steps"));
-        setToolTip(tr("Click a step to jump to it"));
-    });
+    setAccessibleName(tr("Lesson steps"));
+    setToolTip(tr("Click a step to jump to it"));
 }
 
 QSize LessonProgress::sizeHint() const {

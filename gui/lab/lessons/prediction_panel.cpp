@@ -32,7 +32,9 @@ PredictionPanel::PredictionPanel(LessonGuide& guide, QWidget* parent)
         makeParagraph(this, QStringLiteral("lessonVerdict"), FontRole::Small, "secondary");
     m_explanationLabel = makeParagraph(this, QStringLiteral("lessonBecause"), FontRole::Body);
     m_resumeButton = makeButton(this, QStringLiteral("lessonPlayOn"), "primary");
+    m_resumeButton->setText(tr("Continue"));
     m_next = makeButton(this, QStringLiteral("lessonNext"), "primary");
+    m_next->setText(tr("Next lesson"));
     auto* foot = makeRowLayout(nullptr, {{m_resultLabel, 1}, m_resumeButton, m_next},
                                {.spacing = kInheritedSpacing});
     makeColumnLayout(this, {m_question, m_choiceColumn, m_explanationLabel, Stretch{}, foot},
@@ -41,7 +43,7 @@ PredictionPanel::PredictionPanel(LessonGuide& guide, QWidget* parent)
     connect(m_next, &QPushButton::clicked, this, &PredictionPanel::nextLessonRequested);
     connect(m_group, &QButtonGroup::idClicked, this, &PredictionPanel::choose);
     connect(&Zoom::instance(), &Zoom::changed, this, &PredictionPanel::refresh);
-    onLanguageChange(*this, [this] { retranslate(); });
+    refresh();
 }
 
 PredictionPanel::Choice& PredictionPanel::choice(int index) {
@@ -213,12 +215,6 @@ bool PredictionPanel::eventFilter(QObject* watched, QEvent* event) {
         }
     }
     return QWidget::eventFilter(watched, event);
-}
-
-void PredictionPanel::retranslate() {
-    m_resumeButton->setText(tr("Continue"));
-    m_next->setText(tr("Next lesson"));
-    refresh();
 }
 
 }  // namespace swimscope::gui

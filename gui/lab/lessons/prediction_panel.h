@@ -54,7 +54,6 @@ private:
     QString explanation(int correct) const;
     void choose(int index);
     void resume();
-    void retranslate();
 
     LessonGuide& m_guide;
     QLabel* m_question;

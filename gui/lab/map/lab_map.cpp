@@ -53,11 +53,8 @@ LabMap::LabMap(LabModel& model, QWidget* parent)
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this, &LabMap::invalidateCache);
     connect(&Zoom::instance(), &Zoom::changed, this, &LabMap::onNodesChanged);
     connect(&MotionSettings::instance(), &MotionSettings::changed, this, [this] { onFrame(); });
-    onLanguageChange(*this, [this] {
-        setAccessibleName(tr("Lab map"));
-        announceCurrentNode();
-        invalidateCache();
-    });
+    setAccessibleName(tr("Lab map"));
+    announceCurrentNode();
     onNodesChanged();
     onFrame();
     onWidgetEvents(*this, {QEvent::FontChange}, [this] { onNodesChanged(); });

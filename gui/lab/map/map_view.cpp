@@ -34,7 +34,20 @@ MapView::MapView(LabModel& model, QWidget* parent) : QWidget(parent), m_model(mo
     connect(m_map, &LabMap::shapeChanged, this, &MapView::onShapeChanged);
     connect(&m_map->pointer(), &MapPointer::partitioningChanged, m_partition,
             &QToolButton::setChecked);
-    onLanguageChange(*this, [this] { retranslate(); });
+    setAccessibleName(tr("Map"));
+    const std::array titles = {tr("Ring"), tr("Zones"), tr("Matrix")};
+    for (int shape = 0; shape < kShapes; ++shape) {
+        m_shapes[shape]->setText(titles[static_cast<std::size_t>(shape)]);
+        m_shapes[shape]->setAccessibleName(titles[static_cast<std::size_t>(shape)]);
+    }
+    const auto name = [](QToolButton* button, const QString& text) {
+        button->setToolTip(text);
+        button->setAccessibleName(text);
+    };
+    name(m_zoomOut, tr("Zoom out"));
+    name(m_zoomIn, tr("Zoom in"));
+    name(m_fit, tr("Zoom to fit"));
+    onShapeChanged();
 }
 
 QWidget* MapView::makeToolBar() {
@@ -43,8 +56,14 @@ QWidget* MapView::makeToolBar() {
     setScaledHeight(*bar, kToolRow);
     m_shapes = makeSegmentButtons(bar, QStringLiteral("mapShape"), kShapes);
     m_actualStateBox = makeWidget<QCheckBox>(bar, QStringLiteral("mapActualState"));
+    m_actualStateBox->setText(tr("Show actual state"));
+    m_actualStateBox->setToolTip(
+        tr("Show the actual state of each node instead of the state reported in member lists."));
     m_partition = makeIconButton(bar, QStringLiteral("mapPartition"), QStringLiteral("partition"));
     m_partition->setCheckable(true);
+    m_partition->setToolTip(tr(
+        "Draw a loop around nodes to partition them from the rest of the cluster (Shift+drag)."));
+    m_partition->setAccessibleName(tr("Draw partition"));
     m_legend = new MessageLegend(bar);
     auto* row = makeRowLayout(bar, {}, {.margins = {12, 4, 12, 4}});
     for (int shape = 0; shape < kShapes; ++shape) {
@@ -130,29 +149,6 @@ void MapView::onShapeChanged() {
                                    .arg(locale.toString(MapLayout::kMaxZoneNodes))
                              : QString());
     m_zoom->setVisible(count > 0);
-}
-
-void MapView::retranslate() {
-    setAccessibleName(tr("Map"));
-    const std::array titles = {tr("Ring"), tr("Zones"), tr("Matrix")};
-    for (int shape = 0; shape < kShapes; ++shape) {
-        m_shapes[shape]->setText(titles[static_cast<std::size_t>(shape)]);
-        m_shapes[shape]->setAccessibleName(titles[static_cast<std::size_t>(shape)]);
-    }
-    m_actualStateBox->setText(tr("Show actual state"));
-    m_actualStateBox->setToolTip(
-        tr("Show the actual state of each node instead of the state reported in member lists."));
-    m_partition->setToolTip(tr(
-        "Draw a loop around nodes to partition them from the rest of the cluster (Shift+drag)."));
-    m_partition->setAccessibleName(tr("Draw partition"));
-    const auto name = [](QToolButton* button, const QString& text) {
-        button->setToolTip(text);
-        button->setAccessibleName(text);
-    };
-    name(m_zoomOut, tr("Zoom out"));
-    name(m_zoomIn, tr("Zoom in"));
-    name(m_fit, tr("Zoom to fit"));
-    onShapeChanged();
 }
 
 }  // namespace swimscope::gui

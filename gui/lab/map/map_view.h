@@ -36,7 +36,6 @@ private:
     void positionZoomButtons();
     void updateToolBarVisibility();
     void onShapeChanged();
-    void retranslate();
 
     LabModel& m_model;
     LabMap* m_map;

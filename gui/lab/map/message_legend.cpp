@@ -35,8 +35,7 @@ MessageLegend::MessageLegend(QWidget* parent) : QWidget(parent) {
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this,
             qOverload<>(&QWidget::update));
     updateAccessibleText();
-    onWidgetEvents(*this, {QEvent::LanguageChange, QEvent::FontChange}, [this] {
-        updateAccessibleText();
+    onWidgetEvents(*this, {QEvent::FontChange}, [this] {
         updateGeometry();
         update();
     });

@@ -65,11 +65,6 @@ DeadlineCard::DeadlineCard(QWidget* parent) : QFrame(parent) {
     grid->addWidget(m_summary, 1, 0, 1, 3);
     grid->setColumnStretch(1, 1);
     hide();
-    onWidgetEvents(*this, {QEvent::LanguageChange}, [this] {
-        if (m_suspicion) {
-            refresh();
-        }
-    });
 }
 
 void DeadlineCard::addRow() {

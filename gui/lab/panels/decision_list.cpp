@@ -38,7 +38,8 @@ DecisionList::DecisionList(LabModel& model, QWidget* parent) : QWidget(parent), 
     makeColumnLayout(this, {makeHeader(), {makeDecisionRows(), 1}});
     m_throttle = new RefreshThrottle(
         model, [this] { refresh(); }, this);
-    onLanguageChange(*this, [this] { retranslate(); });
+    setAccessibleName(tr("Decision log"));
+    refresh();
 }
 
 QWidget* DecisionList::makeHeader() {
@@ -49,8 +50,10 @@ QWidget* DecisionList::makeHeader() {
     draw();
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, mark, draw);
     m_title = makeLabel(head, QStringLiteral("decisionTitle"), FontRole::Heading);
+    m_title->setText(tr("Decision log"));
     m_timeLabel = makeLabel(head, QStringLiteral("decisionTime"), FontRole::Small, "secondary");
     m_copy = makeIconButton(head, QStringLiteral("decisionCopy"), QStringLiteral("copy"));
+    m_copy->setAccessibleName(tr("Copy decision log"));
     makeRowLayout(head, {mark, m_title, Stretch{}, m_timeLabel, m_copy},
                   {.margins = {12, 0, 8, 0}, .spacing = 8});
     connect(m_copy, &QToolButton::clicked, this, &DecisionList::copyToClipboard);
@@ -62,6 +65,7 @@ QWidget* DecisionList::makeDecisionRows() {
     enableKeyboardScrolling(*area);
     area->setMinimumHeight(scaled(60));
     m_scroll = area;
+    m_scroll->setAccessibleName(tr("Decision log entries"));
     auto* body = makePanel(area, QStringLiteral("decisionBody"), "surface");
     auto* column = makeColumnLayout(body, {}, {.margins = {12, 12, 12, 12}, .spacing = 8});
     m_headline = makeWrappingLabel(body, QStringLiteral("decisionHeadline"), FontRole::Title);
@@ -180,14 +184,6 @@ void DecisionList::enterEvent(QEnterEvent* event) {
 void DecisionList::leaveEvent(QEvent* event) {
     QWidget::leaveEvent(event);
     m_throttle->setSuspended(false);
-}
-
-void DecisionList::retranslate() {
-    setAccessibleName(tr("Decision log"));
-    m_title->setText(tr("Decision log"));
-    m_scroll->setAccessibleName(tr("Decision log entries"));
-    m_copy->setAccessibleName(tr("Copy decision log"));
-    refresh();
 }
 
 }  // namespace swimscope::gui

@@ -51,7 +51,6 @@ private:
     void showHeadline(const sim::LabDecision* newest);
     QString placeholderText() const;
     void copyToClipboard() const;
-    void retranslate();
 
     LabModel& m_model;
     RefreshThrottle* m_throttle;

@@ -16,6 +16,8 @@ FaultButtons::FaultButtons(LabModel& model, QWidget* parent) : QWidget(parent), 
     m_first = makeButton(this, QStringLiteral("nodeFirstFault"));
     m_second = makeButton(this, QStringLiteral("nodeSecondFault"));
     m_cut = makeButton(this, QStringLiteral("nodeCut"), nullptr, QStringLiteral("cut-link"));
+    m_cut->setText(tr("Cut…"));
+    m_cut->setAccessibleName(tr("Cut link"));
     QToolButton* more = makeIconButton(this, QStringLiteral("nodeMore"), QStringLiteral("more"));
     auto* row = makeRowLayout(this, {}, {.spacing = 6});
     for (QPushButton* button : {m_first, m_second, m_cut}) {
@@ -28,12 +30,8 @@ FaultButtons::FaultButtons(LabModel& model, QWidget* parent) : QWidget(parent), 
     connect(m_second, &QPushButton::clicked, this, [this] { m_secondSpec.handler(); });
     connect(m_cut, &QPushButton::clicked, this, [this] { openMenu(*m_cut, "faultCut"); });
     connect(more, &QToolButton::clicked, this, [this, more] { openMenu(*more, nullptr); });
-    onLanguageChange(*this, [this, more] {
-        m_cut->setText(tr("Cut…"));
-        m_cut->setAccessibleName(tr("Cut link"));
-        more->setToolTip(tr("More actions"));
-        more->setAccessibleName(tr("More actions"));
-    });
+    more->setToolTip(tr("More actions"));
+    more->setAccessibleName(tr("More actions"));
 }
 
 void FaultButtons::showNode(const sim::LabNode* node) {

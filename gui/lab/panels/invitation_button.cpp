@@ -21,7 +21,6 @@ InvitationButton::InvitationButton(LabModel& model, QWidget* parent)
     setIcon(gui::icon(QStringLiteral("join")));
     connect(this, &QToolButton::clicked, this, &InvitationButton::showWindow);
     connect(&model, &LabModel::frameChanged, this, &InvitationButton::onFrame);
-    onLanguageChange(*this, [this] { retranslate(); });
     onFrame();
 }
 
@@ -42,10 +41,10 @@ void InvitationButton::onFrame() {
             showWindow();
         }
     }
-    retranslate();
+    updateText();
 }
 
-void InvitationButton::retranslate() {
+void InvitationButton::updateText() {
     const int externalCount = m_model.externalNodeCount();
     const QString fullText =
         externalCount == 0 ? tr("Invite") : tr("%n external node(s)", nullptr, externalCount);

@@ -21,7 +21,7 @@ public:
 private:
     void onFrame();
     void showWindow();
-    void retranslate();
+    void updateText();
 
     LabModel& m_model;
     InvitationWindow* m_window;

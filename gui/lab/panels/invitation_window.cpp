@@ -52,7 +52,7 @@ InvitationWindow::InvitationWindow(LabModel& model, QWidget* parent)
     setMinimumWidth(scaled(kInvitationWidth));
     connect(m_openToNetwork, &QPushButton::clicked, &model, &LabModel::requestNetworkAccess);
     connect(&model, &LabModel::frameChanged, this, &InvitationWindow::onFrame);
-    onLanguageChange(*this, [this] { retranslate(); });
+    updateText();
 }
 
 QWidget* InvitationWindow::makeProgramRow() {
@@ -66,7 +66,7 @@ void InvitationWindow::onFrame() {
     if (frame.joinInfo != m_invitation) {
         m_invitation = frame.joinInfo;
         updateProgramButtons();
-        retranslate();
+        updateText();
     }
     if (m_invitation == nullptr || m_model.hasEnded()) {
         return hide();
@@ -109,7 +109,7 @@ void InvitationWindow::copyProgram(const sim::ExampleProgram& program) {
                                        .arg(QString::fromStdString(program.file)));
 }
 
-void InvitationWindow::retranslate() {
+void InvitationWindow::updateText() {
     setWindowTitle(tr("Join instructions"));
     setAccessibleName(windowTitle());
     setTextOrHide(*m_heading, tr("Join address"));

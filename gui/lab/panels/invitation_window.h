@@ -27,7 +27,7 @@ private:
     void onFrame();
     void updateProgramButtons();
     void copyProgram(const sim::ExampleProgram& program);
-    void retranslate();
+    void updateText();
 
     LabModel& m_model;
     std::shared_ptr<const sim::LabJoinInfo> m_invitation;

@@ -47,7 +47,9 @@ MessagePanel::MessagePanel(LabModel& model, QWidget* parent) : QFrame(parent), m
             m_model.requestCommand(sim::InspectPacket{0});
         }
     });
-    onLanguageChange(*this, [this] { retranslate(); });
+    setAccessibleName(tr("Message"));
+    showContent();
+    onFrame();
 }
 
 QWidget* MessagePanel::makeHeader() {
@@ -55,6 +57,8 @@ QWidget* MessagePanel::makeHeader() {
     setScaledHeight(*head, kMessageHeaderHeight);
     m_title = makeLabel(head, QStringLiteral("messageTitle"), FontRole::Heading);
     m_close = makeIconButton(head, QStringLiteral("messageClose"), QStringLiteral("close"));
+    m_close->setToolTip(tr("Close"));
+    m_close->setAccessibleName(tr("Close message details"));
     makeRowLayout(head, {{m_title, 1}, m_close},
                   {.margins = {12, 0, 8, 0}, .spacing = kInheritedSpacing});
     connect(m_close, &QToolButton::clicked, this,
@@ -69,6 +73,7 @@ QWidget* MessagePanel::makeContent() {
     QScrollArea* area = makeScrollArea(body, QStringLiteral("messageScroll"));
     enableKeyboardScrolling(*area);
     m_scroll = area;
+    m_scroll->setAccessibleName(tr("Message contents"));
     auto* background = makePanel(area, QStringLiteral("messageGround"), "surface");
     m_content = makeParagraph(background, QStringLiteral("messageContent"), FontRole::Mono);
     m_content->setAlignment(Qt::AlignTop | Qt::AlignLeft);
@@ -83,8 +88,11 @@ QWidget* MessagePanel::makeContent() {
 QWidget* MessagePanel::makeButtons() {
     auto* buttons = new QWidget(this);
     m_drop = makeButton(buttons, QStringLiteral("messageDrop"));
+    m_drop->setText(tr("Drop"));
     m_delay = makeButton(buttons, QStringLiteral("messageDelay"));
+    m_delay->setText(tr("Delay 100 ms"));
     m_delayLong = makeButton(buttons, QStringLiteral("messageDelayLong"));
+    m_delayLong->setText(tr("Delay 1 s"));
     makeRowLayout(buttons, {{m_drop, 1}, {m_delay, 1}, {m_delayLong, 1}},
                   {.margins = {12, 4, 12, 12}, .spacing = 6});
     const auto delay = [this](milliseconds by) {
@@ -154,18 +162,6 @@ void MessagePanel::showDeliveryStatus() {
         button->setEnabled(inFlight && !frame.live && !m_model.hasEnded());
         button->setToolTip(frame.live ? live : (inFlight ? QString() : notInFlightText));
     }
-}
-
-void MessagePanel::retranslate() {
-    setAccessibleName(tr("Message"));
-    m_close->setToolTip(tr("Close"));
-    m_close->setAccessibleName(tr("Close message details"));
-    m_scroll->setAccessibleName(tr("Message contents"));
-    m_drop->setText(tr("Drop"));
-    m_delay->setText(tr("Delay 100 ms"));
-    m_delayLong->setText(tr("Delay 1 s"));
-    showContent();
-    onFrame();
 }
 
 }  // namespace swimscope::gui

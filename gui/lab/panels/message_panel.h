@@ -34,7 +34,6 @@ private:
     void showContent();
     void showDeliveryStatus();
     QString contentText() const;
-    void retranslate();
 
     LabModel& m_model;
     std::shared_ptr<const sim::LabInspection> m_inspection;

@@ -49,10 +49,8 @@ NodePanel::NodePanel(LabModel& model, QWidget* parent) : QWidget(parent), m_mode
     makeColumnLayout(this, {makeHeader(), {decisions, 1}, foot});
     new RefreshThrottle(
         model, [this] { refresh(); }, this);
-    onLanguageChange(*this, [this] {
-        setAccessibleName(tr("Selected node"));
-        refresh();
-    });
+    setAccessibleName(tr("Selected node"));
+    refresh();
 }
 
 QWidget* NodePanel::makeHeader() {

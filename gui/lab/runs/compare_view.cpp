@@ -38,15 +38,8 @@ CompareView::CompareView(LabModel& model, QWidget* parent) : QWidget(parent), m_
     m_stack->addWidget(makeContent());
     makeColumnLayout(this, {bar, {m_stack, 1}});
     connect(&model, &LabModel::frameChanged, this, &CompareView::onFrame);
-    onLanguageChange(*this, [this] {
-        setAccessibleName(tr("Compare two runs"));
-        m_example->setText(tr("Run Lifeguard example"));
-        m_killsTitle->setText(tr("Failure detection times"));
-        updateEmptyText();
-        if (m_comparison != nullptr) {
-            showComparison(*m_comparison);
-        }
-    });
+    setAccessibleName(tr("Compare two runs"));
+    updateEmptyText();
 }
 
 QWidget* CompareView::makeEmptyState() {
@@ -58,25 +51,26 @@ QWidget* CompareView::makeEmptyState() {
         label->setMaximumWidth(scaled(560));
     }
     m_example = makeButton(empty, QStringLiteral("compareExample"), "primary");
+    m_example->setText(tr("Run Lifeguard example"));
     connect(m_example, &QPushButton::clicked, this, &CompareView::startExampleComparison);
     makeColumnLayout(empty,
                      {title, m_emptyText, Spacing{4}, {m_example, 0, Qt::AlignLeft}, Stretch{}},
                      {.margins = {24, 24, 24, 24}, .spacing = 10});
-    onLanguageChange(*title,
-                     [title] { title->setText(tr("Compare this run with different options")); });
+    title->setText(tr("Compare this run with different options"));
     return empty;
 }
 
 QWidget* CompareView::makeContent() {
     QScrollArea* scroll = makeScrollArea(m_stack, QStringLiteral("compareScroll"));
     enableKeyboardScrolling(*scroll);
-    onLanguageChange(*scroll, [scroll] { scroll->setAccessibleName(tr("Comparison")); });
+    scroll->setAccessibleName(tr("Comparison"));
     QFrame* content = makePanel(scroll, QStringLiteral("compareContent"), "surface");
     m_headline = makeParagraph(content, QStringLiteral("compareHeadline"), FontRole::Title);
     m_differences =
         makeParagraph(content, QStringLiteral("compareSummary"), FontRole::Small, "secondary");
     m_caveat = makeParagraph(content, QStringLiteral("compareCaveat"), FontRole::Small, "warning");
     m_killsTitle = makeLabel(content, QStringLiteral("compareKillsTitle"), FontRole::Heading);
+    m_killsTitle->setText(tr("Failure detection times"));
     m_kills = new DetectionTable(content);
     makeColumnLayout(
         content,

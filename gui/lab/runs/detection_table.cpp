@@ -65,11 +65,9 @@ DetectionTable::DetectionTable(QWidget* parent) : QTableWidget(0, kDetectionColu
         horizontalHeader()->setSectionResizeMode(narrow, QHeaderView::ResizeToContents);
     }
     setItemDelegate(new IndentDelegate(this));
-    onLanguageChange(*this, [this] {
-        m_baseline.clear();
-        m_variant.clear();
-        retranslate();
-    });
+    setAccessibleName(tr("Failure detection times in both runs"));
+    setHorizontalHeaderLabels({tr("Node"), tr("Killed at"), tr("First suspicion"),
+                               tr("First detection"), tr("Detection by all")});
 }
 
 QString DetectionTable::formatFullDetectionTime(const sim::KillDetection& detection) const {
@@ -114,12 +112,6 @@ void DetectionTable::showDetections(const LabModel& model, const sim::LabCompari
     }
     setFixedHeight(horizontalHeader()->sizeHint().height() +
                    rowCount() * verticalHeader()->defaultSectionSize() + 2);
-}
-
-void DetectionTable::retranslate() {
-    setAccessibleName(tr("Failure detection times in both runs"));
-    setHorizontalHeaderLabels({tr("Node"), tr("Killed at"), tr("First suspicion"),
-                               tr("First detection"), tr("Detection by all")});
 }
 
 }  // namespace swimscope::gui

@@ -19,7 +19,6 @@ public:
     void showDetections(const LabModel& model, const sim::LabComparison& comparison);
 
 private:
-    void retranslate();
     QString formatBaselineVsVariant(std::optional<base::Duration> baseline,
                                     std::optional<base::Duration> variant) const;
     QString formatFullDetectionTime(const sim::KillDetection& detection) const;

@@ -150,12 +150,6 @@ int DisseminationListModel::findRow(const sim::TimelineMark& mark) const {
     return found == m_rows.end() ? -1 : static_cast<int>(found - m_rows.begin());
 }
 
-void DisseminationListModel::retranslate() {
-    if (!m_rows.empty()) {
-        Q_EMIT dataChanged(index(0), index(rowCount() - 1));
-    }
-}
-
 DisseminationList::DisseminationList(LabModel& model, QWidget* parent)
     : QListView(parent), m_model(model), m_updates(new DisseminationListModel(model, this)) {
     setObjectName(QStringLiteral("disseminationList"));
@@ -165,7 +159,6 @@ DisseminationList::DisseminationList(LabModel& model, QWidget* parent)
     setSpacing(1);
     setTextElideMode(Qt::ElideRight);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    onLanguageChange(*this, [this] { m_updates->retranslate(); });
 }
 
 void DisseminationList::refresh() {

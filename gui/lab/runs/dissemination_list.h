@@ -31,7 +31,6 @@ public:
     }
     /// Returns the row of `mark`, or -1 if it is not listed.
     int findRow(const sim::TimelineMark& mark) const;
-    void retranslate();
 
 private:
     using PayloadMap = std::map<std::pair<base::Instant, sim::HostId>, QString>;

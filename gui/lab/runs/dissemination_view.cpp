@@ -38,12 +38,11 @@ DisseminationView::DisseminationView(LabModel& model, QWidget* parent)
     makeColumnLayout(this, {makeToolBar(), {row, 1}});
     connect(&model, &LabModel::frameChanged, this, &DisseminationView::onFrame);
     connect(&model, &LabModel::selectionChanged, this, &DisseminationView::updateBroadcastButton);
-    onLanguageChange(*this, [this] {
-        retranslate();
-        if (m_dissemination != nullptr) {
-            showDissemination(*m_dissemination);
-        }
-    });
+    setAccessibleName(tr("Update dissemination"));
+    m_chart->setScale([](double value) { return tr("%1%").arg(QLocale().toString(value, 'f', 0)); },
+                      100,
+                      /*fixedTop=*/true);
+    updateBroadcastButton();
 }
 
 QWidget* DisseminationView::makeToolBar() {
@@ -61,7 +60,9 @@ QWidget* DisseminationView::makeUpdateList() {
     m_listTitle = makeLabel(chooser, QStringLiteral("disseminationListTitle"), FontRole::Heading);
     m_listTitle->setIndent(12);
     m_listTitle->setMinimumHeight(scaled(30));
+    m_listTitle->setText(tr("Updates"));
     m_list = new DisseminationList(m_model, chooser);
+    m_list->setAccessibleName(tr("Updates on this branch, newest first"));
     makeColumnLayout(chooser, {m_listTitle, {m_list, 1}}, {.margins = {0, 0, 1, 0}});
     connect(m_list, &DisseminationList::updateSelected, this,
             [this](const sim::TimelineMark& mark) {
@@ -73,8 +74,13 @@ QWidget* DisseminationView::makeUpdateList() {
 QWidget* DisseminationView::makeEmptyState() {
     QFrame* empty = makePanel(m_stack, QStringLiteral("disseminationEmpty"), "surface");
     m_emptyTitle = makeParagraph(empty, QStringLiteral("disseminationEmptyTitle"), FontRole::Title);
+    m_emptyTitle->setText(tr("No update selected"));
     m_emptyText =
         makeParagraph(empty, QStringLiteral("disseminationEmptyText"), FontRole::Body, "secondary");
+    m_emptyText->setText(
+        tr("Gossip spreads like an epidemic. Each node that receives an update keeps sending it to "
+           "a few random peers until the retransmit limit is reached. To compare the measured "
+           "spread with the prediction, select an update from the list or start a broadcast."));
     for (QLabel* label : {m_emptyTitle, m_emptyText}) {
         label->setMaximumWidth(scaled(520));
     }
@@ -93,6 +99,7 @@ QWidget* DisseminationView::makeContent() {
         makeParagraph(content, QStringLiteral("disseminationFormula"), FontRole::Small, "hint");
     m_chart = new RunChart(content);
     m_chart->setObjectName(QStringLiteral("disseminationChart"));
+    m_chart->setTitle(tr("Nodes reached over time"));
     setScaledHeight(*m_chart, kSpreadChartHeight);
     makeColumnLayout(content,
                      {m_title, m_progress, Spacing{4}, m_chart, Spacing{6},
@@ -207,22 +214,6 @@ void DisseminationView::showDissemination(const sim::LabDissemination& dissemina
 void DisseminationView::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     onFrame();
-}
-
-void DisseminationView::retranslate() {
-    setAccessibleName(tr("Update dissemination"));
-    m_listTitle->setText(tr("Updates"));
-    m_list->setAccessibleName(tr("Updates on this branch, newest first"));
-    m_emptyTitle->setText(tr("No update selected"));
-    m_emptyText->setText(
-        tr("Gossip spreads like an epidemic. Each node that receives an update keeps sending it to "
-           "a few random peers until the retransmit limit is reached. To compare the measured "
-           "spread with the prediction, select an update from the list or start a broadcast."));
-    m_chart->setTitle(tr("Nodes reached over time"));
-    m_chart->setScale([](double value) { return tr("%1%").arg(QLocale().toString(value, 'f', 0)); },
-                      100,
-                      /*fixedTop=*/true);
-    updateBroadcastButton();
 }
 
 }  // namespace swimscope::gui

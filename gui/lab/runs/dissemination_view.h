@@ -40,7 +40,6 @@ private:
     void onFrame();
     void updateBroadcastButton();
     void showDissemination(const sim::LabDissemination& dissemination);
-    void retranslate();
 
     LabModel& m_model;
     std::shared_ptr<const sim::LabDissemination> m_dissemination;

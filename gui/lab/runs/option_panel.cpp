@@ -50,16 +50,24 @@ QStringList optionNames(const sim::LabFrame& frame) {
 OptionPanel::OptionPanel(LabModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
     setObjectName(QStringLiteral("optionPanel"));
     m_baselineLabel = makeLabel(this, QStringLiteral("compareBaseline"), FontRole::BodyStrong);
+    m_baselineLabel->setText(tr("This run"));
     m_variantLabel = makeLabel(this, QStringLiteral("compareVariant"), FontRole::BodyStrong);
+    m_variantLabel->setText(tr("vs."));
     m_presets = makeWidget<QComboBox>(this, QStringLiteral("comparePreset"));
+    m_presets->setAccessibleName(tr("Comparison preset"));
     m_variantLabel->setBuddy(m_presets);
     m_options = makeWidget<QLineEdit>(this, QStringLiteral("compareOptions"));
+    m_options->setAccessibleName(tr("Options for the other run"));
+    m_options->setPlaceholderText(tr("suspicionMult 6, gossipNodes 2"));
     m_completer = new QCompleter(this);
     m_completer->setModel(new QStringListModel(m_completer));
     m_completer->setCaseSensitivity(Qt::CaseInsensitive);
     m_options->setCompleter(m_completer);
     m_compare = makeButton(this, QStringLiteral("compareStart"), "primary");
+    m_compare->setText(tr("Compare"));
+    m_compare->setAccessibleName(tr("Compare with these options"));
     m_stop = makeButton(this, QStringLiteral("compareStop"), "flat");
+    m_stop->setText(tr("Stop comparing"));
     m_errorLabel = makeParagraph(this, QStringLiteral("compareError"), FontRole::Small, "error");
     m_errorLabel->hide();
 
@@ -83,7 +91,7 @@ OptionPanel::OptionPanel(LabModel& model, QWidget* parent) : QWidget(parent), m_
     connect(m_stop, &QPushButton::clicked, this,
             [this] { m_model.requestCommand(sim::StopComparison{}); });
     connect(&model, &LabModel::frameChanged, this, &OptionPanel::onFrame);
-    onLanguageChange(*this, [this] { retranslate(); });
+    populatePresets();
     showOptions({});
     onFrame();
 }
@@ -175,18 +183,6 @@ void OptionPanel::populatePresets() {
     }
     m_presets->addItem(tr("Custom options…"));
     m_presets->setCurrentIndex(row);
-}
-
-void OptionPanel::retranslate() {
-    populatePresets();
-    m_baselineLabel->setText(tr("This run"));
-    m_variantLabel->setText(tr("vs."));
-    m_presets->setAccessibleName(tr("Comparison preset"));
-    m_options->setAccessibleName(tr("Options for the other run"));
-    m_options->setPlaceholderText(tr("suspicionMult 6, gossipNodes 2"));
-    m_compare->setText(tr("Compare"));
-    m_compare->setAccessibleName(tr("Compare with these options"));
-    m_stop->setText(tr("Stop comparing"));
 }
 
 }  // namespace swimscope::gui

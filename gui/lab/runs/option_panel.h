@@ -30,7 +30,6 @@ private:
     void populatePresets();
     void showOptions(const OptionOverrides& options);
     void showError(const QString& error);
-    void retranslate();
 
     LabModel& m_model;
     QLabel* m_baselineLabel;

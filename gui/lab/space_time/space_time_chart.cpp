@@ -47,8 +47,7 @@ SpaceTimeChart::SpaceTimeChart(LabModel& model, QWidget* parent)
     connect(verticalScrollBar(), &QScrollBar::valueChanged, this, &SpaceTimeChart::invalidateCache);
     onWidgetEvents(*this, {QEvent::FocusIn, QEvent::FocusOut}, [this] { invalidateCache(); });
     updateAccessibleText();
-    onWidgetEvents(*this, {QEvent::LanguageChange, QEvent::FontChange}, [this] {
-        updateAccessibleText();
+    onWidgetEvents(*this, {QEvent::FontChange}, [this] {
         updateScrollBar();
         invalidateCache();
     });

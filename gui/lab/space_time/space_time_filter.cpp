@@ -46,22 +46,18 @@ SpaceTimeFilter::SpaceTimeFilter(QWidget* parent) : QWidget(parent) {
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this,
             &SpaceTimeFilter::updateIcons);
     updateIcons();
-    onLanguageChange(*this, [this] { retranslate(); });
+    for (int style = 0; style < m_buttons.size(); ++style) {
+        const QString label =
+            tr("Show %1 messages").arg(messageStyleName(static_cast<MessageStyle>(style)));
+        m_buttons[style]->setAccessibleName(label);
+        m_buttons[style]->setToolTip(label);
+    }
 }
 
 void SpaceTimeFilter::updateIcons() {
     for (int style = 0; style < m_buttons.size(); ++style) {
         m_buttons[style]->setIcon(
             makeFilterIcon(static_cast<MessageStyle>(style), m_buttons[style]->isChecked()));
-    }
-}
-
-void SpaceTimeFilter::retranslate() {
-    for (int style = 0; style < m_buttons.size(); ++style) {
-        const QString label =
-            tr("Show %1 messages").arg(messageStyleName(static_cast<MessageStyle>(style)));
-        m_buttons[style]->setAccessibleName(label);
-        m_buttons[style]->setToolTip(label);
     }
 }
 

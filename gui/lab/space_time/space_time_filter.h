@@ -21,7 +21,6 @@ Q_SIGNALS:
 
 private:
     void updateIcons();
-    void retranslate();
 
     QList<QToolButton*> m_buttons;
 };

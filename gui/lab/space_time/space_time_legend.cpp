@@ -72,10 +72,7 @@ SpaceTimeLegend::SpaceTimeLegend(QWidget* parent) : QWidget(parent) {
     setScaledHeight(*this, kLegendRowHeight * kLegendRows);
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this,
             qOverload<>(&QWidget::update));
-    onLanguageChange(*this, [this] {
-        updateAccessibleText();
-        update();
-    });
+    updateAccessibleText();
 }
 
 void SpaceTimeLegend::setSubject(const QString& name) {

@@ -34,17 +34,22 @@ SpaceTimeSidePanel::SpaceTimeSidePanel(LabModel& model, SpaceTimeChart& chart, Q
     scroll->setWidget(panel);
     m_summary = makeParagraph(panel, QStringLiteral("spaceTimeSummary"), FontRole::BodyStrong);
     m_lastSuspicionButton = makeButton(panel, QStringLiteral("spaceTimeToSuspicion"));
+    m_lastSuspicionButton->setText(tr("Go to last suspicion"));
     m_list = makeWidget<QListWidget>(panel, QStringLiteral("spaceTimeSteps"));
     m_list->setFrameShape(QFrame::NoFrame);
     m_list->setFont(fontForRole(FontRole::Small));
     m_list->setMinimumHeight(scaled(kStepsHeight));
     m_list->setUniformItemSizes(true);
+    m_list->setAccessibleName(tr("Trace events"));
+    m_list->setToolTip(tr("Double-click an event or press Enter to jump to that point in time."));
     // Elide in the middle, because the end of a row shows whether the message was lost.
     m_list->setTextElideMode(Qt::ElideMiddle);
     m_chartTitle = makeLabel(panel, QStringLiteral("spaceTimeSpreads"), FontRole::BodyStrong);
+    m_chartTitle->setText(tr("Suspicion over time"));
     m_count = makeParagraph(panel, QStringLiteral("spaceTimeCount"), FontRole::Small, "secondary");
     m_suspicionChart = new SuspicionChart(panel);
     m_legendTitle = makeLabel(panel, QStringLiteral("spaceTimeKeyTitle"), FontRole::BodyStrong);
+    m_legendTitle->setText(tr("Legend"));
     m_legend = new SpaceTimeLegend(panel);
     makeColumnLayout(panel,
                      {m_summary,
@@ -68,12 +73,7 @@ SpaceTimeSidePanel::SpaceTimeSidePanel(LabModel& model, SpaceTimeChart& chart, Q
         m_model.requestCommand(
             sim::SeekTime{m_eventRows[static_cast<std::size_t>(m_list->row(item))].at});
     });
-    retranslate();
-    onWidgetEvents(*this, {QEvent::LanguageChange}, [this] {
-        retranslate();
-        m_eventRows.clear();
-        onTraceLayoutChanged();
-    });
+    setAccessibleName(tr("Trace details"));
 }
 
 std::optional<base::Instant> SpaceTimeSidePanel::lastSuspicionTime() const {
@@ -155,15 +155,6 @@ void SpaceTimeSidePanel::onFrame() {
     m_lastSuspicionButton->setVisible(
         suspicion && (*suspicion < m_chart.windowStart() ||
                       *suspicion > m_chart.windowStart() + m_chart.windowDuration()));
-}
-
-void SpaceTimeSidePanel::retranslate() {
-    setAccessibleName(tr("Trace details"));
-    m_list->setAccessibleName(tr("Trace events"));
-    m_list->setToolTip(tr("Double-click an event or press Enter to jump to that point in time."));
-    m_chartTitle->setText(tr("Suspicion over time"));
-    m_legendTitle->setText(tr("Legend"));
-    m_lastSuspicionButton->setText(tr("Go to last suspicion"));
 }
 
 }  // namespace swimscope::gui

@@ -47,7 +47,6 @@ private:
     };
     std::vector<EventRow> collectEventRows() const;
     void updateEventList();
-    void retranslate();
 
     LabModel& m_model;
     SpaceTimeChart& m_chart;

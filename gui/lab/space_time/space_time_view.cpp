@@ -59,7 +59,10 @@ SpaceTimeView::SpaceTimeView(LabModel& model, QWidget* parent)
             &SpaceTimeView::onTraceLayoutChanged);
     connect(m_side, &SpaceTimeSidePanel::goToLastSuspicionRequested, this,
             &SpaceTimeView::goToLastSuspicion);
-    onLanguageChange(*this, [this] { retranslate(); });
+    setAccessibleName(tr("Space-time"));
+    updateLaneChoices();
+    updateEmptyState();
+    showStatus();
     populateSubjects();
 }
 
@@ -69,17 +72,21 @@ QWidget* SpaceTimeView::makeToolBar() {
     QLabel* subjectLabel =
         makeLabel(bar, QStringLiteral("spaceTimeAbout"), FontRole::Body, "secondary");
     m_subjects = makeNodeComboBox(bar, QStringLiteral("spaceTimeSubject"));
+    m_subjects->setAccessibleName(tr("Node to trace"));
     subjectLabel->setBuddy(m_subjects);
-    onLanguageChange(*bar, [subjectLabel] { subjectLabel->setText(tr("State of")); });
+    subjectLabel->setText(tr("State of"));
     m_lanes = makeWidget<QComboBox>(bar, QStringLiteral("spaceTimeLanes"));
+    m_lanes->setAccessibleName(tr("Nodes to show"));
     m_lanes->addItems({QString(), QString()});
     m_lanes->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_windows = makeWidget<QComboBox>(bar, QStringLiteral("spaceTimeWindow"));
+    m_windows->setAccessibleName(tr("Time range"));
     for (const double seconds : kWindowSeconds) {
-        m_windows->addItem(QString(), seconds);
+        m_windows->addItem(tr("%1 s").arg(QLocale().toString(seconds)), seconds);
     }
     m_windows->setCurrentIndex(kDefaultWindowIndex);
     m_present = makeIconButton(bar, QStringLiteral("spaceTimePresent"), QStringLiteral("step"));
+    m_present->setAccessibleName(tr("Go to current time"));
     auto* row =
         makeRowLayout(bar, {subjectLabel, m_subjects, m_lanes, m_windows, m_present, Spacing{4}},
                       {.margins = {12, 4, 12, 4}, .spacing = 8});
@@ -102,6 +109,7 @@ QWidget* SpaceTimeView::makeEmptyState() {
                                           QStringLiteral("spaceTimeRun"), QStringLiteral("run"));
     m_empty = empty.message;
     m_run = empty.button;
+    m_run->setText(tr("Run"));
     connect(m_run, &QPushButton::clicked, this,
             [this] { m_model.requestCommand(sim::ResumePlayback{}); });
     return empty.page;
@@ -189,7 +197,7 @@ void SpaceTimeView::applyTrace(const std::shared_ptr<const sim::MessageTrace>& t
 
 void SpaceTimeView::onTraceLayoutChanged() {
     m_side->onTraceLayoutChanged();
-    retranslateLanes();
+    updateLaneChoices();
     showStatus();
 }
 
@@ -247,7 +255,7 @@ void SpaceTimeView::hideEvent(QHideEvent* event) {
     m_requester.setActive(false);
 }
 
-void SpaceTimeView::retranslateLanes() {
+void SpaceTimeView::updateLaneChoices() {
     const TraceLayout& traceLayout = m_chart->traceLayout();
     const QLocale locale;
     const bool all = m_chart->laneFilter() == LaneFilter::All;
@@ -257,23 +265,6 @@ void SpaceTimeView::retranslateLanes() {
                : tr("%1 of %2 nodes")
                      .arg(locale.toString(laneCount), locale.toString(traceLayout.hosts)));
     m_lanes->setItemText(1, tr("All %1 nodes").arg(locale.toString(traceLayout.hosts)));
-}
-
-void SpaceTimeView::retranslate() {
-    setAccessibleName(tr("Space-time"));
-    m_subjects->setAccessibleName(tr("Node to trace"));
-    m_lanes->setAccessibleName(tr("Nodes to show"));
-    m_windows->setAccessibleName(tr("Time range"));
-    const QLocale locale;
-    for (int i = 0; i < m_windows->count(); ++i) {
-        m_windows->setItemText(i,
-                               tr("%1 s").arg(locale.toString(m_windows->itemData(i).toDouble())));
-    }
-    m_present->setAccessibleName(tr("Go to current time"));
-    m_run->setText(tr("Run"));
-    retranslateLanes();
-    updateEmptyState();
-    showStatus();
 }
 
 }  // namespace swimscope::gui

@@ -45,8 +45,7 @@ private:
     void applyTrace(const std::shared_ptr<const sim::MessageTrace>& trace);
     void updateEmptyState();
     void showStatus();
-    void retranslate();
-    void retranslateLanes();
+    void updateLaneChoices();
 
     LabModel& m_model;
     QComboBox* m_subjects;

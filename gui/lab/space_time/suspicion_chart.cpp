@@ -33,7 +33,7 @@ SuspicionChart::SuspicionChart(QWidget* parent) : QWidget(parent) {
     setScaledHeight(*this, kSuspicionChartHeight);
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this,
             qOverload<>(&QWidget::update));
-    onLanguageChange(*this, [this] { updateAccessibleText(); });
+    updateAccessibleText();
 }
 
 void SuspicionChart::setCounts(std::vector<SuspicionCount> counts, base::Instant from,

@@ -61,14 +61,22 @@ BranchList::BranchList(LabModel& model, QWidget* parent)
     m_tree->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_tree->setIndentation(scaled(14));
     m_tree->setAllColumnsShowFocus(true);
+    m_tree->setAccessibleName(tr("Branches"));
+    m_tree->setHeaderLabels({tr("Branch"), tr("Start"), tr("End"), tr("Actions")});
     m_hint = makeLabel(this, QStringLiteral("branchHint"), FontRole::Small, "secondary");
     m_hint->setContentsMargins(8, 4, 8, 0);
+    m_hint->setText(tr("Click a branch to switch to it. Press F2 to rename it."));
     makeColumnLayout(this, {m_tree, m_hint}, {.margins = {6, 6, 6, 8}, .spacing = 2});
     connect(m_tree, &QTreeWidget::itemClicked, this, &BranchList::switchToBranch);
     connect(m_tree, &QTreeWidget::itemActivated, this, &BranchList::switchToBranch);
     connect(m_tree, &QTreeWidget::itemChanged, this, &BranchList::rename);
     connect(&model, &LabModel::frameChanged, this, &BranchList::onFrame);
-    onLanguageChange(*this, [this] { retranslate(); });
+    setAccessibleName(tr("Branches"));
+    QHeaderView* head = m_tree->header();
+    head->setStretchLastSection(true);
+    head->resizeSection(Name, scaled(190));
+    head->resizeSection(Fork, scaled(90));
+    head->resizeSection(End, scaled(90));
 }
 
 void BranchList::popUp(const QWidget& owner) {
@@ -189,21 +197,6 @@ void BranchList::rename(QTreeWidgetItem* item, int column) {
     if (column == Name && !name.isEmpty()) {
         m_model.requestCommand(
             sim::RenameBranch{item->data(Name, kBranchRole).toUInt(), name.toStdString()});
-    }
-}
-
-void BranchList::retranslate() {
-    setAccessibleName(tr("Branches"));
-    m_tree->setAccessibleName(tr("Branches"));
-    m_tree->setHeaderLabels({tr("Branch"), tr("Start"), tr("End"), tr("Actions")});
-    QHeaderView* head = m_tree->header();
-    head->setStretchLastSection(true);
-    head->resizeSection(Name, scaled(190));
-    head->resizeSection(Fork, scaled(90));
-    head->resizeSection(End, scaled(90));
-    m_hint->setText(tr("Click a branch to switch to it. Press F2 to rename it."));
-    if (isVisible()) {
-        rebuild();
     }
 }
 

@@ -36,7 +36,6 @@ private:
     QTreeWidgetItem* findItem(sim::BranchId branch) const;
     void switchToBranch(QTreeWidgetItem* item);
     void rename(QTreeWidgetItem* item, int column);
-    void retranslate();
 
     LabModel& m_model;
     QTreeWidget* m_tree;

@@ -24,10 +24,8 @@ PlaybackClock::PlaybackClock(LabModel& model, QWidget* parent)
     connect(&m_progressDelay, &QTimer::timeout, this, [this] { setCurrentIndex(1); });
     connect(&model, &LabModel::frameChanged, this, &PlaybackClock::onFrame);
     connect(&Zoom::instance(), &Zoom::changed, this, &PlaybackClock::fitWidthToFont);
-    onLanguageChange(*this, [this] {
-        fitWidthToFont();
-        onFrame();
-    });
+    fitWidthToFont();
+    onFrame();
 }
 
 QWidget* PlaybackClock::makeSeekProgress() {
@@ -36,16 +34,14 @@ QWidget* PlaybackClock::makeSeekProgress() {
     m_progress->setRange(0, 100);
     m_progress->setTextVisible(false);
     m_progress->setFixedHeight(scaled(6));
+    m_progress->setAccessibleName(tr("Progress of the jump to the selected time"));
     QToolButton* cancel =
         makeIconButton(seeking, QStringLiteral("labCancelSeek"), QStringLiteral("close"));
     makeRowLayout(seeking, {{m_progress, 1}, cancel}, {.spacing = 6});
     connect(cancel, &QToolButton::clicked, this,
             [this] { m_model.requestCommand(sim::CancelSeek{}); });
-    onLanguageChange(*seeking, [this, cancel] {
-        m_progress->setAccessibleName(tr("Progress of the jump to the selected time"));
-        cancel->setAccessibleName(tr("Cancel the jump to the selected time"));
-        cancel->setToolTip(tr("Cancel the jump to the selected time"));
-    });
+    cancel->setAccessibleName(tr("Cancel the jump to the selected time"));
+    cancel->setToolTip(tr("Cancel the jump to the selected time"));
     return seeking;
 }
 

@@ -52,19 +52,24 @@ TimeBar::TimeBar(LabModel& model, QWidget* page) : QFrame(page), m_model(model),
     }
     connect(&model, &LabModel::frameChanged, this, &TimeBar::onFrame);
     connect(&Zoom::instance(), &Zoom::changed, this, &TimeBar::adaptToWidth);
-    onLanguageChange(*this, [this] { retranslate(); });
+    setAccessibleName(tr("Playback controls"));
+    adaptToWidth();
+    onFrame();
 }
 
 void TimeBar::makePlaybackControls() {
     m_back = makeIconButton(this, QStringLiteral("labStepBack"), QStringLiteral("step-back"));
+    m_back->setAccessibleName(tr("Step back"));
     m_run = makeButton(this, QStringLiteral("labRun"), "primary", QStringLiteral("run"));
     m_run->setFixedWidth(scaled(40));
+    m_run->setAccessibleName(tr("Run or pause"));
     m_forward = makeIconButton(this, QStringLiteral("labStepForward"), QStringLiteral("step"));
+    m_forward->setAccessibleName(tr("Step forward"));
     m_unit = makeWidget<QComboBox>(this, QStringLiteral("labStepUnit"));
-    for (const auto each : {TimeRequests::Unit::Event, TimeRequests::Unit::ProbePeriod,
-                            TimeRequests::Unit::GossipTick}) {
-        m_unit->addItem(QString(), static_cast<int>(each));
-    }
+    m_unit->setAccessibleName(tr("Step size"));
+    m_unit->addItem(tr("Event"), static_cast<int>(TimeRequests::Unit::Event));
+    m_unit->addItem(tr("Probe interval"), static_cast<int>(TimeRequests::Unit::ProbePeriod));
+    m_unit->addItem(tr("Gossip interval"), static_cast<int>(TimeRequests::Unit::GossipTick));
     m_slider = new TimeSlider(m_model, this);
     connect(m_back, &QToolButton::clicked, this, [this] { m_requests.stepBack(stepUnit()); });
     connect(m_run, &QPushButton::clicked, this, [this] { m_requests.toggleRunning(); });
@@ -79,10 +84,12 @@ TimeRequests::Unit TimeBar::stepUnit() const {
 
 void TimeBar::makeSpeedControls() {
     m_speedLabel = makeLabel(this, QStringLiteral("labSpeedCaption"), FontRole::Body, "secondary");
+    m_speedLabel->setText(tr("Speed"));
     m_speed = makeWidget<QComboBox>(this, QStringLiteral("labSpeed"));
+    m_speed->setAccessibleName(tr("Speed"));
     m_speedLabel->setBuddy(m_speed);
     for (const double factor : kSpeeds) {
-        m_speed->addItem(QString(), factor);
+        m_speed->addItem(TimeText::formatSpeed(factor), factor);
     }
     m_actualSpeed = makeLabel(this, QStringLiteral("labReached"), FontRole::Small, "warning");
     m_actualSpeed->hide();
@@ -93,7 +100,9 @@ void TimeBar::makeSpeedControls() {
 
 void TimeBar::makeBranchControls() {
     m_undo = makeIconButton(this, QStringLiteral("labUndo"), QStringLiteral("undo"));
+    m_undo->setAccessibleName(tr("Undo"));
     m_redo = makeIconButton(this, QStringLiteral("labRedo"), QStringLiteral("redo"));
+    m_redo->setAccessibleName(tr("Redo"));
     m_branches = makeButton(this, QStringLiteral("labBranches"), "flat", QStringLiteral("branch"));
     connect(m_undo, &QToolButton::clicked, this,
             [this] { m_model.requestCommand(sim::UndoAction{}); });
@@ -243,28 +252,6 @@ void TimeBar::resizeEvent(QResizeEvent* event) {
     if (m_speedLabel->isHidden() == isWide()) {
         QTimer::singleShot(0, this, &TimeBar::adaptToWidth);
     }
-}
-
-void TimeBar::retranslate() {
-    setAccessibleName(tr("Playback controls"));
-    m_back->setAccessibleName(tr("Step back"));
-    m_run->setAccessibleName(tr("Run or pause"));
-    m_forward->setAccessibleName(tr("Step forward"));
-    m_unit->setAccessibleName(tr("Step size"));
-    const std::array units{tr("Event"), tr("Probe interval"), tr("Gossip interval")};
-    for (std::size_t i = 0; i < units.size(); ++i) {
-        m_unit->setItemText(static_cast<int>(i), units[i]);
-    }
-    m_speedLabel->setText(tr("Speed"));
-    m_speed->setAccessibleName(tr("Speed"));
-    for (int row = 0; row < m_speed->count(); ++row) {
-        m_speed->setItemText(row, TimeText::formatSpeed(m_speed->itemData(row).toDouble()));
-    }
-    m_undo->setAccessibleName(tr("Undo"));
-    m_redo->setAccessibleName(tr("Redo"));
-    m_branches->setText({});
-    adaptToWidth();
-    onFrame();
 }
 
 }  // namespace swimscope::gui

@@ -46,7 +46,6 @@ private:
     /// Returns true if the bar is wide enough for text labels.
     bool isWide() const;
     void adaptToWidth();
-    void retranslate();
 
     LabModel& m_model;
     TimeRequests m_requests;

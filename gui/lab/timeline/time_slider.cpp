@@ -69,7 +69,7 @@ TimeSlider::TimeSlider(LabModel& model, QWidget* parent)
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this,
             qOverload<>(&QWidget::update));
     updateScale();
-    onLanguageChange(*this, [this] { updateAccessibleText(); });
+    updateAccessibleText();
     onWidgetEvents(*this, {QEvent::EnabledChange, QEvent::FontChange}, [this] {
         updateScale();
         update();

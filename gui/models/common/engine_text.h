@@ -10,8 +10,7 @@
 namespace swimscope::gui {
 
 /// Translates a phrase (a message template with its arguments, produced by the engine) into the UI
-/// language. Models should store the phrase rather than the result, so that views can retranslate
-/// it after a language change.
+/// language.
 QString translatePhrase(const base::Phrase& phrase);
 inline QString translatePhrase(const base::LocalizedText& localized) {
     return translatePhrase(localized.phrase());

@@ -15,8 +15,6 @@ namespace {
 using events::EventDescription;
 
 constexpr int kEventPreviewChars = 120;
-/// Approximate heap memory in bytes of the phrases of one line, without their arguments' text.
-constexpr std::size_t kPhraseOverheadBytes = 384;
 
 EventLogModel::Group toLogGroup(EventDescription::Category category) {
     switch (category) {
@@ -49,7 +47,6 @@ void applyChange(EventLine& line, const events::EventRecord& report,
                  const diagnosis::Change& change) {
     line.instant = change.at;
     line.at = WallClock::fromEvent(report).toWallTime(change.at);
-    line.text.isCapitalized = true;
     if (change.node.empty()) {
         line.nodeNames << TextFormat::nodeNames(change.culprits);
     }
@@ -59,8 +56,7 @@ void applyChange(EventLine& line, const events::EventRecord& report,
 
 std::size_t EventLine::memoryUsage() const {
     const qsizetype chars = kind.size() + 2 * (node.size() + detail.size()) + source.size();
-    return sizeof(EventLine) + kPhraseOverheadBytes +
-           static_cast<std::size_t>(chars) * sizeof(QChar);
+    return sizeof(EventLine) + static_cast<std::size_t>(chars) * sizeof(QChar);
 }
 
 QString EventLine::detailWithCount() const {
@@ -70,25 +66,11 @@ QString EventLine::detailWithCount() const {
                      .arg(detail, TextFormat::number(repeatCount), TextFormat::timeOfDay(lastAt));
 }
 
-void EventLine::retranslate() {
-    kind = translatePhrase(text.kind);
-    source = translatePhrase(text.source);
-    detail = text.isCapitalized ? translateCapitalized(text.detail) : translatePhrase(text.detail);
-    if (!text.content.isEmpty()) {
-        detail = tr("%1: %2").arg(detail, text.content);
-    }
-    if (!text.reporter.isEmpty()) {
-        source = tr("%1, %2", "event source: reporting node, origin of the information")
-                     .arg(text.reporter, source);
-    }
-}
-
 void EventLine::convertToOverflowLine() {
-    text = {.kind = base::phrase("rejected"),
-            .detail = base::phrase(
-                "More incoming traffic was rejected (too many distinct errors to list)"),
-            .source = base::phrase("multiple addresses")};
-    retranslate();
+    kind = translatePhrase(base::phrase("rejected"));
+    detail = translatePhrase(
+        base::phrase("More incoming traffic was rejected (too many distinct errors to list)"));
+    source = translatePhrase(base::phrase("multiple addresses"));
 }
 
 std::optional<EventLine> makeEventLine(const events::EventRecord& report, const QString& reporter,
@@ -106,21 +88,29 @@ std::optional<EventLine> makeEventLine(const events::EventRecord& report, const 
     line.isMergeable = event->isRepeatable;
     const auto* pushPull = eventAs<swim::PushPullDone>(report);
     line.isRoutine = pushPull != nullptr && !pushPull->join;
-    line.text = {.kind = event->kind,
-                 .detail = event->text(),
-                 .source = event->source,
-                 .content = event->payload
+    line.kind = translatePhrase(event->kind);
+    line.source = translatePhrase(event->source);
+    if (showReporter && !reporter.isEmpty()) {
+        line.source =
+            EventLine::tr("%1, %2", "event source: reporting node, origin of the information")
+                .arg(reporter, line.source);
+    }
+    const auto* change = std::get_if<diagnosis::Change>(&report.event);
+    line.detail =
+        change != nullptr ? translateCapitalized(event->text()) : translatePhrase(event->text());
+    const QString content = event->payload
                                 ? TextFormat::preview(*event->payload, kEventPreviewChars)
-                                : QString::fromStdString(event->content),
-                 .reporter = showReporter ? reporter : QString()};
+                                : QString::fromStdString(event->content);
+    if (!content.isEmpty()) {
+        line.detail = EventLine::tr("%1: %2").arg(line.detail, content);
+    }
     if (!event->node.empty()) {
         line.nodeNames << TextFormat::nodeName(event->node);
     }
-    if (const auto* change = std::get_if<diagnosis::Change>(&report.event)) {
+    if (change != nullptr) {
         applyChange(line, report, *change);
     }
     line.node = line.nodeNames.join(QStringLiteral(", "));
-    line.retranslate();
     return line;
 }
 

@@ -14,18 +14,6 @@ struct EventLine {
     Q_DECLARE_TR_FUNCTIONS(EventLine)
 
 public:
-    /// The parts from which `kind`, `detail` and `source` are built, kept for retranslation.
-    struct UntranslatedText {
-        base::Phrase kind;
-        base::Phrase detail;
-        base::Phrase source;
-        /// Preview of the payload or metadata, which follows the detail.
-        QString content{};
-        /// Name of the reporting node if it precedes the source.
-        QString reporter{};
-        bool isCapitalized = false;
-    };
-
     /// Milliseconds since the epoch.
     qint64 at = 0;
     /// When the session reported the event. A change can be reported later than `at`.
@@ -36,7 +24,6 @@ public:
     QString node;
     QString detail;
     QString source;
-    UntranslatedText text;
     /// The nodes that the event concerns. A finding can name several.
     QStringList nodeNames;
     EventLogModel::Severity severity = EventLogModel::Severity::Info;
@@ -56,8 +43,6 @@ public:
     std::size_t memoryUsage() const;
     /// Returns the detail text, followed by the repeat count if the event was repeated.
     QString detailWithCount() const;
-    /// Rebuilds the text fields in the current UI language.
-    void retranslate();
     /// Turns this line into a generic "rejected" line. When packets are rejected from too many
     /// different sources, the additional rejections are all counted in this one line.
     void convertToOverflowLine();

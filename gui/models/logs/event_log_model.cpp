@@ -275,18 +275,6 @@ void EventLogModel::clear() {
     endResetModel();
 }
 
-void EventLogModel::retranslate() {
-    m_repeatGroups.clear();
-    m_log->updateAll([](EventLine& line) { line.retranslate(); });
-    const int rows = rowCount();
-    if (!m_filter.isEmpty()) {
-        reapplyFilter();
-    } else if (rows > 0) {
-        Q_EMIT dataChanged(index(0, 0), index(rows - 1, ColumnCount - 1));
-    }
-    Q_EMIT headerDataChanged(Qt::Horizontal, 0, ColumnCount - 1);
-}
-
 void EventLogModel::setFilter(const QString& text) {
     const QString filter = text.trimmed();
     if (filter != m_filter) {

@@ -66,8 +66,6 @@ public:
     void setGroup(Group group);
     /// Shows or hides successful periodic push/pulls, which are hidden by default.
     void setRoutineVisible(bool visible);
-    /// Rebuilds all text after the UI language has changed.
-    void retranslate();
     int totalCount() const;
     /// Returns true if old lines were dropped to stay within the size limits.
     bool hasDroppedLines() const;

@@ -63,16 +63,6 @@ public:
             m_bytes += line->memoryUsage();
         }
     }
-    /// Applies `update` to every line, oldest first, and recomputes the total size. The filter is
-    /// not reevaluated until the next setFilter().
-    template <typename Update>
-    void updateAll(Update update) {
-        m_bytes = 0;
-        for (Entry& entry : m_lines) {
-            update(entry.line);
-            m_bytes += entry.line.memoryUsage();
-        }
-    }
     /// Returns the row of a line, or -1 if it is filtered out or was dropped.
     int findRow(std::uint64_t number) const {
         if (!m_filter) {

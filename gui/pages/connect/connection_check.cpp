@@ -19,11 +19,14 @@ ConnectionCheck::ConnectionCheck(const ConnectionForm& form, QWidget* parent)
     m_panel = new DiagnosisPanel(parent);
     m_fixButton = makeButton(m_panel, QStringLiteral("fixButton"));
     m_stopButton = makeButton(m_panel, QStringLiteral("stopTestButton"));
+    m_stopButton->setText(tr("Cancel"));
+    m_stopButton->setAccessibleName(tr("Cancel test"));
     m_panel->buttonLayout().addWidget(m_fixButton);
     m_panel->buttonLayout().addWidget(m_stopButton);
     m_panel->hide();
     m_testButton =
         makeButton(parent, QStringLiteral("testButton"), nullptr, QStringLiteral("diagnose"));
+    m_testButton->setText(tr("Test connection"));
     m_statusLabel = makeParagraph(parent, QStringLiteral("testNote"), FontRole::Small, "secondary");
     connect(m_testButton, &QPushButton::clicked, this, [this] {
         m_running = true;
@@ -147,12 +150,6 @@ QLineEdit& ConnectionCheck::fieldCausingFailure() const {
     }
     return m_form.lineEdit(m_cause == CauseCode::Label ? ConnectionForm::Field::Label
                                                        : ConnectionForm::Field::Seeds);
-}
-
-void ConnectionCheck::retranslate() {
-    m_testButton->setText(tr("Test connection"));
-    m_stopButton->setText(tr("Cancel"));
-    m_stopButton->setAccessibleName(tr("Cancel test"));
 }
 
 }  // namespace swimscope::gui

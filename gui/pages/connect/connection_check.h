@@ -34,7 +34,6 @@ public:
     void reset();
     /// Enables the test button if the form can be tested; otherwise shows the reason.
     void updateButton();
-    void retranslate();
 
 Q_SIGNALS:
     void testRequested();

@@ -33,15 +33,12 @@ ConnectionDialog::ConnectionDialog(ProfileStore& store, KeyStore& keyStore, QWid
     auto* sides = makeRowLayout(nullptr, {m_profiles, {m_scroll, 1}});
     makeColumnLayout(this, {{sides, 1}, makeFooter()});
     connectSignals();
-    retranslate();
+    setWindowTitle(tr("Connect to cluster"));
+    setAccessibleName(windowTitle());
     editProfile(makeDefaultProfile());
     m_form->lineEdit(ConnectionForm::Field::Seeds).setFocus();
     m_scroll->setMinimumWidth(sheet->minimumSizeHint().width() + kScrollBarWidth);
     resize(kInitialSize.boundedTo(screen()->availableGeometry().size() * 9 / 10));
-    onWidgetEvents(*this, {QEvent::LanguageChange}, [this] {
-        retranslate();
-        validate();
-    });
 }
 
 QWidget* ConnectionDialog::makeFormPanel() {
@@ -58,6 +55,7 @@ QWidget* ConnectionDialog::makeFooter() {
     m_failure = makeParagraph(footer, QStringLiteral("connectionFailure"), FontRole::Body, "error");
     m_failure->hide();
     m_cancel = makeButton(footer, QStringLiteral("cancelButton"));
+    m_cancel->setText(tr("Cancel"));
     m_save = makeButton(footer, QStringLiteral("saveButton"));
     m_connect = makeButton(footer, QStringLiteral("connectButton"), "primary");
     m_connect->setDefault(true);
@@ -301,13 +299,6 @@ void ConnectionDialog::updateSaveButton() {
                                                                        : QString();
     m_save->setText(m_baseline.id.isEmpty() ? tr("Save") : tr("Save changes"));
     setDisabledReason(*m_save, reason);
-}
-
-void ConnectionDialog::retranslate() {
-    setWindowTitle(tr("Connect to cluster"));
-    setAccessibleName(windowTitle());
-    m_cancel->setText(tr("Cancel"));
-    m_check->retranslate();
 }
 
 }  // namespace swimscope::gui

@@ -66,7 +66,6 @@ private:
     void validate();
     void updateSaveButton();
     bool isModified() const;
-    void retranslate();
 
     ProfileStore& m_store;
     KeyStore& m_keyStore;

@@ -85,7 +85,7 @@ ConnectionForm::ConnectionForm(KeyStore& keyStore, QWidget* parent)
     addProfileInfoFields();
     QLabel* modeLabel = makeLabel(this, QStringLiteral("modeLabel"), FontRole::Body, "secondary");
     setScaledHeight(*modeLabel, kLineHeight);
-    onLanguageChange(*modeLabel, [modeLabel] { modeLabel->setText(tr("Mode")); });
+    modeLabel->setText(tr("Mode"));
     m_modeSelector = new ModeSelector(this);
     addFormRow(*m_form, modeLabel, m_modeSelector);
     addField(Field::Seeds, QStringLiteral("seeds"));
@@ -108,7 +108,7 @@ ConnectionForm::ConnectionForm(KeyStore& keyStore, QWidget* parent)
         onFieldChanged();
     });
     connect(&keyStore, &KeyStore::warningChanged, this, &ConnectionForm::validate);
-    onLanguageChange(*this, [this] { retranslate(); });
+    labelFields();
 }
 
 void ConnectionForm::addProfileInfoFields() {
@@ -196,10 +196,8 @@ void ConnectionForm::addKeyControls() {
         show->setIcon(icon(visible ? QStringLiteral("eye-off") : QStringLiteral("observe"),
                            IconTone::Secondary));
     });
-    onLanguageChange(*this, [show] {
-        show->setToolTip(tr("Show or hide encryption keys"));
-        show->setAccessibleName(show->toolTip());
-    });
+    show->setToolTip(tr("Show or hide encryption keys"));
+    show->setAccessibleName(show->toolTip());
 }
 
 void ConnectionForm::addAdvancedSection() {
@@ -454,7 +452,7 @@ void ConnectionForm::fillAppChoices() {
     m_app.box->setCurrentIndex(qMax(0, m_app.box->findData(m_requestedApp)));
 }
 
-void ConnectionForm::retranslate() {
+void ConnectionForm::labelFields() {
     const auto setTexts = [this](Field which, const QString& label, const QString& placeholder) {
         const Row& field = m_fields[static_cast<std::size_t>(which)];
         field.label->setText(label);
@@ -482,11 +480,11 @@ void ConnectionForm::retranslate() {
     m_timing.box->setItemText(2, tr("Local (short timeouts, single host)"));
     m_app.box->setAccessibleName(m_app.label->text());
     m_timing.box->setAccessibleName(m_timing.label->text());
-    retranslateProfileInfo();
+    labelProfileFields();
     validate();
 }
 
-void ConnectionForm::retranslateProfileInfo() {
+void ConnectionForm::labelProfileFields() {
     m_profileInfo.label->setText(tr("Name"));
     m_profileInfo.name->setAccessibleName(tr("Profile name"));
     m_profileInfo.name->setPlaceholderText(tr("Profile name (optional)"));

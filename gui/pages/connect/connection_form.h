@@ -96,8 +96,8 @@ private:
     void fillAppChoices();
     /// Shows the rows that apply to the selected mode, with or without the advanced settings.
     void updateRows(bool showsAdvanced);
-    void retranslate();
-    void retranslateProfileInfo();
+    void labelFields();
+    void labelProfileFields();
 
     KeyStore& m_keyStore;
     struct Keys {

@@ -15,6 +15,9 @@ ModeSelector::ModeSelector(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("modeCards"));
     m_observe = makeCard("Observe", "observe");
     m_tcpOnly = makeWidget<QCheckBox>(m_observe.frame, QStringLiteral("tcpOnly"));
+    m_tcpOnly->setText(tr("TCP only"));
+    m_tcpOnly->setToolTip(
+        tr("Poll over TCP and ping a node over UDP only if its poll fails. RTT is not measured."));
     m_observe.frame->layout()->addWidget(m_tcpOnly);
     connect(m_tcpOnly, &QCheckBox::toggled, this, &ModeSelector::modeChanged);
     m_join = makeCard("Join", "join");
@@ -31,7 +34,21 @@ ModeSelector::ModeSelector(QWidget* parent) : QWidget(parent) {
             }
         });
     }
-    onLanguageChange(*this, [this] { retranslate(); });
+    const auto setTexts = [](const Card& card, const QString& name, const QString& description) {
+        card.button->setText(name);
+        card.button->setAccessibleDescription(description);
+        card.text->setText(description);
+    };
+    setAccessibleName(tr("Mode"));
+    setTexts(m_observe, tr("Observe"),
+             tr("Polls and pings the nodes without joining. Swimscope does not appear in member "
+                "lists."));
+    setTexts(m_join, tr("Join"),
+             tr("Joins the cluster as a node that can send messages. Swimscope appears in member "
+                "lists, and other nodes probe it."));
+    setTexts(m_attach, tr("Attach"),
+             tr("Shows the status and history from a running Swimscope service. Sends no traffic "
+                "to the cluster."));
     // Enforce a minimum height; otherwise a cramped form shrinks the wrapped labels and cuts off
     // lines.
     onWidgetEvents(*this, {QEvent::Resize, QEvent::LayoutRequest},
@@ -92,27 +109,6 @@ bool ModeSelector::eventFilter(QObject* watched, QEvent* event) {
         }
     }
     return QWidget::eventFilter(watched, event);
-}
-
-void ModeSelector::retranslate() {
-    const auto setTexts = [](const Card& card, const QString& name, const QString& description) {
-        card.button->setText(name);
-        card.button->setAccessibleDescription(description);
-        card.text->setText(description);
-    };
-    setAccessibleName(tr("Mode"));
-    setTexts(m_observe, tr("Observe"),
-             tr("Polls and pings the nodes without joining. Swimscope does not appear in member "
-                "lists."));
-    setTexts(m_join, tr("Join"),
-             tr("Joins the cluster as a node that can send messages. Swimscope appears in member "
-                "lists, and other nodes probe it."));
-    setTexts(m_attach, tr("Attach"),
-             tr("Shows the status and history from a running Swimscope service. Sends no traffic "
-                "to the cluster."));
-    m_tcpOnly->setText(tr("TCP only"));
-    m_tcpOnly->setToolTip(
-        tr("Poll over TCP and ping a node over UDP only if its poll fails. RTT is not measured."));
 }
 
 }  // namespace swimscope::gui

@@ -39,7 +39,6 @@ private:
 
     Card makeCard(const char* name, const char* iconName);
     void refresh();
-    void retranslate();
 
     Card m_observe;
     Card m_join;

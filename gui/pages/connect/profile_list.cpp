@@ -60,12 +60,12 @@ ProfileList::ProfileList(const ProfileStore& store, QWidget* parent)
     connect(m_list, &QListWidget::currentItemChanged, this, [this](QListWidgetItem* item) {
         if (item && item->data(Qt::UserRole).toString() != m_selectedId) {
             m_selectedId = item->data(Qt::UserRole).toString();
-            retranslate();
+            updateControls();
             Q_EMIT profileSelected(QString(m_selectedId));
         }
     });
     connect(&store, &ProfileStore::changed, this, &ProfileList::rebuild);
-    onLanguageChange(*this, [this] { rebuild(); });
+    rebuild();
 }
 
 QWidget* ProfileList::makeButtonBar() {
@@ -118,10 +118,10 @@ void ProfileList::rebuild() {
             m_list->setCurrentItem(item);
         }
     }
-    retranslate();
+    updateControls();
 }
 
-void ProfileList::retranslate() {
+void ProfileList::updateControls() {
     m_title->setText(tr("Profiles"));
     m_list->setAccessibleName(m_title->text());
     m_empty->setText(tr("No saved profiles. Click Save to create one."));

@@ -33,7 +33,7 @@ Q_SIGNALS:
 private:
     QWidget* makeButtonBar();
     void rebuild();
-    void retranslate();
+    void updateControls();
 
     const ProfileStore& m_store;
     QString m_selectedId;

@@ -138,7 +138,8 @@ WelcomePage::WelcomePage(QWidget* parent) : QWidget(parent) {
     column->addLayout(center);
     column->addStretch(3);
     setFocusProxy(m_seed);
-    onLanguageChange(*this, [this] { retranslate(); });
+    setAccessibleName(tr("Welcome"));
+    populateRecentList();
 }
 
 QWidget* WelcomePage::makeHeader() {
@@ -149,10 +150,8 @@ QWidget* WelcomePage::makeHeader() {
     name->setText(QStringLiteral("Swimscope"));
     QLabel* slogan =
         makeLabel(header, QStringLiteral("welcomeSlogan"), FontRole::Body, "secondary");
-    onLanguageChange(*header, [mark, slogan] {
-        mark->setAccessibleName(tr("Swimscope logo"));
-        slogan->setText(tr("Monitor and diagnose memberlist (SWIM) clusters"));
-    });
+    mark->setAccessibleName(tr("Swimscope logo"));
+    slogan->setText(tr("Monitor and diagnose memberlist (SWIM) clusters"));
     auto* textLayout = makeColumnLayout(nullptr, {name, slogan});
     makeRowLayout(header, {mark, {textLayout, 1}}, {.spacing = 14});
     return header;
@@ -162,16 +161,20 @@ QWidget* WelcomePage::makeObserveCard() {
     QFrame* card = makePanel(this, QStringLiteral("observeCard"), "card");
     QLabel* title = makeLabel(card, QStringLiteral("observeTitle"), FontRole::Title);
     QLabel* text = makeParagraph(card, QStringLiteral("observeText"), FontRole::Body, "secondary");
-    onLanguageChange(*card, [title, text] {
-        title->setText(tr("Connect to a cluster"));
-        text->setText(tr("Observe the cluster from outside, or join it as a member."));
-    });
+    title->setText(tr("Connect to a cluster"));
+    text->setText(tr("Observe the cluster from outside, or join it as a member."));
     m_seed = makeWidget<QLineEdit>(card, QStringLiteral("welcomeSeed"));
     m_seed->setMinimumHeight(32);
+    m_seed->setPlaceholderText(tr("e.g. 10.0.1.50:7946"));
+    m_seed->setAccessibleName(tr("Address of any node"));
     m_observeButton = makeButton(card, QStringLiteral("welcomeObserve"), "primary");
     m_observeButton->setMinimumHeight(32);
+    m_observeButton->setText(tr("Observe"));
+    m_observeButton->setAccessibleName(tr("Observe the cluster at this address"));
     m_joinButton = makeButton(card, QStringLiteral("welcomeJoin"));
     m_joinButton->setMinimumHeight(32);
+    m_joinButton->setText(tr("Join…"));
+    m_joinButton->setAccessibleName(tr("Join the cluster at this address"));
     m_error = makeParagraph(card, QStringLiteral("welcomeProblem"), FontRole::Small, "error");
     m_error->hide();
     m_recentTitle = makeLabel(card, QStringLiteral("recentTitle"), FontRole::Small, "secondary");
@@ -182,7 +185,10 @@ QWidget* WelcomePage::makeObserveCard() {
     m_recent->setWordWrap(true);
     m_recentTitle->setBuddy(m_recent);
     m_noRecent = makeParagraph(card, QStringLiteral("noRecent"), FontRole::Small, "hint");
+    m_noRecent->setText(tr("No recent clusters. Try the demo cluster, which runs on this host."));
     m_more = makeButton(card, QStringLiteral("welcomeMore"), "link");
+    m_more->setText(tr("More connection options…"));
+    m_more->setAccessibleName(tr("More connection options"));
     auto* line =
         makeRowLayout(nullptr, {{m_seed, 1}, m_observeButton, m_joinButton}, {.spacing = 8});
     makeColumnLayout(card,
@@ -275,13 +281,12 @@ QWidget* WelcomePage::makeLabCard() {
         auto* button = makeButton(card, QStringLiteral("lab%1").arg(size));
         button->setMinimumHeight(32);
         connect(button, &QPushButton::clicked, this, [this, size] { Q_EMIT labRequested(size); });
-        onLanguageChange(*button, [button, size] {
-            button->setText(tr("%n node(s)", nullptr, size));
-            button->setAccessibleName(tr("Open a lab with %n node(s)", nullptr, size));
-        });
+        button->setText(tr("%n node(s)", nullptr, size));
+        button->setAccessibleName(tr("Open a lab with %n node(s)", nullptr, size));
         line->addWidget(button, 1);
     }
     m_lessonsTitle = makeLabel(card, QStringLiteral("lessonsTitle"), FontRole::Small, "secondary");
+    m_lessonsTitle->setText(tr("Lessons"));
     m_lessons = new QGridLayout;
     m_lessons->setHorizontalSpacing(12);
     m_lessons->setVerticalSpacing(2);
@@ -294,13 +299,10 @@ QWidget* WelcomePage::makeLabCard() {
     auto* more = makeRowLayout(nullptr, {newLab, openRun, Stretch{}}, {.spacing = 16});
     column->addLayout(more);
     column->addStretch(1);
-    onLanguageChange(*card, [this, title, text, newLab, openRun] {
-        title->setText(tr("Open the lab"));
-        text->setText(tr("Run a simulated cluster with no network traffic."));
-        m_lessonsTitle->setText(tr("Lessons"));
-        newLab->setText(tr("Custom lab…"));
-        openRun->setText(tr("Open run or script…"));
-    });
+    title->setText(tr("Open the lab"));
+    text->setText(tr("Run a simulated cluster with no network traffic."));
+    newLab->setText(tr("Custom lab…"));
+    openRun->setText(tr("Open run or script…"));
     connect(newLab, &QPushButton::clicked, this, &WelcomePage::newLabRequested);
     connect(openRun, &QPushButton::clicked, this, &WelcomePage::openSavedRunRequested);
     return card;
@@ -310,20 +312,16 @@ QWidget* WelcomePage::makeDemoRow() {
     QFrame* card = makePanel(this, QStringLiteral("demoCard"), "card");
     QLabel* title = makeLabel(card, QStringLiteral("demoTitle"), FontRole::Heading);
     QLabel* text = makeParagraph(card, QStringLiteral("demoText"), FontRole::Small, "secondary");
-    onLanguageChange(*card, [title, text] {
-        title->setText(tr("Start a demo cluster"));
-        text->setText(tr("Run real nodes on this host. Any memberlist program can join."));
-    });
+    title->setText(tr("Start a demo cluster"));
+    text->setText(tr("Run real nodes on this host. Any memberlist program can join."));
     auto* line = makeRowLayout(
         card, {makeCardIcon(card, QStringLiteral("nodes")), title, Spacing{4}, {text, 1}},
         {.margins = {20, 12, 20, 12}, .spacing = 8});
     for (const int size : kDemoSizes) {
         auto* button = makeButton(card, QStringLiteral("demo%1").arg(size));
         connect(button, &QPushButton::clicked, this, [this, size] { Q_EMIT demoRequested(size); });
-        onLanguageChange(*button, [button, size] {
-            button->setText(tr("%n node(s)", nullptr, size));
-            button->setAccessibleName(tr("Start a demo cluster with %n node(s)", nullptr, size));
-        });
+        button->setText(tr("%n node(s)", nullptr, size));
+        button->setAccessibleName(tr("Start a demo cluster with %n node(s)", nullptr, size));
         line->addWidget(button);
     }
     return card;
@@ -347,20 +345,6 @@ void WelcomePage::setLessons(const QStringList& titles) {
     for (int i = 1; i < m_lessonButtons.size(); ++i) {
         QWidget::setTabOrder(m_lessonButtons[i - 1], m_lessonButtons[i]);
     }
-}
-
-void WelcomePage::retranslate() {
-    setAccessibleName(tr("Welcome"));
-    m_seed->setPlaceholderText(tr("e.g. 10.0.1.50:7946"));
-    m_seed->setAccessibleName(tr("Address of any node"));
-    m_observeButton->setText(tr("Observe"));
-    m_observeButton->setAccessibleName(tr("Observe the cluster at this address"));
-    m_joinButton->setText(tr("Join…"));
-    m_joinButton->setAccessibleName(tr("Join the cluster at this address"));
-    m_noRecent->setText(tr("No recent clusters. Try the demo cluster, which runs on this host."));
-    m_more->setText(tr("More connection options…"));
-    m_more->setAccessibleName(tr("More connection options"));
-    populateRecentList();
 }
 
 }  // namespace swimscope::gui

@@ -51,7 +51,6 @@ private:
     void populateRecentList();
     void openRecentCluster(int row);
     void requestSession(AccessMode mode);
-    void retranslate();
 
     QList<RecentCluster> m_recents;
     qint64 m_now = 0;

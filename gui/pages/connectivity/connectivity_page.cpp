@@ -103,6 +103,7 @@ ConnectivityPage::ConnectivityPage(ConnectivityModel& model, QWidget* parent)
     setObjectName(QStringLiteral("linksView"));
     auto* left = makeWidget<QWidget>(this, QStringLiteral("linksLeft"));
     m_matrix = new ConnectivityMatrix(model, left);
+    m_matrix->setAccessibleName(tr("Connectivity matrix (rows are sources, columns are targets)"));
     m_stack = makeWidget<QStackedWidget>(left, QStringLiteral("linksStack"));
     m_stack->addWidget(makeEmptyView());
     m_stack->addWidget(m_matrix);
@@ -112,10 +113,13 @@ ConnectivityPage::ConnectivityPage(ConnectivityModel& model, QWidget* parent)
     makeRowLayout(this, {{left, 1}, makeSidePanel()});
     connect(&model, &ConnectivityModel::changed, this, &ConnectivityPage::refresh);
     connect(m_matrix, &MatrixView::cellSelected, this, &ConnectivityPage::showLinkDetails);
-    onLanguageChange(*this, [this] {
-        retranslate();
-        refresh();
-    });
+    setAccessibleName(tr("Connectivity"));
+    m_emptyMeasure->setAccessibleName(m_measure->accessibleName());
+    updateMeasureButtons();
+    m_anomalyTitle->setText(tr("Link problems (%1)").arg(m_anomalyList->count()));
+    m_anomalyList->setAccessibleName(tr("Link problems"));
+    showLinkDetails();
+    refresh();
 }
 
 QWidget* ConnectivityPage::makeToolBar() {
@@ -123,12 +127,12 @@ QWidget* ConnectivityPage::makeToolBar() {
     setScaledHeight(*bar, kConnectivityBarHeight);
     QLabel* note = makeLabel(bar, QStringLiteral("linksNote"), FontRole::Small, "secondary");
     note->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    onLanguageChange(*note, [note] {
-        note->setText(tr("Rows: source. Columns: target. Measured with indirect probes."));
-    });
+    note->setText(tr("Rows: source. Columns: target. Measured with indirect probes."));
     m_progress = makeLabel(bar, QStringLiteral("linksProgress"), FontRole::Small, "secondary");
     m_measure =
         makeButton(bar, QStringLiteral("measureLinks"), nullptr, QStringLiteral("connectivity"));
+    m_measure->setText(tr("Measure"));
+    m_measure->setAccessibleName(tr("Measure connectivity between all nodes"));
     makeRowLayout(bar, {{note, 1}, m_progress, m_measure},
                   {.margins = {12, 0, 12, 0}, .spacing = 8});
     connect(m_measure, &QPushButton::clicked, this, &ConnectivityPage::measureRequested);
@@ -141,6 +145,7 @@ QWidget* ConnectivityPage::makeEmptyView() {
                       QStringLiteral("connectivity"));
     m_empty = empty.message;
     m_emptyMeasure = empty.button;
+    m_emptyMeasure->setText(tr("Measure connectivity"));
     connect(m_emptyMeasure, &QPushButton::clicked, this, &ConnectivityPage::measureRequested);
     return empty.page;
 }
@@ -196,12 +201,10 @@ QWidget* ConnectivityPage::makeLegend() {
         row->addWidget(labels.last());
     }
     row->addStretch(1);
-    onLanguageChange(*legend, [title, labels] {
-        title->setText(tr("RTT (ms)"));
-        labels[0]->setText(tr("unreachable"));
-        labels[1]->setText(tr("no response"));
-        labels[2]->setText(tr("not measured"));
-    });
+    title->setText(tr("RTT (ms)"));
+    labels[0]->setText(tr("unreachable"));
+    labels[1]->setText(tr("no response"));
+    labels[2]->setText(tr("not measured"));
     return legend;
 }
 
@@ -353,19 +356,6 @@ void ConnectivityPage::showLinkDetails() {
                    forward == nullptr || !forward->delivers ? QString()
                    : *forward->delivers                     ? tr("delivered")
                                                             : tr("not delivered"));
-}
-
-void ConnectivityPage::retranslate() {
-    setAccessibleName(tr("Connectivity"));
-    m_matrix->setAccessibleName(tr("Connectivity matrix (rows are sources, columns are targets)"));
-    m_measure->setText(tr("Measure"));
-    m_measure->setAccessibleName(tr("Measure connectivity between all nodes"));
-    m_emptyMeasure->setText(tr("Measure connectivity"));
-    m_emptyMeasure->setAccessibleName(m_measure->accessibleName());
-    updateMeasureButtons();
-    m_anomalyTitle->setText(tr("Link problems (%1)").arg(m_anomalyList->count()));
-    m_anomalyList->setAccessibleName(tr("Link problems"));
-    showLinkDetails();
 }
 
 }  // namespace swimscope::gui

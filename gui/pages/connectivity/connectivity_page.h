@@ -51,7 +51,6 @@ private:
     void updateMeasureButtons();
     void updateAnomalyList();
     void showLinkDetails();
-    void retranslate();
 
     ConnectivityModel& m_model;
     QLabel* m_progress;

@@ -81,8 +81,10 @@ EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : QWidget(parent),
     setObjectName(QStringLiteral("eventsView"));
     m_filter = new FilterBar(this);
     m_filter->setObjectName(QStringLiteral("eventFilterBar"));
+    m_filter->setPlaceholder(tr("Filter events"));
     addCategoryButtons();
     m_table = new QTableView(this);
+    m_table->setAccessibleName(tr("Events, oldest first"));
     setUpTable(*m_table, QStringLiteral("eventTable"));
     m_table->setModel(&model);
     m_table->setItemDelegate(new EventDelegate(m_table));
@@ -91,6 +93,7 @@ EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : QWidget(parent),
                         [&model](quint64 number) { return model.findRow(number); });
     new ColumnFitter(*m_table, [](int column) { return column == EventLogModel::Detail; });
     m_empty = makePlaceholderLabel(*m_table, QStringLiteral("eventsEmpty"));
+    m_empty->setAccessibleName(tr("No rows to show"));
     m_newEventsButton = makeButton(this, QStringLiteral("newEventsButton"), nullptr,
                                    QStringLiteral("chevron-down"));
     m_newEventsButton->hide();
@@ -119,10 +122,13 @@ EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : QWidget(parent),
         }
         Q_EMIT timeRequested(time);
     });
-    onLanguageChange(*this, [this] {
-        retranslate();
-        m_model.retranslate();
-    });
+    setAccessibleName(tr("Events"));
+    const QStringList groups{tr("All"), tr("Nodes"), tr("Findings"), tr("Messages")};
+    for (int group = 0; group < m_groups.size(); ++group) {
+        m_groups[group]->setText(groups[group]);
+        m_groups[group]->setAccessibleName(tr("Show: %1").arg(groups[group]));
+    }
+    refresh();
 }
 
 /// Deletes the table first, because it emits a scroll signal during destruction that must not reach
@@ -146,11 +152,9 @@ void EventsPage::addCategoryButtons() {
     }
     m_filter->addTrailingWidget(groups);
     auto* routine = makeWidget<QCheckBox>(m_filter, QStringLiteral("showPushPull"));
-    onLanguageChange(*routine, [routine] {
-        routine->setText(tr("Push/pull"));
-        routine->setToolTip(tr("Show successful periodic push/pulls"));
-        routine->setAccessibleName(routine->toolTip());
-    });
+    routine->setText(tr("Push/pull"));
+    routine->setToolTip(tr("Show successful periodic push/pulls"));
+    routine->setAccessibleName(routine->toolTip());
     connect(routine, &QCheckBox::toggled, &m_model, &EventLogModel::setRoutineVisible);
     m_filter->addTrailingWidget(routine);
 }
@@ -225,19 +229,6 @@ void EventsPage::refresh() {
 
 void EventsPage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    refresh();
-}
-
-void EventsPage::retranslate() {
-    setAccessibleName(tr("Events"));
-    m_filter->setPlaceholder(tr("Filter events"));
-    const QStringList groups{tr("All"), tr("Nodes"), tr("Findings"), tr("Messages")};
-    for (int group = 0; group < m_groups.size(); ++group) {
-        m_groups[group]->setText(groups[group]);
-        m_groups[group]->setAccessibleName(tr("Show: %1").arg(groups[group]));
-    }
-    m_table->setAccessibleName(tr("Events, oldest first"));
-    m_empty->setAccessibleName(tr("No rows to show"));
     refresh();
 }
 

@@ -44,7 +44,6 @@ private:
     void onScrolled();
     void followTail();
     void refresh();
-    void retranslate();
 
     EventLogModel& m_model;
     FilterBar* m_filter;

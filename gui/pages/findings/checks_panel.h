@@ -18,8 +18,7 @@ class ChecksPanel final : public QFrame {
 
 public:
     explicit ChecksPanel(QWidget* parent = nullptr);
-    /// Shows `summary` above the checks of `status`. Either may be empty. Call it again after a
-    /// language change.
+    /// Shows `summary` above the checks of `status`. Either may be empty.
     void showStatus(const QString& summary, const diagnosis::ClusterStatus* status);
 
 private:

@@ -22,7 +22,7 @@ QString formatBulletList(const QStringList& lines) {
 QLabel* makeCandidatesSection(QWidget* parent) {
     auto* section = makeWidget<QWidget>(parent, QStringLiteral("candidatesSection"));
     QLabel* title = makeLabel(section, QStringLiteral("candidatesTitle"), FontRole::Heading);
-    onLanguageChange(*title, [title] { title->setText(FindingCard::tr("Possible causes")); });
+    title->setText(FindingCard::tr("Possible causes"));
     QLabel* list = makeParagraph(section, QStringLiteral("findingCandidates"));
     makeColumnLayout(section, {title, list}, {.margins = {0, 12, 0, 0}, .spacing = 6});
     return list;
@@ -35,7 +35,9 @@ FindingCard::FindingCard(QWidget* parent) : QFrame(parent) {
     setProperty("panel", QStringLiteral("side"));
     QScrollArea* scroll = makeScrollArea(this, QStringLiteral("findingScroll"), makeBody());
     makeColumnLayout(this, {{scroll, 1}, makeFooter()}, {.margins = {1, 0, 0, 0}});
-    onLanguageChange(*this, [this] { retranslate(); });
+    updateRecheckAccessibleName();
+    setPollEnabled(m_recheckButton->isEnabledTo(this));
+    setMuteState(!m_mute->isHidden(), m_mute->isChecked());
 }
 
 QWidget* FindingCard::makeBody() {
@@ -44,9 +46,11 @@ QWidget* FindingCard::makeBody() {
     m_title = makeParagraph(body, QStringLiteral("findingTitle"), FontRole::Page);
     m_since = makeParagraph(body, QStringLiteral("findingSince"), FontRole::Small, "secondary");
     m_evidenceTitle = makeLabel(body, QStringLiteral("evidenceTitle"), FontRole::Heading);
+    m_evidenceTitle->setText(tr("Evidence"));
     m_evidence = makeParagraph(body, QStringLiteral("findingEvidence"));
     m_candidates = makeCandidatesSection(body);
     m_adviceTitle = makeLabel(body, QStringLiteral("adviceTitle"), FontRole::Heading);
+    m_adviceTitle->setText(tr("Recommended action"));
     m_advice = makeParagraph(body, QStringLiteral("findingAdvice"));
     m_acknowledge = makeButton(body, QStringLiteral("findingAcknowledge"));
     connect(m_acknowledge, &QPushButton::clicked, this, [this] {
@@ -56,7 +60,7 @@ QWidget* FindingCard::makeBody() {
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
     QPushButton* start = makeButton(body, QStringLiteral("findingStart"), "link");
-    onLanguageChange(*start, [start] { start->setText(tr("Show the cluster at that time")); });
+    start->setText(tr("Show the cluster at that time"));
     connect(start, &QPushButton::clicked, this, &FindingCard::startRequested);
     auto* header =
         makeRowLayout(nullptr, {{m_glyph, 0, Qt::AlignTop}, {m_title, 1}}, {.spacing = 10});
@@ -80,16 +84,19 @@ QWidget* FindingCard::makeBody() {
 QWidget* FindingCard::makeFooter() {
     auto* footer = makePanel(this, QStringLiteral("findingFooter"), "foot");
     m_show = makeButton(footer, QStringLiteral("findingShow"), "primary");
+    m_show->setText(tr("Show node"));
+    m_show->setAccessibleName(tr("Show the node on the Nodes page"));
     m_recheckButton =
         makeButton(footer, QStringLiteral("findingCheck"), nullptr, QStringLiteral("observe"));
+    m_recheckButton->setText(tr("Check again"));
     QPushButton* copy =
         makeButton(footer, QStringLiteral("findingCopy"), nullptr, QStringLiteral("copy"));
-    onLanguageChange(*copy, [copy] {
-        copy->setText(tr("Copy report"));
-        copy->setAccessibleName(tr("Copy the finding as text"));
-    });
+    copy->setText(tr("Copy report"));
+    copy->setAccessibleName(tr("Copy the finding as text"));
     m_mute = makeButton(footer, QStringLiteral("findingMute"), "flat");
     m_mute->setCheckable(true);
+    m_mute->setAccessibleName(tr("Mute desktop notifications for this finding"));
+    m_mute->setToolTip(tr("Mute desktop notifications for this finding, even if it recurs"));
     m_mute->hide();
     makeRowLayout(footer, {m_show, m_recheckButton, copy, Stretch{}, m_mute},
                   {.margins = {20, 10, 20, 10}, .spacing = 8});
@@ -171,19 +178,6 @@ void FindingCard::setMuteState(bool available, bool muted) {
     m_mute->setVisible(available);
     m_mute->setChecked(muted);
     m_mute->setText(muted ? tr("Muted") : tr("Mute"));
-}
-
-void FindingCard::retranslate() {
-    m_evidenceTitle->setText(tr("Evidence"));
-    m_adviceTitle->setText(tr("Recommended action"));
-    m_show->setText(tr("Show node"));
-    m_show->setAccessibleName(tr("Show the node on the Nodes page"));
-    m_recheckButton->setText(tr("Check again"));
-    updateRecheckAccessibleName();
-    setPollEnabled(m_recheckButton->isEnabledTo(this));
-    m_mute->setAccessibleName(tr("Mute desktop notifications for this finding"));
-    m_mute->setToolTip(tr("Mute desktop notifications for this finding, even if it recurs"));
-    setMuteState(!m_mute->isHidden(), m_mute->isChecked());
 }
 
 }  // namespace swimscope::gui

@@ -43,7 +43,6 @@ Q_SIGNALS:
 private:
     QWidget* makeBody();
     QWidget* makeFooter();
-    void retranslate();
     void updateRecheckAccessibleName();
 
     GlyphLabel* m_glyph;

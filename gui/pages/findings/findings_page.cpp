@@ -137,6 +137,7 @@ FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_list->setResizeMode(QListView::Adjust);
+    m_list->setAccessibleName(tr("Findings, most severe first"));
     m_checks = new ChecksPanel(this);
     m_card = new FindingCard(this);
     auto* row = makeRowLayout(nullptr, {m_list, {m_card, 1}, {m_checks, 1}});
@@ -168,7 +169,8 @@ FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
             m_model.index(selectedRow(), 0).data(FindingsModel::KeyRole).toString(), mute);
         showSelectedFinding();
     });
-    onLanguageChange(*this, [this] { retranslate(); });
+    setAccessibleName(tr("Findings"));
+    refresh();
 }
 
 QWidget* FindingsPage::makeToolBar() {
@@ -320,12 +322,6 @@ void FindingsPage::showEvent(QShowEvent* event) {
         !m_filterButtons[Resolved]->isChecked()) {
         select(0);
     }
-}
-
-void FindingsPage::retranslate() {
-    setAccessibleName(tr("Findings"));
-    m_list->setAccessibleName(tr("Findings, most severe first"));
-    refresh();
 }
 
 }  // namespace swimscope::gui

@@ -59,7 +59,6 @@ private:
     void applyFilter();
     void showSelectedFinding();
     int selectedRow() const;
-    void retranslate();
 
     FindingsModel& m_model;
     QList<QToolButton*> m_filterButtons;

@@ -46,7 +46,7 @@ ConnectionBanner::ConnectionBanner(const SessionStatus& status, QWidget* parent)
     connect(&Zoom::instance(), &Zoom::changed, this, &ConnectionBanner::fitHeight);
     refresh();
     // The icon is a pixmap in the banner's color, so it must be redrawn when the theme changes.
-    onWidgetEvents(*this, {QEvent::LanguageChange, QEvent::StyleChange}, [this] { refresh(); });
+    onWidgetEvents(*this, {QEvent::StyleChange}, [this] { refresh(); });
     onWidgetEvents(*m_description, {QEvent::Resize}, [this] { fitHeight(); });
 }
 

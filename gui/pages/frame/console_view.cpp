@@ -71,13 +71,19 @@ ConsoleView::ConsoleView(ConsoleModel& model, QWidget* parent) : QFrame(parent),
     m_log->setFrameShape(QFrame::NoFrame);
     m_log->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_log->setUniformItemSizes(false);
+    m_log->setAccessibleName(tr("Console log"));
     m_log->installEventFilter(this);
     m_prompt = makeLabel(this, QStringLiteral("consolePrompt"), FontRole::Mono, "hint");
     m_prompt->setText(QStringLiteral("›"));
+    m_prompt->setAccessibleName(tr("Prompt"));
     m_input = makeWidget<QLineEdit>(this, QStringLiteral("consoleInput"));
     m_input->setFont(fontForRole(FontRole::Mono));
+    m_input->setAccessibleName(tr("Command"));
+    m_input->setPlaceholderText(
+        tr("Enter a command, e.g. members or help. Press Tab to complete."));
     m_input->installEventFilter(this);
     m_candidates = makeLabel(this, QStringLiteral("consoleCandidates"), FontRole::Small, "hint");
+    m_candidates->setAccessibleName(tr("Completions"));
     m_candidates->hide();
     auto* line =
         makeRowLayout(nullptr, {m_prompt, {m_input, 1}}, {.margins = {12, 4, 12, 8}, .spacing = 8});
@@ -90,7 +96,7 @@ ConsoleView::ConsoleView(ConsoleModel& model, QWidget* parent) : QFrame(parent),
         m_historyOffset = 0;
         m_candidates->hide();
     });
-    onLanguageChange(*this, [this] { retranslate(); });
+    setAccessibleName(tr("Console"));
 }
 
 void ConsoleView::focusInput() {
@@ -173,16 +179,6 @@ void ConsoleView::submitLine() {
     if (!line.isEmpty()) {
         Q_EMIT lineEntered(line);
     }
-}
-
-void ConsoleView::retranslate() {
-    setAccessibleName(tr("Console"));
-    m_log->setAccessibleName(tr("Console log"));
-    m_input->setAccessibleName(tr("Command"));
-    m_input->setPlaceholderText(
-        tr("Enter a command, e.g. members or help. Press Tab to complete."));
-    m_candidates->setAccessibleName(tr("Completions"));
-    m_prompt->setAccessibleName(tr("Prompt"));
 }
 
 }  // namespace swimscope::gui

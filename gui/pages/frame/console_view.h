@@ -36,7 +36,6 @@ private:
     void navigateHistory(int step);
     void complete();
     void submitLine();
-    void retranslate();
 
     ConsoleModel& m_model;
     Completer m_completer;

@@ -69,7 +69,7 @@ FailureBanner::FailureBanner(const SessionStatus& status, QWidget* parent)
         refresh();
     });
     connect(&status, &SessionStatus::changed, this, &FailureBanner::refresh);
-    onLanguageChange(*this, [this] { refresh(); });
+    refresh();
 }
 
 void FailureBanner::setDiagnosing(bool diagnosing) {

@@ -89,7 +89,7 @@ HeadlineBar::HeadlineBar(const FindingsModel& model, QWidget* parent)
     });
     connect(&model, &FindingsModel::statusUpdated, this, &HeadlineBar::refresh);
     connect(&Zoom::instance(), &Zoom::changed, this, &HeadlineBar::fitHeight);
-    onLanguageChange(*this, [this] { refresh(); });
+    refresh();
 }
 
 QSize HeadlineBar::sizeHint() const {

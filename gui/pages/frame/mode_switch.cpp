@@ -25,7 +25,7 @@ ModeSwitch::ModeSwitch(const SessionStatus& status, QWidget* parent)
     }
     makeRowLayout(this, {m_observe, m_join});
     connect(&status, &SessionStatus::changed, this, &ModeSwitch::refresh);
-    onLanguageChange(*this, [this] { refresh(); });
+    refresh();
 }
 
 void ModeSwitch::refresh() {

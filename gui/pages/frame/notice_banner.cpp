@@ -23,7 +23,7 @@ NoticeBanner::NoticeBanner(const SessionStatus& status, QWidget* parent)
         refresh();
     });
     connect(&status, &SessionStatus::changed, this, &NoticeBanner::refresh);
-    onLanguageChange(*this, [this] { refresh(); });
+    refresh();
 }
 
 void NoticeBanner::refresh() {

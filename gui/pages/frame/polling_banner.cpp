@@ -24,7 +24,7 @@ PollingBanner::PollingBanner(const SessionStatus& status, QWidget* parent)
     });
     connect(&status, &SessionStatus::changed, this, &PollingBanner::refresh);
     connect(&m_ageTimer, &QTimer::timeout, this, &PollingBanner::refresh);
-    onLanguageChange(*this, [this] { refresh(); });
+    refresh();
 }
 
 QString PollingBanner::pausedText() const {

@@ -52,6 +52,7 @@ bool focusFirstVisible(const QWidget& page) {
 SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("sessionPages"));
     m_stack = makeWidget<QStackedWidget>(this, QStringLiteral("viewStack"));
+    m_stack->setAccessibleName(tr("Pages"));
     // In a short window, the console must shrink before the pages do.
     m_stack->setMinimumHeight(kMinPageHeight);
     m_nodes = new NodesPage(models.nodes, m_stack);
@@ -90,7 +91,6 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
                             polling,
                             {m_stack, 1},
                             m_selectionSummary});
-    onLanguageChange(*this, [this] { m_stack->setAccessibleName(tr("Pages")); });
 }
 
 OverviewPage& SessionPages::overview() {

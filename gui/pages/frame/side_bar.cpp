@@ -108,10 +108,13 @@ SideBar::SideBar(QWidget* parent) : QFrame(parent) {
     setProperty("panel", QStringLiteral("sideBar"));
     m_clusterTitle =
         makeLabel(this, QStringLiteral("sideBarCluster"), FontRole::TinyStrong, "secondary");
+    m_clusterTitle->setText(tr("Cluster"));
     m_activityTitle =
         makeLabel(this, QStringLiteral("sideBarActivity"), FontRole::TinyStrong, "secondary");
+    m_activityTitle->setText(tr("Activity"));
     m_learnTitle =
         makeLabel(this, QStringLiteral("sideBarLearn"), FontRole::TinyStrong, "secondary");
+    m_learnTitle->setText(tr("Learn"));
     // Use setIndent() instead of contents margins, because a hidden label loses its margins when
     // the style sheet changes.
     for (QLabel* title : {m_clusterTitle, m_activityTitle, m_learnTitle}) {
@@ -142,7 +145,14 @@ SideBar::SideBar(QWidget* parent) : QFrame(parent) {
     setView(Overview);
     setCompact(false);
     setAvailablePages(/*hasLab=*/false, /*isPolling=*/true);
-    onLanguageChange(*this, [this] { retranslate(); });
+    setAccessibleName(tr("Pages"));
+    const QStringList names{tr("Overview"), tr("Nodes"),  tr("Member views"), tr("Connectivity"),
+                            tr("Findings"), tr("Events"), tr("Messages"),     tr("Lab")};
+    for (int i = 0; i < m_items.size(); ++i) {
+        m_items[i]->setText(names[i]);
+        m_items[i]->setAccessibleName(names[i]);
+        m_items[i]->setToolTip(QStringLiteral("%1 (Ctrl+%2)").arg(names[i]).arg(i + 1));
+    }
 }
 
 void SideBar::setAvailablePages(bool hasLab, bool isPolling) {
@@ -184,20 +194,6 @@ void SideBar::setCompact(bool compact) {
     m_learnTitle->setVisible(!compact && m_hasLab);
     for (SideBarItem* item : std::as_const(m_items)) {
         item->setCompact(compact);
-    }
-}
-
-void SideBar::retranslate() {
-    setAccessibleName(tr("Pages"));
-    m_clusterTitle->setText(tr("Cluster"));
-    m_activityTitle->setText(tr("Activity"));
-    m_learnTitle->setText(tr("Learn"));
-    const QStringList names{tr("Overview"), tr("Nodes"),  tr("Member views"), tr("Connectivity"),
-                            tr("Findings"), tr("Events"), tr("Messages"),     tr("Lab")};
-    for (int i = 0; i < m_items.size(); ++i) {
-        m_items[i]->setText(names[i]);
-        m_items[i]->setAccessibleName(names[i]);
-        m_items[i]->setToolTip(QStringLiteral("%1 (Ctrl+%2)").arg(names[i]).arg(i + 1));
     }
 }
 

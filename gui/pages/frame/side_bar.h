@@ -69,8 +69,6 @@ Q_SIGNALS:
     void viewSelected(int view);
 
 private:
-    void retranslate();
-
     QList<SideBarItem*> m_items;
     QLabel* m_clusterTitle;
     QLabel* m_activityTitle;

@@ -25,7 +25,7 @@ StateCounts::StateCounts(const NodeTableModel& model, QWidget* parent)
     setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
     connect(&model, &NodeTableModel::countsChanged, this, &StateCounts::refresh);
     connect(&model, &QAbstractItemModel::modelReset, this, &StateCounts::refresh);
-    onLanguageChange(*this, [this] { refresh(); });
+    refresh();
 }
 
 int StateCounts::count(MemberState state) const {

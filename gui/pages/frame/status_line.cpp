@@ -59,7 +59,7 @@ StatusLine::StatusLine(const SessionStatus& status, QWidget* parent)
         Q_EMIT sendingAllowedChanged(allowed);
     });
     connect(&status, &SessionStatus::changed, this, &StatusLine::refresh);
-    onLanguageChange(*this, [this] { refresh(); });
+    refresh();
     onWidgetEvents(*this, {QEvent::Resize}, [this] { fitItems(); });
 }
 

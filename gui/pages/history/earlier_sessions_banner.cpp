@@ -28,7 +28,7 @@ EarlierSessionsBanner::EarlierSessionsBanner(HistoryModel& history, const Sessio
     });
     connect(&history, &HistoryModel::infoChanged, this, &EarlierSessionsBanner::refresh);
     connect(&history, &HistoryModel::cursorChanged, this, &EarlierSessionsBanner::refresh);
-    onLanguageChange(*this, [this] { refresh(); });
+    refresh();
 }
 
 std::optional<recording::WallTime> EarlierSessionsBanner::findPreviousSessionEnd() const {

@@ -51,6 +51,8 @@ HistoryBar::HistoryBar(HistoryModel& history, const HistoryActions& actions, QWi
     };
     m_time = makeLabel(this, QStringLiteral("historyTime"), FontRole::Heading);
     m_speed = makeWidget<QComboBox>(this, QStringLiteral("historySpeed"));
+    m_speed->setAccessibleName(tr("Playback speed"));
+    m_speed->setToolTip(m_speed->accessibleName());
     for (const int speed : {1, 2, 5, 10, 60, 300}) {
         m_speed->addItem(tr("%1×").arg(speed), speed);
     }
@@ -75,7 +77,8 @@ HistoryBar::HistoryBar(HistoryModel& history, const HistoryActions& actions, QWi
             [this] { Q_EMIT speedSelected(m_speed->currentData().toInt()); });
     connect(&history, &HistoryModel::cursorChanged, this, &HistoryBar::updateTime);
     connect(&history, &HistoryModel::infoChanged, this, &HistoryBar::updateTime);
-    onLanguageChange(*this, [this] { retranslate(); });
+    setAccessibleName(tr("Time bar"));
+    updateTime();
 }
 
 void HistoryBar::updateTime() {
@@ -89,13 +92,6 @@ void HistoryBar::updateTime() {
     // The label never shrinks, so that the slider stays in place during a drag.
     const int needed = m_time->fontMetrics().horizontalAdvance(endText + QLatin1Char('0'));
     m_time->setMinimumWidth(std::max({m_time->minimumWidth(), needed, m_time->sizeHint().width()}));
-}
-
-void HistoryBar::retranslate() {
-    setAccessibleName(tr("Time bar"));
-    m_speed->setAccessibleName(tr("Playback speed"));
-    m_speed->setToolTip(m_speed->accessibleName());
-    updateTime();
 }
 
 }  // namespace swimscope::gui

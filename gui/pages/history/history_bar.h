@@ -34,7 +34,6 @@ Q_SIGNALS:
 
 private:
     void updateTime();
-    void retranslate();
 
     HistoryModel& m_history;
     QLabel* m_time;

@@ -58,13 +58,11 @@ HistorySlider::HistorySlider(HistoryModel& history, QWidget* parent)
             QAccessible::updateAccessibility(&changed);
         }
     });
-    onLanguageChange(*this, [this] {
-        setAccessibleName(tr("Recorded time"));
-        setAccessibleDescription(
-            tr("Press Left or Right to step by event, with Shift to move by one second, Page Up or "
-               "Page Down to move by one minute, Home or End to go to the start or end, and Space "
-               "to play or pause."));
-    });
+    setAccessibleName(tr("Recorded time"));
+    setAccessibleDescription(
+        tr("Press Left or Right to step by event, with Shift to move by one second, Page Up or "
+           "Page Down to move by one minute, Home or End to go to the start or end, and Space "
+           "to play or pause."));
     updateScale();
 }
 

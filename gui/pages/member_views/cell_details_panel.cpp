@@ -70,15 +70,30 @@ CellDetailsPanel::CellDetailsPanel(QWidget* parent) : QFrame(parent) {
     auto* bar = makePanel(this, QStringLiteral("viewPanelBar"), "dockTitle");
     setScaledHeight(*bar, kPanelTitleHeight);
     m_title = makeLabel(bar, QStringLiteral("viewPanelTitle"), FontRole::Heading);
+    m_title->setText(tr("Details"));
     makeRowLayout(bar, {m_title}, {.margins = {12, 0, 12, 0}, .spacing = kInheritedSpacing});
     auto* body = makeWidget<QWidget>(nullptr, QStringLiteral("viewPanelBody"));
     m_hint = makeParagraph(body, QStringLiteral("viewHint"), FontRole::Body, "secondary");
+    m_hint->setText(tr("Select a cell for details."));
     m_cell = makeCellSection();
     makeColumnLayout(body, {m_hint, m_cell, makeHairline(body), makeLegend(), Stretch{}},
                      {.margins = {12, 14, 12, 12}, .spacing = 14});
     QScrollArea* scroll = makeScrollArea(this, QStringLiteral("viewPanelScroll"), body);
     makeColumnLayout(this, {bar, {scroll, 1}}, {.margins = {1, 0, 0, 0}});
-    onLanguageChange(*this, [this] { retranslate(); });
+    setAccessibleName(tr("Cell details"));
+    const QStringList labels{tr("alive"),
+                             TextFormat::stateLabel(wire::NodeState::Suspect),
+                             TextFormat::stateLabel(wire::NodeState::Dead),
+                             TextFormat::stateLabel(wire::NodeState::Left),
+                             tr("observer's own entry"),
+                             tr("not listed"),
+                             tr("missing from a partial response (*)"),
+                             tr("changed since the previous response"),
+                             tr("partition group")};
+    for (int i = 0; i < m_legendLabels.size(); ++i) {
+        m_legendLabels[i]->setText(labels[i]);
+    }
+    showDetails();
 }
 
 QWidget* CellDetailsPanel::makeCellSection() {
@@ -98,6 +113,8 @@ QWidget* CellDetailsPanel::makeCellSection() {
     makeColumnLayout(m_banner, {m_explanation},
                      {.margins = {10, 8, 10, 8}, .spacing = kInheritedSpacing});
     m_showNode = makeButton(cell, QStringLiteral("viewShowNode"), nullptr, QStringLiteral("nodes"));
+    m_showNode->setText(tr("Show node"));
+    m_showNode->setAccessibleName(tr("Show the node on the Nodes page"));
     connect(m_showNode, &QPushButton::clicked, this, [this] {
         if (m_details) {
             // Pass a copy to the signal, because a connected slot may replace m_details and
@@ -114,6 +131,7 @@ QWidget* CellDetailsPanel::makeCellSection() {
 QWidget* CellDetailsPanel::makeLegend() {
     auto* legend = makeWidget<QWidget>(this, QStringLiteral("viewKey"));
     m_legendTitle = makeLabel(legend, QStringLiteral("viewKeyTitle"), FontRole::Heading);
+    m_legendTitle->setText(tr("Legend"));
     auto* column = makeColumnLayout(legend, {m_legendTitle}, {.spacing = 6});
     const QList<QWidget*> marks{new MatrixLegendIcon(MatrixLegendIcon::Dot, legend),
                                 new GlyphLabel(Glyph::Suspect, 14, legend),
@@ -173,28 +191,6 @@ void CellDetailsPanel::showDetails() {
     m_grid->setRow(Partial, tr("Partial"), details.partialResponseReason);
     m_explanation->setText(MemberViewsText::stateExplanation(details));
     m_banner->setVisible(!m_explanation->text().isEmpty());
-}
-
-void CellDetailsPanel::retranslate() {
-    setAccessibleName(tr("Cell details"));
-    m_title->setText(tr("Details"));
-    m_hint->setText(tr("Select a cell for details."));
-    m_showNode->setText(tr("Show node"));
-    m_showNode->setAccessibleName(tr("Show the node on the Nodes page"));
-    m_legendTitle->setText(tr("Legend"));
-    const QStringList labels{tr("alive"),
-                             TextFormat::stateLabel(wire::NodeState::Suspect),
-                             TextFormat::stateLabel(wire::NodeState::Dead),
-                             TextFormat::stateLabel(wire::NodeState::Left),
-                             tr("observer's own entry"),
-                             tr("not listed"),
-                             tr("missing from a partial response (*)"),
-                             tr("changed since the previous response"),
-                             tr("partition group")};
-    for (int i = 0; i < m_legendLabels.size(); ++i) {
-        m_legendLabels[i]->setText(labels[i]);
-    }
-    showDetails();
 }
 
 }  // namespace swimscope::gui

@@ -38,7 +38,6 @@ private:
     QWidget* makeCellSection();
     QWidget* makeLegend();
     void showDetails();
-    void retranslate();
 
     std::optional<ViewCellDetails> m_details;
     qint64 m_now = 0;

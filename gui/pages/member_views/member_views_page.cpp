@@ -25,6 +25,7 @@ MemberViewsPage::MemberViewsPage(MemberViewsModel& model, QWidget* parent)
     setObjectName(QStringLiteral("memberViewsView"));
     auto* left = makeWidget<QWidget>(this, QStringLiteral("memberViewsLeft"));
     m_matrix = new MemberViewsMatrix(model, left);
+    m_matrix->setAccessibleName(tr("Member views (rows are nodes, columns are observers)"));
     m_stack = makeWidget<QStackedWidget>(left, QStringLiteral("memberViewsStack"));
     m_stack->addWidget(makeEmptyView());
     m_stack->addWidget(m_matrix);
@@ -43,10 +44,15 @@ MemberViewsPage::MemberViewsPage(MemberViewsModel& model, QWidget* parent)
     connect(&model, &MemberViewsModel::pollProgressChanged, this, &MemberViewsPage::refresh);
     connect(m_matrix, &MatrixView::cellSelected, this, &MemberViewsPage::showCellDetails);
     connect(m_panel, &CellDetailsPanel::nodeRequested, this, &MemberViewsPage::nodeRequested);
-    onLanguageChange(*this, [this] {
-        retranslate();
-        refresh();
-    });
+    setAccessibleName(tr("Member views"));
+    const QStringList modes{tr("State"), tr("Incarnation"), tr("Metadata")};
+    for (int i = 0; i < m_modes.size(); ++i) {
+        m_modes[i]->setText(modes[i]);
+        m_modes[i]->setAccessibleName(tr("Cell content: %1").arg(modes[i]));
+    }
+    m_emptyPollButton->setAccessibleName(m_pollButton->accessibleName());
+    setPollEnabled(false);
+    refresh();
 }
 
 QWidget* MemberViewsPage::makeToolBar() {
@@ -54,7 +60,10 @@ QWidget* MemberViewsPage::makeToolBar() {
     setScaledHeight(*bar, kToolBarHeight);
     m_modes = makeSegmentButtons(bar, QStringLiteral("viewMode"), 3);
     m_disagreementsOnly = makeWidget<QCheckBox>(bar, QStringLiteral("disagreementsOnly"));
+    m_disagreementsOnly->setText(tr("Disagreements only"));
     m_pollButton = makeButton(bar, QStringLiteral("pollAgain"), nullptr, QStringLiteral("observe"));
+    m_pollButton->setText(tr("Refresh"));
+    m_pollButton->setAccessibleName(tr("Poll all nodes again"));
     auto* row = makeRowLayout(bar, {}, {.margins = {12, 0, 12, 0}});
     for (int i = 0; i < m_modes.size(); ++i) {
         row->addWidget(m_modes[i]);
@@ -76,6 +85,7 @@ QWidget* MemberViewsPage::makeEmptyView() {
                                           QStringLiteral("emptyPoll"), QStringLiteral("observe"));
     m_empty = empty.message;
     m_emptyPollButton = empty.button;
+    m_emptyPollButton->setText(tr("Poll all nodes"));
     connect(m_emptyPollButton, &QPushButton::clicked, this, &MemberViewsPage::pollRequested);
     return empty.page;
 }
@@ -136,9 +146,15 @@ void MemberViewsPage::tick(qint64 now) {
 }
 
 void MemberViewsPage::setPollEnabled(bool enabled) {
-    m_pollEnabled = enabled;
     m_pollButton->setEnabled(enabled);
-    retranslate();
+    m_pollButton->setToolTip(enabled ? m_pollButton->accessibleName()
+                                     : tr("Polling is not available in this session."));
+    m_emptyPollButton->setVisible(enabled);
+    m_empty->setText(
+        enabled
+            ? tr("No nodes have responded yet. This page compares the member lists of all nodes.")
+            : tr("This page compares the member lists of all nodes. Connect in Observe mode to "
+                 "fetch them. In Join mode, only the local node's member list is available."));
 }
 
 void MemberViewsPage::showEvent(QShowEvent* event) {
@@ -171,29 +187,6 @@ void MemberViewsPage::showCellDetails() {
                                 : std::optional<ViewCellDetails>(
                                       m_model.cellDetails(row, m_matrix->selectedColumn())),
                         m_now);
-}
-
-void MemberViewsPage::retranslate() {
-    setAccessibleName(tr("Member views"));
-    m_matrix->setAccessibleName(tr("Member views (rows are nodes, columns are observers)"));
-    const QStringList modes{tr("State"), tr("Incarnation"), tr("Metadata")};
-    for (int i = 0; i < m_modes.size(); ++i) {
-        m_modes[i]->setText(modes[i]);
-        m_modes[i]->setAccessibleName(tr("Cell content: %1").arg(modes[i]));
-    }
-    m_disagreementsOnly->setText(tr("Disagreements only"));
-    m_pollButton->setText(tr("Refresh"));
-    m_pollButton->setAccessibleName(tr("Poll all nodes again"));
-    m_pollButton->setToolTip(m_pollEnabled ? m_pollButton->accessibleName()
-                                           : tr("Polling is not available in this session."));
-    m_emptyPollButton->setText(tr("Poll all nodes"));
-    m_emptyPollButton->setAccessibleName(m_pollButton->accessibleName());
-    m_emptyPollButton->setVisible(m_pollEnabled);
-    m_empty->setText(
-        m_pollEnabled
-            ? tr("No nodes have responded yet. This page compares the member lists of all nodes.")
-            : tr("This page compares the member lists of all nodes. Connect in Observe mode to "
-                 "fetch them. In Join mode, only the local node's member list is available."));
 }
 
 }  // namespace swimscope::gui

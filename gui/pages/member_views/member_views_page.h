@@ -51,7 +51,6 @@ private:
     QWidget* makeEmptyView();
     void refresh();
     void showCellDetails();
-    void retranslate();
 
     MemberViewsModel& m_model;
     QList<QToolButton*> m_modes;
@@ -65,7 +64,6 @@ private:
     QPushButton* m_emptyPollButton;
     CellDetailsPanel* m_panel;
     qint64 m_now = 0;
-    bool m_pollEnabled = false;
 };
 
 }  // namespace swimscope::gui

@@ -43,6 +43,10 @@ MessageComposer::MessageComposer(QWidget* parent)
     m_editor = new PayloadEditor(this);
     m_options = makeWidget<QWidget>(this, QStringLiteral("payloadOptions"));
     m_envelope = makeWidget<QCheckBox>(m_options, QStringLiteral("envelope"));
+    m_envelope->setToolTip(
+        tr("Wrap the payload in an envelope with the sender, a timestamp and an ID. Only "
+           "Swimscope nodes can decode it. If unchecked, the payload is sent unchanged."));
+    m_envelope->setAccessibleDescription(m_envelope->toolTip());
     const QList<QToolButton*>& format = m_editor->formatButtons();
     makeRowLayout(m_options, {format[0], format[1], format[2], Spacing{16}, m_envelope});
     QLayout* how = makeRowLayout(nullptr, {m_deliveryButtons[0], m_deliveryButtons[1],
@@ -77,23 +81,17 @@ MessageComposer::MessageComposer(QWidget* parent)
     connect(m_serfFields, &SerfFields::changed, this, &MessageComposer::refresh);
     connect(m_editor, &PayloadEditor::changed, this, &MessageComposer::refresh);
     connect(m_envelope, &QCheckBox::toggled, this, &MessageComposer::refresh);
-    onLanguageChange(*this, [this, to, name, payload] {
-        setAccessibleName(tr("New message"));
-        to->setText(tr("To"));
-        name->setText(tr("Name"));
-        payload->setText(tr("Payload"));
-        m_envelope->setToolTip(
-            tr("Wrap the payload in an envelope with the sender, a timestamp and an ID. Only "
-               "Swimscope nodes can decode it. If unchecked, the payload is sent unchanged."));
-        m_envelope->setAccessibleDescription(m_envelope->toolTip());
-        refresh();
-    });
+    setAccessibleName(tr("New message"));
+    to->setText(tr("To"));
+    name->setText(tr("Name"));
+    payload->setText(tr("Payload"));
+    refresh();
 }
 
 QLayout* MessageComposer::makeFooter() {
     m_size = makeParagraph(this, QStringLiteral("sizeMeter"), FontRole::Small, "secondary");
     QLabel* shortcut = makeLabel(this, QStringLiteral("sendShortcut"), FontRole::Small, "hint");
-    onLanguageChange(*shortcut, [shortcut] { shortcut->setText(tr("Ctrl+Enter")); });
+    shortcut->setText(tr("Ctrl+Enter"));
     m_unlock = makeButton(this, QStringLiteral("unlockButton"));
     m_send = makeButton(this, QStringLiteral("sendButton"), "primary", QStringLiteral("send"));
     connect(m_send, &QPushButton::clicked, this, &MessageComposer::sendDraft);

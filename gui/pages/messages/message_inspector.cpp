@@ -123,7 +123,9 @@ MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
         makeParagraph(this, QStringLiteral("inspectorDetails"), FontRole::Small, "secondary");
     m_result = makeParagraph(this, QStringLiteral("inspectorResult"), FontRole::Small, "secondary");
     m_edit = makeButton(this, QStringLiteral("editAsNewButton"), "flat");
+    m_edit->setText(tr("Edit as new"));
     m_nodeTable = new QTableView(this);
+    m_nodeTable->setAccessibleName(tr("Result per node"));
     setUpTable(*m_nodeTable, QStringLiteral("sendResultTable"));
     m_nodeTable->setModel(new SendResultModel(m_nodeTable));
     m_nodeTable->setItemDelegate(new SendResultDelegate(m_nodeTable));
@@ -132,6 +134,7 @@ MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
     m_toolBar = makeWidget<QWidget>(this, QStringLiteral("inspectorToolBar"));
     m_formats = makeSegmentButtons(m_toolBar, QStringLiteral("payloadView"), 3);
     m_copy = makeButton(m_toolBar, QStringLiteral("copyPayloadButton"));
+    m_copy->setText(tr("Copy"));
     m_send = makeButton(m_toolBar, QStringLiteral("replyButton"));
     makeRowLayout(m_toolBar, {m_formats[Json], m_formats[Text], m_formats[Hex], Stretch{},
                               Spacing{8}, m_copy, Spacing{8}, m_send});
@@ -142,6 +145,7 @@ MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
     m_payload->setFont(fontForRole(FontRole::Mono));
     m_payload->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_payload->setMinimumHeight(kRowHeight + 4);
+    m_payload->setAccessibleName(tr("Payload of the selected message"));
     m_nodeTable->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     // Next to wrapped labels, only a nested layout reserves the minimum heights of these widgets.
     QLayout* content =
@@ -170,18 +174,12 @@ MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
     });
     connect(&composer, &MessageComposer::conditionsChanged, this,
             &MessageInspector::refreshButtons);
-    onLanguageChange(*this, [this] {
-        setAccessibleName(tr("Message details"));
-        m_formats[Json]->setText(QStringLiteral("JSON"));
-        m_formats[Text]->setText(tr("Text"));
-        m_formats[Hex]->setText(tr("Hex"));
-        m_copy->setText(tr("Copy"));
-        m_edit->setText(tr("Edit as new"));
-        m_payload->setAccessibleName(tr("Payload of the selected message"));
-        m_nodeTable->setAccessibleName(tr("Result per node"));
-        refresh();
-        showPayload();
-    });
+    setAccessibleName(tr("Message details"));
+    m_formats[Json]->setText(QStringLiteral("JSON"));
+    m_formats[Text]->setText(tr("Text"));
+    m_formats[Hex]->setText(tr("Hex"));
+    refresh();
+    showPayload();
 }
 
 void MessageInspector::setMessage(const LoggedMessage* message, const QString& time) {

@@ -117,16 +117,19 @@ MessagesPage::MessagesPage(MessageLogModel& model, QWidget* parent)
             m_table->setColumnHidden(column, m_table->width() < scaled(kFullMessageTableWidth));
         }
     });
-    onLanguageChange(*this, [this] {
-        retranslate();
-        m_table->horizontalHeader()->viewport()->update();
-    });
+    setAccessibleName(tr("Messages"));
+    m_scopes[0]->setText(tr("All"));
+    m_scopes[1]->setText(tr("Sent"));
+    m_scopes[2]->setText(tr("Received"));
+    refresh();
 }
 
 QWidget* MessagesPage::makeLogPane() {
     QFrame* pane = makePanel(this, QStringLiteral("historyPane"), "surface");
     m_filter = makeWidget<QLineEdit>(pane, QStringLiteral("historyFilter"));
     m_filter->setMaximumWidth(320);
+    m_filter->setPlaceholderText(tr("Filter, e.g. from:db-1 flush"));
+    m_filter->setAccessibleName(tr("Filter messages"));
     addClearButton(*m_filter);
     m_filter->addAction(icon(QStringLiteral("filter"), IconTone::Secondary),
                         QLineEdit::LeadingPosition);
@@ -137,7 +140,9 @@ QWidget* MessagesPage::makeLogPane() {
     }
     m_truncatedNote = makeLabel(pane, QStringLiteral("historyOlder"), FontRole::Small, "secondary");
     m_truncatedNote->setContentsMargins(16, 0, 16, 4);
+    m_truncatedNote->setText(tr("Older messages were discarded"));
     m_table = new QTableView(pane);
+    m_table->setAccessibleName(tr("Sent and received messages, oldest first"));
     setUpTable(*m_table, QStringLiteral("messageTable"));
     m_table->setModel(&m_model);
     m_table->setItemDelegate(new MessageDelegate(m_table));
@@ -219,18 +224,6 @@ void MessagesPage::refresh() {
 void MessagesPage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     m_composer->adaptToPage(size());
-}
-
-void MessagesPage::retranslate() {
-    setAccessibleName(tr("Messages"));
-    m_filter->setPlaceholderText(tr("Filter, e.g. from:db-1 flush"));
-    m_scopes[0]->setText(tr("All"));
-    m_scopes[1]->setText(tr("Sent"));
-    m_scopes[2]->setText(tr("Received"));
-    m_filter->setAccessibleName(tr("Filter messages"));
-    m_truncatedNote->setText(tr("Older messages were discarded"));
-    m_table->setAccessibleName(tr("Sent and received messages, oldest first"));
-    refresh();
 }
 
 }  // namespace swimscope::gui

@@ -37,7 +37,6 @@ private:
     void applyFilter();
     void inspectCurrentRow();
     void refresh();
-    void retranslate();
 
     MessageLogModel& m_model;
     MessageComposer* m_composer;

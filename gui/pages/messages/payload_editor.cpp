@@ -35,6 +35,8 @@ PayloadEditor::PayloadEditor(QWidget* parent) : QFrame(parent) {
     m_text->setFrameShape(QFrame::NoFrame);
     m_text->setFont(fontForRole(FontRole::Mono));
     m_text->setTabChangesFocus(true);
+    m_text->setAccessibleName(tr("Message payload"));
+    m_text->setPlaceholderText(tr("Enter a message"));
     m_text->viewport()->setAutoFillBackground(false);
     m_text->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_text->setMinimumHeight(kMinEditorHeight);
@@ -56,14 +58,10 @@ PayloadEditor::PayloadEditor(QWidget* parent) : QFrame(parent) {
         });
     }
     connect(m_format[File], &QToolButton::clicked, this, &PayloadEditor::chooseFile);
-    onLanguageChange(*this, [this] {
-        m_format[Text]->setText(tr("Text"));
-        m_format[Hex]->setText(tr("Hex"));
-        m_format[File]->setText(tr("File…"));
-        m_text->setAccessibleName(tr("Message payload"));
-        m_text->setPlaceholderText(tr("Enter a message"));
-        refresh();
-    });
+    m_format[Text]->setText(tr("Text"));
+    m_format[Hex]->setText(tr("Hex"));
+    m_format[File]->setText(tr("File…"));
+    refresh();
 }
 
 bool PayloadEditor::isText() const {

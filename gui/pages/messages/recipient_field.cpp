@@ -39,6 +39,7 @@ RecipientField::RecipientField(QWidget* parent) : QFrame(parent) {
         row->addWidget(m_chips.emplace_back(chip));
     }
     m_text = makeWidget<QLineEdit>(this, QStringLiteral("recipientText"));
+    m_text->setAccessibleName(tr("Recipients"));
     row->addWidget(m_text, 1);
     m_completions = new QStringListModel(this);
     auto* completer = new QCompleter(m_completions, this);
@@ -52,14 +53,11 @@ RecipientField::RecipientField(QWidget* parent) : QFrame(parent) {
     connect(m_text, &QLineEdit::returnPressed, this, &RecipientField::commitText,
             Qt::QueuedConnection);
     connect(m_text, &QLineEdit::textChanged, this, &RecipientField::changed);
-    onLanguageChange(*this, [this] {
-        m_text->setAccessibleName(tr("Recipients"));
-        setToolTip(
-            tr("Enter a node name, a node filter such as tag.role:db, or all. Press Enter to add "
-               "another recipient."));
-        m_text->completer()->popup()->setAccessibleName(tr("Nodes"));
-        updateChips();
-    });
+    setToolTip(
+        tr("Enter a node name, a node filter such as tag.role:db, or all. Press Enter to add "
+           "another recipient."));
+    m_text->completer()->popup()->setAccessibleName(tr("Nodes"));
+    updateChips();
 }
 
 void RecipientField::setKnownNodes(const QStringList& names) {

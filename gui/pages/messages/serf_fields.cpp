@@ -16,24 +16,22 @@ SerfFields::SerfFields(QWidget* parent) : QWidget(parent) {
     m_name->setMinimumWidth(100);
     m_name->setMaximumWidth(240);
     m_coalesce = makeWidget<QCheckBox>(this, QStringLiteral("coalesce"));
+    m_coalesce->setText(tr("Coalesce"));
+    m_coalesce->setToolTip(
+        tr("If several events with this name arrive in quick succession, handlers receive only "
+           "the last one"));
+    m_coalesce->setAccessibleDescription(m_coalesce->toolTip());
     m_timeoutLabel = makeLabel(this, QStringLiteral("timeoutLabel"), FontRole::Body, "secondary");
+    m_timeoutLabel->setText(tr("Timeout"));
     m_timeout = makeWidget<QSpinBox>(this, QStringLiteral("queryTimeout"));
     m_timeout->setRange(1, static_cast<int>(apps::kMaxQueryTimeout.count()));
+    m_timeout->setAccessibleName(tr("Query timeout"));
+    m_timeout->setSuffix(tr(" s", "unit of a time in seconds"));
     m_hint = makeLabel(this, QStringLiteral("eventHint"), FontRole::Small, "secondary");
     makeRowLayout(this, {{m_name, 10}, m_coalesce, m_timeoutLabel, m_timeout, m_hint, Stretch{}},
                   {.spacing = 12});
     load({});
     connect(m_name, &QLineEdit::textChanged, this, &SerfFields::changed);
-    onLanguageChange(*this, [this] {
-        m_coalesce->setText(tr("Coalesce"));
-        m_coalesce->setToolTip(
-            tr("If several events with this name arrive in quick succession, handlers receive only "
-               "the last one"));
-        m_coalesce->setAccessibleDescription(m_coalesce->toolTip());
-        m_timeoutLabel->setText(tr("Timeout"));
-        m_timeout->setAccessibleName(tr("Query timeout"));
-        m_timeout->setSuffix(tr(" s", "unit of a time in seconds"));
-    });
 }
 
 void SerfFields::focusName() {

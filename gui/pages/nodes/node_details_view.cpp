@@ -25,13 +25,15 @@ NodeDetailsView::NodeDetailsView(const NodeTableModel& model, QWidget* parent)
     QScrollArea* scroll = makeScrollArea(this, QStringLiteral("nodeDetailsScroll"), m_body);
     m_empty = makeParagraph(this, QStringLiteral("nodeDetailsEmpty"), FontRole::Body, "secondary");
     m_empty->setContentsMargins(12, 12, 12, 12);
+    m_empty->setText(tr("Select a node to see its RTT, state history and metadata."));
     makeColumnLayout(this, {m_empty, {scroll, 1}, makeFooter()});
     connect(&model, &NodeTableModel::nodeChanged, this, [this](const QString& name) {
         if (name == m_node) {
             tick(m_model.referenceTime());
         }
     });
-    onLanguageChange(*this, [this] { retranslate(); });
+    setAccessibleName(tr("Node details"));
+    tick(m_model.referenceTime());
 }
 
 QSize NodeDetailsView::minimumSizeHint() const {
@@ -44,9 +46,15 @@ QWidget* NodeDetailsView::makeFooter() {
     m_pingResult = makeParagraph(footer, QStringLiteral("pingResult"));
     m_pingResult->hide();
     m_editMetadata = makeButton(footer, QStringLiteral("editMetadataButton"));
+    m_editMetadata->setText(tr("Edit tags…"));
+    m_editMetadata->setAccessibleName(tr("Edit the tags or metadata of the local node"));
     connect(m_editMetadata, &QPushButton::clicked, this, &NodeDetailsView::editMetadataRequested);
     m_ping = makeButton(footer, QStringLiteral("pingButton"), nullptr, QStringLiteral("send"));
+    m_ping->setText(tr("Ping"));
+    m_ping->setAccessibleName(tr("Ping this node now"));
     m_message = makeButton(footer, QStringLiteral("messageButton"));
+    m_message->setText(tr("Message…"));
+    m_message->setAccessibleName(tr("Send a message to this node"));
     m_kill = makeButton(footer, QStringLiteral("killButton"), nullptr, QStringLiteral("kill"));
     m_disabledReason =
         makeParagraph(footer, QStringLiteral("nodeFooterHint"), FontRole::Small, "secondary");
@@ -127,18 +135,6 @@ void NodeDetailsView::updateButtons(const NodeRecord& record) {
     m_kill->setText(isUp ? tr("Kill") : tr("Restart"));
     m_kill->setIcon(icon(isUp ? QStringLiteral("kill") : QStringLiteral("restart")));
     m_kill->setAccessibleName(isUp ? tr("Kill this lab node") : tr("Restart this lab node"));
-}
-
-void NodeDetailsView::retranslate() {
-    setAccessibleName(tr("Node details"));
-    m_empty->setText(tr("Select a node to see its RTT, state history and metadata."));
-    m_editMetadata->setText(tr("Edit tags…"));
-    m_editMetadata->setAccessibleName(tr("Edit the tags or metadata of the local node"));
-    m_ping->setText(tr("Ping"));
-    m_ping->setAccessibleName(tr("Ping this node now"));
-    m_message->setText(tr("Message…"));
-    m_message->setAccessibleName(tr("Send a message to this node"));
-    tick(m_model.referenceTime());
 }
 
 }  // namespace swimscope::gui

@@ -53,7 +53,6 @@ Q_SIGNALS:
 private:
     QWidget* makeFooter();
     void updateButtons(const NodeRecord& record);
-    void retranslate();
 
     const NodeTableModel& m_model;
     HistoryModel* m_history = nullptr;

@@ -60,7 +60,12 @@ NodeProperties::NodeProperties(QWidget* parent) : QWidget(parent) {
     m_meta.value->setTextFormat(Qt::RichText);
     m_undecoded = makeSection(QStringLiteral("undecoded"));
     m_versions = makeSection(QStringLiteral("versions"));
-    onLanguageChange(*this, [this] { retranslate(); });
+    for (const Section& section : {m_suspectedBy, m_meta, m_undecoded, m_versions}) {
+        section.value->setAccessibleName(tr("Node details"));
+    }
+    m_suspectedBy.title->setText(tr("Suspected by"));
+    m_undecoded.title->setText(tr("Undecoded application state"));
+    m_versions.title->setText(tr("Versions"));
 }
 
 NodeProperties::Section NodeProperties::makeSection(const QString& name) {
@@ -123,15 +128,6 @@ void NodeProperties::showMetadata(const NodeRecord& record) {
         : inRings                  ? tr("Tags")
                   : tr("Metadata (%1)").arg(TextFormat::byteSize(qint64(record.meta.size()))));
     m_meta.value->setAccessibleName(metadataText(record));
-}
-
-void NodeProperties::retranslate() {
-    for (const Section& section : {m_suspectedBy, m_meta, m_undecoded, m_versions}) {
-        section.value->setAccessibleName(tr("Node details"));
-    }
-    m_suspectedBy.title->setText(tr("Suspected by"));
-    m_undecoded.title->setText(tr("Undecoded application state"));
-    m_versions.title->setText(tr("Versions"));
 }
 
 }  // namespace swimscope::gui

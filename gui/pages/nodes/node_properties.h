@@ -24,7 +24,6 @@ private:
     };
     Section makeSection(const QString& name);
     void showMetadata(const NodeRecord& record);
-    void retranslate();
 
     Section m_suspectedBy;
     Section m_meta;

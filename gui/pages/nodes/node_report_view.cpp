@@ -62,7 +62,7 @@ QWidget* NodeReportView::makeHeader() {
 QWidget* NodeReportView::makeHistorySection() {
     auto* section = makeWidget<QWidget>(this, QStringLiteral("historySection"));
     QLabel* title = makeLabel(section, QStringLiteral("historyTitle"), FontRole::Heading);
-    onLanguageChange(*title, [title] { title->setText(tr("State")); });
+    title->setText(tr("State"));
     m_historyNumbers =
         makeLabel(section, QStringLiteral("historyNumbers"), FontRole::Small, "secondary");
     m_historyBar = new StateHistoryBar(section);

@@ -53,10 +53,8 @@ NodeTableView::NodeTableView(QWidget* parent) : QTableView(parent) {
             [this](const QPoint& pos) { showColumnMenu(horizontalHeader()->mapToGlobal(pos)); });
     connect(this, &QTableView::doubleClicked, this,
             [this] { Q_EMIT detailsRequested(QString(m_selected)); });
-    onLanguageChange(*this, [this] {
-        retranslate();
-        horizontalHeader()->viewport()->update();
-    });
+    setAccessibleName(tr("Cluster nodes"));
+    setAccessibleDescription(tr("One row per node, unhealthy nodes first"));
 }
 
 void NodeTableView::setNodeModel(NodeTableModel* model) {
@@ -295,11 +293,6 @@ void NodeTableView::mouseMoveEvent(QMouseEvent* event) {
 void NodeTableView::leaveEvent(QEvent* event) {
     QTableView::leaveEvent(event);
     setOrderFrozen(false);
-}
-
-void NodeTableView::retranslate() {
-    setAccessibleName(tr("Cluster nodes"));
-    setAccessibleDescription(tr("One row per node, unhealthy nodes first"));
 }
 
 }  // namespace swimscope::gui

@@ -62,7 +62,6 @@ private:
     /// Returns the row of selectedNode(), or -1 if the table does not list that node.
     int findSelectedRow() const;
     void selectOnly(int row);
-    void retranslate();
 
     NodeTableModel* m_model = nullptr;
     ColumnFitter* m_fitter = nullptr;

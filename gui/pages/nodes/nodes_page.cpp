@@ -16,16 +16,33 @@ namespace swimscope::gui {
 NodesPage::NodesPage(NodeTableModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
     setObjectName(QStringLiteral("nodesView"));
     m_filter = new FilterBar(this);
+    m_filter->setPlaceholder(tr("Filter, e.g. state:suspect rtt>50"));
+    m_filter->setHelp(
+        tr("Examples: state:disputed  name~web  tag.role:db  rtt>50  loss>=1  inc>3  flaps>2\n"
+           "agree:partial or agree<100 matches nodes whose reported states differ (agreement in "
+           "percent)\n"
+           "suspectedby:web-1 matches nodes suspected or declared dead by web-1\n"
+           "lastseen>10s matches nodes last seen more than 10 s ago (units: ms, s, m, h, d)\n"
+           "Operators: space (AND), | (OR), ! (NOT), parentheses for grouping"));
     m_notAlive = m_filter->addChip(QStringLiteral("chipNotAlive"), QStringLiteral("!state:alive"));
+    m_notAlive->setToolTip(tr("Show only nodes that are not alive"));
+    m_notAlive->setAccessibleName(m_notAlive->toolTip());
     m_suspects = m_filter->addChip(QStringLiteral("chipSuspect"), QStringLiteral("state:suspect"));
+    m_suspects->setToolTip(tr("Show only suspect nodes"));
+    m_suspects->setAccessibleName(m_suspects->toolTip());
     m_columns = makeIconButton(this, QStringLiteral("columnsButton"), QStringLiteral("columns"));
+    m_columns->setToolTip(tr("Columns"));
+    m_columns->setAccessibleName(tr("Columns"));
     m_filter->addTrailingWidget(m_columns);
     m_table = new NodeTableView(this);
     m_table->setNodeModel(&model);
 
     m_empty = makeWidget<QWidget>(m_table->viewport(), QStringLiteral("nodesEmpty"));
     m_emptyText = makeLabel(m_empty, QStringLiteral("nodesEmptyText"), FontRole::Body, "secondary");
+    m_emptyText->setAccessibleName(tr("No rows to show"));
     m_clearFilter = makeButton(m_empty, QStringLiteral("clearFilterButton"));
+    m_clearFilter->setText(tr("Clear filter"));
+    m_clearFilter->setAccessibleName(tr("Clear filter"));
     makeRowLayout(m_empty, {m_emptyText, m_clearFilter, Stretch{}},
                   {.margins = {8, 12, 8, 12}, .spacing = 12});
 
@@ -45,7 +62,8 @@ NodesPage::NodesPage(NodeTableModel& model, QWidget* parent) : QWidget(parent), 
     connect(&model, &QAbstractItemModel::rowsRemoved, this, &NodesPage::refresh);
     connect(&model, &QAbstractItemModel::modelReset, this, &NodesPage::refresh);
     connect(&model, &QAbstractItemModel::layoutChanged, this, &NodesPage::refresh);
-    onLanguageChange(*this, [this] { retranslate(); });
+    setAccessibleName(tr("Nodes"));
+    refresh();
 }
 
 void NodesPage::focusFilter() {
@@ -137,28 +155,6 @@ void NodesPage::refresh() {
 void NodesPage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     m_empty->setGeometry(0, 0, m_table->viewport()->width(), m_empty->sizeHint().height());
-}
-
-void NodesPage::retranslate() {
-    setAccessibleName(tr("Nodes"));
-    m_filter->setPlaceholder(tr("Filter, e.g. state:suspect rtt>50"));
-    m_filter->setHelp(
-        tr("Examples: state:disputed  name~web  tag.role:db  rtt>50  loss>=1  inc>3  flaps>2\n"
-           "agree:partial or agree<100 matches nodes whose reported states differ (agreement in "
-           "percent)\n"
-           "suspectedby:web-1 matches nodes suspected or declared dead by web-1\n"
-           "lastseen>10s matches nodes last seen more than 10 s ago (units: ms, s, m, h, d)\n"
-           "Operators: space (AND), | (OR), ! (NOT), parentheses for grouping"));
-    m_notAlive->setToolTip(tr("Show only nodes that are not alive"));
-    m_suspects->setToolTip(tr("Show only suspect nodes"));
-    m_notAlive->setAccessibleName(m_notAlive->toolTip());
-    m_suspects->setAccessibleName(m_suspects->toolTip());
-    m_columns->setToolTip(tr("Columns"));
-    m_columns->setAccessibleName(tr("Columns"));
-    m_clearFilter->setText(tr("Clear filter"));
-    m_clearFilter->setAccessibleName(tr("Clear filter"));
-    m_emptyText->setAccessibleName(tr("No rows to show"));
-    refresh();
 }
 
 }  // namespace swimscope::gui

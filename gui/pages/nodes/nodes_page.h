@@ -40,7 +40,6 @@ protected:
 private:
     void applyFilter(const QString& text);
     void refresh();
-    void retranslate();
 
     NodeTableModel& m_model;
     FilterBar* m_filter;

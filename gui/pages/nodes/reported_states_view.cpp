@@ -101,8 +101,11 @@ private:
 ReportedStatesView::ReportedStatesView(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("reportedBy"));
     m_title = makeLabel(this, QStringLiteral("reportedByTitle"), FontRole::Heading);
+    m_title->setText(tr("Reported state"));
     m_count = makeParagraph(this, QStringLiteral("reportedByCount"), FontRole::Small, "secondary");
     m_all = makeButton(this, QStringLiteral("reportedByAll"), "link");
+    m_all->setText(tr("Member views"));
+    m_all->setAccessibleName(tr("Show this node on the Member views page"));
     // Let these widgets shrink, because the list does not scroll horizontally.
     m_title->setMinimumWidth(1);
     m_all->setMinimumWidth(1);
@@ -113,6 +116,8 @@ ReportedStatesView::ReportedStatesView(QWidget* parent) : QWidget(parent) {
     m_list->setUniformItemSizes(true);
     m_list->setMouseTracking(true);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_list->setAccessibleName(tr("State reported by each node"));
+    m_list->setToolTip(tr("Click a row to show that entry on the Member views page"));
     m_list->viewport()->setAutoFillBackground(false);
     m_list->viewport()->setCursor(Qt::PointingHandCursor);
     m_list->installEventFilter(this);
@@ -121,7 +126,8 @@ ReportedStatesView::ReportedStatesView(QWidget* parent) : QWidget(parent) {
     makeColumnLayout(this, {header, m_count, m_list}, {.spacing = 2});
     connect(m_list, &QListView::clicked, this, &ReportedStatesView::activateRow);
     connect(m_all, &QPushButton::clicked, this, [this] { Q_EMIT observerSelected({}); });
-    onLanguageChange(*this, [this] { retranslate(); });
+    setAccessibleName(tr("Reported state"));
+    updateCountLabel();
 }
 
 void ReportedStatesView::setReportedStates(std::vector<ReportedStateRow> reports, qint64 now) {
@@ -155,17 +161,6 @@ bool ReportedStatesView::eventFilter(QObject* watched, QEvent* event) {
         }
     }
     return QWidget::eventFilter(watched, event);
-}
-
-void ReportedStatesView::retranslate() {
-    setAccessibleName(tr("Reported state"));
-    m_title->setText(tr("Reported state"));
-    m_all->setText(tr("Member views"));
-    m_all->setAccessibleName(tr("Show this node on the Member views page"));
-    m_list->setAccessibleName(tr("State reported by each node"));
-    m_list->setToolTip(tr("Click a row to show that entry on the Member views page"));
-    m_list->viewport()->update();
-    updateCountLabel();
 }
 
 }  // namespace swimscope::gui

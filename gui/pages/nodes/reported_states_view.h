@@ -31,7 +31,6 @@ protected:
 private:
     void updateCountLabel();
     void activateRow(const QModelIndex& index);
-    void retranslate();
 
     ReportedStateModel m_model;
     QLabel* m_title;

@@ -23,7 +23,7 @@ RoundTripSection::RoundTripSection(QWidget* parent) : QWidget(parent) {
     m_statistics = makeParagraph(this, QStringLiteral("rttNumbers"), FontRole::Small, "secondary");
     m_chart = new RttChart(this);
     makeColumnLayout(this, {title, m_statistics, m_chart}, {.spacing = 4});
-    onLanguageChange(*title, [title] { title->setText(tr("Round-trip time")); });
+    title->setText(tr("Round-trip time"));
 }
 
 void RoundTripSection::showNode(const NodeRecord& record,

@@ -40,10 +40,13 @@ SelectionSummary::SelectionSummary(const NodeTableModel& model, QWidget* parent)
     m_summary->setTextFormat(Qt::RichText);
     m_summary->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_details = makeButton(this, QStringLiteral("summaryDetails"), "link");
+    m_details->setText(tr("Details (F9)"));
+    m_details->setAccessibleName(tr("Show node details"));
     makeRowLayout(this, {m_glyph, m_name, {m_summary, 1}, m_details},
                   {.margins = {12, 0, 12, 0}, .spacing = 10});
     connect(m_details, &QPushButton::clicked, this, &SelectionSummary::detailsRequested);
-    onLanguageChange(*this, [this] { retranslate(); });
+    setAccessibleName(tr("Selected node"));
+    tick(m_model.referenceTime());
 }
 
 void SelectionSummary::setNode(const QString& name) {
@@ -70,13 +73,6 @@ void SelectionSummary::tick(qint64 now) {
     m_name->setText(record->name);
     m_name->setAccessibleName(record->name);
     m_summary->setText(summaryText(*record, now));
-}
-
-void SelectionSummary::retranslate() {
-    setAccessibleName(tr("Selected node"));
-    m_details->setText(tr("Details (F9)"));
-    m_details->setAccessibleName(tr("Show node details"));
-    tick(m_model.referenceTime());
 }
 
 }  // namespace swimscope::gui

@@ -26,8 +26,6 @@ Q_SIGNALS:
     void detailsRequested();
 
 private:
-    void retranslate();
-
     const NodeTableModel& m_model;
     QString m_node;
     bool m_detailsOpen = true;

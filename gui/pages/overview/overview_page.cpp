@@ -53,7 +53,17 @@ OverviewPage::OverviewPage(HistoryModel& history, const FindingsModel& findings,
     connect(&history, &HistoryModel::infoChanged, this, &OverviewPage::updateRangeButtons);
     connect(&findings, &FindingsModel::statusUpdated, this, &OverviewPage::updateTiles);
     onWidgetEvents(*this, {QEvent::Show, QEvent::Resize}, refresh);
-    onLanguageChange(*this, [this] { retranslate(); });
+    setAccessibleName(tr("Overview"));
+    const QStringList lengths{tr("Fit"), tr("5 min"), tr("1 h"), tr("6 h"), tr("24 h")};
+    for (int i = 0; i < m_rangeButtons.size(); ++i) {
+        m_rangeButtons[i]->setText(lengths[i]);
+        m_rangeButtons[i]->setToolTip(i == 0 ? tr("Show the whole recording, up to 24 hours")
+                                             : tr("Show a time range of %1").arg(lengths[i]));
+        m_rangeButtons[i]->setAccessibleName(m_rangeButtons[i]->toolTip());
+    }
+    updateArrangement();
+    updateRangeButtons();
+    updateTiles();
 }
 
 void OverviewPage::makeTiles() {
@@ -75,12 +85,15 @@ void OverviewPage::makeTiles() {
 
 QLayout* OverviewPage::makeControls() {
     m_title = makeLabel(this, QStringLiteral("overviewTitle"), FontRole::Heading);
+    m_title->setText(tr("Timeline"));
     m_groupBy = makeWidget<QComboBox>(this, QStringLiteral("overviewGroupBy"));
     m_groupBy->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_groupBy->setMaximumWidth(scaled(kMaxGroupByWidth));
+    m_groupBy->setAccessibleName(tr("Group nodes by tag"));
     m_sortBy = makeWidget<QComboBox>(this, QStringLiteral("overviewSortBy"));
     m_sortBy->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    m_sortBy->addItems({QString(), QString()});
+    m_sortBy->setAccessibleName(tr("Sort order"));
+    m_sortBy->addItems({tr("Sort: problems first"), tr("Sort: name")});
     connect(m_groupBy, &QComboBox::activated, this, [this](int index) {
         m_selectedTag = m_groupTags.at(static_cast<std::size_t>(index));
         updateArrangement();
@@ -96,6 +109,7 @@ QLayout* OverviewPage::makeControls() {
                 [this, length] { m_history.setRangeLength(length); });
     }
     m_export = makeButton(this, QStringLiteral("overviewExport"));
+    m_export->setText(tr("Export report…"));
     connect(m_export, &QPushButton::clicked, this, &OverviewPage::reportRequested);
     return makeRowLayout(
         nullptr, {m_title, m_groupBy, m_sortBy, Stretch{}, presets, m_export},
@@ -184,27 +198,6 @@ void OverviewPage::updateRangeButtons() {
     group.setExclusive(true);
     setDisabledReason(*m_export,
                       m_history.isAvailable() ? QString() : tr("Nothing has been recorded yet"));
-}
-
-void OverviewPage::retranslate() {
-    setAccessibleName(tr("Overview"));
-    m_title->setText(tr("Timeline"));
-    m_groupBy->setAccessibleName(tr("Group nodes by tag"));
-    m_sortBy->setAccessibleName(tr("Sort order"));
-    m_sortBy->setItemText(0, tr("Sort: problems first"));
-    m_sortBy->setItemText(1, tr("Sort: name"));
-    const QStringList lengths{tr("Fit"), tr("5 min"), tr("1 h"), tr("6 h"), tr("24 h")};
-    for (int i = 0; i < m_rangeButtons.size(); ++i) {
-        m_rangeButtons[i]->setText(lengths[i]);
-        m_rangeButtons[i]->setToolTip(i == 0 ? tr("Show the whole recording, up to 24 hours")
-                                             : tr("Show a time range of %1").arg(lengths[i]));
-        m_rangeButtons[i]->setAccessibleName(m_rangeButtons[i]->toolTip());
-    }
-    m_export->setText(tr("Export report…"));
-    m_groupTags.clear();
-    updateArrangement();
-    updateRangeButtons();
-    updateTiles();
 }
 
 }  // namespace swimscope::gui

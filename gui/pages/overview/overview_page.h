@@ -46,7 +46,6 @@ private:
     /// Hides the least important controls if the page is too narrow for all of them.
     void fitControls();
     void updateRangeButtons();
-    void retranslate();
 
     HistoryModel& m_history;
     const FindingsModel& m_findings;

@@ -75,13 +75,11 @@ OverviewTimeline::OverviewTimeline(HistoryModel& history, QWidget* parent)
     connect(&history, &HistoryModel::cursorChanged, this, qOverload<>(&QWidget::update));
     connect(&Zoom::instance(), &Zoom::changed, this, &OverviewTimeline::refresh);
     onWidgetEvents(*this, {QEvent::Show, QEvent::Resize}, [this] { refresh(); });
-    onLanguageChange(*this, [this] {
-        setAccessibleName(tr("Timeline"));
-        setAccessibleDescription(
-            tr("Up and Down select a finding or a node. Left and Right move the cursor to its "
-               "changes, and Enter opens it. Plus and Minus zoom."));
-        refresh();
-    });
+    setAccessibleName(tr("Timeline"));
+    setAccessibleDescription(
+        tr("Up and Down select a finding or a node. Left and Right move the cursor to its "
+           "changes, and Enter opens it. Plus and Minus zoom."));
+    refresh();
 }
 
 void OverviewTimeline::setArrangement(const std::string& groupTag, bool problemsFirst) {

@@ -129,7 +129,6 @@ bool ColumnFitter::eventFilter(QObject* watched, QEvent* event) {
             break;
         case QEvent::Show:
         case QEvent::Resize:
-        case QEvent::LanguageChange:
             m_timer.start();
             break;
         default:

@@ -24,6 +24,7 @@ FilterBar::FilterBar(QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("filterBar"));
     setProperty("panel", QStringLiteral("bar"));
     m_field = makeWidget<QLineEdit>(this, QStringLiteral("filterField"));
+    m_field->setAccessibleName(tr("Filter"));
     setScaledHeight(*m_field, kFieldHeight);
     m_field->setMinimumWidth(160);
     m_field->setMaximumWidth(340);
@@ -59,7 +60,15 @@ FilterBar::FilterBar(QWidget* parent) : QFrame(parent) {
     connect(m_field, &QLineEdit::editingFinished, this, &FilterBar::addToHistory);
     connect(m_popup, qOverload<const QString&>(&QCompleter::activated), this,
             &FilterBar::insertCompletion);
-    onLanguageChange(*this, [this] { retranslate(); });
+    setAccessibleName(tr("Filter bar"));
+    setHelp(
+        tr("Operators: space (AND), | (OR), ! (NOT). Press Down for completions or recent "
+           "filters. Press Esc to clear."));
+    m_popup->popup()->setAccessibleName(tr("Completions"));
+    // Qt creates the clear button without an accessible name.
+    for (auto* button : m_field->findChildren<QToolButton*>()) {
+        button->setAccessibleName(tr("Clear filter"));
+    }
 }
 
 QString FilterBar::text() const {
@@ -75,7 +84,6 @@ void FilterBar::setPlaceholder(const QString& text) {
 }
 
 void FilterBar::setHelp(const QString& text) {
-    m_help = text;
     m_field->setToolTip(text);
     m_field->setAccessibleDescription(text);
 }
@@ -179,20 +187,6 @@ bool FilterBar::eventFilter(QObject* watched, QEvent* event) {
         }
     }
     return QFrame::eventFilter(watched, event);
-}
-
-void FilterBar::retranslate() {
-    setAccessibleName(tr("Filter bar"));
-    m_field->setAccessibleName(tr("Filter"));
-    m_field->setToolTip(!m_help.isEmpty() ? m_help
-                                          : tr("Operators: space (AND), | (OR), ! (NOT). Press "
-                                               "Down for completions or recent filters. "
-                                               "Press Esc to clear."));
-    m_popup->popup()->setAccessibleName(tr("Completions"));
-    // Qt creates the clear button without an accessible name.
-    for (auto* button : m_field->findChildren<QToolButton*>()) {
-        button->setAccessibleName(tr("Clear filter"));
-    }
 }
 
 }  // namespace swimscope::gui

@@ -61,7 +61,6 @@ private:
     void showPopup(qsizetype from, const QStringList& candidates);
     void insertCompletion(const QString& completion);
     void addToHistory();
-    void retranslate();
 
     QLineEdit* m_field;
     QLabel* m_error;
@@ -75,7 +74,6 @@ private:
     /// Position in the text at which a completion is inserted.
     qsizetype m_completionStart = 0;
     QStringList m_history;
-    QString m_help;
 };
 
 }  // namespace swimscope::gui

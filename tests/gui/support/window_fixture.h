@@ -81,6 +81,13 @@ public:
         return {};
     }
 
+    /// Restarts the application in another language.
+    void restartIn(const QString& language) {
+        close();
+        translator.setLanguage(language);
+        open();
+    }
+
     template <typename Widget>
     Widget& find(const char* name) const {
         return *window->findChild<Widget*>(QLatin1String(name));

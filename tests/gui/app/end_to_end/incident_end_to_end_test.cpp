@@ -34,6 +34,12 @@ class IncidentEndToEndTest : public QObject {
         }
         return rows;
     }
+    void openRecording() {
+        ConnectionSettings settings;
+        settings.recordingFile = SWIMSCOPE_RESOURCES "/../tests/vectors/recording_v1.swimscope";
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(!history().summary()->nodes.empty(), kTimeoutMs);
+    }
     QString exportReport(const std::function<void()>& trigger) {
         const QTemporaryDir folder;
         QFile file(folder.filePath("report.html"));
@@ -53,10 +59,7 @@ private Q_SLOTS:
     void init() {
         m_fixture = std::make_unique<WindowFixture>();
         QVERIFY(!m_fixture->action("actionExportReport").isEnabled());
-        ConnectionSettings settings;
-        settings.recordingFile = SWIMSCOPE_RESOURCES "/../tests/vectors/recording_v1.swimscope";
-        QCOMPARE(m_fixture->window->startSession(settings), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(!history().summary()->nodes.empty(), kTimeoutMs);
+        openRecording();
     }
     void cleanup() { m_fixture.reset(); }
 
@@ -90,8 +93,9 @@ private Q_SLOTS:
         QString html = exportReport([this] { m_fixture->action("actionExportReport").trigger(); });
         QVERIFY(html.contains("<code>partition</code>") && html.contains("Node down: web-3"));
 
+        m_fixture->restartIn("zh_CN");
+        openRecording();
         history().setRangeLength(std::chrono::seconds(10));
-        m_fixture->translator.setLanguage("zh_CN");
         html = exportReport([this] { m_fixture->find<QPushButton>("overviewExport").click(); });
         QVERIFY(html.contains("lang=\"zh-CN\"") && html.contains("<code>dead</code>"));
         QVERIFY(!html.contains("<code>partition</code>") && !html.contains("Node down"));

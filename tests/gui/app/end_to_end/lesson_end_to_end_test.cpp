@@ -73,11 +73,11 @@ class LessonEndToEndTest : public QObject {
 private Q_SLOTS:
     void init() {
         m_fixture = std::make_unique<WindowFixture>();
-        m_fixture->translator.setLanguage(QStringLiteral("zh_CN"));
+        m_fixture->restartIn(QStringLiteral("zh_CN"));
     }
     void cleanup() { m_fixture.reset(); }
 
-    void titleFollowsLanguage() {
+    void translatesTitleAndCaption() {
         const auto lesson = [this] { return &m_fixture->find<QPushButton>("lesson1"); };
         QTRY_VERIFY_WITH_TIMEOUT(isChinese(lesson()->text()), kTimeoutMs);
         QTest::mouseClick(lesson(), Qt::LeftButton);
@@ -86,12 +86,7 @@ private Q_SLOTS:
             return m_fixture->window->windowTitle() +
                    m_fixture->find<QPushButton>("clusterButton").text();
         };
-        const QString chinese = titles();
-        QVERIFY(isChinese(chinese));
-        m_fixture->translator.setLanguage(QStringLiteral("en"));
-        QTRY_VERIFY_WITH_TIMEOUT(!isChinese(titles()), kTimeoutMs);
-        m_fixture->translator.setLanguage(QStringLiteral("zh_CN"));
-        QTRY_COMPARE_WITH_TIMEOUT(titles(), chinese, kTimeoutMs);
+        QVERIFY(isChinese(titles()));
         QVERIFY(isChinese(text("memberViewsCaption")));
         QCOMPARE(text("memberViewsCaption"), text("lessonCaption"));
     }

@@ -88,7 +88,7 @@ private Q_SLOTS:
         Translator translator;
         translator.setLanguage({});
         QCOMPARE(translator.language(), QStringLiteral("system"));
-        QVERIFY(QStringList({"en", "zh_CN"}).contains(Translator::systemLanguage()));
+        QVERIFY(translator.isCurrent("en") != translator.isCurrent("zh_CN"));
     }
 };
 

@@ -117,8 +117,6 @@ private Q_SLOTS:
         window().showView(SideBar::Nodes);
         openLab();
         QCOMPARE(matrix.selectedColumn(), -1);
-        m_fixture->translator.setLanguage("zh_CN");
-        QCoreApplication::processEvents();
     }
 
     void opensTheFirstLabDuringALiveSession() {

@@ -34,7 +34,6 @@ class HelpDialogsTest : public QObject {
 private Q_SLOTS:
     void listsEveryShortcut() {
         auto* menus = new WindowMenus(m_window);
-        menus->retranslate();
         const QStringList texts = collectDialogText([&] { showShortcuts(*menus, &m_window); });
         for (const QAction* action : menus->actionsWithShortcuts()) {
             const QString keys = action->shortcut().toString(QKeySequence::NativeText);

@@ -93,7 +93,9 @@ private Q_SLOTS:
         const QString english = text();
         const auto count = contents().size();
         m_translator.setLanguage("zh_CN");
-        QTRY_VERIFY(text() != english);
+        m_help = std::make_unique<HelpWindow>(nullptr);
+        m_help->showPage(0);
+        QVERIFY(text() != english);
         QCOMPARE(contents().size(), count);
         QVERIFY(text().contains(QStringLiteral("分区")));
     }

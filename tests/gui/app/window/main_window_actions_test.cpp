@@ -295,14 +295,24 @@ private Q_SLOTS:
         QVERIFY(!theme().isDark);
     }
 
-    void switchesLanguageImmediately() {
-        m_fixture->action("actionLanguageChinese").trigger();
-        QCOMPARE(m_fixture->translator.language(), QStringLiteral("zh_CN"));
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->action("actionQuit").text() != QStringLiteral("&Quit"),
-                                 kTimeoutMs);
+    void offersToRestartInAnotherLanguage() {
+        const QSignalSpy restarts(m_fixture->window.get(), &MainWindow::restartRequested);
+        const auto choose = [this](const char* action, QDialog::DialogCode answer) {
+            QTimer::singleShot(0, this, [answer] {
+                auto* dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget());
+                QVERIFY(dialog != nullptr);
+                dialog->done(answer);
+            });
+            m_fixture->action(action).trigger();
+        };
+        choose("actionLanguageChinese", QDialog::Rejected);
+        QCOMPARE(QSettings().value("language").toString(), QStringLiteral("zh_CN"));
+        QCOMPARE(m_fixture->action("actionQuit").text(), QStringLiteral("&Quit"));
+        // The current language needs no restart.
         m_fixture->action("actionLanguageEnglish").trigger();
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->action("actionQuit").text(), QStringLiteral("&Quit"),
-                                  kTimeoutMs);
+        QCOMPARE(restarts.count(), 0);
+        choose("actionLanguageChinese", QDialog::Accepted);
+        QCOMPARE(restarts.count(), 1);
     }
 };
 

@@ -314,10 +314,12 @@ private Q_SLOTS:
         m_tooltips = longer ? Tooltips::AllowedForShortText : Tooltips::Allowed;
         m_screen = screen;
         m_fixture = std::make_unique<WindowFixture>();
+        m_fixture->close();
         m_fixture->translator.setLanguage(language);
         m_language = std::make_unique<TestLanguage>(
             language, longer ? TestLanguage::Longer : TestLanguage::AsTranslated);
         QCoreApplication::installTranslator(m_language.get());
+        m_fixture->open();
         window().resize(screen);
         processEvents();
         QCOMPARE(window().size(), screen);

@@ -21,7 +21,6 @@ private Q_SLOTS:
     void init() {
         m_window = std::make_unique<QMainWindow>();
         m_menus = new WindowMenus(*m_window);
-        m_menus->retranslate();
     }
 
     void shortcutsAreUnique() {

@@ -215,16 +215,6 @@ private Q_SLOTS:
         QCOMPARE(requested.size(), 0);
     }
 
-    void retranslatesOnLanguageChange() {
-        LabModel model;
-        LessonCard card(model);
-        model.setFrame(lessonFrame(lessonScript(), 3, false));
-        QLocale::setDefault(QLocale(QStringLiteral("zh_CN")));
-        QEvent change(QEvent::LanguageChange);
-        QCoreApplication::sendEvent(&card, &change);
-        QCOMPARE(text(card, "lessonCaption"), QStringLiteral("三个节点。"));
-    }
-
     void opensTranscript() {
         LabModel model;
         LessonCard card(model);

@@ -2,7 +2,6 @@
 
 #include <QAbstractItemModelTester>
 #include <QSignalSpy>
-#include <QTranslator>
 #include <QtTest>
 
 #include "tests/gui/support/event_builder.h"
@@ -15,19 +14,6 @@ using swimscope::gui::test::rows;
 namespace diagnosis = swimscope::diagnosis;
 namespace events = swimscope::events;
 namespace swim = swimscope::swim;
-
-namespace {
-
-/// A translator that converts all text to uppercase, so that translated text is easy to detect.
-class UppercaseTranslator final : public QTranslator {
-public:
-    QString translate(const char*, const char* text, const char*, int) const override {
-        return QString::fromUtf8(text).toUpper();
-    }
-    bool isEmpty() const override { return false; }
-};
-
-}  // namespace
 
 class EventLogModelTest : public QObject {
     Q_OBJECT
@@ -349,26 +335,6 @@ private Q_SLOTS:
         QCOMPARE(log(), (QStringList{"join a", "lab "}));
         applyEvents(events.joined("d"));
         QCOMPARE(log().last(), QStringLiteral("join d"));
-    }
-
-    void retranslatesLines() {
-        EventBuilder events;
-        swimscope::swim::PeerInputRejected event;
-        event.reason = swimscope::base::phrase("empty packet");
-        applyEvents(events.joined("a").addSwimEvent(event).addSwimEvent(event));
-        const auto detail = [&] {
-            return m_model->index(1, EventLogModel::Detail).data().toString();
-        };
-        QVERIFY2(detail().startsWith("empty packet (2 times"), qPrintable(detail()));
-        UppercaseTranslator translator;
-        QCoreApplication::installTranslator(&translator);
-        m_model->retranslate();
-        QCoreApplication::removeTranslator(&translator);
-        QCOMPARE(m_model->index(0, EventLogModel::Kind).data().toString(), QString("JOIN"));
-        QCOMPARE(m_model->index(0, EventLogModel::Node).data().toString(), QString("a"));
-        QVERIFY2(detail().startsWith("EMPTY PACKET"), qPrintable(detail()));
-        m_model->setFilter("PACKET");
-        QCOMPARE(m_model->rowCount(), 1);
     }
 
     void keepsLineNumbersAcrossFilters() {

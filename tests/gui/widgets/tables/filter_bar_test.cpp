@@ -40,13 +40,6 @@ private Q_SLOTS:
         m_bar->show();
     }
 
-    void keepsHelpAfterLanguageChange() {
-        m_bar->setHelp("Filter by state");
-        QEvent change(QEvent::LanguageChange);
-        QCoreApplication::sendEvent(m_bar.get(), &change);
-        QCOMPARE(field().toolTip(), QStringLiteral("Filter by state"));
-    }
-
     void marksValidAndInvalidFilters() {
         m_bar->setText("state:suspect");
         m_bar->setError({});
