@@ -38,16 +38,16 @@ void SessionModels::reset(bool isLabView) {
     m_isLabView = isLabView;
     m_isLive = true;
     m_hasEnded = false;
-    clear();
+    clearNodesAndLogs();
+    findings.clear();
+    connectivity.clear();
     memberViews.clear();
 }
 
-void SessionModels::clear() {
+void SessionModels::clearNodesAndLogs() {
     nodes.clear();
     eventLog.clear();
     messages.clear();
-    findings.clear();
-    connectivity.clear();
 }
 
 void SessionModels::apply(const std::vector<events::EventRecord>& records) {
@@ -103,8 +103,15 @@ void SessionModels::suspendLive() {
 }
 
 void SessionModels::prepareJump(const std::vector<events::EventRecord>& records) {
-    clear();
+    clearNodesAndLogs();
     memberViews.beginJump();
+    connectivity.beginJump();
+    // A status replaces the findings and keeps the selection, which clear() would reset.
+    if (std::ranges::none_of(records, [](const events::EventRecord& record) {
+            return eventAs<events::StatusUpdated>(record) != nullptr;
+        })) {
+        findings.clear();
+    }
     // The only status comes last, but RTT samples are ignored for nodes that are not listed yet.
     nodes.apply(selectRecords(records, [](const events::EventRecord& record) {
         return eventAs<events::SessionStarted>(record) || eventAs<events::StatusUpdated>(record);

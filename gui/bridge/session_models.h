@@ -52,7 +52,7 @@ private:
     };
 
     static Digests makeDigests();
-    void clear();
+    void clearNodesAndLogs();
     /// Clears the models, and lists the nodes that `records` refer to.
     void prepareJump(const std::vector<events::EventRecord>& records);
     void apply(const std::vector<events::EventRecord>& records);

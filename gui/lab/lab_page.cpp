@@ -11,6 +11,7 @@
 
 #include "gui/lab/lessons/lesson_card.h"
 #include "gui/lab/lessons/lesson_cues.h"
+#include "gui/lab/map/lab_map.h"
 #include "gui/lab/map/map_view.h"
 #include "gui/lab/panels/invitation_button.h"
 #include "gui/lab/panels/message_panel.h"
@@ -37,7 +38,7 @@ constexpr int kMinHeightForLesson = 560;
 
 }  // namespace
 
-LabPage::LabPage(LabModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
+LabPage::LabPage(LabModel& model, QWidget* parent) : Page(parent), m_model(model) {
     setObjectName(QStringLiteral("labPage"));
     m_stack = makeWidget<QStackedWidget>(this, QStringLiteral("labStack"));
     m_errorLabel = makeParagraph(this, QStringLiteral("labProblem"), FontRole::Small, "error");
@@ -72,6 +73,8 @@ LabPage::LabPage(LabModel& model, QWidget* parent) : QWidget(parent), m_model(mo
         m_tabs[view]->setAccessibleName(titles[static_cast<std::size_t>(view)]);
     }
     setView(Map);
+    // Space runs and pauses the lab while the map has the focus. The lab of a demo is not recorded.
+    setTraits({.mainView = &m_map->map(), .canReplay = false});
 }
 
 void LabPage::makeSidePanel() {
@@ -193,7 +196,7 @@ LabPage::View LabPage::view() const {
     return static_cast<View>(m_stack->currentIndex());
 }
 
-QWidget& LabPage::currentView() const {
+QWidget& LabPage::currentView() {
     return *m_stack->currentWidget();
 }
 

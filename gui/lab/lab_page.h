@@ -1,7 +1,8 @@
 #pragma once
 
 #include <QList>
-#include <QWidget>
+
+#include "gui/pages/page.h"
 
 class QComboBox;
 class QLabel;
@@ -19,7 +20,7 @@ class NodePanel;
 
 /// The Lab page. It shows the current lab view, with the lesson card below it, a details panel
 /// beside it and the playback bar at the bottom. Each child widget reads the model directly.
-class LabPage final : public QWidget {
+class LabPage final : public Page {
     Q_OBJECT
 
 public:
@@ -29,7 +30,7 @@ public:
     void setView(View view);
     View view() const;
     /// Returns the widget of the visible view.
-    QWidget& currentView() const;
+    QWidget& currentView() override;
     LessonCard& lesson() const { return *m_lesson; }
     /// Hides the map's editing tools, for use on a projector.
     void setPresentationMode(bool enabled);

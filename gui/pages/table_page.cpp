@@ -4,9 +4,15 @@
 #include <algorithm>
 #include <numeric>
 
+#include "gui/widgets/tables/filter_bar.h"
 #include "gui/widgets/tables/matrix_view.h"
 
 namespace swimscope::gui {
+
+void TablePage::addFilterTerm(const QString& term) {
+    FilterBar& bar = *traits().filterBar;
+    bar.setText(appendFilterTerm(bar.text(), term));
+}
 
 QList<int> rowIndexes(const QAbstractItemView& view, TablePage::RowScope which) {
     if (which == TablePage::RowScope::Visible) {
@@ -21,10 +27,10 @@ QList<int> rowIndexes(const QAbstractItemView& view, TablePage::RowScope which) 
 }
 
 QList<int> rowIndexes(const MatrixView& matrix, TablePage::RowScope which) {
-    const int selected = matrix.selectedRow();
-    return which == TablePage::RowScope::Visible ? allRows(matrix.rows())
-           : selected < 0                        ? QList<int>()
-                                                 : QList<int>{selected};
+    if (which == TablePage::RowScope::Visible) {
+        return allRows(matrix.rows());
+    }
+    return matrix.selectedRow() < 0 ? QList<int>() : QList<int>{matrix.selectedRow()};
 }
 
 QStringList selectedCellNodes(const MatrixView& matrix) {

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "gui/models/export/export_table.h"
+#include "gui/pages/page.h"
 
 class QAbstractItemView;
 
@@ -11,8 +12,8 @@ namespace swimscope::gui {
 
 class MatrixView;
 
-/// Interface of a page whose rows can be copied, exported and used in a context menu.
-class TablePage {
+/// A page whose rows can be copied, exported and used in a context menu.
+class TablePage : public Page {
 public:
     enum class RowScope { Visible, Selected };
     /// The nodes and the filter term that the current row or cell refers to.
@@ -25,15 +26,15 @@ public:
         std::optional<QString> filterTerm;
     };
 
-    virtual ~TablePage() = default;
+    using Page::Page;
     /// Returns the visible or selected rows as plain data, in display order.
     virtual ExportTable exportRows(RowScope which) const = 0;
     virtual RowContext rowContext() const = 0;
     /// Returns the nodes that the selected rows refer to.
     virtual QStringList selectedNodes() const { return rowContext().members; }
     /// Adds a term to the page's filter, so that rows must match both the existing filter and the
-    /// term.
-    virtual void addFilterTerm(const QString&) {}
+    /// term. The page must have a filter.
+    void addFilterTerm(const QString& term);
     /// Returns the selected rows as text for the clipboard.
     virtual QString selectedText() const { return toTsv(exportRows(RowScope::Selected)); }
 };

@@ -6853,10 +6853,6 @@
             <translation>事件</translation>
         </message>
         <message>
-            <source>Filter events</source>
-            <translation>过滤事件</translation>
-        </message>
-        <message>
             <source>All</source>
             <translation>全部</translation>
         </message>
@@ -6891,6 +6887,10 @@
         <message>
             <source>Show successful periodic push/pulls</source>
             <translation>显示成功的定期推拉同步</translation>
+        </message>
+        <message>
+            <source>Filter, e.g. node:db-1</source>
+            <translation>过滤，例如 node:db-1</translation>
         </message>
     </context>
     <context>
@@ -6947,10 +6947,6 @@
             <translation>未知字段“%1”。有效字段：%2</translation>
         </message>
         <message>
-            <source>Unknown state “%1”. Valid states: %2</source>
-            <translation>未知状态“%1”。有效状态：%2</translation>
-        </message>
-        <message>
             <source>Invalid value for “%1”: expected a duration (example: %2)</source>
             <translation>“%1”的值无效：应为时长（示例：%2）</translation>
         </message>
@@ -6963,12 +6959,12 @@
             <translation>字段“%1”不支持“%2”运算符</translation>
         </message>
         <message>
-            <source>Valid states: %1</source>
-            <translation>有效状态：%1</translation>
-        </message>
-        <message>
             <source>No nodes match “%1”. Filter fields that start with this text: %2</source>
             <translation>没有节点匹配“%1”。以此文本开头的过滤字段：%2</translation>
+        </message>
+        <message>
+            <source>Invalid value for “%1”: expected one of %2</source>
+            <translation>“%1”的值无效：应为以下之一：%2</translation>
         </message>
     </context>
     <context>
@@ -7251,10 +7247,6 @@
         <message>
             <source>Messages</source>
             <translation>消息</translation>
-        </message>
-        <message>
-            <source>Filter messages</source>
-            <translation>过滤消息</translation>
         </message>
         <message>
             <source>Older messages were discarded</source>
@@ -15145,6 +15137,13 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Restart now</source>
             <translation>立即重启</translation>
+        </message>
+    </context>
+    <context>
+        <name>PageNavigator</name>
+        <message>
+            <source>This page has no filter</source>
+            <translation>此页面没有过滤框</translation>
         </message>
     </context>
 </TS>

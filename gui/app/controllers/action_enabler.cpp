@@ -69,8 +69,7 @@ void ActionEnabler::refreshPageActions() {
     const QString closed =
         open ? QString() : tr("Connect to a cluster, or open a lab or the demo cluster");
     setDisabledReason(*m_menus.startPage, open ? QString() : tr("The start page is already open"));
-    for (QAction* action :
-         {m_menus.details, m_menus.find, m_menus.exportImage, m_menus.projector}) {
+    for (QAction* action : {m_menus.details, m_menus.exportImage, m_menus.projector}) {
         setDisabledReason(*action, closed);
     }
     for (int page = 0; page < m_menus.views.size(); ++page) {

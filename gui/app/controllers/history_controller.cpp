@@ -13,11 +13,11 @@
 #include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/headline_bar.h"
 #include "gui/pages/frame/session_pages.h"
-#include "gui/pages/frame/side_bar.h"
 #include "gui/pages/frame/status_line.h"
 #include "gui/pages/history/history_bar.h"
 #include "gui/pages/history/replay_banner.h"
 #include "gui/pages/overview/overview_page.h"
+#include "gui/pages/page.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
@@ -55,8 +55,7 @@ HistoryController::HistoryController(SessionBridge& bridge, const WindowMenus& m
     connect(&history, &HistoryModel::infoChanged, this, &HistoryController::refresh);
     connect(&layout, &WindowLayout::sessionVisibilityChanged, this, &HistoryController::refresh);
     connect(&navigator, &PageNavigator::pageShown, this, [this] {
-        // The lab of a demo is not recorded.
-        if (m_widgets.pages->currentIndex() == SideBar::Lab) {
+        if (!m_widgets.pages->currentPage().traits().canReplay) {
             m_bridge.history().goLive();
         }
         refresh();
@@ -103,7 +102,7 @@ void HistoryController::togglePlayback() {
 void HistoryController::refresh() {
     const HistoryModel& history = m_bridge.history();
     const bool isLab =
-        m_bridge.status().isLabView() || m_widgets.pages->currentIndex() == SideBar::Lab;
+        m_bridge.status().isLabView() || !m_widgets.pages->currentPage().traits().canReplay;
     const QString unavailable = !m_layout.isSessionVisible()
                                     ? tr("Connect to a cluster or open a recording")
                                 : isLab                  ? tr("Not available in a lab")

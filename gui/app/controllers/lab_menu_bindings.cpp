@@ -67,8 +67,7 @@ void LabMenuBindings::connectMenus(LabModel& lab) {
     connect(m_menus.saveRun, &QAction::triggered, &m_labs, &LabController::save);
     connect(m_menus.exportCounters, &QAction::triggered, &m_labs, &LabController::exportCounters);
     connect(m_menus.exportImage, &QAction::triggered, &m_labs, [this] {
-        QWidget* page = m_widgets.pages->currentPage();
-        QWidget& view = page == m_widgets.lab ? m_widgets.lab->currentView() : *page;
+        QWidget& view = m_widgets.pages->currentPage().currentView();
         m_labs.exportView(view, {m_widgets.toolBar->clusterButton().text(), view.accessibleName()});
     });
     connect(m_menus.undo, &QAction::triggered, &lab,

@@ -7,8 +7,6 @@
 #include "gui/lab/lab_page.h"
 #include "gui/lab/lessons/lesson_card.h"
 #include "gui/lab/lessons/lesson_cues.h"
-#include "gui/lab/map/lab_map.h"
-#include "gui/lab/map/map_view.h"
 #include "gui/pages/connectivity/connectivity_page.h"
 #include "gui/pages/events/events_page.h"
 #include "gui/pages/findings/findings_page.h"
@@ -25,6 +23,8 @@
 #include "gui/pages/overview/overview_page.h"
 #include "gui/pages/overview/overview_timeline.h"
 #include "gui/pages/row_menu.h"
+#include "gui/widgets/tables/filter_bar.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 
@@ -42,7 +42,16 @@ void PageNavigator::connectMenus(const WindowMenus& menus) {
     for (int page = 0; page < menus.views.size(); ++page) {
         connect(menus.views[page], &QAction::triggered, this, [this, page] { showPage(page); });
     }
-    connect(menus.find, &QAction::triggered, this, &PageNavigator::focusFilter);
+    const auto enableFind = [this, find = menus.find] {
+        const bool hasFilter = m_layout.isSessionVisible() &&
+                               m_widgets.pages->currentPage().traits().filterBar != nullptr;
+        setDisabledReason(*find, hasFilter ? QString() : tr("This page has no filter"));
+    };
+    connect(this, &PageNavigator::pageShown, this, enableFind);
+    connect(&m_layout, &WindowLayout::sessionVisibilityChanged, this, enableFind);
+    enableFind();
+    connect(menus.find, &QAction::triggered, this,
+            [this] { m_widgets.pages->currentPage().traits().filterBar->focusField(); });
     connect(menus.nextNode, &QAction::triggered, this, [this] { moveSelection(1); });
     connect(menus.previousNode, &QAction::triggered, this, [this] { moveSelection(-1); });
     connect(menus.message, &QAction::triggered, this, [this] { composeMessage(m_node); });
@@ -127,10 +136,14 @@ void PageNavigator::connectSession() {
             selectNode(nodes.index(0, 0).data(NodeTableModel::NodeNameRole).toString());
         }
     });
-    connect(&m_bridge.messages(), &MessageLogModel::unreadChanged, this, [this] {
-        if (m_widgets.pages->currentIndex() == SideBar::Messages && m_layout.isSessionVisible()) {
-            m_bridge.messages().markRead();
+    // The selected node's row returns after a filter or a jump in the history has removed it.
+    connect(&nodes, &NodeTableModel::layoutChanged, this, [this] {
+        if (NodeTableView& table = m_widgets.pages->nodes().table();
+            !table.currentIndex().isValid()) {
+            table.selectNode(m_node);
         }
+    });
+    connect(&m_bridge.messages(), &MessageLogModel::unreadChanged, this, [this] {
         m_widgets.sideBar->setBadge(SideBar::Messages, m_bridge.messages().unreadCount());
     });
     LabModel& lab = m_bridge.lab();
@@ -150,16 +163,6 @@ void PageNavigator::showPage(int page) {
     m_widgets.sideBar->setView(page);
     m_layout.updateDocks();
     m_widgets.pages->focusCurrentPage();
-    if (auto* view = qobject_cast<MapView*>(page == SideBar::Lab && m_widgets.lab != nullptr
-                                                ? &m_widgets.lab->currentView()
-                                                : nullptr)) {
-        // Space runs and pauses the lab while the map has the focus.
-        view->map().setFocus();
-    }
-    if (page == SideBar::Messages) {
-        m_bridge.messages().markRead();
-        m_widgets.sideBar->setBadge(SideBar::Messages, 0);
-    }
     Q_EMIT pageShown();
 }
 
@@ -195,7 +198,6 @@ void PageNavigator::showReportedState(const QString& nodeName, const QString& ob
 void PageNavigator::composeMessage(const QString& nodeName) {
     showPage(SideBar::Messages);
     m_widgets.pages->messages().composer().setTarget(nodeName);
-    m_widgets.pages->messages().composer().focusPayload();
 }
 
 void PageNavigator::showHeadlinePage() {
@@ -249,20 +251,6 @@ void PageNavigator::moveSelection(int rows) {
     const int row = nodes.findRow(m_node) + rows;
     if (row >= 0 && row < nodes.rowCount()) {
         selectNode(nodes.index(row, 0).data(NodeTableModel::NodeNameRole).toString());
-    }
-}
-
-void PageNavigator::focusFilter() {
-    switch (m_widgets.pages->currentIndex()) {
-        case SideBar::Events:
-            return m_widgets.pages->events().focusFilter();
-        case SideBar::Messages:
-            return m_widgets.pages->messages().focusFilter();
-        case SideBar::Overview:
-            showPage(SideBar::Nodes);
-            [[fallthrough]];
-        default:
-            return m_widgets.pages->nodes().focusFilter();
     }
 }
 

@@ -50,7 +50,6 @@ private:
     void connectLab();
     void connectSession();
     void moveSelection(int rows);
-    void focusFilter();
 
     SessionBridge& m_bridge;
     const WindowWidgets& m_widgets;

@@ -19,6 +19,7 @@
 #include "gui/widgets/style/motion_settings.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
+#include "gui/widgets/tables/filter_bar.h"
 
 namespace swimscope::gui {
 namespace {
@@ -149,7 +150,8 @@ void WindowAppearance::restore(WindowLayout& layout, NodesPage& nodes, ConsoleMo
     if (settings.value(QStringLiteral("nodes/version")).toInt() == kColumnsVersion) {
         nodes.table().setColumnStates(settings.value(QStringLiteral("nodes/columns")).toMap());
     }
-    nodes.setFilterHistory(settings.value(QStringLiteral("nodes/filters")).toStringList());
+    nodes.traits().filterBar->setHistory(
+        settings.value(QStringLiteral("nodes/filters")).toStringList());
     layout.setDetailsEnabled(settings.value(QStringLiteral("window/details"), true).toBool());
     console.setHistory(settings.value(QStringLiteral("console/history")).toStringList());
 }
@@ -161,7 +163,7 @@ void WindowAppearance::save(const WindowLayout& layout, NodesPage& nodes,
     settings.setValue(QStringLiteral("window/state"), m_window.saveState(kLayoutVersion));
     settings.setValue(QStringLiteral("nodes/version"), kColumnsVersion);
     settings.setValue(QStringLiteral("nodes/columns"), nodes.table().columnStates());
-    settings.setValue(QStringLiteral("nodes/filters"), nodes.filterHistory());
+    settings.setValue(QStringLiteral("nodes/filters"), nodes.traits().filterBar->history());
     settings.setValue(QStringLiteral("window/details"), layout.isDetailsEnabled());
     settings.setValue(QStringLiteral("console/history"),
                       restrictToOwner(settings)

@@ -18,6 +18,7 @@
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_page.h"
 #include "gui/pages/nodes/selection_summary.h"
+#include "gui/pages/page.h"
 #include "gui/pages/row_menu.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
@@ -87,17 +88,15 @@ void WindowLayout::updateDocks() {
 }
 
 bool WindowLayout::shouldShowDetails() const {
-    const int view = m_widgets.pages->currentIndex();
     return m_detailsEnabled && !m_zoomBeforeProjector &&
            m_window.width() >= scaled(kCompactWidth) &&
-           (view == SideBar::Nodes || view == SideBar::Events);
+           m_widgets.pages->currentPage().traits().nodeInfo == Page::NodeInfo::Details;
 }
 
 /// Shows the one-line summary of the selected node unless the page already shows that information.
 void WindowLayout::updateSelectionSummary() {
-    const int view = m_widgets.pages->currentIndex();
     const bool pageHasSummary =
-        view == SideBar::Nodes || view == SideBar::Events || view == SideBar::Messages;
+        m_widgets.pages->currentPage().traits().nodeInfo != Page::NodeInfo::None;
     m_widgets.pages->selectionSummary().setDetailsOpen(
         m_zoomBeforeProjector || m_widgets.detailsDock->isVisible() || !pageHasSummary);
 }

@@ -33,7 +33,7 @@ QPixmap makeGossipIcon(sim::TimelineMarkKind kind) {
 }  // namespace
 
 DisseminationListModel::DisseminationListModel(LabModel& model, QObject* parent)
-    : QAbstractListModel(parent), m_model(model) {}
+    : KeyedModel(parent), m_model(model) {}
 
 int DisseminationListModel::rowCount(const QModelIndex& parent) const {
     return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
@@ -125,29 +125,15 @@ void DisseminationListModel::refresh() {
             rows.push_back(*it);
         }
     }
-    if (rows == m_rows) {
-        return;
-    }
-    // Usually the only change is new gossip updates at the top of the list. In that case, insert
-    // rows instead of resetting the model.
-    const std::size_t fresh = rows.size() - std::min(m_rows.size(), rows.size());
-    const bool grown = rows.size() >= m_rows.size() &&
-                       std::equal(m_rows.begin(), m_rows.end(),
-                                  rows.begin() + static_cast<std::ptrdiff_t>(fresh), rows.end());
-    if (grown) {
-        beginInsertRows({}, 0, static_cast<int>(fresh) - 1);
-        m_rows = std::move(rows);
-        endInsertRows();
-    } else {
-        beginResetModel();
-        m_rows = std::move(rows);
-        endResetModel();
+    if (rows != m_rows) {
+        changeRows([&] { m_rows = std::move(rows); },
+                   [this](int row) { return timelineMarkAt(row); },
+                   [this](const sim::TimelineMark& mark) { return findRow(mark); });
     }
 }
 
 int DisseminationListModel::findRow(const sim::TimelineMark& mark) const {
-    const auto found = std::find(m_rows.begin(), m_rows.end(), mark);
-    return found == m_rows.end() ? -1 : static_cast<int>(found - m_rows.begin());
+    return findRowOf(m_rows, mark);
 }
 
 DisseminationList::DisseminationList(LabModel& model, QWidget* parent)

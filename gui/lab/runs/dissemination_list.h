@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "engine/sim/frame/lab_frame.h"
+#include "gui/models/common/keyed_model.h"
 
 namespace swimscope::gui {
 
@@ -15,7 +16,7 @@ class LabModel;
 
 /// Lists the events in the current simulation history that caused a gossip update, such as
 /// suspicions, newest first and up to kMaxRows. Call refresh() to read the latest lab snapshot.
-class DisseminationListModel final : public QAbstractListModel {
+class DisseminationListModel final : public KeyedModel<QAbstractListModel> {
     Q_OBJECT
 
 public:

@@ -61,7 +61,7 @@ std::optional<LinkAnomaly::Kind> classifyAnomaly(const LinkMeasurement& forward,
 
 }  // namespace
 
-ConnectivityModel::ConnectivityModel(QObject* parent) : QObject(parent) {}
+ConnectivityModel::ConnectivityModel(QObject* parent) : MatrixModel(parent) {}
 
 std::uint32_t ConnectivityModel::internName(const std::string& name) {
     const auto [found, inserted] = m_ids.emplace(name, static_cast<std::uint32_t>(m_names.size()));
@@ -90,9 +90,11 @@ void ConnectivityModel::addMeasurement(const events::EventRecord& report,
         m_heatScale.remove(slot->second.rttMs);
     }
     const auto before = m_previousLinks.find(pairKey(from, to));
-    link.previousRttMs = !inserted                         ? slot->second.rttMs
-                         : before != m_previousLinks.end() ? before->second.rttMs
-                                                           : -1;
+    if (!inserted) {
+        link.previousRttMs = slot->second.rttMs;
+    } else if (before != m_previousLinks.end()) {
+        link.previousRttMs = before->second.rttMs;
+    }
     m_untestedPairCount +=
         (link.verdict == Verdict::HelperUnresponsive ? 1 : 0) -
         (!inserted && slot->second.verdict == Verdict::HelperUnresponsive ? 1 : 0);
@@ -105,7 +107,7 @@ void ConnectivityModel::addMeasurement(const events::EventRecord& report,
 }
 
 void ConnectivityModel::apply(const std::vector<events::EventRecord>& reports) {
-    bool modified = false;
+    bool modified = std::exchange(m_isJumping, false);
     for (const events::EventRecord& report : reports) {
         if (const auto* update = eventAs<events::StatusUpdated>(report)) {
             modified |= updateAvailability(WallClock::fromEvent(report), *update->status);
@@ -118,7 +120,6 @@ void ConnectivityModel::apply(const std::vector<events::EventRecord>& reports) {
     }
     if (modified) {
         rebuildDisplayData();
-        Q_EMIT changed();
     }
 }
 
@@ -203,32 +204,34 @@ void ConnectivityModel::beginMeasurement(swim::CommandId id) {
     clearLinks();
     m_commandId = id;
     rebuildDisplayData();
-    Q_EMIT changed();
 }
 
 void ConnectivityModel::abortMeasurement() {
     if (m_commandId) {
         m_commandId.reset();
-        Q_EMIT changed();
+        rebuildDisplayData();
     }
 }
 
 void ConnectivityModel::clear() {
-    m_availability.clear();
-    m_unmeasuredNodes = 0;
+    beginJump();
+    apply({});
     m_names.clear();
     m_ids.clear();
+}
+
+void ConnectivityModel::beginJump() {
+    m_availability.clear();
+    m_unmeasuredNodes = 0;
     m_previousLinks.clear();
     m_commandId.reset();
     clearLinks();
-    rebuildDisplayData();
-    Q_EMIT changed();
+    m_isJumping = true;
 }
 
 void ConnectivityModel::clearLinks() {
     m_links.clear();
     m_members.clear();
-    m_order.clear();
     m_untestedPairCount = 0;
     m_anomalyByPair.clear();
     m_sortedAnomalies.clear();
@@ -237,10 +240,9 @@ void ConnectivityModel::clearLinks() {
 }
 
 void ConnectivityModel::rebuildDisplayData() {
-    if (m_order.size() != m_members.size()) {
-        m_order.assign(m_members.begin(), m_members.end());
-        std::sort(m_order.begin(), m_order.end(),
-                  [this](auto a, auto b) { return m_names[a] < m_names[b]; });
+    std::set<std::uint32_t> shown = m_members;
+    if (isMeasuring()) {
+        shown.insert(m_order.begin(), m_order.end());
     }
     m_heatScale.updateThresholds();
     m_anomalies.clear();
@@ -248,6 +250,11 @@ void ConnectivityModel::rebuildDisplayData() {
          anomaly != m_sortedAnomalies.end() && m_anomalies.size() < kMaxAnomalies; ++anomaly) {
         m_anomalies.push_back(*anomaly);
     }
+    changeCells([&] {
+        m_order.assign(shown.begin(), shown.end());
+        std::sort(m_order.begin(), m_order.end(),
+                  [this](auto a, auto b) { return m_names[a] < m_names[b]; });
+    });
 }
 
 void ConnectivityModel::updateAnomaly(std::uint32_t from, std::uint32_t to) {

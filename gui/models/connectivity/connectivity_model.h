@@ -1,6 +1,5 @@
 #pragma once
 
-#include <QObject>
 #include <QString>
 #include <QStringList>
 #include <map>
@@ -11,6 +10,7 @@
 #include <vector>
 
 #include "engine/events/event_record.h"
+#include "gui/models/common/matrix_model.h"
 #include "gui/models/common/wall_clock.h"
 #include "gui/models/connectivity/heat_scale.h"
 #include "gui/models/export/export_table.h"
@@ -54,7 +54,7 @@ struct LinkAnomaly {
 
 /// Matrix of link measurements, with source nodes as rows and targets as columns, sorted by name.
 /// The cost of adding a result does not depend on the number of pairs already measured.
-class ConnectivityModel final : public QObject {
+class ConnectivityModel final : public MatrixModel {
     Q_OBJECT
 
 public:
@@ -62,7 +62,10 @@ public:
 
     void apply(const std::vector<events::EventRecord>& reports);
     void clear();
-    /// Starts a new measurement, submitted as command `id`, and ends the previous one.
+    /// Like clear(), but keeps the rows and columns, and with them the selection, until apply().
+    void beginJump();
+    /// Starts a new measurement, submitted as command `id`. The nodes of the previous one stay in
+    /// the matrix until the new one ends.
     void beginMeasurement(swim::CommandId id);
     /// Stops waiting for the result of the measurement in progress.
     void abortMeasurement();
@@ -72,6 +75,15 @@ public:
 
     int nodeCount() const { return static_cast<int>(m_order.size()); }
     QString nodeNameAt(int at) const;
+    int rowCount(const QModelIndex& parent = {}) const override {
+        return parent.isValid() ? 0 : nodeCount();
+    }
+    int columnCount(const QModelIndex& parent = {}) const override { return rowCount(parent); }
+    QString rowName(int row) const override { return nodeNameAt(row); }
+    QString columnName(int column) const override { return nodeNameAt(column); }
+    QModelIndex findCell(const QString& from, const QString& to) const override {
+        return index(indexOf(from), indexOf(to));
+    }
     int indexOf(const QString& name) const;
     /// Returns null if the pair has not been measured.
     const LinkMeasurement* link(int from, int to) const;
@@ -94,9 +106,6 @@ public:
     ExportTable exportRows(const QList<int>& from) const;
 
     static constexpr std::size_t kMaxAnomalies = 1000;
-
-Q_SIGNALS:
-    void changed();
 
 private:
     std::uint32_t internName(const std::string& name);
@@ -129,8 +138,11 @@ private:
     };
     std::map<std::uint32_t, Availability> m_availability;
     int m_unmeasuredNodes = 0;
-    /// IDs of the nodes in this measurement, as a set and sorted by name.
+    /// True from beginJump() until the next apply().
+    bool m_isJumping = false;
+    /// IDs of the nodes in this measurement.
     std::set<std::uint32_t> m_members;
+    /// IDs of the displayed nodes, sorted by name.
     std::vector<std::uint32_t> m_order;
     /// All anomalies, stored twice: in a map by node pair, and in a set sorted in display order.
     std::unordered_map<std::uint64_t, LinkAnomaly> m_anomalyByPair;

@@ -1,7 +1,5 @@
 #include "gui/models/filter/filter_completion.h"
 
-#include "gui/models/filter/node_filter.h"
-
 namespace swimscope::gui {
 
 namespace {
@@ -31,44 +29,22 @@ qsizetype findOperator(const QString& term) {
     return -1;
 }
 
-QStringList fieldCandidates(const FilterVocabulary& vocabulary) {
-    QStringList candidates;
-    for (const QString& field : NodeFilter::fields()) {
-        if (field == QLatin1String("tag.NAME")) {
-            for (auto tag = vocabulary.tags.begin(); tag != vocabulary.tags.end(); ++tag) {
-                candidates << QStringLiteral("tag.%1:").arg(tag.key());
-            }
-        } else {
-            candidates << field + NodeFilter::defaultComparison(field);
-        }
+/// Returns the field's name with the operator that a user most likely wants.
+QString makeFieldCandidate(const FilterField& field) {
+    switch (field.type) {
+        case FilterField::Text:
+        case FilterField::Keyword:
+            return field.name + u':';
+        case FilterField::Percentage:
+            return field.name + u'<';
+        default:
+            return field.name + u'>';
     }
-    return candidates;
-}
-
-QStringList valueCandidates(const QString& field, const FilterVocabulary& vocabulary) {
-    if (field == QLatin1String("state")) {
-        return NodeFilter::states();
-    }
-    if (field == QLatin1String("status")) {
-        return {QStringLiteral("alive"), QStringLiteral("leaving"), QStringLiteral("left"),
-                QStringLiteral("failed")};
-    }
-    if (field == QLatin1String("agree")) {
-        return NodeFilter::agreementKeywords();
-    }
-    if (field == QLatin1String("name") || field == QLatin1String("suspectedby")) {
-        return vocabulary.names;
-    }
-    if (field == QLatin1String("zone")) {
-        return vocabulary.tags.value(field);
-    }
-    return field.startsWith(QLatin1String("tag.")) ? vocabulary.tags.value(field.mid(4))
-                                                   : QStringList();
 }
 
 }  // namespace
 
-FilterCompletion completeFilter(const QString& text, const FilterVocabulary& vocabulary) {
+FilterCompletion completeFilter(const QString& text, const FilterFields& fields) {
     FilterCompletion completion;
     const qsizetype start = findTermStart(text);
     const QString term = text.mid(start);
@@ -79,15 +55,18 @@ FilterCompletion completeFilter(const QString& text, const FilterVocabulary& voc
     }
     QString typed = text.mid(completion.from);
     typed.remove(QLatin1Char('"'));
-    const QStringList candidates =
-        comparison < 0 ? fieldCandidates(vocabulary)
-                       : valueCandidates(term.left(comparison).toLower(), vocabulary);
+    QStringList candidates;
+    for (const FilterField& field : fields) {
+        if (comparison < 0 && field.name != u"tag.NAME") {
+            candidates << makeFieldCandidate(field);
+        } else if (field.name.compare(term.left(comparison), Qt::CaseInsensitive) == 0) {
+            candidates << field.values;
+        }
+    }
     for (const QString& candidate : candidates) {
         const bool matches = candidate.startsWith(typed, Qt::CaseInsensitive) && candidate != typed;
         if (matches && completion.candidates.size() < kMaxCandidates) {
-            const bool quoted = comparison >= 0 && findTermStart(candidate) > 0;
-            completion.candidates << (quoted ? QLatin1Char('"') + candidate + QLatin1Char('"')
-                                             : candidate);
+            completion.candidates << (comparison < 0 ? candidate : quoteFilterValue(candidate));
         }
     }
     return completion;

@@ -10,6 +10,14 @@ bool isComparison(QChar c) {
     return QStringLiteral(":=~<>").contains(c);
 }
 
+bool isDelimiter(QChar c) {
+    return c.isSpace() || c == u'(' || c == u')' || c == u'|';
+}
+
+QString addQuotes(QString value) {
+    return u'"' + value.replace(u'"', QLatin1String("\"\"")) + u'"';
+}
+
 bool isLetter(QChar c) {
     return c.isLetter() && c.unicode() < 128;
 }
@@ -110,7 +118,10 @@ private:
     }
 
     QString readQuoted() {
-        const qsizetype end = m_text.indexOf(QLatin1Char('"'), m_pos + 1);
+        qsizetype end = m_text.indexOf(u'"', m_pos + 1);
+        while (end >= 0 && m_text.mid(end + 1, 1) == u"\"") {
+            end = m_text.indexOf(u'"', end + 2);
+        }
         if (end < 0) {
             m_error = FilterText::tr("Missing closing quotation mark");
             m_pos = m_text.size();
@@ -118,12 +129,7 @@ private:
         }
         QString value = m_text.mid(m_pos + 1, end - m_pos - 1);
         m_pos = end + 1;
-        return value;
-    }
-
-    static bool isDelimiter(QChar c) {
-        return c.isSpace() || c == QLatin1Char('(') || c == QLatin1Char(')') ||
-               c == QLatin1Char('|');
+        return value.replace(QLatin1String("\"\""), QLatin1String("\""));
     }
 
     const QString& m_text;
@@ -138,12 +144,17 @@ FilterTokens tokenizeFilter(const QString& text) {
     return FilterTokenizer(text).tokenize();
 }
 
+QString quoteFilterValue(const QString& value) {
+    return value.contains(u'"') || std::ranges::any_of(value, isDelimiter) ? addQuotes(value)
+                                                                           : value;
+}
+
 QString makeFilterTerm(const QString& field, const QString& comparison, const QString& value) {
-    for (const QString& quote : {QString(), QStringLiteral("\"")}) {
-        QString term = field + comparison + quote + value + quote;
+    for (const QString& written : {value, addQuotes(value)}) {
+        QString term = field + comparison + written;
         const std::vector<FilterToken> parsed = tokenizeFilter(term).tokens;
         if (parsed.size() == 1 && parsed[0].field == field && parsed[0].comparison == comparison &&
-            parsed[0].value == value) {
+            parsed[0].value == value && !value.isEmpty()) {
             return term;
         }
     }

@@ -30,11 +30,14 @@ struct FilterTokens {
     bool incomplete = false;
 };
 
-/// Splits a filter expression into tokens. Spaces and operators inside quotes are literal.
+/// Splits a filter expression into tokens. Spaces and operators inside quotes are literal, and two
+/// quotation marks stand for one.
 FilterTokens tokenizeFilter(const QString& text);
 
+/// Returns `value` in quotes if it contains a delimiter or a quotation mark.
+QString quoteFilterValue(const QString& value);
 /// Builds a term that tokenizeFilter() parses back to these arguments, adding quotes if needed.
-/// Returns an empty string if a quotation mark in the value makes that impossible.
+/// Returns an empty string if there is no such term.
 QString makeFilterTerm(const QString& field, const QString& comparison, const QString& value);
 /// Returns a filter expression that requires both `text` and `term` to match.
 QString appendFilterTerm(const QString& text, const QString& term);

@@ -67,7 +67,7 @@ std::vector<ExportField<EventLine>> eventFields(bool simulated) {
 
 }  // namespace
 
-EventLogModel::EventLogModel(QObject* parent) : QAbstractTableModel(parent) {
+EventLogModel::EventLogModel(QObject* parent) : KeyedModel(parent) {
     m_log = std::make_unique<FilteredLog<EventLine>>(
         static_cast<std::size_t>(kMaxRows), kMaxBytes,
         FilteredLog<EventLine>::RowChangeCallbacks{
@@ -96,8 +96,6 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
     switch (role) {
         case SeverityRole:
             return static_cast<int>(line.severity);
-        case NodeNameRole:
-            return line.node;
         case MembersRole:
             return line.nodeNames;
         case TimeRole:
@@ -108,25 +106,23 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
             return line.state ? QVariant(static_cast<int>(*line.state)) : QVariant();
         case GroupRole:
             return line.group;
-        case NumberRole:
-            return QVariant::fromValue<quint64>(m_log->lineNumberAt(index.row()));
         case Qt::ToolTipRole:
-            return TextFormat::toolTip(index.column() == Node   ? line.node
-                                       : index.column() != Time ? line.detail
-                                       : m_simulated            ? formatTime(line)
-                                                                : TextFormat::dateAndTime(line.at));
+            if (index.column() == Time) {
+                return m_simulated ? formatTime(line) : TextFormat::dateAndTime(line.at);
+            }
+            return TextFormat::toolTip(index.column() == Node ? line.node : line.detail);
         case FilterRole:
-            // Use the detail text without its repeat count, so that the filter also matches lines
-            // with a different count.
-            return index.column() == Detail ? line.detail
-                   : index.column() == Node ? line.nodeNames.value(0)
-                                            : index.data();
+            return makeCellTerm(line, index.column());
         case Qt::DisplayRole:
-            break;
+            return index.column() == Detail ? line.detailWithCount()
+                                            : cellText(line, index.column());
         default:
             return {};
     }
-    switch (index.column()) {
+}
+
+QString EventLogModel::cellText(const EventLine& line, int column) const {
+    switch (column) {
         case Time:
             return formatTime(line);
         case Kind:
@@ -134,11 +130,27 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
         case Node:
             return line.node;
         case Detail:
-            return line.detailWithCount();
-        case Source:
+            return line.detail;
+        default:
             return line.source;
     }
-    return {};
+}
+
+FilterFields EventLogModel::filterFields() {
+    return {{Kind, QStringLiteral("type")},
+            {Node, QStringLiteral("node")},
+            {Detail, QStringLiteral("details")},
+            {Source, QStringLiteral("source")}};
+}
+
+QString EventLogModel::makeCellTerm(const EventLine& line, int column) const {
+    const QString value = column == Node ? line.nodeNames.value(0) : cellText(line, column);
+    for (const FilterField& field : filterFields()) {
+        if (field.id == column) {
+            return makeFilterTerm(field.name, QStringLiteral(":"), value);
+        }
+    }
+    return makeFilterTerm({}, {}, value);
 }
 
 QVariant EventLogModel::headerData(int section, Qt::Orientation orientation, int role) const {
@@ -171,9 +183,10 @@ void EventLogModel::handleViewpointChange(const events::ViewpointChanged& change
 }
 
 QString EventLogModel::reporterName(const events::EventRecord& report) const {
-    return report.observer == 0     ? m_localName
-           : m_observerNameResolver ? m_observerNameResolver(report.observer)
-                                    : QString();
+    if (report.observer == 0) {
+        return m_localName;
+    }
+    return m_observerNameResolver ? m_observerNameResolver(report.observer) : QString();
 }
 
 void EventLogModel::apply(const std::vector<events::EventRecord>& reports) {
@@ -275,12 +288,10 @@ void EventLogModel::clear() {
     endResetModel();
 }
 
-void EventLogModel::setFilter(const QString& text) {
-    const QString filter = text.trimmed();
-    if (filter != m_filter) {
-        m_filter = filter;
-        reapplyFilter();
-    }
+FilterError EventLogModel::setFilter(const QString& text) {
+    m_filter = Filter(text, filterFields());
+    reapplyFilter();
+    return m_filter.error();
 }
 
 void EventLogModel::setGroup(Group group) {
@@ -297,11 +308,10 @@ void EventLogModel::setRoutineVisible(bool visible) {
 }
 
 void EventLogModel::reapplyFilter() {
-    const bool all = m_filter.isEmpty() && m_group == All && m_isRoutineVisible;
-    beginResetModel();
-    m_log->setFilter(all ? FilteredLog<EventLine>::Predicate()
-                         : [this](const EventLine& line) { return matches(line); });
-    endResetModel();
+    changeRows(
+        [this] { m_log->setFilter([this](const EventLine& line) { return matches(line); }); },
+        [this](int row) { return m_log->lineNumberAt(row); },
+        [this](std::uint64_t number) { return m_log->findRow(number); });
 }
 
 int EventLogModel::totalCount() const {
@@ -310,10 +320,6 @@ int EventLogModel::totalCount() const {
 
 bool EventLogModel::hasDroppedLines() const {
     return m_log->hasDroppedLines();
-}
-
-int EventLogModel::findRow(quint64 number) const {
-    return m_log->findRow(number);
 }
 
 ExportTable EventLogModel::exportRows(const QList<int>& rows) const {
@@ -326,14 +332,17 @@ ExportTable EventLogModel::exportRows(const QList<int>& rows) const {
 }
 
 bool EventLogModel::matches(const EventLine& line) const {
-    const auto has = [&](const QString& text) {
-        return text.contains(m_filter, Qt::CaseInsensitive);
-    };
     if ((m_group != All && line.group != m_group) || (line.isRoutine && !m_isRoutineVisible)) {
         return false;
     }
-    return m_filter.isEmpty() || has(line.detail) || has(line.node) || has(line.kind) ||
-           has(line.source) || has(formatTime(line));
+    return m_filter.matches([&](const FilterTerm& term) {
+        if (term.field == FilterTerm::kFreeText) {
+            return term.matchesAny({line.detail, line.node, line.kind, line.source}) ||
+                   term.matchesText(formatTime(line));
+        }
+        return term.field == Node ? term.matchesAny(line.nodeNames)
+                                  : term.matchesText(cellText(line, term.field));
+    });
 }
 
 }  // namespace swimscope::gui

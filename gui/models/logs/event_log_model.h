@@ -9,7 +9,9 @@
 
 #include "engine/events/event_description.h"
 #include "engine/events/event_record.h"
+#include "gui/models/common/keyed_model.h"
 #include "gui/models/export/export_table.h"
+#include "gui/models/filter/filter.h"
 
 namespace swimscope::gui {
 
@@ -21,7 +23,7 @@ class FilteredLog;
 /// Bounded table of events, oldest first. Rejected packets with the same source and reason are
 /// merged into one line per minute. When there are too many sources, the additional sources share a
 /// single line.
-class EventLogModel final : public QAbstractTableModel {
+class EventLogModel final : public KeyedModel<QAbstractTableModel> {
     Q_OBJECT
 
 public:
@@ -31,16 +33,14 @@ public:
     enum Group { All, Members, Findings, Messages };
     enum Role {
         SeverityRole = Qt::UserRole + 1,
-        NodeNameRole,
         /// QStringList: the nodes that the line refers to. A finding can name several.
         MembersRole,
         TimeRole,
         /// qint64: see EventLine::reportedAt.
         ReportedAtRole,
         StateRole,
-        NumberRole,
         GroupRole,
-        /// QString: filter text that matches lines similar to this cell.
+        /// QString: filter term that matches lines similar to this cell.
         FilterRole
     };
     static constexpr int kMaxRows = 100000;
@@ -60,18 +60,16 @@ public:
     void setObserverNameResolver(ObserverNameResolver names);
     void apply(const std::vector<events::EventRecord>& reports);
     void clear();
-    /// Shows only rows that contain `text` in any column, ignoring case. An empty string shows all
-    /// rows.
-    void setFilter(const QString& text);
+    /// Returns a filter field for each column except the time. Free text matches any column.
+    static FilterFields filterFields();
+    /// Sets the filter expression. An invalid expression shows all rows.
+    FilterError setFilter(const QString& text);
     void setGroup(Group group);
     /// Shows or hides successful periodic push/pulls, which are hidden by default.
     void setRoutineVisible(bool visible);
     int totalCount() const;
     /// Returns true if old lines were dropped to stay within the size limits.
     bool hasDroppedLines() const;
-    /// Returns the row of the line with the given NumberRole value, which never changes, or -1 if
-    /// the line is not visible.
-    int findRow(quint64 number) const;
     ExportTable exportRows(const QList<int>& rows) const;
 
 private:
@@ -84,6 +82,9 @@ private:
     };
 
     bool matches(const EventLine& line) const;
+    QString makeCellTerm(const EventLine& line, int column) const;
+    /// Returns the text of a cell, without the repeat count.
+    QString cellText(const EventLine& line, int column) const;
     void reapplyFilter();
     /// Returns true if `line` describes a change that another event reports in more detail.
     bool isDuplicate(const events::EventRecord& report, const EventLine& line);
@@ -101,7 +102,7 @@ private:
     std::map<std::pair<QString, QString>, RepeatGroup> m_repeatGroups;
     /// Numbers of existing lines whose repeat count changed during the current batch.
     std::set<std::uint64_t> m_updatedLines;
-    QString m_filter;
+    Filter m_filter;
     Group m_group = All;
     bool m_isRoutineVisible = false;
     /// Time at which the local node last reported each node and state, in milliseconds since the

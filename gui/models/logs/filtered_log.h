@@ -135,7 +135,7 @@ public:
     }
 
     /// Sets the filter; an empty function shows all lines. The caller must wrap this call in a
-    /// model reset.
+    /// layout change.
     void setFilter(Predicate filter) {
         m_filter = std::move(filter);
         m_matching.clear();

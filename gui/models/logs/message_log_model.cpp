@@ -1,6 +1,5 @@
 #include "gui/models/logs/message_log_model.h"
 
-#include <QRegularExpression>
 #include <algorithm>
 #include <utility>
 
@@ -12,6 +11,8 @@
 namespace swimscope::gui {
 
 namespace {
+
+enum MessageField { AnyNodeField, FromField, ToField };
 
 const char* exportedDeliveryName(events::Delivery delivery) {
     switch (delivery) {
@@ -64,7 +65,7 @@ std::vector<ExportField<LoggedMessage>> messageExportFields(bool simulated) {
 }  // namespace
 
 MessageLogModel::MessageLogModel(QObject* parent)
-    : QAbstractTableModel(parent),
+    : KeyedModel(parent),
       m_log(static_cast<std::size_t>(kMaxRows), kMaxBytes,
             {[this](int first, int last) { beginInsertRows({}, first, last); },
              [this] { endInsertRows(); },
@@ -97,8 +98,6 @@ QVariant MessageLogModel::data(const QModelIndex& index, int role) const {
             return logged.outgoing;
         case StatusRole:
             return static_cast<int>(logged.status());
-        case NumberRole:
-            return QVariant::fromValue<quint64>(m_log.lineNumberAt(index.row()));
         default:
             return {};
     }
@@ -115,10 +114,11 @@ QVariant MessageLogModel::headerData(int section, Qt::Orientation orientation, i
     const QStringList titles{tr("Time"),  tr("Direction"), tr("Node"),  tr("Delivery"),
                              tr("Bytes"), tr("Payload"),   tr("Result")};
     // The Direction column is only as wide as an arrow.
-    const bool isShown = role == Qt::DisplayRole && section != Direction;
-    return isShown || role == Qt::AccessibleTextRole ? titles.value(section)
-           : role == Qt::DisplayRole                 ? QString()
-                                                     : QVariant();
+    if (role == Qt::DisplayRole && section == Direction) {
+        return QString();
+    }
+    const bool isText = role == Qt::DisplayRole || role == Qt::AccessibleTextRole;
+    return isText ? titles.value(section) : QVariant();
 }
 
 void MessageLogModel::setObserverNameResolver(ObserverNameResolver names) {
@@ -236,25 +236,22 @@ void MessageLogModel::clear() {
     markRead();
 }
 
-void MessageLogModel::setFilter(const QString& text, Scope scope) {
-    static const QRegularExpression wordPattern(QStringLiteral(R"((?:from|to):"[^"]*"|\S+)"));
-    QStringList words;
-    for (const QRegularExpressionMatch& match : wordPattern.globalMatch(text)) {
-        words << match.captured();
-    }
-    const auto accepts = [this, words, scope](const LoggedMessage& logged) {
-        return (scope == Scope::All || logged.outgoing == (scope == Scope::Sent)) &&
-               std::ranges::all_of(words,
-                                   [&](const QString& word) { return matches(logged, word); });
-    };
-    beginResetModel();
-    m_log.setFilter(words.isEmpty() && scope == Scope::All ? FilteredLog<LoggedMessage>::Predicate()
-                                                           : accepts);
-    endResetModel();
+FilterFields MessageLogModel::filterFields() {
+    return {{AnyNodeField, QStringLiteral("node")},
+            {FromField, QStringLiteral("from")},
+            {ToField, QStringLiteral("to")}};
 }
 
-int MessageLogModel::findRow(quint64 number) const {
-    return m_log.findRow(number);
+FilterError MessageLogModel::setFilter(const QString& text, Scope scope) {
+    const Filter filter(text, filterFields());
+    const auto accepts = [this, filter, scope](const LoggedMessage& logged) {
+        return (scope == Scope::All || logged.outgoing == (scope == Scope::Sent)) &&
+               filter.matches([&](const FilterTerm& term) { return matches(logged, term); });
+    };
+    changeRows([&] { m_log.setFilter(accepts); },
+               [this](int row) { return m_log.lineNumberAt(row); },
+               [this](std::uint64_t number) { return m_log.findRow(number); });
+    return filter.error();
 }
 
 ExportTable MessageLogModel::exportRows(const QList<int>& rows) const {
@@ -301,22 +298,21 @@ QString MessageLogModel::displayText(const LoggedMessage& logged, int column) co
     return {};
 }
 
-bool MessageLogModel::matches(const LoggedMessage& logged, const QString& word) const {
-    const bool isFrom = word.startsWith(u"from:");
-    if (isFrom || word.startsWith(u"to:")) {
-        const QString name = word.section(u':', 1).remove(u'"');
-        const QStringList nodes = isFrom != logged.outgoing ? logged.content.nodes
-                                  : isFrom                  ? QStringList()
-                                                            : QStringList{logged.receiver};
-        return name.isEmpty() || nodes.contains(name, Qt::CaseInsensitive) ||
-               (isFrom && (logged.address == name || logged.address.startsWith(name + u':')));
+bool MessageLogModel::matches(const LoggedMessage& logged, const FilterTerm& term) const {
+    if (term.field != FilterTerm::kFreeText) {
+        const bool isPeer = term.matchesAny(logged.content.nodes);
+        const bool isFrom =
+            !logged.outgoing &&
+            (isPeer || term.matchesAny({logged.address, logged.address.section(u':', 0, -2)}));
+        const bool isTo = logged.outgoing ? isPeer : term.matchesText(logged.receiver);
+        return (isFrom && term.field != ToField) || (isTo && term.field != FromField);
     }
     for (int column = 0; column < ColumnCount; ++column) {
-        if (displayText(logged, column).contains(word, Qt::CaseInsensitive)) {
+        if (term.matchesText(displayText(logged, column))) {
             return true;
         }
     }
-    return logged.content.payload.contains(word.toUtf8());
+    return logged.content.payload.contains(term.token.value.toUtf8());
 }
 
 }  // namespace swimscope::gui

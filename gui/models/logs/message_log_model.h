@@ -6,7 +6,9 @@
 #include <set>
 #include <vector>
 
+#include "gui/models/common/keyed_model.h"
 #include "gui/models/export/export_table.h"
+#include "gui/models/filter/filter.h"
 #include "gui/models/logs/filtered_log.h"
 #include "gui/models/logs/logged_message.h"
 
@@ -17,7 +19,7 @@ using ObserverNameResolver = std::function<QString(events::ObserverId)>;
 /// Table of sent and received messages, oldest first, derived only from session events. A send to
 /// several nodes is one row. The Result column shows the last known status of a sent message and
 /// does not assume that the message was delivered.
-class MessageLogModel final : public QAbstractTableModel {
+class MessageLogModel final : public KeyedModel<QAbstractTableModel> {
     Q_OBJECT
 
 public:
@@ -26,7 +28,6 @@ public:
         OutgoingRole = Qt::UserRole + 1,
         /// int: the SendStatus.
         StatusRole,
-        NumberRole,
     };
     enum class Scope { All, Sent, Received };
     static constexpr int kMaxRows = 20000;
@@ -47,16 +48,15 @@ public:
     /// Marks the result of all pending messages as unknown. Call when the session ends.
     void markPendingAsUnknown();
     void clear();
-    /// Shows the messages in `scope` that match every word of `text`. "from:NAME" and "to:NAME"
-    /// select a node, and any other word is searched in the columns and the payload.
-    void setFilter(const QString& text, Scope scope = Scope::All);
+    /// Returns the fields `from`, `to` and `node`, which matches either. Free text is searched in
+    /// the columns and the payload.
+    static FilterFields filterFields();
+    /// Shows the messages in `scope` that match the filter expression, unless it is invalid.
+    FilterError setFilter(const QString& text, Scope scope = Scope::All);
     /// Returns true if old messages, sent or received, were dropped to stay within the size limits.
     bool hasDroppedLines() const { return m_log.hasDroppedLines(); }
     int unreadCount() const;
     void markRead();
-    /// Returns the row of the message with the given NumberRole value, which never changes, or -1
-    /// if the message is not visible.
-    int findRow(quint64 number) const;
     ExportTable exportRows(const QList<int>& rows) const;
 
 Q_SIGNALS:
@@ -78,7 +78,7 @@ private:
     /// Adds the new rows and announces the changed ones.
     void flush();
     QString displayText(const LoggedMessage& logged, int column) const;
-    bool matches(const LoggedMessage& logged, const QString& word) const;
+    bool matches(const LoggedMessage& logged, const FilterTerm& term) const;
 
     FilteredLog<LoggedMessage> m_log;
     /// The new messages and the numbers of the changed ones since the last flush().

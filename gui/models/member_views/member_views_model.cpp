@@ -77,7 +77,7 @@ std::vector<ExportField<MemberViewExportRow>> cellExportFields(const WallClock& 
 }  // namespace
 
 MemberViewsModel::MemberViewsModel(QObject* parent)
-    : QObject(parent),
+    : MatrixModel(parent),
       m_snapshot(std::make_shared<const MemberViewsSnapshot>()),
       m_labViews(std::make_shared<LabMemberViews>()) {
     m_timer.setSingleShot(true);
@@ -136,12 +136,9 @@ void MemberViewsModel::clear() {
     // Free the previous session's data on the worker thread, because it may be large.
     m_runTask(
         [lab = std::exchange(m_labViews, std::make_shared<LabMemberViews>()),
-         next = std::exchange(m_pending, {}),
-         snapshot =
-             std::exchange(m_snapshot, std::make_shared<const MemberViewsSnapshot>())]() mutable {
+         next = std::exchange(m_pending, {})]() mutable {
             lab.reset();
             next = {};
-            snapshot.reset();
         },
         [] {});
     ++m_session;
@@ -152,7 +149,7 @@ void MemberViewsModel::clear() {
     m_building = false;
     m_pollProgress = {};
     m_polling = false;
-    Q_EMIT changed();
+    setSnapshot(std::make_shared<const MemberViewsSnapshot>());
     Q_EMIT pollProgressChanged();
     Q_EMIT pollingChanged();
 }
@@ -189,31 +186,34 @@ void MemberViewsModel::startPendingBuild() {
         [this, work, session = m_session] {
             // Discard the result if a new session has started in the meantime.
             if (session == m_session) {
-                setSnapshot(std::move(work->snapshot), work->next.delayMs);
+                m_building = false;
+                m_timer.setInterval(work->next.delayMs);
+                if (m_pending.build) {
+                    m_timer.start();
+                }
+                setSnapshot(std::move(work->snapshot));
             }
         });
 }
 
-void MemberViewsModel::setSnapshot(SnapshotPtr snapshot, int delayMs) {
+void MemberViewsModel::setSnapshot(SnapshotPtr snapshot) {
+    changeCells([&] { m_snapshot.swap(snapshot); });
     // Release the old snapshot on the worker thread, because freeing its member lists is slow.
-    m_runTask([old = std::exchange(m_snapshot, std::move(snapshot))]() mutable { old.reset(); },
-              [] {});
-    m_building = false;
-    m_timer.setInterval(delayMs);
-    if (m_pending.build) {
-        m_timer.start();
-    }
-    Q_EMIT changed();
+    m_runTask([old = std::move(snapshot)]() mutable { old.reset(); }, [] {});
 }
 
 void MemberViewsModel::setDisagreementsOnly(bool only) {
-    if (m_disagreementsOnly != only) {
-        m_disagreementsOnly = only;
-        Q_EMIT changed();
-    }
+    changeCells([&] { m_disagreementsOnly = only; });
 }
 
-int MemberViewsModel::rowCount() const {
+int MemberViewsModel::columnCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : static_cast<int>(m_snapshot->columns.size());
+}
+
+int MemberViewsModel::rowCount(const QModelIndex& parent) const {
+    if (parent.isValid()) {
+        return 0;
+    }
     // Disputed rows come first, so the filter only has to reduce the row count.
     return m_disagreementsOnly ? m_snapshot->disputedRowCount
                                : static_cast<int>(m_snapshot->rows.size());

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <QObject>
 #include <QString>
 #include <QStringList>
 #include <QTimer>
@@ -13,6 +12,7 @@
 
 #include "engine/diagnosis/headline.h"
 #include "engine/events/event_record.h"
+#include "gui/models/common/matrix_model.h"
 #include "gui/models/common/task_executor.h"
 #include "gui/models/export/export_table.h"
 #include "gui/models/lab/lab_member_views.h"
@@ -51,7 +51,7 @@ struct ViewCellDetails {
 /// observers that differ most from the majority come first.
 /// Sorting runs on the task executor, so the work on the GUI thread does not depend on the number
 /// of cells. Larger clusters are sorted less often.
-class MemberViewsModel final : public QObject {
+class MemberViewsModel final : public MatrixModel {
     Q_OBJECT
 
 public:
@@ -76,11 +76,16 @@ public:
     void startPendingBuild();
     void setDisagreementsOnly(bool only);
 
-    int rowCount() const;
-    int columnCount() const { return static_cast<int>(m_snapshot->columns.size()); }
+    int rowCount(const QModelIndex& parent = {}) const override;
+    int columnCount(const QModelIndex& parent = {}) const override;
+    QString rowName(int row) const override { return m_snapshot->rowName(row); }
+    QString columnName(int column) const override { return m_snapshot->columnName(column); }
+    QModelIndex findCell(const QString& node, const QString& observer) const override {
+        return index(findRow(node), m_snapshot->findColumn(observer));
+    }
     /// Returns the row of a node, or -1 if the node is unknown or hidden by the filter.
     int findRow(const QString& name) const;
-    /// Returns the displayed cells. The reference is valid until the next changed() signal.
+    /// Returns the displayed cells. The reference is valid until the next layoutChanged().
     const MemberViewsSnapshot& snapshot() const { return *m_snapshot; }
     /// Returns the time from which ages are measured, which is the later of `wall` and the
     /// latest member view. A lab has its own clock, so `wall` is ignored there.
@@ -101,8 +106,6 @@ public:
     ExportTable exportRows(const QList<int>& rows) const;
 
 Q_SIGNALS:
-    /// Emitted when the order or the contents of the cells may have changed.
-    void changed();
     void pollProgressChanged();
     void pollingChanged();
 
@@ -111,7 +114,7 @@ private:
 
     /// Schedules a snapshot build, replacing any pending one.
     void scheduleBuild(std::function<SnapshotPtr()> build, int delayMs);
-    void setSnapshot(SnapshotPtr snapshot, int delayMs);
+    void setSnapshot(SnapshotPtr snapshot);
     void findFirstReport(std::size_t member, ViewCellDetails& details) const;
 
     TaskExecutor m_runTask = runSynchronously;

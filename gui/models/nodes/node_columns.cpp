@@ -3,8 +3,7 @@
 #include <QCoreApplication>
 #include <algorithm>
 #include <array>
-#include <cmath>
-#include <limits>
+#include <cstdlib>
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/filter/filter_tokens.h"
@@ -17,8 +16,6 @@ namespace {
 
 using Node = NodeRecord;
 using Model = NodeTableModel;
-
-constexpr double kMissing = std::numeric_limits<double>::infinity();
 
 struct NodeColumns {
     Q_DECLARE_TR_FUNCTIONS(NodeColumns)
@@ -129,15 +126,6 @@ QString makeEqualsTerm(const char* field, const QString& value) {
     return makeFilterTerm(QLatin1String(field), QStringLiteral(":"), value);
 }
 
-/// Builds a filter term of the form "field>=value". The value is rounded down, so that the term
-/// still matches the node from which the value came.
-QString makeAtLeastTerm(const char* field, std::optional<double> value) {
-    return value ? makeFilterTerm(QLatin1String(field), QStringLiteral(">="),
-                                  QString::number(std::floor(*value * 10) / 10, 'f',
-                                                  QLocale::FloatingPointShortest))
-                 : QString();
-}
-
 /// Builds the filter term for a product-specific column, such as Type or Datacenter. The column's
 /// value is derived from the node's tags, so the term searches all tags for that value.
 template <std::string apps::MemberRole::*Part>
@@ -145,7 +133,20 @@ QString makeRoleFilterTerm(const Node& node, qint64 now) {
     return makeFilterTerm(QStringLiteral("tags"), QStringLiteral("~"), roleText<Part>(node, now));
 }
 
-constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
+/// Sets NodeColumn::column. Fails to compile if an entry is not at the position that it names.
+template <std::size_t Count>
+consteval std::array<NodeColumn, Count> numberColumns(std::array<NodeColumn, Count> columns) {
+    int position = 0;
+    for (NodeColumn& entry : columns) {
+        if (entry.column >= 0 && entry.column != position) {
+            std::abort();
+        }
+        entry.column = position++;
+    }
+    return columns;
+}
+
+constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
     {.column = Model::StateColumn,
      .title = [] { return NodeColumns::tr("State"); },
      .changeFlag = NodeStore::State,
@@ -153,6 +154,8 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .toolTip = &accessibleSummary,
      .accessibleText = &accessibleSummary,
      .sortKey = [](const Node& node) -> double { return stateRank(node.state()); },
+     .field = "state",
+     .fieldType = FilterField::Keyword,
      .filter =
          [](const Node& node, qint64) {
              return makeEqualsTerm("state", QLatin1String(memberStateName(node.state())));
@@ -160,12 +163,12 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
     {.column = Model::Name,
      .title = [] { return NodeColumns::tr("Name"); },
      .text = [](const Node& node, qint64) { return node.name; },
-     .filter = [](const Node& node, qint64) { return makeEqualsTerm("name", node.name); }},
+     .field = "name"},
     {.column = Model::Address,
      .title = [] { return NodeColumns::tr("Address"); },
      .changeFlag = NodeStore::Address,
      .text = [](const Node& node, qint64) { return node.address; },
-     .filter = [](const Node& node, qint64) { return makeEqualsTerm("address", node.address); }},
+     .field = "address"},
     {.column = Model::Type,
      .title = [] { return NodeColumns::tr("Type"); },
      .headerToolTip = [] { return NodeColumns::tr("Server or client, based on the node's tags"); },
@@ -201,8 +204,8 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .hiddenIn = NodeColumn::ObserveTcp,
      .text = &rttText,
      .toolTip = &rttToolTip,
-     .sortKey = [](const Node& node) { return displayedRtt(node).value_or(kMissing); },
-     .filter = [](const Node& node, qint64) { return makeAtLeastTerm("rtt", displayedRtt(node)); }},
+     .number = [](const Node& node, qint64) { return displayedRtt(node); },
+     .field = "rtt"},
     {.column = Model::Loss,
      .title = [] { return NodeColumns::tr("Loss %"); },
      .headerToolTip =
@@ -213,9 +216,8 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .hiddenIn = NodeColumn::Observe | NodeColumn::ObserveTcp,
      .text = &lossText,
      .toolTip = &rttToolTip,
-     .sortKey = [](const Node& node) { return displayedLoss(node).value_or(kMissing); },
-     .filter = [](const Node& node,
-                  qint64) { return makeAtLeastTerm("loss", displayedLoss(node)); }},
+     .number = [](const Node& node, qint64) { return displayedLoss(node); },
+     .field = "loss"},
     {.column = Model::Agreement,
      .title = [] { return NodeColumns::tr("Agreement"); },
      .headerToolTip =
@@ -229,7 +231,9 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .text = &agreementText,
      .toolTip = &agreementToolTip,
      .accessibleText = &agreementToolTip,
-     .sortKey = [](const Node& node) { return node.agreementPercent().value_or(kMissing); },
+     .number = [](const Node& node, qint64) { return node.agreementPercent(); },
+     .field = "agree",
+     .fieldType = FilterField::Percentage,
      .filter =
          [](const Node& node, qint64) {
              return makeEqualsTerm("agree", node.hasDisagreement() ? QStringLiteral("partial")
@@ -249,6 +253,7 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .text = [](const Node& node, qint64) { return suspectedByText(node); },
      .toolTip = &suspectedByToolTip,
      .sortKey = [](const Node& node) -> double { return -node.suspecterCount; },
+     .field = "suspectedby",
      .filter =
          [](const Node& node, qint64) {
              return makeEqualsTerm("suspectedby", node.suspecterNames().value(0));
@@ -278,17 +283,12 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .hiddenIn = NodeColumn::Join | NodeColumn::Observe | NodeColumn::Product,
      .text = &lastSeenText,
      .toolTip = &lastSeenToolTip,
-     .sortKey =
-         [](const Node& node) {
-             return node.lastSeen ? -static_cast<double>(*node.lastSeen) : kMissing;
-         },
-     .filter =
+     .number =
          [](const Node& node, qint64 now) {
-             return node.lastSeen
-                        ? makeAtLeastTerm("lastseen",
-                                          static_cast<double>(now - *node.lastSeen) / 1000)
-                        : QString();
-         }},
+             return node.lastSeen ? std::optional<double>(now - *node.lastSeen) : std::nullopt;
+         },
+     .field = "lastseen",
+     .fieldType = FilterField::Duration},
     {.column = Model::Flaps,
      .title = [] { return NodeColumns::tr("Flaps"); },
      .headerToolTip =
@@ -300,11 +300,9 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .isNumber = true,
      .hiddenIn = NodeColumn::AllModes,
      .text = [](const Node& node, qint64) { return TextFormat::number(flapCount(node)); },
+     .number = [](const Node& node, qint64) { return std::optional<double>(flapCount(node)); },
      .sortKey = [](const Node& node) -> double { return -flapCount(node); },
-     .filter =
-         [](const Node& node, qint64) {
-             return node.memberStatus ? makeAtLeastTerm("flaps", flapCount(node)) : QString();
-         }},
+     .field = "flaps"},
     {.column = Model::Incarnation,
      .title = [] { return NodeColumns::tr("Inc.", "short for incarnation"); },
      .headerToolTip =
@@ -317,7 +315,8 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .changeFlag = NodeStore::Incarnation,
      .hiddenIn = NodeColumn::Observe | NodeColumn::ObserveTcp,
      .text = [](const Node& node, qint64) { return TextFormat::number(node.incarnation); },
-     .sortKey = [](const Node& node) -> double { return node.incarnation; },
+     .number = [](const Node& node, qint64) { return std::optional<double>(node.incarnation); },
+     .field = "inc",
      .filter = [](const Node& node,
                   qint64) { return makeEqualsTerm("inc", QString::number(node.incarnation)); }},
     {.column = Model::Tags,
@@ -330,18 +329,9 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .text = [](const Node& node, qint64) { return tagsText(node); },
      .toolTip = [](const Node& node,
                    qint64) { return tagsText(node).replace(QLatin1Char(' '), QLatin1Char('\n')); },
-     .filter = [](const Node& node, qint64) { return makeEqualsTerm("tags", tagsText(node)); }},
-}};
-
-constexpr bool areColumnsInOrder() {
-    for (std::size_t column = 0; column < kColumns.size(); ++column) {
-        if (kColumns[column].column != static_cast<Model::Column>(column)) {
-            return false;
-        }
-    }
-    return true;
-}
-static_assert(areColumnsInOrder());
+     .field = "tags"},
+    // Add new columns here. See "Adding a node table column" in docs/CONTRIBUTING.md.
+}));
 
 int columnAlignment(const NodeColumn& column) {
     return static_cast<int>(
@@ -349,6 +339,8 @@ int columnAlignment(const NodeColumn& column) {
 }
 
 }  // namespace
+
+const int NodeTableModel::ColumnCount = static_cast<int>(kColumns.size());
 
 std::span<const NodeColumn> nodeColumns() {
     return kColumns;

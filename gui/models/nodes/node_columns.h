@@ -15,7 +15,8 @@ struct NodeColumn {
     /// Flags for the column layouts: one per access mode, and one for Consul and Nomad clusters.
     enum Layout : unsigned { Join = 1, Observe = 2, ObserveTcp = 4, AllModes = 7, Product = 8 };
 
-    NodeTableModel::Column column;
+    /// The position in the table. Set it only if NodeTableModel::Column has a name for the column.
+    int column = -1;
     QString (*title)();
     /// Tool tip of the header. Defaults to the title.
     QString (*headerToolTip)() = nullptr;
@@ -40,16 +41,21 @@ struct NodeColumn {
     Text toolTip = nullptr;
     /// Text for screen readers. Defaults to `text`.
     Text accessibleText = nullptr;
-    /// Numeric sort key. If null, the column is sorted by `text` in natural order.
+    /// The value of a numeric column, for sorting and filtering.
+    std::optional<double> (*number)(const NodeRecord& record, qint64 now) = nullptr;
+    /// Overrides the sort order, which is by `number` or else by `text` in natural order.
     double (*sortKey)(const NodeRecord& record) = nullptr;
-    /// Returns a filter term that matches similar nodes. For a measurement, the term matches nodes
-    /// with the same or a worse value. Null if the column cannot be filtered.
+    /// Name of the filter field that tests `number`, or else `text`. Lowercase letters only.
+    const char* field = nullptr;
+    /// Needed only if the field is neither plain text nor a plain number.
+    FilterField::Type fieldType = FilterField::Text;
+    /// Overrides the term of "Filter by", which is `field>=number` or `field:text`.
     Text filter = nullptr;
 };
 
-/// Returns the definitions of all columns, in the order of NodeTableModel::Column.
+/// Returns the definitions of all columns, in table order.
 std::span<const NodeColumn> nodeColumns();
-/// Returns the definition of a NodeTableModel::Column.
+/// Returns the definition of a column below NodeTableModel::ColumnCount.
 const NodeColumn& nodeColumn(int column);
 
 /// Returns a cell's data for any NodeTableModel role except RecordRole.

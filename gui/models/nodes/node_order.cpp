@@ -1,6 +1,7 @@
 #include "gui/models/nodes/node_order.h"
 
 #include <algorithm>
+#include <limits>
 
 #include "gui/models/nodes/node_columns.h"
 #include "gui/models/nodes/node_text.h"
@@ -32,7 +33,7 @@ int compareDigits(QStringView a, QStringView b) {
     while (b.size() > 1 && b.front() == QLatin1Char('0')) {
         b = b.mid(1);
     }
-    return a.size() != b.size() ? (a.size() < b.size() ? -1 : 1) : a.compare(b);
+    return a.size() != b.size() ? static_cast<int>(a.size() - b.size()) : a.compare(b);
 }
 
 }  // namespace
@@ -59,7 +60,7 @@ int compareNatural(QStringView a, QStringView b) {
     const qsizetype restB = b.size() - j;
     // The shorter name sorts first. If the names differ only in case or leading zeros, compare them
     // exactly to get a deterministic order.
-    return restA != restB ? (restA < restB ? -1 : 1) : a.compare(b);
+    return restA != restB ? static_cast<int>(restA - restB) : a.compare(b);
 }
 
 int stateRank(MemberState state) {
@@ -87,7 +88,7 @@ std::vector<int> sortNodes(const NodeStore& store, std::vector<int> indexes, int
     const bool byTag = column >= NodeTableModel::ColumnCount;
     const NodeColumn& spec = nodeColumn(byTag ? NodeTableModel::Tags : column);
     const bool byName = column == NodeTableModel::Name;
-    const bool byText = !byName && spec.sortKey == nullptr;
+    const bool byText = !byName && spec.sortKey == nullptr && spec.number == nullptr;
     const std::vector<int>& ranks = store.nameRanks();
     std::vector<NodeSortKey> keys;
     std::vector<QString> texts(byText ? static_cast<std::size_t>(store.size()) : 0);
@@ -95,7 +96,12 @@ std::vector<int> sortNodes(const NodeStore& store, std::vector<int> indexes, int
     for (const int index : indexes) {
         const NodeRecord& record = store.at(index);
         const int rank = ranks[static_cast<std::size_t>(index)];
-        const double number = byName ? rank : spec.sortKey != nullptr ? spec.sortKey(record) : 0;
+        double number = byName ? rank : 0;
+        if (spec.sortKey != nullptr) {
+            number = spec.sortKey(record);
+        } else if (spec.number != nullptr) {
+            number = spec.number(record, /*now=*/0).value_or(std::numeric_limits<double>::max());
+        }
         keys.push_back({number, rank, index});
         if (byText) {
             texts[static_cast<std::size_t>(index)] =

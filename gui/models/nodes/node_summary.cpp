@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "gui/models/common/text_format.h"
-#include "gui/models/filter/filter_tokens.h"
 #include "gui/models/nodes/node_order.h"
 
 namespace swimscope::gui {
@@ -46,20 +45,6 @@ FilterVocabulary collectFilterVocabulary(const NodeStore& store) {
         sortNaturally(vocabulary.tags[tag.key()]);
     }
     return vocabulary;
-}
-
-QString fieldCompletionHint(const NodeStore& store, const QString& text, const NodeFilter& filter) {
-    const FilterCompletion fields = completeFilter(text, {});
-    if (fields.candidates.isEmpty() || store.size() == 0) {
-        return {};
-    }
-    for (int i = 0; i < store.size(); ++i) {
-        if (filter.matches(store.at(i), store.now())) {
-            return {};
-        }
-    }
-    return FilterText::tr("No nodes match “%1”. Filter fields that start with this text: %2")
-        .arg(text.mid(fields.from), fields.candidates.join(QStringLiteral(", ")));
 }
 
 std::optional<double> computeSparklineScale(const NodeStore& store) {

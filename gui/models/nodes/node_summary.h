@@ -2,7 +2,6 @@
 
 #include <optional>
 
-#include "gui/models/filter/filter_completion.h"
 #include "gui/models/filter/node_filter.h"
 #include "gui/models/nodes/node_store.h"
 
@@ -10,10 +9,6 @@ namespace swimscope::gui {
 
 /// Collects a bounded sample of node names, tags and tag values for filter completion.
 FilterVocabulary collectFilterVocabulary(const NodeStore& store);
-
-/// Returns a completion hint if the filter ends with a partial field name and matches no node,
-/// which suggests that the user is still typing. Otherwise returns an empty string.
-QString fieldCompletionHint(const NodeStore& store, const QString& text, const NodeFilter& filter);
 
 /// Returns the common scale of all sparklines in milliseconds, or nullopt if there are no samples.
 /// The scale is the 99th percentile of recent round-trip times, but at least twice the median, so

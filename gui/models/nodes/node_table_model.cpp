@@ -5,13 +5,14 @@
 #include <numeric>
 #include <utility>
 
+#include "gui/models/filter/filter_completion.h"
 #include "gui/models/nodes/node_columns.h"
 #include "gui/models/nodes/node_order.h"
 #include "gui/models/nodes/node_summary.h"
 
 namespace swimscope::gui {
 
-NodeTableModel::NodeTableModel(QObject* parent) : QAbstractTableModel(parent) {}
+NodeTableModel::NodeTableModel(QObject* parent) : KeyedModel(parent) {}
 
 int NodeTableModel::rowCount(const QModelIndex& parent) const {
     return parent.isValid() ? 0 : static_cast<int>(m_order.size());
@@ -94,20 +95,25 @@ void NodeTableModel::clear() {
     Q_EMIT countsChanged();
 }
 
-QString NodeTableModel::setFilter(const QString& text) {
-    NodeFilter::Parsed parsed = NodeFilter::parse(text);
-    m_filterIncomplete = parsed.incomplete;
-    if (!parsed.error.isEmpty()) {
-        return parsed.error;
+FilterError NodeTableModel::setFilter(const QString& text) {
+    m_filter = NodeFilter(text);
+    FilterError error = m_filter.error();
+    std::vector<int> matching = matchingRecords();
+    if (matching.empty() && totalCount() > 0) {
+        // The user is probably still typing if the last word is the start of a field name.
+        const FilterCompletion fields = completeFilter(text, NodeFilter::fields());
+        if (!fields.candidates.isEmpty()) {
+            error = {
+                FilterText::tr("No nodes match “%1”. Filter fields that start with this text: %2")
+                    .arg(text.mid(fields.from), fields.candidates.join(u", ")),
+                /*isIncomplete=*/true};
+            m_filter = NodeFilter();
+            matching = allRecords();
+        }
     }
-    if (QString hint = fieldCompletionHint(m_store, text, parsed.filter); !hint.isEmpty()) {
-        m_filterIncomplete = true;
-        return hint;
-    }
-    m_filter = std::move(parsed.filter);
-    setRows(sortRecords(matchingRecords()));
+    setRows(sortRecords(std::move(matching)));
     Q_EMIT countsChanged();
-    return {};
+    return error;
 }
 
 FilterVocabulary NodeTableModel::filterVocabulary() const {
@@ -314,6 +320,44 @@ bool NodeTableModel::matchesFilter(int record) const {
 std::vector<int> NodeTableModel::sortRecords(std::vector<int> indexes) const {
     return sortNodes(m_store, std::move(indexes), m_sortColumn, m_sortOrder,
                      m_tagColumns.value(m_sortColumn - ColumnCount));
+}
+
+void NodeTableModel::setRows(std::vector<int> target) {
+    if (target == m_order) {
+        return;
+    }
+    changeRows(
+        [&] {
+            m_order = std::move(target);
+            rebuildRowIndex();
+        },
+        [this](int row) { return m_order[static_cast<std::size_t>(row)]; },
+        [this](int record) { return m_rows[static_cast<std::size_t>(record)]; });
+}
+
+void NodeTableModel::rebuildRowIndex() {
+    m_rows.assign(static_cast<std::size_t>(m_store.size()), -1);
+    for (std::size_t row = 0; row < m_order.size(); ++row) {
+        m_rows[static_cast<std::size_t>(m_order[row])] = static_cast<int>(row);
+    }
+}
+
+void NodeTableModel::emitRowsChanged(const std::vector<int>& touched) {
+    std::vector<int> rows;
+    for (const int record : touched) {
+        if (m_rows[static_cast<std::size_t>(record)] >= 0) {
+            rows.push_back(m_rows[static_cast<std::size_t>(record)]);
+        }
+    }
+    std::sort(rows.begin(), rows.end());
+    for (std::size_t first = 0; first < rows.size();) {
+        std::size_t last = first;
+        while (last + 1 < rows.size() && rows[last + 1] == rows[last] + 1) {
+            ++last;
+        }
+        Q_EMIT dataChanged(index(rows[first], 0), index(rows[last], columnCount() - 1));
+        first = last + 1;
+    }
 }
 
 void NodeTableModel::updateCounts() {

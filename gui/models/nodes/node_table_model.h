@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "engine/events/event_record.h"
-#include "gui/models/filter/filter_completion.h"
+#include "gui/models/common/keyed_model.h"
 #include "gui/models/filter/node_filter.h"
 #include "gui/models/nodes/node_record.h"
 #include "gui/models/nodes/node_store.h"
@@ -19,12 +19,13 @@ namespace swimscope::gui {
 /// models stall at tens of thousands of rows. Events are pushed to the model through apply(). By
 /// default, suspect and dead nodes come first and nodes that left come last, with ties sorted by
 /// name.
-class NodeTableModel final : public QAbstractTableModel {
+class NodeTableModel final : public KeyedModel<QAbstractTableModel> {
     Q_OBJECT
 
 public:
-    /// Each column is defined by an entry of the table in node_columns.cpp. The tag columns
-    /// follow, starting at ColumnCount.
+    /// Number of columns that node_columns.cpp defines. The tag columns follow them.
+    static const int ColumnCount;
+    /// Names for the first of these columns. A new column needs no name.
     enum Column {
         StateColumn,
         Name,
@@ -43,7 +44,6 @@ public:
         Flaps,
         Incarnation,
         Tags,
-        ColumnCount
     };
     enum Role {
         /// int: a MemberState value.
@@ -72,11 +72,8 @@ public:
     /// Applies a batch of events and emits one change signal per contiguous range of affected rows.
     void apply(const std::vector<events::EventRecord>& reports);
     void clear();
-    /// Sets the filter expression; see NodeFilter for the syntax. Returns an error message, or an
-    /// empty string on success. An invalid expression leaves the previous filter in effect.
-    QString setFilter(const QString& text);
-    /// Returns true if the last expression was rejected only because it is unfinished.
-    bool isFilterIncomplete() const { return m_filterIncomplete; }
+    /// Sets the filter expression; see NodeFilter. An invalid expression shows all rows.
+    FilterError setFilter(const QString& text);
     /// Returns a bounded sample of node names, tags and tag values for filter completion.
     FilterVocabulary filterVocabulary() const;
 
@@ -145,12 +142,7 @@ private:
     std::vector<int> matchingRecords() const;
     bool matchesFilter(int record) const;
     std::vector<int> sortRecords(std::vector<int> indexes) const;
-    /// Changes the rows to `target` with at most one removal, one insertion and two layout changes.
-    /// This preserves selections, and the number of signals does not depend on the row count.
     void setRows(std::vector<int> target);
-    void removeObsoleteRows(const std::vector<int>& target);
-    void appendMissingRows(const std::vector<int>& target);
-    void reorderRows(std::vector<int> order);
     void rebuildRowIndex();
     void emitRowsChanged(const std::vector<int>& touched);
     void updateCounts();
@@ -159,7 +151,6 @@ private:
     NodeStore m_store;
     QStringList m_tagColumns;
     NodeFilter m_filter;
-    bool m_filterIncomplete = false;
     /// Record index by row, and row by record index (-1 if hidden).
     std::vector<int> m_order;
     std::vector<int> m_rows;

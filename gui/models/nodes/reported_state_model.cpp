@@ -99,7 +99,7 @@ std::vector<ReportedStateRow> collectReportedStates(
     return entries;
 }
 
-ReportedStateModel::ReportedStateModel(QObject* parent) : QAbstractListModel(parent) {}
+ReportedStateModel::ReportedStateModel(QObject* parent) : KeyedModel(parent) {}
 
 int ReportedStateModel::rowCount(const QModelIndex& parent) const {
     return parent.isValid() ? 0 : static_cast<int>(m_entries.size());
@@ -107,15 +107,13 @@ int ReportedStateModel::rowCount(const QModelIndex& parent) const {
 
 void ReportedStateModel::setEntries(std::vector<ReportedStateRow> entries, qint64 now) {
     const bool aged = std::exchange(m_now, now) / 1000 != now / 1000;
-    if (entries.size() != m_entries.size()) {
-        beginResetModel();
-        m_entries = std::move(entries);
-        endResetModel();
-        return;
-    }
-    const bool differs = entries != m_entries;
-    m_entries = std::move(entries);
-    if (!m_entries.empty() && (differs || aged)) {
+    if (entries != m_entries) {
+        changeRows([&] { m_entries = std::move(entries); },
+                   [this](int row) { return m_entries[static_cast<std::size_t>(row)].observer; },
+                   [this](const QString& observer) {
+                       return findRowOf(m_entries, observer, &ReportedStateRow::observer);
+                   });
+    } else if (aged && !m_entries.empty()) {
         Q_EMIT dataChanged(index(0), index(rowCount() - 1));
     }
 }

@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "gui/models/common/keyed_model.h"
 #include "gui/models/nodes/node_record.h"
 
 namespace swimscope::gui {
@@ -41,7 +42,7 @@ std::vector<ReportedStateRow> collectReportedStates(
     const std::function<qint64(base::Instant)>& toWallTime);
 
 /// List of the states that observers report for one node, with one row per observer.
-class ReportedStateModel final : public QAbstractListModel {
+class ReportedStateModel final : public KeyedModel<QAbstractListModel> {
     Q_OBJECT
 
 public:
@@ -60,7 +61,7 @@ public:
     int rowCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
 
-    /// Replaces the rows. The model is reset only if the row count changes.
+    /// Replaces the rows. The selection follows the observer.
     void setEntries(std::vector<ReportedStateRow> entries, qint64 now);
     int disagreeingCount() const;
 

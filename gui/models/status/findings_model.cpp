@@ -33,7 +33,7 @@ QString findingKey(const diagnosis::Finding& finding) {
            TextFormat::nodeName(finding.subject);
 }
 
-FindingsModel::FindingsModel(QObject* parent) : QAbstractTableModel(parent) {}
+FindingsModel::FindingsModel(QObject* parent) : KeyedModel(parent) {}
 
 int FindingsModel::rowCount(const QModelIndex& parent) const {
     return parent.isValid() || !m_status
@@ -74,16 +74,21 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
     const diagnosis::Finding& finding = this->finding(index.row());
     switch (role) {
         case Qt::DisplayRole:
+            if (index.column() == Since) {
+                return TextFormat::startTime(m_clock.toWallTime(finding.since),
+                                             finding.isStartTimeEstimated);
+            }
             return index.column() == Severity ? severityLabel(finding.severity)
-                   : index.column() == Text
-                       ? translateCapitalized(finding.text)
-                       : TextFormat::startTime(m_clock.toWallTime(finding.since),
-                                               finding.isStartTimeEstimated);
-        case Qt::AccessibleTextRole:
-            return (finding.supersededBy ? tr("%1 (superseded): %2")
-                    : finding.until      ? tr("%1 (resolved): %2")
-                                         : tr("%1: %2", "severity, finding"))
-                .arg(severityLabel(finding.severity), translateCapitalized(finding.text));
+                                              : translateCapitalized(finding.text);
+        case Qt::AccessibleTextRole: {
+            QString format = tr("%1: %2", "severity, finding");
+            if (finding.supersededBy) {
+                format = tr("%1 (superseded): %2");
+            } else if (finding.until) {
+                format = tr("%1 (resolved): %2");
+            }
+            return format.arg(severityLabel(finding.severity), translateCapitalized(finding.text));
+        }
         case SeverityRole:
             return static_cast<int>(finding.severity);
         case SinceRole:
@@ -124,7 +129,7 @@ QVariant FindingsModel::headerData(int section, Qt::Orientation orientation, int
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
         return {};
     }
-    return section == Severity ? tr("Severity") : section == Text ? tr("Finding") : tr("Since");
+    return QStringList{tr("Severity"), tr("Finding"), tr("Since")}.value(section);
 }
 
 void FindingsModel::apply(const std::vector<events::EventRecord>& reports) {
@@ -137,18 +142,21 @@ void FindingsModel::apply(const std::vector<events::EventRecord>& reports) {
 
 void FindingsModel::setStatus(const events::EventRecord& report,
                               diagnosis::ClusterStatusRef status) {
-    const bool same = m_status && hasSameRows(status->findings, m_status->findings) &&
-                      hasSameRows(status->resolvedFindings, m_status->resolvedFindings);
-    if (!same) {
-        beginResetModel();
-    }
-    m_status = std::move(status);
-    m_clock = WallClock::fromEvent(report);
-    m_headline = {m_status, m_clock};
-    if (!same) {
-        endResetModel();
-    } else if (rowCount() > 0) {
-        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
+    const auto update = [&] {
+        m_status = std::move(status);
+        m_clock = WallClock::fromEvent(report);
+        m_headline = {m_status, m_clock};
+    };
+    if (m_status && hasSameRows(status->findings, m_status->findings) &&
+        hasSameRows(status->resolvedFindings, m_status->resolvedFindings)) {
+        update();
+        if (rowCount() > 0) {
+            Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
+        }
+    } else {
+        changeRows(
+            update, [this](int row) { return keyAt(row); },
+            [this](const QString& key) { return findRow(key); });
     }
     Q_EMIT statusUpdated();
 }

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "engine/events/event_record.h"
+#include "gui/models/common/keyed_model.h"
 #include "gui/models/export/export_table.h"
 #include "gui/models/status/cluster_headline.h"
 
@@ -12,7 +13,7 @@ namespace swimscope::gui {
 /// Table of findings, plus the cluster headline. Active findings come first, most severe first,
 /// followed by resolved findings, most recent first. A row's key is stable while the finding is
 /// active.
-class FindingsModel final : public QAbstractTableModel {
+class FindingsModel final : public KeyedModel<QAbstractTableModel> {
     Q_OBJECT
 
 public:

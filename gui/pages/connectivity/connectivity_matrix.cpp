@@ -74,20 +74,9 @@ void paintUnreachableIcon(QPainter& painter, const QRectF& box) {
     painter.restore();
 }
 
-ConnectivityMatrix::ConnectivityMatrix(const ConnectivityModel& model, QWidget* parent)
-    : MatrixView(parent), m_model(model) {
+ConnectivityMatrix::ConnectivityMatrix(ConnectivityModel& model, QWidget* parent)
+    : MatrixView(model, parent), m_model(model) {
     setObjectName(QStringLiteral("linksMatrix"));
-    connect(this, &MatrixView::cellSelected, this, [this](int row, int column) {
-        m_from = m_model.nodeNameAt(row);
-        m_to = m_model.nodeNameAt(column);
-    });
-}
-
-void ConnectivityMatrix::syncWithModel() {
-    rebuild();
-    if (!m_from.isEmpty()) {
-        setSelectedCell(m_model.indexOf(m_from), m_model.indexOf(m_to));
-    }
 }
 
 QString ConnectivityMatrix::cellText(int row, int column) const {

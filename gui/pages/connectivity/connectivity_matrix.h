@@ -11,13 +11,7 @@ class ConnectivityMatrix final : public MatrixView {
     Q_OBJECT
 
 public:
-    explicit ConnectivityMatrix(const ConnectivityModel& model, QWidget* parent = nullptr);
-    /// Adopts the model's new node order. The selected pair stays selected.
-    void syncWithModel();
-    int rows() const override { return m_model.nodeCount(); }
-    int columns() const override { return m_model.nodeCount(); }
-    QString rowName(int row) const override { return m_model.nodeNameAt(row); }
-    QString columnName(int column) const override { return m_model.nodeNameAt(column); }
+    explicit ConnectivityMatrix(ConnectivityModel& model, QWidget* parent = nullptr);
     QString cellText(int row, int column) const override;
     /// Returns a translated description of a link, such as "reachable (RTT 0.9 ms)",
     /// "unreachable" or "not measured".
@@ -31,8 +25,6 @@ private:
     void paintLink(QPainter& painter, const QRect& box, const LinkMeasurement& link) const;
 
     const ConnectivityModel& m_model;
-    QString m_from;
-    QString m_to;
 };
 
 /// Paints the slashed circle that marks an unreachable link.

@@ -99,7 +99,7 @@ QString describeAnomaly(const LinkAnomaly& anomaly, const QString& from, const Q
 }  // namespace
 
 ConnectivityPage::ConnectivityPage(ConnectivityModel& model, QWidget* parent)
-    : QWidget(parent), m_model(model) {
+    : TablePage(parent), m_model(model) {
     setObjectName(QStringLiteral("linksView"));
     auto* left = makeWidget<QWidget>(this, QStringLiteral("linksLeft"));
     m_matrix = new ConnectivityMatrix(model, left);
@@ -111,7 +111,7 @@ ConnectivityPage::ConnectivityPage(ConnectivityModel& model, QWidget* parent)
     m_legend = makeLegend();
     column->addWidget(m_legend);
     makeRowLayout(this, {{left, 1}, makeSidePanel()});
-    connect(&model, &ConnectivityModel::changed, this, &ConnectivityPage::refresh);
+    connect(&model, &ConnectivityModel::layoutChanged, this, &ConnectivityPage::refresh);
     connect(m_matrix, &MatrixView::cellSelected, this, &ConnectivityPage::showLinkDetails);
     setAccessibleName(tr("Connectivity"));
     m_emptyMeasure->setAccessibleName(m_measure->accessibleName());
@@ -120,6 +120,7 @@ ConnectivityPage::ConnectivityPage(ConnectivityModel& model, QWidget* parent)
     m_anomalyList->setAccessibleName(tr("Link problems"));
     showLinkDetails();
     refresh();
+    setTraits({.mainView = m_matrix});
 }
 
 QWidget* ConnectivityPage::makeToolBar() {
@@ -209,12 +210,7 @@ QWidget* ConnectivityPage::makeLegend() {
 }
 
 void ConnectivityPage::selectPair(const QString& from, const QString& to) {
-    const int row = m_model.indexOf(from);
-    const int column = m_model.indexOf(to);
-    if (row >= 0 && column >= 0) {
-        m_matrix->setSelectedCell(row, column);
-        Q_EMIT m_matrix->cellSelected(row, column);
-    }
+    m_matrix->selectCell(m_model.findCell(from, to));
 }
 
 ExportTable ConnectivityPage::exportRows(RowScope which) const {
@@ -227,11 +223,6 @@ TablePage::RowContext ConnectivityPage::rowContext() const {
 
 void ConnectivityPage::tick(qint64 now) {
     m_now = now;
-    if (!isVisible()) {
-        // Skip the update while the page is hidden, because the matrix selection may be out of
-        // date. showEvent() refreshes the page.
-        return;
-    }
     showLinkDetails();
 }
 
@@ -296,7 +287,7 @@ void ConnectivityPage::refresh() {
     m_legend->findChild<QWidget*>(QStringLiteral("linkKey"))->update();
     m_progress->setText(any ? progressText() : QString());
     updateMeasureButtons();
-    m_matrix->syncWithModel();
+    m_matrix->rebuild();
     updateAnomalyList();
     showLinkDetails();
 }

@@ -1,7 +1,5 @@
 #pragma once
 
-#include <QWidget>
-
 #include "gui/pages/table_page.h"
 
 class QLabel;
@@ -17,7 +15,7 @@ class ConnectivityModel;
 
 /// The Connectivity page: reachability and round-trip times between nodes, measured with indirect
 /// probes, and a list of anomalous links.
-class ConnectivityPage final : public QWidget, public TablePage {
+class ConnectivityPage final : public TablePage {
     Q_OBJECT
 
 public:

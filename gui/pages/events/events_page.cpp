@@ -15,7 +15,6 @@
 #include "gui/widgets/tables/cell_paint.h"
 #include "gui/widgets/tables/column_fitter.h"
 #include "gui/widgets/tables/filter_bar.h"
-#include "gui/widgets/tables/selection_keeper.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
@@ -77,11 +76,12 @@ protected:
 
 }  // namespace
 
-EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
+EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : TablePage(parent), m_model(model) {
     setObjectName(QStringLiteral("eventsView"));
     m_filter = new FilterBar(this);
     m_filter->setObjectName(QStringLiteral("eventFilterBar"));
-    m_filter->setPlaceholder(tr("Filter events"));
+    m_filter->setPlaceholder(tr("Filter, e.g. node:db-1"));
+    m_filter->setFields(&EventLogModel::filterFields);
     addCategoryButtons();
     m_table = new QTableView(this);
     m_table->setAccessibleName(tr("Events, oldest first"));
@@ -89,8 +89,6 @@ EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : QWidget(parent),
     m_table->setModel(&model);
     m_table->setItemDelegate(new EventDelegate(m_table));
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
-    new SelectionKeeper(*m_table, EventLogModel::NumberRole,
-                        [&model](quint64 number) { return model.findRow(number); });
     new ColumnFitter(*m_table, [](int column) { return column == EventLogModel::Detail; });
     m_empty = makePlaceholderLabel(*m_table, QStringLiteral("eventsEmpty"));
     m_empty->setAccessibleName(tr("No rows to show"));
@@ -99,8 +97,12 @@ EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : QWidget(parent),
     m_newEventsButton->hide();
     makeColumnLayout(this, {m_filter, {m_table, 1}});
 
-    connect(m_filter, &FilterBar::filterChanged, this, [this](const QString& text) {
-        m_model.setFilter(text);
+    connect(m_filter, &FilterBar::filterChanged, this,
+            [this](const QString& text) { m_filter->setError(m_model.setFilter(text)); });
+    connect(&model, &QAbstractItemModel::layoutChanged, this, [this] {
+        if (m_table->currentIndex().isValid()) {
+            m_table->scrollTo(m_table->currentIndex());
+        }
         refresh();
     });
     connect(m_filter, &FilterBar::escapePressed, m_table, qOverload<>(&QWidget::setFocus));
@@ -108,8 +110,7 @@ EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : QWidget(parent),
             [this] { m_inserting = true; });
     connect(&model, &QAbstractItemModel::rowsInserted, this,
             [this](const QModelIndex&, int first, int last) { onRowsInserted(last - first + 1); });
-    connect(&model, &QAbstractItemModel::modelReset, this,
-            [this] { m_model.totalCount() == 0 ? followTail() : refresh(); });
+    connect(&model, &QAbstractItemModel::modelReset, this, &EventsPage::followTail);
     connect(m_table->verticalScrollBar(), &QScrollBar::valueChanged, this, &EventsPage::onScrolled);
     connect(m_newEventsButton, &QPushButton::clicked, this, &EventsPage::followTail);
     onRowActivated(*m_table, [this] {
@@ -118,7 +119,7 @@ EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : QWidget(parent),
         if (index.data(EventLogModel::GroupRole).toInt() == EventLogModel::Findings) {
             Q_EMIT findingsRequested();
         } else {
-            Q_EMIT nodeActivated(index.data(EventLogModel::NodeNameRole).toString());
+            Q_EMIT nodeActivated(index.data(EventLogModel::MembersRole).toStringList().value(0));
         }
         Q_EMIT timeRequested(time);
     });
@@ -129,6 +130,7 @@ EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : QWidget(parent),
         m_groups[group]->setAccessibleName(tr("Show: %1").arg(groups[group]));
     }
     refresh();
+    setTraits({.mainView = m_table, .filterBar = m_filter, .nodeInfo = NodeInfo::Details});
 }
 
 /// Deletes the table first, because it emits a scroll signal during destruction that must not reach
@@ -146,7 +148,6 @@ void EventsPage::addCategoryButtons() {
         connect(m_groups[group], &QToolButton::toggled, this, [this, group](bool selected) {
             if (selected) {
                 m_model.setGroup(static_cast<EventLogModel::Group>(group));
-                refresh();
             }
         });
     }
@@ -159,10 +160,6 @@ void EventsPage::addCategoryButtons() {
     m_filter->addTrailingWidget(routine);
 }
 
-void EventsPage::focusFilter() {
-    m_filter->focusField();
-}
-
 ExportTable EventsPage::exportRows(RowScope which) const {
     return m_model.exportRows(rowIndexes(*m_table, which));
 }
@@ -171,10 +168,6 @@ TablePage::RowContext EventsPage::rowContext() const {
     const QModelIndex cell = m_table->currentIndex();
     return {cell.data(EventLogModel::MembersRole).toStringList(),
             cell.data(EventLogModel::FilterRole).toString()};
-}
-
-void EventsPage::addFilterTerm(const QString& term) {
-    m_filter->setText(term);
 }
 
 void EventsPage::onRowsInserted(int count) {
@@ -210,12 +203,14 @@ void EventsPage::refresh() {
     const int visibleCount = m_model.rowCount();
     const int total = m_model.totalCount();
     const bool hasAllEvents = !m_model.hasDroppedLines();
-    m_filter->setCountText(visibleCount != total
-                               ? (hasAllEvents ? tr("%1 of %n event(s)", nullptr, total)
-                                               : tr("%1 of the last %n event(s)", nullptr, total))
-                                     .arg(visibleCount)
-                           : hasAllEvents ? tr("%n event(s)", nullptr, total)
-                                          : tr("Last %n event(s)", nullptr, total));
+    if (visibleCount == total) {
+        m_filter->setCountText(hasAllEvents ? tr("%n event(s)", nullptr, total)
+                                            : tr("Last %n event(s)", nullptr, total));
+    } else {
+        m_filter->setCountText((hasAllEvents ? tr("%1 of %n event(s)", nullptr, total)
+                                             : tr("%1 of the last %n event(s)", nullptr, total))
+                                   .arg(visibleCount));
+    }
     m_empty->setText(total == 0 ? tr("No events yet.") : tr("No events match the filter."));
     m_empty->setVisible(visibleCount == 0);
     m_newEventsButton->setText(tr("%n new", nullptr, m_unseen));

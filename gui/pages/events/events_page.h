@@ -1,7 +1,5 @@
 #pragma once
 
-#include <QWidget>
-
 #include "gui/pages/table_page.h"
 
 class QLabel;
@@ -16,17 +14,15 @@ class FilterBar;
 
 /// The Events page: the event log with the newest event at the bottom. It scrolls automatically
 /// until the user scrolls up; a button then shows the number of new events.
-class EventsPage final : public QWidget, public TablePage {
+class EventsPage final : public TablePage {
     Q_OBJECT
 
 public:
     explicit EventsPage(EventLogModel& model, QWidget* parent = nullptr);
     ~EventsPage() override;
-    void focusFilter();
     QTableView& table() { return *m_table; }
     ExportTable exportRows(RowScope which) const override;
     RowContext rowContext() const override;
-    void addFilterTerm(const QString& term) override;
     bool isFollowingTail() const { return m_followingTail; }
 
 Q_SIGNALS:

@@ -125,7 +125,7 @@ private:
 }  // namespace
 
 FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
-    : QWidget(parent), m_model(model) {
+    : TablePage(parent), m_model(model) {
     setObjectName(QStringLiteral("findingsView"));
     m_list = makeWidget<QListView>(this, QStringLiteral("findingsList"));
     m_list->setModel(&model);
@@ -144,12 +144,13 @@ FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
     makeColumnLayout(this, {makeToolBar(), {row, 1}});
     connect(&model, &FindingsModel::statusUpdated, this, &FindingsPage::refresh);
     connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this,
-            [this](const QModelIndex& current) {
-                if (current.isValid()) {
-                    m_key = m_model.keyAt(current.row());
-                    showSelectedFinding();
-                }
-            });
+            &FindingsPage::showSelectedFinding);
+    // The model looks up every hidden row again, and applyFilter() follows anyway.
+    connect(&model, &QAbstractItemModel::layoutAboutToBeChanged, this, [this] {
+        for (int at = 0; at < m_model.rowCount(); ++at) {
+            m_list->setRowHidden(at, false);
+        }
+    });
     const auto requestStart = [this] {
         if (const QModelIndex index = m_model.index(selectedRow(), 0); index.isValid()) {
             Q_EMIT startRequested(index.data(FindingsModel::SinceRole).toLongLong(),
@@ -171,6 +172,7 @@ FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
     });
     setAccessibleName(tr("Findings"));
     refresh();
+    setTraits({.mainView = m_list});
 }
 
 QWidget* FindingsPage::makeToolBar() {
@@ -198,7 +200,7 @@ QWidget* FindingsPage::makeToolBar() {
 }
 
 int FindingsPage::selectedRow() const {
-    return m_model.findRow(m_key);
+    return m_list->currentIndex().row();
 }
 
 void FindingsPage::select(int row) {
@@ -281,22 +283,22 @@ void FindingsPage::applyFilter() {
         first = first < 0 && !hidden ? row : first;
     }
     const diagnosis::ClusterStatus* status = m_model.status().get();
-    m_checks->showStatus(
-        status == nullptr ||
-                (activeCount == 0 && status->members.empty() && !status->headline.healthy)
-            ? tr("Findings will appear here once nodes start responding.")
-        : m_filterButtons[Resolved]->isChecked() ? tr("No resolved findings in this session.")
-        : activeCount > 0                        ? QString()
-        : status->headline.healthy               ? tr("No issues detected.")
-                                                 : tr("No issues detected so far."),
-        status);
+    QString note;
+    if (status == nullptr ||
+        (activeCount == 0 && status->members.empty() && !status->headline.healthy)) {
+        note = tr("Findings will appear here once nodes start responding.");
+    } else if (m_filterButtons[Resolved]->isChecked()) {
+        note = tr("No resolved findings in this session.");
+    } else if (activeCount == 0) {
+        note =
+            status->headline.healthy ? tr("No issues detected.") : tr("No issues detected so far.");
+    }
+    m_checks->showStatus(note, status);
     m_list->setVisible(first >= 0);
     m_card->setVisible(first >= 0);
     m_checks->setVisible(first < 0);
-    const int selected = selectedRow();
-    const int target = selected >= 0 && !m_list->isRowHidden(selected) ? selected : first;
-    if (target >= 0 && m_list->currentIndex().row() != target) {
-        select(target);
+    if (first >= 0 && (selectedRow() < 0 || m_list->isRowHidden(selectedRow()))) {
+        select(first);
     }
 }
 

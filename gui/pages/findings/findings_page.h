@@ -1,6 +1,5 @@
 #pragma once
 
-#include <QWidget>
 #include <functional>
 
 #include "gui/pages/table_page.h"
@@ -17,7 +16,7 @@ class FindingsModel;
 
 /// The Findings page: a list of active and resolved findings, and the selected finding's evidence
 /// and advice. The checks take their place on request and while no finding is listed.
-class FindingsPage final : public QWidget, public TablePage {
+class FindingsPage final : public TablePage {
     Q_OBJECT
 
 public:
@@ -68,7 +67,6 @@ private:
     FindingCard* m_card;
     ChecksPanel* m_checks;
     std::function<bool(const QString&)> m_isMuted;
-    QString m_key;
     qint64 m_now = 0;
 };
 

@@ -19,33 +19,18 @@
 #include "gui/pages/history/earlier_sessions_banner.h"
 #include "gui/pages/member_views/member_views_matrix.h"
 #include "gui/pages/member_views/member_views_page.h"
-#include "gui/pages/messages/message_composer.h"
 #include "gui/pages/messages/messages_page.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_page.h"
 #include "gui/pages/nodes/selection_summary.h"
 #include "gui/pages/overview/overview_page.h"
-#include "gui/pages/overview/overview_timeline.h"
 #include "gui/pages/row_menu.h"
-#include "gui/widgets/tables/matrix_view.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 namespace {
 
 constexpr int kMinPageHeight = 240;
-
-/// Focuses the first visible child of type `View`. Returns false if there is none.
-template <typename View>
-bool focusFirstVisible(const QWidget& page) {
-    for (View* view : page.findChildren<View*>()) {
-        if (view->isVisible()) {
-            view->setFocus();
-            return true;
-        }
-    }
-    return false;
-}
 
 }  // namespace
 
@@ -97,7 +82,7 @@ OverviewPage& SessionPages::overview() {
     return *static_cast<OverviewPage*>(m_stack->widget(SideBar::Overview));
 }
 
-void SessionPages::addPage(QWidget* view) {
+void SessionPages::addPage(Page* view) {
     m_stack->addWidget(view);
 }
 
@@ -115,17 +100,13 @@ int SessionPages::currentIndex() const {
 }
 
 void SessionPages::focusCurrentPage() {
-    const QWidget& page = *m_stack->currentWidget();
-    if (&page == m_messages) {
-        m_messages->composer().focusPayload();
-    } else if (!focusFirstVisible<OverviewTimeline>(page) && !focusFirstVisible<MatrixView>(page) &&
-               !focusFirstVisible<QListView>(page)) {
-        focusFirstVisible<QTableView>(page);
+    if (QWidget* view = currentPage().traits().mainView; view->isVisible()) {
+        view->setFocus();
     }
 }
 
-QWidget* SessionPages::currentPage() const {
-    return m_stack->currentWidget();
+Page& SessionPages::currentPage() const {
+    return *static_cast<Page*>(m_stack->currentWidget());
 }
 
 TablePage* SessionPages::currentTablePage() const {

@@ -22,6 +22,7 @@ class MessagesPage;
 class NodesPage;
 class NodeTableModel;
 class OverviewPage;
+class Page;
 class RowMenu;
 class SelectionSummary;
 class SessionStatus;
@@ -62,13 +63,13 @@ public:
     /// restyles the whole widget tree and slows down startup.
     QStackedWidget& pageStack() { return *m_stack; }
     /// Appends a page. Its index must be the next value of SideBar::View.
-    void addPage(QWidget* view);
+    void addPage(Page* view);
     /// Inserts the time bar below the pages.
     void addTimeBar(QWidget* bar);
     /// Shows a page. `view` is a value of SideBar::View.
     void setCurrentIndex(int view);
     int currentIndex() const;
-    QWidget* currentPage() const;
+    Page& currentPage() const;
     /// Returns the current page, or null if it is not a TablePage.
     TablePage* currentTablePage() const;
     /// Gives keyboard focus to the main widget of the current page.

@@ -38,15 +38,11 @@ void fillTint(QPainter& painter, const QRect& cell, const QColor& tint) {
 
 }  // namespace
 
-MemberViewsMatrix::MemberViewsMatrix(const MemberViewsModel& model, QWidget* parent)
-    : MatrixView(parent), m_model(model) {
+MemberViewsMatrix::MemberViewsMatrix(MemberViewsModel& model, QWidget* parent)
+    : MatrixView(model, parent), m_model(model) {
     setObjectName(QStringLiteral("memberViewsMatrix"));
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this,
             [this] { m_stateIconCache.clear(); });
-    connect(this, &MatrixView::cellSelected, this, [this](int row, int column) {
-        m_row = m_model.snapshot().rowName(row);
-        m_column = m_model.snapshot().columnName(column);
-    });
 }
 
 void MemberViewsMatrix::setMode(Mode mode) {
@@ -86,9 +82,6 @@ void MemberViewsMatrix::syncWithModel() {
     setGroupBreaks(std::move(rowBreaks), std::move(columnBreaks),
                    titled ? scaled(kGroupTitleHeight) : 0);
     rebuild();
-    if (!m_row.isEmpty()) {
-        setSelectedCell(m_model.findRow(m_row), m_model.snapshot().findColumn(m_column));
-    }
 }
 
 QString MemberViewsMatrix::cellText(int row, int column) const {

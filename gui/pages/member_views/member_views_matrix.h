@@ -17,17 +17,13 @@ class MemberViewsMatrix final : public MatrixView {
 public:
     enum Mode { State, Incarnation, Metadata };
 
-    explicit MemberViewsMatrix(const MemberViewsModel& model, QWidget* parent = nullptr);
+    explicit MemberViewsMatrix(MemberViewsModel& model, QWidget* parent = nullptr);
     void setMode(Mode mode);
     Mode mode() const { return m_mode; }
     /// Sets the current time used to display ages, in milliseconds since the epoch.
     void tick(qint64 now);
-    /// Adopts the model's new row and column order. The selected node and observer stay selected.
+    /// Adopts the model's new row and column order.
     void syncWithModel();
-    int rows() const override { return m_model.rowCount(); }
-    int columns() const override { return m_model.columnCount(); }
-    QString rowName(int row) const override { return m_model.snapshot().rowName(row); }
-    QString columnName(int column) const override { return m_model.snapshot().columnName(column); }
     QString cellText(int row, int column) const override;
 
 protected:
@@ -52,8 +48,6 @@ private:
     const MemberViewsModel& m_model;
     Mode m_mode = State;
     qint64 m_now = 0;
-    QString m_row;
-    QString m_column;
     std::map<std::pair<int, bool>, QPixmap> m_stateIconCache;
 };
 

@@ -21,7 +21,7 @@ constexpr int kToolBarHeight = 40;
 }  // namespace
 
 MemberViewsPage::MemberViewsPage(MemberViewsModel& model, QWidget* parent)
-    : QWidget(parent), m_model(model) {
+    : TablePage(parent), m_model(model) {
     setObjectName(QStringLiteral("memberViewsView"));
     auto* left = makeWidget<QWidget>(this, QStringLiteral("memberViewsLeft"));
     m_matrix = new MemberViewsMatrix(model, left);
@@ -40,7 +40,7 @@ MemberViewsPage::MemberViewsPage(MemberViewsModel& model, QWidget* parent)
     column->addWidget(footer);
     m_panel = new CellDetailsPanel(this);
     makeRowLayout(this, {{left, 1}, m_panel});
-    connect(&model, &MemberViewsModel::changed, this, &MemberViewsPage::refresh);
+    connect(&model, &MemberViewsModel::layoutChanged, this, &MemberViewsPage::refresh);
     connect(&model, &MemberViewsModel::pollProgressChanged, this, &MemberViewsPage::refresh);
     connect(m_matrix, &MatrixView::cellSelected, this, &MemberViewsPage::showCellDetails);
     connect(m_panel, &CellDetailsPanel::nodeRequested, this, &MemberViewsPage::nodeRequested);
@@ -53,6 +53,7 @@ MemberViewsPage::MemberViewsPage(MemberViewsModel& model, QWidget* parent)
     m_emptyPollButton->setAccessibleName(m_pollButton->accessibleName());
     setPollEnabled(false);
     refresh();
+    setTraits({.mainView = m_matrix});
 }
 
 QWidget* MemberViewsPage::makeToolBar() {
@@ -107,8 +108,7 @@ void MemberViewsPage::selectNode(const QString& name) {
             break;
         }
     }
-    m_matrix->setSelectedCell(row, column);
-    Q_EMIT m_matrix->cellSelected(row, column);
+    m_matrix->selectCell(m_model.index(row, column));
 }
 
 void MemberViewsPage::selectCell(const QString& node, const QString& observer) {
@@ -116,14 +116,11 @@ void MemberViewsPage::selectCell(const QString& node, const QString& observer) {
     if (m_model.findRow(node) < 0) {
         m_disagreementsOnly->setChecked(false);
     }
-    const int row = m_model.findRow(node);
-    const int column = m_model.snapshot().findColumn(observer);
-    if (row < 0 || column < 0) {
+    if (const QModelIndex cell = m_model.findCell(node, observer); cell.isValid()) {
+        m_matrix->selectCell(cell);
+    } else {
         selectNode(node);
-        return;
     }
-    m_matrix->setSelectedCell(row, column);
-    Q_EMIT m_matrix->cellSelected(row, column);
 }
 
 ExportTable MemberViewsPage::exportRows(RowScope which) const {
@@ -137,8 +134,6 @@ TablePage::RowContext MemberViewsPage::rowContext() const {
 void MemberViewsPage::tick(qint64 now) {
     m_now = m_model.referenceTime(now);
     if (!isVisible()) {
-        // Skip the update while the page is hidden, because the matrix selection may be out of
-        // date. showEvent() refreshes the page.
         return;
     }
     m_matrix->tick(m_now);
@@ -169,11 +164,9 @@ void MemberViewsPage::refresh() {
     m_now = m_model.referenceTime(m_now);
     const bool any = m_model.columnCount() > 0;
     m_stack->setCurrentIndex(any ? 1 : 0);
-    m_progress->setText(
-        !any ? QString()
-        : m_model.isFromLab()
-            ? MemberViewsText::labSummary(m_model)
-            : MemberViewsText::pollSummary(m_model.responseCounts(), m_model.pollProgress()));
+    m_progress->setText(m_model.isFromLab() ? MemberViewsText::labSummary(m_model)
+                                            : MemberViewsText::pollSummary(m_model.responseCounts(),
+                                                                           m_model.pollProgress()));
     m_progress->parentWidget()->setVisible(any);
     m_pollButton->setVisible(!m_model.isFromLab());
     m_matrix->syncWithModel();

@@ -1,7 +1,5 @@
 #pragma once
 
-#include <QWidget>
-
 #include "gui/pages/table_page.h"
 
 class QCheckBox;
@@ -18,7 +16,7 @@ class MemberViewsModel;
 
 /// The Member views page: the matrix of reported states, its display options and the details of the
 /// selected cell.
-class MemberViewsPage final : public QWidget, public TablePage {
+class MemberViewsPage final : public TablePage {
     Q_OBJECT
 
 public:

@@ -155,8 +155,8 @@ void MessageComposer::setPayloadLimits(const MessageSizeLimits& raw,
     Q_EMIT conditionsChanged();
 }
 
-void MessageComposer::focusPayload() {
-    m_editor->textEdit().setFocus();
+QWidget& MessageComposer::payloadEdit() {
+    return m_editor->textEdit();
 }
 
 void MessageComposer::adaptToPage(const QSize& page) {

@@ -40,7 +40,7 @@ public:
     /// Sets the payload size limits without and with the envelope (Swimscope's optional message
     /// wrapper).
     void setPayloadLimits(const MessageSizeLimits& raw, const MessageSizeLimits& envelope);
-    void focusPayload();
+    QWidget& payloadEdit();
     /// Adapts the layout to the page size so that the message log keeps enough space.
     void adaptToPage(const QSize& page);
     /// Returns why the draft cannot be sent, or an empty string if it can.

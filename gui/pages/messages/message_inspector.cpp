@@ -11,6 +11,7 @@
 #include <algorithm>
 
 #include "gui/models/common/engine_text.h"
+#include "gui/models/common/keyed_model.h"
 #include "gui/models/common/text_format.h"
 #include "gui/pages/messages/message_composer.h"
 #include "gui/widgets/style/theme.h"
@@ -31,17 +32,19 @@ constexpr int kMinResultRows = 3;
 constexpr int kMaxResultRows = 20;
 
 /// The results of one message per node, worst first.
-class SendResultModel final : public QAbstractTableModel {
+class SendResultModel final : public KeyedModel<QAbstractTableModel> {
 public:
     enum Column { Node, Elapsed, Result, ColumnCount };
-    using QAbstractTableModel::QAbstractTableModel;
+    using KeyedModel::KeyedModel;
 
     void setResults(QList<SendResult> results) {
         std::ranges::stable_sort(results, {}, &SendResult::status);
         if (results != m_results) {
-            beginResetModel();
-            m_results = std::move(results);
-            endResetModel();
+            changeRows([&] { m_results = std::move(results); },
+                       [this](int row) { return m_results[row].node; },
+                       [this](const QString& node) {
+                           return findRowOf(m_results, node, &SendResult::node);
+                       });
         }
     }
     /// Returns the result text of `row` if that row failed, or else of the first failed row.
@@ -166,7 +169,7 @@ MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
     connect(m_copy, &QPushButton::clicked, this, &MessageInspector::copyPayload);
     connect(m_edit, &QPushButton::clicked, this, [this] {
         m_composer.setMessage(m_message->content);
-        m_composer.focusPayload();
+        m_composer.payloadEdit().setFocus();
     });
     connect(m_send, &QPushButton::clicked, this, [this] {
         // Pass a copy, because the selection can change while the confirmation dialog is open.
@@ -207,7 +210,7 @@ QString MessageInspector::replyError() const {
 void MessageInspector::reply() {
     if (m_message && !m_message->outgoing && replyError().isEmpty()) {
         m_composer.setTarget(m_message->content.nodes.first());
-        m_composer.focusPayload();
+        m_composer.payloadEdit().setFocus();
     }
 }
 

@@ -2,12 +2,12 @@
 
 #include <QHeaderView>
 #include <QLabel>
-#include <QLineEdit>
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QSplitter>
 #include <QTableView>
 #include <QToolButton>
+#include <algorithm>
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/message_log_model.h"
@@ -17,7 +17,7 @@
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/cell_paint.h"
 #include "gui/widgets/tables/column_fitter.h"
-#include "gui/widgets/tables/selection_keeper.h"
+#include "gui/widgets/tables/filter_bar.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
@@ -77,7 +77,7 @@ protected:
 }  // namespace
 
 MessagesPage::MessagesPage(MessageLogModel& model, QWidget* parent)
-    : QWidget(parent), m_model(model) {
+    : TablePage(parent), m_model(model) {
     setObjectName(QStringLiteral("messagesView"));
     auto* splitter = makeWidget<QSplitter>(this, QStringLiteral("messagesSplitter"));
     m_composer = new MessageComposer(this);
@@ -105,6 +105,7 @@ MessagesPage::MessagesPage(MessageLogModel& model, QWidget* parent)
     connect(&model, &QAbstractItemModel::rowsInserted, this,
             [this](const QModelIndex&, int first, int last) { handleNewRows(first, last); });
     connect(&model, &QAbstractItemModel::modelReset, this, &MessagesPage::refresh);
+    connect(&model, &QAbstractItemModel::layoutChanged, this, &MessagesPage::refresh);
     connect(&model, &QAbstractItemModel::rowsRemoved, this, &MessagesPage::refresh);
     connect(&model, &QAbstractItemModel::dataChanged, this, &MessagesPage::refresh);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
@@ -112,6 +113,13 @@ MessagesPage::MessagesPage(MessageLogModel& model, QWidget* parent)
     connect(m_table, &QTableView::doubleClicked, m_inspector, &MessageInspector::reply);
     connect(m_composer, &MessageComposer::sendRequested, this,
             [this] { m_isAwaitingSentRow = true; });
+    const auto markRead = [this] {
+        if (isVisible()) {
+            m_model.markRead();
+        }
+    };
+    connect(&model, &MessageLogModel::unreadChanged, this, markRead);
+    onWidgetEvents(*this, {QEvent::Show}, markRead);
     onWidgetEvents(*m_table, {QEvent::Resize}, [this] {
         for (const int column : {MessageLogModel::Delivery, MessageLogModel::Bytes}) {
             m_table->setColumnHidden(column, m_table->width() < scaled(kFullMessageTableWidth));
@@ -122,24 +130,27 @@ MessagesPage::MessagesPage(MessageLogModel& model, QWidget* parent)
     m_scopes[1]->setText(tr("Sent"));
     m_scopes[2]->setText(tr("Received"));
     refresh();
+    setTraits({.mainView = &m_composer->payloadEdit(),
+               .filterBar = m_filter,
+               .nodeInfo = NodeInfo::Summary});
 }
 
 QWidget* MessagesPage::makeLogPane() {
     QFrame* pane = makePanel(this, QStringLiteral("historyPane"), "surface");
-    m_filter = makeWidget<QLineEdit>(pane, QStringLiteral("historyFilter"));
-    m_filter->setMaximumWidth(320);
-    m_filter->setPlaceholderText(tr("Filter, e.g. from:db-1 flush"));
-    m_filter->setAccessibleName(tr("Filter messages"));
-    addClearButton(*m_filter);
-    m_filter->addAction(icon(QStringLiteral("filter"), IconTone::Secondary),
-                        QLineEdit::LeadingPosition);
-    connect(m_filter, &QLineEdit::textChanged, this, &MessagesPage::applyFilter);
-    m_scopes = makeSegmentButtons(pane, QStringLiteral("messageScope"), 3);
+    m_filter = new FilterBar(pane);
+    m_filter->setObjectName(QStringLiteral("messageFilterBar"));
+    m_filter->setPlaceholder(tr("Filter, e.g. from:db-1 flush"));
+    m_filter->setFields(&MessageLogModel::filterFields);
+    connect(m_filter, &FilterBar::filterChanged, this, &MessagesPage::applyFilter);
+    auto* scopes = makeWidget<QWidget>(m_filter, QStringLiteral("messageScopes"));
+    m_scopes = makeSegmentButtons(scopes, QStringLiteral("messageScope"), 3);
+    makeRowLayout(scopes, {m_scopes[0], m_scopes[1], m_scopes[2]});
+    m_filter->addTrailingWidget(scopes);
     for (QToolButton* scope : std::as_const(m_scopes)) {
         connect(scope, &QToolButton::clicked, this, &MessagesPage::applyFilter);
     }
     m_truncatedNote = makeLabel(pane, QStringLiteral("historyOlder"), FontRole::Small, "secondary");
-    m_truncatedNote->setContentsMargins(16, 0, 16, 4);
+    m_truncatedNote->setContentsMargins(12, 4, 12, 4);
     m_truncatedNote->setText(tr("Older messages were discarded"));
     m_table = new QTableView(pane);
     m_table->setAccessibleName(tr("Sent and received messages, oldest first"));
@@ -149,19 +160,10 @@ QWidget* MessagesPage::makeLogPane() {
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     new ColumnFitter(*m_table, [](int column) { return column >= MessageLogModel::Preview; });
     m_table->setMinimumHeight(1);
-    new SelectionKeeper(*m_table, MessageLogModel::NumberRole,
-                        [this](quint64 number) { return m_model.findRow(number); });
     m_empty = makePlaceholderLabel(*m_table, QStringLiteral("messagesEmpty"));
-    QLayout* bar = makeRowLayout(
-        nullptr, {{m_filter, 10}, Spacing{12}, m_scopes[0], m_scopes[1], m_scopes[2], Stretch{}},
-        {.margins = {16, 10, 16, 10}});
-    makeColumnLayout(pane, {bar, m_truncatedNote, {m_table, 1}});
+    connect(m_filter, &FilterBar::escapePressed, m_table, qOverload<>(&QWidget::setFocus));
+    makeColumnLayout(pane, {m_filter, m_truncatedNote, {m_table, 1}});
     return pane;
-}
-
-void MessagesPage::focusFilter() {
-    m_filter->setFocus(Qt::ShortcutFocusReason);
-    m_filter->selectAll();
 }
 
 ExportTable MessagesPage::exportRows(RowScope which) const {
@@ -177,12 +179,11 @@ TablePage::RowContext MessagesPage::rowContext() const {
         members << message.receiver;
     }
     members.removeAll(QString());
+    if (cell.column() == MessageLogModel::Peer && !members.isEmpty()) {
+        return {members, makeFilterTerm(QStringLiteral("node"), QStringLiteral(":"), members[0])};
+    }
     const QString text = cell.data().toString();
-    return {members, text == TextFormat::placeholder() ? QString() : text};
-}
-
-void MessagesPage::addFilterTerm(const QString& term) {
-    m_filter->setText(term);
+    return {members, text == TextFormat::placeholder() ? QString() : makeFilterTerm({}, {}, text)};
 }
 
 void MessagesPage::handleNewRows(int first, int last) {
@@ -200,10 +201,12 @@ void MessagesPage::handleNewRows(int first, int last) {
 }
 
 void MessagesPage::applyFilter() {
-    using Scope = MessageLogModel::Scope;
-    m_model.setFilter(m_filter->text(), m_scopes[1]->isChecked()   ? Scope::Sent
-                                        : m_scopes[2]->isChecked() ? Scope::Received
-                                                                   : Scope::All);
+    const auto scope = std::ranges::find_if(m_scopes, &QToolButton::isChecked) - m_scopes.begin();
+    m_filter->setError(
+        m_model.setFilter(m_filter->text(), static_cast<MessageLogModel::Scope>(scope)));
+    if (m_table->currentIndex().isValid()) {
+        m_table->scrollTo(m_table->currentIndex());
+    }
 }
 
 void MessagesPage::inspectCurrentRow() {

@@ -1,11 +1,8 @@
 #pragma once
 
-#include <QWidget>
-
 #include "gui/pages/table_page.h"
 
 class QLabel;
-class QLineEdit;
 class QTableView;
 class QToolButton;
 
@@ -16,17 +13,15 @@ class MessageInspector;
 class MessageLogModel;
 
 /// The Messages page, with the message log and the inspector above the composer.
-class MessagesPage final : public QWidget, public TablePage {
+class MessagesPage final : public TablePage {
     Q_OBJECT
 
 public:
     explicit MessagesPage(MessageLogModel& model, QWidget* parent = nullptr);
     MessageComposer& composer() { return *m_composer; }
-    void focusFilter();
     QTableView& table() { return *m_table; }
     ExportTable exportRows(RowScope which) const override;
     RowContext rowContext() const override;
-    void addFilterTerm(const QString& term) override;
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -41,7 +36,8 @@ private:
     MessageLogModel& m_model;
     MessageComposer* m_composer;
     MessageInspector* m_inspector;
-    QLineEdit* m_filter;
+    FilterBar* m_filter;
+    /// Indexed by MessageLogModel::Scope.
     QList<QToolButton*> m_scopes;
     QLabel* m_truncatedNote;
     QTableView* m_table;

@@ -102,13 +102,13 @@ QString RecipientField::resolve(const Entry& entry, QStringList& nodes) const {
         nodes << entry.text;
         return m_known.contains(entry.text) ? QString() : tr("Unknown node: %1").arg(entry.text);
     }
-    const NodeFilter::Parsed parsed = NodeFilter::parse(entry.text);
-    if (!parsed.error.isEmpty()) {
-        return parsed.error;
+    const NodeFilter filter(entry.text);
+    if (!filter.error().message.isEmpty()) {
+        return filter.error().message;
     }
     const qsizetype before = nodes.size();
     for (const QString& name : m_known) {
-        if (m_matcher && m_matcher(parsed.filter, name)) {
+        if (m_matcher && m_matcher(filter, name)) {
             nodes << name;
         }
     }

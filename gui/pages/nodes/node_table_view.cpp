@@ -14,9 +14,10 @@ namespace swimscope::gui {
 namespace {
 
 NodeColumn::Layout layoutForMode(AccessMode mode) {
-    return mode == AccessMode::Join      ? NodeColumn::Join
-           : mode == AccessMode::Observe ? NodeColumn::Observe
-                                         : NodeColumn::ObserveTcp;
+    if (mode == AccessMode::Join) {
+        return NodeColumn::Join;
+    }
+    return mode == AccessMode::Observe ? NodeColumn::Observe : NodeColumn::ObserveTcp;
 }
 
 /// The row order is unfrozen after the pointer has been idle this long.
@@ -52,7 +53,7 @@ NodeTableView::NodeTableView(QWidget* parent) : QTableView(parent) {
     connect(horizontalHeader(), &QHeaderView::customContextMenuRequested, this,
             [this](const QPoint& pos) { showColumnMenu(horizontalHeader()->mapToGlobal(pos)); });
     connect(this, &QTableView::doubleClicked, this,
-            [this] { Q_EMIT detailsRequested(QString(m_selected)); });
+            [this] { Q_EMIT detailsRequested(selectedNode()); });
     setAccessibleName(tr("Cluster nodes"));
     setAccessibleDescription(tr("One row per node, unhealthy nodes first"));
 }
@@ -75,9 +76,6 @@ void NodeTableView::setNodeModel(NodeTableModel* model) {
         }
     });
     connect(model, &NodeTableModel::countsChanged, this, &NodeTableView::updateAppSpecificColumns);
-    connect(model, &QAbstractItemModel::modelReset, this, &NodeTableView::restoreSelection);
-    connect(model, &QAbstractItemModel::layoutChanged, this, &NodeTableView::restoreSelection);
-    connect(model, &QAbstractItemModel::rowsInserted, this, &NodeTableView::restoreSelection);
 }
 
 void NodeTableView::resetColumns() {
@@ -89,13 +87,16 @@ void NodeTableView::resetColumns() {
         const bool lacksData = spec.hasData != nullptr && !m_model->hasColumnData(spec.column);
         setColumnHidden(spec.column, (spec.hiddenIn & layout) != 0 || lacksData);
     }
+    // The Tags column takes the unused width, so it comes last.
+    QHeaderView& header = *horizontalHeader();
+    header.moveSection(header.visualIndex(NodeTableModel::Tags), header.count() - 1);
 }
 
 QString NodeTableView::ColumnLayoutId::key() const {
     // The key includes the column count, so that a state saved for different columns is ignored.
     return QStringLiteral("%1-%2%3")
         .arg(QLatin1String(events::accessModeName(mode)))
-        .arg(int(NodeTableModel::ColumnCount))
+        .arg(NodeTableModel::ColumnCount)
         .arg(product ? QStringLiteral("-product") : QString());
 }
 
@@ -162,59 +163,37 @@ void NodeTableView::setColumnStates(const QVariantMap& states) {
     restoreColumns();
 }
 
+QString NodeTableView::selectedNode() const {
+    return currentIndex().data(NodeTableModel::NodeNameRole).toString();
+}
+
 void NodeTableView::selectNode(const QString& name) {
+    const int row = m_model->findRow(name);
     // The window passes nodeSelected() back before Qt has applied the click to the selection.
-    if (m_isSyncing) {
+    if (m_isSyncing || (currentIndex().row() == row && selectionModel()->isRowSelected(row))) {
         return;
     }
-    m_selected = name;
-    const int row = findSelectedRow();
-    if (row >= 0 && (currentIndex().row() != row || !selectionModel()->isRowSelected(row))) {
-        selectOnly(row);
-    }
-}
-
-void NodeTableView::restoreSelection() {
-    // The selection model follows rows that move, and the user may have deselected the current row.
-    const int row = findSelectedRow();
-    if (row >= 0 && currentIndex().row() != row) {
-        selectOnly(row);
-    }
-}
-
-int NodeTableView::findSelectedRow() const {
-    return m_model == nullptr || m_selected.isEmpty() ? -1 : m_model->findRow(m_selected);
-}
-
-void NodeTableView::selectOnly(int row) {
     const QScopedValueRollback syncing(m_isSyncing, true);
     // Avoid selectRow(), which behaves differently while Ctrl or Shift is pressed.
     selectionModel()->setCurrentIndex(
         m_model->index(row, qMax(0, currentIndex().column())),
         QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    if (row < 0) {
+        clearSelection();
+    }
 }
 
 void NodeTableView::currentChanged(const QModelIndex& current, const QModelIndex& previous) {
     QTableView::currentChanged(current, previous);
-    const QString name = current.data(NodeTableModel::NodeNameRole).toString();
-    if (m_isSyncing || name.isEmpty() || name == m_selected) {
-        return;
+    if (!m_isSyncing && current.isValid() && current.row() != previous.row()) {
+        const QScopedValueRollback syncing(m_isSyncing, true);
+        Q_EMIT nodeSelected(selectedNode());
     }
-    m_selected = name;
-    const QScopedValueRollback syncing(m_isSyncing, true);
-    Q_EMIT nodeSelected(name);
-}
-
-void NodeTableView::rowsAboutToBeRemoved(const QModelIndex& parent, int first, int last) {
-    if (currentIndex().row() >= first && currentIndex().row() <= last) {
-        selectionModel()->clear();
-    }
-    QTableView::rowsAboutToBeRemoved(parent, first, last);
 }
 
 void NodeTableView::keyPressEvent(QKeyEvent* event) {
     if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) {
-        Q_EMIT detailsRequested(QString(m_selected));
+        Q_EMIT detailsRequested(selectedNode());
         event->accept();
     } else {
         QTableView::keyPressEvent(event);

@@ -13,8 +13,7 @@ namespace swimscope::gui {
 class ColumnFitter;
 class NodeTableModel;
 
-/// Table of the cluster's nodes. It tracks the selection by node name, because rows move, and
-/// freezes the row order while the pointer moves over it.
+/// Table of the cluster's nodes. It freezes the row order while the pointer moves over it.
 class NodeTableView final : public QTableView {
     Q_OBJECT
 
@@ -30,7 +29,9 @@ public:
     QVariantMap columnStates() const;
     void setColumnStates(const QVariantMap& states);
 
-    QString selectedNode() const { return m_selected; }
+    /// Returns the node of the current row, or an empty string.
+    QString selectedNode() const;
+    /// Clears the selection if the table does not list the node. Does not emit nodeSelected().
     void selectNode(const QString& name);
 
 Q_SIGNALS:
@@ -44,9 +45,6 @@ protected:
     void mouseMoveEvent(QMouseEvent* event) override;
     void leaveEvent(QEvent* event) override;
     void currentChanged(const QModelIndex& current, const QModelIndex& previous) override;
-    /// Clears the selection when the selected node is removed; Qt would otherwise select a
-    /// neighboring row.
-    void rowsAboutToBeRemoved(const QModelIndex& parent, int first, int last) override;
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
@@ -58,10 +56,6 @@ private:
     /// separately.
     void updateAppSpecificColumns();
     void restoreColumns();
-    void restoreSelection();
-    /// Returns the row of selectedNode(), or -1 if the table does not list that node.
-    int findSelectedRow() const;
-    void selectOnly(int row);
 
     NodeTableModel* m_model = nullptr;
     ColumnFitter* m_fitter = nullptr;
@@ -77,10 +71,9 @@ private:
     };
     ColumnLayoutId m_columnLayoutId;
     QVariantMap m_columnStates;
-    QString m_selected;
     QTimer m_unfreezeTimer;
     QTimer m_highlightTimer;
-    /// True while a change passes between selectedNode() and the selection model.
+    /// True while a change passes between the window and the selection model.
     bool m_isSyncing = false;
 };
 

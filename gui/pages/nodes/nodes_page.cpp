@@ -13,7 +13,7 @@
 
 namespace swimscope::gui {
 
-NodesPage::NodesPage(NodeTableModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
+NodesPage::NodesPage(NodeTableModel& model, QWidget* parent) : TablePage(parent), m_model(model) {
     setObjectName(QStringLiteral("nodesView"));
     m_filter = new FilterBar(this);
     m_filter->setPlaceholder(tr("Filter, e.g. state:suspect rtt>50"));
@@ -48,26 +48,19 @@ NodesPage::NodesPage(NodeTableModel& model, QWidget* parent) : QWidget(parent), 
 
     makeColumnLayout(this, {m_filter, {m_table, 1}});
 
-    m_filter->setCompleter([this](const QString& upToCursor) {
-        return completeFilter(upToCursor, m_model.filterVocabulary());
-    });
-    connect(m_filter, &FilterBar::filterChanged, this, &NodesPage::applyFilter);
+    m_filter->setFields([this] { return NodeFilter::fields(m_model.filterVocabulary()); });
+    connect(m_filter, &FilterBar::filterChanged, this,
+            [this](const QString& text) { m_filter->setError(m_model.setFilter(text)); });
     connect(m_filter, &FilterBar::escapePressed, m_table, qOverload<>(&QWidget::setFocus));
     connect(m_clearFilter, &QPushButton::clicked, this, [this] { m_filter->setText({}); });
     connect(m_columns, &QToolButton::clicked, this, [this] {
         m_table->showColumnMenu(m_columns->mapToGlobal(QPoint(0, m_columns->height())));
     });
     connect(&model, &NodeTableModel::countsChanged, this, &NodesPage::refresh);
-    connect(&model, &QAbstractItemModel::rowsInserted, this, &NodesPage::refresh);
-    connect(&model, &QAbstractItemModel::rowsRemoved, this, &NodesPage::refresh);
-    connect(&model, &QAbstractItemModel::modelReset, this, &NodesPage::refresh);
     connect(&model, &QAbstractItemModel::layoutChanged, this, &NodesPage::refresh);
     setAccessibleName(tr("Nodes"));
     refresh();
-}
-
-void NodesPage::focusFilter() {
-    m_filter->focusField();
+    setTraits({.mainView = m_table, .filterBar = m_filter, .nodeInfo = NodeInfo::Details});
 }
 
 void NodesPage::setFilter(const QString& text) {
@@ -106,30 +99,6 @@ QStringList NodesPage::selectedNodes() const {
     return names;
 }
 
-void NodesPage::addFilterTerm(const QString& term) {
-    setFilter(appendFilterTerm(m_filter->text(), term));
-}
-
-QStringList NodesPage::filterHistory() const {
-    return m_filter->history();
-}
-
-void NodesPage::setFilterHistory(const QStringList& filters) {
-    m_filter->setHistory(filters);
-}
-
-void NodesPage::applyFilter(const QString& text) {
-    const QString error = m_model.setFilter(text);
-    m_filter->setError(error, m_model.isFilterIncomplete() ? FilterBar::ErrorKind::Incomplete
-                                                           : FilterBar::ErrorKind::Invalid);
-    if (!error.isEmpty()) {
-        // Show all rows for an invalid filter; otherwise the previous filter's rows would appear to
-        // match it.
-        m_model.setFilter({});
-    }
-    refresh();
-}
-
 void NodesPage::refresh() {
     const int total = m_model.totalCount();
     const int visibleCount = m_model.rowCount();
@@ -143,11 +112,14 @@ void NodesPage::refresh() {
                             : tr("Not alive (%1)").arg(notAlive));
     m_suspects->setText(tr("Suspect (%1)").arg(suspects));
     const QString stoppedViewpoint = m_model.stoppedViewpointName();
-    m_emptyText->setText(
-        !stoppedViewpoint.isEmpty()
-            ? tr("%1 is not running, so it has no member list.").arg(stoppedViewpoint)
-        : total == 0 ? tr("No nodes yet. Waiting for a response from the cluster.")
-                     : tr("0 of %n node(s) match the filter.", nullptr, total));
+    if (!stoppedViewpoint.isEmpty()) {
+        m_emptyText->setText(
+            tr("%1 is not running, so it has no member list.").arg(stoppedViewpoint));
+    } else {
+        m_emptyText->setText(total == 0
+                                 ? tr("No nodes yet. Waiting for a response from the cluster.")
+                                 : tr("0 of %n node(s) match the filter.", nullptr, total));
+    }
     m_clearFilter->setVisible(total > 0);
     m_empty->setVisible(visibleCount == 0);
 }

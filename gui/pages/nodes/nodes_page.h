@@ -1,7 +1,5 @@
 #pragma once
 
-#include <QWidget>
-
 #include "gui/pages/table_page.h"
 
 class QLabel;
@@ -16,29 +14,23 @@ class NodeTableView;
 
 /// The Nodes page: a filter bar and the node table, with a placeholder message when the table is
 /// empty.
-class NodesPage final : public QWidget, public TablePage {
+class NodesPage final : public TablePage {
     Q_OBJECT
 
 public:
     explicit NodesPage(NodeTableModel& model, QWidget* parent = nullptr);
     NodeTableView& table() { return *m_table; }
-    void focusFilter();
     void setFilter(const QString& text);
     /// Clears the filter if it hides the named node.
     void revealNode(const QString& name);
     ExportTable exportRows(RowScope which) const override;
     RowContext rowContext() const override;
     QStringList selectedNodes() const override;
-    void addFilterTerm(const QString& term) override;
-    /// Returns the recently used filters, newest first.
-    QStringList filterHistory() const;
-    void setFilterHistory(const QStringList& filters);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void applyFilter(const QString& text);
     void refresh();
 
     NodeTableModel& m_model;

@@ -33,7 +33,7 @@ constexpr int kControlSpacing = 8;
 }  // namespace
 
 OverviewPage::OverviewPage(HistoryModel& history, const FindingsModel& findings, QWidget* parent)
-    : QFrame(parent), m_history(history), m_findings(findings) {
+    : Page(parent), m_history(history), m_findings(findings) {
     setObjectName(QStringLiteral("overviewPage"));
     setProperty("panel", QStringLiteral("surface"));
     makeTiles();
@@ -64,6 +64,7 @@ OverviewPage::OverviewPage(HistoryModel& history, const FindingsModel& findings,
     updateArrangement();
     updateRangeButtons();
     updateTiles();
+    setTraits({.mainView = m_timeline});
 }
 
 void OverviewPage::makeTiles() {

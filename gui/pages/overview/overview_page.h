@@ -1,10 +1,11 @@
 #pragma once
 
-#include <QFrame>
 #include <QList>
 #include <optional>
 #include <string>
 #include <vector>
+
+#include "gui/pages/page.h"
 
 class QComboBox;
 class QHBoxLayout;
@@ -20,7 +21,7 @@ class OverviewTimeline;
 class TileButton;
 
 /// The landing page: summary tiles and the timeline of the recorded history.
-class OverviewPage final : public QFrame {
+class OverviewPage final : public Page {
     Q_OBJECT
 
 public:

@@ -9,6 +9,7 @@
 #include <QStringListModel>
 #include <QToolButton>
 
+#include "gui/models/filter/filter_completion.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -88,12 +89,13 @@ void FilterBar::setHelp(const QString& text) {
     m_field->setAccessibleDescription(text);
 }
 
-void FilterBar::setError(const QString& message, ErrorKind kind) {
-    const bool isEmpty = m_field->text().trimmed().isEmpty();
-    const bool invalid = kind == ErrorKind::Invalid;
-    const char* validity =
-        !message.isEmpty() ? (invalid ? "wrong" : "incomplete") : (isEmpty ? "" : "valid");
-    setStyleProperty(*m_error, "tone", QLatin1String(invalid ? "error" : "secondary"));
+void FilterBar::setError(const FilterError& error) {
+    const QString& message = error.message;
+    const char* validity = text().trimmed().isEmpty() ? "" : "valid";
+    if (!message.isEmpty()) {
+        validity = error.isIncomplete ? "incomplete" : "wrong";
+    }
+    setStyleProperty(*m_error, "tone", QLatin1String(error.isIncomplete ? "secondary" : "error"));
     setStyleProperty(*m_field, "validity", QLatin1String(validity));
     m_field->setAccessibleDescription(message);
     m_error->setText(message);
@@ -130,7 +132,7 @@ void FilterBar::focusField() {
 
 void FilterBar::showCompletions() {
     const QString front = m_field->text().left(m_field->cursorPosition());
-    const FilterCompletion found = m_complete ? m_complete(front) : FilterCompletion();
+    const FilterCompletion found = completeFilter(front, m_fields ? m_fields() : FilterFields());
     showPopup(found.from, found.candidates);
 }
 

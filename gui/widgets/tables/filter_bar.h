@@ -5,7 +5,7 @@
 #include <QStringList>
 #include <functional>
 
-#include "gui/models/filter/filter_completion.h"
+#include "gui/models/filter/filter.h"
 
 class QCompleter;
 class QLabel;
@@ -21,8 +21,6 @@ class FilterBar final : public QFrame {
     Q_OBJECT
 
 public:
-    using Completer = std::function<FilterCompletion(const QString& upToCursor)>;
-    enum class ErrorKind { Invalid, Incomplete };
     static constexpr qsizetype kMaxHistory = 30;
 
     explicit FilterBar(QWidget* parent = nullptr);
@@ -32,10 +30,11 @@ public:
     void setPlaceholder(const QString& text);
     /// Sets the syntax help that is shown as the field's tooltip.
     void setHelp(const QString& text);
-    /// Shows an error below the field; an empty `message` means the filter is valid. The field's
-    /// outline distinguishes valid, incomplete and invalid filters.
-    void setError(const QString& message, ErrorKind kind = ErrorKind::Invalid);
-    void setCompleter(Completer completer) { m_complete = std::move(completer); }
+    /// Shows an error below the field. The field's outline distinguishes valid, incomplete and
+    /// invalid filters.
+    void setError(const FilterError& error);
+    /// Sets the function that returns the fields and values for completion.
+    void setFields(std::function<FilterFields()> fields) { m_fields = std::move(fields); }
     /// Returns the recently used valid filters, newest first.
     QStringList history() const { return m_history; }
     void setHistory(const QStringList& filters) { m_history = filters.mid(0, kMaxHistory); }
@@ -68,7 +67,7 @@ private:
     QHBoxLayout* m_row;
     QHBoxLayout* m_chips;
     QList<QToolButton*> m_chipButtons;
-    Completer m_complete;
+    std::function<FilterFields()> m_fields;
     QCompleter* m_popup;
     QStringListModel* m_candidates;
     /// Position in the text at which a completion is inserted.

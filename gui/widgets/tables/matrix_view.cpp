@@ -36,7 +36,8 @@ constexpr int kMeasuredNames = 400;
 
 }  // namespace
 
-MatrixView::MatrixView(QWidget* parent) : QAbstractScrollArea(parent) {
+MatrixView::MatrixView(MatrixModel& model, QWidget* parent)
+    : QAbstractScrollArea(parent), m_cells(model), m_selection(&model) {
     installMatrixAccessible();
     setFrameShape(QFrame::NoFrame);
     setFocusPolicy(Qt::StrongFocus);
@@ -64,9 +65,6 @@ void MatrixView::setGroupBreaks(std::vector<int> rowBreaks, std::vector<int> col
 void MatrixView::rebuild() {
     updateMetrics();
     m_hovered = {-1, -1};
-    if (!hasSelection()) {
-        m_selected = {-1, -1};
-    }
     updateScrollRanges();
     updateAccessibleDescription();
     viewport()->update();
@@ -229,16 +227,16 @@ void MatrixView::paintEvent(QPaintEvent*) {
         }
     }
     paintOverlay(painter);
-    if (m_selected.x() >= 0) {
+    if (hasSelection()) {
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setBrush(Qt::NoBrush);
         painter.setPen(QPen(theme().focus, hasFocus() ? 2 : 1.5));
-        painter.drawRoundedRect(QRectF(cellRect(m_selected.y(), m_selected.x())), 3, 3);
+        painter.drawRoundedRect(QRectF(cellRect(selectedRow(), selectedColumn())), 3, 3);
     }
     painter.restore();
     paintRowNames(painter, visible.top(), visible.bottom());
     paintColumnHeaders(painter, visible.left(), visible.right());
-    if (hasFocus() && m_selected.x() < 0) {
+    if (hasFocus() && !hasSelection()) {
         painter.setBrush(Qt::NoBrush);
         painter.setPen(QPen(theme().focus, 2));
         painter.drawRect(viewport()->rect().adjusted(1, 1, -1, -1));
@@ -246,7 +244,7 @@ void MatrixView::paintEvent(QPaintEvent*) {
 }
 
 void MatrixView::paintHighlightBands(QPainter& painter) const {
-    const QPoint at = m_hovered.x() >= 0 ? m_hovered : m_selected;
+    const QPoint at = m_hovered.x() >= 0 ? m_hovered : QPoint(selectedColumn(), selectedRow());
     if (at.x() < 0) {
         return;
     }
@@ -274,7 +272,7 @@ void MatrixView::paintRowNames(QPainter& painter, int first, int last) const {
     painter.setClipRect(QRect(0, area.top(), viewport()->width(), area.height()));
     for (int row = first; row <= last; ++row) {
         const QRect cell = cellRect(row, 0);
-        const bool strong = row == m_selected.y() || row == m_hovered.y();
+        const bool strong = row == selectedRow() || row == m_hovered.y();
         const QFont font = fontForRole(strong ? FontRole::BodyStrong : FontRole::Body);
         painter.setFont(font);
         painter.setPen(theme().text);
@@ -306,7 +304,7 @@ void MatrixView::paintColumnHeaders(QPainter& painter, int first, int last) cons
     painter.setRenderHint(QPainter::TextAntialiasing);
     for (int column = first; column <= last; ++column) {
         const QRect cell = cellRect(0, column);
-        const bool strong = column == m_selected.x() || column == m_hovered.x();
+        const bool strong = column == selectedColumn() || column == m_hovered.x();
         const QFont font = fontForRole(strong ? FontRole::BodyStrong : FontRole::Body);
         if (cell.center().x() > area.right()) {
             break;
@@ -334,13 +332,6 @@ void MatrixView::paintColumnHeaders(QPainter& painter, int first, int last) cons
     painter.restore();
 }
 
-void MatrixView::setSelectedCell(int row, int column) {
-    const bool valid = row >= 0 && column >= 0 && row < rows() && column < columns();
-    m_selected = valid ? QPoint(column, row) : QPoint(-1, -1);
-    updateAccessibleDescription();
-    viewport()->update();
-}
-
 /// Returns the full, unelided row or column name at `pos`, or an empty string if there is none.
 QString MatrixView::nameAt(const QPoint& pos) const {
     const QRect area = cellsArea();
@@ -361,25 +352,34 @@ QString MatrixView::nameAt(const QPoint& pos) const {
 }
 
 QVariant MatrixView::inputMethodQuery(Qt::InputMethodQuery query) const {
-    return query == Qt::ImCursorRectangle && m_selected.x() >= 0
-               ? cellRect(m_selected.y(), m_selected.x())
+    return query == Qt::ImCursorRectangle && hasSelection()
+               ? cellRect(selectedRow(), selectedColumn())
                : QAbstractScrollArea::inputMethodQuery(query);
 }
 
-void MatrixView::selectCell(int row, int column) {
-    if (rows() == 0 || columns() == 0) {
+void MatrixView::moveSelection(int row, int column) {
+    if (rows() > 0 && columns() > 0) {
+        selectCell(
+            m_cells.index(std::clamp(row, 0, rows() - 1), std::clamp(column, 0, columns() - 1)));
+    }
+}
+
+void MatrixView::selectCell(const QModelIndex& cell) {
+    if (!cell.isValid()) {
         return;
     }
-    setSelectedCell(std::clamp(row, 0, rows() - 1), std::clamp(column, 0, columns() - 1));
-    scrollToCell(m_selected.y(), m_selected.x());
+    m_selection.setCurrentIndex(cell, QItemSelectionModel::NoUpdate);
+    updateAccessibleDescription();
+    viewport()->update();
+    scrollToCell(selectedRow(), selectedColumn());
     if (QAccessible::isActive() && hasFocus()) {
         const QRect visible = visibleCells();
         QAccessibleEvent event(this, QAccessible::Focus);
-        event.setChild((m_selected.y() - visible.top()) * visible.width() + m_selected.x() -
+        event.setChild((selectedRow() - visible.top()) * visible.width() + selectedColumn() -
                        visible.left());
         QAccessible::updateAccessibility(&event);
     }
-    Q_EMIT cellSelected(m_selected.y(), m_selected.x());
+    Q_EMIT cellSelected();
 }
 
 void MatrixView::scrollToCell(int row, int column) {
@@ -398,9 +398,7 @@ void MatrixView::scrollToCell(int row, int column) {
 
 void MatrixView::mousePressEvent(QMouseEvent* event) {
     const QPoint at = cellAt(event->pos());
-    if (at.x() >= 0) {
-        selectCell(at.y(), at.x());
-    }
+    selectCell(m_cells.index(at.y(), at.x()));
 }
 
 void MatrixView::mouseMoveEvent(QMouseEvent* event) {
@@ -412,27 +410,27 @@ void MatrixView::mouseMoveEvent(QMouseEvent* event) {
 }
 
 void MatrixView::keyPressEvent(QKeyEvent* event) {
-    const int row = std::max(0, m_selected.y());
-    const int column = std::max(0, m_selected.x());
+    const int row = std::max(0, selectedRow());
+    const int column = std::max(0, selectedColumn());
     const int page = std::max(1, cellsArea().height() / cellSize().height() - 1);
-    const bool none = m_selected.x() < 0;
+    const bool none = !hasSelection();
     switch (event->key()) {
         case Qt::Key_Up:
-            return selectCell(row - 1, column);
+            return moveSelection(row - 1, column);
         case Qt::Key_Down:
-            return selectCell(none ? 0 : row + 1, column);
+            return moveSelection(none ? 0 : row + 1, column);
         case Qt::Key_Left:
-            return selectCell(row, column - 1);
+            return moveSelection(row, column - 1);
         case Qt::Key_Right:
-            return selectCell(row, none ? 0 : column + 1);
+            return moveSelection(row, none ? 0 : column + 1);
         case Qt::Key_Home:
-            return selectCell(row, 0);
+            return moveSelection(row, 0);
         case Qt::Key_End:
-            return selectCell(row, columns() - 1);
+            return moveSelection(row, columns() - 1);
         case Qt::Key_PageUp:
-            return selectCell(row - page, column);
+            return moveSelection(row - page, column);
         case Qt::Key_PageDown:
-            return selectCell(row + page, column);
+            return moveSelection(row + page, column);
         default:
             QAbstractScrollArea::keyPressEvent(event);
     }
@@ -459,7 +457,7 @@ void MatrixView::updateAccessibleDescription() {
                              ? tr("%1 rows, %2 columns. Use the arrow keys to select a cell.")
                                    .arg(rows())
                                    .arg(columns())
-                             : cellText(m_selected.y(), m_selected.x());
+                             : cellText(selectedRow(), selectedColumn());
     if (text == accessibleDescription()) {
         return;
     }

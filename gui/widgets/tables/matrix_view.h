@@ -1,8 +1,11 @@
 #pragma once
 
 #include <QAbstractScrollArea>
+#include <QItemSelectionModel>
 #include <QPoint>
 #include <vector>
+
+#include "gui/models/common/matrix_model.h"
 
 namespace swimscope::gui {
 
@@ -15,23 +18,23 @@ class MatrixView : public QAbstractScrollArea {
     Q_OBJECT
 
 public:
-    explicit MatrixView(QWidget* parent = nullptr);
+    /// `model` must outlive the view.
+    explicit MatrixView(MatrixModel& model, QWidget* parent = nullptr);
 
-    virtual int rows() const = 0;
-    virtual int columns() const = 0;
-    virtual QString rowName(int row) const = 0;
-    virtual QString columnName(int column) const = 0;
+    int rows() const { return m_cells.rowCount(); }
+    int columns() const { return m_cells.columnCount(); }
+    QString rowName(int row) const { return m_cells.rowName(row); }
+    QString columnName(int column) const { return m_cells.columnName(column); }
     /// Returns a cell's description for the tooltip and screen readers.
     virtual QString cellText(int row, int column) const = 0;
 
     /// Recomputes the layout. Call this after the content has changed.
     void rebuild();
-    /// Selects a cell without emitting cellSelected(). (-1, -1) clears the selection.
-    void setSelectedCell(int row, int column);
-    /// Return -1 if no cell is selected. A result is always in range, even if the content has
-    /// shrunk since the last rebuild(), as it does while the matrix is hidden.
-    int selectedRow() const { return hasSelection() ? m_selected.y() : -1; }
-    int selectedColumn() const { return hasSelection() ? m_selected.x() : -1; }
+    /// Selects the cell and scrolls to it. Ignores an invalid index.
+    void selectCell(const QModelIndex& cell);
+    /// Return -1 if no cell is selected.
+    int selectedRow() const { return m_selection.currentIndex().row(); }
+    int selectedColumn() const { return m_selection.currentIndex().column(); }
     /// Returns a cell's rectangle in viewport coordinates.
     QRect cellRect(int row, int column) const;
     /// Returns the range of visible cells, with columns as x and rows as y. The rectangle is empty
@@ -43,7 +46,7 @@ public:
     QVariant inputMethodQuery(Qt::InputMethodQuery query) const override;
 
 Q_SIGNALS:
-    void cellSelected(int row, int column);
+    void cellSelected();
 
 protected:
     virtual void paintCell(QPainter& painter, const QRect& cell, int row, int column) = 0;
@@ -82,15 +85,13 @@ private:
         int indexAt(int offset, int count) const;
     };
 
-    bool hasSelection() const {
-        return m_selected.x() >= 0 && m_selected.x() < columns() && m_selected.y() < rows();
-    }
+    bool hasSelection() const { return m_selection.currentIndex().isValid(); }
     void updateMetrics();
     /// Returns the position of the first cell, ignoring scrolling.
     QPoint gridOrigin() const;
     QRect cellsArea() const;
     QString nameAt(const QPoint& pos) const;
-    void selectCell(int row, int column);
+    void moveSelection(int row, int column);
     void scrollToCell(int row, int column);
     void updateScrollRanges();
     void paintHighlightBands(QPainter& painter) const;
@@ -98,10 +99,12 @@ private:
     void paintRowNames(QPainter& painter, int first, int last) const;
     void updateAccessibleDescription();
 
+    const MatrixModel& m_cells;
+    /// Its current index is the selected cell.
+    QItemSelectionModel m_selection;
     Axis m_rows;
     Axis m_columns;
     /// Stored as (column, row).
-    QPoint m_selected{-1, -1};
     QPoint m_hovered{-1, -1};
     /// Space around the cell area, in pixels.
     struct Margins {

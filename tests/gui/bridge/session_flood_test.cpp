@@ -57,7 +57,7 @@ private Q_SLOTS:
     void yieldsToEventLoopAfterEachSlice() {
         QSignalSpy updated(m_bridge.get(), &SessionBridge::updated);
         QSignalSpy messageInserts(&m_bridge->messages(), &QAbstractItemModel::rowsInserted);
-        QSignalSpy memberInserts(&m_bridge->nodes(), &QAbstractItemModel::rowsInserted);
+        QSignalSpy memberInserts(&m_bridge->nodes(), &QAbstractItemModel::layoutChanged);
         int turns = 0;
         connect(m_bridge.get(), &SessionBridge::updated, this, [&] {
             // A call that is queued now must run before the bridge applies the next batch of

@@ -125,7 +125,7 @@ private Q_SLOTS:
         settings.seeds = QStringList{closedAddress(201)};
         QCOMPARE(window().startSession(settings), QString());
         openLab();
-        QVERIFY(qobject_cast<LabPage*>(pages().currentPage()) != nullptr);
+        QVERIFY(qobject_cast<LabPage*>(&pages().currentPage()) != nullptr);
     }
 
     void showsNoToolTipOnTheEmptyPartOfTheMap() {

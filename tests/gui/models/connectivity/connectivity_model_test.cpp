@@ -35,7 +35,7 @@ class ConnectivityModelTest : public QObject {
 private Q_SLOTS:
     void keepsLatestResultPerPair() {
         ConnectivityModel model;
-        QSignalSpy changed(&model, &ConnectivityModel::changed);
+        QSignalSpy changed(&model, &ConnectivityModel::layoutChanged);
         EventBuilder events;
         addProbeResult(events, "b", "a", Verdict::Reachable, 9);
         addProbeResult(events, "b", "a", Verdict::Reachable, 4);
@@ -175,13 +175,14 @@ private Q_SLOTS:
         QCOMPARE(model.untestedPairCount(), qint64{1});
         model.beginMeasurement(7);
         QVERIFY(model.isMeasuring());
-        QCOMPARE(model.nodeCount(), 0);
+        QCOMPARE(model.measuredPairCount(), qint64{0});
         addProbeResult(events, "b", "a", Verdict::Reachable, 3);
         model.apply(events.commandResult(6, /*ok=*/true, "stopped").take());
         QVERIFY(model.isMeasuring());
-        QCOMPARE(model.nodeCount(), 2);
+        QCOMPARE(model.nodeCount(), 3);
         QCOMPARE(model.untestedPairCount(), qint64{0});
         model.apply(events.commandResult(7, /*ok=*/false, "no node is responding").take());
+        QCOMPARE(model.nodeCount(), 2);
         QVERIFY(!model.isMeasuring());
         QVERIFY(!model.failureReason().empty());
     }

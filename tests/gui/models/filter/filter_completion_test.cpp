@@ -12,7 +12,8 @@ class FilterCompletionTest : public QObject {
 
     static FilterCompletion complete(const QString& text) {
         return completeFilter(
-            text, {{"web-1", "web 2"}, {{"role", {"db", "web"}}, {"zone", {"a", "b"}}}});
+            text, NodeFilter::fields(
+                      {{"web-1", "web 2"}, {{"role", {"db", "web"}}, {"zone", {"a", "b"}}}}));
     }
 
 private Q_SLOTS:
@@ -28,7 +29,7 @@ private Q_SLOTS:
     }
 
     void completesFieldValues() {
-        QCOMPARE(complete("state:").candidates, NodeFilter::states());
+        QVERIFY(complete("state:").candidates.join(u' ').startsWith("alive suspect dead left"));
         QCOMPARE(complete("(!state:s").candidates, QStringList{"suspect"});
         QCOMPARE(complete("(!state:s").from, 8);
         QVERIFY(complete("state:suspect").candidates.isEmpty());
@@ -48,7 +49,7 @@ private Q_SLOTS:
         for (const QString& word : complete("t").candidates + complete("s").candidates) {
             const bool number = word.endsWith('>');
             const QString value = word == "state:" ? "dead" : number ? "1" : "x";
-            QCOMPARE(NodeFilter::parse(word + value).error, QString());
+            QCOMPARE(NodeFilter(word + value).error().message, QString());
         }
     }
 };

@@ -75,11 +75,11 @@ private Q_SLOTS:
     }
 
     void termsRoundTrip() {
-        for (const char* value : {"web-1", "a b", "a|b", "(x)", "=x", "!x", "10.0.0.1:1", "a:b"}) {
+        for (const char* value :
+             {"web-1", "a b", "a|b", "(x)", "=x", "!x", "10.0.0.1:1", "a:b", "a \"b\"", "\""}) {
             const QString term = makeFilterTerm("name", ":", value);
             QCOMPARE(formatTokens(term), QStringLiteral("<name:'%1'>").arg(QLatin1String(value)));
         }
-        QCOMPARE(makeFilterTerm("name", ":", "a \"b\""), QString());
         QCOMPARE(makeFilterTerm("name", ":", ""), QString());
     }
 

@@ -40,16 +40,15 @@ private Q_SLOTS:
         for (const char* text :
              {"state:", "state:sus", "rtt>", "(state:dead", "state:dead |", "!", "\"half",
               "name:\"half", "state:dead tag.role=", "agree:pa", "lastseen:>"}) {
-            const auto parsed = NodeFilter::parse(QString::fromLatin1(text));
-            QVERIFY2(parsed.incomplete && !parsed.error.isEmpty(), text);
+            const NodeFilter parsed(QString::fromLatin1(text));
+            QVERIFY2(parsed.error().isIncomplete && !parsed.error().message.isEmpty(), text);
         }
         for (const char* text :
              {"state:purple", "color:red", "rtt>fast", "| a", "a )", "state:sus a", "state<dead"}) {
-            const auto parsed = NodeFilter::parse(QString::fromLatin1(text));
-            QVERIFY2(!parsed.incomplete && !parsed.error.isEmpty(), text);
+            const NodeFilter parsed(QString::fromLatin1(text));
+            QVERIFY2(!parsed.error().isIncomplete && !parsed.error().message.isEmpty(), text);
         }
-        QVERIFY(NodeFilter::parse("state:").error.contains("alive, suspect, dead, left"));
-        QVERIFY(!NodeFilter::parse("state:dead").incomplete);
+        QVERIFY(!NodeFilter("state:dead").error().isIncomplete);
     }
 
     void evaluatesExpressions_data() {
@@ -60,6 +59,7 @@ private Q_SLOTS:
         QTest::newRow("other state") << "state:alive" << false;
         QTest::newRow("case-insensitive state") << "STATE=Suspect" << true;
         QTest::newRow("exact name") << "name:db" << false;
+        QTest::newRow("node") << "node:db-3" << true;
         QTest::newRow("name substring") << "name~DB" << true;
         QTest::newRow("address") << "address~10.0.3" << true;
         QTest::newRow("tag") << "tag.role:db" << true;
@@ -93,7 +93,7 @@ private Q_SLOTS:
         QTest::newRow("suspected by substring") << "suspectedby~web" << true;
         QTest::newRow("last seen in seconds") << "lastseen>10" << true;
         QTest::newRow("last seen with a unit")
-            << "lastseen>10s lastseen<1m lastseen>=12000ms" << true;
+            << "lastseen>10s lastseen<1m lastseen>=12000MS lastseen<1.5d" << true;
         QTest::newRow("last seen too recently") << "lastseen>1h" << false;
         QTest::newRow("operator after a colon") << "lastseen:>10s agree:<=67 rtt:>50" << true;
         QTest::newRow("documented example")
@@ -101,9 +101,9 @@ private Q_SLOTS:
     }
     void evaluatesExpressions() {
         QFETCH(QString, text);
-        const auto parsed = NodeFilter::parse(text);
-        QCOMPARE(parsed.error, QString());
-        QTEST(parsed.filter.matches(makeDatabaseNode(), kNow), "passes");
+        const NodeFilter parsed(text);
+        QCOMPARE(parsed.error().message, QString());
+        QTEST(parsed.matches(makeDatabaseNode(), kNow), "passes");
     }
 
     void reportsSyntaxErrors_data() {
@@ -112,7 +112,7 @@ private Q_SLOTS:
         QTest::newRow("field") << "color:red"
                                << "Unknown field “color”. Valid fields: state, name";
         QTest::newRow("state") << "state:ill"
-                               << "Unknown state “ill”. Valid states: alive, suspect";
+                               << "Invalid value for “state”: expected one of alive, suspect";
         QTest::newRow("number") << "rtt>fast"
                                 << "Invalid value for “rtt”: expected a number (example: rtt>50)";
         QTest::newRow("time")
@@ -120,7 +120,7 @@ private Q_SLOTS:
             << "Invalid value for “lastseen”: expected a duration (example: lastseen>10s)";
         QTest::newRow("agreement")
             << "agree:never"
-            << "Invalid value for “agree”: expected a number (example: agree<100)";
+            << "Invalid value for “agree”: expected a number (example: agree>50)";
         QTest::newRow("comparison of suspectedby")
             << "suspectedby>3"
             << "Field “suspectedby” does not support the “>” operator";
@@ -152,30 +152,23 @@ private Q_SLOTS:
     void reportsSyntaxErrors() {
         QFETCH(QString, text);
         QFETCH(QString, expectedError);
-        const QString error = NodeFilter::parse(text).error;
+        const QString error = NodeFilter(text).error().message;
         QVERIFY2(error.startsWith(expectedError), qPrintable(error));
     }
 
     void onlyLastSeenIsTimeDependent() {
-        QVERIFY(NodeFilter::parse("state:dead | lastseen>10s").filter.isTimeDependent());
-        QVERIFY(!NodeFilter::parse("agree<100").filter.isTimeDependent());
+        QVERIFY(NodeFilter("state:dead | lastseen>10s").isTimeDependent());
+        QVERIFY(!NodeFilter("agree<100").isTimeDependent());
     }
 
     void missingValueNeverMatches() {
         const NodeRecord unmeasured;
         for (const char* text :
              {"lastseen>0", "lastseen<100", "agree<100", "agree:all", "agree:partial"}) {
-            QVERIFY2(!NodeFilter::parse(text).filter.matches(unmeasured, kNow), text);
+            QVERIFY2(!NodeFilter(text).matches(unmeasured, kNow), text);
         }
-        QVERIFY(!NodeFilter::parse("rtt<50").filter.matches(unmeasured, kNow));
-        QVERIFY(!NodeFilter::parse("rtt>50").filter.matches(unmeasured, kNow));
-    }
-
-    void listsFields() {
-        const QStringList fields = NodeFilter::fields();
-        for (const char* field : {"state", "name", "rtt", "zone", "tag.NAME"}) {
-            QVERIFY2(fields.contains(QLatin1String(field)), field);
-        }
+        QVERIFY(!NodeFilter("rtt<50").matches(unmeasured, kNow));
+        QVERIFY(!NodeFilter("rtt>50").matches(unmeasured, kNow));
     }
 
     void buildsTermFromCell() {
@@ -195,7 +188,7 @@ private Q_SLOTS:
         QCOMPARE(makeCellFilterTerm(node, Model::Segment, kNow), QString());
         for (int column = 0; column < Model::ColumnCount; ++column) {
             const QString term = makeCellFilterTerm(node, column, kNow);
-            QVERIFY2(NodeFilter::parse(term).filter.matches(node, kNow), qPrintable(term));
+            QVERIFY2(NodeFilter(term).matches(node, kNow), qPrintable(term));
         }
     }
 };

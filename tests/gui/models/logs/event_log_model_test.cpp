@@ -49,7 +49,7 @@ private Q_SLOTS:
         const QModelIndex cell = m_model->index(0, EventLogModel::Detail);
         QCOMPARE(cell.data(EventLogModel::SeverityRole).toInt(),
                  int(EventLogModel::Severity::Warning));
-        QCOMPARE(cell.data(EventLogModel::NodeNameRole).toString(), QStringLiteral("a"));
+        QCOMPARE(cell.data(EventLogModel::MembersRole).toString(), QStringLiteral("a"));
         QCOMPARE(cell.data(EventLogModel::TimeRole).toLongLong(), kStart + 250);
         QCOMPARE(cell.data(EventLogModel::StateRole).toInt(), int(swim::State::Dead));
         QVERIFY(m_model->index(0, EventLogModel::Time).data().toString().endsWith(":05.250"));
@@ -87,7 +87,7 @@ private Q_SLOTS:
         for (int column = 0; column < EventLogModel::ColumnCount; ++column) {
             const QString text =
                 m_model->index(0, column).data(EventLogModel::FilterRole).toString();
-            m_model->setFilter(text);
+            QCOMPARE(m_model->setFilter(text).message, QString());
             QVERIFY2(m_model->rowCount() > 0, qPrintable(text));
             m_model->setFilter({});
         }
@@ -100,7 +100,7 @@ private Q_SLOTS:
             const QString tip = m_model->index(0, column).data(Qt::ToolTipRole).toString();
             QVERIFY2(!tip.contains("<img") && !tip.contains("<b>"), qPrintable(tip));
         }
-        QCOMPARE(m_model->index(1, 0).data(EventLogModel::NodeNameRole).toString(),
+        QCOMPARE(m_model->index(1, 0).data(EventLogModel::MembersRole).toString(),
                  QStringLiteral("\\xff"));
     }
 
@@ -160,13 +160,13 @@ private Q_SLOTS:
         const auto refused =
             swim::PeerInputRejected{{}, swimscope::base::phrase("no matching key")};
         applyEvents(events.after(1000).joined("b").addSwimEvent(refused));
-        const auto number = m_model->index(1, 0).data(EventLogModel::NumberRole).toULongLong();
+        const QPersistentModelIndex second = m_model->index(1, 0);
         diagnosis::Change died{diagnosis::Change::Kind::Died, happened, "c",
                                diagnosis::Severity::Warning,
                                swimscope::base::phrase("node unreachable")};
         applyEvents(events.after(1000).addSwimEvent(refused).add(died).joined("d"));
         QCOMPARE(log(), (QStringList{"join a", "dead c", "join b", "rejected ", "join d"}));
-        QCOMPARE(m_model->findRow(number), 2);
+        QCOMPARE(second.row(), 2);
         const QString detail = m_model->index(3, EventLogModel::Detail).data().toString();
         QVERIFY2(detail.contains("(2 times"), qPrintable(detail));
     }
@@ -185,6 +185,8 @@ private Q_SLOTS:
         QCOMPARE(cell.data(EventLogModel::MembersRole).toStringList(),
                  (QStringList{"db-1", "db-2"}));
         m_model->setFilter(cell.data(EventLogModel::FilterRole).toString());
+        QCOMPARE(log(), QStringList{"finding db-1, db-2"});
+        m_model->setFilter("node:db-2");
         QCOMPARE(log(), QStringList{"finding db-1, db-2"});
     }
 
@@ -335,16 +337,6 @@ private Q_SLOTS:
         QCOMPARE(log(), (QStringList{"join a", "lab "}));
         applyEvents(events.joined("d"));
         QCOMPARE(log().last(), QStringLiteral("join d"));
-    }
-
-    void keepsLineNumbersAcrossFilters() {
-        EventBuilder events;
-        applyEvents(events.joined("a").joined("b").left("b"));
-        const auto number = m_model->index(2, 0).data(EventLogModel::NumberRole).toULongLong();
-        m_model->setFilter("leave");
-        QCOMPARE(m_model->findRow(number), 0);
-        m_model->setFilter("join");
-        QCOMPARE(m_model->findRow(number), -1);
     }
 
     void clears() {

@@ -301,6 +301,8 @@ private Q_SLOTS:
         };
         QCOMPARE(matching("from:db-1 FLUSH"), "in db-1");
         QCOMPARE(matching("to:db-1"), "out db-1");
+        QCOMPARE(matching("node:db-1"), "out db-1, in db-1");
+        QCOMPARE(matching("!to:db-1 (\"flush 1\" | \"flush 3\")"), "in db-10");
         QCOMPARE(matching("from:10.0.0.7 needle"), "in 10.0.0.7:7946");
         QCOMPARE(matching("", Log::Scope::Sent), "out db-1");
         QCOMPARE(matching("flush", Log::Scope::Received), "in db-1, in db-10");

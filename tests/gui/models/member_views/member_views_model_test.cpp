@@ -74,7 +74,7 @@ private Q_SLOTS:
         EventBuilder events;
         addPollRound(events, partitionedCluster());
         applyAndRefresh(model, events);
-        QSignalSpy changed(&model, &MemberViewsModel::changed);
+        QSignalSpy changed(&model, &MemberViewsModel::layoutChanged);
         model.setDisagreementsOnly(true);
         QCOMPARE(changed.count(), 1);
         QCOMPARE(model.rowCount(), 5);

@@ -31,19 +31,6 @@ private Q_SLOTS:
         QCOMPARE(vocabulary.tags.value("zone"), QStringList{"a"});
     }
 
-    void suggestsFieldsWhenNoNodeMatches() {
-        const auto hint = [this](const char* text) {
-            const QString filter = QString::fromLatin1(text);
-            return fieldCompletionHint(m_store, filter, NodeFilter::parse(filter).filter);
-        };
-        QCOMPARE(hint("stat"), QString());
-        EventBuilder events;
-        applyEvents(events.joined("status-1").joined("web-1"));
-        QCOMPARE(hint("stat"), QString());
-        QCOMPARE(hint("xyz"), QString());
-        QVERIFY(hint("name:web-1 rt").contains("rtt>"));
-    }
-
     void computesSparklineScaleFromSamples() {
         EventBuilder events;
         applyEvents(events.joined("a").joined("b"));

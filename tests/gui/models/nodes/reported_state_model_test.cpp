@@ -139,14 +139,13 @@ private Q_SLOTS:
         QCOMPARE(silent.index(0).data(Qt::AccessibleTextRole).toString(),
                  QStringLiteral("d: not listed"));
         QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
-        QSignalSpy reset(&model, &QAbstractItemModel::modelReset);
         model.setEntries(entries, 5100);
         QCOMPARE(changed.count(), 0);
         model.setEntries(entries, 6100);
         QCOMPARE(changed.count(), 1);
-        QCOMPARE(reset.count(), 0);
-        model.setEntries({}, 7000);
-        QCOMPARE(reset.count(), 1);
+        const QPersistentModelIndex last = model.index(model.rowCount() - 1);
+        model.setEntries({entries.back()}, 7000);
+        QCOMPARE(last.row(), 0);
     }
 };
 

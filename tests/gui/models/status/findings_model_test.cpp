@@ -81,16 +81,16 @@ private Q_SLOTS:
         QCOMPARE(exported(model, 0)["supersededBy"].toString(), QStringLiteral("no-quorum"));
     }
 
-    void resetsOnlyWhenRowsChange() {
+    void indexesFollowFindings() {
         FindingsModel model;
         EventBuilder events;
         model.apply(events.add(events::StatusUpdated{StatusBuilder().dead("g")}).take());
-        QSignalSpy resets(&model, &QAbstractItemModel::modelReset);
+        const QPersistentModelIndex selected = model.index(0, 0);
         model.apply(events.add(events::StatusUpdated{StatusBuilder().dead("g")}).take());
-        QCOMPARE(resets.count(), 0);
+        QCOMPARE(selected.row(), 0);
         const QString key = model.keyAt(0);
         model.apply(events.add(events::StatusUpdated{StatusBuilder().dead("f").dead("g")}).take());
-        QCOMPARE(resets.count(), 1);
+        QCOMPARE(selected.row(), 1);
         QCOMPARE(model.findRow(key), 1);
         model.clear();
         QCOMPARE(model.findRow(key), -1);

@@ -29,7 +29,7 @@ private Q_SLOTS:
         model.apply(builder.add(poller::PollerEvent{probed}).take());
         ConnectivityMatrix matrix(model);
         matrix.resize(500, 300);
-        matrix.syncWithModel();
+        matrix.rebuild();
         QVERIFY(countPixels(grabImage(matrix), theme().errorB) > 50);
         QCOMPARE(matrix.cellText(0, 1), QStringLiteral("a to b: reachable (RTT 3.0 ms)"));
         QCOMPARE(matrix.cellText(1, 0), QStringLiteral("b to a: unreachable"));
@@ -50,7 +50,7 @@ private Q_SLOTS:
         }
         model.apply(builder.take());
         ConnectivityMatrix matrix(model);
-        matrix.syncWithModel();
+        matrix.rebuild();
         matrix.show();
         const auto textAtSize = [&matrix](int width, int height) {
             matrix.resize(width, height);

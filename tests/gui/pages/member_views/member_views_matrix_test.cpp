@@ -65,8 +65,7 @@ private Q_SLOTS:
         applyViews({MemberViewBuilder("a").add("a").add("b").add("c"),
                     MemberViewBuilder("b").add("a").add("b").add("c")});
         matrix.syncWithModel();
-        Q_EMIT matrix.cellSelected(m_model.findRow("c"), m_model.snapshot().findColumn("a"));
-        matrix.setSelectedCell(m_model.findRow("c"), m_model.snapshot().findColumn("a"));
+        matrix.selectCell(m_model.findCell("c", "a"));
         m_builder.after(1000);
         applyViews({MemberViewBuilder("a").add("a").add("b").add("c", wire::NodeState::Dead)});
         matrix.syncWithModel();

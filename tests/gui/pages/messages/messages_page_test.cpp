@@ -45,7 +45,7 @@ private Q_SLOTS:
         QVERIFY(showsPlaceholder());
         m_model->apply(EventBuilder().sent(1, "web-1", "hello").take());
         QVERIFY(!showsPlaceholder());
-        m_view->findChild<QLineEdit*>("historyFilter")->setText("nothing like it");
+        m_view->findChild<QLineEdit*>("filterField")->setText("nothing like it");
         QVERIFY(showsPlaceholder());
     }
 

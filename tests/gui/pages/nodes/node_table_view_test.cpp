@@ -170,8 +170,6 @@ private Q_SLOTS:
         QCOMPARE(m_model->rowCount(), 2);
         QVERIFY(m_view->selectionModel()->selectedRows().isEmpty());
         QCOMPARE(selected.size(), 0);
-        m_model->setFilter("");
-        QCOMPARE(m_view->currentIndex().row(), m_model->findRow(QStringLiteral("b")));
     }
 
     void togglesColumnsAndKeepsOne() {
@@ -192,7 +190,7 @@ private Q_SLOTS:
     }
 
     void addsSortsAndRestoresColumnOfMetadataField() {
-        constexpr int kPort = NodeTableModel::ColumnCount;
+        const int kPort = NodeTableModel::ColumnCount;
         EventBuilder builder;
         applyEvents(builder.joined("a", 1, "{\"http\":{\"port\":443}}")
                         .joined("b", 1, "{\"http\":{\"port\":80}}"));
@@ -216,7 +214,7 @@ private Q_SLOTS:
     }
 
     void sharesTagColumnsBetweenModes() {
-        constexpr int kFixed = NodeTableModel::ColumnCount;
+        const int kFixed = NodeTableModel::ColumnCount;
         const QHeaderView& header = *m_view->horizontalHeader();
         m_view->setColumnStates({{"tags", QStringList{"zone", "team"}}});
         m_view->sortByColumn(kFixed + 1, Qt::AscendingOrder);

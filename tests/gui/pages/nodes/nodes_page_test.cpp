@@ -70,7 +70,7 @@ private Q_SLOTS:
         field().setText("state:suspect");
         field().setText("state:");
         QCOMPARE(field().property("validity").toString(), QStringLiteral("incomplete"));
-        QVERIFY(m_view->findChild<QLabel*>("filterError")->text().contains("suspect"));
+        QVERIFY(m_view->findChild<QLabel*>("filterError")->text().contains("Expected a value"));
         QCOMPARE(m_model->rowCount(), 2);
         // A partly typed field name also counts as incomplete, not as a search without matches.
         field().setText("stat");

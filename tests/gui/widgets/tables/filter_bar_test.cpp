@@ -44,7 +44,7 @@ private Q_SLOTS:
         m_bar->setText("state:suspect");
         m_bar->setError({});
         QCOMPARE(validity(), QStringLiteral("valid"));
-        m_bar->setError("A number is expected.");
+        m_bar->setError({"A number is expected."});
         QCOMPARE(validity(), QStringLiteral("wrong"));
         QCOMPARE(field().accessibleDescription(), QStringLiteral("A number is expected."));
         const auto* error = m_bar->findChild<QLabel*>("filterError");
@@ -58,21 +58,18 @@ private Q_SLOTS:
 
     void marksIncompleteFilter() {
         m_bar->setText("state:");
-        m_bar->setError("Valid states: alive, dead", FilterBar::ErrorKind::Incomplete);
+        m_bar->setError({"Valid states: alive, dead", /*isIncomplete=*/true});
         QCOMPARE(validity(), QStringLiteral("incomplete"));
         const auto* hint = m_bar->findChild<QLabel*>("filterError");
         QVERIFY(!hint->isHidden());
         QCOMPARE(hint->property("tone").toString(), QStringLiteral("secondary"));
-        m_bar->setError("Unknown field");
+        m_bar->setError({"Unknown field"});
         QCOMPARE(hint->property("tone").toString(), QStringLiteral("error"));
     }
 
     void completesWhileTyping() {
-        m_bar->setCompleter([](const QString& text) {
-            return text == "state:"  ? FilterCompletion{6, {"alive", "dead"}}
-                   : text.isEmpty()  ? FilterCompletion()
-                   : text == "a sta" ? FilterCompletion{2, {"state:"}}
-                                     : FilterCompletion();
+        m_bar->setFields([] {
+            return FilterFields{{0, "state", FilterField::Keyword, {"alive", "dead"}}};
         });
         QTest::keyClicks(&field(), "a stax");
         field().setCursorPosition(5);
@@ -97,7 +94,7 @@ private Q_SLOTS:
             QTest::keyClick(&field(), Qt::Key_Return);
         }
         m_bar->setText("color:red");
-        m_bar->setError("Unknown field");
+        m_bar->setError({"Unknown field"});
         QTest::keyClick(&field(), Qt::Key_Return);
         QCOMPARE(m_bar->history(), (QStringList{"state:dead", "zone:b"}));
         m_bar->setText({});

@@ -5,15 +5,16 @@
 #include <QScrollBar>
 
 #include "gui/widgets/tables/matrix_view.h"
+#include "tests/gui/support/square_model.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
 
 namespace {
 
-class AccessibleTestMatrix final : public MatrixView {
+class AccessibleTestMatrix final : public test::SquareModelOwner, public MatrixView {
 public:
-    explicit AccessibleTestMatrix(int edge) : m_edge(edge) {
+    explicit AccessibleTestMatrix(int edge) : SquareModelOwner(edge), MatrixView(model) {
         resize(600, 400);
         rebuild();
         show();
@@ -22,17 +23,10 @@ public:
     QAccessibleTableInterface* table() { return accessible()->tableInterface(); }
 
 protected:
-    int rows() const override { return m_edge; }
-    int columns() const override { return m_edge; }
-    QString rowName(int row) const override { return QStringLiteral("row-%1").arg(row); }
-    QString columnName(int column) const override { return QStringLiteral("head-%1").arg(column); }
     void paintCell(QPainter&, const QRect&, int, int) override {}
     QString cellText(int row, int column) const override {
         return QStringLiteral("%1 about %2").arg(column).arg(row);
     }
-
-private:
-    int m_edge;
 };
 
 }  // namespace
@@ -62,7 +56,7 @@ private Q_SLOTS:
     void reportsSelectedCell() {
         AccessibleTestMatrix matrix(3);
         QCOMPARE(matrix.table()->selectedCellCount(), 0);
-        matrix.setSelectedCell(1, 2);
+        matrix.selectCell(matrix.model.index(1, 2));
         QCOMPARE(matrix.table()->selectedCellCount(), 1);
         QAccessibleInterface* selected = matrix.table()->selectedCells().value(0);
         QCOMPARE(selected->text(QAccessible::Name), QStringLiteral("2 about 1"));

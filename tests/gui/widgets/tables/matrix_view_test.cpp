@@ -9,6 +9,7 @@
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
 #include "tests/gui/support/images.h"
+#include "tests/gui/support/square_model.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
@@ -18,21 +19,16 @@ namespace {
 
 /// Square matrix of `edge` by `edge` cells with numbered names. It records which cells were
 /// painted.
-class NumberMatrix final : public MatrixView {
+class NumberMatrix final : public SquareModelOwner, public MatrixView {
 public:
-    explicit NumberMatrix(int edge) : m_edge(edge) {}
+    explicit NumberMatrix(int edge) : SquareModelOwner(edge), MatrixView(model) {}
     void breakBefore(int at) {
         setGroupBreaks({at}, {at});
         rebuild();
     }
     std::set<std::pair<int, int>> painted;
-    QString prefix = "node-";
 
 protected:
-    int rows() const override { return m_edge; }
-    int columns() const override { return m_edge; }
-    QString rowName(int row) const override { return prefix + QString::number(row); }
-    QString columnName(int column) const override { return rowName(column); }
     void paintCell(QPainter& painter, const QRect& cell, int row, int column) override {
         painter.fillRect(cell.adjusted(8, 8, -8, -8), theme().aliveF);
         painted.insert({row, column});
@@ -40,9 +36,6 @@ protected:
     QString cellText(int row, int column) const override {
         return QStringLiteral("%1 of %2").arg(column).arg(row);
     }
-
-private:
-    int m_edge;
 };
 
 }  // namespace
@@ -72,11 +65,13 @@ private Q_SLOTS:
         NumberMatrix few(3);
         NumberMatrix many(100);
         for (NumberMatrix* matrix : {&few, &many}) {
-            matrix->prefix = "prod-eu-west-1a-payments-worker-";
+            matrix->model.rowPrefix = matrix->model.columnPrefix =
+                "prod-eu-west-1a-payments-worker-";
             show(*matrix);
             matrix->resize(900, 700);
         }
-        const int name = QFontMetrics(fontForRole(FontRole::Body)).horizontalAdvance(few.prefix);
+        const int name =
+            QFontMetrics(fontForRole(FontRole::Body)).horizontalAdvance(few.model.rowPrefix);
         QTRY_VERIFY(few.cellRect(0, 0).left() > name && few.cellRect(0, 0).top() > name);
         QCOMPARE(few.horizontalScrollBar()->maximum(), 0);
         QVERIFY(many.cellRect(0, 0).left() < name && many.cellRect(0, 0).top() < name);
@@ -123,7 +118,7 @@ private Q_SLOTS:
               static_cast<double>(timer.nsecsElapsed()) / 1e6, matrix.painted.size());
         QVERIFY(!matrix.painted.empty());
         QVERIFY(matrix.painted.size() < 2000);
-        matrix.setSelectedCell(0, 0);
+        matrix.selectCell(matrix.model.index(0, 0));
         QTest::keyClick(&matrix, Qt::Key_End);
         matrix.painted.clear();
         grabImage(matrix);

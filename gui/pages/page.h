@@ -1,0 +1,39 @@
+#pragma once
+
+#include <QFrame>
+
+namespace swimscope::gui {
+
+class FilterBar;
+
+/// A page of the main window. The window derives its actions and docks from traits(). A page whose
+/// rows can be copied and exported derives from TablePage.
+class Page : public QFrame {
+public:
+    /// How the selected node is shown next to the page. Details falls back to the one-line summary
+    /// if the dock is closed.
+    enum class NodeInfo { None, Summary, Details };
+    struct Traits {
+        /// Receives the keyboard focus when the page opens, if it is visible.
+        QWidget* mainView = nullptr;
+        /// The target of Find. Null if the page has no filter.
+        FilterBar* filterBar = nullptr;
+        NodeInfo nodeInfo = NodeInfo::None;
+        /// False if the page cannot show a past time of the history.
+        bool canReplay = true;
+    };
+
+    using QFrame::QFrame;
+    const Traits& traits() const { return m_traits; }
+    /// Returns the widget that an image export shows.
+    virtual QWidget& currentView() { return *this; }
+
+protected:
+    /// Call this in the constructor.
+    void setTraits(const Traits& declared) { m_traits = declared; }
+
+private:
+    Traits m_traits;
+};
+
+}  // namespace swimscope::gui

@@ -1,0 +1,175 @@
+#include <QApplication>
+#include <QLineEdit>
+#include <QListView>
+
+#include "gui/models/common/text_format.h"
+#include "gui/pages/connectivity/connectivity_matrix.h"
+#include "gui/pages/connectivity/connectivity_page.h"
+#include "gui/pages/events/events_page.h"
+#include "gui/pages/findings/findings_page.h"
+#include "gui/pages/frame/session_pages.h"
+#include "gui/pages/member_views/member_views_matrix.h"
+#include "gui/pages/member_views/member_views_page.h"
+#include "gui/pages/nodes/node_table_view.h"
+#include "gui/pages/nodes/nodes_page.h"
+#include "gui/widgets/tables/filter_bar.h"
+#include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/scripted_session.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/window_fixture.h"
+
+using namespace swimscope;
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+/// Find, filters and selections of the pages in the main window.
+class PageTablesTest : public QObject {
+    Q_OBJECT
+
+    Script m_script;
+    EventBuilder m_events;
+    std::unique_ptr<WindowFixture> m_fixture;
+
+    SessionPages& pages() { return m_fixture->find<SessionPages>("sessionPages"); }
+    void show(SideBar::View page) { m_fixture->window->showView(page); }
+    void deliver(EventBuilder& builder) {
+        m_script.records = builder.take();
+        QTRY_VERIFY_WITH_TIMEOUT(m_script.records.empty(), kTimeoutMs);
+        m_fixture->bridge->memberViews().startPendingBuild();
+    }
+    void setFilter(const QString& text) { pages().currentPage().traits().filterBar->setText(text); }
+    qsizetype visibleRowCount() {
+        return pages().currentTablePage()->exportRows(TablePage::RowScope::Visible).count;
+    }
+    QStringList selectedNodes() { return pages().currentTablePage()->selectedNodes(); }
+    void addLink(const std::string& from, const std::string& to) {
+        poller::LinkProbed probed;
+        probed.from = from;
+        probed.to = to;
+        probed.verdict = poller::LinkProbed::Verdict::Reachable;
+        m_events.add(poller::PollerEvent{probed});
+    }
+
+private Q_SLOTS:
+    void init() {
+        m_script = {};
+        m_events = {};
+        m_fixture = std::make_unique<WindowFixture>([this](const ConnectionSettings&) {
+            return std::unique_ptr<session::Session>(std::make_unique<ScriptedSession>(m_script));
+        });
+        ConnectionSettings settings;
+        settings.mode = AccessMode::Observe;
+        settings.seeds = QStringList{"127.0.0.1:1"};
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+    }
+    void cleanup() { m_fixture.reset(); }
+
+    void findFocusesTheFilterOfTheCurrentPage() {
+        QAction& find = m_fixture->action("actionFind");
+        for (const auto page :
+             {SideBar::Overview, SideBar::MemberViews, SideBar::Connectivity, SideBar::Findings}) {
+            show(page);
+            QVERIFY(!find.isEnabled());
+        }
+        for (const auto page : {SideBar::Nodes, SideBar::Events, SideBar::Messages}) {
+            show(page);
+            find.trigger();
+            QWidget* field = m_fixture->window->focusWidget();
+            QCOMPARE(field, pages().currentPage().findChild<QLineEdit*>("filterField"));
+            QVERIFY(field->isVisible());
+        }
+    }
+
+    void pagesShareTheFilterSyntax() {
+        for (const char* name : {"db-1", "db-10", "web 1"}) {
+            m_events.joined(name).message(name, "hello");
+        }
+        deliver(m_events);
+        for (const auto page : {SideBar::Nodes, SideBar::Events, SideBar::Messages}) {
+            show(page);
+            const qsizetype all = visibleRowCount();
+            const qsizetype perNode = all / 3;
+            QVERIFY(perNode > 0);
+            for (const auto& [text, nodes] : {std::pair{"node:db-1", 1},
+                                              {"node~db", 2},
+                                              {"!node:\"web 1\"", 2},
+                                              {"(node:DB-1 | node~web) !db", 1},
+                                              {"color:red", 3}}) {
+                setFilter(text);
+                QVERIFY2(visibleRowCount() == nodes * perNode, text);
+            }
+            QVERIFY(pages().currentPage().findChild<QWidget*>("filterError")->isVisible());
+        }
+    }
+
+    /// The names look alike, or they are equal after naive escaping or decoding.
+    void keepsSimilarNamesApart() {
+        const std::vector<std::string> names{"\xff",
+                                             "\xfe",
+                                             "\\xff",
+                                             "\\x5cxff",
+                                             "\\\xff",
+                                             "\xef\xbf\xbd",
+                                             "a",
+                                             "a ",
+                                             "a\n",
+                                             "a, b",
+                                             "\"a\"",
+                                             "(a|b)",
+                                             "\xef\xbb\xbf"
+                                             "a",
+                                             std::string("a\0", 2)};
+        for (const std::string& name : names) {
+            m_events.joined(name);
+        }
+        deliver(m_events);
+        m_fixture->window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_fixture->window.get()));
+        for (const std::string& raw : names) {
+            const QString name = TextFormat::nodeName(raw);
+            QCOMPARE(TextFormat::unescapeNodeName(name), raw);
+            show(SideBar::Events);
+            setFilter(makeFilterTerm("node", ":", name));
+            QCOMPARE(visibleRowCount(), 1);
+            pages().events().table().selectRow(0);
+            QTest::keyClick(&pages().events().table(), Qt::Key_Return);
+            show(SideBar::Nodes);
+            QCOMPARE(selectedNodes(), QStringList{name});
+            QCOMPARE(m_fixture->bridge->nodes().record(name)->memberStatus->name(), raw);
+        }
+    }
+
+    void selectionSurvivesFilters() {
+        deliver(m_events.joined("a").joined("b").joined("c"));
+        show(SideBar::Events);
+        pages().events().table().selectRow(2);
+        setFilter("!node:a");
+        QCOMPARE(pages().events().table().currentIndex().row(), 1);
+        QCOMPARE(selectedNodes(), QStringList{"c"});
+
+        show(SideBar::Nodes);
+        pages().nodes().table().selectRow(1);
+        setFilter("!node:b");
+        QCOMPARE(selectedNodes(), QStringList());
+        setFilter({});
+        QCOMPARE(selectedNodes(), QStringList{"b"});
+    }
+
+    void hiddenMatrixKeepsItsSelection() {
+        addLink("m", "\xff");
+        deliver(m_events);
+        show(SideBar::Connectivity);
+        pages().connectivity().selectPair("m", "\\xff");
+        show(SideBar::Nodes);
+        m_fixture->bridge->connectivity().beginMeasurement(7);
+        addLink("a", "\\xff");
+        deliver(m_events);
+        QCOMPARE(pages().connectivity().rowContext().members, (QStringList{"m", "\\xff"}));
+        deliver(m_events.commandResult(7, /*ok=*/true, "done"));
+        QCOMPARE(pages().connectivity().rowContext().members, QStringList());
+    }
+};
+
+SWIMSCOPE_GUI_TEST(PageTablesTest)
+#include "page_tables_test.moc"
