@@ -116,12 +116,17 @@ struct SendPaddedPings {
 
     bool operator==(const SendPaddedPings&) const = default;
 };
+/// Pings one known member once over UDP, whatever its state. The result contains the RTT. Fails
+/// like SendPingSeries.
+struct PingMember {
+    std::string name;
+};
 /// Stops polling, gossip and link sampling, connectivity measurement and reverse probes.
 struct StopPolling {};
 
 using PollerCommand =
     std::variant<FetchMembers, PollCluster, PollMembers, SampleGossip, MeasureConnectivity,
                  SampleLinks, ScanLinks, RunReverseProbes, CheckEndpoint, SendAppQuery,
-                 AddFormerMember, SendPingSeries, SendPaddedPings, StopPolling>;
+                 AddFormerMember, SendPingSeries, SendPaddedPings, StopPolling, PingMember>;
 
 }  // namespace swimscope::poller

@@ -64,10 +64,12 @@ struct UserEventCommand {
 struct QueryCommand {
     apps::UserQuery query;
 };
+/// Sends one UDP ping, from the local node in Join mode and from the poller in Observe mode. Fails
+/// in TCP-only Observe mode.
 struct PingCommand {
     std::string node;
     /// "IP" or "IP:PORT" of a node that is not in the member list. If empty, the member's known
-    /// address is used.
+    /// address is used. Requires Join mode.
     std::string address = {};
 };
 struct SetMetaCommand {

@@ -90,6 +90,10 @@ std::optional<GossipReceived> decodeGossip(wire::MessageType type, base::BytesVi
 
 bool GossipSampler::handleCommand(base::Instant now, PollerCommandId id,
                                   const PollerCommand& command) {
+    if (const auto* ping = std::get_if<PingMember>(&command)) {
+        pingOnce(now, id, ping->name);
+        return true;
+    }
     const auto* request = std::get_if<SampleGossip>(&command);
     if (request == nullptr) {
         return false;
@@ -158,6 +162,26 @@ void GossipSampler::recordMiss(const std::string& name) {
     }
 }
 
+void GossipSampler::pingOnce(base::Instant now, PollerCommandId id, const std::string& name) {
+    const KnownMember* member = context().knownMembers.find(name);
+    const std::uint32_t seqNo = context().sender.nextSeqNo();
+    if (member == nullptr) {
+        context().completeCommand(id, /*ok=*/false,
+                                  base::phrase("Cannot ping {0}: no node has this name", name));
+    } else if (!context().knownMembers.canPing(member->address())) {
+        context().completeCommand(
+            id, /*ok=*/false,
+            base::phrase("Cannot ping {0}: the node is TCP-only or excluded from pings", name));
+    } else if (!m_requested.add(seqNo, now + context().options.pingTimeout, {id, name, now})) {
+        context().completeCommand(
+            id, /*ok=*/false,
+            base::phrase("Cannot ping {0}: earlier probes are still pending", name));
+    } else {
+        ++context().pings;
+        context().sender.sendPing(member->address(), seqNo, name);
+    }
+}
+
 void GossipSampler::pingNext(base::Instant now) {
     const KnownMember* next = nextTarget(now);
     if (next == nullptr) {
@@ -172,6 +196,12 @@ void GossipSampler::pingNext(base::Instant now) {
 }
 
 bool GossipSampler::handleAck(base::Instant now, const base::Endpoint&, const wire::Ack& ack) {
+    if (const auto ping = m_requested.take(ack.seqNo)) {
+        context().completeCommand(ping->id, /*ok=*/true,
+                                  base::phrase("Ack from {0} (RTT {1})", ping->name,
+                                               base::formatMilliseconds(now - ping->time)));
+        return true;
+    }
     auto sent = m_sent.take(ack.seqNo);
     if (!sent) {
         return false;
@@ -209,6 +239,10 @@ bool GossipSampler::handleGossip(base::Instant, const base::Endpoint& from, wire
 }
 
 void GossipSampler::expire(base::Instant now) {
+    while (const auto ping = m_requested.takeDue(now)) {
+        context().completeCommand(ping->id, /*ok=*/false,
+                                  base::phrase("No response from {0}", ping->name));
+    }
     while (auto lost = m_sent.takeDue(now)) {
         if (std::exchange(lost->hasTimedOut, true)) {
             continue;
@@ -229,7 +263,10 @@ void GossipSampler::expire(base::Instant now) {
 }
 
 std::optional<base::Instant> GossipSampler::deadline() const {
-    const auto lost = m_sent.deadline();
+    std::optional<base::Instant> lost = m_sent.deadline();
+    if (const auto requested = m_requested.deadline()) {
+        lost = std::min(*requested, lost.value_or(*requested));
+    }
     if (!m_id) {
         return lost;
     }

@@ -17,6 +17,7 @@ namespace swimscope::poller {
 /// retransmission of every broadcast that it carries, so the rate is capped in total and per
 /// member. Pings missed during a system suspend are not sent later. A member that does not ack is
 /// pinged again ahead of its turn, which quickly distinguishes packet loss from a blocked port.
+/// Also sends the single pings of PingMember, which do not affect the sampling.
 class GossipSampler final : public Activity {
 public:
     using Activity::Activity;
@@ -39,6 +40,13 @@ private:
         bool hasTimedOut = false;
     };
 
+    struct RequestedPing {
+        PollerCommandId id = 0;
+        std::string name;
+        base::Instant time{};
+    };
+
+    void pingOnce(base::Instant now, PollerCommandId id, const std::string& name);
     void pingNext(base::Instant now);
     const KnownMember* nextTarget(base::Instant now);
     void recordMiss(const std::string& name);
@@ -58,6 +66,7 @@ private:
     std::deque<std::string> m_retryQueue;
     bool m_lastWasRetry = false;
     PendingAcks<SentPing> m_sent;
+    PendingAcks<RequestedPing> m_requested;
     GossipDeduplicator m_deduplicator;
 };
 

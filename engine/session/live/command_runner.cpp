@@ -38,8 +38,7 @@ bool needsLocalNode(const SessionCommand& command) {
     return std::visit(
         [](const auto& alternative) {
             using Alternative = std::decay_t<decltype(alternative)>;
-            return std::is_same_v<Alternative, PingCommand> ||
-                   std::is_same_v<Alternative, SetMetaCommand> ||
+            return std::is_same_v<Alternative, SetMetaCommand> ||
                    std::is_same_v<Alternative, SetTagsCommand> ||
                    std::is_same_v<Alternative, HealthCommand> ||
                    std::is_same_v<Alternative, KeysCommand> ||
@@ -267,6 +266,16 @@ void CommandRunner::sendBroadcastOverTcp(swim::Broadcast broadcast,
 }
 
 void CommandRunner::operator()(const PingCommand& ping) {
+    if (!m_modes.localNode()) {
+        if (m_settings.mode == AccessMode::ObserveTcp) {
+            reply(false, base::phrase("Cannot ping in TCP only mode. Run \"mode observe\" first."));
+        } else if (!ping.address.empty()) {
+            reply(false, base::phrase("Cannot ping an address without joining. Omit the address."));
+        } else {
+            m_monitor.submit(m_id, poller::PingMember{ping.node});
+        }
+        return;
+    }
     swim::SendPing request{ping.node};
     if (!ping.address.empty()) {
         const auto to = base::parseIpPort(ping.address, {{}, kDefaultPort});

@@ -45,6 +45,20 @@ TEST(GossipSampler, PingsAHealthyNodeAtMostEveryTwoSeconds) {
     }
 }
 
+TEST(GossipSampler, RequestedPingTimesOutAlsoAfterAStop) {
+    PolledCluster polled(convergedCluster(3));
+    startSampling(polled);
+    ASSERT_TRUE(polled.cluster.apply(sim::Kill{sim::HostId{3}}));
+    const std::string target = sim::defaultHostName(sim::HostId{3});
+    const PollerCommandId id = polled.command(PingMember{target});
+    polled.command(StopPolling{});
+    polled.cluster.runFor(2s);
+    const PollerResult result = polled.all<PollerResult>().back();
+    EXPECT_EQ(result.id, id);
+    EXPECT_FALSE(result.ok);
+    EXPECT_EQ(result.text, "No response from " + target);
+}
+
 TEST(GossipSampler, StartsOnceMembersAreKnown) {
     PolledCluster polled(convergedCluster(3));
     polled.command(SampleGossip{});

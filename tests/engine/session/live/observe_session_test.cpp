@@ -48,6 +48,21 @@ TEST(ObserveSession, PollsAllMembersWithoutBeingListed) {
     EXPECT_TRUE(two.listsTwoMembers(two.b));
 }
 
+TEST(ObserveSession, PingsANodeOnRequestUnlessTcpOnly) {
+    TwoNodes two;
+    SessionHarness observing(observerSettings(addressOf(two.a)));
+    ASSERT_TRUE(observing.awaitEvent<events::StatusUpdated>(
+        [](const events::StatusUpdated& now) { return now.status->counts.alive == 2; }));
+    ASSERT_TRUE(observing.execute(SetModeCommand{AccessMode::Observe}).ok);
+    const swim::CommandResult acked = observing.execute(PingCommand{"two"});
+    EXPECT_TRUE(acked.ok);
+    EXPECT_NE(acked.text.find("Ack from two (RTT "), std::string::npos);
+    EXPECT_EQ(observing.execute(PingCommand{"three"}).text,
+              "Cannot ping three: no node has this name");
+    ASSERT_TRUE(observing.execute(SetModeCommand{AccessMode::ObserveTcp}).ok);
+    EXPECT_NE(observing.execute(PingCommand{"two"}).text.find("TCP only mode"), std::string::npos);
+}
+
 TEST(ObserveSession, ListsMembersWithVerdicts) {
     TwoNodes two;
     SessionHarness observing(observerSettings(addressOf(two.a)));
@@ -113,8 +128,7 @@ TEST(ObserveSession, RejectsCommandsThatNeedLocalNode) {
     SessionHarness observing(observerSettings(addressOf(two.a)));
     for (const SessionCommand& command :
          {SessionCommand(SendCommand{"one", base::toBytes("x")}),
-          SessionCommand(BroadcastCommand{base::toBytes("x")}), SessionCommand(PingCommand{"one"}),
-          SessionCommand(SetMetaCommand{})}) {
+          SessionCommand(BroadcastCommand{base::toBytes("x")}), SessionCommand(SetMetaCommand{})}) {
         const swim::CommandResult result = observing.execute(command);
         EXPECT_FALSE(result.ok);
         EXPECT_NE(result.text.find("requires Join mode"), std::string::npos);
