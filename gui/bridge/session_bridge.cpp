@@ -316,7 +316,7 @@ void SessionBridge::setLabNodeRunning(const QString& node, bool running) {
                    : session::SessionCommand(session::KillNodeCommand{name}));
 }
 
-void SessionBridge::submitLine(const QString& line) {
+void SessionBridge::submitLine(const QString& line, const CommandFilter& approve) {
     if (line.trimmed().isEmpty()) {
         return;
     }
@@ -335,7 +335,7 @@ void SessionBridge::submitLine(const QString& line) {
     } else if (std::holds_alternative<session::QuitRequest>(*parsed)) {
         Q_EMIT quitRequested();
     } else {
-        runConsoleCommand(std::get<session::SessionCommand>(*parsed));
+        runConsoleCommand(std::get<session::SessionCommand>(*parsed), approve);
     }
 }
 
@@ -354,13 +354,17 @@ ConsoleCompletion SessionBridge::completionsForLine(const QString& line) const {
     return completion;
 }
 
-void SessionBridge::runConsoleCommand(session::SessionCommand command) {
+void SessionBridge::runConsoleCommand(session::SessionCommand command,
+                                      const CommandFilter& approve) {
     if (!isRunning()) {
         m_console.add(ConsoleModel::Failure, tr("Not connected. Connect to a cluster first."));
         return;
     }
     if (const QString reason = refusalReason(m_status, command); !reason.isEmpty()) {
         m_console.add(ConsoleModel::Failure, reason);
+        return;
+    }
+    if (approve && !approve(command)) {
         return;
     }
     unescapeNodeName(command);

@@ -38,6 +38,8 @@ public:
     /// Creates and starts a session, or returns an error.
     using SessionFactory =
         std::function<base::Result<std::unique_ptr<session::Session>>(const ConnectionSettings&)>;
+    /// Returns true if a parsed console command may be submitted. May modify the command.
+    using CommandFilter = std::function<bool(session::SessionCommand&)>;
 
     explicit SessionBridge(QObject* parent = nullptr);
     explicit SessionBridge(SessionFactory factory, QObject* parent = nullptr);
@@ -89,7 +91,7 @@ public:
     /// Restarts a lab node, or kills it without a graceful leave.
     void setLabNodeRunning(const QString& node, bool running);
     /// Executes one console line. The output appears in the console model.
-    void submitLine(const QString& line);
+    void submitLine(const QString& line, const CommandFilter& approve = {});
     ConsoleCompletion completionsForLine(const QString& line) const;
 
 Q_SIGNALS:
@@ -123,7 +125,7 @@ private:
     void applyEvents(const std::vector<events::EventRecord>& records);
     void handleEvent(const events::EventRecord& record);
     void printResult(const swim::CommandResult& result);
-    void runConsoleCommand(session::SessionCommand command);
+    void runConsoleCommand(session::SessionCommand command, const CommandFilter& approve);
     /// Destroys the session on a separate thread, because a graceful leave can take seconds.
     void shutdownAsync();
     void onShutdownFinished();

@@ -175,6 +175,32 @@ void setDisabledReason(QWidget& widget, const QString& reason) {
     widget.setAccessibleDescription(reason);
 }
 
+QString reasonIf(bool condition, const QString& reason) {
+    return condition ? reason : QString();
+}
+
+QString firstReason(std::initializer_list<QString> reasons) {
+    for (const QString& reason : reasons) {
+        if (!reason.isEmpty()) {
+            return reason;
+        }
+    }
+    return {};
+}
+
+void bindButton(QToolButton& button, QAction& action) {
+    button.setDefaultAction(&action);
+    const auto update = [&button, &action] {
+        button.setAccessibleName(action.iconText());
+        button.setAccessibleDescription(action.statusTip());
+        // The tooltip shows the same text. A status tip would cover the status bar, and Qt does not
+        // remove it if the action is enabled while the pointer is over the button.
+        button.setStatusTip({});
+    };
+    QObject::connect(&action, &QAction::changed, &button, update);
+    update();
+}
+
 void setTextOrHide(QLabel& label, const QString& text) {
     label.setText(text);
     label.setVisible(!text.isEmpty());
@@ -224,6 +250,16 @@ QToolButton* makeIconButton(QWidget* parent, const QString& objectName, const QS
     button->setIcon(icon(iconName, IconTone::Secondary));
     button->setIconSize({16, 16});
     button->setProperty("kind", QStringLiteral("icon"));
+    button->setFocusPolicy(Qt::TabFocus);
+    return button;
+}
+
+QToolButton* makeToolButton(QWidget* parent, const QString& objectName, Qt::ToolButtonStyle style) {
+    auto* button = makeWidget<QToolButton>(parent, objectName);
+    button->setProperty("kind",
+                        QLatin1String(style == Qt::ToolButtonIconOnly ? "tool" : "outlined"));
+    button->setToolButtonStyle(style);
+    button->setIconSize({16, 16});
     button->setFocusPolicy(Qt::TabFocus);
     return button;
 }

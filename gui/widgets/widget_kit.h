@@ -40,6 +40,12 @@ void onRowActivated(QAbstractItemView& view, const std::function<void()>& callba
 void setDisabledReason(QAction& action, const QString& reason);
 /// Like the overload for actions, but uses the accessible description instead of the status tip.
 void setDisabledReason(QWidget& widget, const QString& reason);
+/// Returns `reason` if `condition` is true, or else an empty string.
+QString reasonIf(bool condition, const QString& reason);
+/// Returns the first reason that is not empty, or an empty string.
+QString firstReason(std::initializer_list<QString> reasons);
+/// Makes `action` the default action of `button`, and derives the button's accessible name from it.
+void bindButton(QToolButton& button, QAction& action);
 /// Sets the label's text and shows the label, or hides the label if `text` is empty.
 void setTextOrHide(QLabel& label, const QString& text);
 
@@ -62,6 +68,8 @@ QPushButton* makeButton(QWidget* parent, const QString& objectName, const char* 
                         const QString& iconName = {});
 /// Creates a flat, icon-only 24 px button.
 QToolButton* makeIconButton(QWidget* parent, const QString& objectName, const QString& iconName);
+/// Creates a button for bindButton(). A button with text has an outline.
+QToolButton* makeToolButton(QWidget* parent, const QString& objectName, Qt::ToolButtonStyle style);
 /// Creates a combo box for node names. It grows as nodes are added, up to a maximum width.
 QComboBox* makeNodeComboBox(QWidget* parent, const QString& objectName);
 /// Creates the mutually exclusive buttons of a segmented control.

@@ -101,30 +101,6 @@
         </message>
     </context>
     <context>
-        <name>WelcomePage</name>
-        <message numerus="yes">
-            <source>%n node(s)</source>
-            <translation>
-                <numerusform>%n node</numerusform>
-                <numerusform>%n nodes</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Open a lab with %n node(s)</source>
-            <translation>
-                <numerusform>Open a lab with %n node</numerusform>
-                <numerusform>Open a lab with %n nodes</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Start a demo cluster with %n node(s)</source>
-            <translation>
-                <numerusform>Start a demo cluster with %n node</numerusform>
-                <numerusform>Start a demo cluster with %n nodes</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
         <name>ReportedStatesView</name>
         <message numerus="yes">
             <source>%1 of %n node(s) disagree with the majority</source>
@@ -420,16 +396,6 @@
         </message>
     </context>
     <context>
-        <name>RowMenu</name>
-        <message numerus="yes">
-            <source>and %n more</source>
-            <translation>
-                <numerusform>and %n more</numerusform>
-                <numerusform>and %n more</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
         <name>ClusterTitle</name>
         <message numerus="yes">
             <source>%n node(s)</source>
@@ -586,6 +552,16 @@
             <translation>
                 <numerusform>No response to %n ping</numerusform>
                 <numerusform>No response to %n pings</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>NodeActions</name>
+        <message numerus="yes">
+            <source>and %n more</source>
+            <translation>
+                <numerusform>and %n more</numerusform>
+                <numerusform>and %n more</numerusform>
             </translation>
         </message>
     </context>

@@ -6603,6 +6603,22 @@
             <source>the name or payload is too large</source>
             <translation>名称或载荷过大</translation>
         </message>
+        <message>
+            <source>Cannot ping {0}: no node has this name</source>
+            <translation>无法 ping {0}：没有使用此名称的节点</translation>
+        </message>
+        <message>
+            <source>Ack from {0} (RTT {1})</source>
+            <translation>收到 {0} 的应答（RTT {1}）</translation>
+        </message>
+        <message>
+            <source>Cannot ping in TCP only mode. Run &quot;mode observe&quot; first.</source>
+            <translation>仅 TCP 模式下无法 ping。请先运行“mode observe”。</translation>
+        </message>
+        <message>
+            <source>Cannot ping an address without joining. Omit the address.</source>
+            <translation>未加入集群时无法 ping 指定地址。请省略地址。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -7063,8 +7079,120 @@
     <context>
         <name>MainWindow</name>
         <message>
-            <source>No recent connections</source>
-            <translation>没有最近的连接</translation>
+            <source>&amp;Connect…</source>
+            <translation>连接(&amp;C)…</translation>
+        </message>
+        <message>
+            <source>&amp;Recent connections</source>
+            <translation>最近的连接(&amp;R)</translation>
+        </message>
+        <message>
+            <source>&amp;Open…</source>
+            <translation>打开(&amp;O)…</translation>
+        </message>
+        <message>
+            <source>D&amp;isconnect</source>
+            <translation>断开(&amp;I)</translation>
+        </message>
+        <message>
+            <source>Not connected</source>
+            <translation>未连接</translation>
+        </message>
+        <message>
+            <source>Disconnect</source>
+            <translation>断开</translation>
+        </message>
+        <message>
+            <source>Start &amp;page</source>
+            <translation>起始页(&amp;P)</translation>
+        </message>
+        <message>
+            <source>The start page is already open</source>
+            <translation>起始页已打开</translation>
+        </message>
+        <message>
+            <source>&amp;Quit</source>
+            <translation>退出(&amp;Q)</translation>
+        </message>
+        <message>
+            <source>M&amp;ode</source>
+            <translation>模式(&amp;O)</translation>
+        </message>
+        <message>
+            <source>Available only while connected to a real cluster</source>
+            <translation>仅在连接真实集群时可用</translation>
+        </message>
+        <message>
+            <source>&amp;Observe</source>
+            <translation>观察(&amp;O)</translation>
+        </message>
+        <message>
+            <source>Observe (&amp;TCP only)</source>
+            <translation>观察（仅 TCP）(&amp;T)</translation>
+        </message>
+        <message>
+            <source>&amp;Join</source>
+            <translation>加入(&amp;J)</translation>
+        </message>
+        <message>
+            <source>Copy join &amp;address</source>
+            <translation>复制加入地址(&amp;A)</translation>
+        </message>
+        <message>
+            <source>Available only while the local node is a cluster member</source>
+            <translation>仅当本地节点是集群成员时可用</translation>
+        </message>
+        <message>
+            <source>This page has no table</source>
+            <translation>此页面没有表格</translation>
+        </message>
+        <message>
+            <source>&amp;Copy rows</source>
+            <translation>复制行(&amp;C)</translation>
+        </message>
+        <message>
+            <source>Copy rows as &amp;JSON</source>
+            <translation>将行复制为 JSON(&amp;J)</translation>
+        </message>
+        <message>
+            <source>Export ta&amp;ble…</source>
+            <translation>导出表格(&amp;B)…</translation>
+        </message>
+        <message>
+            <source>Clear con&amp;sole</source>
+            <translation>清空控制台(&amp;S)</translation>
+        </message>
+        <message>
+            <source>&amp;Desktop notifications</source>
+            <translation>桌面通知(&amp;D)</translation>
+        </message>
+        <message>
+            <source>Swimscope &amp;help</source>
+            <translation>Swimscope 帮助(&amp;H)</translation>
+        </message>
+        <message>
+            <source>&amp;Keyboard shortcuts</source>
+            <translation>键盘快捷键(&amp;K)</translation>
+        </message>
+        <message>
+            <source>Copy &amp;diagnostics</source>
+            <translation>复制诊断信息(&amp;D)</translation>
+        </message>
+        <message>
+            <source>&amp;About Swimscope</source>
+            <translation>关于 Swimscope(&amp;A)</translation>
+        </message>
+        <message>
+            <source>Open</source>
+            <translation>打开</translation>
+        </message>
+        <message>
+            <source>Recordings, lab runs and scripts (*.swimscope *.run *.demo)</source>
+            <translation>录制文件、实验室运行记录和脚本 (*.swimscope *.run *.demo)</translation>
+        </message>
+        <message>
+            <source>All files (*)</source>
+            <translation>所有文件 (*)</translation>
         </message>
     </context>
     <context>
@@ -7276,60 +7404,12 @@
     <context>
         <name>NodeDetailsView</name>
         <message>
-            <source>Not available for the local node</source>
-            <translation>不适用于本地节点</translation>
-        </message>
-        <message>
-            <source>Join the cluster to send pings or messages</source>
-            <translation>加入集群后才能 ping 或发送消息</translation>
-        </message>
-        <message>
-            <source>Kill</source>
-            <translation>终止</translation>
-        </message>
-        <message>
-            <source>Restart</source>
-            <translation>重启</translation>
-        </message>
-        <message>
             <source>Node details</source>
             <translation>节点详情</translation>
         </message>
         <message>
             <source>Select a node to see its RTT, state history and metadata.</source>
             <translation>选择节点以查看其 RTT、状态历史和元数据。</translation>
-        </message>
-        <message>
-            <source>Ping</source>
-            <translation>Ping</translation>
-        </message>
-        <message>
-            <source>Ping this node now</source>
-            <translation>立即 ping 此节点</translation>
-        </message>
-        <message>
-            <source>Message…</source>
-            <translation>消息…</translation>
-        </message>
-        <message>
-            <source>Send a message to this node</source>
-            <translation>向此节点发送消息</translation>
-        </message>
-        <message>
-            <source>Kill this lab node</source>
-            <translation>终止此实验室节点</translation>
-        </message>
-        <message>
-            <source>Restart this lab node</source>
-            <translation>重启此实验室节点</translation>
-        </message>
-        <message>
-            <source>Edit tags…</source>
-            <translation>编辑标签…</translation>
-        </message>
-        <message>
-            <source>Edit the tags or metadata of the local node</source>
-            <translation>编辑本地节点的标签或元数据</translation>
         </message>
     </context>
     <context>
@@ -7926,22 +8006,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>成员表为最新的节点数，以及距上次轮询的时间</translation>
         </message>
         <message>
-            <source>Sending allowed</source>
-            <translation>已允许发送</translation>
-        </message>
-        <message>
-            <source>Allow sending</source>
-            <translation>允许发送</translation>
-        </message>
-        <message>
-            <source>Message sending is unlocked. Click to lock it.</source>
-            <translation>消息发送已解锁。点击可锁定。</translation>
-        </message>
-        <message>
-            <source>Message sending is locked. Click to unlock it for this session.</source>
-            <translation>消息发送已锁定。点击可在本次会话中解锁。</translation>
-        </message>
-        <message>
             <source>Connecting…</source>
             <translation>正在连接…</translation>
         </message>
@@ -8160,51 +8224,9 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>%1, %2</source>
             <translation>%1，%2</translation>
         </message>
-        <message numerus="yes">
-            <source>%n node(s)</source>
-            <translation>
-                <numerusform>%n 个节点</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Open a lab with %n node(s)</source>
-            <translation>
-                <numerusform>打开包含 %n 个节点的实验室</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Open the lab</source>
-            <translation>打开实验室</translation>
-        </message>
-        <message>
-            <source>Run a simulated cluster with no network traffic.</source>
-            <translation>运行模拟集群，不产生网络流量。</translation>
-        </message>
         <message>
             <source>Lessons</source>
             <translation>课程</translation>
-        </message>
-        <message>
-            <source>Custom lab…</source>
-            <translation>自定义实验室…</translation>
-        </message>
-        <message>
-            <source>Open run or script…</source>
-            <translation>打开运行记录或脚本…</translation>
-        </message>
-        <message>
-            <source>Start a demo cluster</source>
-            <translation>启动演示集群</translation>
-        </message>
-        <message>
-            <source>Run real nodes on this host. Any memberlist program can join.</source>
-            <translation>在本机运行真实节点，任何 memberlist 程序均可加入。</translation>
-        </message>
-        <message numerus="yes">
-            <source>Start a demo cluster with %n node(s)</source>
-            <translation>
-                <numerusform>启动包含 %n 个节点的演示集群</numerusform>
-            </translation>
         </message>
         <message>
             <source>Lesson %1: %2</source>
@@ -8225,10 +8247,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Observe the cluster at this address</source>
             <translation>观察此地址的集群</translation>
-        </message>
-        <message>
-            <source>No recent clusters. Try the demo cluster, which runs on this host.</source>
-            <translation>暂无最近使用的集群。可以试用在本机运行的演示集群。</translation>
         </message>
         <message>
             <source>More connection options…</source>
@@ -8258,6 +8276,38 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Join the cluster at this address</source>
             <translation>加入此地址上的集群</translation>
         </message>
+        <message>
+            <source>No recent clusters.</source>
+            <translation>没有最近的集群。</translation>
+        </message>
+        <message>
+            <source>Try it without a cluster</source>
+            <translation>无需集群即可试用</translation>
+        </message>
+        <message>
+            <source>Start demo cluster</source>
+            <translation>启动演示集群</translation>
+        </message>
+        <message>
+            <source>Monitor real nodes that run on this host.</source>
+            <translation>监控本机上的真实节点。</translation>
+        </message>
+        <message>
+            <source>Start simulation</source>
+            <translation>启动模拟</translation>
+        </message>
+        <message>
+            <source>Step through the protocol in virtual time.</source>
+            <translation>按虚拟时间单步执行协议。</translation>
+        </message>
+        <message>
+            <source>New lab…</source>
+            <translation>新建实验室…</translation>
+        </message>
+        <message>
+            <source>Open file…</source>
+            <translation>打开文件…</translation>
+        </message>
     </context>
     <context>
         <name>WindowMenus</name>
@@ -8270,332 +8320,32 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>文件(&amp;F)</translation>
         </message>
         <message>
-            <source>&amp;Connect…</source>
-            <translation>连接(&amp;C)…</translation>
-        </message>
-        <message>
-            <source>&amp;Recent connections</source>
-            <translation>最近的连接(&amp;R)</translation>
-        </message>
-        <message>
-            <source>Start &amp;page</source>
-            <translation>起始页(&amp;P)</translation>
-        </message>
-        <message>
-            <source>Open &amp;demo cluster</source>
-            <translation>打开演示集群(&amp;D)</translation>
-        </message>
-        <message>
-            <source>New &amp;lab…</source>
-            <translation>新建实验室(&amp;L)…</translation>
-        </message>
-        <message>
-            <source>Lesso&amp;ns</source>
-            <translation>课程(&amp;N)</translation>
-        </message>
-        <message>
-            <source>Save a &amp;copy of this lesson…</source>
-            <translation>保存本课程的副本(&amp;C)…</translation>
-        </message>
-        <message>
-            <source>Open custom lessons &amp;folder</source>
-            <translation>打开自定义课程文件夹(&amp;F)</translation>
-        </message>
-        <message>
-            <source>&amp;Open lab run or script…</source>
-            <translation>打开实验室运行记录或脚本(&amp;O)…</translation>
-        </message>
-        <message>
-            <source>&amp;Save lab run…</source>
-            <translation>保存实验室运行记录(&amp;S)…</translation>
-        </message>
-        <message>
-            <source>&amp;Export as image…</source>
-            <translation>导出为图片(&amp;E)…</translation>
-        </message>
-        <message>
-            <source>Export ta&amp;ble…</source>
-            <translation>导出表格(&amp;B)…</translation>
-        </message>
-        <message>
-            <source>D&amp;isconnect</source>
-            <translation>断开(&amp;I)</translation>
-        </message>
-        <message>
-            <source>Disconnect</source>
-            <translation>断开</translation>
-        </message>
-        <message>
-            <source>&amp;Quit</source>
-            <translation>退出(&amp;Q)</translation>
-        </message>
-        <message>
             <source>&amp;Edit</source>
             <translation>编辑(&amp;E)</translation>
-        </message>
-        <message>
-            <source>&amp;Undo lab action</source>
-            <translation>撤销实验室操作(&amp;U)</translation>
-        </message>
-        <message>
-            <source>&amp;Redo lab action</source>
-            <translation>重做实验室操作(&amp;R)</translation>
-        </message>
-        <message>
-            <source>&amp;Find</source>
-            <translation>查找(&amp;F)</translation>
-        </message>
-        <message>
-            <source>&amp;Copy rows</source>
-            <translation>复制行(&amp;C)</translation>
-        </message>
-        <message>
-            <source>Copy rows as &amp;JSON</source>
-            <translation>将行复制为 JSON(&amp;J)</translation>
-        </message>
-        <message>
-            <source>Clear con&amp;sole</source>
-            <translation>清空控制台(&amp;S)</translation>
         </message>
         <message>
             <source>&amp;View</source>
             <translation>视图(&amp;V)</translation>
         </message>
         <message>
-            <source>&amp;Nodes</source>
-            <translation>节点(&amp;N)</translation>
-        </message>
-        <message>
-            <source>Member &amp;views</source>
-            <translation>成员视图(&amp;V)</translation>
-        </message>
-        <message>
-            <source>Connectivit&amp;y</source>
-            <translation>连通性(&amp;Y)</translation>
-        </message>
-        <message>
-            <source>Find&amp;ings</source>
-            <translation>诊断(&amp;I)</translation>
-        </message>
-        <message>
-            <source>&amp;Events</source>
-            <translation>事件(&amp;E)</translation>
-        </message>
-        <message>
-            <source>&amp;Messages</source>
-            <translation>消息(&amp;M)</translation>
-        </message>
-        <message>
-            <source>L&amp;ab</source>
-            <translation>实验室(&amp;A)</translation>
-        </message>
-        <message>
-            <source>Node &amp;details</source>
-            <translation>节点详情(&amp;D)</translation>
-        </message>
-        <message>
-            <source>&amp;Console</source>
-            <translation>控制台(&amp;C)</translation>
-        </message>
-        <message>
-            <source>&amp;Theme</source>
-            <translation>主题(&amp;T)</translation>
-        </message>
-        <message>
-            <source>System</source>
-            <translation>跟随系统</translation>
-        </message>
-        <message>
-            <source>Light</source>
-            <translation>浅色</translation>
-        </message>
-        <message>
-            <source>Dark</source>
-            <translation>深色</translation>
-        </message>
-        <message>
-            <source>&amp;Language</source>
-            <translation>语言(&amp;L)</translation>
-        </message>
-        <message>
-            <source>Animati&amp;ons</source>
-            <translation>动画(&amp;O)</translation>
-        </message>
-        <message>
-            <source>Full</source>
-            <translation>完整</translation>
-        </message>
-        <message>
-            <source>Reduced</source>
-            <translation>减弱</translation>
-        </message>
-        <message>
-            <source>&amp;Zoom in</source>
-            <translation>放大(&amp;Z)</translation>
-        </message>
-        <message>
-            <source>Zoom o&amp;ut</source>
-            <translation>缩小(&amp;U)</translation>
-        </message>
-        <message>
-            <source>Actual &amp;size</source>
-            <translation>实际大小(&amp;S)</translation>
-        </message>
-        <message>
-            <source>&amp;Reset layout</source>
-            <translation>重置布局(&amp;R)</translation>
-        </message>
-        <message>
-            <source>&amp;Full screen</source>
-            <translation>全屏(&amp;F)</translation>
-        </message>
-        <message>
-            <source>&amp;Projector mode</source>
-            <translation>投影模式(&amp;P)</translation>
-        </message>
-        <message>
             <source>&amp;Cluster</source>
             <translation>集群(&amp;C)</translation>
-        </message>
-        <message>
-            <source>M&amp;ode</source>
-            <translation>模式(&amp;O)</translation>
-        </message>
-        <message>
-            <source>Observe (&amp;TCP only)</source>
-            <translation>观察（仅 TCP）(&amp;T)</translation>
-        </message>
-        <message>
-            <source>&amp;Observe</source>
-            <translation>观察(&amp;O)</translation>
-        </message>
-        <message>
-            <source>&amp;Join</source>
-            <translation>加入(&amp;J)</translation>
-        </message>
-        <message>
-            <source>Ne&amp;xt node</source>
-            <translation>下一个节点(&amp;X)</translation>
-        </message>
-        <message>
-            <source>&amp;Previous node</source>
-            <translation>上一个节点(&amp;P)</translation>
-        </message>
-        <message>
-            <source>P&amp;ing node</source>
-            <translation>Ping 节点(&amp;I)</translation>
-        </message>
-        <message>
-            <source>Send &amp;message to node…</source>
-            <translation>向节点发送消息(&amp;M)…</translation>
-        </message>
-        <message>
-            <source>&amp;Kill node</source>
-            <translation>终止节点(&amp;K)</translation>
-        </message>
-        <message>
-            <source>&amp;Restart node</source>
-            <translation>重启节点(&amp;R)</translation>
-        </message>
-        <message>
-            <source>Copy join &amp;address</source>
-            <translation>复制加入地址(&amp;A)</translation>
-        </message>
-        <message>
-            <source>&amp;Desktop notifications</source>
-            <translation>桌面通知(&amp;D)</translation>
         </message>
         <message>
             <source>&amp;Help</source>
             <translation>帮助(&amp;H)</translation>
         </message>
         <message>
-            <source>Swimscope &amp;help</source>
-            <translation>Swimscope 帮助(&amp;H)</translation>
-        </message>
-        <message>
-            <source>&amp;Keyboard shortcuts</source>
-            <translation>键盘快捷键(&amp;K)</translation>
-        </message>
-        <message>
-            <source>&amp;About Swimscope</source>
-            <translation>关于 Swimscope(&amp;A)</translation>
-        </message>
-        <message>
-            <source>Copy &amp;diagnostics</source>
-            <translation>复制诊断信息(&amp;D)</translation>
-        </message>
-        <message>
-            <source>Re&amp;fresh now</source>
-            <translation>立即刷新(&amp;F)</translation>
-        </message>
-        <message>
-            <source>Pa&amp;use polling</source>
-            <translation>暂停轮询(&amp;U)</translation>
-        </message>
-        <message>
-            <source>Poll inter&amp;val</source>
-            <translation>轮询间隔(&amp;V)</translation>
-        </message>
-        <message>
-            <source>Rate &amp;limit</source>
-            <translation>速率限制(&amp;L)</translation>
-        </message>
-        <message>
-            <source>Open recordin&amp;g…</source>
-            <translation>打开录制文件(&amp;G)…</translation>
-        </message>
-        <message>
-            <source>Open saved &amp;history</source>
-            <translation>打开已保存的历史记录(&amp;H)</translation>
-        </message>
-        <message>
-            <source>E&amp;xport recording…</source>
-            <translation>导出录制文件(&amp;X)…</translation>
-        </message>
-        <message>
-            <source>Export repor&amp;t…</source>
-            <translation>导出报告(&amp;T)…</translation>
-        </message>
-        <message>
-            <source>Export lab co&amp;unters…</source>
-            <translation>导出实验室计数器(&amp;U)…</translation>
-        </message>
-        <message>
-            <source>Overvie&amp;w</source>
-            <translation>概览(&amp;W)</translation>
-        </message>
-        <message>
-            <source>Edit local node &amp;tags…</source>
-            <translation>编辑本地节点标签(&amp;T)…</translation>
-        </message>
-        <message>
             <source>Hi&amp;story</source>
             <translation>历史记录(&amp;S)</translation>
         </message>
         <message>
-            <source>&amp;Previous event</source>
-            <translation>上一个事件(&amp;P)</translation>
+            <source>&amp;Lab</source>
+            <translation>实验室(&amp;L)</translation>
         </message>
         <message>
-            <source>&amp;Next event</source>
-            <translation>下一个事件(&amp;N)</translation>
-        </message>
-        <message>
-            <source>Pl&amp;ay</source>
-            <translation>播放(&amp;A)</translation>
-        </message>
-        <message>
-            <source>&amp;Go live</source>
-            <translation>回到实时(&amp;G)</translation>
-        </message>
-        <message>
-            <source>&amp;Compare…</source>
-            <translation>对比(&amp;C)…</translation>
-        </message>
-        <message>
-            <source>History &amp;settings…</source>
-            <translation>历史记录设置(&amp;S)…</translation>
+            <source>&amp;Export</source>
+            <translation>导出(&amp;E)</translation>
         </message>
     </context>
     <context>
@@ -9315,7 +9065,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
         <message>
             <source>Disconnect</source>
-            <translation>断开连接</translation>
+            <translation>断开</translation>
         </message>
         <message>
             <source>Broadcast message</source>
@@ -9710,18 +9460,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>%1：%2</translation>
         </message>
         <message>
-            <source>Open lab run or script</source>
-            <translation>打开实验室运行记录或脚本</translation>
-        </message>
-        <message>
-            <source>Lab runs and scripts (*.run *.demo)</source>
-            <translation>实验室运行记录和脚本 (*.run *.demo)</translation>
-        </message>
-        <message>
-            <source>All files (*)</source>
-            <translation>所有文件 (*)</translation>
-        </message>
-        <message>
             <source>lab</source>
             <translation>实验室</translation>
         </message>
@@ -9777,22 +9515,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Image saved to %1</source>
             <translation>图片已保存到 %1</translation>
         </message>
-        <message>
-            <source>Export lab counters</source>
-            <translation>导出实验室计数器</translation>
-        </message>
-        <message>
-            <source>counters</source>
-            <translation>计数器</translation>
-        </message>
-        <message>
-            <source>CSV files (*.csv)</source>
-            <translation>CSV 文件 (*.csv)</translation>
-        </message>
-        <message>
-            <source>Counters exported to %1</source>
-            <translation>计数器已导出到 %1</translation>
-        </message>
     </context>
     <context>
         <name>FaultMenu</name>
@@ -9825,10 +9547,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Kill</source>
             <translation>终止</translation>
-        </message>
-        <message>
-            <source>Pause</source>
-            <translation>暂停</translation>
         </message>
         <message>
             <source>Resume</source>
@@ -10046,6 +9764,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Link quality</source>
             <translation>链路质量</translation>
         </message>
+        <message>
+            <source>Pause</source>
+            <translation>暂停</translation>
+        </message>
     </context>
     <context>
         <name>ProcessFault</name>
@@ -10148,14 +9870,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>后退一步</translation>
         </message>
         <message>
-            <source>Pause (Space)</source>
-            <translation>暂停（空格）</translation>
-        </message>
-        <message>
-            <source>Run (Space)</source>
-            <translation>运行（空格）</translation>
-        </message>
-        <message>
             <source>Step forward</source>
             <translation>前进一步</translation>
         </message>
@@ -10218,6 +9932,14 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Redo</source>
             <translation>重做</translation>
+        </message>
+        <message>
+            <source>Pause simulation (Space)</source>
+            <translation>暂停模拟（空格）</translation>
+        </message>
+        <message>
+            <source>Run simulation (Space)</source>
+            <translation>运行模拟（空格）</translation>
         </message>
     </context>
     <context>
@@ -12060,61 +11782,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
     </context>
     <context>
-        <name>LabMenu</name>
-        <message>
-            <source>A live lab runs in real time and cannot be paused, stepped or rewound.</source>
-            <translation>实时实验室按真实时间运行，无法暂停、单步执行或回退。</translation>
-        </message>
-        <message>
-            <source>The lab has ended.</source>
-            <translation>实验室已停止。</translation>
-        </message>
-        <message>
-            <source>No lab is open</source>
-            <translation>没有打开的实验室</translation>
-        </message>
-        <message>
-            <source>Already at the start of the run</source>
-            <translation>已位于运行的起点</translation>
-        </message>
-        <message>
-            <source>&amp;Pause</source>
-            <translation>暂停(&amp;P)</translation>
-        </message>
-        <message>
-            <source>&amp;Run</source>
-            <translation>运行(&amp;R)</translation>
-        </message>
-        <message>
-            <source>&amp;Lab</source>
-            <translation>实验室(&amp;L)</translation>
-        </message>
-        <message>
-            <source>Step to next &amp;event</source>
-            <translation>前进到下一个事件(&amp;E)</translation>
-        </message>
-        <message>
-            <source>Step one probe &amp;interval</source>
-            <translation>前进一个探测周期(&amp;I)</translation>
-        </message>
-        <message>
-            <source>Step one &amp;gossip interval</source>
-            <translation>前进一个 gossip 周期(&amp;G)</translation>
-        </message>
-        <message>
-            <source>Step &amp;back one event</source>
-            <translation>后退一个事件(&amp;B)</translation>
-        </message>
-        <message>
-            <source>&amp;Faults</source>
-            <translation>故障(&amp;F)</translation>
-        </message>
-        <message>
-            <source>Faults</source>
-            <translation>故障</translation>
-        </message>
-    </context>
-    <context>
         <name>AlertPolicy</name>
         <message numerus="yes">
             <source>%n node(s) suspected of failure</source>
@@ -12365,6 +12032,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>&amp;Edit this connection…</source>
             <translation>编辑此连接(&amp;E)…</translation>
         </message>
+        <message>
+            <source>No recent connections</source>
+            <translation>没有最近的连接</translation>
+        </message>
     </context>
     <context>
         <name>HelpWindow</name>
@@ -12439,68 +12110,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Row actions</source>
             <translation>行操作</translation>
         </message>
-        <message numerus="yes">
-            <source>and %n more</source>
-            <translation>
-                <numerusform>以及另外 %n 个</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>This row does not refer to a node</source>
-            <translation>此行不涉及任何节点</translation>
-        </message>
-        <message>
-            <source>This node is not listed on the Nodes page</source>
-            <translation>“节点”页面中未列出此节点</translation>
-        </message>
-        <message>
-            <source>Show d&amp;etails</source>
-            <translation>显示详情(&amp;E)</translation>
-        </message>
-        <message>
-            <source>Show in &amp;Nodes</source>
-            <translation>在“节点”中显示(&amp;N)</translation>
-        </message>
-        <message>
-            <source>Show in Member &amp;views</source>
-            <translation>在“成员视图”中显示(&amp;V)</translation>
-        </message>
-        <message>
-            <source>This node is not in any polled member list</source>
-            <translation>轮询到的成员表中均没有此节点</translation>
-        </message>
-        <message>
-            <source>Fetch member &amp;list</source>
-            <translation>获取成员表(&amp;L)</translation>
-        </message>
-        <message>
-            <source>Copy &amp;address</source>
-            <translation>复制地址(&amp;A)</translation>
-        </message>
-        <message>
-            <source>P&amp;ing now</source>
-            <translation>立即 ping(&amp;I)</translation>
-        </message>
-        <message>
-            <source>Send &amp;message…</source>
-            <translation>发送消息(&amp;M)…</translation>
-        </message>
-        <message>
-            <source>&amp;Kill node</source>
-            <translation>终止节点(&amp;K)</translation>
-        </message>
-        <message>
-            <source>&amp;Restart node</source>
-            <translation>重启节点(&amp;R)</translation>
-        </message>
-        <message>
-            <source>Ackn&amp;owledge</source>
-            <translation>确认(&amp;O)</translation>
-        </message>
-        <message>
-            <source>&amp;Undo acknowledgment</source>
-            <translation>撤销确认(&amp;U)</translation>
-        </message>
         <message>
             <source>Undo acknowledgment</source>
             <translation>撤销确认</translation>
@@ -12531,46 +12140,14 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
         <message>
             <source>Copy rows as &amp;JSON</source>
-            <translation>以 JSON 复制行(&amp;J)</translation>
-        </message>
-        <message>
-            <source>The node&apos;s address is unknown</source>
-            <translation>该节点的地址未知</translation>
-        </message>
-        <message>
-            <source>The session has ended</source>
-            <translation>会话已结束</translation>
-        </message>
-        <message>
-            <source>Not needed in a lab, where all member lists are always shown</source>
-            <translation>实验室始终显示所有成员表，无需获取</translation>
-        </message>
-        <message>
-            <source>Manual pings are not available in a simulation</source>
-            <translation>模拟中无法手动 ping</translation>
-        </message>
-        <message>
-            <source>Join the cluster to send pings or messages</source>
-            <translation>加入集群后才能 ping 或发送消息</translation>
-        </message>
-        <message>
-            <source>Not available for the local node</source>
-            <translation>不适用于本地节点</translation>
+            <translation>将行复制为 JSON(&amp;J)</translation>
         </message>
     </context>
     <context>
         <name>ClusterTitle</name>
         <message>
-            <source>Lab</source>
-            <translation>实验室</translation>
-        </message>
-        <message>
             <source>Lab: %1</source>
             <translation>实验室：%1</translation>
-        </message>
-        <message>
-            <source>Demo</source>
-            <translation>演示</translation>
         </message>
         <message>
             <source>Cluster</source>
@@ -12615,100 +12192,17 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Switch or edit the connection</source>
             <translation>切换或编辑连接</translation>
         </message>
-    </context>
-    <context>
-        <name>ActionEnabler</name>
         <message>
-            <source>Not connected</source>
-            <translation>未连接</translation>
+            <source>Live lab</source>
+            <translation>实时实验室</translation>
         </message>
         <message>
-            <source>Available only while a simulation is open</source>
-            <translation>仅在打开模拟时可用</translation>
+            <source>Simulation</source>
+            <translation>模拟</translation>
         </message>
         <message>
-            <source>Available only while the local node is a cluster member</source>
-            <translation>仅当本地节点是集群成员时可用</translation>
-        </message>
-        <message>
-            <source>Connect to a cluster, or open a lab or the demo cluster</source>
-            <translation>请先连接集群，或打开实验室或演示集群</translation>
-        </message>
-        <message>
-            <source>The start page is already open</source>
-            <translation>起始页已打开</translation>
-        </message>
-        <message>
-            <source>No lab is open</source>
-            <translation>没有打开的实验室</translation>
-        </message>
-        <message>
-            <source>Not available in a lab</source>
-            <translation>在实验室中不可用</translation>
-        </message>
-        <message>
-            <source>Available only while connected to a real cluster</source>
-            <translation>仅在连接真实集群时可用</translation>
-        </message>
-        <message>
-            <source>Connect to a cluster to measure connectivity between its nodes with indirect probes.</source>
-            <translation>连接集群后，可通过间接探测测量节点间的连通性。</translation>
-        </message>
-        <message>
-            <source>Measuring connectivity requires UDP, but this cluster uses only TCP (as Loki and Mimir do).</source>
-            <translation>测量连通性需要 UDP，但此集群仅使用 TCP（如 Loki 和 Mimir）。</translation>
-        </message>
-        <message>
-            <source>Select a node first</source>
-            <translation>请先选择节点</translation>
-        </message>
-        <message>
-            <source>Not available for the local node</source>
-            <translation>不适用于本地节点</translation>
-        </message>
-        <message>
-            <source>Join the cluster to send pings or messages</source>
-            <translation>加入集群后才能发送 ping 或消息</translation>
-        </message>
-        <message>
-            <source>Manual pings are not available in a simulation.</source>
-            <translation>模拟实验室不支持手动 ping。</translation>
-        </message>
-        <message>
-            <source>This page has no table</source>
-            <translation>此页面没有表格</translation>
-        </message>
-        <message>
-            <source>The node is not running</source>
-            <translation>节点未运行</translation>
-        </message>
-        <message>
-            <source>The node is already running</source>
-            <translation>节点已在运行</translation>
-        </message>
-        <message>
-            <source>The lab has ended</source>
-            <translation>实验室已停止</translation>
-        </message>
-        <message>
-            <source>No lab action to undo</source>
-            <translation>没有可撤销的实验室操作</translation>
-        </message>
-        <message>
-            <source>No lab action to redo</source>
-            <translation>没有可重做的实验室操作</translation>
-        </message>
-        <message>
-            <source>No lesson is open</source>
-            <translation>没有打开的课程</translation>
-        </message>
-        <message>
-            <source>Only lab nodes can be killed or restarted</source>
-            <translation>只能终止或重启实验室中的节点</translation>
-        </message>
-        <message>
-            <source>Only Join mode has a local node</source>
-            <translation>仅加入模式下才有本地节点</translation>
+            <source>Demo cluster</source>
+            <translation>演示集群</translation>
         </message>
     </context>
     <context>
@@ -12755,6 +12249,22 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Sending is locked. Click “Allow sending” in the status bar.</source>
             <translation>发送已锁定。请点击状态栏中的“允许发送”。</translation>
+        </message>
+        <message>
+            <source>Sending allowed</source>
+            <translation>已允许发送</translation>
+        </message>
+        <message>
+            <source>Allow sending</source>
+            <translation>允许发送</translation>
+        </message>
+        <message>
+            <source>Message sending is unlocked. Click to lock it.</source>
+            <translation>消息发送已解锁。点击可锁定。</translation>
+        </message>
+        <message>
+            <source>Message sending is locked. Click to unlock it for this session.</source>
+            <translation>消息发送已锁定。点击可在本次会话中解锁。</translation>
         </message>
     </context>
     <context>
@@ -12812,7 +12322,7 @@ Samples: %4 (latest %5 ago)</source>
         <message numerus="yes">
             <source>and %n more</source>
             <translation>
-                <numerusform>以及另外 %n 个</numerusform>
+                <numerusform>以及另外 %n 项</numerusform>
             </translation>
         </message>
         <message>
@@ -13591,12 +13101,12 @@ Samples: %4 (latest %5 ago)</source>
             <translation>请输入此连接的加密密钥</translation>
         </message>
         <message>
-            <source>Demo</source>
-            <translation>演示</translation>
-        </message>
-        <message>
             <source>Cannot diagnose the connection</source>
             <translation>无法诊断连接</translation>
+        </message>
+        <message>
+            <source>Demo cluster</source>
+            <translation>演示集群</translation>
         </message>
     </context>
     <context>
@@ -13653,12 +13163,12 @@ Samples: %4 (latest %5 ago)</source>
             <translation>清除所有链路切断、网络分区、减速和暂停</translation>
         </message>
         <message>
-            <source>Pause</source>
-            <translation>暂停</translation>
-        </message>
-        <message>
             <source>Kill</source>
             <translation>终止</translation>
+        </message>
+        <message>
+            <source>Pause</source>
+            <translation>暂停</translation>
         </message>
     </context>
     <context>
@@ -13887,11 +13397,7 @@ Samples: %4 (latest %5 ago)</source>
         </message>
         <message>
             <source>Available only while connected to a real cluster</source>
-            <translation>仅在连接到真实集群时可用</translation>
-        </message>
-        <message>
-            <source>Refresh</source>
-            <translation>刷新</translation>
+            <translation>仅在连接真实集群时可用</translation>
         </message>
         <message>
             <source>Refresh: %1</source>
@@ -13901,13 +13407,33 @@ Samples: %4 (latest %5 ago)</source>
             <source>Refresh: paused</source>
             <translation>刷新：已暂停</translation>
         </message>
+        <message>
+            <source>Re&amp;fresh now</source>
+            <translation>立即刷新(&amp;F)</translation>
+        </message>
+        <message>
+            <source>Pa&amp;use polling</source>
+            <translation>暂停轮询(&amp;U)</translation>
+        </message>
+        <message>
+            <source>Poll inter&amp;val</source>
+            <translation>轮询间隔(&amp;V)</translation>
+        </message>
+        <message>
+            <source>Rate &amp;limit</source>
+            <translation>速率限制(&amp;L)</translation>
+        </message>
+        <message>
+            <source>Connect to a cluster to measure connectivity between its nodes with indirect probes.</source>
+            <translation>连接集群后，可通过间接探测测量节点间的连通性。</translation>
+        </message>
+        <message>
+            <source>Measuring connectivity requires UDP, but this cluster uses only TCP (as Loki and Mimir do).</source>
+            <translation>测量连通性需要 UDP，但此集群仅使用 TCP（如 Loki 和 Mimir）。</translation>
+        </message>
     </context>
     <context>
         <name>CompareDialog</name>
-        <message>
-            <source>Compare</source>
-            <translation>对比</translation>
-        </message>
         <message>
             <source>Before</source>
             <translation>之前</translation>
@@ -13945,6 +13471,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>The cluster was not observed at %1, so the last earlier status is used.</source>
             <translation>%1 时未观察集群，因此使用此前最近的状态。</translation>
+        </message>
+        <message>
+            <source>Changes</source>
+            <translation>变化</translation>
         </message>
     </context>
     <context>
@@ -14107,12 +13637,28 @@ Samples: %4 (latest %5 ago)</source>
             <translation>跳到末尾(&amp;G)</translation>
         </message>
         <message>
-            <source>P&amp;ause display</source>
-            <translation>暂停显示(&amp;A)</translation>
-        </message>
-        <message>
             <source>Pl&amp;ay</source>
             <translation>播放(&amp;A)</translation>
+        </message>
+        <message>
+            <source>&amp;Previous event</source>
+            <translation>上一个事件(&amp;P)</translation>
+        </message>
+        <message>
+            <source>&amp;Next event</source>
+            <translation>下一个事件(&amp;N)</translation>
+        </message>
+        <message>
+            <source>Show &amp;changes…</source>
+            <translation>显示变化(&amp;C)…</translation>
+        </message>
+        <message>
+            <source>Changes…</source>
+            <translation>变化…</translation>
+        </message>
+        <message>
+            <source>&amp;Freeze display</source>
+            <translation>冻结显示(&amp;F)</translation>
         </message>
     </context>
     <context>
@@ -14483,27 +14029,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Mode: %1</source>
             <translation>模式：%1</translation>
-        </message>
-    </context>
-    <context>
-        <name>NodeCommandController</name>
-        <message>
-            <source>Waiting for an ack…</source>
-            <translation>正在等待应答…</translation>
-        </message>
-        <message>
-            <source>Cannot apply: the session does not accept commands</source>
-            <translation>无法应用：会话不接受命令</translation>
-        </message>
-        <message>
-            <source>%1: Ack from %2 (RTT %3)</source>
-            <comment>time, node, round-trip time</comment>
-            <translation>%1：收到 %2 的应答（RTT %3）</translation>
-        </message>
-        <message>
-            <source>%1: %2</source>
-            <comment>time, result of a ping</comment>
-            <translation>%1：%2</translation>
         </message>
     </context>
     <context>
@@ -14915,7 +14440,7 @@ Samples: %4 (latest %5 ago)</source>
         </message>
         <message>
             <source>Disconnect</source>
-            <translation>断开连接</translation>
+            <translation>断开</translation>
         </message>
         <message>
             <source>Cannot open recording</source>
@@ -15005,6 +14530,22 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Cancel</source>
             <translation>取消</translation>
+        </message>
+        <message>
+            <source>Open saved &amp;history</source>
+            <translation>打开已保存的历史记录(&amp;H)</translation>
+        </message>
+        <message>
+            <source>E&amp;xport recording…</source>
+            <translation>导出录制文件(&amp;X)…</translation>
+        </message>
+        <message>
+            <source>Export repor&amp;t…</source>
+            <translation>导出报告(&amp;T)…</translation>
+        </message>
+        <message>
+            <source>History &amp;settings…</source>
+            <translation>历史记录设置(&amp;S)…</translation>
         </message>
     </context>
     <context>
@@ -15138,12 +14679,377 @@ Samples: %4 (latest %5 ago)</source>
             <source>Restart now</source>
             <translation>立即重启</translation>
         </message>
+        <message>
+            <source>&amp;Theme</source>
+            <translation>主题(&amp;T)</translation>
+        </message>
+        <message>
+            <source>System</source>
+            <translation>跟随系统</translation>
+        </message>
+        <message>
+            <source>Light</source>
+            <translation>浅色</translation>
+        </message>
+        <message>
+            <source>Dark</source>
+            <translation>深色</translation>
+        </message>
+        <message>
+            <source>&amp;Language</source>
+            <translation>语言(&amp;L)</translation>
+        </message>
+        <message>
+            <source>Animati&amp;ons</source>
+            <translation>动画(&amp;O)</translation>
+        </message>
+        <message>
+            <source>Full</source>
+            <translation>完整</translation>
+        </message>
+        <message>
+            <source>Reduced</source>
+            <translation>减弱</translation>
+        </message>
+        <message>
+            <source>&amp;Zoom in</source>
+            <translation>放大(&amp;Z)</translation>
+        </message>
+        <message>
+            <source>Zoom o&amp;ut</source>
+            <translation>缩小(&amp;U)</translation>
+        </message>
+        <message>
+            <source>Actual &amp;size</source>
+            <translation>实际大小(&amp;S)</translation>
+        </message>
+    </context>
+    <context>
+        <name>LabActions</name>
+        <message>
+            <source>Start &amp;demo cluster</source>
+            <translation>启动演示集群(&amp;D)</translation>
+        </message>
+        <message>
+            <source>Start &amp;simulation</source>
+            <translation>启动模拟(&amp;S)</translation>
+        </message>
+        <message>
+            <source>&amp;New lab…</source>
+            <translation>新建实验室(&amp;N)…</translation>
+        </message>
+        <message>
+            <source>&amp;Lessons</source>
+            <translation>课程(&amp;L)</translation>
+        </message>
+        <message>
+            <source>Save a &amp;copy of this lesson…</source>
+            <translation>保存本课程的副本(&amp;C)…</translation>
+        </message>
+        <message>
+            <source>No lesson is open</source>
+            <translation>没有打开的课程</translation>
+        </message>
+        <message>
+            <source>Open custom lessons &amp;folder</source>
+            <translation>打开自定义课程文件夹(&amp;F)</translation>
+        </message>
+        <message>
+            <source>S&amp;ave lab run…</source>
+            <translation>保存实验室运行记录(&amp;A)…</translation>
+        </message>
+        <message>
+            <source>Available only while a simulation is open</source>
+            <translation>仅在打开模拟时可用</translation>
+        </message>
+        <message>
+            <source>&amp;Export as image…</source>
+            <translation>导出为图片(&amp;E)…</translation>
+        </message>
+        <message>
+            <source>&amp;Undo lab action</source>
+            <translation>撤销实验室操作(&amp;U)</translation>
+        </message>
+        <message>
+            <source>No lab action to undo</source>
+            <translation>没有可撤销的实验室操作</translation>
+        </message>
+        <message>
+            <source>&amp;Redo lab action</source>
+            <translation>重做实验室操作(&amp;R)</translation>
+        </message>
+        <message>
+            <source>No lab action to redo</source>
+            <translation>没有可重做的实验室操作</translation>
+        </message>
+        <message>
+            <source>No lab is open</source>
+            <translation>没有打开的实验室</translation>
+        </message>
+        <message>
+            <source>The lab has ended.</source>
+            <translation>实验已结束。</translation>
+        </message>
+        <message>
+            <source>A live lab runs in real time and cannot be paused, stepped or rewound.</source>
+            <translation>实时实验室按真实时间运行，无法暂停、单步执行或回退。</translation>
+        </message>
+        <message>
+            <source>&amp;Pause simulation</source>
+            <translation>暂停模拟(&amp;P)</translation>
+        </message>
+        <message>
+            <source>Step to next &amp;event</source>
+            <translation>前进到下一个事件(&amp;E)</translation>
+        </message>
+        <message>
+            <source>Step one probe &amp;interval</source>
+            <translation>前进一个探测周期(&amp;I)</translation>
+        </message>
+        <message>
+            <source>Step one &amp;gossip interval</source>
+            <translation>前进一个 gossip 周期(&amp;G)</translation>
+        </message>
+        <message>
+            <source>Step &amp;back one event</source>
+            <translation>后退一个事件(&amp;B)</translation>
+        </message>
+        <message>
+            <source>Already at the start of the run</source>
+            <translation>已位于运行的起点</translation>
+        </message>
+        <message>
+            <source>&amp;Faults</source>
+            <translation>故障(&amp;F)</translation>
+        </message>
+    </context>
+    <context>
+        <name>NodeActions</name>
+        <message>
+            <source>Show d&amp;etails</source>
+            <translation>显示详情(&amp;E)</translation>
+        </message>
+        <message>
+            <source>Show in &amp;Nodes</source>
+            <translation>在“节点”中显示(&amp;N)</translation>
+        </message>
+        <message>
+            <source>Show in Member &amp;views</source>
+            <translation>在“成员视图”中显示(&amp;V)</translation>
+        </message>
+        <message>
+            <source>Fetch member &amp;list</source>
+            <translation>获取成员表(&amp;L)</translation>
+        </message>
+        <message>
+            <source>Copy &amp;address</source>
+            <translation>复制地址(&amp;A)</translation>
+        </message>
+        <message>
+            <source>P&amp;ing node</source>
+            <translation>Ping 节点(&amp;I)</translation>
+        </message>
+        <message>
+            <source>Send &amp;message to node…</source>
+            <translation>向节点发送消息(&amp;M)…</translation>
+        </message>
+        <message>
+            <source>&amp;Kill node</source>
+            <translation>终止节点(&amp;K)</translation>
+        </message>
+        <message>
+            <source>&amp;Restart node</source>
+            <translation>重启节点(&amp;R)</translation>
+        </message>
+        <message>
+            <source>Edit local node &amp;tags…</source>
+            <translation>编辑本地节点标签(&amp;T)…</translation>
+        </message>
+        <message>
+            <source>Ping</source>
+            <translation>Ping</translation>
+        </message>
+        <message>
+            <source>Message…</source>
+            <translation>消息…</translation>
+        </message>
+        <message>
+            <source>Kill</source>
+            <translation>终止</translation>
+        </message>
+        <message>
+            <source>Restart</source>
+            <translation>重启</translation>
+        </message>
+        <message>
+            <source>Edit tags…</source>
+            <translation>编辑标签…</translation>
+        </message>
+        <message>
+            <source>Not connected</source>
+            <translation>未连接</translation>
+        </message>
+        <message>
+            <source>No node is selected</source>
+            <translation>未选择节点</translation>
+        </message>
+        <message>
+            <source>This node is not listed on the Nodes page</source>
+            <translation>“节点”页面中未列出此节点</translation>
+        </message>
+        <message>
+            <source>The node&apos;s address is unknown</source>
+            <translation>该节点的地址未知</translation>
+        </message>
+        <message>
+            <source>Not available for the local node</source>
+            <translation>不适用于本地节点</translation>
+        </message>
+        <message>
+            <source>This node is not in any polled member list</source>
+            <translation>轮询到的成员表中均没有此节点</translation>
+        </message>
+        <message>
+            <source>Not needed in a lab, where all member lists are always shown</source>
+            <translation>实验室始终显示所有成员表，无需获取</translation>
+        </message>
+        <message>
+            <source>Manual pings are not available in a simulation</source>
+            <translation>模拟中无法手动 ping</translation>
+        </message>
+        <message>
+            <source>Pings require UDP, but this cluster uses only TCP</source>
+            <translation>Ping 需要 UDP，但此集群仅使用 TCP</translation>
+        </message>
+        <message>
+            <source>Pings require UDP, but the mode is Observe (TCP only)</source>
+            <translation>Ping 需要 UDP，但当前模式为观察（仅 TCP）</translation>
+        </message>
+        <message>
+            <source>Join the cluster to send messages</source>
+            <translation>加入集群后才能发送消息</translation>
+        </message>
+        <message>
+            <source>Only Join mode has a local node</source>
+            <translation>仅加入模式下才有本地节点</translation>
+        </message>
+        <message numerus="yes">
+            <source>and %n more</source>
+            <translation>
+                <numerusform>以及另外 %n 项</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Ackn&amp;owledge</source>
+            <translation>确认(&amp;O)</translation>
+        </message>
+        <message>
+            <source>&amp;Undo acknowledgment</source>
+            <translation>撤销确认(&amp;U)</translation>
+        </message>
+        <message>
+            <source>Waiting for an ack…</source>
+            <translation>正在等待应答…</translation>
+        </message>
+        <message>
+            <source>Cannot apply: the session does not accept commands</source>
+            <translation>无法应用：会话不接受命令</translation>
+        </message>
+        <message>
+            <source>%1: Ack from %2 (RTT %3)</source>
+            <comment>time, node, round-trip time</comment>
+            <translation>%1：收到 %2 的应答（RTT %3）</translation>
+        </message>
+        <message>
+            <source>%1: %2</source>
+            <comment>time, result of a ping</comment>
+            <translation>%1：%2</translation>
+        </message>
     </context>
     <context>
         <name>PageNavigator</name>
         <message>
+            <source>No lab is open</source>
+            <translation>没有打开的实验室</translation>
+        </message>
+        <message>
+            <source>Not available in a lab</source>
+            <translation>在实验室中不可用</translation>
+        </message>
+        <message>
+            <source>Overvie&amp;w</source>
+            <translation>概览(&amp;W)</translation>
+        </message>
+        <message>
+            <source>&amp;Nodes</source>
+            <translation>节点(&amp;N)</translation>
+        </message>
+        <message>
+            <source>Member &amp;views</source>
+            <translation>成员视图(&amp;V)</translation>
+        </message>
+        <message>
+            <source>Connectivit&amp;y</source>
+            <translation>连通性(&amp;Y)</translation>
+        </message>
+        <message>
+            <source>Find&amp;ings</source>
+            <translation>诊断(&amp;I)</translation>
+        </message>
+        <message>
+            <source>&amp;Events</source>
+            <translation>事件(&amp;E)</translation>
+        </message>
+        <message>
+            <source>&amp;Messages</source>
+            <translation>消息(&amp;M)</translation>
+        </message>
+        <message>
+            <source>L&amp;ab</source>
+            <translation>实验室(&amp;A)</translation>
+        </message>
+        <message>
+            <source>&amp;Find</source>
+            <translation>查找(&amp;F)</translation>
+        </message>
+        <message>
+            <source>Ne&amp;xt node</source>
+            <translation>下一个节点(&amp;X)</translation>
+        </message>
+        <message>
+            <source>&amp;Previous node</source>
+            <translation>上一个节点(&amp;P)</translation>
+        </message>
+        <message>
             <source>This page has no filter</source>
             <translation>此页面没有过滤框</translation>
+        </message>
+    </context>
+    <context>
+        <name>WindowLayout</name>
+        <message>
+            <source>Node &amp;details</source>
+            <translation>节点详情(&amp;D)</translation>
+        </message>
+        <message>
+            <source>&amp;Console</source>
+            <translation>控制台(&amp;C)</translation>
+        </message>
+        <message>
+            <source>&amp;Reset layout</source>
+            <translation>重置布局(&amp;R)</translation>
+        </message>
+        <message>
+            <source>&amp;Full screen</source>
+            <translation>全屏(&amp;F)</translation>
+        </message>
+        <message>
+            <source>&amp;Projector mode</source>
+            <translation>投影模式(&amp;P)</translation>
+        </message>
+        <message>
+            <source>Connect to a cluster, or start a demo cluster or a simulation</source>
+            <translation>请连接到集群，或启动演示集群或模拟</translation>
         </message>
     </context>
 </TS>

@@ -28,9 +28,6 @@ ConfirmationContext::ConfirmationContext(const ClusterProfile& cluster, int live
 }
 
 bool confirmAllowSending(const ConfirmationContext& cluster, QWidget* window) {
-    if (!cluster.production) {
-        return true;
-    }
     return ConfirmDialog::confirm(
         {Confirmations::tr("Allow sending"),
          Confirmations::tr("Allow sending messages to production cluster %1?").arg(cluster.name),

@@ -28,8 +28,7 @@ struct ConfirmationContext {
     QString command;
 };
 
-/// Asks before sending is unlocked for a production cluster. Returns true without asking for other
-/// clusters.
+/// Asks before sending is unlocked for a production cluster.
 bool confirmAllowSending(const ConfirmationContext& cluster, QWidget* window);
 /// Asks before joining, because all peers will then list and probe the local node.
 bool confirmJoin(const ConfirmationContext& cluster, QWidget* window);

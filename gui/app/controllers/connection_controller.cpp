@@ -85,7 +85,8 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
     const ClusterProfile before = std::exchange(m_cluster, cluster);
     m_cluster.settings.stateFile = cluster.id.isEmpty() ? QString() : m_store.stateFile(cluster.id);
     m_cluster.settings.profileId = cluster.id;
-    m_cluster.settings.clusterName = cluster.settings.labNodes > 0 ? tr("Demo") : clusterName();
+    m_cluster.settings.clusterName =
+        cluster.settings.labNodes > 0 ? tr("Demo cluster") : clusterName();
     m_measurementConfirmed = false;
     QString error = m_bridge.start(m_cluster.settings);
     if (!error.isEmpty()) {

@@ -14,15 +14,13 @@
 #include "gui/pages/frame/headline_bar.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/status_line.h"
-#include "gui/pages/history/history_bar.h"
 #include "gui/pages/history/replay_banner.h"
-#include "gui/pages/overview/overview_page.h"
 #include "gui/pages/page.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 
-HistoryController::HistoryController(SessionBridge& bridge, const WindowMenus& menus,
+HistoryController::HistoryController(SessionBridge& bridge, WindowMenus& menus,
                                      const WindowWidgets& widgets, const WindowLayout& layout,
                                      const PageNavigator& navigator, QObject* parent)
     : QObject(parent),
@@ -31,24 +29,12 @@ HistoryController::HistoryController(SessionBridge& bridge, const WindowMenus& m
       m_widgets(widgets),
       m_layout(layout),
       m_player(bridge.history()),
-      m_timeBar(new HistoryBar(bridge.history(), menus.history, widgets.pages)),
+      m_actions(addActions()),
+      m_timeBar(new HistoryBar(bridge.history(), m_actions, widgets.pages)),
       m_banner(new ReplayBanner(bridge.history(), widgets.headline->parentWidget())) {
     widgets.pages->addTimeBar(m_timeBar);
     widgets.addBanner(m_banner);
     HistoryModel& history = bridge.history();
-    for (const bool forward : {false, true}) {
-        connect(forward ? menus.history.nextEvent : menus.history.previousEvent,
-                &QAction::triggered, this, [this, forward] {
-                    m_player.pause();
-                    m_bridge.historyBridge().step(forward);
-                });
-    }
-    connect(menus.history.play, &QAction::triggered, this, &HistoryController::togglePlayback);
-    connect(menus.history.goLive, &QAction::triggered, &history, &HistoryModel::goLive);
-    connect(menus.history.compare, &QAction::triggered, this, [this] {
-        m_player.pause();
-        openComparison(m_bridge, *m_timeBar->window());
-    });
     connect(m_timeBar, &HistoryBar::speedSelected, &m_player, &HistoryPlayer::setSpeed);
     connect(&m_player, &HistoryPlayer::playingChanged, this, &HistoryController::refresh);
     connect(&history, &HistoryModel::cursorChanged, this, &HistoryController::refresh);
@@ -69,9 +55,39 @@ HistoryController::HistoryController(SessionBridge& bridge, const WindowMenus& m
     refresh();
 }
 
+HistoryActions HistoryController::addActions() {
+    const auto section = WindowMenus::Section::Playback;
+    const auto unavailable = [this] { return unavailableReason(); };
+    const auto atEnd = [this] { return firstReason({unavailableReason(), atEndReason()}); };
+    const auto step = [this](bool forward) {
+        m_player.pause();
+        m_bridge.historyBridge().step(forward);
+    };
+    HistoryActions actions;
+    actions.previousEvent = m_menus.add(
+        section, {"actionPreviousEvent", tr("&Previous event"), "Alt+Left", "step-back"},
+        [step] { step(/*forward=*/false); }, unavailable);
+    actions.nextEvent = m_menus.add(
+        section, {"actionNextEvent", tr("&Next event"), "Alt+Right", "step"},
+        [step] { step(/*forward=*/true); }, atEnd);
+    actions.play = m_menus.add(
+        section, {"actionPlay", tr("Pl&ay"), "Ctrl+P", "run"}, [this] { togglePlayback(); },
+        unavailable);
+    actions.goLive = m_menus.add(
+        section, {"actionGoLive", tr("&Go live"), "Alt+End"},
+        [this] { m_bridge.history().goLive(); }, atEnd);
+    actions.compare = m_menus.add(
+        section, {"actionCompare", tr("Show &changes…")},
+        [this] {
+            m_player.pause();
+            openComparison(m_bridge, *m_timeBar->window());
+        },
+        unavailable);
+    actions.compare->setIconText(tr("Changes…"));
+    return actions;
+}
+
 void HistoryController::connectPages() {
-    connect(&m_widgets.pages->overview(), &OverviewPage::reportRequested, m_menus.exportReport,
-            &QAction::trigger);
     connect(&m_widgets.pages->events(), &EventsPage::timeRequested, this, [this](qint64 time) {
         m_player.pause();
         m_bridge.history().seek(fromEpochTime(time));
@@ -99,35 +115,39 @@ void HistoryController::togglePlayback() {
     }
 }
 
-void HistoryController::refresh() {
+bool HistoryController::isLabShown() const {
+    return m_bridge.status().isLabView() || !m_widgets.pages->currentPage().traits().canReplay;
+}
+
+QString HistoryController::unavailableReason() const {
+    return firstReason(
+        {reasonIf(!m_layout.isSessionVisible(), tr("Connect to a cluster or open a recording")),
+         reasonIf(isLabShown(), tr("Not available in a lab")),
+         reasonIf(!m_bridge.history().isAvailable(), tr("Nothing has been recorded yet"))});
+}
+
+QString HistoryController::atEndReason() const {
     const HistoryModel& history = m_bridge.history();
-    const bool isLab =
-        m_bridge.status().isLabView() || !m_widgets.pages->currentPage().traits().canReplay;
-    const QString unavailable = !m_layout.isSessionVisible()
-                                    ? tr("Connect to a cluster or open a recording")
-                                : isLab                  ? tr("Not available in a lab")
-                                : !history.isAvailable() ? tr("Nothing has been recorded yet")
-                                                         : QString();
-    const bool isRunning = history.source() == HistoryModel::Source::RunningSession;
-    const bool isAtEnd = !history.cursor() || (history.source() == HistoryModel::Source::File &&
-                                               history.cursor() == history.info().extent->until);
-    const QString noLaterTime = !unavailable.isEmpty() || !isAtEnd ? unavailable
-                                : isRunning ? tr("The pages already show the live cluster")
-                                            : tr("The pages already show the end of the recording");
-    const HistoryActions& actions = m_menus.history;
-    for (QAction* action : {actions.previousEvent, actions.play, actions.compare,
-                            m_menus.exportRecording, m_menus.exportReport}) {
-        setDisabledReason(*action, unavailable);
+    if (history.source() == HistoryModel::Source::RunningSession) {
+        return reasonIf(!history.cursor(), tr("The pages already show the live cluster"));
     }
-    setDisabledReason(*actions.nextEvent, noLaterTime);
-    setDisabledReason(*actions.goLive, noLaterTime);
-    actions.goLive->setText(isRunning ? tr("&Go live") : tr("&Go to end"));
-    actions.play->setText(isAdvancing() ? tr("P&ause display") : tr("Pl&ay"));
+    const bool isAtEnd = !history.cursor() ||
+                         (history.source() == HistoryModel::Source::File && history.info().extent &&
+                          history.cursor() == history.info().extent->until);
+    return reasonIf(isAtEnd, tr("The pages already show the end of the recording"));
+}
+
+void HistoryController::refresh() {
+    const bool isRunning = m_bridge.history().source() == HistoryModel::Source::RunningSession;
+    m_menus.refresh();
+    m_actions.goLive->setText(isRunning ? tr("&Go live") : tr("&Go to end"));
+    m_actions.play->setText(isAdvancing() ? tr("&Freeze display") : tr("Pl&ay"));
     if (std::exchange(m_showsPause, isAdvancing()) != isAdvancing()) {
-        actions.play->setIcon(icon(m_showsPause ? QStringLiteral("pause") : QStringLiteral("run")));
+        m_actions.play->setIcon(
+            icon(m_showsPause ? QStringLiteral("pause") : QStringLiteral("run")));
     }
-    m_timeBar->setVisible(!isLab);
-    if (!unavailable.isEmpty()) {
+    m_timeBar->setVisible(!isLabShown());
+    if (!unavailableReason().isEmpty()) {
         m_player.pause();
     }
     refreshBanner();

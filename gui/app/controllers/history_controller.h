@@ -3,10 +3,10 @@
 #include <QObject>
 
 #include "gui/models/history/history_player.h"
+#include "gui/pages/history/history_bar.h"
 
 namespace swimscope::gui {
 
-class HistoryBar;
 class PageNavigator;
 class ReplayBanner;
 class SessionBridge;
@@ -14,16 +14,23 @@ class WindowLayout;
 class WindowMenus;
 class WindowWidgets;
 
-/// Creates the time bar and the replay banner, and connects them and the History menu to the
-/// history. Also moves the cursor when the user activates a finding or an event.
+/// Creates the time bar, the replay banner and the playback actions of the History
+/// menu. Also moves the cursor when the user activates a finding or an event.
 class HistoryController final : public QObject {
     Q_OBJECT
 
 public:
-    HistoryController(SessionBridge& bridge, const WindowMenus& menus, const WindowWidgets& widgets,
+    HistoryController(SessionBridge& bridge, WindowMenus& menus, const WindowWidgets& widgets,
                       const WindowLayout& layout, const PageNavigator& navigator, QObject* parent);
 
+    /// Returns why the actions on the history are disabled, or an empty string.
+    QString unavailableReason() const;
+
 private:
+    HistoryActions addActions();
+    bool isLabShown() const;
+    /// Returns why the cursor cannot move forward, or an empty string.
+    QString atEndReason() const;
     void connectPages();
     /// Returns true if the pages advance, either live or during playback.
     bool isAdvancing() const;
@@ -32,10 +39,11 @@ private:
     void refreshBanner();
 
     SessionBridge& m_bridge;
-    const WindowMenus& m_menus;
+    WindowMenus& m_menus;
     const WindowWidgets& m_widgets;
     const WindowLayout& m_layout;
     HistoryPlayer m_player;
+    HistoryActions m_actions;
     HistoryBar* m_timeBar;
     ReplayBanner* m_banner;
     /// True if the play action shows the pause icon.

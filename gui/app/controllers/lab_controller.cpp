@@ -44,11 +44,7 @@ QList<LabNetwork> listLocalNetworks() {
 }  // namespace
 
 LabController::LabController(SessionBridge& bridge, LessonLibrary& lessons, QWidget& window)
-    : QObject(&window),
-      m_bridge(bridge),
-      m_lessons(lessons),
-      m_window(window),
-      m_history(bridge.lab()) {
+    : QObject(&window), m_bridge(bridge), m_lessons(lessons), m_window(window) {
     connect(&bridge.labBridge(), &LabBridge::saved, this, &LabController::writeSavedRun);
 }
 
@@ -145,25 +141,13 @@ QString LabController::loadFile(const QString& path, LabRequest& request) {
 }
 
 void LabController::open(const QString& path) {
-    const QString chosen =
-        !path.isEmpty()
-            ? path
-            : chooseFileToOpen(m_window, tr("Open lab run or script"),
-                               {tr("Lab runs and scripts (*.run *.demo)"), tr("All files (*)")});
-    if (chosen.isEmpty()) {
-        return;
-    }
     LabRequest request;
-    const QString error = loadFile(chosen, request);
+    const QString error = loadFile(path, request);
     if (!error.isEmpty()) {
         ConfirmDialog::showError(m_window, tr("Cannot open lab"), error);
         return;
     }
     startOrShowError(request);
-}
-
-QString LabController::fileBaseName() const {
-    return title().isEmpty() ? tr("lab") : title();
 }
 
 bool LabController::writeFile(const QString& path, const QByteArray& bytes) {
@@ -177,9 +161,10 @@ bool LabController::writeFile(const QString& path, const QByteArray& bytes) {
 }
 
 void LabController::save() {
-    m_savePath = chooseFileToSave(m_window, tr("Save lab run"),
-                                  datedFileName({fileBaseName()}) + QStringLiteral(".run"),
-                                  {tr("Lab runs (*.run)")});
+    const QString name = title().isEmpty() ? tr("lab") : title();
+    m_savePath =
+        chooseFileToSave(m_window, tr("Save lab run"),
+                         datedFileName({name}) + QStringLiteral(".run"), {tr("Lab runs (*.run)")});
     if (!m_savePath.isEmpty()) {
         m_bridge.labBridge().save();
     }
@@ -222,16 +207,6 @@ void LabController::exportView(QWidget& view, const QStringList& nameParts) {
         Q_EMIT statusMessage(tr("Image saved to %1").arg(path));
     } else {
         ConfirmDialog::showError(m_window, tr("Cannot save file"), error);
-    }
-}
-
-void LabController::exportCounters() {
-    const QString path =
-        chooseFileToSave(m_window, tr("Export lab counters"),
-                         datedFileName({fileBaseName(), tr("counters")}) + QStringLiteral(".csv"),
-                         {tr("CSV files (*.csv)")});
-    if (!path.isEmpty() && writeFile(path, m_history.toCsv())) {
-        Q_EMIT statusMessage(tr("Counters exported to %1").arg(path));
     }
 }
 

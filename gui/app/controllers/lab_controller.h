@@ -4,7 +4,6 @@
 #include <QString>
 #include <optional>
 
-#include "gui/models/lab/lab_history.h"
 #include "gui/models/lab/lab_request.h"
 
 class QWidget;
@@ -14,7 +13,7 @@ namespace swimscope::gui {
 class LessonLibrary;
 class SessionBridge;
 
-/// Starts labs and lessons, and saves or exports their runs, scripts, images and counters.
+/// Starts labs and lessons, and saves their runs, scripts and images.
 class LabController final : public QObject {
     Q_OBJECT
 
@@ -38,8 +37,8 @@ public:
     void openNewLabDialog();
     /// Opens the new lab dialog, preset to a live lab that other hosts can join.
     void openNetworkLabDialog();
-    /// Opens a script or a saved run. Shows a file dialog if `path` is empty.
-    void open(const QString& path = {});
+    /// Opens a script or a saved run. Shows any error in a message box.
+    void open(const QString& path);
     /// Reads a script or saved run into `request`. Returns an error message, or an empty string.
     static QString loadFile(const QString& path, LabRequest& request);
     /// Prompts for a file name and saves the run.
@@ -48,10 +47,8 @@ public:
     void saveScriptCopy();
     /// Opens the user's lesson folder in the file manager.
     void openUserLessonsFolder();
-    /// These functions prompt for a file name. exportView() saves an image of `view` and builds the
-    /// suggested file name from `nameParts`. exportCounters() saves the lab's counters.
+    /// Prompts for a file name, suggested from `nameParts`, and saves an image of `view`.
     void exportView(QWidget& view, const QStringList& nameParts);
-    void exportCounters();
 
 Q_SIGNALS:
     /// Emitted when a lab has been requested successfully. If another session must end first, the
@@ -65,7 +62,6 @@ private:
     void writeSavedRun(const QByteArray& text);
     /// Returns true on success. On failure, shows the error in a message box.
     bool writeFile(const QString& path, const QByteArray& bytes);
-    QString fileBaseName() const;
     /// Returns the library index of the current lesson, or nullopt if the lab is not a library
     /// lesson.
     std::optional<std::size_t> currentLessonIndex() const;
@@ -74,7 +70,6 @@ private:
     LessonLibrary& m_lessons;
     QWidget& m_window;
     LabRequest m_request;
-    LabHistory m_history;
     QString m_savePath;
 };
 

@@ -22,61 +22,74 @@
 #include "gui/pages/nodes/selection_summary.h"
 #include "gui/pages/overview/overview_page.h"
 #include "gui/pages/overview/overview_timeline.h"
-#include "gui/pages/row_menu.h"
 #include "gui/widgets/tables/filter_bar.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 
-PageNavigator::PageNavigator(SessionBridge& bridge, const WindowWidgets& parts,
-                             const WindowMenus& menus, WindowLayout& layout, QObject* parent)
+PageNavigator::PageNavigator(SessionBridge& bridge, const WindowWidgets& parts, WindowMenus& menus,
+                             WindowLayout& layout, QObject* parent)
     : QObject(parent), m_bridge(bridge), m_widgets(parts), m_layout(layout) {
-    connectMenus(menus);
+    addActions(menus);
     connectPages();
     connectOverview();
     connectSession();
 }
 
-void PageNavigator::connectMenus(const WindowMenus& menus) {
-    connect(m_widgets.sideBar, &SideBar::viewSelected, this, &PageNavigator::showPage);
-    for (int page = 0; page < menus.views.size(); ++page) {
-        connect(menus.views[page], &QAction::triggered, this, [this, page] { showPage(page); });
-    }
-    const auto enableFind = [this, find = menus.find] {
-        const bool hasFilter = m_layout.isSessionVisible() &&
-                               m_widgets.pages->currentPage().traits().filterBar != nullptr;
-        setDisabledReason(*find, hasFilter ? QString() : tr("This page has no filter"));
+void PageNavigator::addActions(WindowMenus& menus) {
+    using Section = WindowMenus::Section;
+    const auto noPages = [this] { return m_layout.noPagesReason(); };
+    const auto addPage = [&](int page, const QString& text, const char* iconName) {
+        const QString unavailable =
+            page == SideBar::Lab ? tr("No lab is open") : tr("Not available in a lab");
+        menus.add(
+            Section::Pages,
+            {"actionView" + QByteArray::number(page), text, "Ctrl+" + QByteArray::number(page + 1),
+             iconName},
+            [this, page] { showPage(page); },
+            [this, page, unavailable] {
+                return firstReason({m_layout.noPagesReason(),
+                                    reasonIf(!m_widgets.sideBar->isAvailable(page), unavailable)});
+            });
     };
-    connect(this, &PageNavigator::pageShown, this, enableFind);
-    connect(&m_layout, &WindowLayout::sessionVisibilityChanged, this, enableFind);
-    enableFind();
-    connect(menus.find, &QAction::triggered, this,
-            [this] { m_widgets.pages->currentPage().traits().filterBar->focusField(); });
-    connect(menus.nextNode, &QAction::triggered, this, [this] { moveSelection(1); });
-    connect(menus.previousNode, &QAction::triggered, this, [this] { moveSelection(-1); });
-    connect(menus.message, &QAction::triggered, this, [this] { composeMessage(m_node); });
+    addPage(SideBar::Overview, tr("Overvie&w"), "overview");
+    addPage(SideBar::Nodes, tr("&Nodes"), "nodes");
+    addPage(SideBar::MemberViews, tr("Member &views"), "member-views");
+    addPage(SideBar::Connectivity, tr("Connectivit&y"), "connectivity");
+    addPage(SideBar::Findings, tr("Find&ings"), "findings");
+    addPage(SideBar::Events, tr("&Events"), "events");
+    addPage(SideBar::Messages, tr("&Messages"), "messages");
+    addPage(SideBar::Lab, tr("L&ab"), "lab");
+    const auto filterBar = [this] { return m_widgets.pages->currentPage().traits().filterBar; };
+    menus.add(
+        Section::Find, {"actionFind", tr("&Find"), "Ctrl+F", "search"},
+        [filterBar] { filterBar()->focusField(); },
+        [noPages, filterBar] {
+            return firstReason(
+                {noPages(), reasonIf(filterBar() == nullptr, tr("This page has no filter"))});
+        });
+    menus.add(
+        Section::Selection, {"actionNextNode", tr("Ne&xt node"), "Ctrl+Down"},
+        [this] { moveSelection(1); }, noPages);
+    menus.add(
+        Section::Selection, {"actionPreviousNode", tr("&Previous node"), "Ctrl+Up"},
+        [this] { moveSelection(-1); }, noPages);
+    connect(this, &PageNavigator::pageShown, &menus, &WindowMenus::refresh);
 }
 
 void PageNavigator::connectPages() {
     SessionPages& pages = *m_widgets.pages;
+    connect(m_widgets.sideBar, &SideBar::viewSelected, this, &PageNavigator::showPage);
     connect(&pages.nodes().table(), &NodeTableView::nodeSelected, this, &PageNavigator::selectNode);
     connect(&pages.events(), &EventsPage::nodeActivated, this, &PageNavigator::selectNode);
     connect(&pages.events(), &EventsPage::findingsRequested, this,
             [this] { showPage(SideBar::Findings); });
     connect(&pages.memberViews(), &MemberViewsPage::nodeRequested, this, &PageNavigator::showNode);
     connect(&pages.findings(), &FindingsPage::nodeRequested, this, &PageNavigator::showNode);
-    connect(&pages.rowMenu(), &RowMenu::nodeRequested, this, &PageNavigator::showNode);
-    connect(&pages.rowMenu(), &RowMenu::memberViewsRequested, this,
-            [this](const QString& name) { showReportedState(name, name); });
-    connect(&pages.rowMenu(), &RowMenu::messageRequested, this, &PageNavigator::composeMessage);
-    connect(&pages.rowMenu(), &RowMenu::acknowledgeRequested, &m_bridge,
-            &SessionBridge::setNodesAcknowledged);
     connect(&pages.findings(), &FindingsPage::acknowledgeRequested, &m_bridge,
             &SessionBridge::setNodesAcknowledged);
     connect(m_widgets.headline, &HeadlineBar::acknowledgeRequested, &m_bridge,
             &SessionBridge::setNodesAcknowledged);
-    connect(m_widgets.details, &NodeDetailsView::messageRequested, this,
-            &PageNavigator::composeMessage);
     connect(m_widgets.details, &NodeDetailsView::memberViewRequested, this,
             &PageNavigator::showReportedState);
     connect(m_widgets.headline, &HeadlineBar::clicked, this, &PageNavigator::showHeadlinePage);

@@ -16,7 +16,7 @@ class PageNavigator final : public QObject {
     Q_OBJECT
 
 public:
-    PageNavigator(SessionBridge& bridge, const WindowWidgets& parts, const WindowMenus& menus,
+    PageNavigator(SessionBridge& bridge, const WindowWidgets& parts, WindowMenus& menus,
                   WindowLayout& layout, QObject* parent);
 
     /// Returns the selected node's name, or an empty string while no node is known.
@@ -44,7 +44,7 @@ Q_SIGNALS:
     void nodeSelected();
 
 private:
-    void connectMenus(const WindowMenus& menus);
+    void addActions(WindowMenus& menus);
     void connectPages();
     void connectOverview();
     void connectLab();

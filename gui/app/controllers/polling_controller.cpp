@@ -2,99 +2,121 @@
 
 #include <QLocale>
 #include <QMenu>
-#include <functional>
+#include <QToolButton>
+#include <chrono>
 
 #include "gui/app/window/main_tool_bar.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/models/common/text_format.h"
+#include "gui/pages/connectivity/connectivity_page.h"
+#include "gui/pages/findings/findings_page.h"
+#include "gui/pages/frame/headline_bar.h"
 #include "gui/pages/frame/session_pages.h"
+#include "gui/pages/member_views/member_views_page.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 namespace {
 
-/// Adds one checkable action per value. `select` receives the value of the triggered action.
-void addValueChoices(QMenu& menu, std::initializer_list<qint64> values,
-                     const std::function<void(qint64)>& select) {
-    auto* group = new QActionGroup(&menu);
-    for (const qint64 value : values) {
-        QAction* action = group->addAction(menu.addAction(QString()));
-        action->setObjectName(menu.objectName() + QString::number(value));
-        action->setCheckable(true);
-        action->setData(value);
-        QObject::connect(action, &QAction::triggered, &menu, [select, value] { select(value); });
-    }
-}
-
-void updateValueChoices(const QMenu& menu, qint64 current, QString (*format)(qint64)) {
-    for (QAction* action : menu.actions()) {
-        const qint64 value = action->data().toLongLong();
-        action->setText(format(value));
-        action->setChecked(value == current);
-    }
-}
-
-QString formatPollInterval(qint64 milliseconds) {
-    return PollingController::tr("%1 s").arg(
-        QLocale().toString(static_cast<double>(milliseconds) / 1000));
-}
-
-QString formatRateLimit(qint64 bytesPerSecond) {
-    return PollingController::tr("%1/s").arg(TextFormat::byteSize(bytesPerSecond));
+QString formatPollInterval(base::Duration interval) {
+    return PollingController::tr("%1 s").arg(QLocale().toString(base::toSeconds(interval)));
 }
 
 }  // namespace
 
-PollingController::PollingController(SessionBridge& bridge, const WindowMenus& menus,
+PollingController::PollingController(SessionBridge& bridge, WindowMenus& menus,
                                      const WindowWidgets& widgets, QObject* parent)
-    : QObject(parent), m_bridge(bridge), m_menus(menus), m_widgets(widgets) {
-    addValueChoices(*menus.pollInterval, {1'000, 2'000, 5'000, 15'000, 30'000, 60'000},
-                    [&bridge](qint64 milliseconds) {
-                        bridge.setPolling({.interval = std::chrono::milliseconds(milliseconds)});
-                    });
-    addValueChoices(*menus.rateLimit, {16'000, 64'000, 256'000, 1'000'000, 4'000'000, 16'000'000},
-                    [&bridge](qint64 limit) {
-                        bridge.setPolling({.rateLimit = static_cast<std::uint64_t>(limit)});
-                    });
-    connect(menus.refresh, &QAction::triggered, &bridge, &SessionBridge::pollNow);
-    connect(menus.pausePolling, &QAction::triggered, &bridge,
-            [&bridge](bool paused) { bridge.setPolling({.paused = paused}); });
+    : QObject(parent), m_bridge(bridge), m_widgets(widgets) {
+    addActions(menus);
+    SessionPages& pages = *widgets.pages;
+    connect(&pages.memberViews(), &MemberViewsPage::pollRequested, &bridge,
+            &SessionBridge::pollNow);
+    connect(&pages.findings(), &FindingsPage::pollRequested, &bridge, &SessionBridge::pollNow);
     connect(widgets.pages, &SessionPages::resumeRequested, &bridge,
             [&bridge] { bridge.setPolling({.paused = false}); });
     connect(widgets.pages, &SessionPages::includeSkippedRequested, &bridge,
             &SessionBridge::includeSkippedNodes);
     connect(&bridge.status(), &SessionStatus::changed, this, &PollingController::refresh);
+    connect(&bridge.memberViews(), &MemberViewsModel::pollingChanged, this,
+            &PollingController::refresh);
+    connect(&bridge, &SessionBridge::started, this, &PollingController::refresh);
+    connect(&bridge, &SessionBridge::stopped, this, &PollingController::refresh);
     refresh();
 }
 
+void PollingController::addActions(WindowMenus& menus) {
+    const auto section = WindowMenus::Section::Polling;
+    const SessionStatus& status = m_bridge.status();
+    const auto notPolling = [&status] {
+        return firstReason({status.remote().commandBlockReason(),
+                            reasonIf(!status.metrics().pollingState(),
+                                     tr("Available only while connected to a real cluster"))});
+    };
+    m_refresh = menus.add(
+        section, {"actionRefresh", tr("Re&fresh now"), "F5", "restart"},
+        [this] { m_bridge.pollNow(); },
+        [&status, notPolling] {
+            return firstReason({status.commandBlockReason(), notPolling()});
+        });
+    QAction* pause = menus.add(
+        section, {"actionPausePolling", tr("Pa&use polling"), "Shift+F5", "pause"},
+        [this] { m_bridge.setPolling({.paused = !state().isPaused}); }, notPolling,
+        [this] { return state().isPaused; });
+    QMenu& intervals =
+        menus.addSubmenu(section, {"pollIntervalMenu", tr("Poll inter&val")}, notPolling);
+    for (const int milliseconds : {1'000, 2'000, 5'000, 15'000, 30'000, 60'000}) {
+        const base::Duration interval = std::chrono::milliseconds(milliseconds);
+        menus.addChoice(
+            intervals,
+            {"pollIntervalMenu" + QByteArray::number(milliseconds), formatPollInterval(interval)},
+            [this, interval] { m_bridge.setPolling({.interval = interval}); },
+            [this, interval] { return state().interval == interval; });
+    }
+    QMenu& limits = menus.addSubmenu(section, {"rateLimitMenu", tr("Rate &limit")}, notPolling);
+    for (const uint limit : {16'000u, 64'000u, 256'000u, 1'000'000u, 4'000'000u, 16'000'000u}) {
+        menus.addChoice(
+            limits,
+            {"rateLimitMenu" + QByteArray::number(limit),
+             tr("%1/s").arg(TextFormat::byteSize(limit))},
+            [this, limit] { m_bridge.setPolling({.rateLimit = limit}); },
+            [this, limit] { return state().rateLimit == limit; });
+    }
+    QToolButton& button = *m_widgets.toolBar->refreshButton;
+    bindButton(button, *m_refresh);
+    auto* settings = makeWidget<QMenu>(&button, QStringLiteral("pollingMenu"));
+    settings->addActions({pause, intervals.menuAction(), limits.menuAction()});
+    button.setMenu(settings);
+    button.setPopupMode(QToolButton::MenuButtonPopup);
+}
+
+events::PollingState PollingController::state() const {
+    return m_bridge.status().metrics().pollingState().value_or(events::PollingState());
+}
+
 void PollingController::refresh() {
-    const std::optional<events::PollingState>& reported =
-        m_bridge.status().metrics().pollingState();
-    const events::PollingState state = reported.value_or(events::PollingState());
-    const qint64 interval =
-        std::chrono::duration_cast<std::chrono::milliseconds>(state.interval).count();
-    const auto limit = static_cast<qint64>(state.rateLimit);
-    const RemoteStatus& remote = m_bridge.status().remote();
-    const QString remoteReason = remote.commandBlockReason();
-    for (QAction* action : {m_menus.refresh, m_menus.pausePolling,
-                            m_menus.pollInterval->menuAction(), m_menus.rateLimit->menuAction()}) {
-        setDisabledReason(*action, reported || !remoteReason.isEmpty()
-                                       ? remoteReason
-                                       : tr("Available only while connected to a real cluster"));
-    }
-    if (m_bridge.status().clock().isReplaying()) {
-        setDisabledReason(*m_menus.refresh, m_bridge.status().clock().replayReason());
-    }
-    m_menus.pausePolling->setChecked(state.isPaused);
-    m_menus.refresh->setIconText(!reported ? tr("Refresh")
-                                 : state.isPaused
-                                     ? tr("Refresh: paused")
-                                     : tr("Refresh: %1").arg(formatPollInterval(interval)));
-    updateValueChoices(*m_menus.pollInterval, interval, formatPollInterval);
-    updateValueChoices(*m_menus.rateLimit, limit, formatRateLimit);
-    m_widgets.toolBar->pollingControls().setVisible(reported && !remote.isAttached());
+    const SessionStatus& status = m_bridge.status();
+    m_refresh->setIconText(state().isPaused
+                               ? tr("Refresh: paused")
+                               : tr("Refresh: %1").arg(formatPollInterval(state().interval)));
+    m_widgets.toolBar->refreshButton->setVisible(status.metrics().pollingState() &&
+                                                 !status.remote().isAttached());
+    const QString blocked = status.commandBlockReason();
+    const bool polling =
+        m_bridge.memberViews().isPolling() && m_bridge.isRunning() && blocked.isEmpty();
+    SessionPages& pages = *m_widgets.pages;
+    m_widgets.headline->setAcknowledgeDisabledReason(blocked);
+    pages.findings().setAcknowledgeDisabledReason(blocked);
+    pages.memberViews().setPollEnabled(polling);
+    pages.findings().setPollEnabled(polling);
+    pages.connectivity().setUnavailableReason(firstReason(
+        {blocked,
+         reasonIf(!polling, tr("Connect to a cluster to measure connectivity between its nodes "
+                               "with indirect probes.")),
+         reasonIf(status.cluster().isTcpOnly,
+                  tr("Measuring connectivity requires UDP, but this cluster uses only TCP (as Loki "
+                     "and Mimir do)."))}));
 }
 
 }  // namespace swimscope::gui

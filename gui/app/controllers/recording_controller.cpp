@@ -12,14 +12,18 @@
 
 #include "engine/recording/report/report.h"
 #include "engine/recording/store/history_folder.h"
+#include "gui/app/controllers/history_controller.h"
 #include "gui/app/window/cluster_title.h"
 #include "gui/app/window/window_menus.h"
+#include "gui/app/window/window_widgets.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/bridge/settings_mapping.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
+#include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/status_line.h"
 #include "gui/pages/history/history_dialogs.h"
+#include "gui/pages/overview/overview_page.h"
 #include "gui/widgets/confirm_dialog.h"
 #include "gui/widgets/file_dialogs.h"
 #include "gui/widgets/style/zoom.h"
@@ -45,13 +49,14 @@ QString droppedRecording(const QMimeData& data) {
 
 }  // namespace
 
-RecordingController::RecordingController(SessionBridge& bridge, const WindowMenus& menus,
-                                         StatusLine& status, const ClusterTitle& title,
-                                         bool persistent, QMainWindow& window)
+RecordingController::RecordingController(SessionBridge& bridge, WindowMenus& menus,
+                                         const WindowWidgets& widgets,
+                                         const HistoryController& history,
+                                         const ClusterTitle& title, bool persistent,
+                                         QMainWindow& window)
     : QObject(&window),
       m_bridge(bridge),
-      m_menus(menus),
-      m_status(status),
+      m_status(*widgets.status),
       m_title(title),
       m_persistent(persistent),
       m_window(window),
@@ -64,18 +69,22 @@ RecordingController::RecordingController(SessionBridge& bridge, const WindowMenu
     window.statusBar()->addPermanentWidget(m_statusItem);
     window.setAcceptDrops(true);
     window.installEventFilter(this);
-    connect(menus.openRecording, &QAction::triggered, this, [this] {
-        const QString path =
-            chooseFileToOpen(m_window, tr("Open recording"), recordingFileFilters());
-        if (!path.isEmpty()) {
-            openRecording(path);
-        }
-    });
-    connect(menus.histories, &QMenu::aboutToShow, this, &RecordingController::fillHistoriesMenu);
-    connect(menus.exportRecording, &QAction::triggered, this,
-            &RecordingController::exportRecording);
-    connect(menus.exportReport, &QAction::triggered, this, &RecordingController::exportReport);
-    connect(menus.historySettings, &QAction::triggered, this, &RecordingController::editSettings);
+    using Section = WindowMenus::Section;
+    const auto noHistory = [&history] { return history.unavailableReason(); };
+    QMenu& histories = menus.addSubmenu(
+        Section::Open, {"historiesMenu", tr("Open saved &history"), "", "recording"});
+    connect(&histories, &QMenu::aboutToShow, this,
+            [this, &histories] { fillHistoriesMenu(histories); });
+    menus.add(
+        Section::ExportHistory, {"actionExportRecording", tr("E&xport recording…"), "Ctrl+Shift+S"},
+        [this] { exportRecording(); }, noHistory);
+    QAction* report = menus.add(
+        Section::ExportHistory, {"actionExportReport", tr("Export repor&t…")},
+        [this] { exportReport(); }, noHistory);
+    connect(&widgets.pages->overview(), &OverviewPage::reportRequested, report, &QAction::trigger);
+    menus.add(Section::HistorySettings,
+              {"actionHistorySettings", tr("History &settings…"), "", "settings"},
+              [this] { editSettings(); });
     connect(&bridge.recorder(), &RecordingBridge::stateChanged, this,
             &RecordingController::refreshStatusItem);
     connect(&bridge.historyBridge(), &HistoryBridge::loadProgressed, this,
@@ -105,6 +114,14 @@ bool RecordingController::eventFilter(QObject*, QEvent* event) {
         QTimer::singleShot(0, this, [this, path] { openRecording(path); });
     }
     return true;
+}
+
+bool RecordingController::isRecordingFile(const QString& path) {
+    constexpr QByteArrayView kHeader = "SQLite format 3";
+    QFile file(path);
+    return path.endsWith(kRecordingSuffix) ||
+           (QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly) &&
+            file.read(kHeader.size()).startsWith(kHeader));
 }
 
 void RecordingController::openRecording(const QString& path) {
@@ -147,8 +164,7 @@ void RecordingController::showLoadProgress(int percent) {
     m_loadDialog->setValue(percent);
 }
 
-void RecordingController::fillHistoriesMenu() {
-    QMenu& menu = *m_menus.histories;
+void RecordingController::fillHistoriesMenu(QMenu& menu) {
     menu.clear();
     for (const recording::StoredHistory& history : m_bridge.recorder().listHistories()) {
         if (!history.info.extent) {

@@ -8,16 +8,19 @@
 
 class QLabel;
 class QMainWindow;
+class QMenu;
 class QProgressDialog;
 class QWidget;
 
 namespace swimscope::gui {
 
 class ClusterTitle;
+class HistoryController;
 class HistorySettingsDialog;
 class SessionBridge;
 class StatusLine;
 class WindowMenus;
+class WindowWidgets;
 
 /// Opens and exports recordings, exports reports, edits the history settings, and shows in the
 /// status bar whether the session is recorded.
@@ -26,19 +29,22 @@ class RecordingController final : public QObject {
 
 public:
     /// If `persistent` is false, the history preferences are neither loaded nor saved.
-    RecordingController(SessionBridge& bridge, const WindowMenus& menus, StatusLine& status,
-                        const ClusterTitle& title, bool persistent, QMainWindow& window);
+    RecordingController(SessionBridge& bridge, WindowMenus& menus, const WindowWidgets& widgets,
+                        const HistoryController& history, const ClusterTitle& title,
+                        bool persistent, QMainWindow& window);
 
+    /// Returns true if the name or the header of the file is that of a recording or a history.
+    static bool isRecordingFile(const QString& path);
+    /// Opens a recording or shows the error. Ending a running session requires confirmation.
+    void openRecording(const QString& path);
     /// Shows why a recording cannot be opened in a modal dialog.
     static void showOpenError(QWidget& window, const QString& error);
     /// Opens the recording that is dropped on the window.
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    /// Opens a recording or shows the error. Ending a running session requires confirmation.
-    void openRecording(const QString& path);
     void showLoadProgress(int percent);
-    void fillHistoriesMenu();
+    void fillHistoriesMenu(QMenu& menu);
     void exportRecording();
     /// Writes the incident report of the visible time range.
     void exportReport();
@@ -53,7 +59,6 @@ private:
     void refreshStatusItem();
 
     SessionBridge& m_bridge;
-    const WindowMenus& m_menus;
     StatusLine& m_status;
     const ClusterTitle& m_title;
     const bool m_persistent;

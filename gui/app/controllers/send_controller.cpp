@@ -1,12 +1,13 @@
 #include "gui/app/controllers/send_controller.h"
 
 #include <QDateTime>
-#include <optional>
+#include <QMainWindow>
+#include <QStatusBar>
+#include <QToolButton>
 #include <utility>
 #include <variant>
 
 #include "engine/apps/delivery.h"
-#include "engine/session/console.h"
 #include "engine/session/sent_message.h"
 #include "gui/app/controllers/confirmations.h"
 #include "gui/app/controllers/connection_controller.h"
@@ -14,23 +15,16 @@
 #include "gui/bridge/session_bridge.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
+#include "gui/pages/connectivity/connectivity_page.h"
+#include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/console_view.h"
 #include "gui/pages/frame/session_pages.h"
-#include "gui/pages/frame/status_line.h"
 #include "gui/pages/messages/message_composer.h"
 #include "gui/pages/messages/messages_page.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 namespace {
-
-/// Parses a console line to determine whether it needs confirmation. Uses the session's own parser,
-/// so that unusual quoting or whitespace cannot bypass the confirmation. Returns nullopt for an
-/// invalid line, which is safe because the session rejects that line too.
-std::optional<session::SessionCommand> parseSessionCommand(const QString& line) {
-    auto parsed = session::parseConsoleLine(line.toStdString());
-    auto* command = parsed ? std::get_if<session::SessionCommand>(&*parsed) : nullptr;
-    return command == nullptr ? std::nullopt : std::optional(std::move(*command));
-}
 
 apps::Application detectNodeApplication(const NodeRecord& record, bool serf) {
     apps::MemberRole role =
@@ -46,12 +40,19 @@ apps::Application detectNodeApplication(const NodeRecord& record, bool serf) {
 }  // namespace
 
 SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts,
-                               ConnectionController& connections, QWidget& window)
+                               ConnectionController& connections, QMainWindow& window)
     : QObject(&window),
       m_bridge(bridge),
       m_widgets(parts),
       m_connections(connections),
-      m_window(window) {
+      m_window(window),
+      m_allowSending(makeWidget<QToolButton>(&window, QStringLiteral("sendingPill"))) {
+    m_allowSending->setProperty("kind", QStringLiteral("pill"));
+    m_allowSending->setCheckable(true);
+    m_allowSending->setFont(fontForRole(FontRole::Small));
+    m_allowSending->setFocusPolicy(Qt::TabFocus);
+    window.statusBar()->addPermanentWidget(m_allowSending);
+    connect(m_allowSending, &QToolButton::clicked, this, &SendController::setSendingAllowed);
     MessageComposer& composer = parts.pages->messages().composer();
     composer.setNodeMatcher([&bridge](const NodeFilter& filter, const QString& name) {
         const NodeRecord* record = bridge.nodes().record(name);
@@ -60,11 +61,17 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
     connect(&composer, &MessageComposer::sendRequested, this, &SendController::send);
     connect(&composer, &MessageComposer::unlockRequested, this,
             &SendController::promptToEnableSending);
-    connect(parts.console, &ConsoleView::lineEntered, this, &SendController::submitLine);
+    connect(&parts.pages->connectivity(), &ConnectivityPage::measureRequested, this,
+            &SendController::measureConnectivity);
+    connect(&parts.pages->findings(), &FindingsPage::measureRequested, this,
+            &SendController::measureConnectivity);
+    connect(parts.console, &ConsoleView::lineEntered, this, [this](const QString& line) {
+        m_bridge.submitLine(line, [this](session::SessionCommand& command) {
+            return approveConsoleCommand(command);
+        });
+    });
     parts.console->setCompleter(
         [&bridge](const QString& line) { return bridge.completionsForLine(line); });
-    connect(parts.status, &StatusLine::sendingAllowedChanged, this,
-            &SendController::onSendingAllowedChanged);
     connect(&bridge.nodes(), &NodeTableModel::countsChanged, this,
             &SendController::updateRecipients);
     // The peers' application (such as Serf) is detected only after the node list has arrived, so
@@ -77,41 +84,47 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
             updateRecipients();
         }
     });
-    connect(&bridge, &SessionBridge::started, this, [this] {
-        // Sending is unlocked by default only for a lab.
-        m_widgets.status->setSendingAllowed(m_bridge.status().hasLab());
-    });
+    connect(&bridge, &SessionBridge::started, this, [this] { setSendingAllowed(false); });
 }
 
 void SendController::refresh() {
     const SessionStatus& status = m_bridge.status();
-    const bool joined = status.phase() == SessionStatus::Phase::Joined;
-    const QString noRecipients = noRecipientsReason();
-    if (status.isObserving() && m_widgets.status->isSendingAllowed()) {
-        // The session is no longer joined. Revoke the permission to send, so that the user must
-        // grant it again after rejoining.
-        m_widgets.status->setSendingAllowed(false);
-    }
+    // After a leave, the user must allow sending again.
+    const bool isAllowed = m_allowSending->isChecked() && !status.isObserving();
+    m_allowSending->setChecked(isAllowed);
+    m_allowSending->setVisible(isProduction() && status.isMember() &&
+                               !status.remote().isAttached());
+    m_allowSending->setText(isAllowed ? tr("Sending allowed") : tr("Allow sending"));
+    m_allowSending->setToolTip(
+        isAllowed ? tr("Message sending is unlocked. Click to lock it.")
+                  : tr("Message sending is locked. Click to unlock it for this session."));
+
     MessageComposer& composer = m_widgets.pages->messages().composer();
     composer.setPayloadLimits(status.rawPayloadLimits(), status.envelopePayloadLimits());
     if (status.clock().isReplaying()) {
-        return composer.setSendingAllowed(false, tr("Sending is off while viewing the past."), {});
+        composer.setSendingAllowed(false, tr("Sending is off while viewing the past."));
+    } else if (m_bridge.isRunning() && !status.commandBlockReason().isEmpty()) {
+        composer.setSendingAllowed(false, status.commandBlockReason());
+    } else if (status.isObserving()) {
+        composer.setSendingAllowed(false, tr("Join the cluster to send messages."),
+                                   needsJoinToSend() ? tr("Join…") : tr("Connect…"));
+    } else if (status.phase() != SessionStatus::Phase::Joined) {
+        composer.setSendingAllowed(false, tr("Connect to a cluster to send messages."),
+                                   needsJoinToSend() ? tr("Join…") : tr("Connect…"));
+    } else if (const QString reason = noRecipientsReason(); !reason.isEmpty()) {
+        composer.setSendingAllowed(false, reason, needsJoinToSend() ? tr("Join…") : QString());
+    } else {
+        composer.setSendingAllowed(lockReason().isEmpty(), lockReason(), tr("Allow sending…"));
     }
-    if (const QString reason = status.commandBlockReason();
-        m_bridge.isRunning() && !reason.isEmpty()) {
-        return composer.setSendingAllowed(false, reason, {});
-    }
-    composer.setSendingAllowed(
-        joined && noRecipients.isEmpty() && m_widgets.status->isSendingAllowed(),
-        status.isObserving() ? tr("Join the cluster to send messages.")
-        : !joined            ? tr("Connect to a cluster to send messages.")
-        : !noRecipients.isEmpty()
-            ? noRecipients
-            : tr("Sending is locked. Click “Allow sending” in the status bar."),
-        needsJoinToSend()        ? tr("Join…")
-        : !joined                ? tr("Connect…")
-        : noRecipients.isEmpty() ? tr("Allow sending…")
-                                 : QString());
+}
+
+bool SendController::isProduction() const {
+    return m_connections.clusterProfile().production && !m_bridge.status().hasLab();
+}
+
+QString SendController::lockReason() const {
+    return reasonIf(isProduction() && !m_allowSending->isChecked(),
+                    tr("Sending is locked. Click “Allow sending” in the status bar."));
 }
 
 /// Returns true if the session is in Observe mode or its join was refused.
@@ -155,11 +168,9 @@ void SendController::updateRecipients() {
     refresh();
 }
 
-void SendController::onSendingAllowedChanged(bool allowed) {
-    if (allowed && !m_bridge.status().hasLab() &&
-        !confirmAllowSending(m_connections.confirmationContext(), &m_window)) {
-        m_widgets.status->setSendingAllowed(false);
-    }
+void SendController::setSendingAllowed(bool allowed) {
+    m_allowSending->setChecked(allowed &&
+                               confirmAllowSending(m_connections.confirmationContext(), &m_window));
     refresh();
 }
 
@@ -167,7 +178,7 @@ void SendController::promptToEnableSending() {
     if (needsJoinToSend()) {
         m_connections.setAccessMode(AccessMode::Join);
     } else if (m_bridge.status().phase() == SessionStatus::Phase::Joined) {
-        m_widgets.status->setSendingAllowed(true);
+        setSendingAllowed(true);
     } else {
         m_connections.editCurrentConnection();
     }
@@ -190,43 +201,32 @@ void SendController::send(const OutgoingMessage& message) {
     }
 }
 
-void SendController::measureConnectivity(bool confirmed) {
-    if (!confirmed && !m_connections.confirmMeasurement()) {
-        return;
+void SendController::measureConnectivity() {
+    if (m_connections.confirmMeasurement()) {
+        m_bridge.submit(session::ConnectivityCommand{/*confirmed=*/true});
     }
-    // Pass the confirmation on to the session, as --yes does in the CLI.
-    m_bridge.submitLine(QStringLiteral("connectivity --yes"));
 }
 
-void SendController::submitLine(const QString& line) {
-    if (!m_bridge.status().commandBlockReason().isEmpty()) {
-        // The bridge refuses every command that would need a confirmation.
-        return m_bridge.submitLine(line);
+bool SendController::approveConsoleCommand(session::SessionCommand& command) {
+    if (auto* measure = std::get_if<session::ConnectivityCommand>(&command)) {
+        measure->confirmed = measure->confirmed || m_connections.confirmMeasurement();
+        return measure->confirmed;
     }
-    const std::optional<session::SessionCommand> command = parseSessionCommand(line);
-    if (const auto* links =
-            command ? std::get_if<session::ConnectivityCommand>(&*command) : nullptr) {
-        return measureConnectivity(links->confirmed);
+    if (const auto* setMode = std::get_if<session::SetModeCommand>(&command)) {
+        return setMode->mode != AccessMode::Join ||
+               confirmJoin(m_connections.confirmationContext(), &m_window);
     }
-    const auto* setMode = command ? std::get_if<session::SetModeCommand>(&*command) : nullptr;
-    if (setMode != nullptr && setMode->mode == AccessMode::Join && m_bridge.isRunning() &&
-        !confirmJoin(m_connections.confirmationContext(), &m_window)) {
-        return;
+    const auto message = session::describeSentMessage(0, command);
+    if (!message) {
+        return true;
     }
-    const auto message = command ? session::describeSentMessage(0, *command) : std::nullopt;
-    const QString blockedReason =
-        !message || !m_bridge.isRunning() ? QString()
-        : !m_widgets.status->isSendingAllowed()
-            ? tr("Sending is locked. Click “Allow sending” in the status bar.")
-            : noRecipientsReason();
-    if (!blockedReason.isEmpty()) {
-        m_bridge.console().add(ConsoleModel::Input, line);
-        m_bridge.console().add(ConsoleModel::Failure, blockedReason);
-        return;
+    if (const QString reason = firstReason({lockReason(), noRecipientsReason()});
+        !reason.isEmpty()) {
+        m_bridge.console().add(ConsoleModel::Failure, reason);
+        return false;
     }
-    if (!message || confirmRecipients(std::ssize(message->nodes))) {
-        m_bridge.submitLine(line);
-    }
+    // In Observe mode, the session rejects the message.
+    return m_bridge.status().isObserving() || confirmRecipients(std::ssize(message->nodes));
 }
 
 }  // namespace swimscope::gui

@@ -2,9 +2,11 @@
 
 #include <QObject>
 
+#include "engine/session/command.h"
 #include "gui/models/connection/outgoing_message.h"
 
-class QWidget;
+class QMainWindow;
+class QToolButton;
 
 namespace swimscope::gui {
 
@@ -12,31 +14,35 @@ class ConnectionController;
 class SessionBridge;
 class WindowWidgets;
 
-/// Handles messages from the composer and commands from the console. Blocks sending until the user
-/// has allowed it in the status bar, and asks for confirmation before sending to several nodes.
+/// Submits messages from the composer, commands from the console and connectivity measurements, and
+/// asks for the confirmations that they need. For a profile marked as production, sending is locked
+/// until the user allows it.
 class SendController final : public QObject {
     Q_OBJECT
 
 public:
     SendController(SessionBridge& bridge, const WindowWidgets& parts,
-                   ConnectionController& connections, QWidget& window);
+                   ConnectionController& connections, QMainWindow& window);
 
-    /// Runs `line` as if it had been typed into the console.
-    void submitLine(const QString& line);
-    /// Updates the composer's limits and enabled state. Call after the session or the language
-    /// changes.
+    /// Updates the composer's limits and enabled state. Call after the session changes.
     void refresh();
 
 private:
     void send(const OutgoingMessage& message);
     /// Starts whichever step is still required before the user can send: joining the cluster,
-    /// allowing sending in the status bar, or opening the connection dialog.
+    /// allowing sending, or opening the connection dialog.
     void promptToEnableSending();
     bool needsJoinToSend() const;
     QString noRecipientsReason() const;
-    void onSendingAllowedChanged(bool allowed);
+    bool isProduction() const;
+    /// Returns why sending is locked, or an empty string.
+    QString lockReason() const;
+    /// Allowing requires confirmation.
+    void setSendingAllowed(bool allowed);
     void updateRecipients();
-    void measureConnectivity(bool confirmed);
+    void measureConnectivity();
+    /// Returns true if the command may be submitted, and records a confirmation in it.
+    bool approveConsoleCommand(session::SessionCommand& command);
     /// Returns true if a message may be sent to `count` nodes, where 0 means all nodes. Asks for
     /// confirmation unless there is one recipient or the cluster is a lab.
     bool confirmRecipients(qsizetype count);
@@ -44,7 +50,9 @@ private:
     SessionBridge& m_bridge;
     const WindowWidgets& m_widgets;
     ConnectionController& m_connections;
-    QWidget& m_window;
+    QMainWindow& m_window;
+    /// Checked while sending to a production cluster is allowed.
+    QToolButton* m_allowSending;
 };
 
 }  // namespace swimscope::gui

@@ -43,6 +43,12 @@ void setupRecentMenu(QMenu& menu, ConnectionController& controller) {
         menu.clear();
         addClusterActions(menu, controller, controller.recents().list(kMaxMenuEntries));
     });
+    const auto enable = [&menu, &controller] {
+        setDisabledReason(*menu.menuAction(), reasonIf(controller.recents().list(1).isEmpty(),
+                                                       ClusterMenus::tr("No recent connections")));
+    };
+    QObject::connect(&controller.recents(), &RecentClusters::changed, &menu, enable);
+    enable();
 }
 
 void setupProfilesMenu(QMenu& menu, ConnectionController& controller) {

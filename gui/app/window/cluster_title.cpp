@@ -70,12 +70,15 @@ QString ClusterTitle::name() const {
         return recorded.isEmpty() ? tr("Recording") : recorded.left(kMaxRecordedNameLength);
     }
     if (m_bridge.status().isLabView()) {
-        const QString title = m_labs.title();
-        return title.isEmpty() ? tr("Lab") : tr("Lab: %1").arg(title);
+        if (const QString title = m_labs.title(); !title.isEmpty()) {
+            return tr("Lab: %1").arg(title);
+        }
+        return m_bridge.status().labKind() == LabKind::Live ? tr("Live lab") : tr("Simulation");
     }
-    return m_bridge.status().hasLab()               ? tr("Demo")
-           : !m_connections.clusterName().isEmpty() ? m_connections.clusterName()
-                                                    : tr("Cluster");
+    if (m_bridge.status().hasLab()) {
+        return tr("Demo cluster");
+    }
+    return m_connections.clusterName().isEmpty() ? tr("Cluster") : m_connections.clusterName();
 }
 
 void ClusterTitle::refresh() {

@@ -6,7 +6,6 @@
 #include <QToolButton>
 
 #include "gui/app/window/cluster_menus.h"
-#include "gui/app/window/window_menus.h"
 #include "gui/models/status/session_status.h"
 #include "gui/pages/frame/mode_switch.h"
 #include "gui/pages/frame/state_counts.h"
@@ -17,38 +16,6 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kToolBarHeight = 40;
-
-QToolButton* makeToolButton(QWidget* parent, QAction* action, Qt::ToolButtonStyle style) {
-    auto* button = makeWidget<QToolButton>(parent, action->objectName() + QStringLiteral("Button"));
-    button->setProperty("kind",
-                        QLatin1String(style == Qt::ToolButtonIconOnly ? "tool" : "outlined"));
-    button->setDefaultAction(action);
-    button->setToolButtonStyle(style);
-    button->setIconSize({16, 16});
-    button->setFocusPolicy(Qt::TabFocus);
-    const auto name = [button, action] {
-        button->setAccessibleName(action->iconText());
-        button->setAccessibleDescription(action->statusTip());
-        // The tooltip shows the same text. A status tip would cover the status bar, and Qt does not
-        // remove it if the action is enabled while the pointer is over the button.
-        button->setStatusTip({});
-    };
-    QObject::connect(action, &QAction::changed, button, name);
-    name();
-    return button;
-}
-
-QWidget* makePollingControls(QWidget* parent, const WindowMenus& menus) {
-    QToolButton* refresh = makeToolButton(parent, menus.refresh, Qt::ToolButtonTextOnly);
-    refresh->setObjectName(QStringLiteral("pollingControls"));
-    auto* settings = makeWidget<QMenu>(refresh, QStringLiteral("pollingMenu"));
-    settings->addAction(menus.pausePolling);
-    settings->addMenu(menus.pollInterval);
-    settings->addMenu(menus.rateLimit);
-    refresh->setMenu(settings);
-    refresh->setPopupMode(QToolButton::MenuButtonPopup);
-    return refresh;
-}
 
 QLabel* makeAttachedBadge(QWidget* parent, const SessionStatus& status) {
     QLabel* badge =
@@ -68,8 +35,7 @@ QLabel* makeAttachedBadge(QWidget* parent, const SessionStatus& status) {
 }  // namespace
 
 MainToolBar::MainToolBar(NodeTableModel& nodes, const SessionStatus& status,
-                         const WindowMenus& menus, ConnectionController& connections,
-                         QWidget* parent)
+                         ConnectionController& connections, QWidget* parent)
     : QToolBar(parent) {
     auto* row = makeWidget<QFrame>(this, QStringLiteral("toolRow"));
     setScaledHeight(*row, kToolBarHeight);
@@ -87,22 +53,26 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const SessionStatus& status,
     m_production->setToolTip(
         tr("This profile is marked as production. Sending messages requires confirmation."));
     QLabel* attached = makeAttachedBadge(row, status);
-    auto* mode = new ModeSwitch(status, row);
-    connect(mode, &ModeSwitch::modeRequested, this, [&menus](AccessMode requested) {
-        menus.accessModes[static_cast<int>(requested)]->trigger();
-    });
-    m_polling = makePollingControls(row, menus);
+    modeSwitch = new ModeSwitch(status, row);
+    refreshButton = makeToolButton(row, QStringLiteral("pollingControls"), Qt::ToolButtonTextOnly);
+    disconnectButton =
+        makeToolButton(row, QStringLiteral("actionDisconnectButton"), Qt::ToolButtonTextOnly);
+    auto* counts = new StateCounts(nodes, row);
+    consoleButton =
+        makeToolButton(row, QStringLiteral("actionConsoleButton"), Qt::ToolButtonIconOnly);
+    detailsButton =
+        makeToolButton(row, QStringLiteral("actionDetailsButton"), Qt::ToolButtonIconOnly);
     makeRowLayout(row,
                   {m_cluster,
                    {m_production, 0, Qt::AlignVCenter},
                    {attached, 0, Qt::AlignVCenter},
-                   mode,
-                   m_polling,
-                   makeToolButton(row, menus.disconnect, Qt::ToolButtonTextOnly),
+                   modeSwitch,
+                   refreshButton,
+                   disconnectButton,
                    Stretch{},
-                   new StateCounts(nodes, row),
-                   makeToolButton(row, menus.console, Qt::ToolButtonIconOnly),
-                   makeToolButton(row, menus.details, Qt::ToolButtonIconOnly)},
+                   counts,
+                   consoleButton,
+                   detailsButton},
                   {.margins = {12, 0, 12, 0}, .spacing = 8});
     addWidget(row);
 }

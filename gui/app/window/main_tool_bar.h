@@ -5,31 +5,36 @@
 
 class QLabel;
 class QPushButton;
+class QToolButton;
 
 namespace swimscope::gui {
 
 class ConnectionController;
+class ModeSwitch;
 class NodeTableModel;
 class SessionStatus;
-class WindowMenus;
 
 /// Top tool bar, with the cluster menu, the mode switch, Refresh, Disconnect and the node counts.
 class MainToolBar final : public QToolBar {
     Q_DECLARE_TR_FUNCTIONS(MainToolBar)
 
 public:
-    MainToolBar(NodeTableModel& nodes, const SessionStatus& status, const WindowMenus& menus,
+    MainToolBar(NodeTableModel& nodes, const SessionStatus& status,
                 ConnectionController& connections, QWidget* parent);
     QPushButton& clusterButton() const { return *m_cluster; }
-    /// Returns the Refresh button, whose menu has the polling settings.
-    QWidget& pollingControls() const { return *m_polling; }
     /// Shows or hides the badge that marks a production cluster.
     void setProduction(bool isProduction);
+
+    ModeSwitch* modeSwitch;
+    /// The owner of each action binds its button with bindButton().
+    QToolButton* refreshButton;
+    QToolButton* disconnectButton;
+    QToolButton* consoleButton;
+    QToolButton* detailsButton;
 
 private:
     QPushButton* m_cluster;
     QLabel* m_production;
-    QWidget* m_polling;
 };
 
 }  // namespace swimscope::gui

@@ -9,7 +9,8 @@
 #include <QTimer>
 
 #include "gui/app/controllers/history_controller.h"
-#include "gui/app/controllers/node_command_controller.h"
+#include "gui/app/controllers/lab_actions.h"
+#include "gui/app/controllers/node_actions.h"
 #include "gui/app/controllers/polling_controller.h"
 #include "gui/app/controllers/recording_controller.h"
 #include "gui/app/controllers/row_export.h"
@@ -18,11 +19,13 @@
 #include "gui/app/window/cluster_menus.h"
 #include "gui/app/window/help_dialogs.h"
 #include "gui/app/window/help_window.h"
+#include "gui/app/window/main_tool_bar.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/pages/connect/welcome_page.h"
 #include "gui/pages/connectivity/connectivity_page.h"
 #include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/failure_banner.h"
+#include "gui/pages/frame/mode_switch.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/frame/status_line.h"
@@ -34,6 +37,7 @@
 #include "gui/pages/row_menu.h"
 #include "gui/pages/table_page.h"
 #include "gui/widgets/button_key_filter.h"
+#include "gui/widgets/file_dialogs.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -41,7 +45,6 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kTickMilliseconds = 1000;
-constexpr int kDemoNodes = 5;
 constexpr int kMaxRecent = 5;
 
 }  // namespace
@@ -54,13 +57,11 @@ MainWindow::MainWindow(SessionBridge& bridge, const Translator& translator, Prof
       m_connections(bridge, profiles, keyStore, *this),
       m_lessons(persistence == Persistence::Disabled ? QString() : LessonLibrary::defaultFolder()),
       m_labs(bridge, m_lessons, *this),
-      m_widgets(*this, bridge, m_menus, m_connections),
+      m_widgets(*this, bridge, m_connections),
       m_layout(m_widgets, m_menus, *this),
       m_navigator(bridge, m_widgets, m_menus, m_layout, this),
       m_sending(bridge, m_widgets, m_connections, *this),
       m_title(bridge, m_widgets, m_layout, m_connections, m_labs, *this),
-      m_labBindings(bridge, m_labs, m_lessons, m_widgets, m_menus, *this),
-      m_actionEnabler(bridge, m_widgets, m_menus, m_layout, m_navigator, m_labs, this),
       m_shutdown(bridge, *m_widgets.status, *this),
       m_appearance(m_menus, translator, *this) {
     setObjectName(QStringLiteral("mainWindow"));
@@ -68,15 +69,18 @@ MainWindow::MainWindow(SessionBridge& bridge, const Translator& translator, Prof
     setContextMenuPolicy(Qt::PreventContextMenu);
     new ButtonKeyFilter(this);
     connectSession();
-    connectSessionActions();
-    connectNodeActions();
-    connectClusterActions();
-    connectRowActions();
+    connectStartPage();
+    addSessionActions();
+    new NodeActions(bridge, m_menus, m_widgets, m_layout, m_navigator, *this);
+    new PollingController(bridge, m_menus, m_widgets, this);
+    addRowActions();
+    new LabActions(bridge, m_labs, m_connections, m_lessons, m_widgets, m_layout, m_menus, this);
     connectAlerts(persistence == Persistence::Enabled);
-    connectHelp();
-    new HistoryController(bridge, m_menus, m_widgets, m_layout, m_navigator, this);
-    new RecordingController(bridge, m_menus, *m_widgets.status, m_title,
-                            persistence == Persistence::Enabled, *this);
+    addHelpActions();
+    const auto* history =
+        new HistoryController(bridge, m_menus, m_widgets, m_layout, m_navigator, this);
+    m_recordings = new RecordingController(bridge, m_menus, m_widgets, *history, m_title,
+                                           persistence == Persistence::Enabled, *this);
     if (persistence == Persistence::Enabled) {
         m_appearance.restore(m_layout, m_widgets.pages->nodes(), bridge.console());
         m_connections.restore();
@@ -104,16 +108,18 @@ void MainWindow::connectSession() {
     connect(&m_bridge.status(), &SessionStatus::changed, this, &MainWindow::refresh);
     connect(&m_layout, &WindowLayout::sessionVisibilityChanged, this, &MainWindow::refresh);
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this, &MainWindow::refresh);
-    connect(&m_connections, &ConnectionController::started, this,
-            [this] { m_navigator.showPage(SideBar::Overview); });
+    connect(&m_connections, &ConnectionController::started, this, [this] {
+        m_navigator.showPage(SideBar::Overview);
+        refresh();
+    });
     connect(&m_navigator, &PageNavigator::pageShown, this, &MainWindow::tick);
     auto* ticker = new QTimer(this);
     connect(ticker, &QTimer::timeout, this, &MainWindow::tick);
     ticker->start(kTickMilliseconds);
 }
 
-/// Connects the actions that start, switch, retry or end a session, or change its access mode.
-void MainWindow::connectSessionActions() {
+/// Connects the start page and the banner of a failed connection.
+void MainWindow::connectStartPage() {
     const WelcomePage* welcome = m_widgets.welcome;
     connect(welcome, &WelcomePage::sessionRequested, this,
             [this](const QString& seed, AccessMode mode) {
@@ -131,10 +137,7 @@ void MainWindow::connectSessionActions() {
     });
     connect(welcome, &WelcomePage::recentClusterRequested, &m_connections,
             &ConnectionController::startRecentCluster);
-    connect(welcome, &WelcomePage::demoRequested, this, &MainWindow::startDemo);
-    connect(m_menus.openDemo, &QAction::triggered, this, [this] { startDemo(kDemoNodes); });
-    connect(m_menus.connectTo, &QAction::triggered, this, [this] { m_connections.openDialog(); });
-    setupRecentMenu(*m_menus.recent, m_connections);
+    connect(welcome, &WelcomePage::openFileRequested, this, &MainWindow::openFile);
     connect(&m_connections.recents(), &RecentClusters::changed, this,
             &MainWindow::updateRecentClusters);
     const FailureBanner* failure = &m_widgets.pages->failureBanner();
@@ -145,83 +148,89 @@ void MainWindow::connectSessionActions() {
             &ConnectionController::editCurrentConnection);
     connect(&m_connections, &ConnectionController::diagnosingChanged, failure,
             &FailureBanner::setDiagnosing);
-    for (int level = 0; level < m_menus.accessModes.size(); ++level) {
-        connect(m_menus.accessModes[level], &QAction::triggered, this, [this, level] {
-            m_connections.setAccessMode(static_cast<AccessMode>(level));
-            refresh();
+}
+
+/// Adds the actions that start or end a session, or change its access mode.
+void MainWindow::addSessionActions() {
+    using Section = WindowMenus::Section;
+    const SessionStatus& status = m_bridge.status();
+    m_menus.add(Section::Connect, {"actionConnect", tr("&Connect…"), "Ctrl+K", "connect"},
+                [this] { m_connections.openDialog(); });
+    QMenu& recent = m_menus.addSubmenu(Section::Connect, {"recentMenu", tr("&Recent connections")});
+    setupRecentMenu(recent, m_connections);
+    m_menus.add(Section::Open, {"actionOpen", tr("&Open…"), "Ctrl+O"}, [this] { openFile(); });
+    QAction* disconnection = m_menus.add(
+        Section::Disconnect, {"actionDisconnect", tr("D&isconnect"), "Ctrl+Shift+K", "disconnect"},
+        [this] { m_shutdown.begin(); },
+        [this] { return reasonIf(!m_bridge.isRunning(), tr("Not connected")); });
+    disconnection->setIconText(tr("Disconnect"));
+    bindButton(*m_widgets.toolBar->disconnectButton, *disconnection);
+    m_menus.add(
+        Section::Disconnect, {"actionStartPage", tr("Start &page")}, [this] { goToStartPage(); },
+        [this] {
+            return reasonIf(!m_layout.isSessionVisible(), tr("The start page is already open"));
         });
-    }
-    connect(m_menus.disconnect, &QAction::triggered, &m_shutdown, &GracefulShutdown::begin);
-    connect(m_menus.startPage, &QAction::triggered, this, &MainWindow::goToStartPage);
-    connect(m_menus.quit, &QAction::triggered, this, &QWidget::close);
-}
+    m_menus.add(Section::Quit, {"actionQuit", tr("&Quit"), "Ctrl+Q"}, [this] { close(); });
 
-/// Connects the per-node actions of the row menu, the details view and the menu bar.
-void MainWindow::connectNodeActions() {
-    const auto run = [this](const QString& name) {
-        m_bridge.setLabNodeRunning(name, /*running=*/true);
+    const auto isReal = [this, &status] { return m_bridge.isRunning() && !status.isLabView(); };
+    QMenu& modes = m_menus.addSubmenu(Section::Mode, {"modeMenu", tr("M&ode")});
+    const auto addMode = [&](const WindowMenus::Label& label, AccessMode mode) {
+        m_menus.addChoice(
+            modes, label, [this, mode] { m_connections.setAccessMode(mode); },
+            [isReal, &status, mode] { return isReal() && status.connectionState().mode == mode; },
+            [isReal, &status] {
+                return isReal() ? status.commandBlockReason()
+                                : tr("Available only while connected to a real cluster");
+            });
     };
-    const auto kill = [this](const QString& name) {
-        m_bridge.setLabNodeRunning(name, /*running=*/false);
+    addMode({"actionModeObserve", tr("&Observe")}, AccessMode::Observe);
+    addMode({"actionModeTcpOnly", tr("Observe (&TCP only)")}, AccessMode::ObserveTcp);
+    addMode({"actionModeJoin", tr("&Join")}, AccessMode::Join);
+    connect(m_widgets.toolBar->modeSwitch, &ModeSwitch::modeRequested, &m_connections,
+            &ConnectionController::setAccessMode);
+    m_menus.add(
+        Section::LocalNode, {"actionCopyAddress", tr("Copy join &address"), "", "copy"},
+        [&status] { QApplication::clipboard()->setText(status.address()); },
+        [&status] {
+            return reasonIf(!status.isMember() || status.labKind() == LabKind::Simulation,
+                            tr("Available only while the local node is a cluster member"));
+        });
+}
+
+void MainWindow::addRowActions() {
+    using Section = WindowMenus::Section;
+    const SessionPages& pages = *m_widgets.pages;
+    const auto noTable = [this, &pages] {
+        return firstReason({m_layout.noPagesReason(), reasonIf(pages.currentTablePage() == nullptr,
+                                                               tr("This page has no table"))});
     };
-    const RowMenu* menu = &m_widgets.pages->rowMenu();
-    auto* commands = new NodeCommandController(m_bridge, *m_widgets.details, *this);
-    connect(menu, &RowMenu::pingRequested, commands, &NodeCommandController::pingFromMenu);
-    connect(m_menus.editMetadata, &QAction::triggered, commands,
-            &NodeCommandController::editMetadata);
-    connect(menu, &RowMenu::killRequested, &m_bridge, kill);
-    connect(menu, &RowMenu::restartRequested, &m_bridge, run);
-    connect(m_widgets.details, &NodeDetailsView::killRequested, &m_bridge, kill);
-    connect(m_widgets.details, &NodeDetailsView::restartRequested, &m_bridge, run);
-    connect(m_menus.ping, &QAction::triggered, this,
-            [this, commands] { commands->pingFromMenu(m_navigator.selectedNode()); });
-    connect(m_menus.kill, &QAction::triggered, this,
-            [this, kill] { kill(m_navigator.selectedNode()); });
-    connect(m_menus.restart, &QAction::triggered, this,
-            [this, run] { run(m_navigator.selectedNode()); });
-    connect(menu, &RowMenu::fetchMemberListRequested, this, [this](const QString& name) {
-        if (const NodeRecord* node = m_bridge.nodes().record(name)) {
-            // The result is printed in the console.
-            m_bridge.submitLine(QStringLiteral("fetch ") + node->address);
-            m_layout.setConsoleVisible(true);
-            m_navigator.showReportedState(name, name);
-        }
-    });
-}
-
-/// Connects the actions that poll or measure the whole cluster.
-void MainWindow::connectClusterActions() {
-    SessionPages& pages = *m_widgets.pages;
-    connect(&pages.memberViews(), &MemberViewsPage::pollRequested, &m_bridge,
-            &SessionBridge::pollNow);
-    connect(&pages.findings(), &FindingsPage::pollRequested, &m_bridge, &SessionBridge::pollNow);
-    new PollingController(m_bridge, m_menus, m_widgets, this);
-    const auto measure = [this] { m_sending.submitLine(QStringLiteral("connectivity")); };
-    connect(&pages.connectivity(), &ConnectivityPage::measureRequested, this, measure);
-    connect(&pages.findings(), &FindingsPage::measureRequested, this, measure);
-}
-
-void MainWindow::connectRowActions() {
-    // These actions are disabled on pages without a table.
-    connect(m_menus.copyRows, &QAction::triggered, this, [this] {
-        RowMenu::copyRows(*m_widgets.pages->currentTablePage(), RowMenu::CopyFormat::Text);
-    });
-    connect(m_menus.copyJson, &QAction::triggered, this, [this] {
-        RowMenu::copyRows(*m_widgets.pages->currentTablePage(), RowMenu::CopyFormat::Json);
-    });
-    connect(m_menus.exportRows, &QAction::triggered, this, [this] {
-        exportRows(m_widgets.pages->currentTablePage()->exportRows(TablePage::RowScope::Visible),
-                   m_title.name(), *this,
-                   [this](const QString& done) { m_widgets.status->showTemporaryMessage(done); });
-    });
-    connect(m_menus.copyAddress, &QAction::triggered, this,
-            [this] { QApplication::clipboard()->setText(m_bridge.status().address()); });
-    connect(m_menus.clearConsole, &QAction::triggered, &m_bridge.console(), &ConsoleModel::clear);
+    m_menus.add(
+        Section::Copy, {"actionCopyRows", tr("&Copy rows"), "", "copy"},
+        [&pages] { RowMenu::copyRows(*pages.currentTablePage(), RowMenu::CopyFormat::Text); },
+        noTable);
+    m_menus.add(
+        Section::Copy, {"actionCopyJson", tr("Copy rows as &JSON"), "Ctrl+Shift+C"},
+        [&pages] { RowMenu::copyRows(*pages.currentTablePage(), RowMenu::CopyFormat::Json); },
+        noTable);
+    m_menus.add(
+        Section::ExportPage, {"actionExportRows", tr("Export ta&ble…"), "Ctrl+E"},
+        [this, &pages] {
+            exportRows(pages.currentTablePage()->exportRows(TablePage::RowScope::Visible),
+                       m_title.name(), *this, [this](const QString& done) {
+                           m_widgets.status->showTemporaryMessage(done);
+                       });
+        },
+        noTable);
+    m_menus.add(Section::Console, {"actionClearConsole", tr("Clear con&sole")},
+                [this] { m_bridge.console().clear(); });
 }
 
 void MainWindow::connectAlerts(bool persistent) {
+    QAction* enabled = m_menus.add(WindowMenus::Section::Alerts,
+                                   {"actionAlerts", tr("&Desktop notifications")}, {});
+    enabled->setCheckable(true);
     auto* alerts = new DesktopAlerts(
-        m_bridge.findings(), m_bridge.status(), *m_menus.alerts, [this] { return m_title.name(); },
+        m_bridge.findings(), m_bridge.status(), *enabled, [this] { return m_title.name(); },
         persistent, *this);
     connect(alerts, &DesktopAlerts::windowRequested, &m_navigator, &PageNavigator::showFinding);
     connect(&m_bridge, &SessionBridge::started, alerts, &DesktopAlerts::resetForSession);
@@ -230,23 +239,25 @@ void MainWindow::connectAlerts(bool persistent) {
     connect(&findings, &FindingsPage::muteRequested, alerts, &DesktopAlerts::setMuted);
 }
 
-void MainWindow::connectHelp() {
+void MainWindow::addHelpActions() {
+    const auto section = WindowMenus::Section::Help;
     const auto page = [this] {
         return m_layout.isSessionVisible() ? m_widgets.pages->currentIndex()
                                            : static_cast<int>(HelpWindow::StartPage);
     };
-    connect(m_menus.help, &QAction::triggered, this,
-            [this, page] { HelpWindow::forWindow(*this).showPage(page()); });
+    m_menus.add(section, {"actionHelp", tr("Swimscope &help"), "F1", "help"},
+                [this, page] { HelpWindow::forWindow(*this).showPage(page()); });
     new DialogHelpFilter(page, this);
-    connect(m_menus.shortcuts, &QAction::triggered, this, [this] { showShortcuts(m_menus, this); });
-    connect(m_menus.copyDiagnostics, &QAction::triggered, this, [this] {
+    m_menus.add(section, {"actionShortcuts", tr("&Keyboard shortcuts"), "Ctrl+?"},
+                [this] { showShortcuts(m_menus, this); });
+    m_menus.add(section, {"actionCopyDiagnostics", tr("Copy &diagnostics")}, [this] {
         const bool isLab = m_bridge.status().isLabView();
         QApplication::clipboard()->setText(collectDiagnostics(
             isLab ? nullptr : &m_connections.clusterProfile().settings,
             m_bridge.status().connectionState(), m_bridge.findings().status().get()));
         showDiagnosticsCopied(this);
     });
-    connect(m_menus.about, &QAction::triggered, this, [this] { showAbout(this); });
+    m_menus.add(section, {"actionAbout", tr("&About Swimscope")}, [this] { showAbout(this); });
 }
 
 QString MainWindow::startSession(const ConnectionSettings& settings) {
@@ -258,9 +269,7 @@ QString MainWindow::startSession(const ConnectionSettings& settings) {
     }
     ClusterProfile cluster;
     cluster.settings = settings;
-    QString error = m_connections.start(cluster);
-    refresh();
-    return error;
+    return m_connections.start(cluster);
 }
 
 QString MainWindow::startLab(const LabRequest& request) {
@@ -271,10 +280,15 @@ void MainWindow::startProfile(const QString& id, const QVector<QByteArray>& keys
     m_connections.startSavedProfile(id, keys);
 }
 
-void MainWindow::startDemo(int nodes) {
-    ConnectionSettings settings;
-    settings.labNodes = nodes;
-    m_widgets.status->setProgress(startSession(settings));
+void MainWindow::openFile() {
+    const QString path = chooseFileToOpen(
+        *this, tr("Open"),
+        {tr("Recordings, lab runs and scripts (*.swimscope *.run *.demo)"), tr("All files (*)")});
+    if (RecordingController::isRecordingFile(path)) {
+        m_recordings->openRecording(path);
+    } else if (!path.isEmpty()) {
+        m_labs.open(path);
+    }
 }
 
 void MainWindow::openConnectionDialog(const ConnectionSettings& settings, const QString& failure) {
@@ -303,8 +317,6 @@ void MainWindow::updateRecentClusters() {
     unused.removeIf([](const RecentCluster& cluster) { return cluster.lastUsedAt != 0; });
     m_widgets.welcome->setRecentClusters((recent + unused).mid(0, kMaxRecent),
                                          QDateTime::currentMSecsSinceEpoch());
-    setDisabledReason(*m_menus.recent->menuAction(),
-                      recent.isEmpty() ? tr("No recent connections") : QString());
 }
 
 void MainWindow::tick() {
@@ -354,7 +366,7 @@ void MainWindow::refresh() {
     m_widgets.pages->nodes().table().setAccessMode(m_bridge.status().connectionState().mode);
     m_title.refresh();
     m_sending.refresh();
-    m_actionEnabler.refresh();
+    m_menus.refresh();
 }
 
 }  // namespace swimscope::gui

@@ -2,11 +2,9 @@
 
 #include <QMainWindow>
 
-#include "gui/app/controllers/action_enabler.h"
 #include "gui/app/controllers/connection_controller.h"
 #include "gui/app/controllers/graceful_shutdown.h"
 #include "gui/app/controllers/lab_controller.h"
-#include "gui/app/controllers/lab_menu_bindings.h"
 #include "gui/app/controllers/page_navigator.h"
 #include "gui/app/controllers/send_controller.h"
 #include "gui/app/window/cluster_title.h"
@@ -17,6 +15,8 @@
 #include "gui/bridge/lesson_library.h"
 
 namespace swimscope::gui {
+
+class RecordingController;
 
 /// The main window. It creates the widgets and controllers and connects them to each other and to
 /// the session. The behavior itself lives in the controllers.
@@ -60,13 +60,13 @@ protected:
 
 private:
     void connectSession();
-    void connectSessionActions();
-    void connectNodeActions();
-    void connectClusterActions();
-    void connectRowActions();
+    void connectStartPage();
+    void addSessionActions();
+    void addRowActions();
     void connectAlerts(bool persistent);
-    void connectHelp();
-    void startDemo(int nodes);
+    void addHelpActions();
+    /// Asks for a recording, a history, a lab run or a lab script, and opens it.
+    void openFile();
     /// Ends the session after confirmation and shows the start page.
     void goToStartPage();
     void updateRecentClusters();
@@ -84,10 +84,9 @@ private:
     PageNavigator m_navigator;
     SendController m_sending;
     ClusterTitle m_title;
-    LabMenuBindings m_labBindings;
-    ActionEnabler m_actionEnabler;
     GracefulShutdown m_shutdown;
     WindowAppearance m_appearance;
+    RecordingController* m_recordings = nullptr;
 };
 
 }  // namespace swimscope::gui

@@ -29,20 +29,8 @@ constexpr int kLayoutVersion = 1;
 /// Increment when the node table's columns or their widths change.
 constexpr int kColumnsVersion = 5;
 
-const QStringList& themeNames() {
-    static const QStringList names{QStringLiteral("system"), QStringLiteral("light"),
-                                   QStringLiteral("dark")};
-    return names;
-}
-
 /// Space for the window frame, whose size is unknown until the window is shown.
 constexpr QSize kFrameAllowance(16, 48);
-
-const QStringList& languageCodes() {
-    static const QStringList names{QStringLiteral("system"), QStringLiteral("en"),
-                                   QStringLiteral("zh_CN")};
-    return names;
-}
 
 /// Creates the settings file if necessary and sets mode 0600, which QSettings preserves. Returns
 /// false if that fails.
@@ -53,74 +41,93 @@ bool restrictToOwner(const QSettings& settings) {
 
 }  // namespace
 
-WindowAppearance::WindowAppearance(const WindowMenus& menus, const Translator& translator,
+WindowAppearance::WindowAppearance(WindowMenus& menus, const Translator& translator,
                                    QMainWindow& window)
-    : QObject(&window), m_translator(translator), m_window(window) {
+    : QObject(&window),
+      m_translator(translator),
+      m_language(translator.language()),
+      m_window(window) {
     const QSize available = window.screen()->availableSize() - kFrameAllowance;
     window.setMinimumSize(QSize(760, 480).boundedTo(available));
     window.resize(QSize(1280, 800).boundedTo(available));
-    connectZoom(menus);
-    connectTheme(menus);
-    connectLanguage(menus);
-    connectMotion(menus);
-}
-
-void WindowAppearance::connectZoom(const WindowMenus& menus) {
-    Zoom& zoom = Zoom::instance();
-    const auto by = [&zoom](int step) {
-        return [&zoom, step] { zoom.setPercent(zoom.percent() + step * Zoom::kStep); };
-    };
-    connect(menus.zoomIn, &QAction::triggered, this, by(1));
-    connect(menus.zoomOut, &QAction::triggered, this, by(-1));
-    connect(menus.zoomReset, &QAction::triggered, this, [&zoom] { zoom.setPercent(100); });
+    addThemeMenu(menus);
+    addLanguageMenu(menus);
+    addMotionMenu(menus);
+    addZoomActions(menus);
 }
 
 /// Only a choice made in the menu is saved. A command-line option applies to one run.
-void WindowAppearance::connectTheme(const WindowMenus& menus) {
-    ThemeNotifier& notifier = ThemeNotifier::instance();
-    for (int i = 0; i < menus.themes.size(); ++i) {
-        connect(menus.themes[i], &QAction::triggered, this, [&notifier, i] {
-            notifier.apply(parseThemeChoice(themeNames()[i]));
-            QSettings().setValue(QStringLiteral("theme"), themeNames()[i]);
-        });
-    }
-    const auto show = [&menus, &notifier] {
-        const QString name = themeChoiceName(notifier.choice());
-        menus.themes[static_cast<int>(themeNames().indexOf(name))]->setChecked(true);
+void WindowAppearance::addThemeMenu(WindowMenus& menus) {
+    QMenu& menu = menus.addSubmenu(WindowMenus::Section::Appearance, {"themeMenu", tr("&Theme")});
+    const auto addTheme = [&](const WindowMenus::Label& label, ThemeChoice choice) {
+        menus.addChoice(
+            menu, label,
+            [choice] {
+                ThemeNotifier::instance().apply(choice);
+                QSettings().setValue(QStringLiteral("theme"), themeChoiceName(choice));
+            },
+            [choice] { return ThemeNotifier::instance().choice() == choice; });
     };
-    connect(&notifier, &ThemeNotifier::changed, this, show);
-    show();
+    addTheme({"actionThemeSystem", tr("System")}, ThemeChoice::System);
+    addTheme({"actionThemeLight", tr("Light")}, ThemeChoice::Light);
+    addTheme({"actionThemeDark", tr("Dark")}, ThemeChoice::Dark);
 }
 
-void WindowAppearance::connectLanguage(const WindowMenus& menus) {
-    for (int i = 0; i < menus.languages.size(); ++i) {
-        connect(menus.languages[i], &QAction::triggered, this, [this, i] {
-            QSettings().setValue(QStringLiteral("language"), languageCodes()[i]);
-            if (m_translator.isCurrent(languageCodes()[i])) {
-                return;
-            }
-            const Confirmation restart{
-                .title = tr("Restart Swimscope?"),
-                .message = tr("The language changes at the next start."),
-                .detail = tr("Restarting now closes the current cluster, recording or lab."),
-                .confirmLabel = tr("Restart now"),
-                .requiredInput = {}};
-            if (ConfirmDialog::confirm(restart, &m_window)) {
-                Q_EMIT restartRequested();
-            }
-        });
-    }
-    const auto language = qMax(qsizetype(0), languageCodes().indexOf(m_translator.language()));
-    menus.languages[static_cast<int>(language)]->setChecked(true);
+void WindowAppearance::addLanguageMenu(WindowMenus& menus) {
+    QMenu& menu =
+        menus.addSubmenu(WindowMenus::Section::Appearance, {"languageMenu", tr("&Language")});
+    const auto addLanguage = [&](const WindowMenus::Label& label, const QString& code) {
+        menus.addChoice(
+            menu, label, [this, code] { chooseLanguage(code); },
+            [this, code] { return m_language == code; });
+    };
+    addLanguage({"actionLanguageSystem", tr("System")}, QStringLiteral("system"));
+    addLanguage({"actionLanguageEnglish", QStringLiteral("English")}, QStringLiteral("en"));
+    addLanguage({"actionLanguageChinese", QStringLiteral("简体中文")}, QStringLiteral("zh_CN"));
 }
 
-void WindowAppearance::connectMotion(const WindowMenus& menus) {
-    MotionSettings& motion = MotionSettings::instance();
-    for (int i = 0; i < menus.motions.size(); ++i) {
-        connect(menus.motions[i], &QAction::triggered, this,
-                [&motion, i] { motion.setPreference(static_cast<MotionSettings::Preference>(i)); });
+void WindowAppearance::chooseLanguage(const QString& code) {
+    m_language = code;
+    QSettings().setValue(QStringLiteral("language"), code);
+    if (m_translator.isCurrent(code)) {
+        return;
     }
-    menus.motions[static_cast<int>(motion.preference())]->setChecked(true);
+    const Confirmation restart{
+        .title = tr("Restart Swimscope?"),
+        .message = tr("The language changes at the next start."),
+        .detail = tr("Restarting now closes the current cluster, recording or lab."),
+        .confirmLabel = tr("Restart now"),
+        .requiredInput = {}};
+    if (ConfirmDialog::confirm(restart, &m_window)) {
+        Q_EMIT restartRequested();
+    }
+}
+
+void WindowAppearance::addMotionMenu(WindowMenus& menus) {
+    using Preference = MotionSettings::Preference;
+    QMenu& menu =
+        menus.addSubmenu(WindowMenus::Section::Appearance, {"motionMenu", tr("Animati&ons")});
+    const auto addMotion = [&](const WindowMenus::Label& label, Preference choice) {
+        menus.addChoice(
+            menu, label, [choice] { MotionSettings::instance().setPreference(choice); },
+            [choice] { return MotionSettings::instance().preference() == choice; });
+    };
+    addMotion({"actionMotionSystem", tr("System")}, Preference::System);
+    addMotion({"actionMotionFull", tr("Full")}, Preference::Full);
+    addMotion({"actionMotionReduced", tr("Reduced")}, Preference::Reduced);
+}
+
+void WindowAppearance::addZoomActions(WindowMenus& menus) {
+    const auto section = WindowMenus::Section::Zoom;
+    Zoom& zoom = Zoom::instance();
+    QAction* zoomIn = menus.add(section, {"actionZoomIn", tr("&Zoom in"), "Ctrl++"},
+                                [&zoom] { zoom.setPercent(zoom.percent() + Zoom::kStep); });
+    // Also accept Ctrl+=, because + requires Shift on many keyboards.
+    zoomIn->setShortcuts({zoomIn->shortcut(), QKeySequence(QStringLiteral("Ctrl+="))});
+    menus.add(section, {"actionZoomOut", tr("Zoom o&ut"), "Ctrl+-"},
+              [&zoom] { zoom.setPercent(zoom.percent() - Zoom::kStep); });
+    menus.add(section, {"actionZoomReset", tr("Actual &size"), "Ctrl+0"},
+              [&zoom] { zoom.setPercent(100); });
 }
 
 void WindowAppearance::restoreGeometry(const QByteArray& geometry) {

@@ -18,7 +18,7 @@ class WindowAppearance final : public QObject {
     Q_OBJECT
 
 public:
-    WindowAppearance(const WindowMenus& menus, const Translator& translator, QMainWindow& window);
+    WindowAppearance(WindowMenus& menus, const Translator& translator, QMainWindow& window);
 
     void restore(WindowLayout& layout, NodesPage& nodes, ConsoleModel& console);
     void save(const WindowLayout& layout, NodesPage& nodes, const ConsoleModel& console) const;
@@ -27,14 +27,18 @@ Q_SIGNALS:
     void restartRequested();
 
 private:
-    void connectZoom(const WindowMenus& menus);
-    void connectTheme(const WindowMenus& menus);
-    void connectLanguage(const WindowMenus& menus);
-    void connectMotion(const WindowMenus& menus);
+    void addThemeMenu(WindowMenus& menus);
+    void addLanguageMenu(WindowMenus& menus);
+    void addMotionMenu(WindowMenus& menus);
+    void addZoomActions(WindowMenus& menus);
+    /// Stores the language for the next start and offers to restart.
+    void chooseLanguage(const QString& code);
     /// Restores the saved geometry, constrained to the current screen.
     void restoreGeometry(const QByteArray& geometry);
 
     const Translator& m_translator;
+    /// The choice in the menu: "system", "en" or "zh_CN".
+    QString m_language;
     QMainWindow& m_window;
 };
 

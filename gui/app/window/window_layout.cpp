@@ -19,9 +19,9 @@
 #include "gui/pages/nodes/nodes_page.h"
 #include "gui/pages/nodes/selection_summary.h"
 #include "gui/pages/page.h"
-#include "gui/pages/row_menu.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 namespace {
@@ -33,8 +33,7 @@ constexpr int kProjectorZoom = 150;
 
 }  // namespace
 
-WindowLayout::WindowLayout(const WindowWidgets& parts, const WindowMenus& menus,
-                           QMainWindow& window)
+WindowLayout::WindowLayout(const WindowWidgets& parts, WindowMenus& menus, QMainWindow& window)
     : QObject(&window),
       m_widgets(parts),
       m_menus(menus),
@@ -44,32 +43,50 @@ WindowLayout::WindowLayout(const WindowWidgets& parts, const WindowMenus& menus,
     m_exitProjectorShortcut->setEnabled(false);
     connect(m_exitProjectorShortcut, &QShortcut::activated, this,
             [this] { setProjectorMode(false); });
-    connectMenus(menus);
+    addActions();
     connectDocks();
     connect(&Zoom::instance(), &Zoom::changed, this, &WindowLayout::fitToWidth);
 }
 
-void WindowLayout::connectMenus(const WindowMenus& menus) {
-    connect(menus.details, &QAction::triggered, this, &WindowLayout::setDetailsVisible);
-    connect(menus.console, &QAction::triggered, this, &WindowLayout::setConsoleVisible);
-    connect(menus.projector, &QAction::triggered, this, &WindowLayout::setProjectorMode);
-    connect(menus.resetLayout, &QAction::triggered, this, &WindowLayout::reset);
-    connect(menus.fullScreen, &QAction::triggered, &m_window,
-            [this](bool full) { full ? m_window.showFullScreen() : m_window.showNormal(); });
+void WindowLayout::addActions() {
+    using Section = WindowMenus::Section;
+    const auto noPages = [this] { return noPagesReason(); };
+    QAction* details = m_menus.add(
+        Section::Docks, {"actionDetails", tr("Node &details"), "F9", "details"},
+        [this] { setDetailsVisible(m_widgets.detailsDock->isHidden()); }, noPages,
+        [this] { return !m_widgets.detailsDock->isHidden(); });
+    QAction* console = m_menus.add(
+        Section::Docks, {"actionConsole", tr("&Console"), "Ctrl+`", "console"},
+        [this] { setConsoleVisible(m_widgets.consoleDock->isHidden()); }, {},
+        [this] { return !m_widgets.consoleDock->isHidden(); });
+    bindButton(*m_widgets.toolBar->detailsButton, *details);
+    bindButton(*m_widgets.toolBar->consoleButton, *console);
+    m_menus.add(Section::Screen, {"actionResetLayout", tr("&Reset layout")}, [this] { reset(); });
+    m_menus.add(
+        Section::Screen, {"actionFullScreen", tr("&Full screen"), "F11"},
+        [this] { setFullScreen(!m_window.isFullScreen()); }, {},
+        [this] { return m_window.isFullScreen(); });
+    m_menus.add(
+        Section::Screen, {"actionProjector", tr("&Projector mode"), "Shift+F11"},
+        [this] { setProjectorMode(!isProjectorMode()); }, noPages,
+        [this] { return isProjectorMode(); });
 }
 
 void WindowLayout::connectDocks() {
-    connect(m_widgets.detailsDock, &QDockWidget::visibilityChanged, this, [this] {
-        m_menus.details->setChecked(m_widgets.detailsDock->isVisible());
-        updateSelectionSummary();
-    });
-    connect(m_widgets.consoleDock, &QDockWidget::visibilityChanged, this,
-            [this] { m_menus.console->setChecked(m_widgets.consoleDock->isVisible()); });
+    for (const QDockWidget* dock : {m_widgets.detailsDock, m_widgets.consoleDock}) {
+        connect(dock, &QDockWidget::visibilityChanged, &m_menus, &WindowMenus::refresh);
+    }
+    connect(m_widgets.detailsDock, &QDockWidget::visibilityChanged, this,
+            &WindowLayout::updateSelectionSummary);
     const auto showDetails = [this] { setDetailsVisible(true); };
     SessionPages& pages = *m_widgets.pages;
     connect(&pages.selectionSummary(), &SelectionSummary::detailsRequested, this, showDetails);
     connect(&pages.nodes().table(), &NodeTableView::detailsRequested, this, showDetails);
-    connect(&pages.rowMenu(), &RowMenu::detailsRequested, this, showDetails);
+}
+
+QString WindowLayout::noPagesReason() const {
+    return reasonIf(!m_sessionVisible,
+                    tr("Connect to a cluster, or start a demo cluster or a simulation"));
 }
 
 void WindowLayout::setSessionVisible(bool visible) {
@@ -148,11 +165,18 @@ void WindowLayout::setProjectorMode(bool on) {
     if (m_widgets.lab != nullptr) {
         m_widgets.lab->setPresentationMode(on);
     }
-    m_menus.projector->setChecked(on);
     m_exitProjectorShortcut->setEnabled(on);
     setSessionVisible(m_sessionVisible);
-    m_menus.fullScreen->setChecked(on);
-    on ? m_window.showFullScreen() : m_window.showNormal();
+    setFullScreen(on);
+}
+
+void WindowLayout::setFullScreen(bool on) {
+    if (on) {
+        m_window.showFullScreen();
+    } else {
+        m_window.showNormal();
+    }
+    m_menus.refresh();
 }
 
 }  // namespace swimscope::gui

@@ -17,12 +17,14 @@ class WindowLayout final : public QObject {
     Q_OBJECT
 
 public:
-    WindowLayout(const WindowWidgets& parts, const WindowMenus& menus, QMainWindow& window);
+    WindowLayout(const WindowWidgets& parts, WindowMenus& menus, QMainWindow& window);
 
     /// Returns true if the session pages are shown instead of the start page. They stay visible
     /// after the session ends.
     bool isSessionVisible() const { return m_sessionVisible; }
     void setSessionVisible(bool visible);
+    /// Returns why actions on the session pages are disabled, or an empty string.
+    QString noPagesReason() const;
     /// Updates the details dock after a page change. Only some pages have space for it.
     void updateDocks();
     /// Switches between the compact and normal layout after the width or zoom changes.
@@ -46,14 +48,15 @@ Q_SIGNALS:
     void sessionVisibilityChanged();
 
 private:
-    void connectMenus(const WindowMenus& menus);
+    void addActions();
     void connectDocks();
     void reset();
+    void setFullScreen(bool on);
     bool shouldShowDetails() const;
     void updateSelectionSummary();
 
     const WindowWidgets& m_widgets;
-    const WindowMenus& m_menus;
+    WindowMenus& m_menus;
     QMainWindow& m_window;
     bool m_sessionVisible = false;
     bool m_detailsEnabled = true;

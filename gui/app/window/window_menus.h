@@ -1,117 +1,111 @@
 #pragma once
 
 #include <QAction>
-#include <QActionGroup>
 #include <QList>
 #include <QObject>
-
-#include "gui/pages/history/history_bar.h"
+#include <functional>
+#include <map>
 
 class QMainWindow;
 class QMenu;
 
 namespace swimscope::gui {
 
-/// Creates the window's menus and actions with their text and shortcuts. The window connects the
-/// actions.
+/// The menu bar. It consists of sections, which the controllers fill. One call of add() defines the
+/// label of an action, its effect and its state.
 class WindowMenus final : public QObject {
     Q_OBJECT
 
 public:
-    explicit WindowMenus(QMainWindow& window);
-    /// Gives the Connect and Export shortcuts priority over a focused line edit, which could
-    /// otherwise consume the same keys as editing commands.
-    bool eventFilter(QObject* watched, QEvent* event) override;
-    QMenu* helpMenu() const { return m_help; }
-    /// All actions that have a shortcut, in menu order.
-    QList<QAction*> actionsWithShortcuts() const;
+    /// A run of entries between two separators. Entries appear in the order of their addition.
+    enum class Section {
+        // File
+        Connect,
+        Open,
+        ExportHistory,
+        ExportPage,
+        Disconnect,
+        Quit,
+        // Edit
+        Undo,
+        Find,
+        Copy,
+        Console,
+        // View
+        Pages,
+        Docks,
+        Appearance,
+        Zoom,
+        Screen,
+        // Cluster
+        Mode,
+        Polling,
+        Selection,
+        Node,
+        LocalNode,
+        Alerts,
+        // History
+        Playback,
+        HistorySettings,
+        // Lab
+        LabStart,
+        LabTime,
+        LabFaults,
+        // Help
+        Help,
+    };
+    struct Label {
+        QByteArray objectName;
+        QString text;
+        /// In the format of QKeySequence::PortableText.
+        QByteArray shortcut = {};
+        const char* iconName = nullptr;
+    };
+    using Handler = std::function<void()>;
+    /// Returns why an action is disabled, or an empty string if it is enabled.
+    using Reason = std::function<QString()>;
+    using Predicate = std::function<bool()>;
 
-    QAction* connectTo;
-    /// Menu of recent clusters; filled by the window.
-    QMenu* recent;
-    QAction* startPage;
-    QAction* openRecording;
-    /// RecordingController fills this menu.
-    QMenu* histories;
-    QAction* exportRecording;
-    QAction* exportReport;
-    QAction* openDemo;
-    QAction* openLab;
-    /// Lessons menu. The window inserts the lessons at the top.
-    QMenu* lessons;
-    QAction* copyLesson;
-    QAction* userLessons;
-    QAction* openRun;
-    QAction* saveRun;
-    QAction* exportImage;
-    QAction* exportRows;
-    QAction* exportCounters;
-    QAction* disconnect;
-    QAction* quit;
-    QAction* undo;
-    QAction* redo;
-    QAction* find;
-    QAction* copyRows;
-    QAction* copyJson;
-    QAction* clearConsole;
-    QList<QAction*> views;
-    QAction* details;
-    QAction* console;
-    QList<QAction*> themes;
-    QList<QAction*> languages;
-    /// Indexed by Motion::Preference.
-    QList<QAction*> motions;
-    QAction* zoomIn;
-    QAction* zoomOut;
-    QAction* zoomReset;
-    QAction* resetLayout;
-    QAction* fullScreen;
-    QAction* projector;
-    QAction* nextNode;
-    QAction* previousNode;
-    /// Indexed by AccessMode.
-    QList<QAction*> accessModes;
-    QAction* refresh;
-    QAction* pausePolling;
-    /// PollingController fills these menus.
-    QMenu* pollInterval;
-    QMenu* rateLimit;
-    QAction* ping;
-    QAction* message;
-    QAction* kill;
-    QAction* restart;
-    QAction* editMetadata;
-    QAction* copyAddress;
-    /// Checkable action that enables desktop notifications.
-    QAction* alerts;
-    HistoryActions history;
-    QAction* historySettings;
-    QAction* help;
-    QAction* shortcuts;
-    QAction* copyDiagnostics;
-    QAction* about;
+    explicit WindowMenus(QMainWindow& window);
+
+    /// Appends an action to a section or submenu. An action with `isChecked` is checkable. The
+    /// callbacks must stay valid as long as this object.
+    QAction* add(Section section, const Label& label, Handler run, Reason disabledReason = {},
+                 Predicate isChecked = {});
+    QAction* add(QMenu& submenu, const Label& label, Handler run, Reason disabledReason = {});
+    /// Appends one of the mutually exclusive choices of `submenu`.
+    QAction* addChoice(QMenu& submenu, const Label& label, Handler run, Predicate isChecked,
+                       Reason disabledReason = {});
+    QMenu& addSubmenu(Section section, const Label& label, Reason disabledReason = {});
+    /// Creates an action that is not in the menu bar.
+    QAction* createAction(const Label& label, Handler run, Reason disabledReason = {},
+                          Predicate isChecked = {});
+    /// Enables and checks all actions according to their callbacks. Also runs after each action.
+    void refresh();
+
+    /// Returns all actions that have a shortcut, in menu order.
+    QList<QAction*> actionsWithShortcuts() const;
+    /// Gives Ctrl+K and Ctrl+E priority over a focused line edit, which could otherwise consume
+    /// them as editing commands.
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    struct Choice {
-        const char* name;
-        QString text;
+    struct Position {
+        QMenu* menu;
+        /// The separator that ends the section. QMenu hides redundant separators.
+        QAction* end;
+    };
+    struct State {
+        QAction* action;
+        Reason disabledReason;
+        Predicate isChecked;
     };
 
-    /// In these functions, `name` is the object name and `text` is the untranslated title.
-    template <typename Parent>
-    QMenu* addMenu(Parent* parent, const char* name, const QString& text);
-    QAction* createAction(QMenu* menu, const char* name, const QString& text, const char* key = "",
-                          const char* iconName = nullptr);
-    QList<QAction*> addChoices(QMenu* menu, std::initializer_list<Choice> choices);
-    void makeFileMenu();
-    void makeEditMenu();
-    void makeViewMenu();
-    void makeClusterMenu();
-    void makeHistoryMenu();
-    void makeHelpMenu();
+    void addSections(QMenu& menu, std::initializer_list<Section> sections);
 
     QMainWindow& m_window;
-    QMenu* m_help;
+    std::map<Section, Position> m_sections;
+    QList<State> m_states;
 };
 
 }  // namespace swimscope::gui

@@ -43,9 +43,9 @@ QDockWidget* makeDock(QMainWindow& window, Qt::DockWidgetArea area, const QStrin
 
 }  // namespace
 
-WindowWidgets::WindowWidgets(QMainWindow& window, SessionBridge& bridge, const WindowMenus& menus,
+WindowWidgets::WindowWidgets(QMainWindow& window, SessionBridge& bridge,
                              ConnectionController& connections) {
-    toolBar = new MainToolBar(bridge.nodes(), bridge.status(), menus, connections, &window);
+    toolBar = new MainToolBar(bridge.nodes(), bridge.status(), connections, &window);
     addFixedToolBar(window, Qt::TopToolBarArea, toolBar, QStringLiteral("mainToolBar"));
     makeWindowBars(window, bridge);
     makeCentralWidget(window, bridge);
@@ -89,7 +89,7 @@ void WindowWidgets::makeCentralWidget(QMainWindow& window, SessionBridge& bridge
     welcome = new WelcomePage(centralStack);
     pages = new SessionPages(
         {bridge.nodes(), bridge.memberViews(), bridge.connectivity(), bridge.findings(),
-         bridge.events(), bridge.messages(), bridge.status(), bridge.lab(), bridge.history()},
+         bridge.events(), bridge.messages(), bridge.status(), bridge.history()},
         centralStack);
     const auto makeLab = [this, &bridge] {
         lab = new LabPage(bridge.lab(), &pages->pageStack());

@@ -22,7 +22,6 @@ class SessionPages;
 class StatusLine;
 class SideBar;
 class WelcomePage;
-class WindowMenus;
 
 /// Creates, positions and names the main window's widgets. Visibility and behavior are handled by
 /// the controllers.
@@ -30,8 +29,7 @@ class WindowWidgets final {
     Q_DECLARE_TR_FUNCTIONS(WindowWidgets)
 
 public:
-    WindowWidgets(QMainWindow& window, SessionBridge& bridge, const WindowMenus& menus,
-                  ConnectionController& connections);
+    WindowWidgets(QMainWindow& window, SessionBridge& bridge, ConnectionController& connections);
     /// Inserts `bar` above the headline.
     void addBanner(QWidget* bar) const;
 

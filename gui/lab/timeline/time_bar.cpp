@@ -216,8 +216,9 @@ void TimeBar::updateEnabledState() {
     const auto tip = [&live](const QString& usual) { return live.isEmpty() ? usual : live; };
     const bool available = !frame.live && m_model.hasNodes() && !m_model.hasEnded();
     setEnabledWithTip(*m_back, available && frame.steps > 0, tip(tr("Step back")));
-    setEnabledWithTip(*m_run, available,
-                      tip(frame.running ? tr("Pause (Space)") : tr("Run (Space)")));
+    setEnabledWithTip(
+        *m_run, available,
+        tip(frame.running ? tr("Pause simulation (Space)") : tr("Run simulation (Space)")));
     setEnabledWithTip(*m_forward, available, tip(tr("Step forward")));
     setEnabledWithTip(*m_unit, available, tip(tr("Step size")));
     setEnabledWithTip(*m_speed, available,

@@ -8,7 +8,6 @@
 #include <QPainter>
 #include <QPushButton>
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include "gui/models/common/text_format.h"
@@ -27,8 +26,6 @@ constexpr int kRecentHeight = 34;
 constexpr int kRecentNameWidth = 180;
 constexpr int kMinRecentNameWidth = 60;
 constexpr int kMinRecentRows = 2;
-constexpr std::array kDemoSizes = {3, 5, 20};
-constexpr std::array kLabSizes = {3, 20, 200};
 
 /// Creates a card's icon as a non-interactive button. Button icons follow the theme's color
 /// automatically, whereas a QLabel would need a subclass for that.
@@ -129,7 +126,7 @@ WelcomePage::WelcomePage(QWidget* parent) : QWidget(parent) {
     QWidget* header = makeHeader();
     auto* cards =
         makeRowLayout(nullptr, {{makeObserveCard(), 11}, {makeLabCard(), 10}}, {.spacing = 20});
-    makeColumnLayout(middle, {header, cards, makeDemoRow()}, {.spacing = 24});
+    makeColumnLayout(middle, {header, cards}, {.spacing = 24});
     auto* center = makeRowLayout(nullptr, {Stretch{}, {middle, 1000}, Stretch{}},
                                  {.spacing = kInheritedSpacing});
     auto* column = new QVBoxLayout(this);
@@ -185,7 +182,7 @@ QWidget* WelcomePage::makeObserveCard() {
     m_recent->setWordWrap(true);
     m_recentTitle->setBuddy(m_recent);
     m_noRecent = makeParagraph(card, QStringLiteral("noRecent"), FontRole::Small, "hint");
-    m_noRecent->setText(tr("No recent clusters. Try the demo cluster, which runs on this host."));
+    m_noRecent->setText(tr("No recent clusters."));
     m_more = makeButton(card, QStringLiteral("welcomeMore"), "link");
     m_more->setText(tr("More connection options…"));
     m_more->setAccessibleName(tr("More connection options"));
@@ -275,55 +272,42 @@ void WelcomePage::openRecentCluster(int row) {
 QWidget* WelcomePage::makeLabCard() {
     QFrame* card = makePanel(this, QStringLiteral("labCard"), "card");
     QLabel* title = makeLabel(card, QStringLiteral("labTitle"), FontRole::Title);
-    QLabel* text = makeParagraph(card, QStringLiteral("labText"), FontRole::Body, "secondary");
-    auto* line = makeRowLayout(nullptr, {}, {.spacing = 8});
-    for (const int size : kLabSizes) {
-        auto* button = makeButton(card, QStringLiteral("lab%1").arg(size));
+    title->setText(tr("Try it without a cluster"));
+    const auto makeOffer = [&](const QString& name, const QString& text, const QString& description,
+                               void (WelcomePage::*request)()) {
+        QPushButton* button = makeButton(card, name);
         button->setMinimumHeight(32);
-        connect(button, &QPushButton::clicked, this, [this, size] { Q_EMIT labRequested(size); });
-        button->setText(tr("%n node(s)", nullptr, size));
-        button->setAccessibleName(tr("Open a lab with %n node(s)", nullptr, size));
-        line->addWidget(button, 1);
-    }
+        button->setText(text);
+        connect(button, &QPushButton::clicked, this, request);
+        QLabel* label =
+            makeParagraph(card, name + QStringLiteral("Text"), FontRole::Small, "secondary");
+        label->setText(description);
+        return makeColumnLayout(nullptr, {button, {label, 1, Qt::AlignTop}}, {.spacing = 4});
+    };
+    QLayout* demo =
+        makeOffer(QStringLiteral("welcomeDemo"), tr("Start demo cluster"),
+                  tr("Monitor real nodes that run on this host."), &WelcomePage::demoRequested);
+    QLayout* simulation = makeOffer(QStringLiteral("welcomeSimulation"), tr("Start simulation"),
+                                    tr("Step through the protocol in virtual time."),
+                                    &WelcomePage::simulationRequested);
     m_lessonsTitle = makeLabel(card, QStringLiteral("lessonsTitle"), FontRole::Small, "secondary");
     m_lessonsTitle->setText(tr("Lessons"));
     m_lessons = new QGridLayout;
     m_lessons->setHorizontalSpacing(12);
     m_lessons->setVerticalSpacing(2);
     QPushButton* newLab = makeButton(card, QStringLiteral("welcomeNewLab"), "link");
-    QPushButton* openRun = makeButton(card, QStringLiteral("welcomeOpenRun"), "link");
-    auto* column = makeColumnLayout(card,
-                                    {makeTitleRow(makeCardIcon(card, QStringLiteral("lab")), title),
-                                     text, Spacing{6}, line, m_lessonsTitle, m_lessons},
-                                    {.margins = {20, 16, 20, 16}, .spacing = 8});
-    auto* more = makeRowLayout(nullptr, {newLab, openRun, Stretch{}}, {.spacing = 16});
-    column->addLayout(more);
-    column->addStretch(1);
-    title->setText(tr("Open the lab"));
-    text->setText(tr("Run a simulated cluster with no network traffic."));
-    newLab->setText(tr("Custom lab…"));
-    openRun->setText(tr("Open run or script…"));
+    newLab->setText(tr("New lab…"));
     connect(newLab, &QPushButton::clicked, this, &WelcomePage::newLabRequested);
-    connect(openRun, &QPushButton::clicked, this, &WelcomePage::openSavedRunRequested);
-    return card;
-}
-
-QWidget* WelcomePage::makeDemoRow() {
-    QFrame* card = makePanel(this, QStringLiteral("demoCard"), "card");
-    QLabel* title = makeLabel(card, QStringLiteral("demoTitle"), FontRole::Heading);
-    QLabel* text = makeParagraph(card, QStringLiteral("demoText"), FontRole::Small, "secondary");
-    title->setText(tr("Start a demo cluster"));
-    text->setText(tr("Run real nodes on this host. Any memberlist program can join."));
-    auto* line = makeRowLayout(
-        card, {makeCardIcon(card, QStringLiteral("nodes")), title, Spacing{4}, {text, 1}},
-        {.margins = {20, 12, 20, 12}, .spacing = 8});
-    for (const int size : kDemoSizes) {
-        auto* button = makeButton(card, QStringLiteral("demo%1").arg(size));
-        connect(button, &QPushButton::clicked, this, [this, size] { Q_EMIT demoRequested(size); });
-        button->setText(tr("%n node(s)", nullptr, size));
-        button->setAccessibleName(tr("Start a demo cluster with %n node(s)", nullptr, size));
-        line->addWidget(button);
-    }
+    QPushButton* open = makeButton(card, QStringLiteral("welcomeOpen"), "link");
+    open->setText(tr("Open file…"));
+    connect(open, &QPushButton::clicked, this, &WelcomePage::openFileRequested);
+    makeColumnLayout(
+        card,
+        {makeTitleRow(makeCardIcon(card, QStringLiteral("lab")), title), Spacing{4},
+         makeRowLayout(nullptr, {{demo, 1}, {simulation, 1}}, {.spacing = 12}), Spacing{4},
+         m_lessonsTitle, m_lessons,
+         makeRowLayout(nullptr, {newLab, open, Stretch{}}, {.spacing = 16}), Stretch{}},
+        {.margins = {20, 16, 20, 16}, .spacing = 8});
     return card;
 }
 

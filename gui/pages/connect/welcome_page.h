@@ -14,8 +14,8 @@ class QPushButton;
 
 namespace swimscope::gui {
 
-/// The start page. From here the user can connect to a cluster, reopen a recent one, or start the
-/// lab or the demo, which need no cluster.
+/// The start page. From here the user can connect to a cluster, reopen a recent one, or start a
+/// demo cluster, a simulation or a lesson.
 class WelcomePage final : public QWidget {
     Q_OBJECT
 
@@ -31,23 +31,20 @@ public:
 Q_SIGNALS:
     /// Emitted to observe or join a cluster through `seed`. The receiver must confirm a join.
     void sessionRequested(const QString& seed, AccessMode mode);
-    /// Emitted to open the connection dialog, which offers all other options.
     /// Requests the connection dialog. `seed` is the entered address, which may be empty.
     void connectRequested(const QString& seed);
     void recentClusterRequested(const RecentCluster& recent);
-    void demoRequested(int nodes);
-    /// Emitted to start a simulated cluster of `nodes` nodes.
-    void labRequested(int nodes);
+    void demoRequested();
+    void simulationRequested();
     /// `lesson` is a zero-based index into the titles passed to setLessons().
     void lessonRequested(int lesson);
-    void openSavedRunRequested();
+    void openFileRequested();
     void newLabRequested();
 
 private:
     QWidget* makeHeader();
     QWidget* makeObserveCard();
     QWidget* makeLabCard();
-    QWidget* makeDemoRow();
     void populateRecentList();
     void openRecentCluster(int row);
     void requestSession(AccessMode mode);

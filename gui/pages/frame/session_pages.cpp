@@ -51,13 +51,13 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
                            new EarlierSessionsBanner(models.history, models.status.clock(), page));
     }
     m_messages = new MessagesPage(models.messages, m_stack);
-    m_rowMenu = new RowMenu(models.nodes, models.memberViews, models.status, models.lab, this);
-    m_rowMenu->attach(m_nodes->table(), *m_nodes, SideBar::Nodes);
-    m_rowMenu->attach(m_memberViews->matrix(), *m_memberViews, SideBar::MemberViews);
-    m_rowMenu->attach(m_connectivity->matrix(), *m_connectivity, SideBar::Connectivity);
-    m_rowMenu->attach(m_findings->list(), *m_findings, SideBar::Findings);
-    m_rowMenu->attach(m_events->table(), *m_events, SideBar::Events);
-    m_rowMenu->attach(m_messages->table(), *m_messages, SideBar::Messages);
+    m_rowMenu = new RowMenu(this);
+    m_rowMenu->attach(m_nodes->table(), *m_nodes);
+    m_rowMenu->attach(m_memberViews->matrix(), *m_memberViews);
+    m_rowMenu->attach(m_connectivity->matrix(), *m_connectivity);
+    m_rowMenu->attach(m_findings->list(), *m_findings);
+    m_rowMenu->attach(m_events->table(), *m_events);
+    m_rowMenu->attach(m_messages->table(), *m_messages);
     m_failureBanner = new FailureBanner(models.status, this);
     auto* polling = new PollingBanner(models.status, this);
     connect(polling, &PollingBanner::resumeRequested, this, &SessionPages::resumeRequested);

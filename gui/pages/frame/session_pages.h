@@ -6,7 +6,6 @@ class QStackedWidget;
 
 namespace swimscope::gui {
 
-class LabModel;
 class MemberViewsModel;
 class MemberViewsPage;
 class EventLogModel;
@@ -37,7 +36,6 @@ struct PageModels {
     EventLogModel& events;
     MessageLogModel& messages;
     const SessionStatus& status;
-    const LabModel& lab;
     HistoryModel& history;
 };
 

@@ -3,7 +3,6 @@
 #include <QLabel>
 #include <QLocale>
 #include <QTimer>
-#include <QToolButton>
 #include <algorithm>
 
 #include "engine/diagnosis/formatting.h"
@@ -40,11 +39,6 @@ StatusLine::StatusLine(const SessionStatus& status, QWidget* parent)
     m_traffic = label("statusFlow");
     m_dropCountLabel = label("statusLost");
     m_cluster = label("statusCluster");
-    m_sendToggle = makeWidget<QToolButton>(this, QStringLiteral("sendingPill"));
-    m_sendToggle->setProperty("kind", QStringLiteral("pill"));
-    m_sendToggle->setCheckable(true);
-    m_sendToggle->setFont(fontForRole(FontRole::Small));
-    m_sendToggle->setFocusPolicy(Qt::TabFocus);
     auto* row = makeRowLayout(this, {m_connection}, {.margins = {12, 0, 12, 0}, .spacing = 8});
     for (QLabel* item : {m_route, m_health, m_traffic, m_dropCountLabel}) {
         item->setProperty("role", QStringLiteral("statusItem"));
@@ -53,22 +47,9 @@ StatusLine::StatusLine(const SessionStatus& status, QWidget* parent)
     }
     row->addStretch(1);
     row->addWidget(m_cluster);
-    row->addWidget(m_sendToggle);
-    connect(m_sendToggle, &QToolButton::toggled, this, [this](bool allowed) {
-        refresh();
-        Q_EMIT sendingAllowedChanged(allowed);
-    });
     connect(&status, &SessionStatus::changed, this, &StatusLine::refresh);
     refresh();
     onWidgetEvents(*this, {QEvent::Resize}, [this] { fitItems(); });
-}
-
-bool StatusLine::isSendingAllowed() const {
-    return m_sendToggle->isChecked();
-}
-
-void StatusLine::setSendingAllowed(bool allowed) {
-    m_sendToggle->setChecked(allowed);
 }
 
 void StatusLine::setProgress(const QString& text) {
@@ -289,7 +270,6 @@ void StatusLine::refresh() {
     }
     setAccessibleName(tr("Status"));
     refreshRoute();
-    refreshSendToggle();
     fitItems();
 }
 
@@ -304,16 +284,6 @@ void StatusLine::refreshRoute() {
         route + QLatin1Char('\n') +
         tr("All cluster traffic comes from the remote host. In findings and events, “this host” "
            "means the remote host.")));
-}
-
-void StatusLine::refreshSendToggle() {
-    m_sendToggle->setVisible(m_status.isMember() && !m_status.isLabView() &&
-                             !m_status.remote().isAttached());
-    m_sendToggle->setText(isSendingAllowed() ? tr("Sending allowed") : tr("Allow sending"));
-    m_sendToggle->setAccessibleName(m_sendToggle->text());
-    m_sendToggle->setToolTip(
-        isSendingAllowed() ? tr("Message sending is unlocked. Click to lock it.")
-                           : tr("Message sending is locked. Click to unlock it for this session."));
 }
 
 void StatusLine::fitItems() {

@@ -3,14 +3,12 @@
 #include <QLabel>
 #include <QWidget>
 
-class QToolButton;
-
 namespace swimscope::gui {
 
 class SessionStatus;
 
 /// Contents of the status bar: the connection state, its route and health, traffic rates, any
-/// dropped and rejected counts, the lock for sending, and the cluster's application, pool and
+/// dropped and rejected counts, and the cluster's application, pool and
 /// datacenter. In a narrow window, the traffic rates and then the application are hidden instead of
 /// elided.
 class StatusLine final : public QWidget {
@@ -24,15 +22,9 @@ public:
     void showTemporaryMessage(const QString& message);
     /// Updates all texts, including the traffic rates.
     void refresh();
-    bool isSendingAllowed() const;
-    void setSendingAllowed(bool allowed);
-
-Q_SIGNALS:
-    void sendingAllowedChanged(bool allowed);
 
 private:
     void refreshRoute();
-    void refreshSendToggle();
     /// Hides the least important items until the other items fit.
     void fitItems();
     QString connectionText() const;
@@ -50,7 +42,6 @@ private:
     QLabel* m_health;
     QLabel* m_traffic;
     QLabel* m_dropCountLabel;
-    QToolButton* m_sendToggle;
     QLabel* m_cluster;
     QString m_progress;
 };

@@ -70,7 +70,7 @@ CompareDialog::CompareDialog(QWidget* parent)
       m_note(makeParagraph(this, QStringLiteral("compareNote"), FontRole::Body, "warning")),
       m_count(makeLabel(this, QStringLiteral("compareCount"), FontRole::Body, "secondary")) {
     setObjectName(QStringLiteral("compareDialog"));
-    setWindowTitle(tr("Compare"));
+    setWindowTitle(tr("Changes"));
     setAccessibleName(windowTitle());
     auto* instants = new QGridLayout;
     instants->setHorizontalSpacing(12);

@@ -1,8 +1,9 @@
 #include "gui/pages/nodes/node_details_view.h"
 
+#include <QAction>
 #include <QLabel>
-#include <QPushButton>
 #include <QScrollArea>
+#include <QToolButton>
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/history/node_history.h"
@@ -45,31 +46,33 @@ QWidget* NodeDetailsView::makeFooter() {
     QFrame* footer = makePanel(this, QStringLiteral("nodeFooter"), "foot");
     m_pingResult = makeParagraph(footer, QStringLiteral("pingResult"));
     m_pingResult->hide();
-    m_editMetadata = makeButton(footer, QStringLiteral("editMetadataButton"));
-    m_editMetadata->setText(tr("Edit tags…"));
-    m_editMetadata->setAccessibleName(tr("Edit the tags or metadata of the local node"));
-    connect(m_editMetadata, &QPushButton::clicked, this, &NodeDetailsView::editMetadataRequested);
-    m_ping = makeButton(footer, QStringLiteral("pingButton"), nullptr, QStringLiteral("send"));
-    m_ping->setText(tr("Ping"));
-    m_ping->setAccessibleName(tr("Ping this node now"));
-    m_message = makeButton(footer, QStringLiteral("messageButton"));
-    m_message->setText(tr("Message…"));
-    m_message->setAccessibleName(tr("Send a message to this node"));
-    m_kill = makeButton(footer, QStringLiteral("killButton"), nullptr, QStringLiteral("kill"));
+    m_editMetadata =
+        makeToolButton(footer, QStringLiteral("editMetadataButton"), Qt::ToolButtonTextOnly);
+    auto* row = makeRowLayout(nullptr, {}, {.spacing = 6});
+    for (const char* name : {"pingButton", "messageButton", "killButton", "restartButton"}) {
+        m_buttons << makeToolButton(footer, QLatin1String(name), Qt::ToolButtonTextOnly);
+        row->addWidget(m_buttons.last());
+    }
+    row->addStretch();
     m_disabledReason =
         makeParagraph(footer, QStringLiteral("nodeFooterHint"), FontRole::Small, "secondary");
-    auto* row = makeRowLayout(nullptr, {m_ping, m_message, m_kill, Stretch{}}, {.spacing = 6});
     makeColumnLayout(footer,
                      {m_pingResult, {m_editMetadata, 0, Qt::AlignLeft}, row, m_disabledReason},
                      {.margins = {12, 10, 12, 10}, .spacing = 6});
-    connect(m_ping, &QPushButton::clicked, this, [this] { Q_EMIT pingRequested(QString(m_node)); });
-    connect(m_message, &QPushButton::clicked, this,
-            [this] { Q_EMIT messageRequested(QString(m_node)); });
-    connect(m_kill, &QPushButton::clicked, this, [this] {
-        const bool isUp = m_isLabNodeRunning.value_or(false);
-        isUp ? Q_EMIT killRequested(QString(m_node)) : Q_EMIT restartRequested(QString(m_node));
-    });
     return footer;
+}
+
+void NodeDetailsView::setActions(const std::array<QAction*, 4>& actions, QAction& editMetadata) {
+    bindButton(*m_editMetadata, editMetadata);
+    for (int i = 0; QAction * action : actions) {
+        QToolButton* button = m_buttons[i++];
+        bindButton(*button, *action);
+        connect(action, &QAction::visibleChanged, button,
+                [button, action] { button->setVisible(action->isVisible()); });
+    }
+    const QAction* ping = actions.front();
+    connect(ping, &QAction::changed, this,
+            [this, ping] { setTextOrHide(*m_disabledReason, ping->statusTip()); });
 }
 
 void NodeDetailsView::setHistory(HistoryModel& history) {
@@ -94,12 +97,6 @@ void NodeDetailsView::setNode(const QString& name) {
     tick(m_model.referenceTime());
 }
 
-void NodeDetailsView::setLabNodeRunning(std::optional<bool> isRunning) {
-    if (std::exchange(m_isLabNodeRunning, isRunning) != isRunning) {
-        tick(m_now);
-    }
-}
-
 void NodeDetailsView::showPingResult(const QString& text, bool failed) {
     setTextOrHide(*m_pingResult, text);
     setStyleProperty(*m_pingResult, "tone", failed ? QStringLiteral("error") : QString());
@@ -110,31 +107,12 @@ void NodeDetailsView::tick(qint64 now) {
     const NodeRecord* record = m_node.isEmpty() ? nullptr : m_model.record(m_node);
     m_body->setVisible(record != nullptr);
     m_empty->setVisible(record == nullptr);
-    m_ping->parentWidget()->setVisible(record != nullptr);
+    m_pingResult->parentWidget()->setVisible(record != nullptr);
     if (record != nullptr) {
         m_body->showNode(m_model, *record,
                          m_history ? NodeHistory::ofFocusedNode(*m_history) : std::nullopt, now);
-        updateButtons(*record);
+        m_editMetadata->setVisible(record->isLocal && !record->isLabView);
     }
-}
-
-void NodeDetailsView::updateButtons(const NodeRecord& record) {
-    const bool polled = record.isPolled;
-    const QString reason = !m_noSessionReason.isEmpty() ? m_noSessionReason
-                           : record.isLocal             ? tr("Not available for the local node")
-                           : polled ? tr("Join the cluster to send pings or messages")
-                                    : QString();
-    const QString pingReason = reason.isEmpty() ? m_noPingReason : reason;
-    setDisabledReason(*m_ping, pingReason);
-    setDisabledReason(*m_message, reason);
-    setTextOrHide(*m_disabledReason, pingReason);
-    m_editMetadata->setVisible(record.isLocal && !record.isLabView);
-    setDisabledReason(*m_editMetadata, m_noSessionReason);
-    const bool isUp = m_isLabNodeRunning.value_or(true);
-    m_kill->setVisible(m_isLabNodeRunning.has_value());
-    m_kill->setText(isUp ? tr("Kill") : tr("Restart"));
-    m_kill->setIcon(icon(isUp ? QStringLiteral("kill") : QStringLiteral("restart")));
-    m_kill->setAccessibleName(isUp ? tr("Kill this lab node") : tr("Restart this lab node"));
 }
 
 }  // namespace swimscope::gui

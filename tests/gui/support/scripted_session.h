@@ -9,11 +9,12 @@
 
 namespace swimscope::gui::test {
 
-/// The events that a ScriptedSession emits, and whether it received a leave command.
+/// The events that a ScriptedSession emits, and the commands that it has received.
 struct Script {
     std::vector<events::EventRecord> records;
     std::vector<events::EventRecord> finalRecords;
     bool left = false;
+    std::vector<session::SessionCommand> commands = {};
 };
 
 /// A fake session that emits the scripted events, and the final ones after a leave command.
@@ -26,6 +27,7 @@ public:
             std::move(m_script.finalRecords.begin(), m_script.finalRecords.end(),
                       std::back_inserter(m_script.records));
         }
+        m_script.commands.push_back(std::move(command));
         return ++m_lastId;
     }
     bool takeEvents(events::EventBatch& batch) override {

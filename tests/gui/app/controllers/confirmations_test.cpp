@@ -36,10 +36,6 @@ private Q_SLOTS:
         QCOMPARE(ConfirmationContext(profile).name, QStringLiteral("10.0.0.1"));
     }
 
-    void testClusterNeedsNoConfirmation() {
-        QVERIFY(confirmAllowSending(cluster("lab", false, 3), nullptr));
-    }
-
     void productionNeedsConfirmation() {
         onNextDialog([](QWidget& dialog) { press(dialog, "confirmCancel"); });
         QVERIFY(!confirmAllowSending(cluster("prod-eu", true, 3), nullptr));

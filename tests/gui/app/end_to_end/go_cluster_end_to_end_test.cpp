@@ -64,7 +64,6 @@ private Q_SLOTS:
 
     void deliversATypedMessageUnchanged() {
         m_fixture->window->showView(SideBar::Messages);
-        m_fixture->find<QToolButton>("sendingPill").click();
         m_fixture->find<QLineEdit>("recipientText").setText("go");
         auto& editor = m_fixture->find<QPlainTextEdit>("payloadText");
         auto& send = m_fixture->find<QPushButton>("sendButton");

@@ -135,7 +135,6 @@ private Q_SLOTS:
         settings.seeds = QStringList{ownHost(1)};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 4, kTimeoutMs);
-        m_fixture->find<QAbstractButton>("sendingPill").click();
         m_fixture->find<QLineEdit>("recipientText").setText("all");
         QTRY_VERIFY_WITH_TIMEOUT(
             m_fixture->find<QPushButton>("sendButton").toolTip().contains("as a Serf message"),

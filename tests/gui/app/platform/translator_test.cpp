@@ -46,11 +46,11 @@ private Q_SLOTS:
     void changesLanguageAndBack() {
         Translator translator;
         translator.setLanguage("zh_CN");
-        const QString chinese = QCoreApplication::translate("WindowMenus", "&Quit");
-        QVERIFY2(chinese != "&Quit", qPrintable(chinese));
+        const QString chinese = QCoreApplication::translate("WindowMenus", "&File");
+        QVERIFY2(chinese != "&File", qPrintable(chinese));
         QCOMPARE(QLocale().language(), QLocale::Chinese);
         translator.setLanguage("en");
-        QCOMPARE(QCoreApplication::translate("WindowMenus", "&Quit"), QStringLiteral("&Quit"));
+        QCOMPARE(QCoreApplication::translate("WindowMenus", "&File"), QStringLiteral("&File"));
         QCOMPARE(QLocale().language(), QLocale::English);
     }
 

@@ -226,7 +226,6 @@ private Q_SLOTS:
     void blocksBroadcastWithoutPeers() {
         startWithoutPeers(false);
         QTRY_COMPARE_WITH_TIMEOUT(kind(), Kind::Alone, kTimeoutMs);
-        press(m_fixture->find<StatusLine>("statusLine"), "sendingPill");
         m_fixture->window->showView(SideBar::Messages);
         m_fixture->find<QAbstractButton>("how2").click();
         const auto& send = m_fixture->find<QPushButton>("sendButton");
@@ -239,18 +238,27 @@ private Q_SLOTS:
 
     void sendingToProductionRequiresConfirmation() {
         startWithPeer(true);
-        auto& line = m_fixture->find<StatusLine>("statusLine");
+        auto& pill = m_fixture->find<QToolButton>("sendingPill");
+        QVERIFY(pill.isVisible());
         onNextDialog([](QWidget& dialog) { press(dialog, "confirmCancel"); });
-        press(line, "sendingPill");
-        QVERIFY(!line.isSendingAllowed());
+        pill.click();
+        QVERIFY(!pill.isChecked());
+        for (const char* line : {"broadcast hi", "se\"nd\" peer hi", "event\tdeploy"}) {
+            m_fixture->bridge->console().clear();
+            type(line);
+            QVERIFY2(rows(m_fixture->bridge->console(), {0}).last().contains("Sending is locked"),
+                     line);
+        }
         onNextDialog([](QWidget& dialog) { press(dialog, "confirmDo"); });
         press(*m_fixture->window, "unlockButton");
-        QVERIFY(line.isSendingAllowed());
+        QVERIFY(pill.isChecked());
+        type(qPrintable("send " + m_fixture->peer() + " hi"));
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->messages().rowCount(), 1, kTimeoutMs);
     }
 
-    void consoleBroadcastRequiresConfirmation() {
+    void consoleBroadcastRequiresOnlyItsConfirmation() {
         startWithPeer(false);
-        press(m_fixture->find<StatusLine>("statusLine"), "sendingPill");
+        QVERIFY(!m_fixture->find<QToolButton>("sendingPill").isVisible());
         onNextDialog([](QWidget& dialog) { press(dialog, "confirmCancel"); });
         type("broadcast hello");
         QCOMPARE(m_fixture->bridge->messages().rowCount(), 0);

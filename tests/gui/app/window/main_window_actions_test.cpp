@@ -15,7 +15,6 @@
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_page.h"
-#include "gui/pages/row_menu.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/column_fitter.h"
@@ -34,13 +33,6 @@ class MainWindowActionsTest : public QObject {
 
     std::unique_ptr<WindowFixture> m_fixture;
 
-    void type(const QString& line) {
-        auto& input = m_fixture->find<QLineEdit>("consoleInput");
-        input.setText(line);
-        QTest::keyClick(&input, Qt::Key_Return);
-    }
-    QString consoleText() { return rows(m_fixture->bridge->console(), {0}).join('\n'); }
-
 private Q_SLOTS:
     void init() { m_fixture = std::make_unique<WindowFixture>(); }
     void cleanup() {
@@ -54,14 +46,15 @@ private Q_SLOTS:
         m_fixture->window->resize(1280, 800);
         QCOMPARE(m_fixture->startDemo(1), QString());
         QAction& details = m_fixture->action("actionDetails");
-        QTRY_VERIFY_WITH_TIMEOUT(details.isChecked(), kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
+        QVERIFY(details.isChecked());
         details.trigger();
         QVERIFY(!details.isChecked());
         QTest::keyClick(&m_fixture->find<NodeTableView>("nodeTable"), Qt::Key_Return);
         QVERIFY(details.isChecked());
         details.trigger();
         QVERIFY(!details.isChecked());
-        Q_EMIT m_fixture->window->findChild<RowMenu*>()->detailsRequested(m_fixture->peer());
+        m_fixture->action("actionShowDetails").trigger();
         QVERIFY(details.isChecked());
     }
 
@@ -182,7 +175,7 @@ private Q_SLOTS:
         });
         m_fixture->action("actionExportRows").trigger();
         QCOMPARE(QDir(folder).canonicalPath(), QDir(directory.path()).canonicalPath());
-        QCOMPARE(name, "Demo-nodes-" + QDate::currentDate().toString(Qt::ISODate) + ".csv");
+        QCOMPARE(name, "Demo-cluster-nodes-" + QDate::currentDate().toString(Qt::ISODate) + ".csv");
     }
 
     void showsANodeThatTheFilterHides() {
@@ -190,16 +183,41 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
         m_fixture->find<NodesPage>("nodesView").setFilter("name:no-such-node");
         QCOMPARE(m_fixture->bridge->nodes().rowCount(), 0);
-        Q_EMIT m_fixture->find<RowMenu>("rowMenus").nodeRequested(m_fixture->peer());
+        m_fixture->window->selectNode(m_fixture->peer());
+        m_fixture->action("actionShowInNodes").trigger();
         QCOMPARE(m_fixture->find<NodeTableView>("nodeTable").selectedNode(), m_fixture->peer());
         QVERIFY(m_fixture->bridge->nodes().findRow(m_fixture->peer()) >= 0);
     }
 
-    void fetchesMemberListOnRequest() {
+    void opensRecordingsAndScriptsWithOneAction() {
+        const QTemporaryDir directory;
+        const auto open = [&](const QString& name) {
+            QTimer::singleShot(0, m_fixture->window.get(), [&] {
+                auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
+                dialog->selectFile(directory.filePath(name));
+                QMetaObject::invokeMethod(dialog, "accept");
+            });
+            m_fixture->action("actionOpen").trigger();
+        };
+        SessionBridge& bridge = *m_fixture->bridge;
         QCOMPARE(m_fixture->startDemo(1), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
-        Q_EMIT m_fixture->find<RowMenu>("rowMenus").fetchMemberListRequested(m_fixture->peer());
-        QTRY_VERIFY_WITH_TIMEOUT(consoleText().contains("returned 2 nodes"), kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(bridge.history().isAvailable(), kTimeoutMs);
+        // The name does not reveal the type of the file.
+        bridge.historyBridge().read(
+            [file = directory.filePath("incident").toStdString(),
+             range = *bridge.history().info().extent](swimscope::recording::StoreReader& store) {
+                return store.exportRange(range, file);
+            },
+            this, [&](const swimscope::base::Status&) { open("incident"); });
+        QTRY_COMPARE_WITH_TIMEOUT(bridge.history().source(), HistoryModel::Source::File,
+                                  kTimeoutMs);
+
+        QFile script(directory.filePath("small.demo"));
+        QVERIFY(script.open(QIODevice::WriteOnly));
+        script.write("nodes 3\n");
+        script.close();
+        open("small.demo");
+        QTRY_COMPARE_WITH_TIMEOUT(bridge.lab().frame().nodes.size(), std::size_t(3), kTimeoutMs);
     }
 
     void stepsThroughTheNodes() {
@@ -216,29 +234,6 @@ private Q_SLOTS:
         m_fixture->action("actionPreviousNode").trigger();
         m_fixture->action("actionPreviousNode").trigger();
         QCOMPARE(table.selectedNode(), nameAt(0));
-    }
-
-    void sendLockAppliesToConsole() {
-        QCOMPARE(m_fixture->startDemo(1), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
-        m_fixture->window->setConsoleVisible(true);
-        m_fixture->find<QToolButton>("sendingPill").click();
-        type("broadcast hello");
-        QVERIFY2(consoleText().contains("Sending is locked"), qPrintable(consoleText()));
-        QCOMPARE(m_fixture->bridge->messages().rowCount(), 0);
-        for (const QString& line : QStringList{
-                 "\"send\" " + m_fixture->peer() + " hi", "se\"nd\" " + m_fixture->peer() + " hi",
-                 "send\t" + m_fixture->peer() + "\thi", "\"broadcast\" hi", "event\tdeploy"}) {
-            m_fixture->bridge->console().clear();
-            type(line);
-            QVERIFY2(consoleText().contains("Sending is locked"), qPrintable(line));
-        }
-        QCOMPARE(m_fixture->bridge->messages().rowCount(), 0);
-        type("members");
-        QTRY_VERIFY_WITH_TIMEOUT(consoleText().contains(m_fixture->peer()), kTimeoutMs);
-        m_fixture->find<QToolButton>("sendingPill").click();
-        type("broadcast hello");
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->messages().rowCount() > 0, kTimeoutMs);
     }
 
     void followsDesktopThemeChanges() {

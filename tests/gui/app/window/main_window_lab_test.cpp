@@ -1,6 +1,7 @@
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QLabel>
+#include <QMenu>
 #include <QMenuBar>
 #include <QPushButton>
 #include <QShortcut>
@@ -19,14 +20,8 @@
 
 namespace {
 
-using swimscope::gui::LabModel;
-using swimscope::gui::SessionPages;
-using swimscope::gui::SideBar;
-using swimscope::gui::StatusLine;
-using swimscope::gui::theme;
-using swimscope::gui::Zoom;
-using swimscope::gui::test::kTimeoutMs;
-using swimscope::gui::test::WindowFixture;
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
 namespace sim = swimscope::sim;
 
 class MainWindowLabTest : public QObject {
@@ -36,7 +31,9 @@ class MainWindowLabTest : public QObject {
 
     LabModel& lab() { return m_fixture->bridge->lab(); }
     void openThreeNodeLab() {
-        QTest::mouseClick(&m_fixture->find<QPushButton>("lab3"), Qt::LeftButton);
+        LabRequest request;
+        request.nodes = 3;
+        QCOMPARE(m_fixture->window->startLab(request), QString());
         QTRY_VERIFY_WITH_TIMEOUT(lab().hasNodes(), kTimeoutMs);
     }
 
@@ -44,15 +41,41 @@ private Q_SLOTS:
     void init() { m_fixture = std::make_unique<WindowFixture>(); }
     void cleanup() { m_fixture.reset(); }
 
-    void welcomeScreenOpensLab() {
+    void startPageShowsDemoAndSimulationOnASmallScreen() {
+        m_fixture->window->resize(1024, 600);
+        for (const char* name : {"welcomeDemo", "welcomeSimulation"}) {
+            const auto& button = m_fixture->find<QPushButton>(name);
+            QTRY_COMPARE(button.visibleRegion(), QRegion(button.rect()));
+        }
+        m_fixture->find<QPushButton>("welcomeDemo").click();
+        QVERIFY(m_fixture->window->windowTitle().contains("Demo cluster"));
+    }
+
+    void labMenuPausesStepsAndInjectsFaults() {
+        QVERIFY(!m_fixture->action("labMenuRun").isEnabled());
         openThreeNodeLab();
+        m_fixture->action("labMenuRun").trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->action("labMenuRun").isChecked(), kTimeoutMs);
+        QVERIFY(!lab().frame().running);
+        const auto steps = lab().frame().steps;
+        m_fixture->action("labMenuStepEvent").trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(lab().frame().steps > steps, kTimeoutMs);
+        lab().select({2});
+        Q_EMIT m_fixture->find<QMenu>("labMenuFaults").aboutToShow();
+        m_fixture->find<QMenu>("labMenuFaults").findChild<QAction*>("faultKill")->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(lab().node(2)->truth == sim::HostStatus::Killed, kTimeoutMs);
+    }
+
+    void startPageOpensSimulation() {
+        QTest::mouseClick(&m_fixture->find<QPushButton>("welcomeSimulation"), Qt::LeftButton);
+        QTRY_VERIFY_WITH_TIMEOUT(lab().hasNodes(), kTimeoutMs);
+        QVERIFY(m_fixture->window->windowTitle().contains("Simulation"));
         QCOMPARE(m_fixture->find<SessionPages>("sessionPages").currentIndex(), int(SideBar::Lab));
         QCOMPARE(m_fixture->find<QLabel>("stripMode").text(), QStringLiteral("SIMULATION"));
         QVERIFY(m_fixture->find<QLabel>("stripLab").text().contains(QStringLiteral("seed 1")));
         const auto& sideBar = m_fixture->find<SideBar>("sideBar");
         QVERIFY(sideBar.isAvailable(SideBar::Lab));
         QVERIFY(!sideBar.isAvailable(SideBar::Connectivity));
-        QVERIFY(m_fixture->find<StatusLine>("statusLine").isSendingAllowed());
     }
 
     void mapHasTheFocusWhenALabOpens() {

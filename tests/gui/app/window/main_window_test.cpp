@@ -60,7 +60,6 @@ private Q_SLOTS:
         QVERIFY(table.isVisible());
         QCOMPARE(table.model()->rowCount(), 4);
         QVERIFY(window().windowTitle().contains("Demo"));
-        QVERIFY(m_fixture->find<StatusLine>("statusLine").isSendingAllowed());
         QTRY_VERIFY_WITH_TIMEOUT(!table.selectedNode().isEmpty(), kTimeoutMs);
         for (int number = 0; number < SideBar::ViewCount; ++number) {
             window().showView(number);

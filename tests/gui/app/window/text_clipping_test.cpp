@@ -462,7 +462,7 @@ private Q_SLOTS:
         auto& details = m_fixture->find<NodeDetailsView>("nodeDetails");
         details.parentWidget()->show();
         window().resizeDocks({&m_fixture->find<QDockWidget>("detailsDock")}, {1}, Qt::Horizontal);
-        details.setLabNodeRunning(false);
+        m_fixture->action("actionRestart").setVisible(true);
         checkWidget(QStringLiteral("narrowest details"), details);
         verifyNoViolations();
     }

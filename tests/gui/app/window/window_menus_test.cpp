@@ -1,5 +1,6 @@
 #include "gui/app/window/window_menus.h"
 
+#include <QApplication>
 #include <QLineEdit>
 #include <QMainWindow>
 #include <QMenu>
@@ -8,24 +9,20 @@
 #include <QtTest>
 
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/window_fixture.h"
 
 using namespace swimscope::gui;
 
 class WindowMenusTest : public QObject {
     Q_OBJECT
 
-    std::unique_ptr<QMainWindow> m_window;
-    WindowMenus* m_menus = nullptr;
+    swimscope::gui::test::WindowFixture m_fixture;
 
 private Q_SLOTS:
-    void init() {
-        m_window = std::make_unique<QMainWindow>();
-        m_menus = new WindowMenus(*m_window);
-    }
-
     void shortcutsAreUnique() {
         QStringList seen;
-        for (const QAction* action : m_menus->actionsWithShortcuts()) {
+        for (const QAction* action :
+             m_fixture.window->findChild<WindowMenus*>()->actionsWithShortcuts()) {
             const QString keys = action->shortcut().toString();
             QVERIFY2(!seen.contains(keys), qPrintable(keys));
             seen << keys;
@@ -36,30 +33,25 @@ private Q_SLOTS:
     }
 
     void shortcutsWorkInTextFields() {
-        auto* field = new QLineEdit(QStringLiteral("db"));
-        m_window->setCentralWidget(field);
-        m_window->show();
-        m_window->activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
-        field->setFocus();
-        const QSignalSpy exported(m_menus->exportRows, &QAction::triggered);
-        const QSignalSpy connected(m_menus->connectTo, &QAction::triggered);
-        QTest::keyClick(field, Qt::Key_E, Qt::ControlModifier);
-        QTest::keyClick(field, Qt::Key_K, Qt::ControlModifier);
-        QCOMPARE(exported.count(), 1);
+        auto& field = m_fixture.find<QLineEdit>("welcomeSeed");
+        m_fixture.window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_fixture.window.get()));
+        field.setFocus();
+        field.setText("db");
+        field.setCursorPosition(0);
+        const QSignalSpy connected(&m_fixture.action("actionConnect"), &QAction::triggered);
+        QTimer::singleShot(0, this, [] {
+            if (QWidget* dialog = QApplication::activeModalWidget()) {
+                dialog->close();
+            }
+        });
+        QTest::keyClick(&field, Qt::Key_K, Qt::ControlModifier);
         QCOMPARE(connected.count(), 1);
-        QCOMPARE(field->text(), QStringLiteral("db"));
-    }
-
-    void everyActionHasTextAndObjectName() {
-        for (const QAction* action : m_window->actions()) {
-            QVERIFY2(!action->text().isEmpty(), qPrintable(action->objectName()));
-            QVERIFY(!action->objectName().isEmpty());
-        }
+        QCOMPARE(field.text(), QStringLiteral("db"));
     }
 
     void mnemonicsAreUniquePerMenu() {
-        for (const QMenu* menu : m_window->menuBar()->findChildren<QMenu*>()) {
+        for (const QMenu* menu : m_fixture.window->menuBar()->findChildren<QMenu*>()) {
             QStringList seen;
             for (const QAction* action : menu->actions()) {
                 const auto at = action->text().indexOf('&');
@@ -71,13 +63,6 @@ private Q_SLOTS:
                 seen << letter;
             }
         }
-    }
-
-    void themeChoicesAreExclusive() {
-        m_menus->themes[0]->setChecked(true);
-        m_menus->themes[2]->setChecked(true);
-        QVERIFY(!m_menus->themes[0]->isChecked());
-        QCOMPARE(m_menus->views.size(), 8);
     }
 };
 

@@ -114,15 +114,6 @@ private Q_SLOTS:
         QVERIFY(grabImage(*list) != before);
     }
 
-    void opensDemosOfSeveralSizes() {
-        QSignalSpy requested(m_view.get(), &WelcomePage::demoRequested);
-        for (const char* name : {"demo3", "demo5", "demo20"}) {
-            m_view->findChild<QPushButton*>(name)->click();
-        }
-        QCOMPARE(requested.count(), 3);
-        QCOMPARE(requested.at(2).at(0).toInt(), 20);
-    }
-
     void showsFullLessonTitles() {
         m_view->setLessons({"The probe and the indirect probe", "The slow member and Lifeguard"});
         m_view->resize(1280, 700);

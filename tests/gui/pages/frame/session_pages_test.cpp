@@ -2,7 +2,6 @@
 
 #include "gui/models/connectivity/connectivity_model.h"
 #include "gui/models/history/history_model.h"
-#include "gui/models/lab/lab_model.h"
 #include "gui/models/logs/event_log_model.h"
 #include "gui/models/logs/message_log_model.h"
 #include "gui/models/member_views/member_views_model.h"
@@ -33,13 +32,12 @@ class SessionPagesTest : public QObject {
     EventLogModel m_events;
     MessageLogModel m_messages;
     SessionStatus m_status;
-    LabModel m_lab;
     HistoryModel m_history;
 
 private Q_SLOTS:
     void showsSelectedPage() {
         SessionPages pages({m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages,
-                            m_status, m_lab, m_history});
+                            m_status, m_history});
         pages.show();
         QVERIFY(pages.overview().isVisible());
         pages.setCurrentIndex(SideBar::Nodes);
@@ -60,7 +58,7 @@ private Q_SLOTS:
 
     void hasAccessibleNames() {
         SessionPages pages({m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages,
-                            m_status, m_lab, m_history});
+                            m_status, m_history});
         QCOMPARE(findUnnamedWidgets(pages).join('\n'), QString());
     }
 };

@@ -106,19 +106,6 @@ private Q_SLOTS:
         QCOMPARE(label("statusHealth").text(), QStringLiteral("Listed by 3 of 4 nodes"));
     }
 
-    void locksAndAllowsSending() {
-        auto& toggle = *m_line->findChild<QToolButton*>("sendingPill");
-        m_status.setStarting(sessionSettings("scope"));
-        QVERIFY(toggle.isHidden());
-        connectionTextFor(events::ConnectionState::Kind::Joined);
-        QVERIFY(!toggle.isHidden() && !m_line->isSendingAllowed());
-        QSignalSpy changed(m_line.get(), &StatusLine::sendingAllowedChanged);
-        toggle.click();
-        QVERIFY(m_line->isSendingAllowed());
-        QCOMPARE(changed.count(), 1);
-        QCOMPARE(toggle.accessibleName(), QStringLiteral("Sending allowed"));
-    }
-
     void hidesItemsThatDoNotFit() {
         m_line->resize(360, m_line->height());
         m_line->refresh();

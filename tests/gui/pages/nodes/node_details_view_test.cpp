@@ -2,7 +2,6 @@
 
 #include <QLabel>
 #include <QListView>
-#include <QPushButton>
 #include <QSignalSpy>
 
 #include "gui/models/nodes/node_table_model.h"
@@ -25,7 +24,6 @@ class NodeDetailsViewTest : public QObject {
 
     void applyEvents(EventBuilder& builder) { m_model->apply(builder.take()); }
     QString text(const char* name) { return m_view->findChild<QLabel*>(name)->text(); }
-    QPushButton& button(const char* name) { return *m_view->findChild<QPushButton*>(name); }
     QString bannerText() {
         const auto* banner = m_view->findChild<QWidget*>("nodeBanner");
         return banner->isHidden() ? QString() : text("nodeMessage");
@@ -195,54 +193,6 @@ private Q_SLOTS:
         QVERIFY2(!tip.isEmpty() && !tip.contains("<img"), qPrintable(tip));
     }
 
-    void emitsTheRequests() {
-        m_view->setNode("web-1");
-        QSignalSpy pinged(m_view.get(), &NodeDetailsView::pingRequested);
-        QSignalSpy written(m_view.get(), &NodeDetailsView::messageRequested);
-        button("pingButton").click();
-        button("messageButton").click();
-        QCOMPARE(pinged.at(0).at(0).toString(), QStringLiteral("web-1"));
-        QCOMPARE(written.at(0).at(0).toString(), QStringLiteral("web-1"));
-    }
-
-    void killsAndRestartsLabNodesOnly() {
-        m_view->setNode("web-1");
-        QVERIFY(button("killButton").isHidden());
-        QSignalSpy killed(m_view.get(), &NodeDetailsView::killRequested);
-        QSignalSpy restarted(m_view.get(), &NodeDetailsView::restartRequested);
-        m_view->setLabNodeRunning(true);
-        QVERIFY(!button("killButton").isHidden());
-        button("killButton").click();
-        QCOMPARE(killed.count(), 1);
-        m_view->setLabNodeRunning(false);
-        button("killButton").click();
-        QCOMPARE(restarted.count(), 1);
-        QCOMPARE(killed.count(), 1);
-    }
-
-    void explainsWhyPingIsDisabled() {
-        m_view->setUnavailableReasons(QStringLiteral("Pings are not available."), QString());
-        m_view->setNode("web-1");
-        QVERIFY(!button("pingButton").isEnabled());
-        QCOMPARE(button("pingButton").toolTip(), QStringLiteral("Pings are not available."));
-        QVERIFY(button("messageButton").isEnabled());
-    }
-
-    void sendsNothingWithoutASession() {
-        m_view->setUnavailableReasons(QString(), QStringLiteral("Not connected."));
-        m_view->setNode("web-1");
-        for (const char* name : {"pingButton", "messageButton"}) {
-            QVERIFY(!button(name).isEnabled());
-            QCOMPARE(button(name).toolTip(), QStringLiteral("Not connected."));
-        }
-    }
-
-    void disablesActionsForLocalNode() {
-        m_view->setNode("us");
-        QVERIFY(!button("pingButton").isEnabled());
-        QVERIFY(!button("messageButton").isEnabled());
-    }
-
     void showsRoundTrips() {
         m_view->setNode("web-1");
         QVERIFY(text("rttNumbers").contains("No samples"));
@@ -250,11 +200,6 @@ private Q_SLOTS:
         QVERIFY2(text("rttNumbers").contains("No response"), qPrintable(text("rttNumbers")));
         applyEvents(m_builder.probeAcked("web-1", 2).probeAcked("web-1", 4));
         QVERIFY2(text("rttNumbers").contains("min 2"), qPrintable(text("rttNumbers")));
-    }
-
-    void hasAccessibleNames() {
-        m_view->setNode("web-1");
-        QCOMPARE(findUnnamedWidgets(*m_view).join('\n'), QString());
     }
 };
 

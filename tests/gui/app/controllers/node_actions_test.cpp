@@ -1,5 +1,3 @@
-#include "gui/app/controllers/node_command_controller.h"
-
 #include <QLabel>
 #include <QPlainTextEdit>
 #include <QPushButton>
@@ -15,7 +13,7 @@
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-class NodeCommandControllerTest : public QObject {
+class NodeActionsTest : public QObject {
     Q_OBJECT
 
     std::unique_ptr<WindowFixture> m_app;
@@ -25,7 +23,7 @@ class NodeCommandControllerTest : public QObject {
         table.setCurrentIndex(table.model()->index(m_app->bridge->nodes().findRow(node), 0));
     }
     QString label(const char* name) const { return m_app->find<QLabel>(name).text(); }
-    QPushButton& button(const char* name) const { return m_app->find<QPushButton>(name); }
+    QAbstractButton& button(const char* name) const { return m_app->find<QAbstractButton>(name); }
     QPlainTextEdit& editor(const char* name) const { return m_app->find<QPlainTextEdit>(name); }
     bool hasDialog() const { return m_app->window->findChild<MetadataDialog*>() != nullptr; }
     QString localTag(const char* key) const {
@@ -59,18 +57,40 @@ private Q_SLOTS:
         button("pingButton").click();
         QTRY_VERIFY_WITH_TIMEOUT(label("pingResult").contains("Ack from " + peer + " (RTT "),
                                  kTimeoutMs);
-        m_app->bridge->setLabNodeRunning(peer, /*running=*/false);
-        QTRY_VERIFY_WITH_TIMEOUT(m_app->bridge->lab().isNodeRunning(peer) == false, kTimeoutMs);
+        QVERIFY(button("restartButton").isHidden());
+        button("killButton").click();
+        QTRY_VERIFY_WITH_TIMEOUT(!button("restartButton").isHidden(), kTimeoutMs);
+        QVERIFY(button("killButton").isHidden());
         button("pingButton").click();
         QTRY_VERIFY_WITH_TIMEOUT(label("pingResult").contains("No response from " + peer),
                                  kTimeoutMs);
         select("scope");
         QCOMPARE(label("pingResult"), QString());
+        QVERIFY(!button("pingButton").isEnabled() && !button("messageButton").isEnabled());
+        QCOMPARE(label("nodeFooterHint"), "Not available for the local node");
     }
 
-    void showsPingResultOfMenuInToolTip() {
-        m_app->window->findChild<NodeCommandController*>()->pingFromMenu(m_app->peer());
+    void showsPingResultInToolTipWithoutDetails() {
+        select(m_app->peer());
+        m_app->window->showView(SideBar::MemberViews);
+        m_app->action("actionPing").trigger();
         QTRY_VERIFY_WITH_TIMEOUT(QToolTip::text().contains("Ack from"), kTimeoutMs);
+    }
+
+    void pingsAndFetchesInObserveMode() {
+        const QString peer = m_app->peer();
+        select(peer);
+        m_app->action("actionModeObserve").trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(m_app->bridge->status().isObserving(), kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(button("pingButton").isEnabled(), kTimeoutMs);
+        QVERIFY(!button("messageButton").isEnabled());
+        button("pingButton").click();
+        QTRY_VERIFY_WITH_TIMEOUT(label("pingResult").contains("Ack from " + peer), kTimeoutMs);
+        m_app->action("actionFetch").trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(label("statusLocalNode").contains("returned"), kTimeoutMs);
+        QCOMPARE(m_app->bridge->console().rowCount(), 0);
+        m_app->action("actionModeTcpOnly").trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(button("pingButton").toolTip().contains("TCP only"), kTimeoutMs);
     }
 
     void addsAndRemovesTags() {
@@ -118,5 +138,5 @@ private Q_SLOTS:
     }
 };
 
-SWIMSCOPE_GUI_TEST(NodeCommandControllerTest)
-#include "node_command_controller_test.moc"
+SWIMSCOPE_GUI_TEST(NodeActionsTest)
+#include "node_actions_test.moc"

@@ -1,0 +1,304 @@
+#include "gui/app/controllers/node_actions.h"
+
+#include <QAbstractScrollArea>
+#include <QClipboard>
+#include <QCursor>
+#include <QGuiApplication>
+#include <QMenu>
+#include <QToolTip>
+#include <chrono>
+#include <utility>
+
+#include "gui/app/controllers/page_navigator.h"
+#include "gui/app/window/window_layout.h"
+#include "gui/app/window/window_menus.h"
+#include "gui/app/window/window_widgets.h"
+#include "gui/bridge/session_bridge.h"
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
+#include "gui/pages/frame/session_pages.h"
+#include "gui/pages/frame/side_bar.h"
+#include "gui/pages/frame/status_line.h"
+#include "gui/pages/nodes/metadata_dialog.h"
+#include "gui/pages/nodes/node_details_view.h"
+#include "gui/pages/row_menu.h"
+#include "gui/pages/table_page.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+/// Limits the number of submenus, because a finding can involve thousands of nodes.
+constexpr qsizetype kMaxMenuNodes = 12;
+
+/// Returns the global position of the current cell of `focus`, or else that of the pointer.
+QPoint findToolTipPosition(const QWidget* focus) {
+    if (const auto* view = qobject_cast<const QAbstractScrollArea*>(focus)) {
+        const QRect cell = view->inputMethodQuery(Qt::ImCursorRectangle).toRect();
+        if (view->viewport()->rect().intersects(cell)) {
+            return view->viewport()->mapToGlobal(QPoint(cell.left(), cell.center().y()));
+        }
+    }
+    return QCursor::pos();
+}
+
+}  // namespace
+
+NodeActions::NodeActions(SessionBridge& bridge, WindowMenus& menus, const WindowWidgets& widgets,
+                         WindowLayout& layout, PageNavigator& navigator, QWidget& window)
+    : QObject(&window),
+      m_bridge(bridge),
+      m_widgets(widgets),
+      m_navigator(navigator),
+      m_window(window) {
+    using Section = WindowMenus::Section;
+    m_showDetails = menus.createAction({"actionShowDetails", tr("Show d&etails"), "", "details"},
+                                       [&layout] { layout.setDetailsVisible(true); });
+    m_showInNodes = menus.createAction({"actionShowInNodes", tr("Show in &Nodes"), "", "nodes"},
+                                       [this] { m_navigator.showNode(target()); });
+    m_showInMemberViews = menus.createAction(
+        {"actionShowInMemberViews", tr("Show in Member &views"), "", "member-views"},
+        [this] { m_navigator.showReportedState(target(), target()); });
+    m_fetch = menus.createAction({"actionFetch", tr("Fetch member &list"), "", "observe"},
+                                 [this] { fetchMemberList(); });
+    m_copyAddress =
+        menus.createAction({"actionCopyNodeAddress", tr("Copy &address"), "", "copy"}, [this] {
+            if (const NodeRecord* node = m_bridge.nodes().record(target())) {
+                QGuiApplication::clipboard()->setText(node->address);
+            }
+        });
+    m_ping =
+        menus.add(Section::Node, {"actionPing", tr("P&ing node"), "", "send"}, [this] { ping(); });
+    m_message =
+        menus.add(Section::Node, {"actionMessage", tr("Send &message to node…"), "", "messages"},
+                  [this] { m_navigator.composeMessage(target()); });
+    m_kill = menus.add(Section::Node, {"actionKill", tr("&Kill node"), "", "kill"},
+                       [this] { m_bridge.setLabNodeRunning(target(), /*running=*/false); });
+    m_restart = menus.add(Section::Node, {"actionRestart", tr("&Restart node"), "", "restart"},
+                          [this] { m_bridge.setLabNodeRunning(target(), /*running=*/true); });
+    m_editMetadata =
+        menus.add(Section::LocalNode, {"actionEditMetadata", tr("Edit local node &tags…")},
+                  [this] { editMetadata(); });
+    // Buttons show the icon text.
+    m_ping->setIconText(tr("Ping"));
+    m_message->setIconText(tr("Message…"));
+    m_kill->setIconText(tr("Kill"));
+    m_restart->setIconText(tr("Restart"));
+    m_editMetadata->setIconText(tr("Edit tags…"));
+    widgets.details->setActions({m_ping, m_message, m_kill, m_restart}, *m_editMetadata);
+
+    connect(&widgets.pages->rowMenu(), &RowMenu::aboutToShow, this, &NodeActions::fillRowMenu);
+    connect(&navigator, &PageNavigator::nodeSelected, this, &NodeActions::updateActions);
+    connect(&bridge.status(), &SessionStatus::changed, this, &NodeActions::updateActions);
+    connect(&bridge.nodes(), &NodeTableModel::countsChanged, this, &NodeActions::updateActions);
+    connect(&bridge.lab(), &LabModel::frameChanged, this, &NodeActions::updateActions);
+    connect(&bridge, &SessionBridge::started, this, &NodeActions::updateActions);
+    connect(&bridge, &SessionBridge::commandFinished, this, &NodeActions::handleResult);
+    connect(&bridge, &SessionBridge::stopped, this, [this] {
+        // The next session reuses the command IDs.
+        m_pingCommand = {};
+        m_fetchCommand = 0;
+        m_widgets.details->showPingResult({}, /*failed=*/false);
+        if (m_dialog) {
+            m_dialog->reject();
+        }
+        updateActions();
+    });
+    updateActions();
+}
+
+QString NodeActions::target() const {
+    return m_menuTarget.value_or(m_navigator.selectedNode());
+}
+
+void NodeActions::setMenuTarget(std::optional<QString> node) {
+    m_menuTarget = std::move(node);
+    updateActions();
+}
+
+void NodeActions::updateActions() {
+    const SessionStatus& status = m_bridge.status();
+    const QString name = target();
+    const NodeRecord* node = m_bridge.nodes().record(name);
+    const NodeRecord* local = m_bridge.nodes().record(status.nodeName());
+
+    const QString noSession = firstReason(
+        {status.commandBlockReason(), reasonIf(!m_bridge.isRunning(), tr("Not connected"))});
+    const QString noNode =
+        firstReason({reasonIf(name.isEmpty(), tr("No node is selected")),
+                     reasonIf(node == nullptr, tr("This node is not listed on the Nodes page"))});
+    const QString noAddress =
+        reasonIf(node != nullptr && node->address.isEmpty(), tr("The node's address is unknown"));
+    const QString noPeer = firstReason(
+        {noSession, noNode,
+         reasonIf(node != nullptr && node->isLocal, tr("Not available for the local node"))});
+    const QString notPolled = reasonIf(!m_bridge.memberViews().snapshot().containsNode(name),
+                                       tr("This node is not in any polled member list"));
+    const QString noFetch = reasonIf(
+        status.isLabView(), tr("Not needed in a lab, where all member lists are always shown"));
+    const QString noPing =
+        firstReason({reasonIf(status.labKind() == LabKind::Simulation,
+                              tr("Manual pings are not available in a simulation")),
+                     noPeer,
+                     reasonIf(status.isObserving() && status.cluster().isTcpOnly,
+                              tr("Pings require UDP, but this cluster uses only TCP")),
+                     reasonIf(status.connectionState().mode == AccessMode::ObserveTcp,
+                              tr("Pings require UDP, but the mode is Observe (TCP only)"))});
+    const QString notJoined =
+        reasonIf(status.isObserving(), tr("Join the cluster to send messages"));
+    const QString noLocalNode =
+        reasonIf(local == nullptr || !local->isLocal || status.isObserving() || status.isLabView(),
+                 tr("Only Join mode has a local node"));
+
+    setDisabledReason(*m_showDetails, noNode);
+    setDisabledReason(*m_showInNodes, noNode);
+    setDisabledReason(*m_showInMemberViews, firstReason({noNode, notPolled}));
+    setDisabledReason(*m_fetch, firstReason({noNode, noFetch, noAddress, noSession}));
+    setDisabledReason(*m_copyAddress, firstReason({noNode, noAddress}));
+    setDisabledReason(*m_ping, noPing);
+    setDisabledReason(*m_message, firstReason({noPeer, notJoined}));
+    setDisabledReason(*m_kill, noSession);
+    setDisabledReason(*m_restart, noSession);
+    setDisabledReason(*m_editMetadata, firstReason({noSession, noLocalNode}));
+
+    const std::optional<bool> isLabNodeRunning = m_bridge.lab().isNodeRunning(name);
+    m_kill->setVisible(isLabNodeRunning == true);
+    m_restart->setVisible(isLabNodeRunning == false);
+}
+
+void NodeActions::fillRowMenu(QMenu* menu, const TablePage* page) {
+    // The menu is destroyed after the chosen action has run.
+    connect(menu, &QObject::destroyed, this, [this] { setMenuTarget(std::nullopt); });
+    const QStringList names = page->rowContext().members;
+    if (names.size() < 2) {
+        setMenuTarget(names.value(0));
+        addToRowMenu(*menu);
+    } else {
+        for (const QString& name : names.mid(0, kMaxMenuNodes)) {
+            QMenu* submenu = menu->addMenu(RowMenu::toItemText(*menu, name));
+            submenu->setToolTipsVisible(true);
+            submenu->menuAction()->setToolTip(TextFormat::toolTip(name));
+            connect(submenu, &QMenu::aboutToShow, this, [this, name] { setMenuTarget(name); });
+            addToRowMenu(*submenu);
+            addAcknowledgeActions(*submenu, {name});
+        }
+    }
+    if (names.size() > kMaxMenuNodes) {
+        menu->addAction(tr("and %n more", nullptr, static_cast<int>(names.size() - kMaxMenuNodes)))
+            ->setEnabled(false);
+    }
+    addAcknowledgeActions(*menu, page->selectedNodes());
+}
+
+void NodeActions::addToRowMenu(QMenu& menu) {
+    const int page = m_widgets.pages->currentIndex();
+    menu.addAction(page == SideBar::Nodes ? m_showDetails : m_showInNodes);
+    if (page != SideBar::MemberViews) {
+        menu.addAction(m_showInMemberViews);
+    }
+    menu.addActions({m_fetch, m_copyAddress});
+    menu.addSeparator();
+    menu.addActions({m_ping, m_message, m_kill, m_restart});
+}
+
+void NodeActions::addAcknowledgeActions(QMenu& menu, const QStringList& names) {
+    for (const bool acknowledge : {true, false}) {
+        QStringList nodes = names;
+        nodes.removeIf([this, acknowledge](const QString& name) {
+            const NodeRecord* node = m_bridge.nodes().record(name);
+            return node == nullptr || !node->memberStatus || node->isLabView ||
+                   node->memberStatus->verdict() != diagnosis::Verdict::Dead ||
+                   node->isAcknowledged() == acknowledge;
+        });
+        if (nodes.isEmpty()) {
+            continue;
+        }
+        QAction* action = menu.addAction(
+            icon(acknowledge ? QStringLiteral("check") : QStringLiteral("undo")),
+            acknowledge ? tr("Ackn&owledge") : tr("&Undo acknowledgment"), this,
+            [this, nodes, acknowledge] { m_bridge.setNodesAcknowledged(nodes, acknowledge); });
+        setDisabledReason(*action, m_bridge.status().commandBlockReason());
+        if (action->isEnabled()) {
+            action->setToolTip(RowMenu::acknowledgeToolTip());
+        }
+    }
+}
+
+void NodeActions::ping() {
+    m_pingCommand = {m_bridge.ping(target()), target()};
+    const bool isShown = m_pingCommand.id != 0 && target() == m_widgets.details->node();
+    m_widgets.details->showPingResult(isShown ? tr("Waiting for an ack…") : QString(),
+                                      /*failed=*/false);
+}
+
+void NodeActions::fetchMemberList() {
+    if (const NodeRecord* node = m_bridge.nodes().record(target())) {
+        m_fetchCommand = m_bridge.submit(poller::FetchMembers{node->address.toStdString()});
+        m_navigator.showReportedState(target(), target());
+    }
+}
+
+void NodeActions::editMetadata() {
+    const SessionStatus& status = m_bridge.status();
+    const NodeRecord* local = m_bridge.nodes().record(status.nodeName());
+    if (local == nullptr) {
+        return;
+    }
+    m_metadataCommand = 0;
+    m_dialog =
+        new MetadataDialog(local->meta, status.rawPayloadLimits().broadcastIsUserEvent, &m_window);
+    m_dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(m_dialog, &MetadataDialog::applyRequested, this, &NodeActions::applyMetadata);
+    m_dialog->open();
+}
+
+void NodeActions::applyMetadata(const MetadataChange& change) {
+    if (change.meta) {
+        m_metadataCommand = m_bridge.submit(session::SetMetaCommand{*change.meta});
+    }
+    if (change.tags) {
+        m_metadataCommand = m_bridge.submit(session::SetTagsCommand{*change.tags});
+    }
+    if (m_metadataCommand == 0) {
+        m_dialog->showError(tr("Cannot apply: the session does not accept commands"));
+    }
+}
+
+void NodeActions::handleResult(const swim::CommandResult& result) {
+    if (result.id == 0) {
+        return;
+    }
+    if (result.id == m_pingCommand.id) {
+        showPingResult(result);
+    } else if (result.id == m_fetchCommand) {
+        m_widgets.status->showTemporaryMessage(translateCapitalized(result.text.phrase()));
+    } else if (result.id == m_metadataCommand && m_dialog) {
+        if (result.ok) {
+            m_dialog->accept();
+        } else {
+            m_dialog->showError(translateCapitalized(result.text.phrase()));
+        }
+    }
+}
+
+void NodeActions::showPingResult(const swim::CommandResult& result) {
+    const QString time = TextFormat::timeOfDay(m_bridge.status().clock().liveTime());
+    const std::chrono::duration<double, std::milli> rtt = result.elapsed.value_or(base::Duration());
+    const QString text = result.ok && result.elapsed
+                             ? tr("%1: Ack from %2 (RTT %3)", "time, node, round-trip time")
+                                   .arg(time, m_pingCommand.node, TextFormat::rtt(rtt.count()))
+                             : tr("%1: %2", "time, result of a ping")
+                                   .arg(time, translateCapitalized(result.text.phrase()));
+    NodeDetailsView& details = *m_widgets.details;
+    if (details.node() == m_pingCommand.node) {
+        details.showPingResult(text, !result.ok);
+    }
+    if (details.node() != m_pingCommand.node || !details.isVisible()) {
+        QToolTip::showText(findToolTipPosition(m_window.focusWidget()), TextFormat::toolTip(text),
+                           &m_window);
+    }
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_node_actions.cpp"

@@ -1,0 +1,85 @@
+#pragma once
+
+#include <QObject>
+#include <QPointer>
+#include <QStringList>
+#include <optional>
+
+#include "engine/swim/event.h"
+
+class QAction;
+class QMenu;
+
+namespace swimscope::gui {
+
+class MetadataDialog;
+class PageNavigator;
+class SessionBridge;
+class TablePage;
+class WindowLayout;
+class WindowMenus;
+class WindowWidgets;
+struct MetadataChange;
+
+/// Owns the actions on one node, which the menu bar, the row menu and the node details share. The
+/// actions submit session commands, and this class shows their results.
+///
+/// The target of the actions is the selected node. While a row menu is open, the target is the node
+/// of that menu or of its open submenu.
+class NodeActions final : public QObject {
+    Q_OBJECT
+
+public:
+    /// `window` becomes the parent.
+    NodeActions(SessionBridge& bridge, WindowMenus& menus, const WindowWidgets& widgets,
+                WindowLayout& layout, PageNavigator& navigator, QWidget& window);
+
+private:
+    struct PendingCommand {
+        swim::CommandId id = 0;
+        QString node = {};
+    };
+
+    QString target() const;
+    void setMenuTarget(std::optional<QString> node);
+    /// Enables and shows the actions that apply to the target.
+    void updateActions();
+    void fillRowMenu(QMenu* menu, const TablePage* page);
+    void addToRowMenu(QMenu& menu);
+    /// Adds Acknowledge for the unacknowledged dead nodes among `names`, and Undo acknowledgment
+    /// for the acknowledged ones.
+    void addAcknowledgeActions(QMenu& menu, const QStringList& names);
+
+    void ping();
+    void fetchMemberList();
+    void editMetadata();
+    void applyMetadata(const MetadataChange& change);
+    void handleResult(const swim::CommandResult& result);
+    /// Shows the result in the node details or, if they do not show the node, in a tooltip.
+    void showPingResult(const swim::CommandResult& result);
+
+    SessionBridge& m_bridge;
+    const WindowWidgets& m_widgets;
+    PageNavigator& m_navigator;
+    QWidget& m_window;
+    std::optional<QString> m_menuTarget;
+
+    QAction* m_showDetails;
+    QAction* m_showInNodes;
+    QAction* m_showInMemberViews;
+    QAction* m_fetch;
+    QAction* m_copyAddress;
+    QAction* m_ping;
+    QAction* m_message;
+    QAction* m_kill;
+    QAction* m_restart;
+    QAction* m_editMetadata;
+
+    /// The latest command of each kind. The results of earlier ones are not shown.
+    PendingCommand m_pingCommand;
+    swim::CommandId m_fetchCommand = 0;
+    swim::CommandId m_metadataCommand = 0;
+    QPointer<MetadataDialog> m_dialog;
+};
+
+}  // namespace swimscope::gui

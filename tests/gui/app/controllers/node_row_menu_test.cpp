@@ -1,0 +1,151 @@
+#include <QClipboard>
+#include <QListView>
+
+#include "gui/pages/events/events_page.h"
+#include "gui/pages/findings/findings_page.h"
+#include "gui/pages/frame/session_pages.h"
+#include "gui/pages/member_views/member_views_matrix.h"
+#include "gui/pages/member_views/member_views_page.h"
+#include "gui/pages/nodes/node_table_view.h"
+#include "gui/pages/nodes/nodes_page.h"
+#include "tests/gui/support/context_menu.h"
+#include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/scripted_session.h"
+#include "tests/gui/support/status_builder.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/window_fixture.h"
+
+using namespace swimscope;
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+/// The node actions in the row menus of the main window.
+class NodeRowMenuTest : public QObject {
+    Q_OBJECT
+
+    Script m_script;
+    EventBuilder m_builder;
+    std::unique_ptr<WindowFixture> m_fixture;
+
+    SessionPages& pages() { return m_fixture->find<SessionPages>("sessionPages"); }
+    void deliver(EventBuilder& builder) {
+        m_script.records = builder.take();
+        QTRY_VERIFY_WITH_TIMEOUT(m_script.records.empty(), kTimeoutMs);
+    }
+    void showCell(const QString& node, const QString& observer) {
+        m_fixture->window->showView(SideBar::MemberViews);
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->memberViews().snapshot().containsNode(node),
+                                 kTimeoutMs);
+        pages().memberViews().selectCell(node, observer);
+    }
+    static QMenu& openSubmenu(const QMenu& menu, const QString& text) {
+        QMenu& submenu = *findAction(menu, text)->menu();
+        Q_EMIT submenu.aboutToShow();
+        return submenu;
+    }
+
+private Q_SLOTS:
+    void init() {
+        m_script = {};
+        m_builder = EventBuilder();
+        m_fixture = std::make_unique<WindowFixture>([this](const ConnectionSettings&) {
+            return std::unique_ptr<session::Session>(std::make_unique<ScriptedSession>(m_script));
+        });
+        ConnectionSettings settings;
+        settings.mode = AccessMode::Observe;
+        settings.seeds = QStringList{closedAddress(31)};
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        m_fixture->window->showView(SideBar::Nodes);
+    }
+    void cleanup() { m_fixture.reset(); }
+
+    void sharesActionsWithTheMenuBar() {
+        deliver(m_builder.joined("a").joined("b"));
+        m_fixture->window->selectNode("b");
+        QVERIFY(withMenu(rightClick(pages().nodes().table()), [this](QMenu& menu) {
+            QCOMPARE(findAction(menu, "Ping node"), &m_fixture->action("actionPing"));
+            QVERIFY(findAction(menu, "Show details") && !findAction(menu, "Show in Nodes"));
+            QVERIFY(!findAction(menu, "Kill")->isVisible());
+            findAction(menu, "Copy address")->trigger();
+            QSet<QKeySequence> keys;
+            for (const QAction* action : menu.actions()) {
+                const QKeySequence key = QKeySequence::mnemonic(action->text());
+                QVERIFY2(action->isSeparator() || (!key.isEmpty() && !keys.contains(key)),
+                         qPrintable(action->text()));
+                keys.insert(key);
+            }
+        }));
+        QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("10.0.0.1:7946"));
+    }
+
+    void submenuActsOnItsNodeAndMenuBarOnTheSelection() {
+        deliver(addPollRound(m_builder, partitionedCluster()));
+        m_fixture->window->selectNode("b");
+        showCell("d", "a");
+        QVERIFY(withMenu(rightClick(pages().memberViews().matrix()), [](QMenu& menu) {
+            for (const char* node : {"d", "a"}) {
+                const QMenu& submenu = openSubmenu(menu, node);
+                QVERIFY(findAction(submenu, "Show in Member views") == nullptr);
+                findAction(submenu, "Ping node")->trigger();
+            }
+        }));
+        m_fixture->action("actionPing").trigger();
+        std::string pinged;
+        for (const session::SessionCommand& command : m_script.commands) {
+            pinged += std::get<session::PingCommand>(command).node;
+        }
+        QCOMPARE(pinged, "dab");
+    }
+
+    void acknowledgesAllSelectedDeadNodes() {
+        deliver(
+            addPollRound(m_builder, {MemberViewBuilder("a").add("a").add("x").add("y").add("z")}));
+        deliver(addPollRound(m_builder.after(1000), {MemberViewBuilder("a").add("a").add("z")}));
+        NodeTableView& table = pages().nodes().table();
+        table.selectAll();
+        QVERIFY(withMenu(rightClick(table),
+                         [](QMenu& menu) { findAction(menu, "Acknowledge")->trigger(); }));
+        std::set<std::string> names;
+        for (const session::SessionCommand& command : m_script.commands) {
+            names.insert(std::get<session::AcknowledgeCommand>(command).node);
+        }
+        QVERIFY(names == std::set<std::string>({"x", "y"}));
+    }
+
+    void eventWithoutNodeDisablesNodeActions() {
+        deliver(m_builder.joined("a").notice(events::SessionNotice::Severity::Info, "healthy"));
+        m_fixture->window->showView(SideBar::Events);
+        QTableView& table = pages().events().table();
+        table.selectionModel()->setCurrentIndex(
+            table.model()->index(1, 0),
+            QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+        QVERIFY(withMenu(rightClick(table), [](QMenu& menu) {
+            for (const char* text : {"Show in Nodes", "Fetch member list", "Copy address"}) {
+                QCOMPARE(findAction(menu, text)->toolTip(), "No node is selected");
+            }
+            QVERIFY(findAction(menu, "Copy rows")->isEnabled());
+        }));
+    }
+
+    void findingHasSubmenusForItsNodes() {
+        deliver(m_builder.joined("a").joined("g").add(
+            events::StatusUpdated{StatusBuilder().dead("g", m_builder.instant())}));
+        m_fixture->window->showView(SideBar::Findings);
+        QVERIFY(withMenu(rightClick(pages().findings().list()), [](QMenu& menu) {
+            QVERIFY(findAction(menu, "a")->menu() != nullptr);
+            QVERIFY(findAction(openSubmenu(menu, "g"), "Show in Nodes") != nullptr);
+        }));
+    }
+
+    void escapesAmpersandsInNodeNames() {
+        deliver(addPollRound(
+            m_builder, {MemberViewBuilder("a&b").add("a&b"), MemberViewBuilder("c").add("a&b")}));
+        showCell("a&b", "c");
+        QVERIFY(withMenu(rightClick(pages().memberViews().matrix()),
+                         [](QMenu& menu) { QVERIFY(findAction(menu, "a&&b") != nullptr); }));
+    }
+};
+
+SWIMSCOPE_GUI_TEST(NodeRowMenuTest)
+#include "node_row_menu_test.moc"
