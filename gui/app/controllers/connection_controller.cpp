@@ -314,7 +314,6 @@ void ConnectionController::diagnose() {
 }
 
 void ConnectionController::restore() {
-    migrateLastConnection(m_store);
     m_recents.restore();
     m_persistent = true;
 }

@@ -414,34 +414,6 @@ QString ProfileStore::makeUniqueName(const QString& request) const {
     return name;
 }
 
-void migrateLastConnection(ProfileStore& store) {
-    QSettings settings;
-    const QString done = QStringLiteral("connection/adopted");
-    const QStringList seeds = settings.value(QStringLiteral("connection/seeds")).toStringList();
-    if (settings.value(done).toBool()) {
-        return;
-    }
-    settings.setValue(done, true);
-    if (seeds.isEmpty()) {
-        return;
-    }
-    ClusterProfile profile;
-    ConnectionSettings& s = profile.settings;
-    // The migrated profile uses Observe mode even if the old connection used Join mode, because the
-    // user must choose explicitly to join a cluster.
-    s.mode = AccessMode::Observe;
-    s.seeds = seeds;
-    s.name = settings.value(QStringLiteral("connection/name")).toString();
-    s.label = settings.value(QStringLiteral("connection/label")).toString();
-    // Ignore the application that was configured for Join mode, because Observe mode detects the
-    // application automatically.
-    s.app = QStringLiteral("auto");
-    s.timing = settings.value(QStringLiteral("connection/timing"), s.timing).toString();
-    profile.name = s.label.isEmpty() ? seeds.first() : s.label;
-    // Ignore a name conflict, which means that the user has already saved this cluster.
-    store.save(profile);
-}
-
 }  // namespace swimscope::gui
 
 #include "moc_profile_store.cpp"

@@ -86,8 +86,4 @@ private:
     QStringList m_loadErrors;
 };
 
-/// Creates the first profile from the last connection settings saved by an older Swimscope version
-/// that had no profiles. Runs only once.
-void migrateLastConnection(ProfileStore& store);
-
 }  // namespace swimscope::gui

@@ -152,24 +152,6 @@ private Q_SLOTS:
         QCOMPARE(error, QString());
         QCOMPARE(profile.settings.mode, AccessMode::Observe);
     }
-
-    void migratesLastConnection() {
-        QCoreApplication::setOrganizationName("swimscope");
-        QCoreApplication::setApplicationName("swimscope");
-        QSettings::setDefaultFormat(QSettings::IniFormat);
-        QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, m_directory->path());
-        QSettings().clear();
-        QSettings().setValue("connection/seeds", QStringList{"10.0.0.1:7946"});
-        QSettings().setValue("connection/label", "blue");
-        ProfileStore store(ProfileStore::defaultDirectory());
-        migrateLastConnection(store);
-        QCOMPARE(store.profiles().size(), 1);
-        QCOMPARE(store.profiles().first().name, QStringLiteral("blue"));
-        QCOMPARE(store.profiles().first().settings.mode, AccessMode::Observe);
-        QCOMPARE(store.remove(store.profiles().first().id), QString());
-        migrateLastConnection(store);
-        QVERIFY(store.profiles().isEmpty());
-    }
 };
 
 SWIMSCOPE_GUI_TEST(ProfileStoreTest)
