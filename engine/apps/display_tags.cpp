@@ -18,7 +18,7 @@ namespace {
 
 void appendUtf8(std::string& text, std::uint32_t code) {
     constexpr std::uint32_t kLeadBits[] = {0x00, 0xc0, 0xe0, 0xf0};
-    const int trailing = code < 0x80 ? 0 : code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
+    const int trailing = (code >= 0x80) + (code >= 0x800) + (code >= 0x10000);
     text += static_cast<char>(kLeadBits[trailing] | code >> (6 * trailing));
     for (int i = trailing - 1; i >= 0; --i) {
         text += static_cast<char>(0x80 | (code >> (6 * i) & 0x3f));
@@ -136,9 +136,11 @@ private:
             const bool isSurrogate = *unit >= 0xd800 && *unit <= 0xdfff;
             const auto low =
                 isSurrogate && *unit < 0xdc00 ? readCodeUnit(0xdc00, 0xdfff) : std::nullopt;
-            appendUtf8(text, low           ? 0x10000 + ((*unit - 0xd800) << 10) + (*low - 0xdc00)
-                             : isSurrogate ? 0xfffd
-                                           : *unit);
+            if (low) {
+                appendUtf8(text, 0x10000 + ((*unit - 0xd800) << 10) + (*low - 0xdc00));
+            } else {
+                appendUtf8(text, isSurrogate ? 0xfffd : *unit);
+            }
             return true;
         }
         const std::size_t escape =

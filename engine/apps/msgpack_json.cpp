@@ -16,15 +16,28 @@ enum class MsgpackType { Nil, Bool, Unsigned, Signed, Float, String, Extension, 
 
 MsgpackType msgpackTypeOf(std::uint8_t first) {
     const auto isIn = [first](int low, int high) { return first >= low && first <= high; };
-    return isIn(0x00, 0x7f) || isIn(0xcc, 0xcf)   ? MsgpackType::Unsigned
-           : isIn(0xe0, 0xff) || isIn(0xd0, 0xd3) ? MsgpackType::Signed
-           : isIn(0x80, 0x8f) || isIn(0xde, 0xdf) ? MsgpackType::Map
-           : isIn(0x90, 0x9f) || isIn(0xdc, 0xdd) ? MsgpackType::Array
-           : isIn(0xc7, 0xc9) || isIn(0xd4, 0xd8) ? MsgpackType::Extension
-           : isIn(0xca, 0xcb)                     ? MsgpackType::Float
-           : isIn(0xc2, 0xc3)                     ? MsgpackType::Bool
-           : first == 0xc0                        ? MsgpackType::Nil
-                                                  : MsgpackType::String;
+    if (isIn(0x00, 0x7f) || isIn(0xcc, 0xcf)) {
+        return MsgpackType::Unsigned;
+    }
+    if (isIn(0xe0, 0xff) || isIn(0xd0, 0xd3)) {
+        return MsgpackType::Signed;
+    }
+    if (isIn(0x80, 0x8f) || isIn(0xde, 0xdf)) {
+        return MsgpackType::Map;
+    }
+    if (isIn(0x90, 0x9f) || isIn(0xdc, 0xdd)) {
+        return MsgpackType::Array;
+    }
+    if (isIn(0xc7, 0xc9) || isIn(0xd4, 0xd8)) {
+        return MsgpackType::Extension;
+    }
+    if (isIn(0xca, 0xcb)) {
+        return MsgpackType::Float;
+    }
+    if (isIn(0xc2, 0xc3)) {
+        return MsgpackType::Bool;
+    }
+    return first == 0xc0 ? MsgpackType::Nil : MsgpackType::String;
 }
 
 bool isMsgpackContainer(MsgpackType type) {
@@ -91,7 +104,11 @@ private:
             writeHex(m_rest.first(m_rest.size() - reader.remainingBytes().size()));
         } else if (!isMsgpackContainer(type)) {
             ok = reader.skip();
-            m_json += type == MsgpackType::Nil ? "null" : m_rest.front() == 0xc3 ? "true" : "false";
+            if (type == MsgpackType::Nil) {
+                m_json += "null";
+            } else {
+                m_json += m_rest.front() == 0xc3 ? "true" : "false";
+            }
         }
         m_rest = reader.remainingBytes();
         return ok;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <charconv>
 #include <utility>
 
@@ -121,7 +122,7 @@ std::size_t utf8SequenceLength(BytesView bytes) {
     if (lead < 0x80) {
         return 1;
     }
-    const std::size_t length = lead >= 0xf0 ? 4 : lead >= 0xe0 ? 3 : 2;
+    const auto length = static_cast<std::size_t>(std::countl_one(lead));
     if (lead < 0xc2 || lead > 0xf4 || bytes.size() < length) {
         return 0;
     }

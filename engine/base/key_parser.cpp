@@ -98,10 +98,11 @@ Status addKey(std::string_view word, std::size_t number, std::vector<Bytes>& key
     if (usable) {
         return {};
     }
-    return isHex || isBase64
-               ? Error{phrase("gossip key #{0} is {1} bytes long (expected 16, 24 or 32)", number,
-                              isBase64 ? base64.size() : hex.size())}
-               : Error{phrase("gossip key #{0} is not valid base64 or hex", number)};
+    if (!isHex && !isBase64) {
+        return Error{phrase("gossip key #{0} is not valid base64 or hex", number)};
+    }
+    return Error{phrase("gossip key #{0} is {1} bytes long (expected 16, 24 or 32)", number,
+                        isBase64 ? base64.size() : hex.size())};
 }
 
 /// `word` consists of Base64 digits. `isPadded` is true if "=" follows it.

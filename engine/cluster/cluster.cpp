@@ -66,11 +66,14 @@ struct Cluster::Impl {
     }
     void handle(const cluster::MemberChange& change) {
         using Kind = cluster::MemberChange::Kind;
-        const auto& handler = change.kind == Kind::Join    ? handlers.onJoin
-                              : change.kind == Kind::Leave ? handlers.onLeave
-                                                           : handlers.onUpdate;
-        if (handler) {
-            handler(toMember(*change.identity, change.state));
+        const auto* handler = &handlers.onUpdate;
+        if (change.kind == Kind::Join) {
+            handler = &handlers.onJoin;
+        } else if (change.kind == Kind::Leave) {
+            handler = &handlers.onLeave;
+        }
+        if (*handler) {
+            (*handler)(toMember(*change.identity, change.state));
         }
     }
     void handle(const swim::MessageReceived& message) const {

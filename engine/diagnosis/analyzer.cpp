@@ -20,9 +20,10 @@ namespace {
 using namespace std::chrono_literals;
 
 Topology classifyTopology(const Partitions& partitions) {
-    return !partitions.isPartitioned()        ? Topology::Connected
-           : partitions.areSeparateClusters() ? Topology::SeparateClusters
-                                              : Topology::Partitioned;
+    if (!partitions.isPartitioned()) {
+        return Topology::Connected;
+    }
+    return partitions.areSeparateClusters() ? Topology::SeparateClusters : Topology::Partitioned;
 }
 
 }  // namespace

@@ -58,10 +58,13 @@ private:
     State rateProbes(std::size_t done, std::size_t total) const {
         const base::Instant start =
             std::max(*m_store.probingSince, m_store.firstResponseAt.value_or(m_status.at));
-        return done >= total                          ? State::Checked
-               : m_status.at < start + kCheckDuration ? State::Pending
-               : done > 0                             ? State::Partial
-                                                      : State::NotChecked;
+        if (done >= total) {
+            return State::Checked;
+        }
+        if (m_status.at < start + kCheckDuration) {
+            return State::Pending;
+        }
+        return done > 0 ? State::Partial : State::NotChecked;
     }
 
     void addMemberViews() {
@@ -87,11 +90,8 @@ private:
         }
         const bool hasSample =
             m_store.cadence.hasCompletedRound() && !m_store.cadence.isCoveringSkipped();
-        add(Kind::MemberViews,
-            views == total ? State::Checked
-            : hasSample    ? State::Partial
-                           : State::Pending,
-            text);
+        const State incomplete = hasSample ? State::Partial : State::Pending;
+        add(Kind::MemberViews, views == total ? State::Checked : incomplete, text);
     }
 
     bool usesOnlyTcp() const {

@@ -53,15 +53,20 @@ std::string formatUtcTime(std::chrono::system_clock::time_point time) {
 }
 
 Phrase formatPoolName(const PoolSummary& pool) {
-    const Phrase name = pool.application.empty() ? phrase("Plain memberlist")
-                        : pool.pool.empty()      ? base::verbatim(pool.application)
-                                            : phrase("{0} {1} pool", pool.application, pool.pool);
+    Phrase name = phrase("Plain memberlist");
+    if (!pool.application.empty()) {
+        name = pool.pool.empty() ? base::verbatim(pool.application)
+                                 : phrase("{0} {1} pool", pool.application, pool.pool);
+    }
     const std::size_t count = pool.datacenters.size();
     const Phrase places = formatList(pool.datacenters);
-    return count == 0 ? name
-           : pool.application == "Nomad"
-               ? plural(count, "{0}, region {1}", "{0}, regions {1}", name, places)
-               : plural(count, "{0}, datacenter {1}", "{0}, datacenters {1}", name, places);
+    if (count == 0) {
+        return name;
+    }
+    if (pool.application == "Nomad") {
+        return plural(count, "{0}, region {1}", "{0}, regions {1}", name, places);
+    }
+    return plural(count, "{0}, datacenter {1}", "{0}, datacenters {1}", name, places);
 }
 
 Phrase formatPool(const PoolSummary& pool) {

@@ -169,13 +169,18 @@ Headline summarizeNormalState(const ClusterStatus& status) {
         const std::size_t views = status.matrix.responderCount();
         headline.healthy = true;
         headline.page = Headline::Page::Checks;
-        headline.text =
-            status.members.size() == 1 ? phrase("Healthy: 1 node alive, which lists no other node")
-            : expected == 1            ? phrase("Healthy: 1 node alive")
-            : views < expected ? phrase("Healthy: all {0} nodes alive, {1} sampled", expected,
-                                        counted(views, "{0} member view", "{0} member views"))
-            : agree            ? phrase("Healthy: all {0} nodes alive, views consistent", expected)
-                               : phrase("Healthy: all {0} nodes alive", expected);
+        if (status.members.size() == 1) {
+            headline.text = phrase("Healthy: 1 node alive, which lists no other node");
+        } else if (expected == 1) {
+            headline.text = phrase("Healthy: 1 node alive");
+        } else if (views < expected) {
+            headline.text = phrase("Healthy: all {0} nodes alive, {1} sampled", expected,
+                                   counted(views, "{0} member view", "{0} member views"));
+        } else if (agree) {
+            headline.text = phrase("Healthy: all {0} nodes alive, views consistent", expected);
+        } else {
+            headline.text = phrase("Healthy: all {0} nodes alive", expected);
+        }
         if (!departed.empty()) {
             headline.text =
                 plural(departed.size(), "{0} (Swimscope node {1} exited without leaving)",

@@ -391,9 +391,13 @@ EventDescription describeChangeKind(diagnosis::Change::Kind kind) {
 
 Description describe(const diagnosis::Change& event, const Context&) {
     EventDescription result = describeChangeKind(event.kind);
-    result.severity = event.severity == diagnosis::Severity::Critical  ? Severity::Error
-                      : event.severity == diagnosis::Severity::Warning ? Severity::Warning
-                                                                       : Severity::Info;
+    if (event.severity == diagnosis::Severity::Critical) {
+        result.severity = Severity::Error;
+    } else if (event.severity == diagnosis::Severity::Warning) {
+        result.severity = Severity::Warning;
+    } else {
+        result.severity = Severity::Info;
+    }
     result.node = event.node;
     result.source = phrase("diagnosis");
     result.message = event.text;
@@ -470,13 +474,17 @@ Description describe(const std::variant<Events...>& event, const Context& contex
 }  // namespace
 
 Phrase EventDescription::text() const {
-    return summary.empty()   ? message
-           : message.empty() ? summary
-                             : phrase("{0}: {1}", summary, message);
+    if (summary.empty()) {
+        return message;
+    }
+    return message.empty() ? summary : phrase("{0}: {1}", summary, message);
 }
 
 std::string EventDescription::subject() const {
-    return !node.empty() ? base::printableName(node) : peer.ip.empty() ? "" : peer.toString();
+    if (!node.empty()) {
+        return base::printableName(node);
+    }
+    return peer.ip.empty() ? "" : peer.toString();
 }
 
 std::string formatMetadata(base::BytesView meta) {

@@ -57,9 +57,10 @@ base::IpAddress pickInterfaceAddress(const std::vector<base::IpAddress>& interfa
         }
         firstPublic = firstPublic ? firstPublic : &ip;
     }
-    return firstPublic ? *firstPublic
-           : onlyV6    ? *base::IpAddress::parse("::1")
-                       : base::IpAddress::v4(127, 0, 0, 1);
+    if (firstPublic) {
+        return *firstPublic;
+    }
+    return onlyV6 ? *base::IpAddress::parse("::1") : base::IpAddress::v4(127, 0, 0, 1);
 }
 
 std::optional<base::IpAddress> findSourceAddress(const base::IpAddress& peer) {

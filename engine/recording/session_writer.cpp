@@ -222,9 +222,11 @@ void SessionWriter::openInMemory(base::Phrase error) {
 }
 
 void SessionWriter::setError(base::Phrase error) {
-    m_nextAttempt = error.empty()                    ? m_now
-                    : storage::isContentError(error) ? WallTime::max()
-                                                     : m_now + kReopenInterval;
+    if (error.empty()) {
+        m_nextAttempt = m_now;
+    } else {
+        m_nextAttempt = storage::isContentError(error) ? WallTime::max() : m_now + kReopenInterval;
+    }
     m_state.error = std::move(error);
 }
 

@@ -24,9 +24,14 @@ void logFinding(const LogHandler& log, Level level, const std::string& event,
 }
 
 Level levelOf(diagnosis::Severity severity) {
-    return severity == diagnosis::Severity::Critical  ? Level::Error
-           : severity == diagnosis::Severity::Warning ? Level::Warning
-                                                      : Level::Info;
+    switch (severity) {
+        case diagnosis::Severity::Critical:
+            return Level::Error;
+        case diagnosis::Severity::Warning:
+            return Level::Warning;
+        default:
+            return Level::Info;
+    }
 }
 
 void updateStatus(ClusterState& state, diagnosis::ClusterStatusRef status, const LogHandler& log) {

@@ -9,7 +9,16 @@ namespace {
 std::string escapeHtml(const std::string& text) {
     std::string escaped;
     for (const char c : text) {
-        escaped += c == '<' ? "&lt;" : c == '&' ? "&amp;" : std::string(1, c);
+        switch (c) {
+            case '<':
+                escaped += "&lt;";
+                break;
+            case '&':
+                escaped += "&amp;";
+                break;
+            default:
+                escaped += c;
+        }
     }
     return escaped;
 }

@@ -27,7 +27,19 @@ using Labels = std::initializer_list<std::pair<std::string_view, std::string_vie
 std::string quoteLabel(std::string_view value) {
     std::string quoted = "\"";
     for (const char c : base::truncateText(base::printable(value), kMaxLabelBytes)) {
-        quoted += c == '\\' ? "\\\\" : c == '"' ? "\\\"" : c == '\n' ? "\\n" : std::string(1, c);
+        switch (c) {
+            case '\\':
+                quoted += "\\\\";
+                break;
+            case '"':
+                quoted += "\\\"";
+                break;
+            case '\n':
+                quoted += "\\n";
+                break;
+            default:
+                quoted += c;
+        }
     }
     return quoted + '"';
 }

@@ -13,9 +13,8 @@ namespace {
 HttpResponse reportReadiness(const std::vector<ClusterState>& clusters) {
     HttpResponse response;
     for (const ClusterState& cluster : clusters) {
-        response.body += cluster.name + (cluster.isUp()             ? ": connected\n"
-                                         : cluster.isSessionRunning ? ": not connected\n"
-                                                                    : ": session failed\n");
+        const char* problem = cluster.isSessionRunning ? "not connected" : "session failed";
+        response.body += cluster.name + ": " + (cluster.isUp() ? "connected" : problem) + "\n";
     }
     if (!std::ranges::all_of(clusters, &ClusterState::isUp)) {
         response.status = "503 Service Unavailable";

@@ -110,9 +110,14 @@ Level logLevelOf(const EventDescription& description) {
         description.category == EventDescription::Category::Messages) {
         return Level::Debug;
     }
-    return description.severity == EventDescription::Severity::Error     ? Level::Error
-           : description.severity == EventDescription::Severity::Warning ? Level::Warning
-                                                                         : Level::Info;
+    switch (description.severity) {
+        case EventDescription::Severity::Error:
+            return Level::Error;
+        case EventDescription::Severity::Warning:
+            return Level::Warning;
+        default:
+            return Level::Info;
+    }
 }
 
 }  // namespace
@@ -127,11 +132,13 @@ void SessionLog::logCommandType(swim::CommandId id, const std::type_info& type) 
 
 template <typename Result>
 void SessionLog::logResult(const Result& result) const {
-    const char* word = !result.ok ? " failed: " : result.final ? " done: " : " in progress: ";
-    logging::write(!result.ok     ? Level::Warning
-                   : result.final ? Level::Info
-                                  : Level::Debug,
-                   m_component,
+    const char* word = " failed: ";
+    Level level = Level::Warning;
+    if (result.ok) {
+        word = result.final ? " done: " : " in progress: ";
+        level = result.final ? Level::Info : Level::Debug;
+    }
+    logging::write(level, m_component,
                    "command #" + std::to_string(result.id) + word +
                        redact(result.text.phrase(), m_status.get()));
 }
@@ -200,9 +207,11 @@ std::string redact(const base::Phrase& phrase, const diagnosis::ClusterStatus* s
             continue;
         }
         const base::Argument& argument = phrase.arguments()[static_cast<std::size_t>(at[1] - '0')];
-        text += !argument.nested.empty()                    ? redact(argument.nested, status)
-                : isLoggableArgument(argument.text, status) ? argument.text
-                                                            : "[redacted]";
+        if (!argument.nested.empty()) {
+            text += redact(argument.nested, status);
+        } else {
+            text += isLoggableArgument(argument.text, status) ? argument.text : "[redacted]";
+        }
         at += 2;
     }
     return text;

@@ -66,7 +66,10 @@ void SerfProtocol::handleEvent(base::Instant now, const swim::Event& event, AppO
 std::optional<base::Instant> SerfProtocol::deadline() const {
     const auto intents = m_intents.deadline();
     const auto queries = m_sentQueries.deadline();
-    return intents && queries ? std::min(intents, queries) : intents ? intents : queries;
+    if (intents && queries) {
+        return std::min(intents, queries);
+    }
+    return intents ? intents : queries;
 }
 
 void SerfProtocol::expire(base::Instant now, AppOutput& out) {

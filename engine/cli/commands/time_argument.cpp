@@ -51,8 +51,8 @@ public:
     /// Returns the offset from UTC, or nothing if the text has no time zone.
     std::optional<std::chrono::minutes> readZone() {
         const bool isUtc = skip("Z") || skip(" UTC");
-        const int sign = skip("+") ? 1 : skip("-") ? -1 : 0;
-        if (sign == 0) {
+        const int sign = skip("-") ? -1 : 1;
+        if (sign > 0 && !skip("+")) {
             return isUtc ? std::optional(std::chrono::minutes(0)) : std::nullopt;
         }
         const int hours = readNumber(2, 23);

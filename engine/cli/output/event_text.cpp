@@ -76,7 +76,10 @@ struct EventLineWriter {
             formatEventLine("ping", printableName(e.node) + (e.rtt ? " " + formatMs(*e.rtt) : ""))};
     }
     EventLines operator()(const swim::CommandResult& e) const {
-        const char* kind = !e.ok ? "failed" : e.final ? "done" : "progress";
+        const char* kind = "failed";
+        if (e.ok) {
+            kind = e.final ? "done" : "progress";
+        }
         return {formatEventLine(kind, "#" + std::to_string(e.id) + " " + printable(e.text) +
                                           (e.elapsed ? " (" + formatMs(*e.elapsed) + ")" : ""))};
     }

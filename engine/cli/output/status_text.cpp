@@ -42,21 +42,37 @@ std::string formatSinceTime(base::Instant since, bool isUpperBound, const WallAn
 }
 
 Color severityColor(diagnosis::Severity severity) {
-    return severity == diagnosis::Severity::Critical  ? Color::Red
-           : severity == diagnosis::Severity::Warning ? Color::Yellow
-                                                      : Color::Default;
+    switch (severity) {
+        case diagnosis::Severity::Critical:
+            return Color::Red;
+        case diagnosis::Severity::Warning:
+            return Color::Yellow;
+        default:
+            return Color::Default;
+    }
+}
+
+Color verdictColor(const diagnosis::NodeVerdict& verdict) {
+    if (verdict.disputed) {
+        return Color::Yellow;
+    }
+    switch (verdict.verdict) {
+        case diagnosis::Verdict::Alive:
+            return verdict.indirect ? Color::Yellow : Color::Green;
+        case diagnosis::Verdict::Dead:
+            return Color::Red;
+        case diagnosis::Verdict::Left:
+            return Color::Default;
+        default:
+            return Color::Yellow;
+    }
 }
 
 TableCell verdictCell(const diagnosis::NodeVerdict& verdict, const char* deadName) {
     const bool isDead = verdict.verdict == diagnosis::Verdict::Dead;
-    const bool isAlive = verdict.verdict == diagnosis::Verdict::Alive && !verdict.indirect;
     return {std::string(isDead ? deadName : diagnosis::verdictName(verdict.verdict)) +
                 (verdict.disputed ? ", disputed" : "") + (verdict.indirect ? ", unverified" : ""),
-            verdict.disputed                              ? Color::Yellow
-            : isDead                                      ? Color::Red
-            : verdict.verdict == diagnosis::Verdict::Left ? Color::Default
-            : isAlive                                     ? Color::Green
-                                                          : Color::Yellow};
+            verdictColor(verdict)};
 }
 
 /// Returns the sort key for the table. Members that need attention come first.

@@ -72,9 +72,13 @@ command_line::Parsed<StudyCommand> parseStudyCommand(command_line::Arguments arg
     return command_line::parse(app, std::move(arguments), command, [&] {
         command_line::rejectCombination(app, "--json", {"--csv"});
         command.options.seed = seed.value_or(command.options.seed);
-        command.format = json  ? StudyCommand::Format::Json
-                         : csv ? StudyCommand::Format::Csv
-                               : StudyCommand::Format::Text;
+        if (json) {
+            command.format = StudyCommand::Format::Json;
+        } else if (csv) {
+            command.format = StudyCommand::Format::Csv;
+        } else {
+            command.format = StudyCommand::Format::Text;
+        }
     });
 }
 

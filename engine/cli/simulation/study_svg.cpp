@@ -96,9 +96,12 @@ public:
         }
         const double rough = (m_high - m_low) / 6;
         const double power = std::pow(10, std::floor(std::log10(rough)));
-        const double step = rough / power > 5   ? 10 * power
-                            : rough / power > 2 ? 5 * power
-                                                : 2 * power;
+        double step = 2 * power;
+        if (rough / power > 5) {
+            step = 10 * power;
+        } else if (rough / power > 2) {
+            step = 5 * power;
+        }
         for (double tick = std::ceil(m_low / step) * step; tick <= m_high * 1.0001; tick += step) {
             ticks.push_back(tick);
         }

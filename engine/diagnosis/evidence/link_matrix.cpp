@@ -173,7 +173,9 @@ bool isPersistentFailure(const ClusterSnapshot& snapshot, const LinkRows& rows,
     };
     const bool isOneSided = link.forward.failures == 0 || link.back.failures == 0;
     std::uint32_t required = kMinLinkFailures;
-    required += snapshot.isOneShot() ? 0 : isOneSided ? 2 : 1;
+    if (!snapshot.isOneShot()) {
+        required += isOneSided ? 2 : 1;
+    }
     required += isDelivered(link.forward) && isDelivered(link.back) ? 1 : 0;
     // Without a path around it, a new failure may belong to a partition that is not fully probed.
     const bool isScanning = !snapshot.isOneShot() && rows.size() > 2 &&

@@ -59,9 +59,10 @@ std::string detectApplication(const Observations& observed, const MemberStatus& 
             }
         }
     }
-    return observed.store.appStates.serf().findAgent(sample.name()) ? "Serf"
-           : rings.empty()                                          ? ""
-                                                                    : "dskit";
+    if (observed.store.appStates.serf().findAgent(sample.name())) {
+        return "Serf";
+    }
+    return rings.empty() ? "" : "dskit";
 }
 
 std::vector<Pool> groupResponders(const Observations& observed) {
@@ -78,7 +79,11 @@ std::vector<Pool> groupResponders(const Observations& observed) {
         if (pool.responders.empty()) {
             pool.hasOnlyServers = hasOnlyServers;
             pool.summary.application = detectApplication(observed, *sample);
-            pool.summary.pool = isWan ? "WAN" : pool.summary.application == "Consul" ? "LAN" : "";
+            if (isWan) {
+                pool.summary.pool = "WAN";
+            } else if (pool.summary.application == "Consul") {
+                pool.summary.pool = "LAN";
+            }
         }
         pool.responders.push_back(responder);
     }

@@ -50,18 +50,20 @@ private:
                                    ? m_context.store.suspicions.firstSuspecter(m_snapshot, m_member)
                                    : std::string();
         if (tally.dead > 0) {
-            addSymptom(
-                Fact::ReportedDead,
-                status.incarnation() == swim::kMaxIncarnation
-                    ? phrase(
-                          "{0} is marked dead by {1} of {2} (maximum incarnation, cannot refute)",
-                          status.name(), tally.dead, formatObserverCount(tally.total()))
-                : isDeadStateCalledFailed(status)
-                    ? phrase("{0} is marked failed by {1} of {2}", status.name(), tally.dead,
-                             formatObserverCount(tally.total()))
-                    : phrase("{0} is marked dead by {1} of {2}", status.name(), tally.dead,
-                             formatObserverCount(tally.total())),
-                ensureFirstReportTimes()[m_member].dead, by);
+            const Phrase observers = formatObserverCount(tally.total());
+            Phrase text;
+            if (status.incarnation() == swim::kMaxIncarnation) {
+                text =
+                    phrase("{0} is marked dead by {1} of {2} (maximum incarnation, cannot refute)",
+                           status.name(), tally.dead, observers);
+            } else if (isDeadStateCalledFailed(status)) {
+                text = phrase("{0} is marked failed by {1} of {2}", status.name(), tally.dead,
+                              observers);
+            } else {
+                text = phrase("{0} is marked dead by {1} of {2}", status.name(), tally.dead,
+                              observers);
+            }
+            addSymptom(Fact::ReportedDead, text, ensureFirstReportTimes()[m_member].dead, by);
         }
         if (tally.suspect > 0) {
             addSymptom(Fact::ReportedSuspect,

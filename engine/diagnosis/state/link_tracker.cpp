@@ -19,9 +19,10 @@ const LinkResults* PeerLink::findOnlyFailedDirection() const {
         return other.failures > 0 ? failed.oneWayDelivered == false && other.oneWayDelivered == true
                                   : other.lastSuccess >= failed.firstFailure;
     };
-    return forward.failures > 0 && failsAlone(forward, back) ? &forward
-           : back.failures > 0 && failsAlone(back, forward)  ? &back
-                                                             : nullptr;
+    if (forward.failures > 0 && failsAlone(forward, back)) {
+        return &forward;
+    }
+    return back.failures > 0 && failsAlone(back, forward) ? &back : nullptr;
 }
 
 void LinkTracker::handleLinkProbe(base::Instant now, const poller::LinkProbed& probe) {

@@ -294,9 +294,12 @@ void updateDisagreement(const EvaluationInputs& inputs, const Tally& tally, cons
 void updateLinkFailureCutoff(RowUpdate& update) {
     const Reachability* reach = update.reach;
     NodeEvaluation& now = update.evaluation;
-    const base::Instant back = now.isSwimscopeNode ? now.since
-                               : reach             ? reach->returnedAt
-                                                   : base::Instant::min();
+    base::Instant back = base::Instant::min();
+    if (now.isSwimscopeNode) {
+        back = now.since;
+    } else if (reach) {
+        back = reach->returnedAt;
+    }
     if (back != base::Instant::min()) {
         now.linkFailureCutoff = back + kLinkFailureDelay;
     }
@@ -358,18 +361,23 @@ void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
     now.isStartTimeEstimated =
         same ? last->isStartTimeEstimated : isStartTimeUnknown(inputs.now, update);
     now.flapCount = before ? before->flapCount : 0;
-    now.joinedAt = before               ? before->joinedAt
-                   : update.hasBaseline ? std::optional(inputs.now)
-                                        : std::nullopt;
+    if (before) {
+        now.joinedAt = before->joinedAt;
+    } else {
+        now.joinedAt = update.hasBaseline ? std::optional(inputs.now) : std::nullopt;
+    }
     const bool back = known && now.verdict() == Verdict::Alive &&
                       (known->verdict() == Verdict::Dead || known->verdict() == Verdict::Suspect);
     now.flapCount += back ? 1 : 0;
     countAgreeingObservers(inputs, votes, update);
     if (inputs.apps.serf().hasData()) {
-        now.serfStatus = votes.serfLeft > votes.serfFailed ? "left"
-                         : votes.serfFailed > 0            ? "failed"
-                         : votes.tally.liveCount() > 0     ? "alive"
-                                                           : "";
+        if (votes.serfLeft > votes.serfFailed) {
+            now.serfStatus = "left";
+        } else if (votes.serfFailed > 0) {
+            now.serfStatus = "failed";
+        } else {
+            now.serfStatus = votes.tally.liveCount() > 0 ? "alive" : "";
+        }
     }
     const bool isReaped =
         inputs.matrix.responderCount() > 0 && votes.tally.listedCount() == 0 && !votes.responds;

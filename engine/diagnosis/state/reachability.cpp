@@ -148,8 +148,8 @@ bool ReachabilityTracker::isOnThisHost(const Reachability& reach) const {
 bool ReachabilityTracker::isInClusterNetwork(const base::IpAddress& ip) const {
     // The netmask of the cluster is unknown, so assume a small network. If the real network is
     // larger, the only effect is that some of its addresses are not recognized.
-    const std::uint8_t bits = !ip.isV4() ? 64 : ip.isLoopback() ? 8 : 24;
-    const base::Cidr network{ip, bits};
+    const std::uint8_t v4Bits = ip.isLoopback() ? 8 : 24;
+    const base::Cidr network{ip, ip.isV4() ? v4Bits : std::uint8_t{64}};
     return std::any_of(m_members.begin(), m_members.end(), [&network](const Entry& entry) {
         const Reachability& reach = entry.second;
         return reach.respondsAsAdvertised && reach.fetchedFrom != reach.unadvertisedAddress &&

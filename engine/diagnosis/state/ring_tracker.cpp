@@ -76,7 +76,11 @@ void RingTracker::merge(const poller::MemberView& view, const apps::RingState::R
             const std::chrono::seconds age(std::int64_t{entry.heartbeat} - entry.registered);
             instance.isFromOtherRing = age - kRingPropagationTime > sinceLastResponse;
         }
-        instance.node = rows[i] ? std::string(rows[i]->name()) : isNew ? entry.id : instance.node;
+        if (rows[i]) {
+            instance.node = rows[i]->name();
+        } else if (isNew) {
+            instance.node = entry.id;
+        }
         instance.liveAddress.reset();
         if (rows[i] && wire::isLiveState(rows[i]->state)) {
             instance.liveAddress = rows[i]->identity->address();

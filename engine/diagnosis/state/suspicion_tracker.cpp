@@ -138,11 +138,12 @@ void SuspicionTracker::handleGossip(base::Instant now, const poller::GossipRecei
     if (!entry || gossip.incarnation < entry->incarnation) {
         return;
     }
-    const SuspicionSource source =
-        gossip.from == gossip.node || (!dead && entry->open && entry->dead)
-            ? SuspicionSource::PushPull
-        : gossip.from == gossip.sender ? SuspicionSource::Direct
-                                       : SuspicionSource::Relayed;
+    SuspicionSource source = SuspicionSource::Relayed;
+    if (gossip.from == gossip.node || (!dead && entry->open && entry->dead)) {
+        source = SuspicionSource::PushPull;
+    } else if (gossip.from == gossip.sender) {
+        source = SuspicionSource::Direct;
+    }
     beginSuspicion(gossip.node, *entry, gossip.incarnation);
     entry->dead = entry->dead || dead;
     entry->lastGossipAt = now;

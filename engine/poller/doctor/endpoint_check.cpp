@@ -59,9 +59,10 @@ base::Duration EndpointCheck::stepTimeout() const {
 }
 
 const wire::Security& EndpointCheck::selectSecurity(CheckKind kind) const {
-    return omitsLabel(kind)              ? m_unlabeled
-           : kind == CheckKind::OtherKey ? m_otherKey
-                                         : m_context.security;
+    if (omitsLabel(kind)) {
+        return m_unlabeled;
+    }
+    return kind == CheckKind::OtherKey ? m_otherKey : m_context.security;
 }
 
 void EndpointCheck::begin(base::Instant now) {

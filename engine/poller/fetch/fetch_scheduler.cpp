@@ -28,10 +28,13 @@ void FetchScheduler::add(Request request) {
         (m_urgent.size() >= kMaxUrgentFetches || std::ranges::any_of(m_urgent, hasSameTarget))) {
         return;
     }
-    (request.commandId || request.isUrgent ? m_urgent
-     : request.presumedDown                ? m_presumedDown
-                                           : m_ready)
-        .push_back(std::move(request));
+    if (request.commandId || request.isUrgent) {
+        m_urgent.push_back(std::move(request));
+    } else if (request.presumedDown) {
+        m_presumedDown.push_back(std::move(request));
+    } else {
+        m_ready.push_back(std::move(request));
+    }
 }
 
 void FetchScheduler::cancelRound() {
@@ -199,9 +202,8 @@ void FetchScheduler::startQueuedFetches(base::Instant now) {
             return;
         }
         m_wasLastUrgent = !m_urgent.empty() && (m_ready.empty() || !m_wasLastUrgent);
-        std::deque<Request>& from = m_wasLastUrgent   ? m_urgent
-                                    : m_ready.empty() ? m_presumedDown
-                                                      : m_ready;
+        std::deque<Request>& regular = m_ready.empty() ? m_presumedDown : m_ready;
+        std::deque<Request>& from = m_wasLastUrgent ? m_urgent : regular;
         Request request = std::move(from.front());
         from.pop_front();
         schedule(now, std::move(request));

@@ -84,7 +84,11 @@ bool PollSampler::wasPolledAfter(const base::Endpoint& address, base::Instant ti
 }
 
 void PollSampler::beginRound(base::Instant now, base::Duration interval, bool isFull) {
-    m_scope = isFull ? PollScope::Full : now < m_wideUntil ? PollScope::Wide : PollScope::Narrow;
+    if (isFull) {
+        m_scope = PollScope::Full;
+    } else {
+        m_scope = now < m_wideUntil ? PollScope::Wide : PollScope::Narrow;
+    }
     m_roundStart = now;
     m_interval = interval;
     m_selected.clear();

@@ -139,8 +139,10 @@ void PushPullRequest::finishResponse(base::Instant now, FetchError errorKind,
         parseFetchResponse(m_decoder->partialPushPull(), m_identities, context().viewBudget,
                            context().options.defaultPort);
     if (response.rows.empty()) {
-        return fail(errorKind, !truncationReason.empty() ? truncationReason
-                               : response.partial
+        if (!truncationReason.empty()) {
+            return fail(errorKind, truncationReason);
+        }
+        return fail(errorKind, response.partial
                                    ? base::phrase("invalid response: {0}", response.reason)
                                    : base::phrase("the returned member list is empty"));
     }
@@ -159,11 +161,12 @@ void PushPullRequest::finishResponse(base::Instant now, FetchError errorKind,
     result.compressed = m_decoder->wasCompressed();
     result.tcpOnly = isTcpOnly();
     result.partial = response.partial || !truncationReason.empty();
-    if (result.partial) {
-        result.reason = truncationReason.empty() ? response.reason
-                        : response.reason.empty()
+    if (!truncationReason.empty()) {
+        result.reason = response.reason.empty()
                             ? truncationReason
                             : base::phrase("{0}; {1}", truncationReason, response.reason);
+    } else if (response.partial) {
+        result.reason = response.reason;
     }
     chargeDecompression(*m_decoder);
     finish();

@@ -297,13 +297,18 @@ bool mapInputEvent(Mapper& mapper, pb::SessionEvent& pb, events::SessionEvent& v
         auto event = map(mapper, *pb.mutable_input_event(), input)
                          ? toSessionEvent(std::move(input))
                          : std::nullopt;
-        return event && (value = *std::move(event), true);
+        if (!event) {
+            return false;
+        }
+        value = *std::move(event);
+        return true;
     }
-    const auto* polled = std::get_if<poller::PollerEvent>(&value);
-    const auto* local = std::get_if<swim::Event>(&value);
-    auto input = polled  ? diagnosis::toInput(*polled)
-                 : local ? diagnosis::toInput(*local)
-                         : std::nullopt;
+    std::optional<diagnosis::Input> input;
+    if (const auto* polled = std::get_if<poller::PollerEvent>(&value)) {
+        input = diagnosis::toInput(*polled);
+    } else if (const auto* local = std::get_if<swim::Event>(&value)) {
+        input = diagnosis::toInput(*local);
+    }
     return input && map(mapper, *pb.mutable_input_event(), *input);
 }
 

@@ -6,11 +6,22 @@ namespace swimscope::recording::report {
 
 Markup::Markup(std::string_view text) {
     for (const char c : base::printable(text)) {
-        m_source += c == '&'   ? "&amp;"
-                    : c == '<' ? "&lt;"
-                    : c == '>' ? "&gt;"
-                    : c == '"' ? "&quot;"
-                               : std::string_view(&c, 1);
+        switch (c) {
+            case '&':
+                m_source += "&amp;";
+                break;
+            case '<':
+                m_source += "&lt;";
+                break;
+            case '>':
+                m_source += "&gt;";
+                break;
+            case '"':
+                m_source += "&quot;";
+                break;
+            default:
+                m_source += c;
+        }
     }
 }
 

@@ -28,16 +28,27 @@ constexpr std::size_t kMaxTagBytes = 300;
 
 Phrase describeLength(std::chrono::milliseconds length) {
     const auto seconds = std::chrono::round<std::chrono::seconds>(length).count();
-    return seconds < 1      ? phrase("{0} ms", length.count())
-           : seconds < 60   ? phrase("{0} s", seconds)
-           : seconds < 3600 ? phrase("{0} min {1} s", seconds / 60, seconds % 60)
-                            : phrase("{0} h {1} min", seconds / 3600, seconds / 60 % 60);
+    if (seconds < 1) {
+        return phrase("{0} ms", length.count());
+    }
+    if (seconds < 60) {
+        return phrase("{0} s", seconds);
+    }
+    if (seconds < 3600) {
+        return phrase("{0} min {1} s", seconds / 60, seconds % 60);
+    }
+    return phrase("{0} h {1} min", seconds / 3600, seconds / 60 % 60);
 }
 
 Phrase describeSeverity(Severity severity) {
-    return severity == Severity::Critical  ? phrase("Critical")
-           : severity == Severity::Warning ? phrase("Warning")
-                                           : phrase("Info");
+    switch (severity) {
+        case Severity::Critical:
+            return phrase("Critical");
+        case Severity::Warning:
+            return phrase("Warning");
+        default:
+            return phrase("Info");
+    }
 }
 
 Markup makeCell(const char* style, const Markup& content) {
@@ -89,8 +100,10 @@ std::string ReportWriter::formatTime(WallTime time) const {
         return value == formatLocalTime(m_summary.range.from, pattern) &&
                value == formatLocalTime(m_summary.range.until, pattern);
     };
-    return !isConstant("%z") ? formatDateTime(time)
-                             : formatLocalTime(time, isConstant("%F") ? "%T" : "%F %T");
+    if (!isConstant("%z")) {
+        return formatDateTime(time);
+    }
+    return formatLocalTime(time, isConstant("%F") ? "%T" : "%F %T");
 }
 
 Phrase ReportWriter::describePeriod(TimeRange time) const {
@@ -170,12 +183,15 @@ Markup ReportWriter::writeTiles() const {
     }
     const auto suspected = std::ranges::count_if(
         m_incident.nodes, [](const NodeHistory& node) { return !node.suspicions.empty(); });
+    const char* style = "";
+    if (critical > 0) {
+        style = "critical";
+    } else if (warning > 0) {
+        style = "warning";
+    }
     return element("dl", {{"class", "tiles"}},
                    writeTile(phrase("Findings"), phrase("{0}", m_incident.findingCount),
-                             phrase("{0} critical, {1} warning", critical, warning),
-                             critical > 0  ? "critical"
-                             : warning > 0 ? "warning"
-                                           : "") +
+                             phrase("{0} critical, {1} warning", critical, warning), style) +
                        writeTile(phrase("Affected nodes"), phrase("{0}", m_incident.affectedCount),
                                  counted(m_incident.nodes.size(), "of {0} node", "of {0} nodes")) +
                        writeTile(phrase("Suspicions"), phrase("{0}", m_summary.suspicions.size()),

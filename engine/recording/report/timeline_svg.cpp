@@ -37,7 +37,13 @@ std::string number(int value) {
 /// the estimate is generous.
 int estimateWidth(char byte) {
     const auto value = static_cast<unsigned char>(byte);
-    return value >= 0xe0 ? 12 : (value & 0xc0) == 0x80 ? 0 : value >= 'A' && value <= 'Z' ? 9 : 7;
+    if (value >= 0xe0) {
+        return 12;
+    }
+    if ((value & 0xc0) == 0x80) {
+        return 0;
+    }
+    return value >= 'A' && value <= 'Z' ? 9 : 7;
 }
 
 int estimateWidth(std::string_view text) {
@@ -168,14 +174,14 @@ void TimelinePainter::drawFindings() {
         }
         row = row == rows.end() ? rows.emplace(row) : row;
         row->emplace_back(from, until);
+        const auto labelStart = (isInside ? left : right) + 6;
         const int y = m_y + static_cast<int>(row - rows.begin()) * kBandPitch;
         m_content += element(
             "a",
             {{"class", diagnosis::severityName(span.finding.severity)},
              {"href", "#" + findingAnchor(index + 1)}},
             element("title", Markup(title)) + drawRect("band", left, y, right - left, 19) +
-                drawText(isBefore ? "end" : "", isBefore ? left - 6 : (isInside ? left : right) + 6,
-                         y + 14, label));
+                drawText(isBefore ? "end" : "", isBefore ? left - 6 : labelStart, y + 14, label));
     }
     if (!rows.empty()) {
         m_content += drawText("heading", 0, m_y + 14, m_language.render(base::phrase("Findings")));
@@ -318,9 +324,12 @@ Markup TimelinePainter::drawGapsAndAxis() const {
         }
     }
     const std::chrono::seconds interval = chooseTickInterval(m_range.length());
-    const char* const pattern = interval < std::chrono::minutes(1)        ? "%H:%M:%S"
-                                : m_range.length() < std::chrono::days(1) ? "%H:%M"
-                                                                          : "%m-%d %H:%M";
+    const char* pattern = "%m-%d %H:%M";
+    if (interval < std::chrono::minutes(1)) {
+        pattern = "%H:%M:%S";
+    } else if (m_range.length() < std::chrono::days(1)) {
+        pattern = "%H:%M";
+    }
     const auto sinceTick = (m_range.from + utcOffsetAt(m_range.from)).time_since_epoch() % interval;
     std::string grid;
     Markup labels;

@@ -28,7 +28,19 @@ std::string makeUri(const std::string& location, Database::Access access) {
     std::error_code ignored;
     std::string uri = "file://";
     for (const char c : std::filesystem::absolute(location, ignored).string()) {
-        uri += c == '%' ? "%25" : c == '?' ? "%3f" : c == '#' ? "%23" : std::string(1, c);
+        switch (c) {
+            case '%':
+                uri += "%25";
+                break;
+            case '?':
+                uri += "%3f";
+                break;
+            case '#':
+                uri += "%23";
+                break;
+            default:
+                uri += c;
+        }
     }
     return access == Database::Access::ReadImmutable ? uri + "?immutable=1" : uri;
 }
@@ -55,6 +67,21 @@ struct Binder {
 
 base::Error makeLimitError(const std::string& name) {
     return {base::phrase("Cannot read {0}: the recording exceeds the size limits", name)};
+}
+
+/// Converts an SQLite result code. `number` is the associated errno value, or 0.
+std::error_code toErrorCode(int code, int number) {
+    switch (code) {
+        case SQLITE_FULL:
+            return make_error_code(std::errc::no_space_on_device);
+        case SQLITE_READONLY:
+            return make_error_code(std::errc::read_only_file_system);
+        case SQLITE_NOMEM:
+            return make_error_code(std::errc::not_enough_memory);
+        default:
+            return number == 0 ? make_error_code(std::errc::io_error)
+                               : std::error_code(number, std::generic_category());
+    }
 }
 
 }  // namespace
@@ -98,11 +125,20 @@ base::BytesView Row::blob(int column) const {
 Values Row::values() const {
     Values result;
     for (int column = 0; column < sqlite3_column_count(m_statement); ++column) {
-        const int type = sqlite3_column_type(m_statement, column);
-        result.push_back(type == SQLITE_NULL   ? Value()
-                         : type == SQLITE_TEXT ? Value(base::asText(blob(column)))
-                         : type == SQLITE_BLOB ? Value(base::toBytes(blob(column)))
-                                               : Value(integer(column)));
+        switch (sqlite3_column_type(m_statement, column)) {
+            case SQLITE_NULL:
+                result.push_back(Value());
+                break;
+            case SQLITE_TEXT:
+                result.push_back(Value(base::asText(blob(column))));
+                break;
+            case SQLITE_BLOB:
+                result.push_back(Value(base::toBytes(blob(column))));
+                break;
+            default:
+                result.push_back(Value(integer(column)));
+                break;
+        }
     }
     return result;
 }
@@ -270,12 +306,7 @@ bool Database::check(int code) {
             // SQLite does not save errno when a commit fails.
             const int number =
                 code == SQLITE_IOERR ? errno : sqlite3_system_errno(m_connection.get());
-            const std::error_code error =
-                code == SQLITE_FULL       ? make_error_code(std::errc::no_space_on_device)
-                : code == SQLITE_READONLY ? make_error_code(std::errc::read_only_file_system)
-                : code == SQLITE_NOMEM    ? make_error_code(std::errc::not_enough_memory)
-                : number == 0             ? make_error_code(std::errc::io_error)
-                                          : std::error_code(number, std::generic_category());
+            const std::error_code error = toErrorCode(code, number);
             fail(m_access == Access::Write ? makeWriteError(m_displayName, error)
                                            : makeReadError(m_displayName, error));
     }

@@ -98,9 +98,11 @@ WallTime lastRecordedTime(const StoredHistory& history) {
 std::string defaultHistoryFolder() {
     const char* state = std::getenv("XDG_STATE_HOME");
     const char* home = std::getenv("HOME");
+    std::filesystem::path root = std::filesystem::path(home ? home : "/") / ".local/state";
     // The XDG specification declares relative paths invalid.
-    const std::filesystem::path root =
-        state && *state == '/' ? state : std::filesystem::path(home ? home : "/") / ".local/state";
+    if (state && *state == '/') {
+        root = state;
+    }
     return (root / "swimscope/history").string();
 }
 

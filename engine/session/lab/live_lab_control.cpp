@@ -148,9 +148,11 @@ base::Status LiveCluster::setMeta(sim::HostId id, const base::Bytes& meta) {
 
 base::Result<base::Bytes> LiveCluster::encodeMessage(const sim::SendText& send) {
     using apps::Application;
-    const Application recipient = m_options.app != "serf"           ? Application::Unknown
-                                  : findLabHost(send.to) != nullptr ? Application::SwimscopeOnSerf
-                                                                    : Application::Serf;
+    Application recipient = Application::Unknown;
+    if (m_options.app == "serf") {
+        recipient =
+            findLabHost(send.to) != nullptr ? Application::SwimscopeOnSerf : Application::Serf;
+    }
     if (auto status = apps::checkMessage(recipient, send.bytes, send.envelope); !status) {
         return base::Error{status.error()};
     }

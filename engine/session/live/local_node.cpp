@@ -80,10 +80,14 @@ base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
     }
     auto options = makeOptions(settings);
     auto security = makeSecurity(settings);
-    if (!transport || !options || !security) {
-        return base::Error{!transport ? transport.error()
-                           : !options ? options.error()
-                                      : security.error()};
+    if (!transport) {
+        return base::Error{transport.error()};
+    }
+    if (!options) {
+        return base::Error{options.error()};
+    }
+    if (!security) {
+        return base::Error{security.error()};
     }
     m_machine.setBound((*transport)->localEndpoint());
     options->advertise = m_machine.address().advertised();

@@ -47,9 +47,11 @@ void ModeMachine::warnAboutTags() {
 }
 
 std::optional<AccessMode>* ModeMachine::nextMode() {
-    auto* leaving = std::get_if<Leaving>(&m_state);
+    if (auto* leaving = std::get_if<Leaving>(&m_state)) {
+        return &leaving->next;
+    }
     auto* draining = std::get_if<Draining>(&m_state);
-    return leaving ? &leaving->next : draining ? &draining->next : nullptr;
+    return draining ? &draining->next : nullptr;
 }
 
 AccessMode ModeMachine::selectedMode() const {

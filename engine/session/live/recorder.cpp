@@ -60,13 +60,13 @@ void Recorder::publish(recording::SessionWriter& writer) {
         return;
     }
     const bool hasError = !m_state.error.empty();
-    m_notices.push_back(
-        {hasError ? Severity::Warning : Severity::Info,
-         hasError
-             ? base::phrase("History is not being saved. Monitoring continues. {0}", m_state.error)
-         : m_state.isPersistent ? base::phrase("History is being saved again.")
-                                : base::phrase("History is kept in memory only."),
-         /*persistent=*/true});
+    base::Phrase text = base::phrase("History is kept in memory only.");
+    if (hasError) {
+        text = base::phrase("History is not being saved. Monitoring continues. {0}", m_state.error);
+    } else if (m_state.isPersistent) {
+        text = base::phrase("History is being saved again.");
+    }
+    m_notices.push_back({hasError ? Severity::Warning : Severity::Info, text, /*persistent=*/true});
 }
 
 void Recorder::run(recording::RecordingSettings settings) {

@@ -266,9 +266,11 @@ void Launcher::handleClosed(const base::Phrase& reason) {
                           "XDG_CACHE_HOME=FOLDER\" to the command.",
                           output)});
     }
-    fail({!output.empty() ? base::verbatim(output)
-          : status        ? base::phrase("The command exited with status {0}", *status)
-                          : base::phrase("The command was terminated")});
+    if (!output.empty()) {
+        return fail({base::verbatim(output)});
+    }
+    fail({status ? base::phrase("The command exited with status {0}", *status)
+                 : base::phrase("The command was terminated")});
 }
 
 void Launcher::setTimeout(base::Duration timeout) {

@@ -317,11 +317,9 @@ struct FaultWriter {
     }
     std::string operator()(const Heal&) const { return "heal"; }
     std::string operator()(const Block& fault) const {
+        const char* protocol = fault.transport == Transport::Datagram ? "udp" : "tcp";
         return std::string(fault.enabled ? "block " : "unblock ") +
-               (fault.rejectLocally                      ? "sends"
-                : fault.transport == Transport::Datagram ? "udp"
-                                                         : "tcp") +
-               formatLinks(fault.links);
+               (fault.rejectLocally ? "sends" : protocol) + formatLinks(fault.links);
     }
     std::string operator()(const Disable& fault) const {
         const char* const kParts[] = {"enable ", "disable tcp ", "disable gossip "};

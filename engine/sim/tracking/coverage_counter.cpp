@@ -54,9 +54,10 @@ CoverageCounter::UpdateStatus CoverageCounter::classifyEntry(HostId host, swim::
     // If the host lists the member with a higher incarnation than the tracked update has, count the
     // update as superseded, not received. The exception is the member itself: it raises its
     // incarnation to refute the update, so it must have received it.
-    const UpdateStatus other =
-        newer ? (host == m_update.subject ? UpdateStatus::Received : UpdateStatus::Superseded)
-              : UpdateStatus::Missing;
+    UpdateStatus other = UpdateStatus::Missing;
+    if (newer) {
+        other = host == m_update.subject ? UpdateStatus::Received : UpdateStatus::Superseded;
+    }
     const bool deadOrLeft = state == swim::State::Dead || state == swim::State::Left;
     switch (m_update.kind) {
         case UpdateKind::Alive:

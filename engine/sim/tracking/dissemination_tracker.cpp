@@ -149,9 +149,12 @@ void DisseminationTracker::detectRefutationStart(HostId observer, const swim::Ev
     if (!isAtTimelineMark() || observer != m_mark.observer) {
         return;
     }
-    const auto* refuted = std::get_if<swim::NodeRefuted>(&event);
-    const auto* joined = std::get_if<swim::NodeJoined>(&event);
-    const swim::Member* member = refuted ? &refuted->member : joined ? &joined->member : nullptr;
+    const swim::Member* member = nullptr;
+    if (const auto* refuted = std::get_if<swim::NodeRefuted>(&event)) {
+        member = &refuted->member;
+    } else if (const auto* joined = std::get_if<swim::NodeJoined>(&event)) {
+        member = &joined->member;
+    }
     if (member == nullptr || m_cluster.find(member->name()) != m_mark.host) {
         return;
     }

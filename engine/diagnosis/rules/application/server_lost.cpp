@@ -18,16 +18,18 @@ void reportLostServer(const Pool& pool, const ServerSet& set, FindingBuilder& fi
     }
     const std::string& application = pool.summary.application;
     const bool isScaleIn = !names.empty() && names == set.left;
-    finding.nodes(set.unjoined)
-        .nodes(set.alive)
-        .text(names.empty()
-                  ? phrase("Fewer {0} servers than expected in {1}", application, set.site)
-              : isScaleIn ? plural(names.size(), "{0} server left gracefully in {1}: {2}",
-                                   "{0} servers left gracefully in {1}: {2}", application, set.site,
-                                   formatList(names, 3))
-                          : plural(names.size(), "{0} server lost in {1}: {2}",
-                                   "{0} servers lost in {1}: {2}", application, set.site,
-                                   formatList(names, 3)));
+    finding.nodes(set.unjoined).nodes(set.alive);
+    if (names.empty()) {
+        finding.text(phrase("Fewer {0} servers than expected in {1}", application, set.site));
+    } else if (isScaleIn) {
+        finding.text(plural(names.size(), "{0} server left gracefully in {1}: {2}",
+                            "{0} servers left gracefully in {1}: {2}", application, set.site,
+                            formatList(names, 3)));
+    } else {
+        finding.text(plural(names.size(), "{0} server lost in {1}: {2}",
+                            "{0} servers lost in {1}: {2}", application, set.site,
+                            formatList(names, 3)));
+    }
     for (Phrase& line : describeServers(pool, set)) {
         finding.evidence(std::move(line));
     }

@@ -10,9 +10,10 @@ namespace {
 
 /// Returns the name of the memberlist default configuration with the closest probe timeout.
 std::string_view classifyTiming(base::Duration probeTimeout) {
-    return probeTimeout < kMaxLocalProbeTimeout ? "local"
-           : probeTimeout < kMaxLanProbeTimeout ? "LAN"
-                                                : "WAN";
+    if (probeTimeout < kMaxLocalProbeTimeout) {
+        return "local";
+    }
+    return probeTimeout < kMaxLanProbeTimeout ? "LAN" : "WAN";
 }
 
 /// Returns true if the node belongs to `pool` and its measurements reflect its settings.

@@ -56,14 +56,17 @@ void reportUdpBetweenNodes(const RuleContext& context, Reporter& out) {
     if (context.evidence.cluster.has(Fact::GroupsKeptAliveByTcp)) {
         const std::string tags = findGroupTags(context);
         FindingBuilder& finding = out.add("cluster");
-        finding
-            .text(connectivity.groups.front().size() == 1 ? phrase("UDP blocked between all nodes")
-                  : tags.empty() ? phrase("UDP blocked between {0} groups of nodes",
-                                          connectivity.groups.size())
-                                 : phrase("UDP blocked between groups of nodes: {0}", tags))
-            .evidence(fallback)
-            .advice(phrase("Allow UDP on the gossip port between these nodes, in both directions. "
-                           "Without UDP, gossip spreads only through push/pull."));
+        if (connectivity.groups.front().size() == 1) {
+            finding.text(phrase("UDP blocked between all nodes"));
+        } else if (tags.empty()) {
+            finding.text(
+                phrase("UDP blocked between {0} groups of nodes", connectivity.groups.size()));
+        } else {
+            finding.text(phrase("UDP blocked between groups of nodes: {0}", tags));
+        }
+        finding.evidence(fallback).advice(
+            phrase("Allow UDP on the gossip port between these nodes, in both directions. "
+                   "Without UDP, gossip spreads only through push/pull."));
         addGroups(context, finding);
     }
 }

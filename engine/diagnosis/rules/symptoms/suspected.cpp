@@ -59,16 +59,18 @@ void describeSymptom(const Symptom& symptom, bool isRunning, FindingBuilder& fin
                 .advice(phrase("Check the network between this host and {0}.", name));
             break;
         default:
-            finding
-                .text(symptom.kind == Fact::LinkDown
-                          ? phrase("Probes between {0} and its peers fail", name)
-                      : symptom.kind == Fact::ReportedDead
-                          ? phrase("Node marked down by some peers: {0}", name)
-                          : phrase("Node suspected: {0}", name))
-                .advice(isRunning ? phrase("Check the load on {0} and the UDP path to its peers. "
-                                           "The node is running and responds to Swimscope.",
-                                           name)
-                                  : phrase("Check that {0} is running and not overloaded.", name));
+            if (symptom.kind == Fact::LinkDown) {
+                finding.text(phrase("Probes between {0} and its peers fail", name));
+            } else if (symptom.kind == Fact::ReportedDead) {
+                finding.text(phrase("Node marked down by some peers: {0}", name));
+            } else {
+                finding.text(phrase("Node suspected: {0}", name));
+            }
+            finding.advice(isRunning
+                               ? phrase("Check the load on {0} and the UDP path to its peers. "
+                                        "The node is running and responds to Swimscope.",
+                                        name)
+                               : phrase("Check that {0} is running and not overloaded.", name));
     }
 }
 
@@ -137,11 +139,14 @@ void reportJointFailure(const RuleContext& context, SymptomsByNode& byNode, Repo
     // Nodes that were already down at the first observation may have failed hours apart.
     const auto dated = std::ranges::count_if(
         nodes, [](const NodeEvidence* node) { return !node->status.isStartTimeEstimated(); });
-    finding
-        .text(!tag.empty() ? phrase("Outage or partition: all nodes with {0}", tag)
-              : dated >= 2 ? phrase("Outage or partition: several nodes failed together")
-                           : phrase("Several nodes reported down (not verified)"))
-        .evidence(phrase("Affected nodes: {0}", formatList(listNames(nodes), 12)))
+    if (!tag.empty()) {
+        finding.text(phrase("Outage or partition: all nodes with {0}", tag));
+    } else if (dated >= 2) {
+        finding.text(phrase("Outage or partition: several nodes failed together"));
+    } else {
+        finding.text(phrase("Several nodes reported down (not verified)"));
+    }
+    finding.evidence(phrase("Affected nodes: {0}", formatList(listNames(nodes), 12)))
         .evidence(phrase("Swimscope has not reached their hosts, so they may still be running"))
         .advice(phrase("Check whether these hosts are up. If they are, check routing and firewalls "
                        "between them and the rest of the cluster."));
