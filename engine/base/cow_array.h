@@ -49,7 +49,6 @@ public:
     Iterator end() const { return {*this, m_size}; }
     bool empty() const { return m_size == 0; }
     std::size_t size() const { return m_size; }
-    std::size_t blockCount() const { return m_blocks.size(); }
 
     const T& operator[](std::size_t index) const {
         return (*m_blocks[index / BlockSize])[index % BlockSize];

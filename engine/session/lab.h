@@ -90,7 +90,6 @@ using sim::StartTrace;
 using sim::StepPlayback;
 using sim::StopComparison;
 using sim::StopTrace;
-using sim::StopTracking;
 using sim::SwitchBranch;
 using sim::TrackDissemination;
 using sim::UndoAction;

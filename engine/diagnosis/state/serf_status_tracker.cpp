@@ -76,7 +76,9 @@ void SerfStatusTracker::markLiveMembers(const poller::MemberView& view, Agent& a
     }
 }
 
-/// Derives the statuses as apps::buildSerfMemberList() does.
+/// The state lists all members with a status time and names those that left. The others are alive
+/// if the member list of the same response has them as live, and otherwise failed
+/// (serf/delegate.go, LocalState).
 SerfStatusTracker::Lists SerfStatusTracker::readLists(const poller::MemberView& view,
                                                       const apps::SerfStateSummary& state,
                                                       Agent& agent) {

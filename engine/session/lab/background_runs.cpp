@@ -35,11 +35,6 @@ void BackgroundRuns::startDisseminationRun(const sim::TimelineMark& mark,
     m_stale = true;
 }
 
-void BackgroundRuns::stopDisseminationRun() {
-    m_dissemination = nullptr;
-    m_disseminationSnapshot = nullptr;
-}
-
 void BackgroundRuns::startTrace(const sim::TraceWindow& window, const sim::Timeline& timeline) {
     if (m_recorder == nullptr) {
         m_recorder = std::make_unique<sim::TraceRecorder>(timeline, window);

@@ -23,7 +23,6 @@ public:
                                  const sim::Timeline& timeline);
     void stopComparison();
     void startDisseminationRun(const sim::TimelineMark& mark, const sim::Timeline& timeline);
-    void stopDisseminationRun();
     /// Starts or updates the background simulation that records the messages about one host within
     /// a time window. The host named by `window` must exist.
     void startTrace(const sim::TraceWindow& window, const sim::Timeline& timeline);

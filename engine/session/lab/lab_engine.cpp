@@ -3,11 +3,12 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/session/lab/lab_command_handler.h"
 #include "engine/session/lab/live_run.h"
+#include "engine/session/lab/message_parts.h"
 #include "engine/session/lab/simulated_run.h"
 #include "engine/session/limits.h"
 #include "engine/session/sent_message.h"
+#include "engine/sim/script/fault_text.h"
 
 namespace swimscope::session {
 
@@ -103,12 +104,12 @@ void LabEngine::execute(swim::CommandId id, const SessionCommand& command) {
     if (auto sent = describeSentMessage(id, command)) {
         reportEvent(*std::move(sent));
     }
-    LabCommandHandler(*this, id).execute(command);
+    dispatch(id, command);
     scheduleAdvance();
 }
 
 void LabEngine::execute(swim::CommandId id, const LabCommand& command) {
-    LabCommandHandler(*this, id).execute(command);
+    dispatch(id, command);
     scheduleAdvance();
 }
 
@@ -297,6 +298,154 @@ void LabEngine::publishFrame() {
     m_run->fillFrame(*frame);
     m_frames.publish(std::move(frame), begin, m_loop.now());
     m_dirty = false;
+}
+
+void LabEngine::dispatch(swim::CommandId id, const LabCommand& command) {
+    if (const auto* run = std::get_if<ApplyAction>(&command)) {
+        applyAction(id, run->action);
+    } else if (const auto* set = std::get_if<SetViewpoint>(&command)) {
+        setViewpoint(id, set->host);
+    } else if (const auto* request = std::get_if<InspectPacket>(&command)) {
+        inspectMessage(id, request->serial);
+    } else {
+        m_run->executePlaybackCommand(id, command);
+    }
+}
+
+void LabEngine::dispatch(swim::CommandId id, const SessionCommand& command) {
+    const auto* broadcast = std::get_if<BroadcastCommand>(&command);
+    const auto* send = std::get_if<SendCommand>(&command);
+    if (!m_run->isLive() && ((broadcast && broadcast->envelope) || (send && send->envelope))) {
+        reply(id, false, base::phrase("Cannot send: simulated nodes do not support envelopes."));
+    } else if (std::holds_alternative<MembersCommand>(command)) {
+        reportMembers(id);
+    } else if (std::holds_alternative<HealthCommand>(command)) {
+        reportHealth(id);
+    } else if (std::holds_alternative<LeaveCommand>(command)) {
+        applyFaultToViewpoint(id, [](sim::HostId host) { return sim::LeaveGracefully{host}; });
+    } else if (broadcast != nullptr) {
+        applyFaultToViewpoint(id, [&](sim::HostId host) {
+            return sim::BroadcastText{host, broadcast->payload, broadcast->envelope};
+        });
+    } else if (const auto* set = std::get_if<SetMetaCommand>(&command)) {
+        applyFaultToViewpoint(id, [&](sim::HostId host) { return sim::SetMeta{host, set->meta}; });
+    } else if (send != nullptr) {
+        const sim::HostId from = requireViewpoint(id);
+        if (from != sim::kNoHost) {
+            applyFaultToNode(id, send->node, [&](sim::HostId to) {
+                return sim::SendText{from, to, send->payload, send->reliable, send->envelope};
+            });
+        }
+    } else if (const auto* kill = std::get_if<KillNodeCommand>(&command)) {
+        applyFaultToNode(id, kill->node, [](sim::HostId host) { return sim::Kill{host}; });
+    } else if (const auto* restart = std::get_if<RestartNodeCommand>(&command)) {
+        applyFaultToNode(id, restart->node, [](sim::HostId host) {
+            return sim::Restart{host, /*newAddress=*/false, std::nullopt};
+        });
+    } else if (!m_run->supports(command)) {
+        reply(id, false,
+              m_run->isLive() ? base::phrase("this command is not supported in a live lab")
+                              : base::phrase("this command is not supported in a simulation"));
+    } else if (const sim::HostId host = requireViewpoint(id); host != sim::kNoHost) {
+        m_run->sendToNode(id, host, command);
+    }
+}
+
+void LabEngine::applyAction(swim::CommandId id, const sim::LabAction& action) {
+    if (const base::Status status = m_run->applyAction(action); !status) {
+        return reply(id, false, status.error());
+    }
+    const auto* fault = std::get_if<sim::Fault>(&action);
+    const auto nameOf = [this](sim::HostId host) { return world().truth().host(host).name; };
+    reply(id, true,
+          base::verbatim(fault != nullptr ? sim::formatFault(*fault, nameOf)
+                                          : sim::formatAction(action)));
+}
+
+template <typename MakeFault>
+void LabEngine::applyFaultToViewpoint(swim::CommandId id, MakeFault makeFault) {
+    if (const sim::HostId host = requireViewpoint(id); host != sim::kNoHost) {
+        applyAction(id, sim::Fault(makeFault(host)));
+    }
+}
+
+template <typename MakeFault>
+void LabEngine::applyFaultToNode(swim::CommandId id, const std::string& name, MakeFault makeFault) {
+    if (const sim::HostId host = world().truth().find(name); host != sim::kNoHost) {
+        applyAction(id, sim::Fault(makeFault(host)));
+    } else {
+        reply(id, false, base::phrase("unknown node \"{0}\"", name));
+    }
+}
+
+void LabEngine::setViewpoint(swim::CommandId id, sim::HostId host) {
+    if (host > world().truth().size()) {
+        return reply(id, false, base::phrase("node {0} does not exist", host));
+    }
+    if (host != sim::kNoHost && world().truth().host(host).external) {
+        return reply(
+            id, false,
+            base::phrase("{0} is an external node; its member list is on the Member views page",
+                         world().truth().host(host).name));
+    }
+    m_viewpoint = host;
+    announceViewpoint({});
+    reply(id, true,
+          host == sim::kNoHost
+              ? base::phrase("viewpoint set to all nodes")
+              : base::phrase("viewpoint set to {0}", world().truth().host(host).name));
+}
+
+void LabEngine::inspectMessage(swim::CommandId id, std::uint64_t serial) {
+    if (serial == 0) {
+        m_inspection = nullptr;
+        return reply(id, true, base::phrase("packet selection cleared"));
+    }
+    auto inspection = std::make_shared<LabInspection>();
+    inspection->serial = serial;
+    inspection->notInFlight = true;
+    world().forEachMessage([&](const sim::MessageView& message) {
+        if (message.serial == serial) {
+            inspection->notInFlight = false;
+            inspection->message = sim::toLabMessage(message);
+            inspection->parts =
+                decodeMessageParts(message.bytes, world().options().security.toWireSecurity());
+        }
+    });
+    const bool missing = inspection->notInFlight;
+    m_inspection = std::move(inspection);
+    reply(id, !missing,
+          missing ? base::phrase("the packet is no longer in flight")
+                  : base::phrase("packet selected"));
+}
+
+void LabEngine::reportMembers(swim::CommandId id) {
+    events::MemberListing all = memberListing();
+    const std::size_t count = all.members.size();
+    all.id = id;
+    reportEvent(std::move(all));
+    reply(id, true, base::counted(count, "{0} node", "{0} nodes"));
+}
+
+void LabEngine::reportHealth(swim::CommandId id) {
+    const sim::HostId host = requireViewpoint(id);
+    if (host == sim::kNoHost) {
+        return;
+    }
+    const swim::Node* node = world().node(host);
+    if (node == nullptr) {
+        return reply(id, false,
+                     base::phrase("{0} is not running", world().truth().host(host).name));
+    }
+    reportMetrics(id);
+    reply(id, true, base::phrase("health score {0}", node->counters().health));
+}
+
+sim::HostId LabEngine::requireViewpoint(swim::CommandId id) {
+    if (m_viewpoint == sim::kNoHost) {
+        reply(id, false, base::phrase("this command requires a single node as the viewpoint"));
+    }
+    return m_viewpoint;
 }
 
 }  // namespace swimscope::session

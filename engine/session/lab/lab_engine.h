@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <string>
 
 #include "engine/events/event_record.h"
 #include "engine/net/loop.h"
@@ -44,7 +45,6 @@ public:
     std::shared_ptr<const LabFrame> frame() const { return m_frames.latest(); }
 
 private:
-    friend class LabCommandHandler;
     /// State at the time of the last report, used to detect changes.
     struct LastReportedState {
         /// Number of times that the viewpoint node (the node from which the user views the lab) has
@@ -61,6 +61,25 @@ private:
     void reply(swim::CommandId id, bool ok, base::LocalizedText text) override;
     void onSeek(base::Instant undoneFrom) override;
     void refresh() override;
+
+    // Commands. Each gets exactly one result, from these functions, from the LabRun when the
+    // operation finishes, or from the target node.
+    void dispatch(swim::CommandId id, const LabCommand& command);
+    void dispatch(swim::CommandId id, const SessionCommand& command);
+    void setViewpoint(swim::CommandId id, sim::HostId host);
+    void inspectMessage(swim::CommandId id, std::uint64_t serial);
+    void applyAction(swim::CommandId id, const sim::LabAction& action);
+    /// Applies the fault that `makeFault` creates for the viewpoint node.
+    template <typename MakeFault>
+    void applyFaultToViewpoint(swim::CommandId id, MakeFault makeFault);
+    /// Applies the fault that `makeFault` creates for the named host.
+    template <typename MakeFault>
+    void applyFaultToNode(swim::CommandId id, const std::string& name, MakeFault makeFault);
+    void reportMembers(swim::CommandId id);
+    void reportHealth(swim::CommandId id);
+    /// Returns the viewpoint node's host. If the user views all nodes combined, replies with an
+    /// error and returns kNoHost.
+    sim::HostId requireViewpoint(swim::CommandId id);
 
     const sim::LabWorld& world() const { return m_run->world(); }
     /// Returns the node from which the user views the lab. Null if that node is not running or if

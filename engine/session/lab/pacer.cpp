@@ -27,10 +27,6 @@ base::Instant Pacer::targetTime(base::Instant wall) const {
     return m_virtual + scaleDuration(std::max(wall - m_wall, base::Duration{}), m_speed);
 }
 
-base::Instant Pacer::toWallTime(base::Instant virtualAt) const {
-    return m_wall + scaleDuration(std::max(virtualAt - m_virtual, base::Duration{}), 1 / m_speed);
-}
-
 void Pacer::limitLag(base::Instant wall, base::Instant virtualNow) {
     if (targetTime(wall) - virtualNow > scaleDuration(kMaxLag, m_speed)) {
         setAnchor(wall, virtualNow);

@@ -21,8 +21,6 @@ public:
     void setAnchor(base::Instant wall, base::Instant virtualNow);
     /// Returns the virtual time that the run should have reached at `wall`.
     base::Instant targetTime(base::Instant wall) const;
-    /// Returns the wall-clock time for a virtual time; never earlier than the anchor.
-    base::Instant toWallTime(base::Instant virtualAt) const;
     /// Records that the run has reached `virtualNow`. If the run is more than kMaxLag behind its
     /// target, moves the anchor to discard the lag.
     void limitLag(base::Instant wall, base::Instant virtualNow);

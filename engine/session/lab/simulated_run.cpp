@@ -1,12 +1,21 @@
 #include "engine/session/lab/simulated_run.h"
 
 #include <algorithm>
+#include <cmath>
+#include <string>
 #include <utility>
 
-#include "engine/session/lab/playback_command_handler.h"
 #include "engine/session/limits.h"
 
 namespace swimscope::session {
+
+namespace {
+
+std::string formatInstant(base::Instant instant) {
+    return sim::formatExactSeconds(instant.time_since_epoch());
+}
+
+}  // namespace
 
 SimulatedRun::SimulatedRun(net::Loop& loop, const LabConfig& settings, LabRunListener& listener)
     : m_loop(loop), m_config(settings), m_listener(listener) {}
@@ -56,7 +65,7 @@ base::Status SimulatedRun::applyAction(const sim::LabAction& action) {
 }
 
 void SimulatedRun::executePlaybackCommand(swim::CommandId id, const LabCommand& command) {
-    std::visit(PlaybackCommandHandler(*this, id), command);
+    std::visit([this, id](const auto& alternative) { execute(id, alternative); }, command);
 }
 
 bool SimulatedRun::supports(const SessionCommand& command) const {
@@ -234,6 +243,138 @@ void SimulatedRun::fillFrame(LabFrame& frame) {
     frame.marks = m_marks;
     frame.branches = m_branches;
     m_background.fillFrame(*m_timeline, m_loop.now(), frame);
+}
+
+void SimulatedRun::execute(swim::CommandId id, const ResumePlayback&) {
+    setRunning(true);
+    m_listener.reply(id, true, base::phrase("playback resumed"));
+}
+
+void SimulatedRun::execute(swim::CommandId id, const PausePlayback&) {
+    setRunning(false);
+    m_listener.refresh();
+    m_listener.reply(id, true, base::phrase("playback paused at {0}", formatInstant(now())));
+}
+
+void SimulatedRun::execute(swim::CommandId id, const StepPlayback& step) {
+    setRunning(false);
+    const std::uint32_t count = std::clamp(step.count, 1u, kMaxSteps);
+    const swim::Options& options = m_timeline->run().cluster().options().node;
+    sim::RunGoal goal;
+    switch (step.unit) {
+        case StepPlayback::Unit::Event:
+            goal.steps = m_timeline->run().cluster().stepCount() + count;
+            break;
+        case StepPlayback::Unit::ProbePeriod:
+            goal.until = now() + options.probeInterval * count;
+            break;
+        case StepPlayback::Unit::GossipTick:
+            goal.until = now() + options.gossipInterval * count;
+            break;
+    }
+    m_task = Task{
+        id, goal, /*isSeek=*/false, base::phrase("step completed"), sim::kNoBranch, std::nullopt};
+}
+
+void SimulatedRun::execute(swim::CommandId id, const SetSpeed& set) {
+    if (!std::isfinite(set.factor) || set.factor < Pacer::kSlowest ||
+        set.factor > Pacer::kFastest) {
+        return m_listener.reply(id, false, base::phrase("the speed must be between 0.1 and 100"));
+    }
+    m_pacer.setSpeed(set.factor, m_loop.now(), now());
+    m_listener.reply(id, true, base::phrase("speed changed"));
+}
+
+void SimulatedRun::execute(swim::CommandId id, const SeekTime& seek) {
+    seekTo(id, seek.branch, {std::max(seek.to, base::Instant{})},
+           base::phrase("jumped to {0}", formatInstant(seek.to)));
+}
+
+void SimulatedRun::execute(swim::CommandId id, const SeekSteps& seek) {
+    seekTo(id, sim::kNoBranch, {base::Instant::max(), seek.steps},
+           base::phrase("jumped to event {0}", seek.steps));
+}
+
+void SimulatedRun::execute(swim::CommandId id, const CancelSeek&) {
+    cancelTask();
+    m_listener.reply(id, true, base::phrase("seek canceled"));
+}
+
+void SimulatedRun::execute(swim::CommandId id, const SwitchBranch& to) {
+    const auto& branches = m_timeline->branches();
+    if (to.branch < 1 || to.branch > branches.size()) {
+        return m_listener.reply(id, false, base::phrase("branch {0} does not exist", to.branch));
+    }
+    const sim::Branch& branch = branches[to.branch - 1];
+    seekTo(id, to.branch, sim::RunGoal::fromPosition(branch.end),
+           base::phrase("switched to branch \"{0}\"", branch.name));
+}
+
+void SimulatedRun::execute(swim::CommandId id, const RenameBranch& rename) {
+    const base::Status status = m_timeline->rename(rename.branch, rename.name);
+    invalidateTimelineCache();
+    m_listener.reply(id, status, base::phrase("branch renamed to \"{0}\"", rename.name));
+}
+
+void SimulatedRun::execute(swim::CommandId id, const UndoAction&) {
+    setRunning(false);
+    startSeekTask(id, m_timeline->undo(), {}, base::phrase("action undone"));
+}
+
+void SimulatedRun::execute(swim::CommandId id, const RedoAction&) {
+    setRunning(false);
+    startSeekTask(id, m_timeline->redo(), {}, base::phrase("action redone"));
+}
+
+void SimulatedRun::execute(swim::CommandId id, const SaveRun& save) {
+    cancelTask();
+    const std::string text = sim::writeRun(sim::makeSavedRun(
+        m_timeline->run(), m_timeline->branch().name, m_config.run.script, m_config.run.overrides));
+    if (save.done) {
+        save.done(text);
+    }
+    m_listener.reply(id, true, base::phrase("run saved up to {0}", formatInstant(now())));
+}
+
+void SimulatedRun::execute(swim::CommandId id, const StartComparison& compare) {
+    m_listener.reply(id, m_background.startComparison(m_config.run, compare.options, *m_timeline),
+                     base::phrase("comparison started"));
+}
+
+void SimulatedRun::execute(swim::CommandId id, const StopComparison&) {
+    m_background.stopComparison();
+    m_listener.reply(id, true, base::phrase("comparison stopped"));
+}
+
+void SimulatedRun::execute(swim::CommandId id, const TrackDissemination& follow) {
+    m_background.startDisseminationRun(follow.mark, *m_timeline);
+    m_listener.reply(id, true, base::phrase("dissemination tracking started"));
+}
+
+void SimulatedRun::execute(swim::CommandId id, const StartBroadcast& broadcast) {
+    // Make the text unique within the run. Nodes would treat a second broadcast with the same text
+    // as a duplicate.
+    const std::string text = "broadcast " + std::to_string(m_timeline->run().appliedCount() + 1);
+    const base::Status status =
+        applyAction(sim::Fault(sim::BroadcastText{broadcast.host, base::toBytes(text)}));
+    if (status) {
+        m_background.startDisseminationRun(m_timeline->run().log().marks().back(), *m_timeline);
+    }
+    m_listener.reply(id, status, base::phrase("started broadcasting \"{0}\"", text));
+}
+
+void SimulatedRun::execute(swim::CommandId id, const StartTrace& trace) {
+    if (trace.subject == sim::kNoHost || trace.subject > m_timeline->run().cluster().size() ||
+        trace.to <= trace.from) {
+        return m_listener.reply(id, false, base::phrase("invalid node or time range"));
+    }
+    m_background.startTrace({trace.from, trace.to, trace.subject}, *m_timeline);
+    m_listener.reply(id, true, base::phrase("message trace started"));
+}
+
+void SimulatedRun::execute(swim::CommandId id, const StopTrace&) {
+    m_background.stopTrace();
+    m_listener.reply(id, true, base::phrase("message trace stopped"));
 }
 
 }  // namespace swimscope::session

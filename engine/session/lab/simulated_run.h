@@ -42,7 +42,6 @@ public:
     void fillFrame(LabFrame& frame) override;
 
 private:
-    friend class PlaybackCommandHandler;
     /// A step or seek operation in progress.
     struct Task {
         swim::CommandId id = 0;
@@ -62,6 +61,29 @@ private:
         /// Set only if the simulation is slower than requested.
         std::optional<double> actualSpeed;
     };
+
+    // Playback commands. Each gets exactly one result, immediately or when its task finishes.
+    void execute(swim::CommandId id, const ResumePlayback&);
+    void execute(swim::CommandId id, const PausePlayback&);
+    void execute(swim::CommandId id, const StepPlayback& step);
+    void execute(swim::CommandId id, const SetSpeed& set);
+    void execute(swim::CommandId id, const SeekTime& seek);
+    void execute(swim::CommandId id, const SeekSteps& seek);
+    void execute(swim::CommandId id, const CancelSeek&);
+    void execute(swim::CommandId id, const SwitchBranch& to);
+    void execute(swim::CommandId id, const RenameBranch& rename);
+    void execute(swim::CommandId id, const UndoAction&);
+    void execute(swim::CommandId id, const RedoAction&);
+    void execute(swim::CommandId id, const SaveRun& save);
+    void execute(swim::CommandId id, const StartComparison& compare);
+    void execute(swim::CommandId id, const StopComparison&);
+    void execute(swim::CommandId id, const TrackDissemination& follow);
+    void execute(swim::CommandId id, const StartBroadcast& broadcast);
+    void execute(swim::CommandId id, const StartTrace& trace);
+    void execute(swim::CommandId id, const StopTrace&);
+    /// Ignores the other commands, which LabEngine handles.
+    template <typename Other>
+    void execute(swim::CommandId, const Other&) {}
 
     base::Instant now() const { return m_timeline->run().cluster().now(); }
     /// Cancels the step or seek in progress, if any, and resumes or pauses playback.

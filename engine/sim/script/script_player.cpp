@@ -65,7 +65,6 @@ void ScriptPlayer::execute(const ScriptEntry& entry) {
 }
 
 void ScriptPlayer::check(std::size_t line, const ScriptAssertion& assertion) {
-    ++m_checked;
     if (const auto message = checkAssertion(m_cluster, m_history, assertion)) {
         m_failures.push_back(addLinePrefix(line, *message));
     }

@@ -25,7 +25,6 @@ public:
     /// Returns the assertions that failed and the faults that could not be applied, each as "line
     /// 12: ...".
     const std::vector<base::Phrase>& failures() const { return m_failures; }
-    std::size_t checkedAssertionCount() const { return m_checked; }
     /// Returns true if the scripted run has ended and all conditions of its task now hold.
     bool isTaskDone() const;
 
@@ -45,7 +44,6 @@ private:
     /// Events since the task started.
     AssertionHistory m_taskHistory;
     std::vector<base::Phrase> m_failures;
-    std::size_t m_checked = 0;
 };
 
 }  // namespace swimscope::sim

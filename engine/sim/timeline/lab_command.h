@@ -85,7 +85,6 @@ struct TrackDissemination {
 struct StartBroadcast {
     HostId host = kNoHost;
 };
-struct StopTracking {};
 /// Traces the messages and reported states concerning one host within a time window of the current
 /// branch, up to the branch's end. Replaces the previous trace. Moving the window forward is fast.
 struct StartTrace {
@@ -99,6 +98,6 @@ using LabCommand =
     std::variant<ResumePlayback, PausePlayback, StepPlayback, SetSpeed, SeekTime, SeekSteps,
                  CancelSeek, ApplyAction, SetViewpoint, SwitchBranch, RenameBranch, UndoAction,
                  RedoAction, InspectPacket, SaveRun, StartComparison, StopComparison,
-                 TrackDissemination, StartBroadcast, StopTracking, StartTrace, StopTrace>;
+                 TrackDissemination, StartBroadcast, StartTrace, StopTrace>;
 
 }  // namespace swimscope::sim

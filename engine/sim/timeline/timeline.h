@@ -57,7 +57,6 @@ public:
     /// Starts seeking to a position on a branch. The current run stays available until the seek
     /// completes. Returns an error if the branch does not exist.
     base::Status seek(BranchId branch, const RunGoal& goal);
-    bool isSeeking() const { return m_seek.has_value(); }
     /// Continues the seek for up to `budget` events. Returns true when it is complete and run() is
     /// at the target.
     bool advanceSeek(std::uint64_t budget);

@@ -19,7 +19,6 @@ Array counting(std::size_t size) {
 TEST(CowArray, StoresElements) {
     const Array array = counting(10);
     EXPECT_EQ(array.size(), 10u);
-    EXPECT_EQ(array.blockCount(), 3u);
     for (std::size_t i = 0; i < 10; ++i) {
         EXPECT_EQ(array[i], static_cast<int>(i));
     }

@@ -57,9 +57,6 @@ TEST(BackgroundRuns, StartsAndTracksBroadcast) {
     EXPECT_EQ(frame->dissemination->members, 8u);
     EXPECT_GT(frame->dissemination->informed, 4u);
     EXPECT_FALSE(lab.control(StartBroadcast{99}).ok);
-    ASSERT_TRUE(lab.control(StopTracking{}).ok);
-    EXPECT_FALSE(
-        lab.awaitFrame([](const LabFrame& now) { return !now.dissemination; })->dissemination);
 }
 
 TEST(BackgroundRuns, TracksPastUpdate) {

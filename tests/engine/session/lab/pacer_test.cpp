@@ -17,8 +17,6 @@ TEST(Pacer, AdvancesAtConfiguredSpeed) {
     pacer.setSpeed(10, kStart + std::chrono::seconds(3), base::Instant{std::chrono::seconds(3)});
     EXPECT_EQ(pacer.targetTime(kStart + std::chrono::seconds(4)),
               base::Instant{std::chrono::seconds(13)});
-    EXPECT_EQ(pacer.toWallTime(base::Instant{std::chrono::seconds(13)}),
-              kStart + std::chrono::seconds(4));
 }
 
 TEST(Pacer, NeverReturnsTimeBeforeAnchor) {
@@ -26,7 +24,6 @@ TEST(Pacer, NeverReturnsTimeBeforeAnchor) {
     pacer.setAnchor(kStart, base::Instant{std::chrono::seconds(5)});
     EXPECT_EQ(pacer.targetTime(kStart - std::chrono::seconds(1)),
               base::Instant{std::chrono::seconds(5)});
-    EXPECT_EQ(pacer.toWallTime(base::Instant{}), kStart);
 }
 
 TEST(Pacer, ClampsSpeed) {

@@ -35,11 +35,10 @@ TEST(Execution, ChecksFinalAssertionsOnceAtScriptEnd) {
     ASSERT_TRUE(script) << script.error();
     Execution run(std::make_shared<const Script>(*script), {});
     run.advance({atSecond(3)}, kNoLimit);
-    EXPECT_EQ(run.player().checkedAssertionCount(), 0u);
+    EXPECT_TRUE(run.player().failures().empty());
     while (!run.advance({atSecond(9)}, 5)) {
     }
     run.advance({atSecond(60)}, kNoLimit);
-    EXPECT_EQ(run.player().checkedAssertionCount(), 1u);
     // The script's final assertion must fail, because the death had not been detected when the
     // script ended. Detecting it later in the run does not change the result.
     ASSERT_EQ(run.player().failures().size(), 1u);

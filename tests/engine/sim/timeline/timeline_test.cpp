@@ -106,10 +106,8 @@ TEST(Timeline, CanceledSeekKeepsPosition) {
     const auto there = hashOf(timeline);
     ASSERT_TRUE(timeline.seek(1, {atSecond(10)}));
     EXPECT_FALSE(timeline.advanceSeek(3));
-    EXPECT_TRUE(timeline.isSeeking());
     EXPECT_LT(timeline.seekProgress(), 1);
     timeline.cancelSeek();
-    EXPECT_FALSE(timeline.isSeeking());
     EXPECT_EQ(hashOf(timeline), there);
     EXPECT_EQ(timeline.seekProgress(), 1);
 }

@@ -1,5 +1,3 @@
-#include "engine/session/lab/lab_command_handler.h"
-
 #include <gtest/gtest.h>
 
 #include "tests/engine/session/lab/lab_harness.h"
@@ -7,7 +5,7 @@
 namespace swimscope::session {
 namespace {
 
-TEST(LabCommandHandler, RejectsInvalidCommands) {
+TEST(LabCommands, RejectsInvalidCommands) {
     LabHarness lab;
     EXPECT_FALSE(lab.control(SetSpeed{0}).ok);
     EXPECT_FALSE(lab.control(SetViewpoint{99}).ok);
@@ -21,7 +19,7 @@ TEST(LabCommandHandler, RejectsInvalidCommands) {
     EXPECT_FALSE(lab.execute(KillNodeCommand{"nobody"}).ok);
 }
 
-TEST(LabCommandHandler, AppliesSessionCommandsAtViewpoint) {
+TEST(LabCommands, AppliesSessionCommandsAtViewpoint) {
     LabHarness lab;
     ASSERT_TRUE(lab.control(SetViewpoint{2}).ok);
     EXPECT_EQ(lab.execute(MembersCommand{}).text, "8 nodes");
@@ -38,7 +36,7 @@ TEST(LabCommandHandler, AppliesSessionCommandsAtViewpoint) {
     EXPECT_EQ(lab.execute(MembersCommand{}).text, "8 nodes");
 }
 
-TEST(LabCommandHandler, InspectsAndDropsInFlightMessage) {
+TEST(LabCommands, InspectsAndDropsInFlightMessage) {
     LabHarness lab;
     std::uint64_t serial = 0;
     for (int i = 0; serial == 0 && i < 1000; ++i) {
@@ -62,7 +60,7 @@ TEST(LabCommandHandler, InspectsAndDropsInFlightMessage) {
     EXPECT_TRUE(after->messages.empty());
 }
 
-TEST(LabCommandHandler, ListsRenamesAndSwitchesBranches) {
+TEST(LabCommands, ListsRenamesAndSwitchesBranches) {
     LabHarness lab;
     ASSERT_TRUE(lab.control(SeekTime{atSecond(10)}).ok);
     const auto quiet = lab.awaitFrameAt(atSecond(10))->hash;
@@ -81,7 +79,7 @@ TEST(LabCommandHandler, ListsRenamesAndSwitchesBranches) {
     EXPECT_EQ(lab.awaitFrameAt(atSecond(10))->hash, quiet);
 }
 
-TEST(LabCommandHandler, NextCommandCancelsSeek) {
+TEST(LabCommands, NextCommandCancelsSeek) {
     LabHarness lab;
     const auto id = lab.lab->submitLabCommand(SeekTime{atSecond(100'000)});
     EXPECT_TRUE(lab.control(CancelSeek{}).ok);

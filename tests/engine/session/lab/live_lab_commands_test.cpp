@@ -8,7 +8,7 @@
 namespace swimscope::session {
 namespace {
 
-class LiveLabCommandHandlerTest : public testing::Test {
+class LiveLabCommandsTest : public testing::Test {
 protected:
     void SetUp() override {
         ASSERT_EQ(lab.error, "");
@@ -18,7 +18,7 @@ protected:
     LiveLabHarness lab{liveLabSettings(3)};
 };
 
-TEST_F(LiveLabCommandHandlerTest, RejectsPlaybackCommands) {
+TEST_F(LiveLabCommandsTest, RejectsPlaybackCommands) {
     EXPECT_TRUE(lab.control(ResumePlayback{}).ok);
     EXPECT_FALSE(lab.control(PausePlayback{}).ok);
     EXPECT_FALSE(lab.control(StepPlayback{}).ok);
@@ -31,7 +31,7 @@ TEST_F(LiveLabCommandHandlerTest, RejectsPlaybackCommands) {
     EXPECT_NE(saved.text.find("saving are available only in a simulation"), std::string::npos);
 }
 
-TEST_F(LiveLabCommandHandlerTest, ExternalNodeCanBeIsolatedButNotStopped) {
+TEST_F(LiveLabCommandsTest, ExternalNodeCanBeIsolatedButNotStopped) {
     LiveSettings outsider = memberSettings("outsider");
     outsider.seeds = {(*lab.lab->frame()->identities)[0].address.toString()};
     SessionHarness other(outsider);
@@ -68,7 +68,7 @@ TEST_F(LiveLabCommandHandlerTest, ExternalNodeCanBeIsolatedButNotStopped) {
     }));
 }
 
-TEST_F(LiveLabCommandHandlerTest, AppliesSessionCommandsAtViewpoint) {
+TEST_F(LiveLabCommandsTest, AppliesSessionCommandsAtViewpoint) {
     EXPECT_FALSE(lab.execute(LeaveCommand{}).ok) << "leave requires a single node as the viewpoint";
     ASSERT_TRUE(lab.control(SetViewpoint{1}).ok);
     EXPECT_EQ(lab.execute(MembersCommand{}).text, "3 nodes");
@@ -83,7 +83,7 @@ TEST_F(LiveLabCommandHandlerTest, AppliesSessionCommandsAtViewpoint) {
     EXPECT_TRUE(lab.execute(RestartNodeCommand{"n-0001"}).ok);
 }
 
-TEST_F(LiveLabCommandHandlerTest, CannotDropDeliveredMessage) {
+TEST_F(LiveLabCommandsTest, CannotDropDeliveredMessage) {
     const auto frame = lab.awaitFrame([](const LabFrame& now) {
         return std::any_of(now.messages.begin(), now.messages.end(),
                            [](const LabMessage& message) { return message.serial != 0; });
