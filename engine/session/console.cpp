@@ -309,17 +309,6 @@ ParseResult parseKeys(Arguments& arguments) {
     return toConsoleLine(std::move(keys));
 }
 
-ParseResult parseFetch(Arguments& arguments) {
-    return parseWithOneArgument<poller::FetchMembers>(arguments,
-                                                      base::phrase("Usage: fetch HOST[:PORT]"));
-}
-
-ParseResult parsePoll(Arguments& arguments) {
-    const bool anySubnet = arguments.takeIf("--any-subnet");
-    return toConsoleLine(
-        poller::PollCluster{base::splitAddresses(arguments.takeAll()), {}, anySubnet});
-}
-
 template <bool kPaused>
 ParseResult parsePause(Arguments& arguments) {
     if (!arguments.empty()) {
@@ -350,17 +339,6 @@ ParseResult parseRateLimit(Arguments& arguments) {
     return toConsoleLine(SetPollingCommand{.rateLimit = limit});
 }
 
-ParseResult parseSampleGossip(Arguments& arguments) {
-    const bool off = arguments.takeIf("off");
-    if (!off) {
-        arguments.takeIf("on");
-    }
-    if (!arguments.empty()) {
-        return base::Error{base::phrase("Usage: gossip [on | off]")};
-    }
-    return toConsoleLine(poller::SampleGossip{off ? -1.0 : 0.0});
-}
-
 ParseResult parseDoctor(Arguments& arguments) {
     if (arguments.remaining() != 1 && arguments.remaining() != 2) {
         return base::Error{base::phrase("Usage: doctor HOST[:PORT] [NAME]")};
@@ -370,10 +348,6 @@ ParseResult parseDoctor(Arguments& arguments) {
     diagnose.address = arguments.takeNext();
     diagnose.name = arguments.empty() ? "" : arguments.takeNext();
     return toConsoleLine(std::move(diagnose));
-}
-
-ParseResult parseStop(Arguments& arguments) {
-    return parseWithoutArguments<poller::StopPolling>(arguments, base::phrase("Usage: stop"));
 }
 
 struct CommandSpec {
@@ -430,11 +404,6 @@ constexpr auto kCommandSpecs = std::to_array<CommandSpec>({
     {"restart", "restart NODE", "Restart a killed lab node.", parseRestart, true},
     {"acknowledge", "acknowledge [--undo] NODE",
      "Acknowledge a dead node. Its state and its finding do not change.", parseAcknowledge, true},
-    {"fetch", "fetch HOST[:PORT]", "Fetch one node's member list without joining.", parseFetch},
-    {"poll", "poll [--any-subnet] [HOST[:PORT] ...]",
-     "Poll every node that these seeds list (default: the current cluster). --any-subnet removes "
-     "the limit on hosts outside the seeds' subnets.",
-     parsePoll},
     {"refresh", "refresh", "Poll every node once, even while polling is paused.", parseRefresh},
     {"pause", "pause", "Pause all polls and probes. A joined local node keeps running.",
      parsePause<true>},
@@ -442,15 +411,11 @@ constexpr auto kCommandSpecs = std::to_array<CommandSpec>({
     {"interval", "interval TIME", "Set the interval between poll rounds.", parseInterval},
     {"rate-limit", "rate-limit RATE",
      "Limit polls and probes to RATE bytes per second, such as 64k or 2M.", parseRateLimit},
-    {"gossip", "gossip [on | off]", "Start or stop pinging nodes to collect piggybacked gossip.",
-     parseSampleGossip},
     {"connectivity", "connectivity [--yes]",
      "Measure connectivity between all pairs of nodes. In observe-tcp mode, confirm with --yes.",
      parseConnectivity},
     {"doctor", "doctor HOST[:PORT] [NAME]", "Diagnose why an address cannot be polled or joined.",
      parseDoctor},
-    {"stop", "stop", "Stop polling, pings, connectivity measurements and reverse probes.",
-     parseStop},
     {"help", "help", "List the console commands.", nullptr},
     {"quit", "quit", "Leave the cluster and exit.", nullptr},
 });
@@ -481,8 +446,6 @@ std::vector<std::string> commandOptions(std::string_view command) {
         {"connectivity", {"--yes"}},
         {"verify", {"both", "incoming", "off", "on", "outgoing"}},
         {"mode", {"join", "observe", "observe-tcp"}},
-        {"poll", {"--any-subnet"}},
-        {"gossip", {"off", "on"}},
         {"keys", {"add", "list", "remove", "use"}},
     };
     const auto found = kOptions.find(command);

@@ -141,18 +141,6 @@ struct LiveSettings {
     bool force = false;
     /// CIDR blocks from which members are accepted, such as "10.0.0.0/8". Empty allows all.
     std::vector<std::string> allow;
-    /// Target maximum size of a UDP packet in bytes, 256 to 65507.
-    std::size_t udpBufferSize = 1400;
-    bool compression = true;
-    /// Time after which a node at another address may take over a dead node's name. Zero means
-    /// never.
-    base::Duration deadNodeReclaimTime{};
-    /// Requires a node name for every destination. Seeds must then be given as NAME/HOST:PORT.
-    bool requireNodeNames = false;
-    /// Falls back to a TCP ping when a UDP probe gets no ack.
-    bool tcpPings = true;
-    /// Names of nodes for which the TCP ping fallback is disabled.
-    std::vector<std::string> noTcpPingsTo;
     /// Optional callback that overrides the local node's options after the timing preset and the
     /// settings above are applied.
     std::function<void(swim::Options&)> tuneNode;

@@ -258,16 +258,6 @@ base::Result<swim::Options> makeOptions(const LiveSettings& settings) {
     }
     options.allowed = *std::move(allowed);
     options.versions.pCur = settings.protocolVersion;
-    options.udpBufferSize = settings.udpBufferSize;
-    options.enableCompression = settings.compression;
-    options.deadNodeReclaimTime = settings.deadNodeReclaimTime;
-    options.requireNodeNames = settings.requireNodeNames;
-    options.disableTcpPings = !settings.tcpPings;
-    if (!settings.noTcpPingsTo.empty()) {
-        options.disableTcpPingsFor = [names = settings.noTcpPingsTo](std::string_view node) {
-            return std::find(names.begin(), names.end(), node) != names.end();
-        };
-    }
     if (settings.tuneNode) {
         settings.tuneNode(options);
     }

@@ -75,7 +75,7 @@ def parse_program(path, name, *subcommand):
             program.positionals = parse_options(block[1:])
         elif block[0] == "Options:":
             program.options = parse_options(block[1:])
-        elif block[-1].startswith("  ") and subcommand:
+        elif block[-1].startswith("  ") and (subcommand or block[0] == "Examples:"):
             program.notes.append("\n".join(block))
         elif block[-1].startswith("  "):
             program.subcommands = [parse_program(path, name, line.split()[0]) for line in block[1:]]

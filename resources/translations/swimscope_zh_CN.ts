@@ -1966,20 +1966,8 @@
             <translation>未知命令“{0}”。运行 help 查看命令列表。</translation>
         </message>
         <message>
-            <source>Usage: fetch HOST[:PORT]</source>
-            <translation>用法：fetch HOST[:PORT]</translation>
-        </message>
-        <message>
-            <source>Usage: gossip [on | off]</source>
-            <translation>用法：gossip [on | off]</translation>
-        </message>
-        <message>
             <source>Usage: doctor HOST[:PORT] [NAME]</source>
             <translation>用法：doctor HOST[:PORT] [NAME]</translation>
-        </message>
-        <message>
-            <source>Usage: stop</source>
-            <translation>用法：stop</translation>
         </message>
         <message>
             <source>Missing closing quote</source>
@@ -2250,10 +2238,6 @@
             <translation>已开始广播“{0}”</translation>
         </message>
         <message>
-            <source>dissemination tracking stopped</source>
-            <translation>已停止跟踪传播</translation>
-        </message>
-        <message>
             <source>invalid node or time range</source>
             <translation>节点或时间范围无效</translation>
         </message>
@@ -2464,10 +2448,6 @@
         <message>
             <source>This host&apos;s address changed from {0} to {1}. Leaving with the old address and rejoining with the new one.</source>
             <translation>本机地址已从 {0} 变为 {1}。正在以旧地址离开，并以新地址重新加入。</translation>
-        </message>
-        <message>
-            <source>No node has responded yet. Retrying.</source>
-            <translation>尚无节点响应，正在重试。</translation>
         </message>
         <message>
             <source>Checking that nodes can ping this host before joining.</source>
@@ -6618,6 +6598,14 @@
         <message>
             <source>Cannot ping an address without joining. Omit the address.</source>
             <translation>未加入集群时无法 ping 指定地址。请省略地址。</translation>
+        </message>
+        <message>
+            <source>received a member list of {0} bytes in {1}</source>
+            <translation>在 {1} 内收到 {0} 字节的成员表</translation>
+        </message>
+        <message>
+            <source>Contacting the seeds.</source>
+            <translation>正在联系种子。</translation>
         </message>
     </context>
     <context>

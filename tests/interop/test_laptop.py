@@ -108,16 +108,6 @@ class LaptopTest(Case):
         self.wait_state(laptop, "joined", since)
         agents[1].wait_status("laptop", "alive")
 
-    def test_fetching_members_does_not_join(self):
-        agents = self.agents()
-        alone = JsonProcess("alone", [built("SWIMSCOPE_NODE", "swimscope-node"), "--json",
-                                      "--name", "alone"], self.network.address())
-        self.wait_state(alone, "alone", since=0)
-        alone.write_line(f"fetch {agents[0].address}")
-        alone.wait_event("result", ok=True, final=True)
-        assert_stays(lambda: agents[0].status("alone") == "unknown", "the node does not join",
-                     seconds=8)
-
     def isolate(self, agents, home):
         """Silently drops all packets from `home`."""
         for agent in agents:

@@ -71,16 +71,15 @@ class PollTest(Case):
         before = [self.members(agent) for agent in agents]
         marks = [agent.mark() for agent in agents]
         pollers = [Poller("status", agents[0].address, every="100ms", more=["--tcp-only"]),
-                   Poller("status", agents[1].address, every="100ms", more=["--gossip"]),
-                   Poller("connectivity", agents[2].address, every="1s")]
+                   Poller("status", agents[1].address, every="100ms", more=["--gossip"])]
         responses = {agent.name: 0 for agent in agents}
         position = 0
         end = time.monotonic() + 5 * TIMEOUT
         while min(responses.values()) < POLLS / len(agents):
             self.assertLess(time.monotonic(), end, responses)
             position = self.count(pollers[0], position, responses)
-        for poller in pollers[1:]:
-            self.assertTrue(poller.events("ping") or poller.events("link"), poller.title)
+        self.assertTrue(pollers[1].events("ping"))
+        self.assertTrue(CliRun("connectivity", agents[2].address).of("link"))
         self.assertEqual([self.members(agent) for agent in agents], before)
         for agent, mark in zip(agents, marks):
             # Check only membership events. A slow probe between the agents is harmless.
@@ -263,10 +262,10 @@ class PollTest(Case):
         wait_converged(kinds[2:4], {"serf", "serf2"})
         before = [self.rows_of(kind) for kind in kinds]
         for kind in kinds:
-            for subcommand, *options in (["members"], ["status", "--tcp-only"],
-                                         ["status", "--gossip"], ["connectivity"], ["doctor"]):
-                run = CliRun(subcommand, kind.address,
-                             more=[*options, "--for", "1s", "--watch", "100ms"])
+            for subcommand, *options in (["members"], ["status", "--tcp-only", "--watch", "100ms"],
+                                         ["status", "--gossip", "--watch", "100ms"],
+                                         ["connectivity"], ["doctor"]):
+                run = CliRun(subcommand, kind.address, more=[*options, "--for", "1s"])
                 self.assertIn(run.status, (0, 1, 3), run.errors)
         # A node that was suspected because of CPU load has refuted with a new incarnation.
         suspected = set().union(*(suspects(kind) for kind in kinds))

@@ -12,9 +12,9 @@ REPORTED_WITHIN = 30
 class Connectivity(JsonProcess):
     """A `swimscope-node connectivity` process on its own host."""
 
-    def __init__(self, home, at, *more):
+    def __init__(self, home, at):
         command = [built("SWIMSCOPE_NODE", "swimscope-node"), "connectivity", at, "--json",
-                   "--bind", f"{home}:7946", *more]
+                   "--bind", f"{home}:7946"]
         super().__init__("connectivity", command, home)
 
     def is_delivered(self, sender, receiver):
@@ -54,23 +54,20 @@ class PollConnectivityTest(Case):
         _, b, c = agents
         self.drop_inbound(c, b)
         since = time.monotonic()
-        connectivity = Connectivity(self.network.address(), agents[0].address, "--watch", "5s")
+        connectivity = Connectivity(self.network.address(), agents[0].address)
         wait_until(
             lambda: connectivity.is_delivered("b", "c") is False and connectivity.is_delivered(
                 "c", "b") is True, "the direction that fails, and the one that works",
             REPORTED_WITHIN)
-        took = time.monotonic() - since
-        at, _ = connectivity.wait_event("finding", kind="link-one-way",
-                                        timeout=REPORTED_WITHIN - took)
-        self.record(f"a drop from b to c was seen after {took:.1f} s and a finding after "
-                    f"{at - since:.1f} s")
+        self.record(f"a drop from b to c was seen after {time.monotonic() - since:.1f} s")
+        self.assertEqual(connectivity.wait_exit(), 1)
 
     def test_a_drop_in_both_directions(self):
         agents = self.agents()
         _, b, c = agents
         self.drop_inbound(c, b)
         self.drop_inbound(b, c)
-        connectivity = Connectivity(self.network.address(), agents[0].address, "--watch", "5s")
+        connectivity = Connectivity(self.network.address(), agents[0].address)
         wait_until(
             lambda: connectivity.is_delivered("b", "c") is False and connectivity.is_delivered(
                 "c", "b") is False, "both directions", REPORTED_WITHIN)

@@ -53,9 +53,8 @@ class PollHostsTest(Case):
 
     def test_a_one_way_drop_is_reported_with_its_direction(self):
         agents = self.agents(3)
-        poller = Poller("connectivity", agents[0].address, every="2s")
-        poller.wait(lambda e: e["event"] == "link" and e["from"] == "a2" and e["to"] == "a3" and
-                    e["reachable"], "a2 reaches a3")
+        poller = Poller("status", agents[0].address, every="2s")
+        poller.wait_event("status", healthy=True)
         # Drop all packets from a2 to a3.
         self.drop_inbound(agents[2], agents[1])
         cut = time.monotonic()

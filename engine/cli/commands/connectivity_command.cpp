@@ -7,7 +7,7 @@ namespace swimscope::cli {
 
 namespace {
 
-/// Interval at which a one-shot run tests whether the cause of a fault is known.
+/// Interval at which the run tests whether the cause of a fault is known.
 constexpr base::Duration kCauseCheckInterval = std::chrono::milliseconds(250);
 
 void addConnectivityOptions(CLI::App& app, PollProgramOptions& options) {
@@ -24,20 +24,15 @@ public:
 private:
     void onPollFinished(const poller::PollProgress& progress) override {
         m_pairs = progress.known * (progress.known - 1);
-        if (progress.answered > 0 && !m_measurementId) {
-            measure();
+        if (progress.answered > 0 && !m_isMeasuring) {
+            m_isMeasuring = true;
+            submit(session::ConnectivityCommand{/*confirmed=*/true});
         }
-    }
-
-    void measure() {
-        m_probed = 0;
-        m_measurementId = submit(session::ConnectivityCommand{/*confirmed=*/true});
     }
 
     void onPollerEvent(const poller::PollerEvent& event) override {
         const auto* link = std::get_if<poller::LinkProbed>(&event);
-        if (link != nullptr && !link->isAutomatic && m_probed < m_pairs &&
-            !m_printer.hasReported()) {
+        if (link != nullptr && !link->isAutomatic && m_probed < m_pairs) {
             ++m_probed;
             m_progress.show(double(m_probed) / double(m_pairs),
                             std::to_string(m_probed) + " of " + std::to_string(m_pairs) + " pairs");
@@ -52,21 +47,17 @@ private:
         awaitCause();
     }
 
-    /// Ends the round. A one-shot run first waits for the probes that determine the cause of a
-    /// symptom or of a failed link.
+    /// Ends the run after the probes that determine the cause of a symptom or of a failed link.
     void awaitCause() {
         const PollResults& results = m_printer.results();
-        const bool isFindingDue =
-            std::ranges::any_of(results.links,
-                                [](const auto& entry) {
-                                    return entry.second.verdict !=
-                                           poller::LinkProbed::Verdict::Reachable;
-                                }) &&
-            results.status->headline.healthy;
+        const bool hasFailedLink = std::ranges::any_of(results.links, [](const auto& entry) {
+            return entry.second.verdict != poller::LinkProbed::Verdict::Reachable;
+        });
+        const bool isFindingDue = hasFailedLink && results.status->headline.healthy;
         const base::Duration elapsed = m_loop.now() - m_start;
-        if (m_options.interval || m_refused || elapsed >= kDiagnosisTimeLimit ||
+        if (m_refused || elapsed >= kDiagnosisTimeLimit ||
             !(isFindingDue || results.status->hasUndecidedCause())) {
-            return finishRound([this] { measure(); });
+            return finish();
         }
         m_progress.show(base::toSeconds(elapsed) / base::toSeconds(kDiagnosisTimeLimit),
                         "Testing possible causes");
@@ -78,7 +69,7 @@ private:
     }
 
     base::Instant m_start = m_loop.now();
-    std::optional<swim::CommandId> m_measurementId;
+    bool m_isMeasuring = false;
     std::size_t m_pairs = 0;
     std::size_t m_probed = 0;
     bool m_refused = false;

@@ -29,22 +29,15 @@ private:
     }
 
     void onDiagnosis(const events::EndpointDiagnosed& diagnosed) override {
-        if (m_pending == m_options.settings.seeds.size()) {
-            m_diagnoses.clear();
-        }
         m_diagnoses.push_back(*diagnosed.finding);
-        // With --watch, text output repeats a diagnosis only if it has changed.
-        const diagnosis::EndpointDiagnosis& finding = *diagnosed.finding;
-        const auto [last, isNew] = m_lastCauses.try_emplace(finding.address, finding.cause);
-        const bool changed = std::exchange(last->second, finding.cause) != finding.cause;
-        if (!m_options.json && (isNew || changed || !m_options.interval)) {
-            m_loop.print(diagnosisText(finding));
+        if (!m_options.json) {
+            m_loop.print(diagnosisText(*diagnosed.finding));
         }
     }
 
     void onResult(const swim::CommandResult&) override {
         if (--m_pending == 0) {
-            m_options.interval ? after(*m_options.interval, [this] { start(); }) : finish();
+            finish();
         }
     }
 
@@ -58,13 +51,14 @@ private:
                 return result.isHealthy() ||
                        (result.responds && result.cause == diagnosis::CauseCode::OtherTransport);
             });
-        return healthy && !m_diagnoses.empty() ? 0 : anyResponds ? kExitFindings : kExitUnreachable;
+        if (healthy && !m_diagnoses.empty()) {
+            return 0;
+        }
+        return anyResponds ? kExitFindings : kExitUnreachable;
     }
 
     std::size_t m_pending = 0;
-    /// Diagnoses of the latest round that has any.
     diagnosis::EndpointDiagnoses m_diagnoses;
-    std::map<base::Endpoint, std::optional<diagnosis::CauseCode>> m_lastCauses;
 };
 
 }  // namespace

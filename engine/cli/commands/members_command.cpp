@@ -55,7 +55,9 @@ private:
 
     void onResult(const swim::CommandResult& result) override {
         if (const auto fetch = m_fetches.extract(result.id)) {
-            result.ok ? void(m_diagnosed.erase(fetch.mapped())) : diagnose(fetch.mapped());
+            if (!result.ok) {
+                diagnose(fetch.mapped());
+            }
         } else if (m_checks.erase(result.id) == 0) {
             return;
         }
@@ -63,12 +65,12 @@ private:
             return;
         }
         m_isReachable = !m_printer.results().views.empty();
-        finishRound([this] { start(); });
+        finish();
     }
 
     std::map<swim::CommandId, std::string> m_fetches;
     std::set<swim::CommandId> m_checks;
-    /// Unresponsive addresses that have already been checked for the cause of their current outage.
+    /// Unresponsive addresses that have already been checked.
     std::set<std::string> m_diagnosed;
 };
 

@@ -43,28 +43,6 @@ void addNodeOptions(CLI::App& app, session::LiveSettings& settings) {
     app.add_option("--allow", settings.allow,
                    "Accept only nodes in this network; repeatable (default: any network)")
         ->type_name("ADDRESS/PREFIX");
-    app.add_option("--udp-buffer-size", settings.udpBufferSize,
-                   "Set the maximum UDP packet size (default: 1400)")
-        ->type_name("BYTES");
-    app.add_flag_callback(
-        "--no-compression", [&settings] { settings.compression = false; },
-        "Disable compression of outgoing messages");
-    app.add_option_function<double>(
-           "--reclaim-after",
-           [&settings](double seconds) {
-               command_line::checkRange("--reclaim-after", seconds, 0, 1'000'000'000);
-               settings.deadNodeReclaimTime = std::chrono::duration_cast<base::Duration>(
-                   std::chrono::duration<double>(seconds));
-           },
-           "Allow a new address to take a dead node's name after this time (default: never)")
-        ->type_name("SECONDS");
-    app.add_flag("--require-node-names", settings.requireNodeNames,
-                 "Require a node name for every destination; give seeds as NAME/HOST:PORT");
-    app.add_flag_callback(
-        "--no-tcp-pings", [&settings] { settings.tcpPings = false; }, "Disable fallback TCP pings");
-    app.add_option("--no-tcp-pings-to", settings.noTcpPingsTo,
-                   "Disable fallback TCP pings to this node; repeatable")
-        ->type_name("NODE");
     app.add_flag_callback(
         "--no-verify-incoming", [&settings] { settings.verifyIncoming = false; },
         "Accept unencrypted traffic, for enabling encryption on a running cluster");
@@ -73,19 +51,28 @@ void addNodeOptions(CLI::App& app, session::LiveSettings& settings) {
         "Send unencrypted traffic, for enabling encryption on a running cluster");
 }
 
-std::string nodeHelpFooter() {
-    constexpr std::size_t kNameWidth = 14;
-    std::string text = "Commands (run swimscope-node COMMAND --help for details):\n";
-    for (const Subcommand& subcommand : kSubcommands) {
-        std::string name = subcommand.name;
-        name.resize(kNameWidth, ' ');
-        text += "  " + name + subcommand.description + "\n";
+/// Prints the commands and examples between the usage line and the options.
+class NodeHelpFormatter : public CLI::Formatter {
+public:
+    std::string make_usage(const CLI::App*, std::string name) const override {
+        constexpr std::size_t kNameWidth = 14;
+        std::string text = "Usage: " + name +
+                           " [COMMAND] [OPTIONS]\n\n"
+                           "Commands (run swimscope-node COMMAND --help for details):\n";
+        for (const Subcommand& subcommand : kSubcommands) {
+            std::string command = subcommand.name;
+            command.resize(kNameWidth, ' ');
+            text += "  " + command + subcommand.description + "\n";
+        }
+        return text +
+               "\nExamples:\n"
+               "  swimscope-node status 10.0.0.5:8301 --key-file consul.hcl  # Check a cluster\n"
+               "  swimscope-node doctor 10.0.0.5:7946                        # Diagnose an "
+               "address\n"
+               "  swimscope-node --join 10.0.0.5:7946                        # Run a node\n"
+               "\nWithout a command, the program runs a node. The options apply to that node.\n";
     }
-    return text + "\n" + command_line::kKeyPrivacyNote + "\n" +
-           "Console commands are read from standard input; type help to list them. End of input "
-           "exits\n"
-           "the program on a terminal. Otherwise, the program runs until SIGINT or SIGTERM.";
-}
+};
 
 [[noreturn]] void rejectUnknownArgument(const std::string& argument) {
     if (argument.starts_with('-')) {
@@ -277,8 +264,10 @@ void NodeProgram::printEvent(const events::EventRecord& record) {
         m_loop.print(m_findings.update(update->status, now));
     } else if (round != nullptr && round->done) {
         m_loop.print(m_findings.finishRound(now));
-    } else if (m_json || !isLocalNodeEvent(record, m_name)) {
+    } else if (m_json) {
         m_loop.printEvent(record, format(record));
+    } else if (!isLocalNodeEvent(record, m_name)) {
+        m_loop.printEvent(record, m_findings.abbreviate(format(record)));
     }
 }
 
@@ -305,7 +294,11 @@ ParsedNodeOptions parseNodeOptions(command_line::Arguments arguments,
     addNodeOptions(app, options.settings);
     app.get_option("--app")->type_name("auto|plain|serf");
     command_line::addJson(app, options.json);
-    app.footer(nodeHelpFooter());
+    app.formatter(std::make_shared<NodeHelpFormatter>());
+    app.footer(std::string(command_line::kKeyPrivacyNote) +
+               "\nConsole commands are read from standard input; type help to list them. End of "
+               "input exits\nthe program on a terminal. Otherwise, the program runs until SIGINT "
+               "or SIGTERM.");
     app.allow_extras();
     return command_line::parse(app, std::move(arguments), options, [&] {
         if (!app.remaining().empty()) {

@@ -37,9 +37,6 @@ void addPollOptions(CLI::App& app, PollProgramOptions& options,
         "--any-subnet", options.settings.allowAnySubnet,
         "Poll hosts outside the subnets of the given addresses, even if there are more than 256");
     command_line::addJson(app, options.json);
-    command_line::addDuration(
-        app, "--watch", options.interval,
-        "Repeat at this interval, such as 500ms, 5s or 1m, and print changes (default: run once)");
     command_line::addDuration(app, "--for", options.duration,
                               "Exit after at most this time, such as 30s (default: no limit)");
 }
@@ -144,12 +141,10 @@ bool PollCommand::handleConnectionEvent(const events::EventRecord& record) {
         abandon("Cannot complete the run: the remote connection was lost");
     } else if (std::exchange(m_isConnectionLost, isLost) || isLost) {
         m_progress.finish();
-        m_loop.print(m_options.json
-                         ? eventJson(record, {})
-                         : timeOfDay(record.wallTime) + " " +
-                               (isLost ? "Remote connection lost: " + state->text.english()
-                                       : "Remote connection restored") +
-                               "\n");
+        const std::string text = isLost ? "Remote connection lost: " + state->text.english()
+                                        : "Remote connection restored";
+        m_loop.print(m_options.json ? eventJson(record, {})
+                                    : timeOfDay(record.wallTime) + " " + text + "\n");
     }
     return true;
 }
@@ -197,6 +192,9 @@ void PollCommand::reportSkippedNodes(std::size_t count) {
 void PollCommand::onDiagnosis(const events::EndpointDiagnosed& diagnosed) {
     m_progress.finish();
     writeText(m_stdio.errors, diagnosisText(*diagnosed.finding));
+    if (diagnosed.finding->cause) {
+        m_printer.markExplained(*diagnosed.finding->cause);
+    }
     finishIfUnreachable();
 }
 
@@ -228,14 +226,6 @@ void PollCommand::after(base::Duration delay, std::function<void()> work) {
 void PollCommand::printReport() {
     m_progress.finish();
     m_loop.print(m_printer.finishRound());
-}
-
-void PollCommand::finishRound(std::function<void()> next) {
-    if (!m_options.interval) {
-        return finish();
-    }
-    printReport();
-    after(*m_options.interval, std::move(next));
 }
 
 void PollCommand::finish() {
@@ -289,7 +279,7 @@ ParsedPollOptions parsePollOptions(PollSubcommand subcommand, command_line::Argu
     command.addOptions(app, options);
     app.footer(
         command.footer + ("\n" + std::string(command_line::kKeyPrivacyNote) + "\n") +
-        "This command does not join the cluster. With --watch, it runs until SIGINT or SIGTERM.\n"
+        "This command does not join the cluster.\n"
         "\nExit status: 0 no active warning or critical finding, 1 such a finding (for members "
         "and\n"
         "connectivity also a failed request), "

@@ -16,7 +16,7 @@ namespace swimscope::cli {
 inline constexpr int kMaxRequestRate = 50;
 
 /// Base class of the commands that inspect a cluster without joining it. It runs the session,
-/// prints its events and ends the run. A subclass decides when a round is complete.
+/// prints its events and ends the run. A subclass decides when the run is complete.
 class PollCommand {
 public:
     PollCommand(const PollProgramOptions& options, const Stdio& stdio);
@@ -41,8 +41,6 @@ protected:
     /// Calls `work` after `delay`, unless the run is ending by then.
     void after(base::Duration delay, std::function<void()> work);
     void printReport();
-    /// With --watch, prints the report and calls `next` after the interval. Otherwise ends the run.
-    void finishRound(std::function<void()> next);
     /// Stops the session's polling, prints the final output and ends the run.
     void finish();
 

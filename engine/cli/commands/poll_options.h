@@ -23,7 +23,7 @@ struct PollProgramOptions {
     bool tcpOnly = false;
     /// Prints the piggybacked gossip that `status` receives (--gossip).
     bool printGossip = false;
-    /// If set, repeats at this interval until the program is stopped (--watch).
+    /// If set, `status` polls at this interval until the program is stopped (--watch).
     std::optional<base::Duration> interval;
     /// Maximum run time (--for).
     std::optional<base::Duration> duration;

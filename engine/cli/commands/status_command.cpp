@@ -16,6 +16,9 @@ constexpr base::Duration kReportCheckInterval = std::chrono::milliseconds(50);
 constexpr double kOneShotPingRate = 4;
 
 void addStatusOptions(CLI::App& app, PollProgramOptions& options) {
+    command_line::addDuration(app, "--watch", options.interval,
+                              "Poll at this interval, such as 500ms, 5s or 1m, and print changes "
+                              "until SIGINT or SIGTERM (default: run once)");
     command_line::addTcpOnly(app, options.tcpOnly);
     app.add_flag("--gossip", options.printGossip,
                  "Print the gossip piggybacked on acks; add --watch to follow it");

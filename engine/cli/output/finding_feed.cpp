@@ -89,4 +89,20 @@ std::string FindingFeed::finishRound(const WallAnchor& at) {
                   : "";
 }
 
+std::string FindingFeed::abbreviate(std::string text) const {
+    for (const diagnosis::Finding& finding : m_status->findings) {
+        if (finding.evidence.empty()) {
+            continue;
+        }
+        const std::string explanation =
+            base::printable(finding.evidence.front().english() + " " + finding.advice.english());
+        if (const std::size_t at = text.find(explanation); at != std::string::npos) {
+            text.replace(
+                at, explanation.size(),
+                std::string("See the finding ") + diagnosis::causeName(finding.cause) + ".");
+        }
+    }
+    return text;
+}
+
 }  // namespace swimscope::cli

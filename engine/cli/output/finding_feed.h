@@ -24,6 +24,9 @@ public:
     /// Returns the verdicts of the members updated since the previous poll round. Only JSON output
     /// has these lines.
     std::string finishRound(const WallAnchor& at);
+    /// Returns `text` with a reference in place of the explanation and advice of an active finding,
+    /// which update() has already printed.
+    std::string abbreviate(std::string text) const;
 
 private:
     const bool m_json;

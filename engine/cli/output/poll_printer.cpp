@@ -9,23 +9,6 @@
 
 namespace swimscope::cli {
 
-namespace {
-
-/// Clears the RTTs and response sizes, so that their jitter does not count as a change.
-PollResults withoutJitter(PollResults results) {
-    for (auto& [pair, link] : results.links) {
-        link.rtt.reset();
-    }
-    for (auto& [address, view] : results.views) {
-        const auto copy = std::make_shared<poller::MemberView>(*view);
-        copy->wireBytes = 0;
-        view = copy;
-    }
-    return results;
-}
-
-}  // namespace
-
 std::string PollPrinter::handle(const events::EventRecord& record) {
     m_now = m_wall.removeJitter({record.instant, record.wallTime});
     std::string lines = eventLines(record.event);
@@ -64,9 +47,6 @@ std::string PollPrinter::eventLines(const events::SessionEvent& event) const {
 /// not compared, because they contain ages.
 std::string PollPrinter::formatCoverageChanges(const diagnosis::ClusterStatus& status) const {
     const diagnosis::ClusterStatus& before = *m_results.status;
-    if (m_options.subcommand != PollSubcommand::Status) {
-        return {};
-    }
     std::vector<diagnosis::Check> changed = status.checks;
     std::erase_if(changed, [&before](const diagnosis::Check& check) {
         const auto old = std::ranges::find(before.checks, check.kind, &diagnosis::Check::kind);
@@ -129,8 +109,10 @@ bool PollPrinter::isRepeatedResult(const poller::PollerEvent& event) const {
 
 std::string PollPrinter::finishRound() {
     m_complete = isResultComplete();
-    std::string text = m_options.json ? reportJson() : formatTableIfChanged();
-    if (!m_options.json && !m_hasReported) {
+    std::string text;
+    if (m_options.json) {
+        text = reportJson();
+    } else if (!m_hasReported) {
         text = reportText();
     }
     if (!m_options.json && m_options.interval && !text.empty()) {
@@ -160,8 +142,13 @@ std::string PollPrinter::reportText() const {
     const bool isStatus = m_options.subcommand == PollSubcommand::Status;
     const std::string summary =
         isStatus ? poolsText(status.pools) + checksText(status.checks, m_style) : "";
-    for (const std::string& part :
-         {summary, tableText(m_results), findingsText(status.findings, m_now, m_style)}) {
+    std::vector<diagnosis::Finding> findings = status.findings;
+    if (status.members.empty()) {
+        std::erase_if(findings, [this](const diagnosis::Finding& finding) {
+            return m_explainedCauses.contains(finding.cause);
+        });
+    }
+    for (const std::string& part : {summary, tableText(), findingsText(findings, m_now, m_style)}) {
         text += (text.empty() || part.empty() ? "" : "\n") + part;
     }
     if (isStatus && !m_options.interval && status.hasPendingCheck()) {
@@ -172,35 +159,25 @@ std::string PollPrinter::reportText() const {
     return text;
 }
 
-/// Returns the table if it differs from that of the previous round. The table of `status` is never
-/// repeated, because each change of a node has its own line.
-std::string PollPrinter::formatTableIfChanged() {
-    if (!m_options.interval || m_options.subcommand == PollSubcommand::Status) {
-        return {};
-    }
-    const std::string table = tableText(withoutJitter(m_results));
-    return std::exchange(m_lastTable, table) == table ? "" : tableText(m_results);
-}
-
-std::string PollPrinter::tableText(const PollResults& results) const {
+std::string PollPrinter::tableText() const {
     const PollSubcommand subcommand = m_options.subcommand;
     std::string text;
     if (subcommand == PollSubcommand::Members) {
-        for (const auto& [address, view] : results.views) {
+        for (const auto& [address, view] : m_results.views) {
             text += (text.empty() ? "" : "\n") + viewText(*view, m_options.settings.app, m_style);
         }
-    } else if (subcommand == PollSubcommand::Status && !results.status->members.empty()) {
-        const PingResults* pings = m_options.sendsPings() ? &results.pings : nullptr;
-        text = membersText(*results.status, m_now, pings, m_style);
-    } else if (subcommand == PollSubcommand::Connectivity && !results.links.empty()) {
-        text = connectivityText(results.links, m_style);
+    } else if (subcommand == PollSubcommand::Status && !m_results.status->members.empty()) {
+        const PingResults* pings = m_options.sendsPings() ? &m_results.pings : nullptr;
+        text = membersText(*m_results.status, m_now, pings, m_style);
+    } else if (subcommand == PollSubcommand::Connectivity && !m_results.links.empty()) {
+        text = connectivityText(m_results.links, m_style);
     }
     // List the addresses that did not respond, unless their failure is explained elsewhere in the
     // output. That is the case if the address was diagnosed, and for the named members in `status`,
     // which reports each unreachable member as a finding.
-    for (const auto& [address, failure] : results.failures) {
+    for (const auto& [address, failure] : m_results.failures) {
         const bool explained = (subcommand == PollSubcommand::Status && !failure.name.empty()) ||
-                               results.diagnosed.contains(address);
+                               m_results.diagnosed.contains(address);
         text += explained ? "" : gossipText(failure) + "\n";
     }
     return text;
@@ -220,8 +197,8 @@ std::string PollPrinter::finish() {
                : text;
 }
 
-/// Returns false if a request of `members` or `connectivity` got no complete response in this
-/// round. `status` reports failed requests as findings instead.
+/// Returns false if a request of `members` or `connectivity` got no complete response.
+/// `status` reports failed requests as findings instead.
 bool PollPrinter::isResultComplete() const {
     switch (m_options.subcommand) {
         case PollSubcommand::Members:

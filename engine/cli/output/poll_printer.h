@@ -1,5 +1,6 @@
 #pragma once
 
+#include <set>
 #include <string>
 #include <utility>
 
@@ -12,7 +13,7 @@ namespace swimscope::cli {
 
 /// Formats the events of a polling session as text or JSON. Each poll round ends with a report. A
 /// text report has the node table and the findings. A JSON report has one `verdict` line per node.
-/// With --watch, text output has one full report and then only changes.
+/// With `status --watch`, text output has one full report and then only changes.
 class PollPrinter {
 public:
     explicit PollPrinter(PollProgramOptions options, TextStyle style = {})
@@ -25,6 +26,9 @@ public:
     /// Returns the final output: a report if there was none, and the traffic totals where
     /// applicable.
     std::string finish();
+    /// Records that a diagnosis with this cause has been printed. If no node is known, a text
+    /// report omits the finding with the same cause, which would repeat the diagnosis.
+    void markExplained(diagnosis::CauseCode cause) { m_explainedCauses.insert(cause); }
 
     const PollResults& results() const { return m_results; }
     bool hasReported() const { return m_hasReported; }
@@ -39,8 +43,7 @@ private:
     bool isRepeatedResult(const poller::PollerEvent& event) const;
     std::string reportJson() const;
     std::string reportText() const;
-    std::string formatTableIfChanged();
-    std::string tableText(const PollResults& results) const;
+    std::string tableText() const;
     bool isResultComplete() const;
 
     const PollProgramOptions m_options;
@@ -52,8 +55,7 @@ private:
     bool m_hasReported = false;
     /// Value of isResultComplete() at the last report.
     bool m_complete = true;
-    /// The last table, without the values that differ in every round.
-    std::string m_lastTable;
+    std::set<diagnosis::CauseCode> m_explainedCauses;
 };
 
 }  // namespace swimscope::cli

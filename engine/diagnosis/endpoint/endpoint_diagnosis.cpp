@@ -12,8 +12,10 @@ namespace swimscope::diagnosis {
 namespace {
 
 int severityRank(const EndpointDiagnosis& finding) {
-    return !finding.isHealthy() ? (finding.responds ? 2 : 3)
-                                : static_cast<int>(finding.inbound == InboundStatus::Closed);
+    if (!finding.isHealthy()) {
+        return finding.responds ? 2 : 3;
+    }
+    return finding.inbound == InboundStatus::Closed ? 1 : 0;
 }
 
 /// Returns whether UDP from the checked node reaches this host. The check asks the node to ping
@@ -99,8 +101,9 @@ EndpointDiagnosis diagnoseEndpoint(const poller::EndpointCheckResult& check) {
     finding.node = poller::lookUpName(check).name;
     finding.text = message.text;
     finding.evidence = formatEvidence(check);
-    if (message.decisiveResponse != nullptr) {
-        finding.bytes = message.decisiveResponse->bytes;
+    if (const poller::CheckResponse* response = message.decisiveResponse;
+        response != nullptr && response->reply != poller::CheckReply::MemberList) {
+        finding.bytes = response->bytes;
     }
     finding.advice = message.advice;
     finding.inbound = inboundStatus(check);

@@ -31,7 +31,8 @@ struct EndpointDiagnosis {
     base::Phrase text;
     /// One line for each request and its response.
     std::vector<base::Phrase> evidence;
-    /// The response bytes that determined the cause, at most poller::kMaxEvidence.
+    /// The response bytes that determined the cause, at most poller::kMaxEvidence. Empty if the
+    /// response was a valid member list.
     base::Bytes bytes;
     base::Phrase advice;
     InboundStatus inbound = InboundStatus::NotRequested;

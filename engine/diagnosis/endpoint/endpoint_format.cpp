@@ -94,6 +94,9 @@ Phrase formatResponse(const CheckResponse& response) {
             return appendDetail(phrase("connection closed without a response"), response.detail);
         case CheckReply::LabelRead:
             return phrase("connection closed after the full label was sent");
+        case CheckReply::MemberList:
+            return phrase("received a member list of {0} bytes in {1}", response.received,
+                          base::formatMilliseconds(response.elapsed));
         default:
             break;
     }
@@ -107,20 +110,24 @@ void appendPingEvidence(const PingResult& pings, const Phrase& target, std::vect
     if (pings.sent == 0) {
         return;
     }
-    Phrase result = pings.rtt ? phrase("ack received in {0}", base::formatMilliseconds(*pings.rtt))
-                              : appendDetail(phrase("no ack ({0} sent)", pings.sent),
-                                             pings.sendError ? pings.sendError->reason.text() : "");
+    const std::string error = pings.sendError ? pings.sendError->reason.text() : "";
+    const Phrase result = pings.rtt
+                              ? phrase("ack received in {0}", base::formatMilliseconds(*pings.rtt))
+                              : appendDetail(phrase("no ack ({0} sent)", pings.sent), error);
     out.push_back(phrase("UDP ping for {0}: {1}", target, result));
 }
 
 void appendPathEvidence(const EndpointCheckResult& check, std::vector<Phrase>& out) {
     using enum poller::PaddedPingsCompleted::Result;
     if (const auto& padded = check.paddedPings) {
-        out.push_back(padded->result == NoLimit ? phrase("Padded UDP pings: 1,500 bytes are acked")
-                      : padded->result == Limited
-                          ? phrase("Padded UDP pings: lost above {0} bytes (IP packet size)",
-                                   padded->maxPacketSize)
-                          : phrase("Padded UDP pings: inconclusive"));
+        if (padded->result == NoLimit) {
+            out.push_back(phrase("Padded UDP pings: 1,500 bytes are acked"));
+        } else if (padded->result == Limited) {
+            out.push_back(phrase("Padded UDP pings: lost above {0} bytes (IP packet size)",
+                                 padded->maxPacketSize));
+        } else {
+            out.push_back(phrase("Padded UDP pings: inconclusive"));
+        }
     }
     const PathRecord path = summarizePath(check);
     if (!path.series.empty() && path.series.back().rtt) {

@@ -56,9 +56,6 @@ std::vector<std::string> listEnteredAddresses(const SessionCommand& command) {
     if (const auto* ping = std::get_if<PingCommand>(&command)) {
         return {ping->address};
     }
-    if (const auto* poll = std::get_if<poller::PollCluster>(request)) {
-        return poll->seeds;
-    }
     if (const auto* fetch = std::get_if<poller::FetchMembers>(request)) {
         return {fetch->address};
     }
@@ -474,15 +471,6 @@ void CommandRunner::operator()(const RefreshCommand&) {
 }
 
 void CommandRunner::operator()(const poller::PollerCommand& command) {
-    // Observe mode pings nodes to collect (sample) their piggybacked gossip, and TCP-only Observe
-    // mode does not. Treat a command that starts or stops these pings as a mode change, so that the
-    // displayed mode stays correct. An explicit rate only changes the rate.
-    const auto* sample = std::get_if<poller::SampleGossip>(&command);
-    if (sample != nullptr && sample->perSecond <= 0 && !m_modes.localNode() &&
-        m_settings.autoStart) {
-        return m_modes.setMode(
-            m_now, m_id, sample->perSecond < 0 ? AccessMode::ObserveTcp : AccessMode::Observe);
-    }
     m_monitor.submit(m_id, command);
 }
 

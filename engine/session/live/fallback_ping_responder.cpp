@@ -160,8 +160,7 @@ void FallbackPingResponder::Impl::onMessage(wire::MessageType type, base::BytesV
     }
     scratch.clear();
     const auto ping = wire::decodePing(body, scratch);
-    if (!ping || (!ping->node.empty() && ping->node != node.name) ||
-        (node.namesRequired && ping->sourceNode.empty())) {
+    if (!ping || (!ping->node.empty() && ping->node != node.name)) {
         return;
     }
     sendAck(swim::replyAddress(ping->sourceAddr, ping->sourcePort, from), ping->seqNo);

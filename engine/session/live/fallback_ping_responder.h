@@ -21,9 +21,6 @@ class FallbackPingResponder {
 public:
     struct Node {
         std::string name;
-        /// If true, pings without a source node name are ignored, as with memberlist's
-        /// RequireNodeNames.
-        bool namesRequired = false;
         std::optional<base::Bytes> ackPayload = std::nullopt;
     };
     /// Called on the engine thread for each packet that the responder has read.

@@ -66,14 +66,13 @@ base::Status SocketTransport::startFallbackResponder(const swim::Node& node,
         return {};
     }
     try {
-        m_fallback.emplace(
-            m_loop, m_udpSocket,
-            FallbackPingResponder::Node{node.options().name, node.options().requireNodeNames,
-                                        std::move(ackPayload)},
-            node.security(), [this](const base::Endpoint& from, base::BytesView bytes) {
-                m_machine->datagram(m_loop.now(), from, bytes);
-                flush();
-            });
+        m_fallback.emplace(m_loop, m_udpSocket,
+                           FallbackPingResponder::Node{node.options().name, std::move(ackPayload)},
+                           node.security(),
+                           [this](const base::Endpoint& from, base::BytesView bytes) {
+                               m_machine->datagram(m_loop.now(), from, bytes);
+                               flush();
+                           });
     } catch (const std::runtime_error& error) {
         if (!std::exchange(m_fallbackFailed, true)) {
             return base::Error{
@@ -82,6 +81,15 @@ base::Status SocketTransport::startFallbackResponder(const swim::Node& node,
         }
     }
     return {};
+}
+
+/// Returns the only sink that is set, `both` if both are set, or null.
+recording::EntrySink* selectSink(recording::EntrySink* first, recording::EntrySink* second,
+                                 recording::EntrySink* both) {
+    if (first && second) {
+        return both;
+    }
+    return first ? first : second;
 }
 
 }  // namespace
@@ -94,9 +102,7 @@ LiveDriver::LiveDriver(net::Loop& loop, SessionConfig config, Sink sink)
       m_recorder(config.settings.recording ? std::make_unique<Recorder>(*config.settings.recording)
                                            : nullptr),
       m_extraSink(config.settings.entrySink),
-      m_entrySink(!m_extraSink  ? m_recorder.get()
-                  : !m_recorder ? m_extraSink.get()
-                                : static_cast<recording::EntrySink*>(this)),
+      m_entrySink(selectSink(m_recorder.get(), m_extraSink.get(), this)),
       m_engine(loop.now(), std::move(config), *this),
       m_timer(loop) {}
 

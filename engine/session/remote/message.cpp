@@ -62,14 +62,11 @@ static void transfer(Archive& archive, session::remote::StartRequest& request) {
            protocolVersion, app, dnsConfig, stateFile, recording, entrySink, knownMembers, remote,
            pollInterval, rateLimit, emitMetrics, autoStart, allowAnySubnet, tunePoller, name,
            allowNameReuse, allowMerge, timing, verifyIncoming, verifyOutgoing, tags, meta,
-           allowServerTags, ackPayload, force, allow, udpBufferSize, compression,
-           deadNodeReclaimTime, requireNodeNames, tcpPings, noTcpPingsTo, tuneNode] =
-        request.settings;
+           allowServerTags, ackPayload, force, allow, tuneNode] = request.settings;
     archive(mode, seeds, bind, advertise, keys, label, skipInboundLabelCheck, protocolVersion, app,
             dnsConfig, knownMembers, remote.keyFile, pollInterval, rateLimit, emitMetrics,
             autoStart, allowAnySubnet, name, allowNameReuse, allowMerge, timing, verifyIncoming,
-            verifyOutgoing, tags, meta, allowServerTags, ackPayload, force, allow, udpBufferSize,
-            compression, deadNodeReclaimTime, requireNodeNames, tcpPings, noTcpPingsTo);
+            verifyOutgoing, tags, meta, allowServerTags, ackPayload, force, allow);
     transferPollerOverrides(archive, tunePoller);
     archive(request.previous);
 }

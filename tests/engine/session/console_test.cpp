@@ -189,10 +189,9 @@ TEST(Console, ParsesModeCommand) {
 
 TEST(Console, HelpListsEveryCommand) {
     const std::string help = "\n" + helpText();
-    for (const char* name :
-         {"members",      "join",   "leave", "send", "broadcast", "event",       "ping", "meta",
-          "tag",          "health", "keys",  "kill", "restart",   "fetch",       "poll", "gossip",
-          "connectivity", "doctor", "stop",  "help", "quit",      "acknowledge", "mode"}) {
+    for (const char* name : {"members", "join", "leave", "send", "broadcast", "event", "ping",
+                             "meta", "tag", "health", "keys", "kill", "restart", "connectivity",
+                             "doctor", "help", "quit", "acknowledge", "mode"}) {
         EXPECT_NE(help.find(std::string("\n") + name), std::string::npos) << name;
     }
 }
@@ -207,7 +206,7 @@ TEST(Console, CompletesCommandsOptionsAndNodes) {
     EXPECT_EQ(completeConsoleLine("send d", nodes).candidates, (Candidates{"db"}));
     EXPECT_EQ(completeConsoleLine("keys a", nodes).candidates, (Candidates{"add"}));
     EXPECT_TRUE(completeConsoleLine("members ", nodes).candidates.empty());
-    EXPECT_EQ(completeConsoleLine("", nodes).candidates.size(), 30u);
+    EXPECT_EQ(completeConsoleLine("", nodes).candidates.size(), 26u);
 }
 
 TEST(Console, QuotesCompletionsWithSpecialCharacters) {

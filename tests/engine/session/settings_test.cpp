@@ -34,11 +34,6 @@ TEST(Settings, MapsToNodeOptions) {
     LiveSettings settings = joinSettings();
     settings.name = "n1";
     settings.protocolVersion = 1;
-    settings.udpBufferSize = 9000;
-    settings.compression = false;
-    settings.deadNodeReclaimTime = std::chrono::seconds(30);
-    settings.requireNodeNames = true;
-    settings.noTcpPingsTo = {"a"};
     settings.allow = {"10.0.0.0/8"};
     settings.verifyIncoming = false;
     settings.skipInboundLabelCheck = true;
@@ -47,13 +42,6 @@ TEST(Settings, MapsToNodeOptions) {
     const auto options = makeOptions(settings);
     ASSERT_TRUE(options);
     EXPECT_EQ(options->versions.pCur, 1);
-    EXPECT_EQ(options->udpBufferSize, 9000u);
-    EXPECT_FALSE(options->enableCompression);
-    EXPECT_EQ(options->deadNodeReclaimTime, std::chrono::seconds(30));
-    EXPECT_TRUE(options->requireNodeNames);
-    EXPECT_FALSE(options->disableTcpPings);
-    EXPECT_TRUE(options->disableTcpPingsFor("a"));
-    EXPECT_FALSE(options->disableTcpPingsFor("b"));
     EXPECT_FALSE(options->allowed.allows(base::IpAddress::v4(127, 0, 0, 1)));
     EXPECT_EQ(options->suspicionMult, 9u);
     const auto security = makeSecurity(settings);
@@ -71,9 +59,6 @@ TEST(Settings, RejectsInvalidOptions) {
     settings = joinSettings();
     settings.protocolVersion = 6;
     EXPECT_NE(validationError(settings).find("protocol"), std::string::npos);
-    settings = joinSettings();
-    settings.udpBufferSize = 1;
-    EXPECT_NE(validationError(settings).find("UDP buffer"), std::string::npos);
     settings = joinSettings();
     settings.bind = "127.0.0.1 :1";
     EXPECT_NE(validationError(settings).find("does not contain an IP address"), std::string::npos);

@@ -45,10 +45,13 @@ JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now,
     }
     if (inputs.livePeers == 0) {
         m_unlistedSince.reset();
-        return inputs.checkingInbound || inputs.isDelayed ? Kind::Joining
-               : m_wasListed || !inputs.hasSeeds          ? Kind::Alone
-               : inputs.observers > 0                     ? Kind::Joining
-                                                          : Kind::Connecting;
+        if (inputs.checkingInbound || inputs.isDelayed) {
+            return Kind::Joining;
+        }
+        if (m_wasListed || !inputs.hasSeeds) {
+            return Kind::Alone;
+        }
+        return inputs.observers > 0 ? Kind::Joining : Kind::Connecting;
     }
     // The local node is joined if a peer lists it as alive. It also stays joined while it is only
     // suspected and can still refute.
@@ -76,7 +79,7 @@ JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now,
 base::Phrase JoinStateTracker::describe(Kind kind, const JoinStateInputs& inputs) const {
     switch (kind) {
         case Kind::Connecting:
-            return base::phrase("No node has responded yet. Retrying.");
+            return base::phrase("Contacting the seeds.");
         case Kind::Joining:
             if (inputs.checkingInbound) {
                 return base::phrase("Checking that nodes can ping this host before joining.");
@@ -169,14 +172,16 @@ base::Phrase JoinStateTracker::describe(Kind kind, const JoinStateInputs& inputs
         case Kind::Leaving:
             return base::phrase("Sending the leave message to peers.");
         case Kind::Left:
-            return m_awaitingAdmission
-                       ? base::phrase(
-                             "No leave message was needed because the local node had not joined.")
-                   : inputs.leaveUnacked
-                       ? base::phrase(
-                             "No peer acknowledged the leave message. Peers may mark the local "
-                             "node as dead.")
-                       : base::phrase("The local node left the cluster gracefully.");
+            if (m_awaitingAdmission) {
+                return base::phrase(
+                    "No leave message was needed because the local node had not joined.");
+            }
+            if (inputs.leaveUnacked) {
+                return base::phrase(
+                    "No peer acknowledged the leave message. Peers may mark the local node as "
+                    "dead.");
+            }
+            return base::phrase("The local node left the cluster gracefully.");
         case Kind::Observing:
         case Kind::Reconnecting:
         case Kind::UploadRequired:

@@ -57,7 +57,7 @@ void ClusterMonitor::setMode(base::Instant now, AccessMode mode) {
         configurePolling(now, {.paused = false});
     }
     const AccessMode before = std::exchange(m_config.settings.mode, mode);
-    if (mode == AccessMode::Observe && m_lastView) {
+    if (mode == AccessMode::Observe && m_hasView) {
         m_probes.startSampling();
     } else if (mode != AccessMode::Observe && before != AccessMode::ObserveTcp) {
         // Only Observe mode pings nodes. StopPolling ends all poller activity, so restart the poll
@@ -84,7 +84,7 @@ events::PollingState ClusterMonitor::configurePolling(base::Instant now,
     } else if (command.interval || wasPaused) {
         m_polls.restart();
     }
-    if (wasPaused && !m_polls.isPaused() && settings.mode == AccessMode::Observe && m_lastView) {
+    if (wasPaused && !m_polls.isPaused() && settings.mode == AccessMode::Observe && m_hasView) {
         m_probes.startSampling();
     }
     const events::PollingState state{m_polls.isPaused(), settings.pollInterval, settings.rateLimit};
@@ -101,8 +101,6 @@ void ClusterMonitor::submit(poller::PollerCommandId id, poller::PollerCommand co
         if (check->reverseProbe || m_config.settings.mode == AccessMode::Join) {
             check->versions = announcedVersions(m_config.settings);
         }
-    } else if (std::holds_alternative<poller::FetchMembers>(command) && id < kInternalIds) {
-        m_fetchId = id;
     }
     m_poller.submit(id, std::move(command));
 }
@@ -235,7 +233,7 @@ void ClusterMonitor::handleView(base::Instant now, const poller::MemberViewRef& 
             base::phrase("This cluster uses only TCP, like Loki, Mimir, Tempo and Cortex. Pings "
                          "and connectivity measurements are unavailable."));
     }
-    const bool isFirst = !std::exchange(m_lastView, view);
+    const bool isFirst = !std::exchange(m_hasView, true);
     if (isFirst && m_config.settings.mode == AccessMode::Observe && m_config.settings.autoStart &&
         !m_polls.isPaused()) {
         m_probes.startSampling();
@@ -250,15 +248,6 @@ void ClusterMonitor::handleResult(base::Instant now, const poller::PollerResult&
     // them.
     m_analyzer.evaluate(now);
     reportTraffic();
-    if (result.ok && result.id == m_fetchId && m_lastView) {
-        // The result of a fetch contains only the member count.
-        events::MemberListing listing;
-        listing.id = result.id;
-        for (const poller::ViewRow& row : m_lastView->rows) {
-            listing.members.push_back(diagnosis::toMember(row));
-        }
-        m_outbox.report(std::move(listing));
-    }
     swim::CommandResult reported{result.id, result.final, result.ok, result.text, {}};
     if (m_lastDiagnosis.id == result.id) {
         reported.ok = m_lastDiagnosis.finding->isHealthy();

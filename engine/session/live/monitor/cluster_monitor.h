@@ -89,9 +89,7 @@ private:
     /// The last diagnosis. The poller emits a check's result right after the check.
     events::EndpointDiagnosed m_lastDiagnosis;
     std::string m_excludedName;
-    /// The last member view received, and the ID of the last fetch requested by the user.
-    poller::MemberViewRef m_lastView;
-    poller::PollerCommandId m_fetchId = 0;
+    bool m_hasView = false;
     bool m_hasReportedTcpOnly = false;
 };
 

@@ -169,12 +169,10 @@ TEST(PollProgram, PrintsTextTable) {
 
 TEST(PollProgram, RepeatsUntilTimeLimit) {
     SingleNode member;
-    for (const PollSubcommand subcommand : {PollSubcommand::Members, PollSubcommand::Status}) {
-        const PollOutput result =
-            run(makeOptions(subcommand, member.address, {"--watch", "10ms", "--for", "1s"}));
-        EXPECT_EQ(result.code, 0) << result.errors;
-        EXPECT_GE(result.eventsNamed("memberList").size(), 2u);
-    }
+    const PollOutput result = run(
+        makeOptions(PollSubcommand::Status, member.address, {"--watch", "10ms", "--for", "1s"}));
+    EXPECT_EQ(result.code, 0) << result.errors;
+    EXPECT_GE(result.eventsNamed("memberList").size(), 2u);
 }
 
 TEST(PollProgram, WatchEndsWhenTheReaderExits) {
@@ -274,6 +272,23 @@ TEST(PollProgram, DoctorReportsNodeWithoutPeers) {
     EXPECT_EQ(result.code, 1) << result.errors;
     EXPECT_EQ(result.eventsNamed("diagnosis").front()["verdict"], "isolated");
     EXPECT_EQ(result.eventsNamed("diagnosis").front()["inboundUdp"], "yes");
+}
+
+TEST(PollProgram, DoctorPrintsNoBytesOfAValidResponse) {
+    SingleNode member;
+    PollProgramOptions options = makeOptions(PollSubcommand::Doctor, member.address);
+    options.json = false;
+    const std::string output = run(options).output;
+    EXPECT_NE(output.find("received a member list"), std::string::npos) << output;
+    EXPECT_EQ(output.find("Received bytes"), std::string::npos) << output;
+}
+
+TEST(PollProgram, PrintsAKeyErrorOnce) {
+    SingleNode member({}, {base::Bytes(16, 2)});
+    const PollOutput result = run(parseStatus(member.address, {}));
+    EXPECT_EQ(result.code, 3);
+    EXPECT_NE(result.errors.find("no gossip key"), std::string::npos) << result.errors;
+    EXPECT_EQ(result.output.find("no gossip key"), std::string::npos) << result.output;
 }
 
 TEST(PollProgram, DiagnosesMissingLabel) {

@@ -55,48 +55,20 @@ TEST(NodeOptions, RejectsEmptyViaCommand) {
 }
 
 TEST(NodeOptions, ParsesAdvancedSettings) {
-    const session::LiveSettings s = parseSettings({"--bind",
-                                                   "127.0.0.1:5",
-                                                   "--bind",
-                                                   "[::1]:5",
-                                                   "--protocol",
-                                                   "1",
-                                                   "--udp-buffer-size",
-                                                   "9000",
-                                                   "--no-compression",
-                                                   "--reclaim-after",
-                                                   "1.5",
-                                                   "--require-node-names",
-                                                   "--no-tcp-pings-to",
-                                                   "n2",
-                                                   "--dns-config",
-                                                   "/x",
-                                                   "--no-verify-incoming",
-                                                   "--no-verify-outgoing",
-                                                   "--skip-inbound-label-check",
-                                                   "--allow",
-                                                   "127.0.0.0/8",
-                                                   "--allow",
-                                                   "::1/128"});
+    const session::LiveSettings s = parseSettings(
+        {"--bind", "127.0.0.1:5", "--bind", "[::1]:5", "--protocol", "1", "--dns-config", "/x",
+         "--no-verify-incoming", "--no-verify-outgoing", "--skip-inbound-label-check", "--allow",
+         "127.0.0.0/8", "--allow", "::1/128"});
     EXPECT_EQ(s.bind, "127.0.0.1:5 [::1]:5");
     EXPECT_EQ(s.protocolVersion, 1);
-    EXPECT_EQ(s.udpBufferSize, 9000u);
-    EXPECT_FALSE(s.compression);
-    EXPECT_EQ(s.deadNodeReclaimTime, std::chrono::milliseconds(1500));
-    EXPECT_TRUE(s.requireNodeNames);
-    EXPECT_TRUE(s.tcpPings);
-    EXPECT_EQ(s.noTcpPingsTo, (std::vector<std::string>{"n2"}));
     EXPECT_EQ(s.dnsConfig, "/x");
     EXPECT_FALSE(s.verifyIncoming);
     EXPECT_FALSE(s.verifyOutgoing);
     EXPECT_TRUE(s.skipInboundLabelCheck);
     EXPECT_EQ(s.allow, (std::vector<std::string>{"127.0.0.0/8", "::1/128"}));
-    EXPECT_FALSE(parseSettings({"--no-tcp-pings"}).tcpPings);
 }
 
 TEST(NodeOptions, AppliesDefaults) {
-    EXPECT_TRUE(parseSettings({}).tcpPings);
-    EXPECT_TRUE(parseSettings({}).compression);
     EXPECT_TRUE(parseSettings({}).verifyIncoming);
     EXPECT_TRUE(parseSettings({}).verifyOutgoing);
 
@@ -191,6 +163,8 @@ TEST(NodeOptions, HelpAndVersionGoToStandardOutput) {
           "  connectivity ", "  doctor ", "  simulate "}) {
         EXPECT_NE(help.output.find(name), std::string::npos) << name;
     }
+    EXPECT_LT(help.output.find("  status "), help.output.find("Examples:"));
+    EXPECT_LT(help.output.find("Examples:"), help.output.find("Options:"));
     const ParsedNodeOptions version = parseNodeOptions({"--version"}, std::nullopt);
     EXPECT_TRUE(version.output.starts_with("swimscope-node "));
     EXPECT_EQ(version.exitCode, 0);

@@ -49,6 +49,7 @@ TEST(PollOptions, ParsesSubcommandSpecificOptions) {
     links.options->settings.tunePoller(poller);
     EXPECT_EQ(poller.linksPerHelper, 5);
     EXPECT_FALSE(parse({"a", "--name", "b"}, PollSubcommand::Members).options);
+    EXPECT_FALSE(parse({"a", "--watch", "1s"}, PollSubcommand::Members).options);
 }
 
 TEST(PollOptions, InvalidOptionsExitWithTwo) {

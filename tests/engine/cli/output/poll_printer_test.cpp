@@ -83,16 +83,6 @@ TEST(PollPrinter, WatchPrintsOnlyChangesAfterFirstReport) {
     EXPECT_EQ(endRound(printer), "");
 }
 
-TEST(PollPrinter, WatchRepeatsMemberListOnlyIfChanged) {
-    PollPrinter printer(printerOptions(PollSubcommand::Members, false, true));
-    printer.handle(viewRecord(wire::NodeState::Alive));
-    EXPECT_NE(endRound(printer), "");
-    printer.handle(viewRecord(wire::NodeState::Alive));
-    EXPECT_EQ(endRound(printer), "");
-    printer.handle(viewRecord(wire::NodeState::Suspect));
-    EXPECT_NE(endRound(printer).find("suspect"), std::string::npos);
-}
-
 TEST(PollPrinter, HeadlineIsFirstLine) {
     diagnosis::ClusterStatus status = makeStatus({makeMember("a", {diagnosis::Verdict::Alive})});
     status.headline.text = base::verbatim("Cluster healthy");
@@ -199,18 +189,6 @@ TEST(PollPrinter, TcpOnlyStatusHasNoRttColumn) {
     EXPECT_EQ(text.find("RTT"), std::string::npos) << text;
 }
 
-TEST(PollPrinter, RttJitterDoesNotReprintTable) {
-    using Link = poller::LinkProbed;
-    PollPrinter printer(printerOptions(PollSubcommand::Connectivity, false, true));
-    const auto measure = [&printer](Link::Verdict verdict, base::Duration rtt) {
-        printer.handle(recordAt(1s, poller::PollerEvent(Link{"a", "b", verdict, rtt, {}, {}})));
-        return endRound(printer);
-    };
-    EXPECT_NE(measure(Link::Verdict::Reachable, 1ms).find("1.0"), std::string::npos);
-    EXPECT_EQ(measure(Link::Verdict::Reachable, 25ms), "");
-    EXPECT_NE(measure(Link::Verdict::Unreachable, 25ms).find("FAIL"), std::string::npos);
-}
-
 TEST(PollPrinter, OmitsGossipByDefault) {
     PollPrinter text(printerOptions(PollSubcommand::Status, false, false));
     EXPECT_EQ(text.handle(gossipRecord()), "");
@@ -248,6 +226,18 @@ TEST(FindingFeed, PrintsActiveAndResolvedFindingsAsText) {
     EXPECT_NE(formatFindingChanges(*partitioned, *healthy, now, /*json=*/false)
                   .find("resolved: Network partition"),
               std::string::npos);
+}
+
+TEST(FindingFeed, AbbreviatesTheExplanationOfAnActiveFinding) {
+    diagnosis::Finding finding = makeFinding();
+    finding.cause = diagnosis::CauseCode::NoKey;
+    finding.evidence = {base::verbatim("No key is configured.")};
+    finding.advice = base::verbatim("Set the key.");
+    const std::string line = "refused: No key is configured. Set the key.\n";
+    FindingFeed feed(/*json=*/false);
+    EXPECT_EQ(feed.abbreviate(line), line);
+    feed.update(statusUpdate(std::vector{finding}).status, {});
+    EXPECT_EQ(feed.abbreviate(line), "refused: See the finding no-key.\n");
 }
 
 TEST(PollPrinter, ListsUnresponsiveNodes) {

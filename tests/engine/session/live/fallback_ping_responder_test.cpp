@@ -98,12 +98,11 @@ TEST(FallbackPingResponder, AcksQueuedPingsAfterSleep) {
     node.responder->sleepFor(std::chrono::hours(1));
 }
 
-TEST(FallbackPingResponder, IgnoresPingsThatNodeWouldIgnore) {
-    BusyNode node({"busy", /*namesRequired=*/true});
+TEST(FallbackPingResponder, IgnoresPingsForAnotherNode) {
+    BusyNode node({"busy"});
     node.ping(1, "other", "peer");
-    node.ping(2, "busy");
-    node.ping(3, "busy", "peer");
-    EXPECT_EQ(node.ackedSeqNo(), 3u);
+    node.ping(2, "busy", "peer");
+    EXPECT_EQ(node.ackedSeqNo(), 2u);
 }
 
 }  // namespace

@@ -280,9 +280,6 @@ TEST(JoinSession, PollsClusterInJoinMode) {
     EXPECT_TRUE(awaitAlive(pair.a, 2));
     EXPECT_TRUE(awaitAlive(pair.b, 2));
     EXPECT_TRUE(pair.a.execute(poller::PollerCommand(poller::FetchMembers{addressOf(pair.b)})).ok);
-    EXPECT_TRUE(pair.a.awaitEvent<events::MemberListing>([](const events::MemberListing& table) {
-        return table.id != 0 && table.members.size() == 2;
-    }));
     EXPECT_TRUE(pair.a.execute(poller::PollerCommand(poller::StopPolling{})).ok);
 }
 

@@ -162,19 +162,6 @@ TEST(ObserveSession, ConnectionStateShowsRunningMeasurement) {
     EXPECT_TRUE(observing.awaitEvent<events::ConnectionState>(measures(0)));
 }
 
-TEST(ObserveSession, SamplingGossipChangesMode) {
-    SessionHarness node(memberSettings("one"));
-    SessionHarness observing(observerSettings(addressOf(node)));
-    const auto isAt = [](AccessMode mode) {
-        return [=](const events::ConnectionState& state) { return state.mode == mode; };
-    };
-    EXPECT_TRUE(observing.execute(poller::PollerCommand(poller::SampleGossip{})).ok);
-    EXPECT_TRUE(observing.awaitEvent<events::ConnectionState>(isAt(AccessMode::Observe)));
-    observing.clearEvents();
-    EXPECT_TRUE(observing.execute(poller::PollerCommand(poller::SampleGossip{-1})).ok);
-    EXPECT_TRUE(observing.awaitEvent<events::ConnectionState>(isAt(AccessMode::ObserveTcp)));
-}
-
 TEST(ObserveSession, UsesTheKeyThatTheNodeAccepts) {
     LiveSettings locked = memberSettings("locked");
     locked.keys = {base::Bytes(16, 2)};
@@ -230,7 +217,6 @@ TEST(ObserveSession, PollsAndPingsOverIpv6) {
     EXPECT_EQ(observing.awaitEvent<events::SessionStarted>()->address.ip.toString(), "::1");
     EXPECT_TRUE(observing.awaitEvent<poller::PingCompleted>(
         [](const poller::PingCompleted& pinged) { return pinged.node == "six" && pinged.rtt; }));
-    EXPECT_TRUE(observing.execute(poller::PollerCommand(poller::SampleGossip{-1})).ok);
 }
 
 }  // namespace
