@@ -71,7 +71,7 @@ TEST(EndpointDiagnosis, ReportsHealthyMember) {
     expectComplete(finding, kHealthy);
     EXPECT_TRUE(mentions(joinLines(finding->evidence), "ack received in"))
         << joinLines(finding->evidence);
-    EXPECT_EQ(finding->bytes.front(), 0x06);
+    EXPECT_TRUE(finding->bytes.empty());
 }
 
 EndpointDiagnosis diagnoseForJoin(const FakeMember& member, std::optional<base::Endpoint> self) {
