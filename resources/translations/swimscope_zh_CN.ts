@@ -10012,6 +10012,30 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Lab map</source>
             <translation>实验室节点图</translation>
         </message>
+        <message>
+            <source>Partition: %1 | %2</source>
+            <translation>分区：%1 | %2</translation>
+        </message>
+        <message>
+            <source>TCP segments cannot be dropped or delayed because TCP would retransmit them.</source>
+            <translation>无法丢弃或延迟 TCP 报文段，因为 TCP 会重传。</translation>
+        </message>
+        <message>
+            <source>Drop message</source>
+            <translation>丢弃消息</translation>
+        </message>
+        <message>
+            <source>Delay by 100 ms</source>
+            <translation>延迟 100 毫秒</translation>
+        </message>
+        <message>
+            <source>Delay by 1 s</source>
+            <translation>延迟 1 秒</translation>
+        </message>
+        <message>
+            <source>Inspect message</source>
+            <translation>查看消息</translation>
+        </message>
     </context>
     <context>
         <name>MapText</name>
@@ -12809,33 +12833,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>History (hours)</source>
             <translation>历史记录（小时）</translation>
-        </message>
-    </context>
-    <context>
-        <name>MapPointer</name>
-        <message>
-            <source>Partition: %1 | %2</source>
-            <translation>分区：%1 | %2</translation>
-        </message>
-        <message>
-            <source>TCP segments cannot be dropped or delayed because TCP would retransmit them.</source>
-            <translation>无法丢弃或延迟 TCP 报文段，因为 TCP 会重传。</translation>
-        </message>
-        <message>
-            <source>Drop message</source>
-            <translation>丢弃消息</translation>
-        </message>
-        <message>
-            <source>Delay by 100 ms</source>
-            <translation>延迟 100 毫秒</translation>
-        </message>
-        <message>
-            <source>Delay by 1 s</source>
-            <translation>延迟 1 秒</translation>
-        </message>
-        <message>
-            <source>Inspect message</source>
-            <translation>查看消息</translation>
         </message>
     </context>
     <context>

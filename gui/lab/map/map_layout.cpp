@@ -3,6 +3,7 @@
 #include <QMap>
 #include <algorithm>
 #include <cmath>
+#include <limits>
 
 #include "gui/widgets/style/zoom.h"
 
@@ -21,7 +22,28 @@ constexpr double kRowStep = 0.866;
 constexpr double kMaxPitch = 44;
 
 double ringNodeRadius(int count) {
-    return count <= 60 ? 10 : count <= 150 ? 7 : 5;
+    if (count <= 60) {
+        return 10;
+    }
+    return count <= 150 ? 7 : 5;
+}
+
+double vectorLength(const QPointF& dir) {
+    return std::hypot(dir.x(), dir.y());
+}
+
+QPointF unitVector(MapLayout::Direction dir) {
+    switch (dir) {
+        case MapLayout::Direction::Left:
+            return {-1, 0};
+        case MapLayout::Direction::Right:
+            return {1, 0};
+        case MapLayout::Direction::Up:
+            return {0, -1};
+        case MapLayout::Direction::Down:
+            break;
+    }
+    return {0, 1};
 }
 
 QString namePrefix(const QString& name) {
@@ -162,7 +184,6 @@ void MapLayout::arrangeRing(int count, const QSizeF& area, double labelWidth) {
     m_bounds = QRectF(m_center.x() - m_ringRadius - sideMargin,
                       m_center.y() - m_ringRadius - scaled(kRingMargin),
                       2 * (m_ringRadius + sideMargin), 2 * (m_ringRadius + scaled(kRingMargin)));
-    buildSpatialIndex();
 }
 
 void MapLayout::arrangeZones(const std::vector<MapZone>& zones, const QSizeF& area,
@@ -199,7 +220,6 @@ void MapLayout::arrangeZones(const std::vector<MapZone>& zones, const QSizeF& ar
     }
     m_bounds = taken.adjusted(-kMargin, -kMargin, kMargin - m_pitch, kMargin - m_pitch / 2);
     m_center = m_bounds.center();
-    buildSpatialIndex();
 }
 
 void MapLayout::arrangeMatrix(int count, const QSizeF& area) {
@@ -220,7 +240,55 @@ void MapLayout::arrangeMatrix(int count, const QSizeF& area) {
     m_bounds = QRectF(0, 0, columns * m_pitch, rows * m_pitch)
                    .adjusted(-kMargin, -kMargin, kMargin, kMargin);
     m_center = m_bounds.center();
-    buildSpatialIndex();
+}
+
+int MapLayout::nodeAt(const QPointF& pos, double slack) const {
+    int nearest = -1;
+    double minimum = m_radius + slack;
+    for (int node = 0; node < count(); ++node) {
+        const QPointF offset = position(node) - pos;
+        if (std::abs(offset.x()) <= minimum && vectorLength(offset) <= minimum) {
+            minimum = vectorLength(offset);
+            nearest = node;
+        }
+    }
+    return nearest;
+}
+
+std::vector<int> MapLayout::nodesInside(const QPolygonF& area) const {
+    const QRectF box = area.boundingRect();
+    std::vector<int> found;
+    for (int node = 0; node < count(); ++node) {
+        if (box.contains(position(node)) && area.containsPoint(position(node), Qt::OddEvenFill)) {
+            found.push_back(node);
+        }
+    }
+    return found;
+}
+
+int MapLayout::neighbor(int node, Direction dir) const {
+    if (node < 0 || node >= count()) {
+        return empty() ? -1 : 0;
+    }
+    if (m_shape == MapShape::Ring) {
+        const bool clockwise = dir == Direction::Right || dir == Direction::Down;
+        return (node + (clockwise ? 1 : count() - 1)) % count();
+    }
+    const QPointF direction = unitVector(dir);
+    const QPointF from = position(node);
+    int best = node;
+    double minimum = std::numeric_limits<double>::max();
+    // Pick the nearest node within 45 degrees of the direction.
+    for (int other = 0; other < count(); ++other) {
+        const QPointF step = position(other) - from;
+        const double ahead = QPointF::dotProduct(step, direction);
+        const double aside = vectorLength(step - direction * ahead);
+        if (ahead > 0.3 * m_pitch && aside <= ahead && ahead + 2 * aside < minimum) {
+            minimum = ahead + 2 * aside;
+            best = other;
+        }
+    }
+    return best;
 }
 
 }  // namespace swimscope::gui

@@ -65,18 +65,13 @@ public:
 
     /// Returns the nearest node whose symbol is within `slack` of the position, or -1.
     int nodeAt(const QPointF& pos, double slack = 2) const;
-    std::vector<int> nodesInside(const QRectF& box) const;
-    std::vector<int> nodesInside(const QPolygonF& lasso) const;
+    std::vector<int> nodesInside(const QPolygonF& area) const;
     /// Returns the node that an arrow key moves to, or `node` itself if there is none in that
     /// direction. In a ring, Right and Down move clockwise.
     int neighbor(int node, Direction direction) const;
 
 private:
     void clear(MapShape shape, std::size_t count);
-    void buildSpatialIndex();
-    std::size_t cellIndex(const QPointF& pos) const;
-    template <typename Visitor>
-    void forEachNodeInArea(const QRectF& box, const Visitor& visit) const;
 
     MapShape m_shape = MapShape::Ring;
     std::vector<QPointF> m_positions;
@@ -87,15 +82,6 @@ private:
     QPointF m_center;
     double m_ringRadius = 0;
     std::vector<Title> m_titles;
-    /// Spatial index for hit testing. m_extent bounds all nodes and is divided into square cells,
-    /// numbered row by row. m_sorted lists the nodes by cell, and m_cellStarts gives the position
-    /// in m_sorted at which each cell's nodes begin.
-    QRectF m_extent;
-    double m_gridCellSize = 1;
-    int m_columns = 1;
-    int m_rows = 1;
-    std::vector<int> m_cellStarts;
-    std::vector<int> m_sorted;
 };
 
 }  // namespace swimscope::gui

@@ -32,8 +32,7 @@ MapView::MapView(LabModel& model, QWidget* parent) : QWidget(parent), m_model(mo
     makeColumnLayout(this, {makeToolBar(), {m_map, 1}});
     makeZoomButtons();
     connect(m_map, &LabMap::shapeChanged, this, &MapView::onShapeChanged);
-    connect(&m_map->pointer(), &MapPointer::partitioningChanged, m_partition,
-            &QToolButton::setChecked);
+    connect(m_map, &LabMap::partitioningChanged, m_partition, &QToolButton::setChecked);
     setAccessibleName(tr("Map"));
     const std::array titles = {tr("Ring"), tr("Zones"), tr("Matrix")};
     for (int shape = 0; shape < kShapes; ++shape) {
@@ -78,7 +77,7 @@ QWidget* MapView::makeToolBar() {
     row->addSpacing(10);
     row->addWidget(m_legend, 1);
     connect(m_actualStateBox, &QCheckBox::toggled, m_map, &LabMap::setShowActualState);
-    connect(m_partition, &QToolButton::toggled, &m_map->pointer(), &MapPointer::setPartitioning);
+    connect(m_partition, &QToolButton::toggled, m_map, &LabMap::setPartitioning);
     return bar;
 }
 

@@ -80,13 +80,13 @@ private Q_SLOTS:
 
     void lassoCreatesPartition() {
         MapPointerFixture fixture(labFrame(8));
-        fixture.map.pointer().setPartitioning(true);
+        fixture.map.setPartitioning(true);
         fixture.drag(fixture.rightHalf());
         QCOMPARE(fixture.requested.size(), 1);
         const auto fault = std::get<sim::Fault>(fixture.request<sim::ApplyAction>(0).action);
         QCOMPARE(std::get<sim::Partition>(fault).groups,
                  (std::vector<std::vector<sim::HostId>>{{2, 3, 4}}));
-        QVERIFY(!fixture.map.pointer().isPartitioning());
+        QVERIFY(!fixture.map.isPartitioning());
     }
 
     void shiftDragPartitionsUnlessEmpty() {

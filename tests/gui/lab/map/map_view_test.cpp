@@ -51,8 +51,8 @@ private Q_SLOTS:
         QVERIFY(view.map().scene().showActualState);
         auto* partition = view.findChild<QToolButton*>("mapPartition");
         partition->click();
-        QVERIFY(view.map().pointer().isPartitioning());
-        view.map().pointer().setPartitioning(false);
+        QVERIFY(view.map().isPartitioning());
+        view.map().setPartitioning(false);
         QVERIFY(!partition->isChecked());
         view.findChild<QToolButton*>("mapZoomIn")->click();
         QVERIFY(view.map().scene().view.scale() > 1);
