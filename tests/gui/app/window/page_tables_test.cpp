@@ -1,12 +1,11 @@
 #include <QApplication>
 #include <QLineEdit>
-#include <QListView>
+#include <QtTest>
 
 #include "gui/models/common/text_format.h"
 #include "gui/pages/connectivity/connectivity_matrix.h"
 #include "gui/pages/connectivity/connectivity_page.h"
 #include "gui/pages/events/events_page.h"
-#include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/member_views/member_views_matrix.h"
 #include "gui/pages/member_views/member_views_page.h"
