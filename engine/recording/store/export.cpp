@@ -81,20 +81,22 @@ void copySummary(Database& source, Database& target, TimeRange range) {
     });
 }
 
-void copyRange(Database& source, Database& target, TimeRange range) {
+void copyRange(Database& source, Database& target, TimeRange range, std::atomic<int>& percent) {
     const std::vector<SegmentInfo> segments = selectSegments(source, range);
     if (segments.empty()) {
         return source.fail(
             {base::phrase("Cannot export: nothing was recorded in this time range")});
     }
     createSchema(target);
-    for (const SegmentInfo& segment : segments) {
-        copySegment(source, target, segment.id);
+    for (std::size_t i = 0; i < segments.size(); ++i) {
+        percent = static_cast<int>(100 * i / segments.size());
+        copySegment(source, target, segments[i].id);
     }
     copySummary(source, target, {segments.front().time.from, segments.back().time.until});
 }
 
-base::Status writeExport(Database& source, Database target, TimeRange range) {
+base::Status writeExport(Database& source, Database target, TimeRange range,
+                         std::atomic<int>& percent) {
     std::uint64_t sourceBytes = 0;
     const base::Status measured = source.transact([&] { sourceBytes = source.querySize(); });
     // Lets a session that continues the file apply its retention limits.
@@ -105,8 +107,8 @@ base::Status writeExport(Database& source, Database target, TimeRange range) {
     }
     return target.transact([&] {
         // The smallest rows count several times their stored size toward the limit.
-        const base::Status copied = source.transact([&] { copyRange(source, target, range); },
-                                                    kMaxReadBytes + 4 * sourceBytes);
+        const base::Status copied = source.transact(
+            [&] { copyRange(source, target, range, percent); }, kMaxReadBytes + 4 * sourceBytes);
         if (!copied) {
             target.fail({copied.error()});
         }
@@ -115,7 +117,8 @@ base::Status writeExport(Database& source, Database target, TimeRange range) {
 
 }  // namespace
 
-base::Status exportDatabase(Database& source, TimeRange range, const std::string& path) {
+base::Status exportDatabase(Database& source, TimeRange range, const std::string& path,
+                            std::atomic<int>& percent) {
     std::error_code error;
     if (std::filesystem::equivalent(source.displayName(), path, error)) {
         return base::Error{base::phrase("Cannot export to {0}: it is the open recording", path)};
@@ -132,7 +135,7 @@ base::Status exportDatabase(Database& source, TimeRange range, const std::string
         return makeWriteError(path, error);
     }
     base::Status written =
-        writeExport(source, Database(temporary, Database::Access::Write, path), range);
+        writeExport(source, Database(temporary, Database::Access::Write, path), range, percent);
     if (written) {
         // SQLite would apply the log of the replaced database to the new file.
         deleteJournals(path);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <string>
 
 #include "engine/base/result.h"
@@ -8,7 +9,8 @@
 namespace swimscope::recording::storage {
 
 /// Implements StoreReader::exportRange(). Rows are copied to a new database, so the file has no
-/// free pages with data from outside the range.
-base::Status exportDatabase(Database& source, TimeRange range, const std::string& path);
+/// free pages with data from outside the range. `percent` receives the share of copied segments.
+base::Status exportDatabase(Database& source, TimeRange range, const std::string& path,
+                            std::atomic<int>& percent);
 
 }  // namespace swimscope::recording::storage

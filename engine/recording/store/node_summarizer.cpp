@@ -58,7 +58,7 @@ void NodeSummarizer::compareMembers(WallTime now, const diagnosis::MemberStatuse
         const diagnosis::MemberStatus* before = old < m_members.size() ? &m_members[old] : nullptr;
         const diagnosis::MemberStatus* after = next < members.size() ? &members[next] : nullptr;
         if (!after || (before && before->name() < after->name())) {
-            closeInterval(now, m_members[old++].name());
+            removeMember(now, m_members[old++]);
         } else if (!before || after->name() < before->name()) {
             writeIdentity(*after);
             openInterval(now, after->name(), conditions.laneState(*after));
@@ -82,6 +82,16 @@ void NodeSummarizer::compareMembers(WallTime now, const diagnosis::MemberStatuse
         }
     }
     m_members = members;
+}
+
+void NodeSummarizer::removeMember(WallTime now, const diagnosis::MemberStatus& member) {
+    if (!member.isSwimscopeNode() || member.verdict() != diagnosis::Verdict::Alive) {
+        closeInterval(now, member.name());
+        return;
+    }
+    // The local node disappears while alive only if its join was refused, so it was never a member.
+    m_batch.push_back(
+        {"DELETE FROM node_states WHERE until_ms IS NULL AND node = ?", {member.name()}});
 }
 
 void NodeSummarizer::writeIdentity(const diagnosis::MemberStatus& member) {

@@ -32,6 +32,7 @@ private:
 
     void compareMembers(WallTime now, const diagnosis::MemberStatuses& members,
                         const Conditions& conditions);
+    void removeMember(WallTime now, const diagnosis::MemberStatus& member);
     void writeIdentity(const diagnosis::MemberStatus& member);
     void openInterval(WallTime now, std::string_view node, LaneState state);
     void closeInterval(WallTime now, std::string_view node);

@@ -155,7 +155,11 @@ base::Result<base::Bytes> StoreReader::readSegment(std::int64_t id) {
 }
 
 base::Status StoreReader::exportRange(TimeRange range, const std::string& path) {
-    return storage::exportDatabase(*m_impl->database, range, path);
+    storage::Database& database = *m_impl->database;
+    database.setCancellationFlag(&progress().isCanceled);
+    base::Status exported = storage::exportDatabase(database, range, path, progress().percent);
+    database.setCancellationFlag(nullptr);
+    return exported;
 }
 
 }  // namespace swimscope::recording

@@ -23,9 +23,9 @@ struct SegmentInfo {
 
 /// Lets another thread follow and cancel the work of a StoreReader and its Replayers.
 struct LoadProgress {
-    /// While it is true, reads and replays fail. An export is not canceled.
+    /// While it is true, reads, replays and exports fail.
     std::atomic<bool> isCanceled = false;
-    /// How much of the current segment a Replayer has decoded, from 0 to 100.
+    /// How much of an export or of the segment that a Replayer decodes is done, from 0 to 100.
     std::atomic<int> percent = 0;
 };
 

@@ -322,7 +322,8 @@ base::Status StoreWriter::rewind(WallTime time, const std::string& path) {
     beginGap(m_impl->latest);
     base::Status saved = commit(m_impl->latest);
     if (saved && !path.empty()) {
-        saved = storage::exportDatabase(database, {time, m_impl->latest}, path);
+        std::atomic<int> percent = 0;
+        saved = storage::exportDatabase(database, {time, m_impl->latest}, path, percent);
     }
     if (!saved) {
         return saved;

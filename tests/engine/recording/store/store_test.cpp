@@ -499,12 +499,13 @@ TEST_F(Store, LoopbackSeedDoesNotIdentifyACluster) {
     }
 }
 
-TEST_F(Store, CancellationStopsReadsButNotAnExport) {
+TEST_F(Store, CancellationStopsReadsAndExports) {
     recordSample();
     const auto reader = openReader();
     reader->progress().isCanceled = true;
     EXPECT_FALSE(reader->readSummary(kAllTime));
-    EXPECT_TRUE(reader->exportRange(kAllTime, folder + "/export"));
+    EXPECT_FALSE(reader->exportRange(kAllTime, folder + "/export"));
+    EXPECT_FALSE(fs::exists(folder + "/export"));
     reader->progress().isCanceled = false;
     EXPECT_TRUE(reader->readSummary(kAllTime));
 }
