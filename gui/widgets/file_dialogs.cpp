@@ -17,6 +17,12 @@ bool isOnRealFileSystem(const QString& folder) {
     return QFileInfo(folder).isDir() && QStorageInfo(folder).bytesTotal() > 0;
 }
 
+/// Returns "csv" for "CSV files (*.csv)", and an empty string for "All files (*)".
+QString filterSuffix(const QString& filter) {
+    static const QRegularExpression pattern(QStringLiteral("\\*\\.(\\w+)"));
+    return pattern.match(filter).captured(1);
+}
+
 QString runFileDialog(QFileDialog& dialog, const QStringList& filters) {
     const QString key = QStringLiteral("files/folder");
     QSettings settings;
@@ -41,8 +47,26 @@ QString chooseFileToSave(QWidget& parent, const QString& title, const QString& n
     dialog.setAcceptMode(QFileDialog::AcceptSave);
     // Let the dialog add the extension, so that its overwrite prompt checks the final name.
     dialog.setDefaultSuffix(QFileInfo(name).suffix());
+    QObject::connect(&dialog, &QFileDialog::filterSelected, &dialog,
+                     [&](const QString& filter) { dialog.setDefaultSuffix(filterSuffix(filter)); });
     dialog.selectFile(name);
-    return runFileDialog(dialog, filters);
+    QString path = runFileDialog(dialog, filters);
+    while (!path.isEmpty() && dialog.selectedNameFilter() != filters.first()) {
+        const QString suffix = filterSuffix(dialog.selectedNameFilter());
+        const QString typed = QFileInfo(path).suffix();
+        if (suffix.isEmpty() || typed.compare(suffix, Qt::CaseInsensitive) == 0) {
+            break;
+        }
+        // Some desktop dialogs keep the proposed extension when the type changes.
+        path.chop(typed == QFileInfo(name).suffix() ? typed.size() + 1 : 0);
+        path += QLatin1Char('.') + suffix;
+        if (QFileInfo::exists(path)) {
+            // The overwrite prompt has not checked this name.
+            dialog.selectFile(path);
+            path = dialog.exec() == QDialog::Accepted ? dialog.selectedFiles().value(0) : QString();
+        }
+    }
+    return path;
 }
 
 QString chooseFileToOpen(QWidget& parent, const QString& title, const QStringList& filters) {

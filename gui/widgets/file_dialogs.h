@@ -8,7 +8,8 @@ class QWidget;
 namespace swimscope::gui {
 
 /// Asks for a file to write, starting in the last used folder, which persists across runs. The
-/// extension of `name` is appended if the user types none. Returns an empty string if canceled.
+/// result has the extension of the chosen file type. With the first type, the user may also type
+/// another extension. Returns an empty string if canceled.
 QString chooseFileToSave(QWidget& parent, const QString& title, const QString& name,
                          const QStringList& filters);
 /// Like chooseFileToSave(), but asks for an existing file to read.

@@ -10,7 +10,6 @@
 #include <QLineEdit>
 #include <QPainter>
 #include <QScreen>
-#include <QStyledItemDelegate>
 #include <QTextDocumentFragment>
 #include <QToolTip>
 #include <algorithm>
@@ -104,10 +103,10 @@ QString toolTipAt(const QWidget& widget, const QPoint& at) {
 /// Widens a combo box popup to fit its items; by default it is only as wide as the combo box.
 void widenPopup(QWidget& list) {
     const auto* choice = qobject_cast<const QComboBox*>(list.parentWidget());
-    const auto* view = list.findChild<QAbstractItemView*>();
-    if (choice == nullptr || view == nullptr) {
+    if (choice == nullptr || !list.isWindow() || choice->view()->window() != &list) {
         return;
     }
+    const QAbstractItemView* view = choice->view();
     const int padding = list.width() - view->viewport()->width();
     const QRect available = list.screen()->availableGeometry();
     const int width =
@@ -127,13 +126,6 @@ ElidingProxyStyle::ElidingProxyStyle(const QString& baseStyle) : QProxyStyle(bas
 void ElidingProxyStyle::install(const QString& baseStyle) {
     QApplication::setStyle(
         new ElidingProxyStyle(baseStyle.isEmpty() ? QApplication::style()->name() : baseStyle));
-}
-
-void ElidingProxyStyle::polish(QWidget* widget) {
-    QProxyStyle::polish(widget);
-    if (auto* choice = qobject_cast<QComboBox*>(widget)) {
-        choice->setItemDelegate(new QStyledItemDelegate(choice));
-    }
 }
 
 void ElidingProxyStyle::drawControl(ControlElement element, const QStyleOption* option,
@@ -162,7 +154,7 @@ void ElidingProxyStyle::drawItemText(QPainter* painter, const QRect& rect, int f
 }
 
 bool ElidingProxyStyle::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::Show && watched->inherits("QComboBoxPrivateContainer")) {
+    if (event->type() == QEvent::Show && watched->isWidgetType()) {
         widenPopup(static_cast<QWidget&>(*watched));
     }
     if (event->type() != QEvent::ToolTip || !watched->isWidgetType()) {

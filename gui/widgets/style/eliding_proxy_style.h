@@ -11,13 +11,10 @@ class ElidingProxyStyle final : public QProxyStyle {
     Q_OBJECT
 
 public:
-    using QProxyStyle::polish;
     /// Installs the style on the application, wrapping `baseStyle` or, if that is empty, the
     /// current style.
     static void install(const QString& baseStyle);
 
-    /// Gives combo boxes a styled delegate so that the style sheet applies to their popup rows.
-    void polish(QWidget* widget) override;
     void drawControl(ControlElement element, const QStyleOption* option, QPainter* painter,
                      const QWidget* widget) const override;
     void drawItemText(QPainter* painter, const QRect& rect, int flags, const QPalette& palette,

@@ -264,7 +264,12 @@ void ThemeNotifier::apply(ThemeChoice choice) {
     // Set the style sheet last, because its palette references are resolved when widgets are
     // polished.
     if (auto* application = qobject_cast<QApplication*>(QCoreApplication::instance())) {
-        runPreservingFonts([&] { application->setStyleSheet(styleSheet(*g_current)); });
+        runPreservingFonts([&] {
+            // Replacing a style sheet directly polishes each widget once per ancestor, and keeps
+            // the fonts of the previous zoom.
+            application->setStyleSheet({});
+            application->setStyleSheet(styleSheet(*g_current));
+        });
     }
     m_busy = false;
     Q_EMIT changed();

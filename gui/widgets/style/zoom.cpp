@@ -3,7 +3,6 @@
 #include <QApplication>
 #include <QEvent>
 #include <QHash>
-#include <QStyle>
 #include <QVariant>
 #include <QWidget>
 #include <algorithm>
@@ -49,11 +48,6 @@ void Zoom::setPercent(int percent) {
     QApplication::setFont(body);
     QCoreApplication::sendPostedEvents(nullptr, QEvent::ApplicationFontChange);
     for (QWidget* widget : QApplication::allWidgets()) {
-        // Widgets styled by the style sheet keep their old font until they are repolished.
-        if (!fonts.contains(widget)) {
-            widget->style()->unpolish(widget);
-            widget->style()->polish(widget);
-        }
         const QVariant height = widget->property(kDesignHeight);
         if (height.isValid()) {
             widget->setFixedHeight(scaled(height.toInt()));

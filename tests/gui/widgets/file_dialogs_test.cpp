@@ -1,6 +1,7 @@
 #include "gui/widgets/file_dialogs.h"
 
 #include <QFileDialog>
+#include <QLineEdit>
 #include <QSettings>
 #include <QTemporaryDir>
 #include <QTimer>
@@ -21,7 +22,8 @@ class FileDialogsTest : public QObject {
         QTimer::singleShot(0, this, [answer] {
             answer(*qobject_cast<QFileDialog*>(QApplication::activeModalWidget()));
         });
-        return chooseFileToSave(m_window, "Export", "rows.csv", {"Tables (*.csv)"});
+        return chooseFileToSave(m_window, "Export", "rows.csv",
+                                {"Tables (*.csv)", "JSON files (*.json)"});
     }
     /// Returns the folder in which the dialog opens.
     QString folder() {
@@ -67,6 +69,17 @@ private Q_SLOTS:
             // visits the folder.
             QSettings().setValue("files/folder", QString(path));
             QCOMPARE(folder(), before);
+        }
+    }
+
+    void chosenFileTypeDecidesTheExtension() {
+        for (const char* typed : {"out", "out.csv", "out.json"}) {
+            const QString path = runSaveDialog([&](QFileDialog& dialog) {
+                dialog.selectNameFilter("JSON files (*.json)");
+                dialog.findChild<QLineEdit*>("fileNameEdit")->setText(m_directory.filePath(typed));
+                static_cast<QDialog&>(dialog).accept();
+            });
+            QCOMPARE(path, m_directory.filePath("out.json"));
         }
     }
 

@@ -1,11 +1,16 @@
 #include "gui/widgets/style/eliding_proxy_style.h"
 
+#include <QAbstractItemDelegate>
+#include <QApplication>
+#include <QComboBox>
 #include <QHeaderView>
 #include <QLabel>
+#include <QPointer>
 #include <QPushButton>
 #include <QTableWidget>
 
 #include "gui/widgets/style/style_sheet.h"
+#include "gui/widgets/style/theme.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/truncated_text.h"
 
@@ -54,6 +59,23 @@ private Q_SLOTS:
             const QString elided = paintedTexts(*widget).value(0).text;
             QVERIFY2(elided.startsWith("eu") && elided.endsWith("23"), qPrintable(elided));
         }
+    }
+
+    void comboBoxPopupIsStyledAndFitsItsItems() {
+        qApp->setStyleSheet(styleSheet(Theme::light()));
+        QComboBox choice;
+        choice.addItem(m_text);
+        choice.setFixedWidth(80);
+        choice.show();
+        const QPointer delegate = choice.itemDelegate();
+        choice.style()->polish(&choice);
+        QVERIFY(choice.itemDelegate() == delegate);
+        qApp->setStyleSheet({});
+        qApp->setStyleSheet(styleSheet(Theme::dark()));
+        choice.showPopup();
+        QVERIFY(choice.view()->sizeHintForRow(0) >= 24);
+        QVERIFY(choice.view()->window()->width() > choice.fontMetrics().horizontalAdvance(m_text));
+        qApp->setStyleSheet({});
     }
 
     void tooltipsShowFullCellAndHeaderText() {
