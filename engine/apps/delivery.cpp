@@ -58,7 +58,7 @@ base::Status checkMessage(Application application, base::BytesView payload, bool
                 payload.front() <= static_cast<std::uint8_t>(SerfType::Relay)) {
                 return base::Error{
                     base::phrase("Cannot send: the first byte would be read as a Serf message "
-                                 "type. Use the Swimscope envelope (--envelope).")};
+                                 "type. Use the Swimscope envelope (CLI: --envelope).")};
             }
             break;
         case Application::Unknown:

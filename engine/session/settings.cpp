@@ -228,7 +228,8 @@ std::optional<base::Phrase> checkServerTags(const LiveSettings& settings, const 
     }
     return base::phrase(
         "The tag role={0} makes agents treat the local node as a server. They may count it as a "
-        "voter and direct clients to it. Use --allow-server-tags to set it anyway.",
+        "voter and direct clients to it. Confirm the tag to set it anyway (CLI: "
+        "--allow-server-tags).",
         role->second);
 }
 

@@ -78,7 +78,7 @@ QString ConnectionDoctor::checkSeeds(const ConnectionSettings& settings) {
 void ConnectionDoctor::cancel() {
     m_timer.stop();
     if (m_session) {
-        m_shutdown = std::async([ending = std::move(m_session)]() mutable { ending.reset(); });
+        m_shutdown.start([ending = std::shared_ptr(std::move(m_session))] {});
     }
     m_seedIndexes.clear();
     m_diagnoses.clear();

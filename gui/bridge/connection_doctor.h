@@ -2,9 +2,9 @@
 
 #include <QObject>
 #include <QString>
+#include <QThreadPool>
 #include <QTimer>
 #include <functional>
-#include <future>
 #include <map>
 #include <memory>
 
@@ -52,8 +52,8 @@ private:
     SessionFactory m_factory = session::startLive;
     QTimer m_timer;
     std::unique_ptr<session::Session> m_session;
-    /// Destroys the previous session in the background, because a remote one can take a second.
-    std::future<void> m_shutdown;
+    /// Destroys previous sessions in the background, because a remote one can take a second.
+    QThreadPool m_shutdown;
     events::EventBatch m_batch;
     /// Maps the ID of each pending command to the index of its seed.
     std::map<swim::CommandId, std::size_t> m_seedIndexes;

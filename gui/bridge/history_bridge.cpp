@@ -67,6 +67,7 @@ HistoryBridge::HistoryBridge(HistoryModel& model, QObject* parent)
       m_model(model),
       m_progress(std::make_shared<recording::LoadProgress>()),
       m_source(new Source{{}, m_progress}) {
+    m_worker.setMaxThreadCount(1);
     m_timer.setInterval(kHistoryRefreshInterval);
     connect(&m_timer, &QTimer::timeout, this, &HistoryBridge::refresh);
     connect(&model, &HistoryModel::selectionChanged, this, &HistoryBridge::loadSummary);
@@ -79,12 +80,13 @@ HistoryBridge::HistoryBridge(HistoryModel& model, QObject* parent)
 }
 
 HistoryBridge::~HistoryBridge() {
+    m_worker.clear();
     m_progress->isCanceled = true;
 }
 
 void HistoryBridge::cancel() {
     m_progress->isCanceled = true;
-    m_worker.run([progress = m_progress] { progress->isCanceled = false; }, [] {});
+    m_worker.start([progress = m_progress] { progress->isCanceled = false; });
     endLoad();
 }
 
@@ -106,7 +108,7 @@ void HistoryBridge::open(const std::string& location) {
     // NOLINTNEXTLINE(modernize-make-shared): Clang 14 cannot use it for an immovable aggregate.
     std::shared_ptr<Source> source(new Source{location, m_progress});
     // The worker closes the previous database, because closing blocks on I/O.
-    m_worker.run([previous = std::exchange(m_source, std::move(source))] {}, [] {});
+    m_worker.start([previous = std::exchange(m_source, std::move(source))] {});
     m_infoRequest = m_summaryRequest = m_replayRequest = m_stepRequest = {};
     m_pendingSteps = 0;
     m_canContinueReplay = false;

@@ -1,16 +1,15 @@
 #pragma once
 
 #include <QObject>
-#include <QPointer>
+#include <QThreadPool>
 #include <QTimer>
-#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
 
 #include "engine/recording/replayer.h"
 #include "engine/recording/store/store_reader.h"
-#include "gui/bridge/task_runner.h"
+#include "gui/bridge/background_task.h"
 #include "gui/models/history/history_model.h"
 
 namespace swimscope::gui {
@@ -50,17 +49,13 @@ public:
     template <typename Job, typename Done>
     void read(Job job, QObject* context, Done done) {
         using Result = std::invoke_result_t<Job&, recording::StoreReader&>;
-        const auto result = std::make_shared<std::optional<Result>>();
-        m_worker.run(
-            [source = m_source, job = std::move(job), result]() mutable {
+        runInBackground(
+            m_worker,
+            [source = m_source, job = std::move(job)]() mutable {
                 const base::Status opened = source->open();
-                result->emplace(opened ? job(*source->store) : Result(base::Error{opened.error()}));
+                return opened ? job(*source->store) : Result(base::Error{opened.error()});
             },
-            [guard = QPointer(context), done = std::move(done), result]() mutable {
-                if (guard) {
-                    done(std::move(**result));
-                }
-            });
+            *context, std::move(done));
     }
 
 Q_SIGNALS:
@@ -119,7 +114,8 @@ private:
     QTimer m_timer;
     /// Runs while a file is loading.
     QTimer m_progressTimer;
-    TaskRunner m_worker;
+    /// Has one thread, so jobs run in order.
+    QThreadPool m_worker;
 };
 
 }  // namespace swimscope::gui

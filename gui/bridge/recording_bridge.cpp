@@ -71,11 +71,6 @@ void RecordingBridge::setState(recording::RecordingState state) {
     Q_EMIT stateChanged();
 }
 
-std::vector<recording::StoredHistory> RecordingBridge::listHistories() const {
-    return m_folder.isEmpty() ? std::vector<recording::StoredHistory>()
-                              : recording::listHistories(QFile::encodeName(m_folder).toStdString());
-}
-
 QString RecordingBridge::clearHistory() {
     QString error;
     // listHistories() omits damaged files, which must be deleted too.

@@ -37,8 +37,6 @@ public:
     /// Updates state() from the session.
     void poll();
 
-    /// Returns the histories in the folder, most recent first. Blocks on I/O.
-    std::vector<recording::StoredHistory> listHistories() const;
     /// Deletes the history of the current session and all histories in the folder. Returns an error
     /// message if one of them remains, or an empty string. Blocks on I/O.
     QString clearHistory();

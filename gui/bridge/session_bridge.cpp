@@ -9,6 +9,7 @@
 #include "engine/session/console.h"
 #include "engine/session/lab.h"
 #include "engine/session/settings.h"
+#include "gui/bridge/background_task.h"
 #include "gui/bridge/member_listing.h"
 #include "gui/bridge/settings_mapping.h"
 #include "gui/models/common/engine_text.h"
@@ -43,7 +44,7 @@ void unescapeNodeName(session::SessionCommand& command) {
 /// they are valid.
 QString validateSettings(const ConnectionSettings& settings) {
     if (!settings.recordingFile.isEmpty()) {
-        return checkRecordingFile(settings.recordingFile);
+        return {};
     }
     if (settings.lab) {
         const auto mapped = toLabSettings(*settings.lab);
@@ -127,7 +128,17 @@ SessionBridge::SessionBridge(SessionFactory factory, QObject* parent)
     m_leaveTimer.setSingleShot(true);
     m_leaveTimer.setInterval(kLeaveMilliseconds);
     connect(&m_leaveTimer, &QTimer::timeout, this, &SessionBridge::shutdownAsync);
-    m_models.memberViews.setTaskExecutor(m_tasks.executor());
+    m_tasks.setMaxThreadCount(1);
+    m_models.memberViews.setTaskExecutor(
+        [this](std::function<void()> job, std::function<void()> done) {
+            runInBackground(
+                m_tasks,
+                [job = std::move(job)] {
+                    job();
+                    return true;
+                },
+                *this, [done = std::move(done)](bool) { done(); });
+        });
     connect(&m_lab, &LabModel::frameChanged, this, [this] {
         if (m_status.isLabView() && m_lab.hasNodes()) {
             m_models.memberViews.applyLabFrame(m_lab.sharedFrame());

@@ -3,6 +3,7 @@
 #include <QObject>
 #include <QString>
 #include <QStringList>
+#include <QThreadPool>
 #include <QTimer>
 #include <functional>
 #include <memory>
@@ -17,7 +18,6 @@
 #include "gui/bridge/lab_bridge.h"
 #include "gui/bridge/recording_bridge.h"
 #include "gui/bridge/session_models.h"
-#include "gui/bridge/task_runner.h"
 #include "gui/models/connection/connection_settings.h"
 #include "gui/models/connection/outgoing_message.h"
 #include "gui/models/history/history_model.h"
@@ -64,10 +64,10 @@ public:
     bool isRunning() const;
     /// Returns true if no session is running or shutting down.
     bool isIdle() const { return !m_session && !m_shutdownThread.joinable(); }
-    /// Validates `settings` and starts a session or opens a recording. A running session is stopped
-    /// first, because it may use the same port. The new one then starts asynchronously, and a
-    /// failure appears in the status. Returns an error message, or an empty string if the session
-    /// has started or is pending.
+    /// Validates `settings` and starts a session, or opens a recording without checking it. A
+    /// running session is stopped first, because it may use the same port. The new one then starts
+    /// asynchronously, and a failure appears in the status. Returns an error message, or an empty
+    /// string if the session has started or is pending.
     QString start(const ConnectionSettings& settings);
     /// Leaves gracefully in the background. Emits sessionDestroyed(), and then stopped() once all
     /// events have reached the models.
@@ -142,8 +142,8 @@ private:
     RecordingBridge m_recorder;
     LabModel m_lab;
     LabBridge m_labBridge{m_lab};
-    /// Declared after the models, so it is destroyed before them.
-    TaskRunner m_tasks;
+    /// Runs the tasks of the models in order. Declared after them, so it is destroyed first.
+    QThreadPool m_tasks;
     QTimer m_timer;
     /// Forces the shutdown if a leave takes too long.
     QTimer m_leaveTimer;

@@ -133,9 +133,11 @@ QString checkRecordingFile(const QString& path) {
     const auto store = recording::StoreReader::open(
         QFile::encodeName(QFileInfo(path).absoluteFilePath()).toStdString());
     const auto info = store ? (*store)->readInfo() : base::Error{store.error()};
-    return !info          ? translatePhrase(info.error().phrase())
-           : info->extent ? QString()
-                          : Mapping::tr("Cannot open %1: the recording is empty").arg(path);
+    if (!info) {
+        return translatePhrase(info.error().phrase());
+    }
+    return info->extent ? QString()
+                        : Mapping::tr("Cannot open %1: the recording is empty").arg(path);
 }
 
 base::Result<session::LabSettings> toLabSettings(const LabRequest& request) {

@@ -396,16 +396,6 @@
         </message>
     </context>
     <context>
-        <name>ClusterTitle</name>
-        <message numerus="yes">
-            <source>%n node(s)</source>
-            <translation>
-                <numerusform>%n node</numerusform>
-                <numerusform>%n nodes</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
         <name>NodeColumns</name>
         <message numerus="yes">
             <source>and %n more</source>
@@ -486,16 +476,6 @@
         </message>
     </context>
     <context>
-        <name>PollingBanner</name>
-        <message numerus="yes">
-            <source>Swimscope skips %Ln node(s) outside the seeds&apos; subnets, because a member list can contain arbitrary addresses.</source>
-            <translation>
-                <numerusform>Swimscope skips %Ln node outside the seeds&apos; subnets, because a member list can contain arbitrary addresses.</numerusform>
-                <numerusform>Swimscope skips %Ln nodes outside the seeds&apos; subnets, because a member list can contain arbitrary addresses.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
         <name>CompareDialog</name>
         <message numerus="yes">
             <source>%n difference(s)</source>
@@ -562,6 +542,33 @@
             <translation>
                 <numerusform>and %n more</numerusform>
                 <numerusform>and %n more</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>BannerController</name>
+        <message numerus="yes">
+            <source>%n node(s) on real sockets of this host. Join address: %1</source>
+            <translation>
+                <numerusform>%n node on real sockets of this host. Join address: %1</numerusform>
+                <numerusform>%n nodes on real sockets of this host. Join address: %1</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n node(s), random seed %1. No network traffic is sent.</source>
+            <translation>
+                <numerusform>%n node, random seed %1. No network traffic is sent.</numerusform>
+                <numerusform>%n nodes, random seed %1. No network traffic is sent.</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>PollingController</name>
+        <message numerus="yes">
+            <source>Swimscope skips %Ln node(s) outside the seeds&apos; subnets, because a member list can contain arbitrary addresses.</source>
+            <translation>
+                <numerusform>Swimscope skips %Ln node outside the seeds&apos; subnets, because a member list can contain arbitrary addresses.</numerusform>
+                <numerusform>Swimscope skips %Ln nodes outside the seeds&apos; subnets, because a member list can contain arbitrary addresses.</numerusform>
             </translation>
         </message>
     </context>

@@ -44,10 +44,6 @@
             <translation>无法发送：dskit 会丢弃所有不是已编码键值对的消息。</translation>
         </message>
         <message>
-            <source>Cannot send: the first byte would be read as a Serf message type. Use the Swimscope envelope (--envelope).</source>
-            <translation>无法发送：首字节会被解析为 Serf 消息类型。请使用 Swimscope 信封（--envelope）。</translation>
-        </message>
-        <message>
             <source>Cannot send: the message is empty.</source>
             <translation>无法发送：消息为空。</translation>
         </message>
@@ -273,11 +269,11 @@
         </message>
         <message>
             <source>The metadata of the nodes has an unknown format. A program that parses metadata strictly may crash when the local node joins. Set metadata in the program&apos;s format (CLI: --meta).</source>
-            <translation>节点的元数据格式未知。严格解析元数据的程序可能在本地节点加入时崩溃。请按该程序的格式设置元数据（命令行：--meta）。</translation>
+            <translation>节点的元数据格式未知。严格解析元数据的程序可能在本地节点加入时崩溃。请按该程序的格式设置元数据。</translation>
         </message>
         <message>
             <source>The ack payload of the nodes has an unknown format. A program that parses it strictly may crash on the empty payload of the local node. Set a payload in the program&apos;s format (CLI: --ack-payload).</source>
-            <translation>节点的应答载荷格式未知。严格解析该载荷的程序可能因本地节点的空载荷而崩溃。请按该程序的格式设置载荷（命令行：--ack-payload）。</translation>
+            <translation>节点的应答载荷格式未知。严格解析该载荷的程序可能因本地节点的空载荷而崩溃。请按该程序的格式设置载荷。</translation>
         </message>
         <message>
             <source>Alertmanager counts a joined Swimscope as a replica, which can hide a lost replica from alerts. After Swimscope leaves, each replica reports a failed peer for 6 hours.</source>
@@ -1057,7 +1053,7 @@
         </message>
         <message>
             <source>Check whether these addresses are reachable from this host. If not, connect through a host that reaches them (CLI: --via &apos;ssh HOST&apos;). The results do not include the member views of these nodes.</source>
-            <translation>请检查本机能否访问这些地址。如果不能，请通过能够访问它们的主机连接（命令行：--via &apos;ssh HOST&apos;）。当前结果不包含这些节点的成员视图。</translation>
+            <translation>请检查本机能否访问这些地址。如果不能，请通过能够访问它们的主机连接。当前结果不包含这些节点的成员视图。</translation>
         </message>
         <message>
             <source>Cannot poll {0}: {1}</source>
@@ -2399,7 +2395,7 @@
         </message>
         <message>
             <source>{0} Swimscope is observing instead. Join again to try anyway (CLI: &quot;mode join&quot; or --force).</source>
-            <translation>{0}Swimscope 改为仅观察。如仍要尝试，请再次选择“加入”（命令行：“mode join”或 --force）。</translation>
+            <translation>{0}Swimscope 改为仅观察。如仍要尝试，请再次选择“加入”。</translation>
         </message>
         <message>
             <source>{0} belongs to a different cluster, and joining it would merge the two clusters. To merge them, run &quot;join --merge {0}&quot;.</source>
@@ -2419,7 +2415,7 @@
         </message>
         <message>
             <source>The seeds belong to different clusters, and joining would merge them. Use the seeds of only one cluster, or join again to merge the clusters (CLI: &quot;mode join&quot; or --merge).</source>
-            <translation>这些种子节点属于不同的集群，加入会将它们合并。请只使用一个集群的种子节点，或再次选择“加入”以合并集群（命令行：“mode join”或 --merge）。</translation>
+            <translation>这些种子节点属于不同的集群，加入会将它们合并。请只使用一个集群的种子节点，或再次选择“加入”以合并集群。</translation>
         </message>
         <message>
             <source>Cannot send the leave message: this host has no network connection. Peers will mark the local node as dead.</source>
@@ -2483,7 +2479,7 @@
         </message>
         <message>
             <source>Nodes cannot ping this host over UDP and would repeatedly suspect the local node. Swimscope is observing and will join when inbound UDP works. Join again to join anyway (CLI: &quot;mode join&quot;).</source>
-            <translation>各节点无法通过 UDP ping 通本机，会反复怀疑本地节点。Swimscope 目前仅观察，入站 UDP 恢复后将自动加入。如仍要加入，请再次选择“加入”（命令行：“mode join”）。</translation>
+            <translation>各节点无法通过 UDP ping 通本机，会反复怀疑本地节点。Swimscope 目前仅观察，入站 UDP 恢复后将自动加入。如仍要加入，请再次选择“加入”。</translation>
         </message>
         <message>
             <source>Consul rejects the local node. Check its tags: a node with a role tag needs a matching dc tag, and the WAN pool admits only servers.</source>
@@ -2597,11 +2593,11 @@
         </message>
         <message>
             <source>Cannot join as {0}: the name belongs to the agent last seen at {1}. If that agent restarts, it will lose the name conflict and stop gossiping. Set another name, or join again to use this name anyway (CLI: &quot;mode join&quot; or --reuse-name).</source>
-            <translation>无法以 {0} 的名称加入：该名称属于最后出现在 {1} 的 agent。该 agent 重启后会在名称冲突中落败并停止 Gossip。请设置其他名称；如仍要使用此名称，请再次选择“加入”（命令行：“mode join”或 --reuse-name）。</translation>
+            <translation>无法以 {0} 的名称加入：该名称属于最后出现在 {1} 的 agent。该 agent 重启后会在名称冲突中落败并停止 Gossip。请设置其他名称；如仍要使用此名称，请再次选择“加入”。</translation>
         </message>
         <message>
             <source>Cannot join as {0}: the cluster lists the name as failed or left, and the UDP query for its owner timed out. Set another name, or join again to use this name anyway (CLI: &quot;mode join&quot; or --reuse-name).</source>
-            <translation>无法以 {0} 的名称加入：集群将该名称列为已失效或已离开，而查询其所有者的 UDP 请求已超时。请设置其他名称；如仍要使用此名称，请再次选择“加入”（命令行：“mode join”或 --reuse-name）。</translation>
+            <translation>无法以 {0} 的名称加入：集群将该名称列为已失效或已离开，而查询其所有者的 UDP 请求已超时。请设置其他名称；如仍要使用此名称，请再次选择“加入”。</translation>
         </message>
         <message>
             <source>Cannot write the state file {0}: {1}</source>
@@ -2678,10 +2674,6 @@
         <message>
             <source>Invalid gossip key: expected 16, 24 or 32 bytes, got {0}</source>
             <translation>Gossip 密钥无效：应为 16、24 或 32 字节，实际为 {0} 字节</translation>
-        </message>
-        <message>
-            <source>The tag role={0} makes agents treat the local node as a server. They may count it as a voter and direct clients to it. Use --allow-server-tags to set it anyway.</source>
-            <translation>标签 role={0} 会使 agent 将本地节点视为服务器，可能将其计为投票者，并将客户端请求发给它。如确有需要，请使用 --allow-server-tags。</translation>
         </message>
         <message>
             <source>Consul adds any node tagged role=node to its catalog. If Swimscope crashes, the entry stays there with a critical serfHealth check. Without a matching dc tag, Consul rejects the node and its tag updates. Joining Consul does not require the role tag.</source>
@@ -4697,15 +4689,15 @@
         </message>
         <message>
             <source>Remove the label from the connection settings (CLI: --label) if the cluster uses none. Otherwise set the cluster&apos;s label on this node.</source>
-            <translation>如果集群不使用标签（label），请从连接设置中删除标签（命令行：--label）；否则请在该节点上设置集群的标签。</translation>
+            <translation>如果集群不使用标签（label），请从连接设置中删除标签；否则请在该节点上设置集群的标签。</translation>
         </message>
         <message>
             <source>Check the node&apos;s -memberlist.cluster-label. If its peers have another label, correct the node. Otherwise set that label in the connection settings (CLI: --label).</source>
-            <translation>请检查该节点的 -memberlist.cluster-label。如果其对等节点使用其他标签（label），请更正该节点；否则请在连接设置中填写该标签（命令行：--label）。</translation>
+            <translation>请检查该节点的 -memberlist.cluster-label。如果其对等节点使用其他标签（label），请更正该节点；否则请在连接设置中填写该标签。</translation>
         </message>
         <message>
             <source>Check the node&apos;s label. If its peers have another label, correct the node. Otherwise set that label in the connection settings (CLI: --label).</source>
-            <translation>请检查该节点的标签（label）。如果其对等节点使用其他标签，请更正该节点；否则请在连接设置中填写该标签（命令行：--label）。</translation>
+            <translation>请检查该节点的标签（label）。如果其对等节点使用其他标签，请更正该节点；否则请在连接设置中填写该标签。</translation>
         </message>
         <message>
             <source>Label mismatch: cannot poll {0}</source>
@@ -4713,11 +4705,11 @@
         </message>
         <message>
             <source>Set the gossip key in the connection settings (CLI: --key-file). The cluster is partway through enabling encryption.</source>
-            <translation>请在连接设置中填写 Gossip 密钥（命令行：--key-file）。该集群尚未完全启用加密。</translation>
+            <translation>请在连接设置中填写 Gossip 密钥。该集群尚未完全启用加密。</translation>
         </message>
         <message>
             <source>Set the gossip key in the connection settings (CLI: --key-file). In Consul, Nomad and Serf, the key is the &apos;encrypt&apos; setting.</source>
-            <translation>请在连接设置中填写 Gossip 密钥（命令行：--key-file）。在 Consul、Nomad 和 Serf 中即“encrypt”配置项。</translation>
+            <translation>请在连接设置中填写 Gossip 密钥。在 Consul、Nomad 和 Serf 中即“encrypt”配置项。</translation>
         </message>
         <message>
             <source>No gossip key configured: cannot poll {0}</source>
@@ -4745,7 +4737,7 @@
         </message>
         <message>
             <source>Install the gossip key on all nodes or on none. To poll the encrypted nodes, set the key in the connection settings (CLI: --key-file).</source>
-            <translation>请在所有节点上都安装 Gossip 密钥，或都不安装。如需轮询已加密的节点，请在连接设置中填写密钥（命令行：--key-file）。</translation>
+            <translation>请在所有节点上都安装 Gossip 密钥，或都不安装。如需轮询已加密的节点，请在连接设置中填写密钥。</translation>
         </message>
         <message>
             <source>Finish enabling encryption on the cluster. Observe mode can poll the node meanwhile.</source>
@@ -4773,11 +4765,11 @@
         </message>
         <message>
             <source>Set the current gossip key in the connection settings (CLI: --key-file). &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; shows the key. If the key is right, set the label (CLI: --label). A node that has a label and skips the inbound label check fails in the same way.</source>
-            <translation>请在连接设置中填写当前的 Gossip 密钥（命令行：--key-file），可通过“serf keys -list”或“consul keyring -list”查看。如果密钥正确，请设置标签（命令行：--label）。节点设有标签（label）且跳过入站标签检查时，也会出现同样的错误。</translation>
+            <translation>请在连接设置中填写当前的 Gossip 密钥，可通过“serf keys -list”或“consul keyring -list”查看。如果密钥正确，请设置标签。节点设有标签（label）且跳过入站标签检查时，也会出现同样的错误。</translation>
         </message>
         <message>
             <source>Set the current gossip key in the connection settings (CLI: --key-file). &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; shows the key.</source>
-            <translation>请在连接设置中填写当前的 Gossip 密钥（命令行：--key-file），可通过“serf keys -list”或“consul keyring -list”查看。</translation>
+            <translation>请在连接设置中填写当前的 Gossip 密钥，可通过“serf keys -list”或“consul keyring -list”查看。</translation>
         </message>
         <message>
             <source>Wrong gossip key: cannot poll {0}</source>
@@ -6607,6 +6599,18 @@
             <source>Contacting the seeds.</source>
             <translation>正在联系种子。</translation>
         </message>
+        <message>
+            <source>Cannot send: the first byte would be read as a Serf message type. Use the Swimscope envelope (CLI: --envelope).</source>
+            <translation>无法发送：首字节会被解析为 Serf 消息类型。请使用 Swimscope 信封。</translation>
+        </message>
+        <message>
+            <source>Port {0} is in use, so the local node listens on port {1}. Check that the firewall allows inbound UDP and TCP on that port.</source>
+            <translation>端口 {0} 已被占用，本地节点改为监听端口 {1}。请检查防火墙是否允许该端口的入站 UDP 和 TCP。</translation>
+        </message>
+        <message>
+            <source>The tag role={0} makes agents treat the local node as a server. They may count it as a voter and direct clients to it. Confirm the tag to set it anyway (CLI: --allow-server-tags).</source>
+            <translation>标签 role={0} 会使 agent 将本地节点视为服务器，可能将其计为投票者，并将客户端请求发给它。如确有需要，请确认使用该标签。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -6791,21 +6795,6 @@
         <message>
             <source>Source</source>
             <translation>来源</translation>
-        </message>
-    </context>
-    <context>
-        <name>EarlierSessionsBanner</name>
-        <message>
-            <source>History notice</source>
-            <translation>历史记录提示</translation>
-        </message>
-        <message>
-            <source>Show previous session</source>
-            <translation>显示上一个会话</translation>
-        </message>
-        <message>
-            <source>This page lists only the current session. The history also has earlier sessions, until %1.</source>
-            <translation>此页面只列出当前会话。历史记录中还有更早的会话，截至 %1。</translation>
         </message>
     </context>
     <context>
@@ -7568,21 +7557,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
     </context>
     <context>
-        <name>NoticeBanner</name>
-        <message>
-            <source>Notice</source>
-            <translation>通知</translation>
-        </message>
-        <message>
-            <source>Dismiss</source>
-            <translation>关闭</translation>
-        </message>
-        <message>
-            <source>Dismiss this notice</source>
-            <translation>关闭此通知</translation>
-        </message>
-    </context>
-    <context>
         <name>ProfileStore</name>
         <message>
             <source>invalid value for field “%1”</source>
@@ -7688,81 +7662,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>now</source>
             <translation>现在</translation>
-        </message>
-    </context>
-    <context>
-        <name>ConnectionBanner</name>
-        <message>
-            <source>Mode</source>
-            <translation>模式</translation>
-        </message>
-        <message>
-            <source>SIMULATION</source>
-            <translation>模拟</translation>
-        </message>
-        <message>
-            <source>LIVE LAB</source>
-            <translation>实时实验室</translation>
-        </message>
-        <message>
-            <source>JOINING</source>
-            <translation>加入中</translation>
-        </message>
-        <message>
-            <source>LEAVING</source>
-            <translation>离开中</translation>
-        </message>
-        <message>
-            <source>DISCONNECTED</source>
-            <translation>已断开</translation>
-        </message>
-        <message>
-            <source>REJECTED</source>
-            <translation>被拒绝</translation>
-        </message>
-        <message>
-            <source>NO PEERS</source>
-            <translation>无其他节点</translation>
-        </message>
-        <message>
-            <source>NO NETWORK</source>
-            <translation>无网络</translation>
-        </message>
-        <message>
-            <source>No network traffic is sent.</source>
-            <translation>不产生网络流量。</translation>
-        </message>
-        <message>
-            <source>Real sockets on this host. Join address: %1</source>
-            <translation>使用本机的真实套接字。加入地址：%1</translation>
-        </message>
-        <message>
-            <source>Joining as %1. Waiting for a node to respond.</source>
-            <translation>正在以 %1 的名称加入，等待节点响应。</translation>
-        </message>
-        <message>
-            <source>%1 is leaving the cluster.</source>
-            <translation>%1 正在离开集群。</translation>
-        </message>
-        <message>
-            <source>Showing data as of %1.</source>
-            <translation>当前显示的是 %1 的数据。</translation>
-        </message>
-        <message>
-            <source>Connection status</source>
-            <translation>连接状态</translation>
-        </message>
-        <message>
-            <source>No connection was established.</source>
-            <translation>未建立连接。</translation>
-        </message>
-        <message>
-            <source>CONNECTION LOST</source>
-            <translation>连接中断</translation>
-        </message>
-        <message>
-            <source>CONNECTING</source>
-            <translation>正在连接</translation>
         </message>
     </context>
     <context>
@@ -9220,53 +9119,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
     </context>
     <context>
-        <name>FailureBanner</name>
-        <message>
-            <source>Retry</source>
-            <translation>重试</translation>
-        </message>
-        <message>
-            <source>Retry the connection now</source>
-            <translation>立即重试连接</translation>
-        </message>
-        <message>
-            <source>Diagnosing…</source>
-            <translation>正在诊断…</translation>
-        </message>
-        <message>
-            <source>Diagnose</source>
-            <translation>诊断</translation>
-        </message>
-        <message>
-            <source>A diagnosis is in progress</source>
-            <translation>正在诊断</translation>
-        </message>
-        <message>
-            <source>Diagnose the connection again</source>
-            <translation>重新诊断此连接</translation>
-        </message>
-        <message>
-            <source>Connect…</source>
-            <translation>连接…</translation>
-        </message>
-        <message>
-            <source>Edit the connection settings or connect to another cluster</source>
-            <translation>编辑连接设置或连接到其他集群</translation>
-        </message>
-        <message>
-            <source>Dismiss</source>
-            <translation>关闭</translation>
-        </message>
-        <message>
-            <source>Dismiss this error</source>
-            <translation>关闭此错误提示</translation>
-        </message>
-        <message>
-            <source>Connection error</source>
-            <translation>连接错误</translation>
-        </message>
-    </context>
-    <context>
         <name>ProfileList</name>
         <message>
             <source>New connection</source>
@@ -9346,37 +9198,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Attach</source>
             <translation>附加</translation>
-        </message>
-    </context>
-    <context>
-        <name>DiagnosisPanel</name>
-        <message>
-            <source>Evidence</source>
-            <translation>证据</translation>
-        </message>
-        <message>
-            <source>Bytes</source>
-            <translation>字节</translation>
-        </message>
-        <message>
-            <source>Hide evidence</source>
-            <translation>隐藏证据</translation>
-        </message>
-        <message>
-            <source>Show evidence</source>
-            <translation>显示证据</translation>
-        </message>
-        <message>
-            <source>Requests and responses</source>
-            <translation>请求与响应</translation>
-        </message>
-        <message>
-            <source>Raw response bytes</source>
-            <translation>响应的原始字节</translation>
-        </message>
-        <message>
-            <source>Diagnosis</source>
-            <translation>诊断结果</translation>
         </message>
     </context>
     <context>
@@ -9496,12 +9317,16 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>导出为图片</translation>
         </message>
         <message>
-            <source>Images (*.png *.svg)</source>
-            <translation>图片 (*.png *.svg)</translation>
-        </message>
-        <message>
             <source>Image saved to %1</source>
             <translation>图片已保存到 %1</translation>
+        </message>
+        <message>
+            <source>PNG images (*.png)</source>
+            <translation>PNG 图像 (*.png)</translation>
+        </message>
+        <message>
+            <source>SVG images (*.svg)</source>
+            <translation>SVG 图像 (*.svg)</translation>
         </message>
     </context>
     <context>
@@ -12182,16 +12007,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Cluster: %1</source>
             <translation>集群：%1</translation>
         </message>
-        <message numerus="yes">
-            <source>%n node(s)</source>
-            <translation>
-                <numerusform>%n 个节点</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>%1, random seed %2</source>
-            <translation>%1，随机种子 %2</translation>
-        </message>
         <message>
             <source>Recording</source>
             <translation>录制文件</translation>
@@ -13342,35 +13157,6 @@ Samples: %4 (latest %5 ago)</source>
         </message>
     </context>
     <context>
-        <name>PollingBanner</name>
-        <message>
-            <source>Polling is paused.</source>
-            <translation>轮询已暂停。</translation>
-        </message>
-        <message>
-            <source>Polling is paused. The data is from %1 (%2 ago).</source>
-            <translation>轮询已暂停。数据获取于 %1（%2前）。</translation>
-        </message>
-        <message>
-            <source>Polling notice</source>
-            <translation>轮询提示</translation>
-        </message>
-        <message>
-            <source>Resume polling</source>
-            <translation>继续轮询</translation>
-        </message>
-        <message>
-            <source>Include these nodes</source>
-            <translation>包含这些节点</translation>
-        </message>
-        <message numerus="yes">
-            <source>Swimscope skips %Ln node(s) outside the seeds&apos; subnets, because a member list can contain arbitrary addresses.</source>
-            <translation>
-                <numerusform>Swimscope 会跳过种子节点所在子网之外的 %Ln 个节点，因为成员表可能包含任意地址。</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
         <name>PollingController</name>
         <message>
             <source>%1 s</source>
@@ -13415,6 +13201,28 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Measuring connectivity requires UDP, but this cluster uses only TCP (as Loki and Mimir do).</source>
             <translation>测量连通性需要 UDP，但此集群仅使用 TCP（如 Loki 和 Mimir）。</translation>
+        </message>
+        <message>
+            <source>Resume polling</source>
+            <translation>继续轮询</translation>
+        </message>
+        <message>
+            <source>Include these nodes</source>
+            <translation>包含这些节点</translation>
+        </message>
+        <message>
+            <source>Polling is paused.</source>
+            <translation>轮询已暂停。</translation>
+        </message>
+        <message>
+            <source>Polling is paused. The data is from %1 (%2 ago).</source>
+            <translation>轮询已暂停。数据获取于 %1（%2前）。</translation>
+        </message>
+        <message numerus="yes">
+            <source>Swimscope skips %Ln node(s) outside the seeds&apos; subnets, because a member list can contain arbitrary addresses.</source>
+            <translation>
+                <numerusform>Swimscope 会跳过种子节点所在子网之外的 %Ln 个节点，因为成员表可能包含任意地址。</numerusform>
+            </translation>
         </message>
     </context>
     <context>
@@ -13645,6 +13453,42 @@ Samples: %4 (latest %5 ago)</source>
             <source>&amp;Freeze display</source>
             <translation>冻结显示(&amp;F)</translation>
         </message>
+        <message>
+            <source>The cluster was not observed at this time. Showing the state at %1.</source>
+            <translation>此时刻未观察集群。显示的是 %1 的状态。</translation>
+        </message>
+        <message>
+            <source>Recording continues. Sending and desktop notifications are off.</source>
+            <translation>录制仍在继续。消息发送和桌面通知已停用。</translation>
+        </message>
+        <message>
+            <source>The session has ended.</source>
+            <translation>会话已结束。</translation>
+        </message>
+        <message>
+            <source>This is a recording. Swimscope is not connected to the cluster.</source>
+            <translation>当前显示的是录制文件。Swimscope 未连接到集群。</translation>
+        </message>
+        <message>
+            <source>Show previous session</source>
+            <translation>显示上一个会话</translation>
+        </message>
+        <message>
+            <source>This page lists only the current session. The history also has earlier sessions, until %1.</source>
+            <translation>此页面只列出当前会话。历史记录中还有更早的会话，截至 %1。</translation>
+        </message>
+        <message>
+            <source>Now: %1</source>
+            <translation>当前：%1</translation>
+        </message>
+        <message>
+            <source>Now: no problems</source>
+            <translation>当前：没有问题</translation>
+        </message>
+        <message>
+            <source>Replay of %1</source>
+            <translation>重放：%1</translation>
+        </message>
     </context>
     <context>
         <name>HistorySettingsDialog</name>
@@ -13713,6 +13557,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Delete history</source>
             <translation>删除历史记录</translation>
+        </message>
+        <message>
+            <source>Loading…</source>
+            <translation>正在加载…</translation>
         </message>
     </context>
     <context>
@@ -14085,6 +13933,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Export report…</source>
             <translation>导出报告…</translation>
+        </message>
+        <message>
+            <source>The overview appears when a node has responded.</source>
+            <translation>有节点响应后将显示概览。</translation>
         </message>
     </context>
     <context>
@@ -14532,40 +14384,17 @@ Samples: %4 (latest %5 ago)</source>
             <source>History &amp;settings…</source>
             <translation>历史记录设置(&amp;S)…</translation>
         </message>
-    </context>
-    <context>
-        <name>ReplayBanner</name>
         <message>
-            <source>The cluster was not observed at this time. Showing the state at %1.</source>
-            <translation>此时刻未观察集群。显示的是 %1 的状态。</translation>
+            <source>Loading…</source>
+            <translation>正在加载…</translation>
         </message>
         <message>
-            <source>Recording continues. Sending and desktop notifications are off.</source>
-            <translation>录制仍在继续。消息发送和桌面通知已停用。</translation>
+            <source>The saved histories are being read</source>
+            <translation>正在读取已保存的历史记录</translation>
         </message>
         <message>
-            <source>The session has ended.</source>
-            <translation>会话已结束。</translation>
-        </message>
-        <message>
-            <source>This is a recording. Swimscope is not connected to the cluster.</source>
-            <translation>当前显示的是录制文件。Swimscope 未连接到集群。</translation>
-        </message>
-        <message>
-            <source>Replay notice</source>
-            <translation>重放提示</translation>
-        </message>
-        <message>
-            <source>Replay of %1</source>
-            <translation>重放：%1</translation>
-        </message>
-        <message>
-            <source>Now: %1</source>
-            <translation>当前：%1</translation>
-        </message>
-        <message>
-            <source>Now: no problems</source>
-            <translation>当前：没有问题</translation>
+            <source>Opening %1…</source>
+            <translation>正在打开 %1…</translation>
         </message>
     </context>
     <context>
@@ -15035,6 +14864,147 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Connect to a cluster, or start a demo cluster or a simulation</source>
             <translation>请连接到集群，或启动演示集群或模拟</translation>
+        </message>
+    </context>
+    <context>
+        <name>Banner</name>
+        <message>
+            <source>Details</source>
+            <translation>详情</translation>
+        </message>
+        <message>
+            <source>Dismiss</source>
+            <translation>关闭</translation>
+        </message>
+        <message>
+            <source>Hide details</source>
+            <translation>隐藏详情</translation>
+        </message>
+        <message>
+            <source>Show details</source>
+            <translation>显示详情</translation>
+        </message>
+    </context>
+    <context>
+        <name>BannerController</name>
+        <message>
+            <source>Retry</source>
+            <translation>重试</translation>
+        </message>
+        <message>
+            <source>Reconnect</source>
+            <translation>重新连接</translation>
+        </message>
+        <message>
+            <source>Join again…</source>
+            <translation>再次加入…</translation>
+        </message>
+        <message>
+            <source>Observe</source>
+            <translation>观察</translation>
+        </message>
+        <message>
+            <source>Diagnose</source>
+            <translation>诊断</translation>
+        </message>
+        <message>
+            <source>Edit connection…</source>
+            <translation>编辑连接…</translation>
+        </message>
+        <message>
+            <source>Connection lost</source>
+            <translation>连接中断</translation>
+        </message>
+        <message>
+            <source>Connecting</source>
+            <translation>正在连接</translation>
+        </message>
+        <message>
+            <source>Disconnected</source>
+            <translation>已断开</translation>
+        </message>
+        <message>
+            <source>Showing data as of %1.</source>
+            <translation>当前显示的是 %1 的数据。</translation>
+        </message>
+        <message>
+            <source>No connection was established.</source>
+            <translation>未建立连接。</translation>
+        </message>
+        <message>
+            <source>Live lab</source>
+            <translation>实时实验室</translation>
+        </message>
+        <message numerus="yes">
+            <source>%n node(s) on real sockets of this host. Join address: %1</source>
+            <translation>
+                <numerusform>%n 个节点，使用本机的真实套接字。加入地址：%1</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Simulation</source>
+            <translation>模拟</translation>
+        </message>
+        <message numerus="yes">
+            <source>%n node(s), random seed %1. No network traffic is sent.</source>
+            <translation>
+                <numerusform>%n 个节点，随机种子 %1。不发送任何网络流量。</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Leaving</source>
+            <translation>正在离开</translation>
+        </message>
+        <message>
+            <source>%1 is leaving the cluster.</source>
+            <translation>%1 正在离开集群。</translation>
+        </message>
+        <message>
+            <source>Joining</source>
+            <translation>正在加入</translation>
+        </message>
+        <message>
+            <source>Not joined</source>
+            <translation>未加入</translation>
+        </message>
+        <message>
+            <source>No peers</source>
+            <translation>无其他节点</translation>
+        </message>
+        <message>
+            <source>No network</source>
+            <translation>无网络</translation>
+        </message>
+        <message>
+            <source>Connect</source>
+            <translation>连接</translation>
+        </message>
+        <message>
+            <source>A diagnosis is in progress</source>
+            <translation>正在诊断</translation>
+        </message>
+        <message>
+            <source>Gossip key (base64)</source>
+            <translation>Gossip 密钥（base64）</translation>
+        </message>
+        <message>
+            <source>Label</source>
+            <translation>标签（label）</translation>
+        </message>
+        <message>
+            <source>Address of a node</source>
+            <translation>任一节点的地址</translation>
+        </message>
+        <message>
+            <source>Enter the address of any node in the cluster</source>
+            <translation>请输入集群中任一节点的地址</translation>
+        </message>
+    </context>
+    <context>
+        <name>TaskDialog</name>
+        <message>
+            <source>Cancel</source>
+            <translation>取消</translation>
         </message>
     </context>
 </TS>

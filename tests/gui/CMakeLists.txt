@@ -59,7 +59,7 @@ foreach(folder models bridge widgets pages lab app)
     # The default font of the tests is DejaVu Sans. Noto Sans is narrower and has taller lines.
     if(folder MATCHES "^(widgets|pages|lab|app)$")
       set(labels gui full)
-      if(name MATCHES "^(text_clipping|welcome_page|connection_banner)$")
+      if(name MATCHES "^(text_clipping|welcome_page)$")
         set(labels gui)
       endif()
       add_test(NAME gui.noto.${folder}.${name} COMMAND ${command})

@@ -7,7 +7,7 @@ set(rules layers gui_layers full_include_paths libraries system_headers_in_platf
   close_on_exec_sockets no_work_markers plain_statements no_skipped_tests no_sleeping_tests
   unique_test_addresses parity_table citations names_in_documents engine_translations gui_translations
   chinese_terms
-  options_in_findings security_tests)
+  options_in_messages security_tests)
 foreach(rule ${rules})
   add_test(NAME lint.${rule}
     COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/check.py

@@ -5,7 +5,7 @@ import re
 from citations import citations, names_in_documents
 from source_tree import Violation
 from terms import chinese_terms
-from translations import engine_translations, gui_translations, options_in_findings
+from translations import engine_translations, gui_translations, options_in_messages
 
 # The layers that each engine layer may include, with transitive dependencies.
 LAYERS = {
@@ -422,4 +422,4 @@ RULES = [layers, gui_layers, full_include_paths, libraries, system_headers_in_pl
          no_change_event_overrides, close_on_exec_sockets, no_work_markers, plain_statements,
          no_skipped_tests, no_sleeping_tests, unique_test_addresses, parity_table, citations,
          names_in_documents, engine_translations, gui_translations, chinese_terms,
-         options_in_findings, security_tests]
+         options_in_messages, security_tests]

@@ -338,11 +338,11 @@ class TranslationRule(RuleTest):
         self.assertEqual(self.violations(self.DEAD + self.ROWS, source='phrase("{0} is dead")'),
                          [translations.CHINESE])
 
-    def test_finding_with_a_bare_option_is_rejected(self):
-        path = "engine/diagnosis/a.cpp"
-        self.assertViolates(rules.options_in_findings, path, 'phrase("Set --key.");')
-        self.assertEqual(
-            self.found(rules.options_in_findings, {path: 'phrase("Set the key (CLI: --key).");'}), [])
+    def test_message_with_a_bare_option_is_rejected(self):
+        rule, path = rules.options_in_messages, "engine/session/a.cpp"
+        self.assertViolates(rules.options_in_messages, path, 'phrase("Set --key.");')
+        self.assertViolates(rule, "gui/pages/a.cpp", 'tr("Set the key (CLI: --key).");')
+        self.assertPasses(rule, path, 'phrase("Set the key (CLI: --key).");')
 
     def test_missing_context_is_rejected(self):
         self.assertViolates(rules.gui_translations, "gui/lab/a.cpp",

@@ -14,6 +14,11 @@ ONE_FORM = re.compile(rf"\b(?:phrase|Template<\d+>)\(\s*{LITERAL}[,)]")
 TWO_FORMS = re.compile(rf'\b(?:plural|counted)\([^";]*?,\s*{LITERAL},\s*{LITERAL}[,)]')
 PLACEHOLDER = re.compile(r"\{\d\}")
 DECLARED_CONTEXT = re.compile(r"\bQ_DECLARE_TR_FUNCTIONS\((\w+)\)")
+GUI_TEXT = re.compile(rf"\b(?:tr|QT_TR_NOOP)\(\s*{LITERAL}")
+CONSOLE = "engine/session/console.cpp"
+CLI_HINT = re.compile(r" \(CLI: [^)]*\)")
+QUOTED_COMMAND = re.compile(r'["“][a-z]+ --[^"”]*["”]')
+OPTION = re.compile(r"(?<![a-z-])--[a-z]")
 # A template that is only a placeholder needs no translation.
 PLACEHOLDER_ONLY = "{0}"
 
@@ -50,12 +55,20 @@ def engine_translations(tree):
         yield Violation(CHINESE, 1, f"obsolete translation: {key}")
 
 
-def options_in_findings(tree):
-    """The GUI also shows findings, so their text names an option only as "(CLI: --option)"."""
+def options_in_messages(tree):
+    """The GUI shows no command-line options. An engine message names one only as "(CLI: --option)",
+    which the GUI removes and translations omit. Console commands and their usage are exempt."""
+    known = _translations(tree)
     for source, line, key, _ in engine_templates(tree):
-        if str(source.path).startswith("engine/diagnosis/") and re.search(
-                r" --[a-z]", re.sub(r"\(CLI: [^)]*\)", "", key)):
-            yield Violation(source.path, line, f'option outside "(CLI: ...)": {key}')
+        if str(source.path) == CONSOLE:
+            continue
+        for text in (CLI_HINT.sub("", key), known.get(key, ("",))[0]):
+            if OPTION.search(QUOTED_COMMAND.sub("", text)):
+                yield Violation(source.path, line, f'option outside "(CLI: ...)": {text}')
+    for source in tree.gui():
+        for line, match in source.matches(GUI_TEXT, source.without_comments):
+            if OPTION.search(_joined(match[1])):
+                yield Violation(source.path, line, f"option in GUI text: {_joined(match[1])}")
 
 
 def gui_translations(tree):

@@ -37,6 +37,16 @@ void ModeMachine::start(base::Instant now) {
     }
     warnAboutTags();
     m_node->start(now);
+    const std::uint16_t wanted = m_config.listen.front().port;
+    const std::uint16_t bound = m_node->machine().address().bound().port;
+    if (wanted != 0 && bound != wanted) {
+        m_outbox.report(SessionNotice{
+            SessionNotice::Severity::Warning,
+            base::phrase("Port {0} is in use, so the local node listens on port {1}. Check that "
+                         "the firewall allows inbound UDP and TCP on that port.",
+                         wanted, bound),
+            /*persistent=*/true});
+    }
 }
 
 void ModeMachine::warnAboutTags() {

@@ -11,6 +11,7 @@
 #include "gui/models/common/engine_text.h"
 #include "gui/models/connection/key_store.h"
 #include "gui/pages/connect/connection_dialog.h"
+#include "gui/pages/connect/diagnosis_message.h"
 #include "gui/widgets/confirm_dialog.h"
 
 namespace swimscope::gui {
@@ -27,7 +28,7 @@ ConnectionController::ConnectionController(SessionBridge& bridge, ProfileStore& 
     connect(&keyStore, &KeyStore::fetched, this, &ConnectionController::onKeysFetched);
     connect(&m_sessionDoctor, &ConnectionDoctor::finished, this,
             [this](const diagnosis::EndpointDiagnoses& findings) {
-                Q_EMIT diagnosingChanged(false);
+                Q_EMIT diagnosingChanged();
                 const diagnosis::EndpointDiagnosis& worst = diagnosis::worstDiagnosis(findings);
                 if (m_bridge.isRunning() && !worst.isHealthy()) {
                     m_bridge.status().notices().setFailure(worst);
@@ -36,9 +37,10 @@ ConnectionController::ConnectionController(SessionBridge& bridge, ProfileStore& 
                 }
             });
     connect(&m_sessionDoctor, &ConnectionDoctor::failed, this, [this](const QString& reason) {
-        Q_EMIT diagnosingChanged(false);
+        Q_EMIT diagnosingChanged();
         ConfirmDialog::showError(m_window, tr("Cannot diagnose the connection"), reason);
     });
+    connect(&bridge, &SessionBridge::updated, this, &ConnectionController::rememberCluster);
     // A dialog must not open while the bridge is still completing the shutdown.
     connect(&bridge, &SessionBridge::stopped, this, &ConnectionController::onSessionStopped,
             Qt::QueuedConnection);
@@ -80,7 +82,7 @@ QString ConnectionController::clusterName() const {
 QString ConnectionController::start(const ClusterProfile& cluster) {
     m_pendingProfileId.clear();
     m_sessionDoctor.cancel();
-    Q_EMIT diagnosingChanged(false);
+    Q_EMIT diagnosingChanged();
     // The bridge emits started() before start() returns, so the cluster name must be set first.
     const ClusterProfile before = std::exchange(m_cluster, cluster);
     m_cluster.settings.stateFile = cluster.id.isEmpty() ? QString() : m_store.stateFile(cluster.id);
@@ -96,15 +98,45 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
         return error;
     }
     m_requestedMode = cluster.settings.mode;
-    if (!cluster.settings.seeds.isEmpty() || cluster.settings.attach) {
-        m_recents.add(cluster.id, cluster.settings, QDateTime::currentMSecsSinceEpoch());
-        // Save now, so that the entry survives a crash.
-        if (m_persistent) {
-            m_recents.save();
-        }
-    }
+    m_awaitsResponse = !cluster.settings.seeds.isEmpty() || cluster.settings.attach;
     Q_EMIT started();
     return {};
+}
+
+void ConnectionController::rememberCluster() {
+    const SessionStatus& status = m_bridge.status();
+    // While the previous session is leaving, the status still describes that session.
+    if (!m_bridge.isRunning() || !status.hasReachedCluster() ||
+        !std::exchange(m_awaitsResponse, false) || status.hasLab()) {
+        return;
+    }
+    m_workingKeys[describeTarget(m_cluster.settings)] = m_cluster.settings.keys;
+    m_recents.add(m_cluster.id, m_cluster.settings, QDateTime::currentMSecsSinceEpoch());
+    // Save now, so that the entry survives a crash.
+    if (m_persistent) {
+        m_recents.save();
+    }
+}
+
+void ConnectionController::restoreKeys(ConnectionSettings& settings) const {
+    if (settings.keys.isEmpty()) {
+        settings.keys = m_workingKeys.value(describeTarget(settings));
+    }
+}
+
+void ConnectionController::reconnect(const ConnectionSettings& settings) {
+    ClusterProfile cluster = m_cluster;
+    cluster.settings = settings;
+    cluster.settings.mode = m_requestedMode;
+    // The user has confirmed the running attempt to join, but only for its seeds.
+    const bool isConfirmed = m_bridge.isRunning() && settings.seeds == m_cluster.settings.seeds;
+    if (m_requestedMode == AccessMode::Join && !isConfirmed &&
+        !confirmJoin(ConfirmationContext(cluster), &m_window)) {
+        return;
+    }
+    if (const QString error = start(cluster); !error.isEmpty()) {
+        openDialog(cluster, error);
+    }
 }
 
 void ConnectionController::startSavedProfile(const QString& id, const QVector<QByteArray>& keys) {
@@ -142,6 +174,7 @@ void ConnectionController::startOrOpenDialog(ClusterProfile cluster) {
     if (!approveCommand(cluster, m_window)) {
         return;
     }
+    restoreKeys(cluster.settings);
     const QString error = cluster.settings.isMissingKeys()
                               ? tr("Enter the encryption key for this connection")
                               : start(cluster);
@@ -177,23 +210,29 @@ void ConnectionController::editCurrentConnection() {
     } else {
         cluster.id.clear();
     }
-    openDialog(cluster);
+    const diagnosis::EndpointDiagnosis* failure = m_bridge.status().notices().failure();
+    openDialog(cluster, {}, failure ? std::optional(findFaultyField(*failure)) : std::nullopt);
 }
 
 void ConnectionController::manageProfiles() {
-    const ClusterProfile* profile = m_store.find(m_cluster.id);
-    openDialog(profile                      ? *profile
-               : m_store.profiles().empty() ? makeDefaultProfile()
-                                            : m_store.profiles().first());
+    if (const ClusterProfile* profile = m_store.find(m_cluster.id)) {
+        openDialog(*profile);
+    } else {
+        openDialog(m_store.profiles().empty() ? makeDefaultProfile() : m_store.profiles().first());
+    }
 }
 
-void ConnectionController::openDialog(ClusterProfile cluster, const QString& failure) {
+void ConnectionController::openDialog(ClusterProfile cluster, const QString& failure,
+                                      std::optional<ConnectionForm::Field> focus) {
     QString problem = failure;
     for (bool started = false; !started;) {
         ConnectionDialog dialog(m_store, m_keyStore, &m_window);
         connectDialogSignals(dialog);
         dialog.editProfile(cluster);
         dialog.showConnectionError(problem);
+        if (focus) {
+            dialog.focusField(*focus);
+        }
         if (dialog.exec() != QDialog::Accepted) {
             return;
         }
@@ -220,7 +259,6 @@ void ConnectionController::openDialog(ClusterProfile cluster, const QString& fai
 }
 
 void ConnectionController::connectDialogSignals(ConnectionDialog& dialog) {
-    m_dialog = &dialog;
     connect(&dialog, &ConnectionDialog::testRequested, &dialog,
             [this, &dialog] { testConnection(dialog, /*allowUpload=*/false); });
     connect(&m_testDoctor, &ConnectionDoctor::failed, &dialog,
@@ -249,9 +287,7 @@ void ConnectionController::testConnection(ConnectionDialog& dialog, bool allowUp
 }
 
 void ConnectionController::retry() {
-    if (!m_bridge.isRunning()) {
-        startOrOpenDialog(m_cluster);
-    } else if (m_bridge.status().isObserving()) {
+    if (m_bridge.status().isObserving()) {
         m_bridge.pollNow();
     } else if (const ConfirmationContext cluster = confirmationContext();
                cluster.refusal.isEmpty() || confirmJoin(cluster, &m_window)) {
@@ -309,7 +345,7 @@ bool ConnectionController::confirmMeasurement() {
 void ConnectionController::diagnose() {
     const QString error = m_sessionDoctor.checkSeeds(m_cluster.settings);
     if (error.isEmpty()) {
-        Q_EMIT diagnosingChanged(true);
+        Q_EMIT diagnosingChanged();
     }
 }
 

@@ -1,12 +1,14 @@
 #pragma once
 
+#include <QMap>
 #include <QObject>
-#include <QPointer>
+#include <optional>
 
 #include "gui/app/controllers/confirmations.h"
 #include "gui/bridge/connection_doctor.h"
 #include "gui/models/connection/profile_store.h"
 #include "gui/models/connection/recent_clusters.h"
+#include "gui/pages/connect/connection_form.h"
 
 class QWidget;
 
@@ -46,9 +48,14 @@ public:
     void openDialog();
     void editCurrentConnection();
     void manageProfiles();
-    void openDialog(ClusterProfile cluster, const QString& failure = {});
-    /// Retries the current connection immediately.
+    void openDialog(ClusterProfile cluster, const QString& failure = {},
+                    std::optional<ConnectionForm::Field> focus = {});
+    /// Retries the connection of the running session immediately.
     void retry();
+    /// Starts the latest session again with `settings`, in the mode that the user chose last.
+    void reconnect(const ConnectionSettings& settings);
+    /// If `settings` has no keys, adds those that have worked for the same seeds in this process.
+    void restoreKeys(ConnectionSettings& settings) const;
     /// Changes the access mode of the running session. Joining requires confirmation. The last
     /// choice wins, even if it is made while the local node is still leaving.
     void setAccessMode(AccessMode mode);
@@ -57,13 +64,14 @@ public:
     bool confirmMeasurement();
     /// Checks why the connection fails and stores the diagnosis in the session status.
     void diagnose();
+    bool isDiagnosing() const { return m_sessionDoctor.isBusy(); }
 
     void restore();
     void save() const;
 
 Q_SIGNALS:
     void started();
-    void diagnosingChanged(bool diagnosing);
+    void diagnosingChanged();
 
 private:
     void connectDialogSignals(ConnectionDialog& dialog);
@@ -73,6 +81,8 @@ private:
     bool approveCommand(ClusterProfile& cluster, QWidget& parent);
     /// Offers the upload or opens the connection dialog if a remote session could not start.
     void onSessionStopped();
+    /// Adds the cluster to the recent ones and keeps its keys, once a node has responded.
+    void rememberCluster();
     void onKeysFetched(const QString& id, const QVector<QByteArray>& keys);
     void startOrOpenDialog(ClusterProfile cluster);
 
@@ -84,6 +94,10 @@ private:
     /// True if recent clusters are saved for later runs.
     bool m_persistent = false;
     ClusterProfile m_cluster;
+    /// True from the start of a session until rememberCluster() has stored `m_cluster`.
+    bool m_awaitsResponse = false;
+    /// Keys that have worked, by describeTarget(). They are never saved.
+    QMap<QStringList, QVector<QByteArray>> m_workingKeys;
     bool m_measurementConfirmed = false;
     /// The access mode that the user chose last.
     AccessMode m_requestedMode = AccessMode::ObserveTcp;
@@ -91,7 +105,6 @@ private:
     QString m_pendingProfileId;
     ConnectionDoctor m_sessionDoctor{this};
     ConnectionDoctor m_testDoctor{this};
-    QPointer<ConnectionDialog> m_dialog;
 };
 
 }  // namespace swimscope::gui

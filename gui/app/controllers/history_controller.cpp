@@ -1,5 +1,8 @@
 #include "gui/app/controllers/history_controller.h"
 
+#include <QLabel>
+#include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "gui/app/controllers/comparison_window.h"
@@ -9,16 +12,52 @@
 #include "gui/app/window/window_widgets.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
 #include "gui/pages/events/events_page.h"
 #include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/headline_bar.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/status_line.h"
-#include "gui/pages/history/replay_banner.h"
 #include "gui/pages/page.h"
+#include "gui/widgets/banner.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
+namespace {
+
+std::optional<recording::WallTime> findPreviousSessionEnd(SessionBridge& bridge) {
+    const std::vector<recording::TimeRange>& observed = bridge.history().outline()->observed;
+    const auto current =
+        std::ranges::lower_bound(observed, fromEpochTime(bridge.status().clock().startTime()), {},
+                                 &recording::TimeRange::until);
+    if (current == observed.begin() || current == observed.end()) {
+        return std::nullopt;
+    }
+    return current[-1].until;
+}
+
+QString describeCursor(const HistoryModel& history) {
+    const recording::WallTime cursor = *history.cursor();
+    const std::vector<recording::TimeRange>& observed = history.outline()->observed;
+    const auto next = std::ranges::upper_bound(observed, cursor, {}, &recording::TimeRange::from);
+    if (next != observed.begin() && next != observed.end() && next[-1].until < cursor) {
+        return HistoryController::tr(
+                   "The cluster was not observed at this time. Showing the state at %1.")
+            .arg(TextFormat::shortTime(toEpochTime(next[-1].until)));
+    }
+    switch (history.source()) {
+        case HistoryModel::Source::RunningSession:
+            return HistoryController::tr(
+                "Recording continues. Sending and desktop notifications are off.");
+        case HistoryModel::Source::EndedSession:
+            return HistoryController::tr("The session has ended.");
+        case HistoryModel::Source::File:
+            break;
+    }
+    return HistoryController::tr("This is a recording. Swimscope is not connected to the cluster.");
+}
+
+}  // namespace
 
 HistoryController::HistoryController(SessionBridge& bridge, WindowMenus& menus,
                                      const WindowWidgets& widgets, const WindowLayout& layout,
@@ -31,9 +70,18 @@ HistoryController::HistoryController(SessionBridge& bridge, WindowMenus& menus,
       m_player(bridge.history()),
       m_actions(addActions()),
       m_timeBar(new HistoryBar(bridge.history(), m_actions, widgets.pages)),
-      m_banner(new ReplayBanner(bridge.history(), widgets.headline->parentWidget())) {
+      m_banner(widgets.addBanner(QStringLiteral("replayBanner"))),
+      m_liveHeadline(makeLabel(m_banner, QStringLiteral("replayLive"), FontRole::BodyStrong)),
+      m_earlierSessions(new Banner(QStringLiteral("earlierSessionsBanner"), widgets.pages)) {
+    m_banner->addWidget(m_liveHeadline);
+    static_cast<QBoxLayout*>(widgets.pages->layout())->insertWidget(0, m_earlierSessions);
+    connect(m_earlierSessions->addButton("showPreviousSession", tr("Show previous session")),
+            &QAction::triggered, this, [this] {
+                if (const auto end = findPreviousSessionEnd(m_bridge)) {
+                    m_bridge.history().seek(*end);
+                }
+            });
     widgets.pages->addTimeBar(m_timeBar);
-    widgets.addBanner(m_banner);
     HistoryModel& history = bridge.history();
     connect(m_timeBar, &HistoryBar::speedSelected, &m_player, &HistoryPlayer::setSpeed);
     connect(&m_player, &HistoryPlayer::playingChanged, this, &HistoryController::refresh);
@@ -154,8 +202,36 @@ void HistoryController::refresh() {
 }
 
 void HistoryController::refreshBanner() {
-    m_banner->refresh(m_bridge.liveHeadline(),
-                      translatePhrase(m_bridge.historyBridge().replayError()));
+    const HistoryModel& history = m_bridge.history();
+    SessionPages& pages = *m_widgets.pages;
+    const bool listsSession =
+        &pages.currentPage() == &pages.findings() || &pages.currentPage() == &pages.events();
+    const auto end = findPreviousSessionEnd(m_bridge);
+    QString note;
+    if (end && !history.cursor() && listsSession) {
+        note = tr("This page lists only the current session. The history also has earlier "
+                  "sessions, until %1.")
+                   .arg(TextFormat::dayAndTime(toEpochTime(*end)));
+    }
+    m_earlierSessions->setMessage({.text = note});
+    if (!history.cursor()) {
+        m_banner->setMessage({});
+        return;
+    }
+    const ClusterHeadline& live = m_bridge.liveHeadline();
+    const bool hasProblem = live.level() == ClusterHeadline::Level::Critical ||
+                            live.level() == ClusterHeadline::Level::Warning;
+    m_liveHeadline->setText(hasProblem ? tr("Now: %1").arg(live.shortText())
+                                       : tr("Now: no problems"));
+    m_liveHeadline->setToolTip(TextFormat::toolTip(live.text()));
+    setStyleProperty(*m_liveHeadline, "tone", QLatin1String(hasProblem ? "replayAlert" : "replay"));
+    m_liveHeadline->setVisible(history.source() == HistoryModel::Source::RunningSession &&
+                               live.level() != ClusterHeadline::Level::Unknown);
+    const QString error = translatePhrase(m_bridge.historyBridge().replayError());
+    m_banner->setMessage(
+        {Banner::Severity::Replay,
+         tr("Replay of %1").arg(TextFormat::dayAndTime(toEpochTime(*history.cursor()))),
+         error.isEmpty() ? describeCursor(history) : error});
 }
 
 }  // namespace swimscope::gui

@@ -5,16 +5,18 @@
 #include "gui/models/history/history_player.h"
 #include "gui/pages/history/history_bar.h"
 
+class QLabel;
+
 namespace swimscope::gui {
 
+class Banner;
 class PageNavigator;
-class ReplayBanner;
 class SessionBridge;
 class WindowLayout;
 class WindowMenus;
 class WindowWidgets;
 
-/// Creates the time bar, the replay banner and the playback actions of the History
+/// Creates the time bar, the history banners and the playback actions of the History
 /// menu. Also moves the cursor when the user activates a finding or an event.
 class HistoryController final : public QObject {
     Q_OBJECT
@@ -45,7 +47,11 @@ private:
     HistoryPlayer m_player;
     HistoryActions m_actions;
     HistoryBar* m_timeBar;
-    ReplayBanner* m_banner;
+    Banner* m_banner;
+    /// The headline of the running session, shown in the replay banner.
+    QLabel* m_liveHeadline;
+    /// Leads from a page that lists only the current session to the previous session.
+    Banner* m_earlierSessions;
     /// True if the play action shows the pause icon.
     bool m_showsPause = false;
 };

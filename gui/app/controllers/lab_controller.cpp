@@ -198,7 +198,7 @@ void LabController::openUserLessonsFolder() {
 void LabController::exportView(QWidget& view, const QStringList& nameParts) {
     const QString path = chooseFileToSave(m_window, tr("Export as image"),
                                           datedFileName(nameParts) + QStringLiteral(".png"),
-                                          {tr("Images (*.png *.svg)")});
+                                          {tr("PNG images (*.png)"), tr("SVG images (*.svg)")});
     if (path.isEmpty()) {
         return;
     }

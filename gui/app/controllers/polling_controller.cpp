@@ -3,6 +3,7 @@
 #include <QLocale>
 #include <QMenu>
 #include <QToolButton>
+#include <algorithm>
 #include <chrono>
 
 #include "gui/app/window/main_tool_bar.h"
@@ -15,6 +16,7 @@
 #include "gui/pages/frame/headline_bar.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/member_views/member_views_page.h"
+#include "gui/widgets/banner.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
@@ -28,16 +30,21 @@ QString formatPollInterval(base::Duration interval) {
 
 PollingController::PollingController(SessionBridge& bridge, WindowMenus& menus,
                                      const WindowWidgets& widgets, QObject* parent)
-    : QObject(parent), m_bridge(bridge), m_widgets(widgets) {
+    : QObject(parent),
+      m_bridge(bridge),
+      m_widgets(widgets),
+      m_banner(widgets.addBanner(QStringLiteral("pollingBanner"))),
+      m_resume(m_banner->addButton("resumePolling", tr("Resume polling"))),
+      m_includeSkipped(m_banner->addButton("includeSkipped", tr("Include these nodes"))) {
     addActions(menus);
     SessionPages& pages = *widgets.pages;
     connect(&pages.memberViews(), &MemberViewsPage::pollRequested, &bridge,
             &SessionBridge::pollNow);
     connect(&pages.findings(), &FindingsPage::pollRequested, &bridge, &SessionBridge::pollNow);
-    connect(widgets.pages, &SessionPages::resumeRequested, &bridge,
+    connect(m_resume, &QAction::triggered, &bridge,
             [&bridge] { bridge.setPolling({.paused = false}); });
-    connect(widgets.pages, &SessionPages::includeSkippedRequested, &bridge,
-            &SessionBridge::includeSkippedNodes);
+    connect(m_includeSkipped, &QAction::triggered, &bridge, &SessionBridge::includeSkippedNodes);
+    connect(&m_ageTimer, &QTimer::timeout, this, &PollingController::refreshBanner);
     connect(&bridge.status(), &SessionStatus::changed, this, &PollingController::refresh);
     connect(&bridge.memberViews(), &MemberViewsModel::pollingChanged, this,
             &PollingController::refresh);
@@ -117,6 +124,34 @@ void PollingController::refresh() {
          reasonIf(status.cluster().isTcpOnly,
                   tr("Measuring connectivity requires UDP, but this cluster uses only TCP (as Loki "
                      "and Mimir do)."))}));
+    refreshBanner();
+}
+
+void PollingController::refreshBanner() {
+    const SessionStatus& status = m_bridge.status();
+    const bool isPolling = status.metrics().pollingState() && status.remote().isConnected();
+    const bool isPaused = isPolling && status.metrics().isPaused();
+    const qint64 polled = status.metrics().lastPollTime();
+    QString text;
+    m_ageTimer.stop();
+    if (isPaused && polled == 0) {
+        text = tr("Polling is paused.");
+    } else if (isPaused) {
+        const qint64 age = std::max<qint64>(0, status.clock().liveTime() - polled);
+        text = tr("Polling is paused. The data is from %1 (%2 ago).")
+                   .arg(TextFormat::shortTime(polled), TextFormat::duration(age));
+        m_ageTimer.start(std::chrono::seconds(1));
+    } else if (isPolling && status.cluster().skippedNodeCount > 0) {
+        text =
+            tr("Swimscope skips %Ln node(s) outside the seeds' subnets, because a member list "
+               "can contain arbitrary addresses.",
+               nullptr, status.cluster().skippedNodeCount);
+    }
+    m_resume->setVisible(isPaused);
+    m_includeSkipped->setVisible(!isPaused);
+    setDisabledReason(*m_resume, status.remote().commandBlockReason());
+    setDisabledReason(*m_includeSkipped, status.remote().commandBlockReason());
+    m_banner->setMessage({.severity = Banner::Severity::Warning, .text = text});
 }
 
 }  // namespace swimscope::gui

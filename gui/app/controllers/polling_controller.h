@@ -1,6 +1,9 @@
 #pragma once
 
 #include <QObject>
+#include <QTimer>
+
+class QAction;
 
 #include "engine/events/event_record.h"
 
@@ -8,6 +11,7 @@ class QAction;
 
 namespace swimscope::gui {
 
+class Banner;
 class SessionBridge;
 class WindowMenus;
 class WindowWidgets;
@@ -26,10 +30,17 @@ private:
     void addActions(WindowMenus& menus);
     events::PollingState state() const;
     void refresh();
+    /// Shows a banner while polling is paused or skips nodes, because the pages are incomplete.
+    void refreshBanner();
 
     SessionBridge& m_bridge;
     const WindowWidgets& m_widgets;
     QAction* m_refresh = nullptr;
+    Banner* m_banner;
+    QAction* m_resume;
+    QAction* m_includeSkipped;
+    /// Updates the age of the data while polling is paused.
+    QTimer m_ageTimer;
 };
 
 }  // namespace swimscope::gui

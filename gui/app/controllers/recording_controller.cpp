@@ -11,11 +11,12 @@
 #include <utility>
 
 #include "engine/recording/report/report.h"
-#include "engine/recording/store/history_folder.h"
 #include "gui/app/controllers/history_controller.h"
+#include "gui/app/controllers/task_dialog.h"
 #include "gui/app/window/cluster_title.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
+#include "gui/bridge/background_task.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/bridge/settings_mapping.h"
 #include "gui/models/common/engine_text.h"
@@ -73,8 +74,14 @@ RecordingController::RecordingController(SessionBridge& bridge, WindowMenus& men
     const auto noHistory = [&history] { return history.unavailableReason(); };
     QMenu& histories = menus.addSubmenu(
         Section::Open, {"historiesMenu", tr("Open saved &history"), "", "recording"});
-    connect(&histories, &QMenu::aboutToShow, this,
-            [this, &histories] { fillHistoriesMenu(histories); });
+    connect(&histories, &QMenu::aboutToShow, this, [this, &histories] {
+        histories.clear();
+        setDisabledReason(*histories.addAction(tr("Loading…")),
+                          tr("The saved histories are being read"));
+        listHistories(histories, [this, &histories](const Histories& found) {
+            fillHistoriesMenu(histories, found);
+        });
+    });
     menus.add(
         Section::ExportHistory, {"actionExportRecording", tr("E&xport recording…"), "Ctrl+Shift+S"},
         [this] { exportRecording(); }, noHistory);
@@ -125,8 +132,14 @@ bool RecordingController::isRecordingFile(const QString& path) {
 }
 
 void RecordingController::openRecording(const QString& path) {
-    QString error = checkRecordingFile(path);
-    if (error.isEmpty() && m_bridge.isRunning() && !m_bridge.status().hasLab() &&
+    TaskDialog::start(
+        m_window, tr("Opening %1…").arg(path), tr("Cannot open recording"),
+        [path](const auto&) { return checkRecordingFile(path); },
+        [this, path] { showRecording(path); });
+}
+
+void RecordingController::showRecording(const QString& path) {
+    if (m_bridge.isRunning() && !m_bridge.status().hasLab() &&
         !ConfirmDialog::confirm({tr("Open recording"),
                                  tr("Disconnect from %1?").arg(m_title.name()),
                                  tr("Swimscope stops monitoring and recording the cluster while it "
@@ -138,10 +151,7 @@ void RecordingController::openRecording(const QString& path) {
     }
     ConnectionSettings settings;
     settings.recordingFile = path;
-    error = error.isEmpty() ? m_bridge.start(settings) : error;
-    if (!error.isEmpty()) {
-        showOpenError(m_window, error);
-    }
+    m_bridge.start(settings);
 }
 
 void RecordingController::showOpenError(QWidget& window, const QString& error) {
@@ -164,9 +174,9 @@ void RecordingController::showLoadProgress(int percent) {
     m_loadDialog->setValue(percent);
 }
 
-void RecordingController::fillHistoriesMenu(QMenu& menu) {
+void RecordingController::fillHistoriesMenu(QMenu& menu, const Histories& histories) {
     menu.clear();
-    for (const recording::StoredHistory& history : m_bridge.recorder().listHistories()) {
+    for (const recording::StoredHistory& history : histories) {
         if (!history.info.extent) {
             continue;
         }
@@ -243,29 +253,34 @@ QString RecordingController::chooseExportFile(const QString& title, const QStrin
 void RecordingController::runExport(
     const QString& path, const QString& success,
     std::function<base::Status(recording::StoreReader&, const std::string&)> write) {
-    m_status.setProgress(tr("Exporting to %1…").arg(path));
-    m_bridge.historyBridge().read(
-        [write = std::move(write), file = QFile::encodeName(path).toStdString()](
-            recording::StoreReader& store) { return write(store, file); },
-        this,
-        [this, success](const base::Status& exported) {
-            if (exported) {
-                return m_status.showTemporaryMessage(success);
-            }
-            m_status.setProgress({});
-            ConfirmDialog::showError(m_window, tr("Export failed"),
-                                     translatePhrase(exported.error().phrase()));
-        });
+    TaskDialog::start(
+        m_window, tr("Exporting to %1…").arg(path), tr("Export failed"),
+        [write = std::move(write), location = m_bridge.historyBridge().location(),
+         file = QFile::encodeName(path).toStdString()](const auto& progress) {
+            const auto store = recording::StoreReader::open(location, progress);
+            const base::Status exported = store ? write(**store, file) : base::Error{store.error()};
+            return exported ? QString() : translatePhrase(exported.error().phrase());
+        },
+        [this, success] { m_status.showTemporaryMessage(success); });
 }
 
 void RecordingController::editSettings() {
     RecordingBridge& recorder = m_bridge.recorder();
     HistorySettingsDialog dialog(recorder.preferences(), &m_window);
-    showStorage(dialog);
-    connect(&recorder, &RecordingBridge::stateChanged, &dialog, [&] { showStorage(dialog); });
+    const auto showStorage = [&] {
+        listHistories(dialog, [&](const Histories& histories) {
+            qint64 bytes = 0;
+            for (const recording::StoredHistory& history : histories) {
+                bytes += static_cast<qint64>(history.info.sizeBytes);
+            }
+            dialog.setStorage(recorder.folder(), static_cast<int>(histories.size()), bytes);
+        });
+    };
+    showStorage();
+    connect(&recorder, &RecordingBridge::databaseChanged, &dialog, showStorage);
     connect(&dialog, &HistorySettingsDialog::clearRequested, &dialog, [&] {
         const QString error = recorder.clearHistory();
-        showStorage(dialog);
+        showStorage();
         if (!error.isEmpty()) {
             ConfirmDialog::showError(dialog, tr("Cannot clear history"), error);
         }
@@ -278,31 +293,34 @@ void RecordingController::editSettings() {
     }
 }
 
-void RecordingController::showStorage(HistorySettingsDialog& dialog) const {
-    const std::vector<recording::StoredHistory> histories = m_bridge.recorder().listHistories();
-    qint64 bytes = 0;
-    for (const recording::StoredHistory& history : histories) {
-        bytes += static_cast<qint64>(history.info.sizeBytes);
-    }
-    dialog.setStorage(m_bridge.recorder().folder(), static_cast<int>(histories.size()), bytes);
+void RecordingController::listHistories(QObject& context,
+                                        std::function<void(const Histories&)> done) const {
+    runInBackground(
+        *QThreadPool::globalInstance(),
+        [folder = QFile::encodeName(m_bridge.recorder().folder()).toStdString()] {
+            return folder.empty() ? Histories() : recording::listHistories(folder);
+        },
+        context, std::move(done));
 }
 
 void RecordingController::refreshStatusItem() {
     const RecordingBridge& recorder = m_bridge.recorder();
     const recording::RecordingState& state = recorder.state();
     const bool isAttached = m_bridge.status().remote().isAttached();
-    const QString reason =
-        !state.error.empty() ? translatePhrase(state.error)
-        : isAttached ? tr("The service saves the history. This window shows a temporary copy.")
-        : m_bridge.status().hasLab() ? tr("The history of a demo cluster stays in memory.")
-        : !recorder.preferences().isEnabled || recorder.folder().isEmpty()
-            ? tr("Saving is switched off. The history of this session stays in memory.")
-            : tr("The history is saved once a node has responded.");
-    m_statusItem->setText(
-        isAttached ? tr("Service history")
-        : state.isPersistent
-            ? tr("Recording, %1").arg(TextFormat::byteSize(static_cast<qint64>(state.sizeBytes)))
-            : tr("History not saved"));
+    QString reason = tr("The history is saved once a node has responded.");
+    if (!state.error.empty()) {
+        reason = translatePhrase(state.error);
+    } else if (isAttached) {
+        reason = tr("The service saves the history. This window shows a temporary copy.");
+    } else if (m_bridge.status().hasLab()) {
+        reason = tr("The history of a demo cluster stays in memory.");
+    } else if (!recorder.preferences().isEnabled || recorder.folder().isEmpty()) {
+        reason = tr("Saving is switched off. The history of this session stays in memory.");
+    }
+    const QString size = TextFormat::byteSize(static_cast<qint64>(state.sizeBytes));
+    const QString saved =
+        state.isPersistent ? tr("Recording, %1").arg(size) : tr("History not saved");
+    m_statusItem->setText(isAttached ? tr("Service history") : saved);
     m_statusItem->setToolTip(TextFormat::toolTip(
         state.isPersistent && !isAttached ? QFile::decodeName(state.location.c_str()) : reason));
     m_statusItem->setAccessibleName(m_statusItem->text());

@@ -3,7 +3,9 @@
 #include <QObject>
 #include <QString>
 #include <functional>
+#include <vector>
 
+#include "engine/recording/store/history_folder.h"
 #include "engine/recording/store/store_reader.h"
 
 class QLabel;
@@ -16,7 +18,6 @@ namespace swimscope::gui {
 
 class ClusterTitle;
 class HistoryController;
-class HistorySettingsDialog;
 class SessionBridge;
 class StatusLine;
 class WindowMenus;
@@ -35,7 +36,7 @@ public:
 
     /// Returns true if the name or the header of the file is that of a recording or a history.
     static bool isRecordingFile(const QString& path);
-    /// Opens a recording or shows the error. Ending a running session requires confirmation.
+    /// Checks a recording in the background, and opens it or shows the error.
     void openRecording(const QString& path);
     /// Shows why a recording cannot be opened in a modal dialog.
     static void showOpenError(QWidget& window, const QString& error);
@@ -43,19 +44,24 @@ public:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
+    using Histories = std::vector<recording::StoredHistory>;
+
+    /// Ending a running session requires confirmation.
+    void showRecording(const QString& path);
     void showLoadProgress(int percent);
-    void fillHistoriesMenu(QMenu& menu);
+    void fillHistoriesMenu(QMenu& menu, const Histories& histories);
     void exportRecording();
     /// Writes the incident report of the visible time range.
     void exportReport();
     /// Returns the path for an export, or an empty string if the user cancels or selects the
     /// database that is open.
     QString chooseExportFile(const QString& title, const QString& name, const QStringList& filters);
-    /// Runs `write` on the history's worker thread, and shows `success` or the error.
+    /// Runs `write` with a separate reader in the background, and shows `success` or the error.
     void runExport(const QString& path, const QString& success,
                    std::function<base::Status(recording::StoreReader&, const std::string&)> write);
     void editSettings();
-    void showStorage(HistorySettingsDialog& dialog) const;
+    /// Opens the saved histories in the background. `done` is not called if `context` is destroyed.
+    void listHistories(QObject& context, std::function<void(const Histories&)> done) const;
     void refreshStatusItem();
 
     SessionBridge& m_bridge;

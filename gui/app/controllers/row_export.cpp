@@ -1,11 +1,9 @@
 #include "gui/app/controllers/row_export.h"
 
 #include <QCoreApplication>
-#include <memory>
 #include <utility>
 
-#include "gui/bridge/task_runner.h"
-#include "gui/widgets/confirm_dialog.h"
+#include "gui/app/controllers/task_dialog.h"
 #include "gui/widgets/file_dialogs.h"
 
 namespace swimscope::gui {
@@ -28,21 +26,16 @@ void exportRows(ExportTable rows, const QString& cluster, QWidget& window,
     if (path.isEmpty()) {
         return;
     }
-    done(RowExport::tr("Exporting to %1…").arg(path));
-    const auto error = std::make_shared<QString>();
-    // The window owns the runner, so closing the window waits until the file is written.
-    auto* writer = new TaskRunner(&window);
-    writer->run([rows = std::move(rows), path, error] { *error = saveTable(rows, path); },
-                [path, error, writer, &window, done = std::move(done)] {
-                    writer->deleteLater();
-                    if (error->isEmpty()) {
-                        return done(RowExport::tr("Table exported to %1").arg(path));
-                    }
-                    done({});
-                    ConfirmDialog::showError(
-                        window, RowExport::tr("Export failed"),
-                        RowExport::tr("Cannot write %1: %2").arg(path, *error));
-                });
+    TaskDialog::start(
+        window, RowExport::tr("Exporting to %1…").arg(path), RowExport::tr("Export failed"),
+        [rows = std::move(rows), path](const auto& progress) {
+            const QString error = saveTable(rows, path, [&progress](int percent) {
+                progress->percent = percent;
+                return !progress->isCanceled;
+            });
+            return error.isEmpty() ? error : RowExport::tr("Cannot write %1: %2").arg(path, error);
+        },
+        [path, done = std::move(done)] { done(RowExport::tr("Table exported to %1").arg(path)); });
 }
 
 }  // namespace swimscope::gui

@@ -10,8 +10,8 @@ class QWidget;
 namespace swimscope::gui {
 
 /// Prompts for a file name, which defaults to one starting with `cluster`, and writes `rows` in the
-/// background. The extension selects the format. `done` receives status messages, and a failure
-/// also opens a message box.
+/// background. The chosen file type selects the format. On success, `done` receives a status
+/// message.
 void exportRows(ExportTable rows, const QString& cluster, QWidget& window,
                 std::function<void(const QString&)> done);
 

@@ -12,7 +12,6 @@
 #include "gui/app/window/window_widgets.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/models/common/text_format.h"
-#include "gui/pages/frame/connection_banner.h"
 #include "gui/pages/frame/side_bar.h"
 #include "gui/widgets/style/cluster_color.h"
 #include "gui/widgets/style/severity_glyph.h"
@@ -60,7 +59,6 @@ ClusterTitle::ClusterTitle(SessionBridge& bridge, const WindowWidgets& parts,
     window.setWindowIcon(applicationIcon());
     connect(&bridge.findings(), &FindingsModel::statusUpdated, this,
             &ClusterTitle::onStatusUpdated);
-    connect(&bridge.lab(), &LabModel::nodesChanged, this, &ClusterTitle::refreshLabSummary);
     connect(&labs, &LabController::started, this, &ClusterTitle::refresh);
 }
 
@@ -83,7 +81,6 @@ QString ClusterTitle::name() const {
 
 void ClusterTitle::refresh() {
     refreshButton();
-    refreshLabSummary();
     const SessionStatus& status = m_bridge.status();
     const ClusterProfile& cluster = m_connections.clusterProfile();
     const bool production = cluster.production && !status.hasLab() &&
@@ -114,16 +111,6 @@ void ClusterTitle::refreshButton() {
     button.setAccessibleName(tr("Cluster: %1").arg(name()));
     button.setToolTip(
         TextFormat::toolTip(name() + QLatin1Char('\n') + tr("Switch or edit the connection")));
-}
-
-void ClusterTitle::refreshLabSummary() {
-    const sim::LabFrame& frame = m_bridge.lab().frame();
-    if (frame.nodes.empty() || frame.script == nullptr) {
-        return m_widgets.banner->setLabDescription({});
-    }
-    const QString nodes = tr("%n node(s)", nullptr, static_cast<int>(frame.nodes.size()));
-    m_widgets.banner->setLabDescription(
-        frame.live ? nodes : tr("%1, random seed %2").arg(nodes).arg(frame.script->cluster.seed));
 }
 
 void ClusterTitle::onStatusUpdated() {

@@ -31,7 +31,6 @@ private:
     void onStatusUpdated();
     void refreshButton();
     /// Shows the lab's node count and seed in the connection banner.
-    void refreshLabSummary();
 
     SessionBridge& m_bridge;
     const WindowWidgets& m_widgets;

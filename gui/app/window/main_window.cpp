@@ -8,6 +8,7 @@
 #include <QMenu>
 #include <QTimer>
 
+#include "gui/app/controllers/banner_controller.h"
 #include "gui/app/controllers/history_controller.h"
 #include "gui/app/controllers/lab_actions.h"
 #include "gui/app/controllers/node_actions.h"
@@ -21,10 +22,10 @@
 #include "gui/app/window/help_window.h"
 #include "gui/app/window/main_tool_bar.h"
 #include "gui/bridge/session_bridge.h"
+#include "gui/bridge/settings_mapping.h"
 #include "gui/pages/connect/welcome_page.h"
 #include "gui/pages/connectivity/connectivity_page.h"
 #include "gui/pages/findings/findings_page.h"
-#include "gui/pages/frame/failure_banner.h"
 #include "gui/pages/frame/mode_switch.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/side_bar.h"
@@ -140,14 +141,7 @@ void MainWindow::connectStartPage() {
     connect(welcome, &WelcomePage::openFileRequested, this, &MainWindow::openFile);
     connect(&m_connections.recents(), &RecentClusters::changed, this,
             &MainWindow::updateRecentClusters);
-    const FailureBanner* failure = &m_widgets.pages->failureBanner();
-    connect(failure, &FailureBanner::retryRequested, &m_connections, &ConnectionController::retry);
-    connect(failure, &FailureBanner::diagnoseRequested, &m_connections,
-            &ConnectionController::diagnose);
-    connect(failure, &FailureBanner::connectRequested, &m_connections,
-            &ConnectionController::editCurrentConnection);
-    connect(&m_connections, &ConnectionController::diagnosingChanged, failure,
-            &FailureBanner::setDiagnosing);
+    new BannerController(m_bridge, m_connections, m_widgets, this);
 }
 
 /// Adds the actions that start or end a session, or change its access mode.
@@ -177,7 +171,9 @@ void MainWindow::addSessionActions() {
     const auto addMode = [&](const WindowMenus::Label& label, AccessMode mode) {
         m_menus.addChoice(
             modes, label, [this, mode] { m_connections.setAccessMode(mode); },
-            [isReal, &status, mode] { return isReal() && status.connectionState().mode == mode; },
+            [isReal, &status, mode] {
+                return isReal() && !status.isJoinRefused() && status.connectionState().mode == mode;
+            },
             [isReal, &status] {
                 return isReal() ? status.commandBlockReason()
                                 : tr("Available only while connected to a real cluster");
@@ -265,10 +261,12 @@ QString MainWindow::startSession(const ConnectionSettings& settings) {
         return startLab(*settings.lab);
     }
     if (!settings.recordingFile.isEmpty()) {
-        return m_bridge.start(settings);
+        const QString error = checkRecordingFile(settings.recordingFile);
+        return error.isEmpty() ? m_bridge.start(settings) : error;
     }
     ClusterProfile cluster;
     cluster.settings = settings;
+    m_connections.restoreKeys(cluster.settings);
     return m_connections.start(cluster);
 }
 
@@ -302,7 +300,7 @@ void MainWindow::goToStartPage() {
                         !m_bridge.status().isLabView();
     if (m_bridge.isRunning()) {
         // Detaching does not affect the cluster or its history.
-        if (!m_bridge.status().remote().isAttached() &&
+        if (m_bridge.status().hasReachedCluster() && !m_bridge.status().remote().isAttached() &&
             !confirmLeave(m_title.name(), joined, this)) {
             return;
         }

@@ -11,13 +11,13 @@
 #include "gui/bridge/session_bridge.h"
 #include "gui/lab/lab_page.h"
 #include "gui/pages/connect/welcome_page.h"
-#include "gui/pages/frame/connection_banner.h"
 #include "gui/pages/frame/console_view.h"
 #include "gui/pages/frame/headline_bar.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/frame/status_line.h"
 #include "gui/pages/nodes/node_details_view.h"
+#include "gui/widgets/banner.h"
 #include "gui/widgets/dock_title_bar.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -66,10 +66,17 @@ void WindowWidgets::makeWindowBars(QMainWindow& window, SessionBridge& bridge) {
     bannerBar = new QToolBar(&window);
     addFixedToolBar(window, Qt::TopToolBarArea, bannerBar, QStringLiteral("stripBar"));
     auto* container = makeWidget<QWidget>(bannerBar, QStringLiteral("modeBars"));
-    container->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    banner = new ConnectionBanner(bridge.status(), container);
-    headline = new HeadlineBar(bridge.findings(), container);
-    makeColumnLayout(container, {banner, headline});
+    container->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    auto* headlineRow = new QWidget(container);
+    headline = new HeadlineBar(bridge.findings(), headlineRow);
+    makeColumnLayout(headlineRow, {headline});
+    QLayout* column = makeColumnLayout(container, {headlineRow});
+    // The layout of a tool bar ignores heightForWidth(), so the height must be fixed.
+    onWidgetEvents(*container, {QEvent::Resize, QEvent::LayoutRequest}, [container, column] {
+        container->setFixedHeight(column->hasHeightForWidth()
+                                      ? column->heightForWidth(container->width())
+                                      : column->sizeHint().height());
+    });
     bannerBar->addWidget(container);
     sideToolBar = new QToolBar(&window);
     addFixedToolBar(window, Qt::LeftToolBarArea, sideToolBar, QStringLiteral("sideBarMenu"));
@@ -124,9 +131,12 @@ void WindowWidgets::makeDocks(QMainWindow& window, SessionBridge& bridge) {
     window.resizeDocks({consoleDock}, {180}, Qt::Vertical);
 }
 
-void WindowWidgets::addBanner(QWidget* bar) const {
-    auto* column = static_cast<QBoxLayout*>(headline->parentWidget()->layout());
-    column->insertWidget(column->indexOf(headline), bar);
+Banner* WindowWidgets::addBanner(const QString& objectName) const {
+    QWidget* container = headline->parentWidget()->parentWidget();
+    auto* banner = new Banner(objectName, container);
+    auto* column = static_cast<QBoxLayout*>(container->layout());
+    column->insertWidget(column->count() - 1, banner);
+    return banner;
 }
 
 }  // namespace swimscope::gui

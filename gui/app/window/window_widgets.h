@@ -10,13 +10,13 @@ class QWidget;
 
 namespace swimscope::gui {
 
+class Banner;
 class ConnectionController;
 class ConsoleView;
 class HeadlineBar;
 class LabPage;
 class MainToolBar;
 class NodeDetailsView;
-class ConnectionBanner;
 class SessionBridge;
 class SessionPages;
 class StatusLine;
@@ -30,13 +30,13 @@ class WindowWidgets final {
 
 public:
     WindowWidgets(QMainWindow& window, SessionBridge& bridge, ConnectionController& connections);
-    /// Inserts `bar` above the headline.
-    void addBanner(QWidget* bar) const;
+    /// Creates a banner above the headline and below the existing banners.
+    Banner* addBanner(const QString& objectName) const;
 
     MainToolBar* toolBar;
-    /// Second row, shown during a session: the connection banner and the cluster headline.
+    /// Second row, shown during a session: the banners and the cluster headline.
     QToolBar* bannerBar;
-    ConnectionBanner* banner;
+    /// Its parent contains nothing else, so hiding the parent suppresses the headline.
     HeadlineBar* headline;
     /// Page navigation on the left.
     QToolBar* sideToolBar;

@@ -1,6 +1,7 @@
 #include "gui/models/common/engine_text.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 #include <algorithm>
 #include <climits>
 #include <cstdint>
@@ -17,13 +18,18 @@ namespace {
 constexpr char kContext[] = "Engine";
 
 /// Returns the phrase's template in the UI language. Qt returns the lookup key if there is no
-/// translation. In that case, this function returns the English singular or plural template.
+/// translation. In that case, this function returns the English singular or plural template,
+/// without the hints for the CLI, which translations omit too.
 QString translateTemplate(const base::Phrase& phrase) {
     const int count =
         phrase.isPlural() ? static_cast<int>(std::min<std::uint64_t>(phrase.count(), INT_MAX)) : -1;
     const QString found = QCoreApplication::translate(kContext, phrase.key(), nullptr, count);
     const QString key = QString::fromUtf8(phrase.key());
-    return found == key ? QString::fromUtf8(phrase.englishTemplate()) : found;
+    if (found != key) {
+        return found;
+    }
+    static const QRegularExpression cliHint(QStringLiteral(" \\(CLI: [^)]*\\)"));
+    return QString::fromUtf8(phrase.englishTemplate()).remove(cliHint);
 }
 
 bool isChineseCharacter(QChar letter) {

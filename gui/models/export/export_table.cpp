@@ -154,13 +154,25 @@ QString toJson(const ExportTable& table) {
     return QString::fromUtf8(buffer.data());
 }
 
-QString saveTable(const ExportTable& table, const QString& path) {
+QString saveTable(const ExportTable& table, const QString& path,
+                  const std::function<bool(int percent)>& onProgress) {
     QSaveFile file(path);
     if (!file.open(QIODevice::WriteOnly)) {
         return file.errorString();
     }
-    const bool json = path.endsWith(QLatin1String(".json"), Qt::CaseInsensitive);
-    json ? writeJson(table, file) : writeCsv(table, file);
+    ExportTable tracked = table;
+    tracked.row = [&](qsizetype at) {
+        if (onProgress && !onProgress(static_cast<int>(100 * at / table.count))) {
+            file.cancelWriting();
+            return QVariantList();
+        }
+        return table.row(at);
+    };
+    if (path.endsWith(QLatin1String(".json"), Qt::CaseInsensitive)) {
+        writeJson(tracked, file);
+    } else {
+        writeCsv(tracked, file);
+    }
     return file.commit() ? QString() : file.errorString();
 }
 

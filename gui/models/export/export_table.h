@@ -89,7 +89,9 @@ QString toTsv(const ExportTable& table);
 QString toJson(const ExportTable& table);
 
 /// Writes the table atomically, as JSON if `path` ends in .json and otherwise as CSV. Returns an
-/// error message, or an empty string on success.
-QString saveTable(const ExportTable& table, const QString& path);
+/// error message, or an empty string on success. If `onProgress` is set, it receives the percentage
+/// of written rows and returns false to cancel, which leaves the file unchanged.
+QString saveTable(const ExportTable& table, const QString& path,
+                  const std::function<bool(int percent)>& onProgress = {});
 
 }  // namespace swimscope::gui

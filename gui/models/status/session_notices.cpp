@@ -1,7 +1,5 @@
 #include "gui/models/status/session_notices.h"
 
-#include <utility>
-
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/event_access.h"
 #include "gui/models/common/text_format.h"
@@ -9,12 +7,12 @@
 namespace swimscope::gui {
 
 QString SessionNotices::text() const {
-    return m_text ? m_text() : translatePhrase(m_persistent);
+    return m_text.isEmpty() ? translatePhrase(m_persistent) : m_text;
 }
 
-void SessionNotices::setNotice(std::function<QString()> text, bool isError) {
-    m_text = std::move(text);
-    m_isError = isError && m_text;
+void SessionNotices::setNotice(const QString& text, bool isError) {
+    m_text = text;
+    m_isError = isError && !text.isEmpty();
 }
 
 const diagnosis::EndpointDiagnosis* SessionNotices::failure() const {
@@ -44,7 +42,8 @@ bool SessionNotices::apply(const events::EventRecord& report) {
             setNotice();
         }
     } else if (const auto* exchange = eventAs<swim::PushPullDone>(report);
-               exchange != nullptr && exchange->join && (m_text || !m_failures.empty())) {
+               exchange != nullptr && exchange->join &&
+               (!m_text.isEmpty() || !m_failures.empty())) {
         m_failures.clear();
         clearWarning();
     } else if (const auto* fetched = eventAs<poller::FetchSucceeded>(report)) {
@@ -75,7 +74,7 @@ void SessionNotices::applyNotice(const events::SessionNotice& notice) {
     } else if (notice.severity == events::SessionNotice::Severity::Info) {
         clearWarning();
     } else {
-        setNotice([phrase = notice.text] { return translatePhrase(phrase); },
+        setNotice(translatePhrase(notice.text),
                   notice.severity == events::SessionNotice::Severity::Error);
     }
 }
@@ -84,11 +83,9 @@ void SessionNotices::applyNameConflict(const swim::NameTaken& conflict) {
     if (conflict.holder == base::Endpoint{}) {
         return setNotice();
     }
-    setNotice([holder = TextFormat::escapeForDisplay(conflict.holder.toString())] {
-        return tr("Peers still list the local node's name with a different address (%1). The "
-                  "join cannot complete until that entry is reaped.")
-            .arg(holder);
-    });
+    setNotice(tr("Peers still list the local node's name with a different address (%1). The "
+                 "join cannot complete until that entry is reaped.")
+                  .arg(TextFormat::escapeForDisplay(conflict.holder.toString())));
 }
 
 void SessionNotices::clearWarning() {

@@ -2,14 +2,13 @@
 
 #include <QObject>
 #include <QString>
-#include <functional>
 #include <map>
 
 #include "engine/events/event_record.h"
 
 namespace swimscope::gui {
 
-/// Stores the session's own warnings and errors for the notice banner and the failure banner.
+/// Stores the session's own warnings and errors for the banners.
 class SessionNotices final : public QObject {
     Q_OBJECT
 
@@ -17,9 +16,8 @@ public:
     /// Returns the latest warning or error about the session, or an empty string.
     QString text() const;
     bool isError() const { return m_isError; }
-    /// Sets the notice. The function is called on each use, so that the text follows language
-    /// changes. An empty function clears the notice.
-    void setNotice(std::function<QString()> text = {}, bool isError = false);
+    /// An empty text clears the notice.
+    void setNotice(const QString& text = {}, bool isError = false);
 
     /// Returns the diagnosis of a seed that cannot be reached, or null if there is none.
     const diagnosis::EndpointDiagnosis* failure() const;
@@ -42,7 +40,7 @@ private:
     /// session starts.
     void clearWarning();
 
-    std::function<QString()> m_text;
+    QString m_text;
     bool m_isError = false;
     /// The most recent warning that was flagged as persistent. It is shown whenever `m_text` is
     /// empty.

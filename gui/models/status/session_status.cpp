@@ -51,6 +51,11 @@ bool SessionStatus::isMember() const {
     return m_phase == Phase::Joined && (m_isLabView || kind == Kind::Joined || kind == Kind::Alone);
 }
 
+bool SessionStatus::isJoinRefused() const {
+    return m_phase == Phase::Joined &&
+           m_connectionState.kind == events::ConnectionState::Kind::Refused;
+}
+
 QString SessionStatus::commandBlockReason() const {
     return m_clock.isReplaying() ? m_clock.replayReason() : m_remote.commandBlockReason();
 }
@@ -76,6 +81,7 @@ void SessionStatus::setStarting(const ConnectionSettings& settings) {
     m_connectionStateStartTime = 0;
     m_clock.start();
     m_phase = isFile ? Phase::Offline : Phase::Starting;
+    m_hasReachedCluster = isFile || hasLab();
     m_name = settings.name;
     m_address.clear();
     m_cluster = {};
@@ -91,11 +97,7 @@ void SessionStatus::setLeaving() {
 
 void SessionStatus::setEnded(const QString& reason) {
     markEnded();
-    if (reason.isEmpty()) {
-        m_notices.setNotice();
-    } else {
-        m_notices.setNotice([reason] { return reason; }, /*isError=*/true);
-    }
+    m_notices.setNotice(reason, /*isError=*/true);
     Q_EMIT changed();
 }
 
@@ -122,14 +124,18 @@ bool SessionStatus::applyEvent(const events::EventRecord& report) {
         m_address = TextFormat::escapeForDisplay(started->address.toString());
         m_payloadLimits = started->payloadLimits;
         updateFromStart(m_cluster, *started);
+        m_hasReachedCluster |= m_remote.isAttached();
     } else if (const auto* state = eventAs<events::ConnectionState>(report)) {
         m_connectionStateStartTime = WallClock::fromEvent(report).toWallTime(state->since);
         applyConnectionState(*state);
+        m_hasReachedCluster |= isMember();
     } else if (const auto* fetched = eventAs<poller::FetchSucceeded>(report)) {
         // Only in Observe mode does a successful poll mean that the session is connected. Polls
         // also run after a refused join, and must not change the phase then.
         advancePhase(isObserving() ? Phase::Observing : m_phase);
         updateFromView(m_cluster, *fetched->view, m_name);
+        m_hasReachedCluster |=
+            isObserving() || TextFormat::nodeName(fetched->view->observer) != m_name;
     } else if (const auto* update = eventAs<events::StatusUpdated>(report)) {
         const int skipped = static_cast<int>(update->status->skippedNodeCount);
         const bool isSame =
@@ -149,7 +155,7 @@ bool SessionStatus::applyEvent(const events::EventRecord& report) {
                ended != nullptr && m_phase != Phase::Leaving) {
         // After a leave that the user requested, the bridge calls setEnded() without a notice.
         markEnded();
-        m_notices.setNotice([reason = ended->reason] { return translatePhrase(reason); });
+        m_notices.setNotice(translatePhrase(ended->reason));
     } else {
         return false;
     }

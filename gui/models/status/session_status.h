@@ -47,6 +47,10 @@ public:
     /// Returns true if peers list the local node or it is alone in the cluster. False while joining
     /// or after a refused join.
     bool isMember() const;
+    bool isJoinRefused() const;
+    /// Returns true once a node has responded, or if the session needs no response: a lab, a
+    /// recording, an attached service or the first node of a new cluster.
+    bool hasReachedCluster() const { return m_hasReachedCluster; }
     /// Returns the state of the connection to a real cluster.
     const events::ConnectionState& connectionState() const { return m_connectionState; }
     /// Returns when the current connection state began, in milliseconds since the epoch, or 0
@@ -101,6 +105,7 @@ private:
     ClusterProperties m_cluster;
     LabKind m_labKind = LabKind::None;
     bool m_isLabView = false;
+    bool m_hasReachedCluster = false;
     RemoteStatus m_remote;
     SessionClock m_clock;
     events::PayloadLimitsByKind m_payloadLimits;

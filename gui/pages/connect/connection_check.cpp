@@ -1,5 +1,6 @@
 #include "gui/pages/connect/connection_check.h"
 
+#include <QAction>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -8,22 +9,19 @@
 #include <iterator>
 
 #include "gui/models/common/engine_text.h"
-#include "gui/pages/connect/connection_form.h"
-#include "gui/pages/diagnosis_panel.h"
+#include "gui/pages/connect/diagnosis_message.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 
 ConnectionCheck::ConnectionCheck(const ConnectionForm& form, QWidget* parent)
     : QObject(parent), m_form(form) {
-    m_panel = new DiagnosisPanel(parent);
-    m_fixButton = makeButton(m_panel, QStringLiteral("fixButton"));
+    m_panel = new Banner(QStringLiteral("testBanner"), parent);
+    m_fix = m_panel->addButton("fix", {});
     m_stopButton = makeButton(m_panel, QStringLiteral("stopTestButton"));
     m_stopButton->setText(tr("Cancel"));
     m_stopButton->setAccessibleName(tr("Cancel test"));
-    m_panel->buttonLayout().addWidget(m_fixButton);
-    m_panel->buttonLayout().addWidget(m_stopButton);
-    m_panel->hide();
+    m_panel->addWidget(m_stopButton);
     m_testButton =
         makeButton(parent, QStringLiteral("testButton"), nullptr, QStringLiteral("diagnose"));
     m_testButton->setText(tr("Test connection"));
@@ -33,8 +31,8 @@ ConnectionCheck::ConnectionCheck(const ConnectionForm& form, QWidget* parent)
         Q_EMIT testRequested();
     });
     connect(m_stopButton, &QPushButton::clicked, this, &ConnectionCheck::reset);
-    connect(m_fixButton, &QPushButton::clicked, this, [this] {
-        QLineEdit& field = fieldCausingFailure();
+    connect(m_fix, &QAction::triggered, this, [this] {
+        QLineEdit& field = m_form.lineEdit(m_faultyField);
         field.setFocus();
         field.selectAll();
         Q_EMIT scrollRequested(&field);
@@ -43,13 +41,12 @@ ConnectionCheck::ConnectionCheck(const ConnectionForm& form, QWidget* parent)
 
 void ConnectionCheck::showProgress(int done, int total) {
     m_running = true;
-    m_panel->showProgress(total < 2
-                              ? tr("Testing connection…")
-                              : tr("Testing connection (%1 of %2 seeds)…").arg(done).arg(total));
-    m_fixButton->hide();
+    m_panel->setMessage(
+        {.title = total < 2 ? tr("Testing connection…")
+                            : tr("Testing connection (%1 of %2 seeds)…").arg(done).arg(total)});
+    m_fix->setVisible(false);
     m_stopButton->show();
     m_statusLabel->clear();
-    m_panel->show();
     // Move the focus to the stop button before the test button is disabled. Otherwise Qt would move
     // the focus to the button that closes the dialog.
     if (m_testButton->window()->focusWidget() == m_testButton) {
@@ -64,13 +61,14 @@ void ConnectionCheck::showDiagnoses(const diagnosis::EndpointDiagnoses& findings
         return;
     }
     const diagnosis::EndpointDiagnosis& worst = diagnosis::worstDiagnosis(findings);
-    m_cause = worst.cause;
+    m_faultyField = findFaultyField(worst);
     // One healthy seed is enough to connect. If there is one, show a healthy seed's diagnosis as
     // the result and list the failed seeds below it.
     diagnosis::EndpointDiagnoses good;
     std::copy_if(findings.begin(), findings.end(), std::back_inserter(good),
                  [](const auto& finding) { return finding.isHealthy(); });
-    m_panel->showDiagnosis(good.empty() ? worst : diagnosis::worstDiagnosis(good));
+    m_panel->setMessage(
+        makeDiagnosisMessage(good.empty() ? worst : diagnosis::worstDiagnosis(good)));
     const auto answering = std::count_if(findings.begin(), findings.end(),
                                          [](const auto& finding) { return finding.responds; });
     QStringList notes;
@@ -83,23 +81,21 @@ void ConnectionCheck::showDiagnoses(const diagnosis::EndpointDiagnoses& findings
         }
     }
     m_statusLabel->setText(notes.join(QLatin1Char('\n')));
-    const QLineEdit& field = fieldCausingFailure();
-    const bool keys = &field == &m_form.lineEdit(ConnectionForm::Field::Keys);
-    m_fixButton->setText(keys ? tr("Edit keys")
-                         : &field == &m_form.lineEdit(ConnectionForm::Field::Label)
-                             ? tr("Edit label")
-                             : tr("Edit address"));
-    m_fixButton->setVisible(!worst.responds || keys);
-    m_panel->show();
+    if (m_faultyField == ConnectionForm::Field::Keys) {
+        m_fix->setText(tr("Edit keys"));
+    } else {
+        m_fix->setText(m_faultyField == ConnectionForm::Field::Label ? tr("Edit label")
+                                                                     : tr("Edit address"));
+    }
+    m_fix->setVisible(!worst.responds || m_faultyField == ConnectionForm::Field::Keys);
     // Defer scrolling until the layout has positioned the panel.
     QTimer::singleShot(0, m_panel, [this] { Q_EMIT scrollRequested(m_panel); });
 }
 
 void ConnectionCheck::showError(const QString& message) {
     endProgress();
-    m_fixButton->hide();
-    m_panel->showError(message);
-    m_panel->show();
+    m_fix->setVisible(false);
+    m_panel->setMessage({Banner::Severity::Error, message});
 }
 
 void ConnectionCheck::endProgress() {
@@ -114,7 +110,7 @@ void ConnectionCheck::endProgress() {
 void ConnectionCheck::reset() {
     const bool wasRunning = m_running;
     endProgress();
-    m_panel->hide();
+    m_panel->setMessage({});
     m_statusLabel->clear();
     if (wasRunning) {
         Q_EMIT testCancelled();
@@ -122,12 +118,12 @@ void ConnectionCheck::reset() {
 }
 
 void ConnectionCheck::updateButton() {
-    const QString reason = m_running                             ? tr("A test is in progress")
-                           : !m_form.validationError().isEmpty() ? m_form.validationError()
-                           : m_form.settings().attach
-                               ? tr("A connection to a service cannot be tested")
-                           : m_form.settings().seeds.isEmpty() ? tr("Enter a seed address to test")
-                                                               : QString();
+    QString reason = m_running ? tr("A test is in progress") : m_form.validationError();
+    if (reason.isEmpty() && m_form.settings().attach) {
+        reason = tr("A connection to a service cannot be tested");
+    } else if (reason.isEmpty() && m_form.settings().seeds.isEmpty()) {
+        reason = tr("Enter a seed address to test");
+    }
     // The status label shows either test results or the reason why the test button is disabled.
     // Overwrite it only to show a new reason or to clear an old one.
     const bool updateNote = !reason.isEmpty() || m_statusLabel->text() == m_testButton->toolTip();
@@ -138,18 +134,6 @@ void ConnectionCheck::updateButton() {
     if (!m_running && updateNote) {
         m_statusLabel->setText(reason);
     }
-}
-
-QLineEdit& ConnectionCheck::fieldCausingFailure() const {
-    using diagnosis::CauseCode;
-    for (const CauseCode keys : {CauseCode::NoKey, CauseCode::WrongKey, CauseCode::KeyOrder,
-                                 CauseCode::NotEncrypted, CauseCode::PartlyEncrypted}) {
-        if (m_cause == keys) {
-            return m_form.lineEdit(ConnectionForm::Field::Keys);
-        }
-    }
-    return m_form.lineEdit(m_cause == CauseCode::Label ? ConnectionForm::Field::Label
-                                                       : ConnectionForm::Field::Seeds);
 }
 
 }  // namespace swimscope::gui

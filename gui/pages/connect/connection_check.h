@@ -1,18 +1,17 @@
 #pragma once
 
 #include <QObject>
-#include <optional>
 
 #include "engine/diagnosis/endpoint/endpoint_diagnosis.h"
+#include "gui/pages/connect/connection_form.h"
 
+class QAction;
 class QLabel;
-class QLineEdit;
 class QPushButton;
 
 namespace swimscope::gui {
 
-class ConnectionForm;
-class DiagnosisPanel;
+class Banner;
 
 /// Owns the widgets of the connection test: the test button, the progress and result panel, and a
 /// button that jumps to the field to correct. The dialog places these widgets in its layout.
@@ -22,7 +21,7 @@ class ConnectionCheck final : public QObject {
 public:
     /// Reads the settings from `form`, which must live as long as `parent`.
     ConnectionCheck(const ConnectionForm& form, QWidget* parent);
-    DiagnosisPanel& panel() { return *m_panel; }
+    Banner& panel() { return *m_panel; }
     QPushButton& testButton() { return *m_testButton; }
     QLabel& statusLabel() { return *m_statusLabel; }
 
@@ -43,15 +42,14 @@ Q_SIGNALS:
 
 private:
     void endProgress();
-    QLineEdit& fieldCausingFailure() const;
 
     const ConnectionForm& m_form;
-    DiagnosisPanel* m_panel;
-    QPushButton* m_fixButton;
+    Banner* m_panel;
+    QAction* m_fix;
     QPushButton* m_stopButton;
     QPushButton* m_testButton;
     QLabel* m_statusLabel;
-    std::optional<diagnosis::CauseCode> m_cause;
+    ConnectionForm::Field m_faultyField = ConnectionForm::Field::Seeds;
     bool m_running = false;
 };
 

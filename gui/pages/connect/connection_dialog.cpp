@@ -11,7 +11,7 @@
 #include "gui/pages/connect/connection_check.h"
 #include "gui/pages/connect/connection_form.h"
 #include "gui/pages/connect/profile_list.h"
-#include "gui/pages/diagnosis_panel.h"
+#include "gui/widgets/banner.h"
 #include "gui/widgets/confirm_dialog.h"
 #include "gui/widgets/file_dialogs.h"
 #include "gui/widgets/widget_kit.h"
@@ -131,6 +131,10 @@ void ConnectionDialog::approveCommand() {
 
 void ConnectionDialog::showConnectionError(const QString& message) {
     setTextOrHide(*m_failure, message);
+}
+
+void ConnectionDialog::focusField(ConnectionForm::Field field) {
+    m_form->lineEdit(field).setFocus();
 }
 
 void ConnectionDialog::showProgress(int done, int total) {
@@ -285,18 +289,21 @@ void ConnectionDialog::validate() {
     m_form->validate();
     const ConnectionSettings settings = m_form->settings();
     setDisabledReason(*m_connect, validationError());
-    m_connect->setText(settings.attach                     ? tr("Attach to service")
-                       : settings.mode != AccessMode::Join ? tr("Observe cluster")
-                       : settings.seeds.isEmpty()          ? tr("Start new cluster")
-                                                           : tr("Join cluster"));
+    if (settings.attach) {
+        m_connect->setText(tr("Attach to service"));
+    } else if (settings.mode != AccessMode::Join) {
+        m_connect->setText(tr("Observe cluster"));
+    } else {
+        m_connect->setText(settings.seeds.isEmpty() ? tr("Start new cluster") : tr("Join cluster"));
+    }
     updateSaveButton();
     m_check->updateButton();
 }
 
 void ConnectionDialog::updateSaveButton() {
-    const QString reason = !validationError().isEmpty()                ? validationError()
-                           : !m_baseline.id.isEmpty() && !isModified() ? tr("No unsaved changes")
-                                                                       : QString();
+    const bool isSaved = !m_baseline.id.isEmpty() && !isModified();
+    const QString reason =
+        validationError().isEmpty() && isSaved ? tr("No unsaved changes") : validationError();
     m_save->setText(m_baseline.id.isEmpty() ? tr("Save") : tr("Save changes"));
     setDisabledReason(*m_save, reason);
 }

@@ -5,6 +5,7 @@
 
 #include "engine/diagnosis/endpoint/endpoint_diagnosis.h"
 #include "gui/models/connection/profile_store.h"
+#include "gui/pages/connect/connection_form.h"
 
 class QLabel;
 class QPushButton;
@@ -13,7 +14,6 @@ class QScrollArea;
 namespace swimscope::gui {
 
 class ConnectionCheck;
-class ConnectionForm;
 class KeyStore;
 class ProfileList;
 
@@ -37,6 +37,7 @@ public:
     void approveCommand();
     /// Shows a connection error above the buttons until the next edit.
     void showConnectionError(const QString& message);
+    void focusField(ConnectionForm::Field field);
 
     /// Shows the progress of the connection test that was started in response to testRequested().
     void showProgress(int done, int total);

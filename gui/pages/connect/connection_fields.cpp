@@ -96,6 +96,14 @@ ParseResult<QMap<QString, QString>> parseTags(const QString& text) {
     return result;
 }
 
+QString formatKeys(const QVector<QByteArray>& keys) {
+    QStringList texts;
+    for (const QByteArray& key : keys) {
+        texts << QString::fromLatin1(key.toBase64());
+    }
+    return texts.join(QLatin1Char(' '));
+}
+
 QString formatTags(const QMap<QString, QString>& tags) {
     QStringList pairs;
     for (auto tag = tags.begin(); tag != tags.end(); ++tag) {

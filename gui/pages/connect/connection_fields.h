@@ -27,6 +27,7 @@ QString validateBind(const QString& text);
 QString validateAdvertise(const QString& text);
 /// Parses keys in the format of base::parseKeys, primary key first. Empty input is valid.
 ParseResult<QVector<QByteArray>> parseKeys(const QString& text);
+QString formatKeys(const QVector<QByteArray>& keys);
 /// Parses "key=value" pairs separated by spaces or commas.
 ParseResult<QMap<QString, QString>> parseTags(const QString& text);
 QString formatTags(const QMap<QString, QString>& tags);

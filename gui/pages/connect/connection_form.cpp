@@ -59,8 +59,10 @@ QString describeKeys(const QString& typed, const QVector<QByteArray>& keys) {
 }
 
 QString describeCommand(const RemoteCommand& via) {
-    return via.isEmpty() ? ConnectionForm::tr("Leave empty to connect from this host.")
-           : via.needsApproval()
+    if (via.isEmpty()) {
+        return ConnectionForm::tr("Leave empty to connect from this host.");
+    }
+    return via.needsApproval()
                ? ConnectionForm::tr(
                      "This command is from a file. Swimscope asks before running it.")
                : ConnectionForm::tr("Addresses and paths refer to the remote host.");
@@ -288,12 +290,8 @@ void ConnectionForm::selectColor(const QString& color) {
 }
 
 void ConnectionForm::setKeys(const QVector<QByteArray>& keys) {
-    QStringList texts;
-    for (const QByteArray& key : keys) {
-        texts << QString::fromLatin1(key.toBase64());
-    }
     const QSignalBlocker blocker(lineEdit(Field::Keys));
-    lineEdit(Field::Keys).setText(texts.join(QLatin1Char(' ')));
+    lineEdit(Field::Keys).setText(formatKeys(keys));
 }
 
 void ConnectionForm::onSaved(const QString& name) {
@@ -364,10 +362,11 @@ void ConnectionForm::validate() {
     m_validationError.clear();
     const auto seeds = parseSeeds(lineEdit(Field::Seeds).text());
     const bool joins = m_modeSelector->mode() == AccessMode::Join;
-    const QString empty = !seeds.value.isEmpty() ? QString()
-                          : joins
-                              ? tr("Leave empty to start a new cluster that other nodes can join")
-                              : tr("Enter the address of any node in the cluster");
+    QString empty;
+    if (seeds.value.isEmpty()) {
+        empty = joins ? tr("Leave empty to start a new cluster that other nodes can join")
+                      : tr("Enter the address of any node in the cluster");
+    }
     // In Observe mode, at least one seed is required. An empty field then blocks connecting, but
     // shows a hint instead of being marked as invalid.
     if (setFieldStatus(Field::Seeds, seeds.error, empty) && !joins) {
@@ -378,14 +377,17 @@ void ConnectionForm::validate() {
     const QString typed = lineEdit(Field::Keys).text();
     const auto keys = parseKeys(typed);
     const bool lost = settings().isMissingKeys() && typed.isEmpty();
-    setFieldStatus(Field::Keys, keys.error,
-                   lost ? tr("The encryption key for this connection could not be stored on this "
-                             "host. Enter the key again.")
-                   : keys.value.isEmpty() && !settings().remoteKeyFile.isEmpty()
-                       ? tr("Base64-encoded. Leave empty to use only the remote key file.")
-                   : keys.value.isEmpty()
-                       ? tr("Base64-encoded. Leave empty if the cluster is not encrypted.")
-                       : describeKeys(typed, keys.value));
+    QString keyHint = tr("Base64-encoded. Leave empty if the cluster is not encrypted.");
+    if (lost) {
+        keyHint =
+            tr("The encryption key for this connection could not be stored on this "
+               "host. Enter the key again.");
+    } else if (!keys.value.isEmpty()) {
+        keyHint = describeKeys(typed, keys.value);
+    } else if (!settings().remoteKeyFile.isEmpty()) {
+        keyHint = tr("Base64-encoded. Leave empty to use only the remote key file.");
+    }
+    setFieldStatus(Field::Keys, keys.error, keyHint);
     if (lost) {
         setStyleProperty(*m_fields[static_cast<std::size_t>(Field::Keys)].hint, "tone", "error");
     }

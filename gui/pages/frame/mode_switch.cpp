@@ -36,7 +36,7 @@ void ModeSwitch::refresh() {
         m_observeMode = AccessMode::Observe;
     }
     m_observe->setChecked(m_status.isObserving());
-    m_join->setChecked(!m_status.isObserving());
+    m_join->setChecked(!m_status.isObserving() && !m_status.isJoinRefused());
     setAccessibleName(tr("Mode"));
     m_observe->setText(tr("Observe"));
     m_observe->setToolTip(tr("Monitor the cluster without being a member"));

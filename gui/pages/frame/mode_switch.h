@@ -11,7 +11,8 @@ namespace swimscope::gui {
 class SessionStatus;
 
 /// Segmented control for Observe and Join. It always shows the mode that the session reports, so a
-/// canceled request leaves it unchanged. It is hidden unless a session with a real cluster runs.
+/// canceled request leaves it unchanged. Neither mode is selected after a refused join. It is
+/// hidden unless a session with a real cluster runs.
 class ModeSwitch final : public QWidget {
     Q_OBJECT
 

@@ -12,11 +12,7 @@
 #include "gui/pages/connectivity/connectivity_page.h"
 #include "gui/pages/events/events_page.h"
 #include "gui/pages/findings/findings_page.h"
-#include "gui/pages/frame/failure_banner.h"
-#include "gui/pages/frame/notice_banner.h"
-#include "gui/pages/frame/polling_banner.h"
 #include "gui/pages/frame/side_bar.h"
-#include "gui/pages/history/earlier_sessions_banner.h"
 #include "gui/pages/member_views/member_views_matrix.h"
 #include "gui/pages/member_views/member_views_page.h"
 #include "gui/pages/messages/messages_page.h"
@@ -45,11 +41,6 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_connectivity = new ConnectivityPage(models.connectivity, m_stack);
     m_findings = new FindingsPage(models.findings, m_stack);
     m_events = new EventsPage(models.events, m_stack);
-    for (QWidget* page : std::initializer_list<QWidget*>{m_findings, m_events}) {
-        static_cast<QBoxLayout*>(page->layout())
-            ->insertWidget(0,
-                           new EarlierSessionsBanner(models.history, models.status.clock(), page));
-    }
     m_messages = new MessagesPage(models.messages, m_stack);
     m_rowMenu = new RowMenu(this);
     m_rowMenu->attach(m_nodes->table(), *m_nodes);
@@ -58,11 +49,6 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_rowMenu->attach(m_findings->list(), *m_findings);
     m_rowMenu->attach(m_events->table(), *m_events);
     m_rowMenu->attach(m_messages->table(), *m_messages);
-    m_failureBanner = new FailureBanner(models.status, this);
-    auto* polling = new PollingBanner(models.status, this);
-    connect(polling, &PollingBanner::resumeRequested, this, &SessionPages::resumeRequested);
-    connect(polling, &PollingBanner::includeSkippedRequested, this,
-            &SessionPages::includeSkippedRequested);
     m_selectionSummary = new SelectionSummary(models.nodes, this);
     m_stack->addWidget(new OverviewPage(models.history, models.findings, m_stack));
     m_stack->addWidget(m_nodes);
@@ -71,11 +57,7 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_stack->addWidget(m_findings);
     m_stack->addWidget(m_events);
     m_stack->addWidget(m_messages);
-    makeColumnLayout(this, {m_failureBanner,
-                            new NoticeBanner(models.status, this),
-                            polling,
-                            {m_stack, 1},
-                            m_selectionSummary});
+    makeColumnLayout(this, {{m_stack, 1}, m_selectionSummary});
 }
 
 OverviewPage& SessionPages::overview() {

@@ -10,7 +10,6 @@ class MemberViewsModel;
 class MemberViewsPage;
 class EventLogModel;
 class EventsPage;
-class FailureBanner;
 class FindingsModel;
 class FindingsPage;
 class HistoryModel;
@@ -39,7 +38,7 @@ struct PageModels {
     HistoryModel& history;
 };
 
-/// Central area of the window during a session: the banners, the current page and the summary of
+/// Central area of the window during a session: the current page and the summary of
 /// the selected node.
 class SessionPages final : public QWidget {
     Q_OBJECT
@@ -55,7 +54,6 @@ public:
     EventsPage& events() { return *m_events; }
     MessagesPage& messages() { return *m_messages; }
     SelectionSummary& selectionSummary() { return *m_selectionSummary; }
-    FailureBanner& failureBanner() { return *m_failureBanner; }
     RowMenu& rowMenu() { return *m_rowMenu; }
     /// Returns the parent for additional pages. Create pages directly under it, because reparenting
     /// restyles the whole widget tree and slows down startup.
@@ -73,11 +71,6 @@ public:
     /// Gives keyboard focus to the main widget of the current page.
     void focusCurrentPage();
 
-Q_SIGNALS:
-    /// Forwarded from the PollingBanner.
-    void resumeRequested();
-    void includeSkippedRequested();
-
 private:
     NodesPage* m_nodes;
     MemberViewsPage* m_memberViews;
@@ -86,7 +79,6 @@ private:
     EventsPage* m_events;
     MessagesPage* m_messages;
     RowMenu* m_rowMenu;
-    FailureBanner* m_failureBanner;
     QStackedWidget* m_stack;
     SelectionSummary* m_selectionSummary;
 };

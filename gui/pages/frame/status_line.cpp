@@ -199,9 +199,9 @@ QString StatusLine::clusterText() const {
     if (m_status.labKind() == LabKind::Simulation) {
         return tr("The same random seed reproduces this run");
     }
-    if (m_status.phase() == SessionStatus::Phase::Joined &&
-        m_status.connectionState().kind == events::ConnectionState::Kind::Connecting) {
-        return tr("No response yet");
+    if (!m_status.hasReachedCluster()) {
+        // Whether the cluster is encrypted is not known yet.
+        return m_status.isObserving() ? QString() : tr("No response yet");
     }
     QStringList parts;
     if (const QString application = applicationText(); !application.isEmpty()) {

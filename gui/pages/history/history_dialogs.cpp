@@ -94,6 +94,7 @@ HistorySettingsDialog::HistorySettingsDialog(const HistoryPreferences& preferenc
     m_payloads =
         makeCheckBox("historyPayloads", tr("Store message payloads"), preferences.includePayloads);
     m_size = makeLabel(this, QStringLiteral("historySize"));
+    m_size->setText(tr("Loading…"));
     m_location = makeHistoryNote(*this, "historyLocation", {});
     m_location->setTextInteractionFlags(Qt::TextSelectableByMouse);
     QPushButton* clear = makeHistoryButton(*this, "historyClear", tr("Clear history…"));

@@ -4,6 +4,7 @@
 #include <QComboBox>
 #include <QLabel>
 #include <QPushButton>
+#include <QStackedLayout>
 #include <QToolButton>
 #include <algorithm>
 #include <array>
@@ -39,8 +40,15 @@ OverviewPage::OverviewPage(HistoryModel& history, const FindingsModel& findings,
     makeTiles();
     QLayout* controls = makeControls();
     m_timeline = new OverviewTimeline(history, this);
-    makeColumnLayout(this, {m_tileRow, controls, {m_timeline, 1}},
+    auto* content = new QWidget(this);
+    makeColumnLayout(content, {m_tileRow, controls, {m_timeline, 1}},
                      {.margins = {0, 10, 0, 2}, .spacing = 8});
+    QLabel* note = makeLabel(this, QStringLiteral("overviewNote"), FontRole::Body, "secondary");
+    note->setText(tr("The overview appears when a node has responded."));
+    note->setAlignment(Qt::AlignCenter);
+    m_layout = new QStackedLayout(this);
+    m_layout->addWidget(content);
+    m_layout->addWidget(note);
     const auto refresh = [this] {
         if (isVisible()) {
             updateArrangement();
@@ -65,6 +73,10 @@ OverviewPage::OverviewPage(HistoryModel& history, const FindingsModel& findings,
     updateRangeButtons();
     updateTiles();
     setTraits({.mainView = m_timeline});
+}
+
+void OverviewPage::setContentVisible(bool visible) {
+    m_layout->setCurrentIndex(visible ? 0 : 1);
 }
 
 void OverviewPage::makeTiles() {

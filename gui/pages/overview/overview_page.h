@@ -11,6 +11,7 @@ class QComboBox;
 class QHBoxLayout;
 class QLabel;
 class QPushButton;
+class QStackedLayout;
 class QToolButton;
 
 namespace swimscope::gui {
@@ -29,6 +30,8 @@ public:
     OverviewPage(HistoryModel& history, const FindingsModel& findings, QWidget* parent = nullptr);
 
     OverviewTimeline& timeline() { return *m_timeline; }
+    /// Shows the tiles and the timeline, or a note that no node has responded yet.
+    void setContentVisible(bool visible);
     QSize minimumSizeHint() const override { return {320, 200}; }
 
 Q_SIGNALS:
@@ -50,6 +53,7 @@ private:
 
     HistoryModel& m_history;
     const FindingsModel& m_findings;
+    QStackedLayout* m_layout = nullptr;
     QHBoxLayout* m_tileRow = nullptr;
     QList<TileButton*> m_tiles;
     QLabel* m_title = nullptr;

@@ -11,6 +11,7 @@
 #include "gui/models/connection/key_store.h"
 #include "gui/models/connection/profile_store.h"
 #include "gui/pages/frame/side_bar.h"
+#include "gui/widgets/banner.h"
 #include "tests/gui/support/addresses.h"
 #include "tests/gui/support/fake_keyring.h"
 
@@ -91,6 +92,9 @@ public:
     template <typename Widget>
     Widget& find(const char* name) const {
         return *window->findChild<Widget*>(QLatin1String(name));
+    }
+    const Banner::Message& bannerMessage(const char* name = "connectionBanner") const {
+        return find<Banner>(name).message();
     }
     QAction& action(const char* name) const { return find<QAction>(name); }
 

@@ -282,6 +282,17 @@ TEST(SimulatedSession, RestartsOnSamePortWhenSerfIsDetected) {
     EXPECT_EQ(starts[1].address, starts[0].address);
 }
 
+TEST(SimulatedSession, ReportsTheFallbackFromTheDefaultPort) {
+    Laptop laptop;
+    const std::array taken{base::Endpoint{base::IpAddress::v4(0, 0, 0, 0), kDefaultPort}};
+    const auto agent = static_cast<Environment&>(laptop.host).openTransport(taken);
+    laptop.join();
+    const std::uint16_t port = laptop.all<events::SessionStarted>().back().address.port;
+    EXPECT_TRUE(laptop.hasReported("Port 7946 is in use, so the local node listens on port " +
+                                   std::to_string(port)))
+        << laptop.transcript();
+}
+
 TEST(SimulatedSession, ObservesWhenARestartCannotBind) {
     Laptop laptop(serfCluster());
     laptop.start();

@@ -6,12 +6,11 @@
 #include <QListWidget>
 #include <QMenu>
 #include <QPushButton>
+#include <QSignalSpy>
 #include <functional>
 #include <vector>
 
 #include "gui/pages/connect/connection_dialog.h"
-#include "gui/pages/diagnosis_panel.h"
-#include "gui/pages/frame/failure_banner.h"
 #include "tests/gui/support/addresses.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/test_program.h"
@@ -82,8 +81,28 @@ class ConnectionControllerTest : public QObject {
         timer->start(0);
     }
     QString labelText(const char* label) { return m_fixture->find<QLabel>(label).text(); }
-    FailureBanner& strip() { return m_fixture->find<FailureBanner>("failureStrip"); }
-    QString failureText() { return strip().findChild<QLabel*>("verdictMessage")->text(); }
+    Banner& strip() { return m_fixture->find<Banner>("connectionBanner"); }
+    QString failureText() { return strip().message().title; }
+    bool showsFailure() { return m_fixture->find<QWidget>("retryButton").isVisible(); }
+    bool hasRecentClusters() {
+        return m_fixture->find<QMenu>("recentMenu").menuAction()->isEnabled();
+    }
+    void observe(const QString& address) {
+        ConnectionSettings settings;
+        settings.mode = AccessMode::ObserveTcp;
+        settings.seeds = QStringList{address};
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+    }
+    void awaitPeer() {
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->isRunning() &&
+                                     m_fixture->bridge->status().metrics().observerCount() > 0,
+                                 kTimeoutMs);
+    }
+    void disconnectAndWait() {
+        QSignalSpy stopped(m_fixture->bridge.get(), &SessionBridge::stopped);
+        m_fixture->action("actionDisconnect").trigger();
+        QVERIFY(stopped.wait(kTimeoutMs));
+    }
 
 private Q_SLOTS:
     void init() { m_fixture = std::make_unique<WindowFixture>(); }
@@ -134,17 +153,16 @@ private Q_SLOTS:
             auto* keys = dialog.findChild<QLineEdit*>("keysEdit");
             QTRY_COMPARE_WITH_TIMEOUT(keys->text(), key(), kTimeoutMs);
             press(dialog, "testButton");
-            auto* label = dialog.findChild<QLabel*>("verdictMessage");
-            QTRY_COMPARE_WITH_TIMEOUT(label->text(),
+            const auto& result = *dialog.findChild<Banner*>();
+            QTRY_COMPARE_WITH_TIMEOUT(result.message().title,
                                       QStringLiteral("Connection refused at %1.").arg(address),
                                       kTimeoutMs);
-            QVERIFY(!dialog.findChild<QLabel*>("verdictEvidence")->text().isEmpty());
-            QVERIFY(dialog.findChild<DiagnosisPanel*>()->isVisible());
+            QVERIFY(result.isVisible() && !result.message().details.isEmpty());
         });
 
         QTest::mouseClick(recent.viewport(), Qt::LeftButton, {},
                           recent.visualItemRect(recent.item(0)).center());
-        QTRY_VERIFY_WITH_TIMEOUT(strip().isVisible(), kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(showsFailure(), kTimeoutMs);
         QVERIFY2(failureText().contains(address), qPrintable(failureText()));
         QCOMPARE(m_fixture->window->windowTitle(),
                  QStringLiteral("prod-eu (production) - Swimscope"));
@@ -168,7 +186,7 @@ private Q_SLOTS:
         settings.timing = "local";
         settings.seeds = QStringList{closedAddress(13)};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(strip().isVisible(), kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(showsFailure(), kTimeoutMs);
         QVERIFY2(failureText().contains("Connection refused"), qPrintable(failureText()));
         startPeer(closedAddress(13));
         press(strip(), "retryButton");
@@ -181,12 +199,66 @@ private Q_SLOTS:
         settings.mode = AccessMode::ObserveTcp;
         settings.seeds = QStringList{closedAddress(14)};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(strip().isVisible(), kTimeoutMs);
-        auto& button = *strip().findChild<QPushButton*>("diagnoseButton");
+        QTRY_VERIFY_WITH_TIMEOUT(showsFailure(), kTimeoutMs);
+        auto& button = *strip().findChild<QAbstractButton*>("diagnoseButton");
         button.click();
         QVERIFY(!button.isEnabled());
         QTRY_VERIFY_WITH_TIMEOUT(button.isEnabled(), kTimeoutMs);
         QVERIFY(strip().isVisible());
+    }
+
+    void wrongAddressIsCorrectedInTheBanner() {
+        observe(closedAddress(18));
+        QTRY_VERIFY_WITH_TIMEOUT(showsFailure(), kTimeoutMs);
+        for (const char* name : {"headlineBar", "bannerDetails", "overviewExport"}) {
+            QVERIFY2(!m_fixture->find<QWidget>(name).isVisible(), name);
+        }
+        QVERIFY(!hasRecentClusters());
+        // Leaving asks for no confirmation.
+        m_fixture->action("actionStartPage").trigger();
+        QVERIFY(!m_fixture->bridge->isRunning());
+
+        observe(closedAddress(18));
+        startPeer(closedAddress(19));
+        QTRY_VERIFY_WITH_TIMEOUT(showsFailure(), kTimeoutMs);
+        auto& editor = m_fixture->find<QLineEdit>("failureEditor");
+        QCOMPARE(editor.text(), closedAddress(18));
+        editor.selectAll();
+        QTest::keyClicks(&editor, closedAddress(19) + '\r');
+        awaitPeer();
+        QVERIFY(!strip().isVisible() && m_fixture->find<QWidget>("overviewExport").isVisible());
+        QVERIFY(hasRecentClusters());
+    }
+
+    void missingKeyIsEnteredOnceInTheBanner() {
+        m_fixture->keyring.forcedResult = SecretService::Status::NoService;
+        startPeer(closedAddress(20), {QByteArray(32, 'k')});
+        observe(closedAddress(20));
+        QTRY_VERIFY_WITH_TIMEOUT(showsFailure(), kTimeoutMs);
+        QVERIFY2(!strip().message().text.contains("--"), qPrintable(strip().message().text));
+        QCOMPARE(labelText("statusCluster"), QString());
+        auto& editor = m_fixture->find<QLineEdit>("failureEditor");
+        QCOMPARE(m_fixture->window->focusWidget(), &editor);
+        QCOMPARE(editor.echoMode(), QLineEdit::Password);
+        QString focused;
+        onNextDialog("connectionDialog", [&](QWidget& dialog) {
+            focused = dialog.focusWidget()->objectName();
+            dialog.close();
+        });
+        press(strip(), "editConnectionButton");
+        QCOMPARE(focused, "keysEdit");
+        QTest::keyClicks(&editor, key() + '\r');
+        awaitPeer();
+        QCOMPARE(editor.text(), QString());
+
+        disconnectAndWait();
+        press(strip(), "reconnectButton");
+        awaitPeer();
+        disconnectAndWait();
+        auto& recent = m_fixture->find<QMenu>("recentMenu");
+        Q_EMIT recent.aboutToShow();
+        recent.actions().first()->trigger();
+        awaitPeer();
     }
 
     void connectActionOpensBlankConnection() {
@@ -241,6 +313,7 @@ private Q_SLOTS:
         unsaved.seeds = QStringList{address};
         unsaved.keys = {QByteArray(32, 'k')};
         QCOMPARE(m_fixture->window->startSession(unsaved), QString());
+        awaitPeer();
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->window->close(), kTimeoutMs);
         m_fixture->close();
         m_fixture->open();

@@ -1,6 +1,7 @@
 #include <QPushButton>
 
 #include "gui/bridge/settings_mapping.h"
+#include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
 
@@ -33,9 +34,17 @@ private Q_SLOTS:
 
         fixture.action("actionPausePolling").trigger();
         QTRY_VERIFY_WITH_TIMEOUT(fixture.find<QWidget>("pollingBanner").isVisible(), kTimeoutMs);
-        fixture.find<QPushButton>("pollingAction").click();
+        QVERIFY(fixture.bannerMessage("pollingBanner").text.startsWith("Polling is paused."));
+        fixture.find<QAbstractButton>("resumePollingButton").click();
         QTRY_VERIFY_WITH_TIMEOUT(!status.metrics().isPaused(), kTimeoutMs);
         QVERIFY(!fixture.action("actionPausePolling").isChecked());
+
+        auto skipping = std::make_shared<swimscope::diagnosis::ClusterStatus>();
+        skipping->skippedNodeCount = 750;
+        fixture.bridge->status().apply(
+            EventBuilder().add(swimscope::events::StatusUpdated{skipping}).take());
+        QVERIFY(fixture.bannerMessage("pollingBanner").text.contains("750"));
+        QVERIFY(fixture.find<QWidget>("includeSkippedButton").isVisible());
     }
 };
 

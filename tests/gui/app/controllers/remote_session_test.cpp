@@ -11,6 +11,7 @@
 #include "gui/bridge/settings_mapping.h"
 #include "gui/pages/connect/connection_dialog.h"
 #include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/member_view_builder.h"
 #include "tests/gui/support/scripted_session.h"
 #include "tests/gui/support/status_builder.h"
 #include "tests/gui/support/test_program.h"
@@ -152,8 +153,8 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->window->startSession(viaBastion(mode)), QString());
         addState(mode, Kind::Connecting, "Starting the command");
         deliver();
-        QCOMPARE(text("stripMode"), "CONNECTING");
-        QCOMPARE(text("stripDescription"), "Starting the command");
+        QCOMPARE(m_fixture->bannerMessage().title, "Connecting");
+        QCOMPARE(m_fixture->bannerMessage().text, "Starting the command");
         QCOMPARE(text("statusRoute"), "via ssh bastion");
         QSignalSpy stopped(m_fixture->bridge.get(), &SessionBridge::stopped);
         m_fixture->action("actionDisconnect").trigger();
@@ -174,7 +175,7 @@ private Q_SLOTS:
         addState(mode, Kind::Connecting, "Starting the command");
         deliver();
         QVERIFY(isShown("connectionBanner"));
-        QCOMPARE(text("stripMode"), "CONNECTION LOST");
+        QCOMPARE(m_fixture->bannerMessage().title, "Connection lost");
         QVERIFY(text("statusLocalNode").startsWith("Connection lost"));
         QVERIFY(m_fixture->window->windowTitle().startsWith("connection lost"));
         QVERIFY(m_fixture->bridge->nodes().connectionLostSince());
@@ -224,6 +225,9 @@ private Q_SLOTS:
         QCOMPARE(m_questions, (QStringList{"ssh bastion", "ssh bastion"}));
         QCOMPARE(m_started.size(), 3u);
         QVERIFY(!m_started[0].allowUpload && !m_started[1].allowUpload && m_started[2].allowUpload);
+        establish(AccessMode::Observe);
+        addPollRound(m_events, {MemberViewBuilder("db").add("db")});
+        deliver();
         // The approval of the command survives a restart, but that of the upload does not.
         RecentClusters recents(*m_fixture->profiles);
         recents.restore();

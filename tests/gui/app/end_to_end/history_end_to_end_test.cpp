@@ -1,7 +1,11 @@
+#include <QApplication>
 #include <QDir>
 #include <QDropEvent>
+#include <QFileDialog>
 #include <QLabel>
+#include <QLineEdit>
 #include <QListView>
+#include <QMenu>
 #include <QMimeData>
 #include <QProgressDialog>
 #include <QPushButton>
@@ -99,6 +103,14 @@ class HistoryEndToEndTest : public QObject {
         settings.seeds = QStringList{m_cluster->status().address()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         WAIT_FOR_HISTORY(bridge().recorder().state().isPersistent && history().isAvailable());
+    }
+    QList<QAction*> listSavedHistories() {
+        auto& menu = m_fixture->find<QMenu>("historiesMenu");
+        Q_EMIT menu.aboutToShow();
+        const auto isLoaded = [&menu] {
+            return !menu.actions().first()->text().startsWith("Loading");
+        };
+        return QTest::qWaitFor(isLoaded, kTimeoutMs) ? menu.actions() : QList<QAction*>();
     }
     void disconnectAndWait() {
         QSignalSpy stopped(&bridge(), &SessionBridge::stopped);
@@ -221,13 +233,20 @@ private Q_SLOTS:
     void opensDroppedExportWithoutSession() {
         recordIncident();
         const QString path = m_folder->filePath("incident.swimscope");
-        std::optional<bool> isExported;
-        bridge().historyBridge().read(
-            [range = history().range(), path](swimscope::recording::StoreReader& store) {
-                return store.exportRange(range, path.toStdString());
-            },
-            this, [&](const swimscope::base::Status& status) { isExported = bool(status); });
-        WAIT_FOR_HISTORY(isExported == true);
+        QTimer answer;
+        connect(&answer, &QTimer::timeout, this, [&path] {
+            auto* dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget());
+            if (auto* files = qobject_cast<QFileDialog*>(dialog)) {
+                files->findChild<QLineEdit*>("fileNameEdit")->setText(path);
+            }
+            if (dialog != nullptr) {
+                dialog->accept();
+            }
+        });
+        answer.start(0);
+        m_fixture->action("actionExportRecording").trigger();
+        answer.stop();
+        // The export is completed although the window is destroyed at once.
         m_fixture->close();
         m_fixture->open();
 
@@ -300,32 +319,33 @@ private Q_SLOTS:
         disconnectAndWait();
         observeCluster();
         QVERIFY(history().info().extent->from == start);
-        QCOMPARE(bridge().recorder().listHistories().size(), 1U);
+        QCOMPARE(listSavedHistories().size(), 1);
+        QVERIFY(listSavedHistories().first()->isEnabled());
 
         QCOMPARE(bridge().recorder().clearHistory(), QString());
         WAIT_FOR_HISTORY(bridge().recorder().state().isPersistent && history().isAvailable() &&
                          history().info().extent->from > start);
         disconnectAndWait();
         QCOMPARE(bridge().recorder().clearHistory(), QString());
-        QVERIFY(bridge().recorder().listHistories().empty());
+        QCOMPARE(listSavedHistories().first()->text(), "No saved history");
         QVERIFY(!history().isAvailable());
     }
 
     void findingsAndEventsLeadToPreviousSession() {
         observeCluster();
-        const auto buttons = m_fixture->window->findChildren<QPushButton*>("showPreviousSession");
-        QCOMPARE(buttons.size(), 2);
+        auto& button = m_fixture->find<QAbstractButton>("showPreviousSessionButton");
         m_fixture->window->showView(SideBar::Findings);
-        QVERIFY(!buttons[0]->isVisible() && !buttons[1]->isVisible());
+        QVERIFY(!button.isVisible());
         disconnectAndWait();
         observeCluster();
         for (const auto page : {SideBar::Findings, SideBar::Events}) {
             m_fixture->window->showView(page);
-            WAIT_FOR_HISTORY(buttons[0]->isVisible() != buttons[1]->isVisible());
-            QPushButton& button = *buttons[buttons[0]->isVisible() ? 0 : 1];
+            WAIT_FOR_HISTORY(button.isVisible());
             button.click();
             QVERIFY(history().cursor() == history().outline()->observed.front().until);
             QVERIFY(!button.isVisible());
+            history().seek(*history().cursor() + std::chrono::milliseconds(1));
+            QVERIFY(m_fixture->bannerMessage("replayBanner").text.contains("not observed"));
             history().goLive();
         }
     }

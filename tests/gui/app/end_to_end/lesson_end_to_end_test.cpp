@@ -146,7 +146,7 @@ private Q_SLOTS:
         }
         QVERIFY2(lab().frame().problems.empty(), qPrintable(text("lessonProblems")));
         QVERIFY(isChinese(text("decisionHeadline")));
-        QVERIFY(isChinese(text("stripMode")));
+        QVERIFY(isChinese(m_fixture->bannerMessage().title));
     }
 };
 

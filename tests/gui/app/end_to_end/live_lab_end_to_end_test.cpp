@@ -12,8 +12,10 @@
 #include <QtTest>
 
 #include "gui/lab/map/lab_map.h"
+#include "gui/lab/map/map_text.h"
 #include "gui/models/member_views/member_views_model.h"
 #include "gui/pages/frame/side_bar.h"
+#include "tests/gui/support/addresses.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
 
@@ -76,7 +78,7 @@ private Q_SLOTS:
 
     void serfAgentJoinsAndFails() {
         openLiveLab();
-        QCOMPARE(m_fixture->find<QLabel>("stripMode").text(), QStringLiteral("LIVE LAB"));
+        QCOMPARE(m_fixture->bannerMessage().title, QStringLiteral("Live lab"));
         const QString seed =
             QString::fromStdString(lab().frame().identities->front().address.toString());
         startAgent(seed);
@@ -107,6 +109,4 @@ private Q_SLOTS:
 }  // namespace
 
 SWIMSCOPE_GUI_TEST(LiveLabEndToEndTest)
-#include "gui/lab/map/map_text.h"
 #include "live_lab_end_to_end_test.moc"
-#include "tests/gui/support/addresses.h"

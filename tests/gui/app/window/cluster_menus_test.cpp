@@ -75,7 +75,13 @@ private Q_SLOTS:
         QVERIFY(!m_fixture->find<QMenu>("recentMenu").menuAction()->isEnabled());
         choose("savedMenu", 0);
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->isRunning(), kTimeoutMs);
-        QVERIFY(m_fixture->find<QMenu>("recentMenu").menuAction()->isEnabled());
+        SessionBridge peer;
+        ConnectionSettings settings;
+        settings.bind = closedAddress(42);
+        QCOMPARE(peer.start(settings), QString());
+        m_fixture->bridge->pollNow();
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->find<QMenu>("recentMenu").menuAction()->isEnabled(),
+                                 kTimeoutMs);
         QCOMPARE(menuEntries("recentMenu"), both.mid(0, 1));
     }
 

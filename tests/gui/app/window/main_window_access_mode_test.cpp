@@ -207,7 +207,14 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         QTRY_COMPARE_WITH_TIMEOUT(kind(), Kind::Refused, kTimeoutMs);
         QVERIFY(m_peer->nodes().record("scope") == nullptr);
-        QCOMPARE(m_fixture->find<QLabel>("stripMode").text(), QStringLiteral("REJECTED"));
+        QCOMPARE(m_fixture->bannerMessage().title, QStringLiteral("Not joined"));
+        QVERIFY(m_fixture->bannerMessage().text.endsWith("to join anyway."));
+        QVERIFY(!m_fixture->find<QAbstractButton>("modeSwitch1").isChecked());
+        QVERIFY(!m_fixture->action("actionModeJoin").isChecked());
+        const HistoryModel& history = m_fixture->bridge->history();
+        QTRY_VERIFY_WITH_TIMEOUT(
+            history.summary()->nodes.size() == 1 && history.summary()->nodes[0].name == "peer",
+            kTimeoutMs);
         QCOMPARE(m_fixture->find<QLabel>("statusLocalNode").text(),
                  QStringLiteral("Not a cluster member"));
         QString dialogText;
@@ -217,7 +224,7 @@ private Q_SLOTS:
             }
             confirm(question);
         });
-        m_fixture->action("actionModeJoin").trigger();
+        press(*m_fixture->window, "joinAgainButton");
         QVERIFY2(dialogText.contains("would repeatedly suspect the local node"),
                  qPrintable(dialogText));
         QTRY_VERIFY_WITH_TIMEOUT(m_peer->nodes().record("scope") != nullptr, kTimeoutMs);

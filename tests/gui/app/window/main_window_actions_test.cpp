@@ -91,10 +91,14 @@ private Q_SLOTS:
 
     void neverWritesKeysToTheSettings() {
         ConnectionSettings settings;
-        settings.mode = AccessMode::ObserveTcp;
-        settings.seeds = QStringList{closedAddress(51)};
         settings.keys = {QByteArray(32, 'k')};
+        settings.bind = closedAddress(51);
+        SessionBridge peer;
+        QCOMPARE(peer.start(settings), QString());
+        settings.mode = AccessMode::ObserveTcp;
+        settings.seeds = QStringList{std::exchange(settings.bind, {})};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().hasReachedCluster(), kTimeoutMs);
         m_fixture->bridge->stop();
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().phase(), SessionStatus::Phase::Ended,
                                   kTimeoutMs);

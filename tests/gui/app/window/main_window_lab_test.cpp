@@ -71,8 +71,8 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(lab().hasNodes(), kTimeoutMs);
         QVERIFY(m_fixture->window->windowTitle().contains("Simulation"));
         QCOMPARE(m_fixture->find<SessionPages>("sessionPages").currentIndex(), int(SideBar::Lab));
-        QCOMPARE(m_fixture->find<QLabel>("stripMode").text(), QStringLiteral("SIMULATION"));
-        QVERIFY(m_fixture->find<QLabel>("stripLab").text().contains(QStringLiteral("seed 1")));
+        QCOMPARE(m_fixture->bannerMessage().title, QStringLiteral("Simulation"));
+        QVERIFY(m_fixture->bannerMessage().text.contains(QStringLiteral("seed 1")));
         const auto& sideBar = m_fixture->find<SideBar>("sideBar");
         QVERIFY(sideBar.isAvailable(SideBar::Lab));
         QVERIFY(!sideBar.isAvailable(SideBar::Connectivity));

@@ -389,17 +389,14 @@ private Q_SLOTS:
             "keyring -list' on a node. A wrong label also causes decryption to fail.");
         failure.bytes.assign(111, 0xA5);
         m_fixture->bridge->status().notices().setFailure(failure);
-        const auto& evidence = m_fixture->find<QLabel>("verdictEvidence");
-        if (!evidence.isVisible()) {
-            m_fixture->find<QPushButton>("verdictToggle").click();
-        }
-        QVERIFY(evidence.isVisible());
-        const QRegularExpression pattern(
-            QStringLiteral("verdict(Message|Fix|Evidence|Bytes) .* is cut"));
+        m_fixture->find<QWidget>("connectionBanner")
+            .findChild<QPushButton*>("bannerToggle")
+            ->click();
+        const QRegularExpression pattern(QStringLiteral("is cut"));
         const auto checkFailurePanel = [this, &pattern](const char* context) {
             processEvents();
             const QStringList found =
-                findTruncatedText(m_fixture->find<QWidget>("failureStrip"), m_tooltips);
+                findTruncatedText(m_fixture->find<QWidget>("connectionBanner"), m_tooltips);
             for (const QString& violation : found.filter(pattern)) {
                 addViolation(QLatin1String(context), window().size(), violation);
             }

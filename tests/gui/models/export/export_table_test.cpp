@@ -114,9 +114,12 @@ private Q_SLOTS:
         QCOMPARE(saved("a.JSON"), QByteArray("[\n{\"value\":\"a\"}\n]\n"));
     }
 
-    void writeFailureLeavesNoFile() {
+    void failureOrCancellationLeavesNoFile() {
         const QTemporaryDir directory;
         QVERIFY(!saveTable(makeTable({}), directory.filePath("absent/a.csv")).isEmpty());
+        const auto cancel = [](int) { return false; };
+        QVERIFY(!saveTable(makeTable({QStringLiteral("a")}), directory.filePath("a.csv"), cancel)
+                     .isEmpty());
         QVERIFY(QDir(directory.path()).isEmpty());
     }
 };

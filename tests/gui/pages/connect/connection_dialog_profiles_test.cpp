@@ -11,7 +11,7 @@
 
 #include "gui/models/connection/key_store.h"
 #include "gui/pages/connect/connection_dialog.h"
-#include "gui/pages/diagnosis_panel.h"
+#include "gui/widgets/banner.h"
 #include "gui/widgets/confirm_dialog.h"
 #include "gui/widgets/style/cluster_color.h"
 #include "tests/gui/support/fake_keyring.h"
@@ -210,29 +210,29 @@ private Q_SLOTS:
         QCOMPARE(requested.count(), 1);
         m_dialog->showProgress(1, 2);
         QCOMPARE(m_dialog->focusWidget(), &find<QPushButton>("stopTestButton"));
-        QVERIFY(find<DiagnosisPanel>("verdictPanel").isVisible());
+        QVERIFY(find<Banner>("testBanner").isVisible());
         QVERIFY(!test.isEnabled());
         press("stopTestButton");
         QCOMPARE(cancelled.count(), 1);
         QCOMPARE(m_dialog->focusWidget(), &test);
-        QVERIFY(!find<DiagnosisPanel>("verdictPanel").isVisible());
+        QVERIFY(!find<Banner>("testBanner").isVisible());
         using swimscope::test::makeEndpointDiagnosis;
         m_dialog->showDiagnoses(
             {makeEndpointDiagnosis("10.0.0.1:7946", std::nullopt, "The seed responded."),
              makeEndpointDiagnosis("10.0.0.1:7946", swimscope::diagnosis::CauseCode::NoKey,
                                    "The cluster is encrypted.")});
-        QCOMPARE(find<QLabel>("verdictMessage").text(), QStringLiteral("The seed responded."));
+        QCOMPARE(find<Banner>("testBanner").message().title, QStringLiteral("The seed responded."));
         QCOMPARE(find<QLabel>("testNote").text(),
                  QStringLiteral("1 of 2 seeds responded\nThe cluster is encrypted."));
-        QVERIFY(find<QPushButton>("fixButton").isVisible());
+        QVERIFY(find<QAbstractButton>("fixButton").isVisible());
         m_dialog->activateWindow();
         press("fixButton");
         QCOMPARE(m_dialog->focusWidget(), &edit("keysEdit"));
         QCOMPARE(findUnnamedWidgets(*m_dialog).join('\n'), QString());
         edit("labelEdit").setText("eu");
-        QVERIFY(!find<DiagnosisPanel>("verdictPanel").isVisible());
+        QVERIFY(!find<Banner>("testBanner").isVisible());
         m_dialog->showTestError("Invalid key.");
-        QVERIFY(!find<QPushButton>("fixButton").isVisible());
+        QVERIFY(!find<QAbstractButton>("fixButton").isVisible());
     }
 
     void closingDialogCancelsTest() {

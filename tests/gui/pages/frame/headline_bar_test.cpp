@@ -4,6 +4,7 @@
 #include <QSignalSpy>
 
 #include "gui/models/status/findings_model.h"
+#include "gui/widgets/style/style_sheet.h"
 #include "gui/widgets/style/theme.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/images.h"
@@ -43,6 +44,16 @@ private Q_SLOTS:
         QVERIFY(!m_bar->isHidden());
         QCOMPARE(m_bar->accessibleName(),
                  QStringLiteral("Healthy: All nodes alive, views consistent"));
+    }
+
+    void disabledButtonIsReadableOnTheCriticalBackground() {
+        m_page->setStyleSheet(styleSheet(Theme::dark()));
+        applyStatus(StatusBuilder().headline(Severity::Critical, base::phrase("sample headline")));
+        m_bar->setAcknowledgeDisabledReason("Not connected");
+        auto& button = *m_bar->findChild<QWidget*>("headlineAcknowledge");
+        button.ensurePolished();
+        QCOMPARE(button.palette().color(QPalette::Disabled, QPalette::ButtonText),
+                 Theme::dark().onAccent);
     }
 
     void severitiesDifferInGrayscale() {

@@ -6,7 +6,6 @@
 #include <QPushButton>
 
 #include "gui/pages/history/history_dialogs.h"
-#include "gui/pages/history/replay_banner.h"
 #include "tests/gui/support/history_builder.h"
 #include "tests/gui/support/test_program.h"
 
@@ -71,19 +70,6 @@ private Q_SLOTS:
         QCOMPARE(steps.value(0), QVariantList{false});
         QTest::keyClick(m_slider.get(), Qt::Key_End);
         QVERIFY(!m_history->cursor());
-    }
-
-    void bannerExplainsGapsAndErrors() {
-        ReplayBanner banner(*m_history);
-        const QLabel& text = *banner.findChild<QLabel*>("replayText");
-        banner.refresh({}, {});
-        QVERIFY(banner.isHidden());
-        m_history->seek(recordedAt(3000));
-        banner.refresh({}, {});
-        QVERIFY(!banner.isHidden());
-        QVERIFY(text.text().contains("not observed"));
-        banner.refresh({}, "Damaged");
-        QCOMPARE(text.text(), QStringLiteral("Damaged"));
     }
 
     void exportDialogLimitsRangeAndMentionsPayloads() {

@@ -1,0 +1,240 @@
+#include "gui/app/controllers/banner_controller.h"
+
+#include <QAction>
+#include <QLineEdit>
+#include <utility>
+
+#include "gui/app/controllers/connection_controller.h"
+#include "gui/app/window/window_widgets.h"
+#include "gui/bridge/session_bridge.h"
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
+#include "gui/pages/connect/connection_fields.h"
+#include "gui/pages/connect/diagnosis_message.h"
+#include "gui/pages/frame/headline_bar.h"
+#include "gui/pages/frame/session_pages.h"
+#include "gui/pages/overview/overview_page.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+
+BannerController::BannerController(SessionBridge& bridge, ConnectionController& connections,
+                                   const WindowWidgets& widgets, QObject* parent)
+    : QObject(parent),
+      m_bridge(bridge),
+      m_status(bridge.status()),
+      m_connections(connections),
+      m_widgets(widgets),
+      m_connection(widgets.addBanner(QStringLiteral("connectionBanner"))),
+      m_notice(widgets.addBanner(QStringLiteral("noticeBanner"))),
+      m_editor(makeWidget<QLineEdit>(m_connection, QStringLiteral("failureEditor"))) {
+    m_editor->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    m_editor->setMinimumWidth(240);
+    m_connection->addWidget(m_editor);
+    m_retry = m_connection->addButton("retry", tr("Retry"));
+    m_reconnect = m_connection->addButton("reconnect", tr("Reconnect"));
+    m_join = m_connection->addButton("joinAgain", tr("Join again…"));
+    m_observe = m_connection->addButton("observeInstead", tr("Observe"));
+    m_diagnose = m_connection->addButton("diagnose", tr("Diagnose"));
+    m_edit = m_connection->addButton("editConnection", tr("Edit connection…"));
+    connect(m_editor, &QLineEdit::textEdited, this, &BannerController::refresh);
+    connect(m_editor, &QLineEdit::returnPressed, m_retry, &QAction::trigger);
+    connect(m_retry, &QAction::triggered, this, &BannerController::retry);
+    connect(m_reconnect, &QAction::triggered, this,
+            [this] { m_connections.reconnect(m_connections.clusterProfile().settings); });
+    connect(m_join, &QAction::triggered, this,
+            [this] { m_connections.setAccessMode(AccessMode::Join); });
+    connect(m_observe, &QAction::triggered, this,
+            [this] { m_connections.setAccessMode(AccessMode::Observe); });
+    connect(m_diagnose, &QAction::triggered, &connections, &ConnectionController::diagnose);
+    connect(m_edit, &QAction::triggered, &connections,
+            &ConnectionController::editCurrentConnection);
+    connect(&m_status, &SessionStatus::changed, this, &BannerController::refresh);
+    connect(&bridge.lab(), &LabModel::nodesChanged, this, &BannerController::refresh);
+    connect(&connections, &ConnectionController::diagnosingChanged, this,
+            &BannerController::refresh);
+    refresh();
+}
+
+const diagnosis::EndpointDiagnosis* BannerController::findFailure() const {
+    const diagnosis::EndpointDiagnosis* failure = m_status.notices().failure();
+    if (failure == nullptr || !m_bridge.isRunning() || !m_status.remote().isConnected() ||
+        m_status.phase() == SessionStatus::Phase::Ended) {
+        return nullptr;
+    }
+    return m_status.isJoinRefused() && !diagnosis::preventsJoin(*failure) ? nullptr : failure;
+}
+
+Banner::Message BannerController::describeConnection() const {
+    using Phase = SessionStatus::Phase;
+    const RemoteStatus& remote = m_status.remote();
+    if (m_status.isLabView() && m_status.phase() != Phase::Ended) {
+        return describeLab();
+    }
+    if (!remote.isConnected() && m_status.phase() == Phase::Starting) {
+        const QString text = translatePhrase(m_status.connectionState().text);
+        return remote.state() == RemoteStatus::State::Reconnecting
+                   ? Banner::Message{Banner::Severity::Error, tr("Connection lost"), text}
+                   : Banner::Message{Banner::Severity::Info, tr("Connecting"), text};
+    }
+    if (const diagnosis::EndpointDiagnosis* failure = findFailure()) {
+        Banner::Message message = makeDiagnosisMessage(*failure);
+        message.isDismissible = m_status.hasReachedCluster();
+        return message;
+    }
+    if (m_status.clock().isReplaying() || m_status.phase() == Phase::Offline) {
+        return {};
+    }
+    if (m_status.phase() == Phase::Ended) {
+        const qint64 until =
+            remote.isConnected() ? m_status.clock().liveTime() : remote.lostSince();
+        return {Banner::Severity::Info, tr("Disconnected"),
+                m_status.hasReachedCluster()
+                    ? tr("Showing data as of %1.").arg(TextFormat::shortTime(until))
+                    : tr("No connection was established.")};
+    }
+    return m_status.isObserving() ? Banner::Message() : describeJoin();
+}
+
+Banner::Message BannerController::describeLab() const {
+    const sim::LabFrame& frame = m_bridge.lab().frame();
+    const auto nodes = static_cast<int>(frame.nodes.size());
+    if (m_status.labKind() == LabKind::Live) {
+        return {Banner::Severity::Lab, tr("Live lab"),
+                tr("%n node(s) on real sockets of this host. Join address: %1", nullptr, nodes)
+                    .arg(m_status.address())};
+    }
+    return {Banner::Severity::Lab, tr("Simulation"),
+            frame.script == nullptr
+                ? QString()
+                : tr("%n node(s), random seed %1. No network traffic is sent.", nullptr, nodes)
+                      .arg(frame.script->cluster.seed)};
+}
+
+Banner::Message BannerController::describeJoin() const {
+    using Kind = events::ConnectionState::Kind;
+    const events::ConnectionState& state = m_status.connectionState();
+    if (m_status.phase() == SessionStatus::Phase::Leaving || state.kind == Kind::Leaving) {
+        return {Banner::Severity::Info, tr("Leaving"),
+                tr("%1 is leaving the cluster.").arg(m_status.nodeName())};
+    }
+    const QString reason = translateCapitalized(state.text);
+    switch (state.kind) {
+        case Kind::Connecting:
+        case Kind::Joining:
+            return {Banner::Severity::Info, tr("Joining"), reason};
+        case Kind::Refused:
+            return {Banner::Severity::Warning, tr("Not joined"), reason};
+        case Kind::Alone:
+            return {Banner::Severity::Info, tr("No peers"), reason};
+        case Kind::Offline:
+            return {Banner::Severity::Warning, tr("No network"), reason};
+        case Kind::Left:
+            return {Banner::Severity::Info, tr("Disconnected"), reason};
+        default:
+            return {};
+    }
+}
+
+void BannerController::refresh() {
+    const diagnosis::EndpointDiagnosis* failure = findFailure();
+    const bool isRefused = m_status.isJoinRefused() && failure == nullptr;
+    const bool hasEnded = m_status.phase() == SessionStatus::Phase::Ended && !m_status.hasLab();
+    // Until a node has responded, the error replaces the empty summary of the cluster.
+    const bool isBlocked = failure != nullptr && !m_status.hasReachedCluster();
+    m_widgets.headline->parentWidget()->setVisible(!isBlocked);
+    m_widgets.pages->overview().setContentVisible(!isBlocked);
+
+    m_retry->setVisible(failure != nullptr);
+    m_diagnose->setVisible(failure != nullptr);
+    m_join->setVisible(isRefused);
+    m_observe->setVisible(isRefused);
+    m_reconnect->setVisible(hasEnded);
+    m_edit->setVisible(failure != nullptr || isRefused);
+    showEditor(isBlocked ? std::optional(findFaultyField(*failure)) : std::nullopt);
+    ConnectionSettings edited;
+    const QString inputError = m_editor->isModified() ? applyEditor(edited) : QString();
+    setStyleProperty(*m_editor, "validity", QLatin1String(inputError.isEmpty() ? "" : "wrong"));
+    const QString blockReason = m_status.remote().commandBlockReason();
+    m_retry->setText(m_editor->isModified() ? tr("Connect") : tr("Retry"));
+    setDisabledReason(*m_retry, inputError.isEmpty() ? blockReason : inputError);
+    setDisabledReason(*m_join, blockReason);
+    setDisabledReason(*m_observe, blockReason);
+    setDisabledReason(
+        *m_diagnose, m_connections.isDiagnosing() ? tr("A diagnosis is in progress") : blockReason);
+    m_connection->setMessage(describeConnection());
+
+    // A failure explains the same problem as a warning, in more detail.
+    const SessionNotices& notices = m_status.notices();
+    const QString notice = failure == nullptr || notices.isError() ? notices.text() : QString();
+    m_notice->setMessage(
+        {.severity = notices.isError() ? Banner::Severity::Error : Banner::Severity::Warning,
+         .text = notice,
+         .isDismissible = true});
+}
+
+void BannerController::showEditor(std::optional<ConnectionForm::Field> field) {
+    m_editor->setVisible(field.has_value());
+    if (std::exchange(m_editedField, field) == field) {
+        return;
+    }
+    const ConnectionSettings& settings = m_connections.clusterProfile().settings;
+    const bool isKey = field == ConnectionForm::Field::Keys;
+    m_editor->setText({});
+    m_editor->setEchoMode(isKey ? QLineEdit::Password : QLineEdit::Normal);
+    if (!field) {
+        return;
+    }
+    if (isKey) {
+        m_editor->setPlaceholderText(tr("Gossip key (base64)"));
+        m_editor->setText(formatKeys(settings.keys));
+    } else if (field == ConnectionForm::Field::Label) {
+        m_editor->setPlaceholderText(tr("Label"));
+        m_editor->setText(settings.label);
+    } else {
+        m_editor->setPlaceholderText(tr("Address of a node"));
+        m_editor->setText(settings.seeds.join(QStringLiteral(", ")));
+    }
+    m_editor->setAccessibleName(m_editor->placeholderText());
+    // The address is not selected, so that a pasted key cannot replace it.
+    if (isKey) {
+        m_editor->selectAll();
+    }
+    if (qobject_cast<QLineEdit*>(m_editor->window()->focusWidget()) == nullptr) {
+        m_editor->setFocus();
+    }
+}
+
+QString BannerController::applyEditor(ConnectionSettings& settings) const {
+    if (m_editedField == ConnectionForm::Field::Keys) {
+        const auto keys = parseKeys(m_editor->text());
+        settings.keys = keys.value;
+        settings.keyFile.clear();
+        settings.encrypted = !keys.value.isEmpty();
+        return keys.error;
+    }
+    if (m_editedField == ConnectionForm::Field::Label) {
+        settings.label = m_editor->text();
+        return validateLabel(settings.label);
+    }
+    const auto seeds = parseSeeds(m_editor->text());
+    settings.seeds = seeds.value;
+    return seeds.value.isEmpty() && seeds.error.isEmpty()
+               ? tr("Enter the address of any node in the cluster")
+               : seeds.error;
+}
+
+void BannerController::retry() {
+    if (!m_editor->isModified()) {
+        m_connections.retry();
+        return;
+    }
+    ConnectionSettings settings = m_connections.clusterProfile().settings;
+    if (applyEditor(settings).isEmpty()) {
+        m_connections.reconnect(settings);
+    }
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_banner_controller.cpp"

@@ -1,0 +1,58 @@
+#pragma once
+
+#include <QObject>
+#include <optional>
+
+#include "engine/diagnosis/endpoint/endpoint_diagnosis.h"
+#include "gui/pages/connect/connection_form.h"
+#include "gui/widgets/banner.h"
+
+class QAction;
+class QLineEdit;
+
+namespace swimscope::gui {
+
+class ConnectionController;
+class SessionBridge;
+class SessionStatus;
+class WindowWidgets;
+
+/// Shows the state of the connection and the session's notices in banners, together with the
+/// controls that resolve a problem. Nothing is shown while Swimscope observes or is a member.
+class BannerController final : public QObject {
+    Q_OBJECT
+
+public:
+    BannerController(SessionBridge& bridge, ConnectionController& connections,
+                     const WindowWidgets& widgets, QObject* parent);
+
+private:
+    /// Returns the failure that the banner shows, or null if another state takes precedence.
+    const diagnosis::EndpointDiagnosis* findFailure() const;
+    Banner::Message describeConnection() const;
+    Banner::Message describeLab() const;
+    Banner::Message describeJoin() const;
+    void refresh();
+    /// Shows the current value of `field` for editing, or hides the editor.
+    void showEditor(std::optional<ConnectionForm::Field> field);
+    /// Applies the editor's text to `settings`. Returns an error message if the text is invalid.
+    QString applyEditor(ConnectionSettings& settings) const;
+    void retry();
+
+    SessionBridge& m_bridge;
+    const SessionStatus& m_status;
+    ConnectionController& m_connections;
+    const WindowWidgets& m_widgets;
+    Banner* m_connection;
+    Banner* m_notice;
+    QLineEdit* m_editor;
+    std::optional<ConnectionForm::Field> m_editedField;
+    QAction* m_retry;
+    QAction* m_reconnect;
+    QAction* m_join;
+    QAction* m_observe;
+    QAction* m_diagnose;
+    QAction* m_edit;
+};
+
+}  // namespace swimscope::gui
