@@ -27,7 +27,7 @@ FilterBar::FilterBar(QWidget* parent) : QFrame(parent) {
     m_field = makeWidget<QLineEdit>(this, QStringLiteral("filterField"));
     m_field->setAccessibleName(tr("Filter"));
     setScaledHeight(*m_field, kFieldHeight);
-    m_field->setMinimumWidth(160);
+    m_field->setMinimumWidth(96);
     m_field->setMaximumWidth(340);
     addClearButton(*m_field);
     m_field->addAction(icon(QStringLiteral("filter"), IconTone::Secondary),
