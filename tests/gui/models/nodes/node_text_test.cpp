@@ -142,7 +142,7 @@ private Q_SLOTS:
     }
 
     void alignsNumbersRight() {
-        for (int column = 0; column < NodeTableModel::ColumnCount; ++column) {
+        for (int column = 0; column <= NodeTableModel::Tags; ++column) {
             const bool number = column >= NodeTableModel::Rtt &&
                                 column <= NodeTableModel::Incarnation &&
                                 column != NodeTableModel::SuspectedBy;
