@@ -127,15 +127,13 @@ void fillMessages(const sim::LabWorld& world, LabFrame& frame) {
     });
 }
 
-void fillMetrics(const sim::LabWorld& world, const sim::LabJournal& journal, LabFrame& frame) {
+void fillMetrics(const sim::LabWorld& world, LabFrame& frame) {
     frame.now = world.now();
     frame.end = frame.now;
     frame.steps = world.stepCount();
-    frame.counts = journal.messageCounts();
     frame.traffic = world.traffic();
     frame.falseDeaths = world.statistics().falseDeaths();
     frame.suspicions = world.statistics().suspicions();
-    frame.refutations = world.statistics().refutations();
 }
 
 /// Builds a member entry from the initial configuration of a host that all running nodes have
@@ -183,7 +181,7 @@ std::shared_ptr<LabFrame> LabFrameBuilder::build(const sim::LabWorld& world,
     auto frame = std::make_shared<LabFrame>();
     frame->number = ++m_number;
     frame->viewpoint = viewpoint;
-    fillMetrics(world, journal, *frame);
+    fillMetrics(world, *frame);
     fillNodes(world, journal, *frame);
     fillKeys(world, journal, *frame);
     fillMessages(world, *frame);

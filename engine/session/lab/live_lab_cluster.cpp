@@ -32,17 +32,11 @@ LiveCluster::LiveCluster(net::Loop& loop, LiveClusterOptions options, EventHandl
       m_options(std::move(options)),
       m_onEvent(std::move(handler)),
       m_network(m_options.cluster.link, randomSeed(),
-                {[this](sim::MessageKind kind, bool lost) {
-                     m_journal.countSent(kind);
-                     if (lost) {
-                         m_journal.countLost(kind);
-                     }
-                 },
-                 [this](const base::Endpoint& from) {
-                     return std::any_of(m_peers.begin(), m_peers.end(), [&](const Peer& peer) {
-                         return peer.host != nullptr && peer.host->hasOutboundConnection(from);
-                     });
-                 }}),
+                [this](const base::Endpoint& from) {
+                    return std::any_of(m_peers.begin(), m_peers.end(), [&](const Peer& peer) {
+                        return peer.host != nullptr && peer.host->hasOutboundConnection(from);
+                    });
+                }),
       m_nextPort(m_options.address.isLoopback() ? kLivePort : kDefaultPort) {}
 
 LiveCluster::~LiveCluster() = default;

@@ -181,9 +181,6 @@ base::Result<swim::Broadcast> LiveCluster::encodeBroadcast(const sim::BroadcastT
 base::Status LiveCluster::dropMessage(std::uint64_t serial) {
     for (const Peer& peer : m_peers) {
         if (peer.host != nullptr && peer.host->dropMessage(serial)) {
-            if (const LiveMessage* flight = m_network.findMessage(serial)) {
-                m_journal.countLost(flight->kind);
-            }
             m_network.removeMessage(serial);
             m_journal.markPacketAction();
             return {};

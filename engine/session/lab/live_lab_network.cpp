@@ -70,8 +70,8 @@ private:
     const sim::Latency& m_processingDelay;
 };
 
-LiveNetwork::LiveNetwork(sim::Link defaultLink, std::uint64_t seed, Listener listener)
-    : m_network(defaultLink), m_random(seed), m_listener(std::move(listener)) {}
+LiveNetwork::LiveNetwork(sim::Link defaultLink, std::uint64_t seed, DialCheck isDialedByLabNode)
+    : m_network(defaultLink), m_random(seed), m_isDialedByLabNode(std::move(isDialedByLabNode)) {}
 
 void LiveNetwork::attach(sim::HostId host, const base::Endpoint& address, bool external) {
     const auto former = m_addresses.find(host);
@@ -120,7 +120,6 @@ net::PacketDecision LiveNetwork::routePacket(base::Instant now, sim::HostId from
         passage.delay += *queued;
         passage.secondDelay += *queued;
     }
-    m_listener.sent(kind, passage.lost);
     if (passage.lost) {
         ++m_traffic.datagramsLost;
         return {/*lost=*/true, {}, {}, 0};
@@ -148,7 +147,6 @@ net::PacketDecision LiveNetwork::routeUnknownPacket(sim::HostId self, const base
     m_traffic.datagramBytes += bytes.size();
     const bool lost = !isReachable(self, identifyInboundPeer(peerIp));
     m_traffic.datagramsLost += lost ? 1 : 0;
-    m_listener.sent(sim::classifyPacket(bytes), lost);
     return {lost, {}, {}, 0};
 }
 
@@ -157,7 +155,7 @@ net::StreamPeerId LiveNetwork::identifyPeer(const base::Endpoint& peer, bool dia
         ++m_traffic.streams;
         return findHostByAddress(peer);
     }
-    if (m_listener.isDialedByLabNode(peer)) {
+    if (m_isDialedByLabNode(peer)) {
         return kLabNodePeer;
     }
     ++m_traffic.streams;

@@ -40,13 +40,10 @@ struct LiveMessage {
 /// node, but no data passes. To that node, the lab nodes therefore appear to hang.
 class LiveNetwork {
 public:
-    struct Listener {
-        std::function<void(sim::MessageKind kind, bool lost)> sent;
-        /// Returns true if `from` is the source address of a TCP connection opened by a lab node.
-        std::function<bool(const base::Endpoint& from)> isDialedByLabNode;
-    };
+    /// Returns true if `from` is the source address of a TCP connection opened by a lab node.
+    using DialCheck = std::function<bool(const base::Endpoint& from)>;
 
-    LiveNetwork(sim::Link defaultLink, std::uint64_t seed, Listener listener);
+    LiveNetwork(sim::Link defaultLink, std::uint64_t seed, DialCheck isDialedByLabNode);
 
     sim::Network& network() { return m_network; }
     const sim::Network& network() const { return m_network; }
@@ -89,7 +86,7 @@ private:
 
     sim::Network m_network;
     base::Random m_random;
-    Listener m_listener;
+    DialCheck m_isDialedByLabNode;
     std::map<sim::HostId, base::Endpoint> m_addresses;
     std::set<sim::HostId> m_external;
     /// True if other hosts can reach the lab nodes.

@@ -167,11 +167,9 @@ struct LabFrame {
     /// The current cuts, partitions and changed link settings. Never null. Frames share the object
     /// until it changes.
     std::shared_ptr<const LabLinks> links = std::make_shared<const LabLinks>();
-    MessageKindCounts counts;
     Traffic traffic;
     std::uint64_t falseDeaths = 0;
     std::uint64_t suspicions = 0;
-    std::uint64_t refutations = 0;
     /// Notable events, such as faults and first suspicions, to mark on the current timeline branch.
     /// After a rewind, the list still includes the events after the current position.
     std::shared_ptr<const std::vector<TimelineMark>> marks;

@@ -18,18 +18,7 @@
 
 namespace swimscope::sim {
 
-inline constexpr std::size_t kMessageKinds = static_cast<std::size_t>(MessageKind::Opaque) + 1;
-
-/// UDP packet counts, indexed by sim::MessageKind.
-struct MessageKindCounts {
-    std::array<std::uint64_t, kMessageKinds> sent{};
-    std::array<std::uint64_t, kMessageKinds> lost{};
-
-    bool operator==(const MessageKindCounts&) const = default;
-};
-
-/// Collects the history of a lab for display: timeline marks, reported states, decisions, and
-/// counts of sent and lost packets.
+/// Collects the history of a lab for display: timeline marks, reported states and decisions.
 class LabJournal {
 public:
     /// `world` must outlive this object.
@@ -37,7 +26,6 @@ public:
 
     const std::vector<TimelineMark>& marks() const { return m_marks; }
     const StateTally& stateTally() const { return m_stateTally; }
-    const MessageKindCounts& messageCounts() const { return m_counts; }
     const RecentDecisions& decisions() const { return m_decisions; }
     /// Returns the numbers (1, 2, ...) that are displayed in place of the gossip encryption keys.
     /// They cover the initial keys and all keys installed later by key rotation.
@@ -50,8 +38,6 @@ public:
     void handleHostStarted(HostId newcomer);
     /// Adds a mark for a message that the user dropped or delayed.
     void markPacketAction() { addMark(TimelineMarkKind::Message, kNoHost); }
-    void countSent(MessageKind kind) { ++m_counts.sent[static_cast<std::size_t>(kind)]; }
-    void countLost(MessageKind kind) { ++m_counts.lost[static_cast<std::size_t>(kind)]; }
 
 private:
     void recordState(HostId observer, const swim::Member& member, swim::State state);
@@ -65,7 +51,6 @@ private:
     /// For each host, the kind of the last mark about its reported state.
     std::vector<TimelineMarkKind> m_lastStateMark;
     StateTally m_stateTally;
-    MessageKindCounts m_counts;
     RecentDecisions m_decisions;
     KeyNumbers m_keys;
 };

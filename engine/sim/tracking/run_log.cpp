@@ -20,17 +20,10 @@ void RunLog::onEvent(const events::EventRecord& record) {
 }
 
 void RunLog::onMessageSent(const MessageView& message) {
-    m_journal.countSent(message.kind);
     m_recent.add(toLabMessage(message));
 }
 
 void RunLog::onMessageLost(const MessageView& message) {
-    // A packet dropped at send time (serial number 0) is never passed to onMessageSent(), so count
-    // it as sent here.
-    if (message.serial == 0) {
-        m_journal.countSent(message.kind);
-    }
-    m_journal.countLost(message.kind);
     m_lost.add(toLabMessage(message));
 }
 

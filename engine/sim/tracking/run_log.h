@@ -23,7 +23,6 @@ public:
     const LabJournal& journal() const { return m_journal; }
     const std::vector<TimelineMark>& marks() const { return m_journal.marks(); }
     const StateTally& stateTally() const { return m_journal.stateTally(); }
-    const MessageKindCounts& messageCounts() const { return m_journal.messageCounts(); }
     const RecentMessages& recentMessages() const { return m_recent; }
     const RecentMessages& recentlyLost() const { return m_lost; }
     void setEventHandler(std::function<void(const events::EventRecord&)> handler) {

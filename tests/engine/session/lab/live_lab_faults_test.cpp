@@ -95,12 +95,10 @@ TEST_F(LiveLabFaults, NodeWithoutInboundTrafficSuspectsPeers) {
     EXPECT_TRUE(awaitAllAlive());
 }
 
-TEST_F(LiveLabFaults, LossIsCountedByKind) {
+TEST_F(LiveLabFaults, TotalLossCausesSuspicion) {
     ASSERT_TRUE(lab.apply(sim::SetLoss{{}, 1.0}).ok);
-    EXPECT_TRUE(lab.eventually([](const LabFrame& frame) {
-        return frame.counts.lost[static_cast<std::size_t>(sim::MessageKind::Ping)] > 0 ||
-               frame.counts.lost[static_cast<std::size_t>(sim::MessageKind::Gossip)] > 0;
-    }));
+    EXPECT_TRUE(
+        lab.eventually([](const LabFrame& frame) { return frame.traffic.datagramsLost > 0; }));
     EXPECT_TRUE(awaitReported(1, swim::State::Suspect));
     ASSERT_TRUE(lab.apply(sim::Heal{}).ok);
 }

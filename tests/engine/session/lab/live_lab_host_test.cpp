@@ -53,10 +53,10 @@ protected:
                             return link;
                         }(),
                         1,
-                        {[](sim::MessageKind, bool) {},
-                         [this](const base::Endpoint& from) {
-                             return a.hasOutboundConnection(from) || b.hasOutboundConnection(from);
-                         }}};
+
+                        [this](const base::Endpoint& from) {
+                            return a.hasOutboundConnection(from) || b.hasOutboundConnection(from);
+                        }};
     std::size_t eventsOfA = 0;
     std::size_t eventsOfB = 0;
     LiveHost a{loop, network, 1, makeConfig("a"), countEvents(eventsOfA)};

@@ -38,16 +38,9 @@ protected:
         link.latency = {};
         return link;
     }
-    std::size_t sent = 0;
-    std::size_t lost = 0;
     bool dialedByLabNode = false;
     LiveNetwork live{perfectLink(),
-                     /*seed=*/1,
-                     {[this](sim::MessageKind, bool dropped) {
-                          ++sent;
-                          lost += dropped ? 1 : 0;
-                      },
-                      [this](const base::Endpoint&) { return dialedByLabNode; }}};
+                     /*seed=*/1, [this](const base::Endpoint&) { return dialedByLabNode; }};
     const sim::Latency noDelay;
     std::unique_ptr<net::TrafficGate> gate = live.makeGate(kLabNode, noDelay);
     base::Instant now{std::chrono::hours(1)};
@@ -97,8 +90,8 @@ TEST_F(LiveNetworkTest, CutIsOneWay) {
     network().cut(kLabNode, kSerf);
     EXPECT_TRUE(send(7950).lost);
     EXPECT_FALSE(receive(7950).lost);
-    EXPECT_EQ(lost, 1u);
-    EXPECT_EQ(sent, 2u);
+    EXPECT_EQ(live.traffic().datagramsLost, 1u);
+    EXPECT_EQ(live.traffic().datagrams, 2u);
     network().healAll();
     network().cut(kSerf, kLabNode);
     EXPECT_FALSE(send(7950).lost);
@@ -108,7 +101,7 @@ TEST_F(LiveNetworkTest, CutIsOneWay) {
 TEST_F(LiveNetworkTest, LabPacketsAreEvaluatedAtSender) {
     network().cut(kOtherLabNode, kLabNode);
     EXPECT_FALSE(receive(17947).lost) << "the packet was already evaluated at the sender";
-    EXPECT_EQ(sent, 0u);
+    EXPECT_EQ(live.traffic().datagrams, 0u);
 }
 
 TEST_F(LiveNetworkTest, UnknownPeersPassAndAreNotDisplayed) {

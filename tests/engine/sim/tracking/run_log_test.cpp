@@ -68,20 +68,6 @@ TEST(RunLog, StoresRecentAndLostMessages) {
     EXPECT_LE(lost.back().sent, run.cluster().now());
 }
 
-TEST(RunLog, CountsMatchClusterTraffic) {
-    Execution run(parseLabScript("nodes 8\ntiming local\nstart converged\nlink loss 20%\n"), {});
-    run.advance({atSecond(20)}, kNoLimit);
-    std::uint64_t sent = 0;
-    std::uint64_t lost = 0;
-    for (std::size_t kind = 0; kind < kMessageKinds; ++kind) {
-        sent += run.log().messageCounts().sent[kind];
-        lost += run.log().messageCounts().lost[kind];
-    }
-    EXPECT_EQ(sent, run.cluster().traffic().datagrams);
-    EXPECT_EQ(lost, run.cluster().traffic().datagramsLost);
-    EXPECT_GT(lost, 0u);
-}
-
 TEST(RunLog, MarksDroppedMessage) {
     Execution run(parseLabScript(), {});
     std::uint64_t serial = 0;
