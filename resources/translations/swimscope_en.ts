@@ -64,16 +64,6 @@
         </message>
     </context>
     <context>
-        <name>RttChart</name>
-        <message numerus="yes">
-            <source>%n sample(s) in %1. Latest: %3 (%2 ago).</source>
-            <translation>
-                <numerusform>%n sample in %1. Latest: %3 (%2 ago).</numerusform>
-                <numerusform>%n samples in %1. Latest: %3 (%2 ago).</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
         <name>StateHistoryBar</name>
         <message numerus="yes">
             <source>%n suspicion(s)</source>
@@ -262,16 +252,6 @@
             <translation>
                 <numerusform>%n node suspects %1 in this time range.</numerusform>
                 <numerusform>Up to %n nodes suspect %1 in this time range.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>SuspicionChart</name>
-        <message numerus="yes">
-            <source>Peak: %n node(s)</source>
-            <translation>
-                <numerusform>Peak: %n node</numerusform>
-                <numerusform>Peak: %n nodes</numerusform>
             </translation>
         </message>
     </context>
@@ -522,16 +502,6 @@
             <translation>
                 <numerusform>%n suspicion</numerusform>
                 <numerusform>%n suspicions</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>RoundTripSection</name>
-        <message numerus="yes">
-            <source>No response to %n ping(s)</source>
-            <translation>
-                <numerusform>No response to %n ping</numerusform>
-                <numerusform>No response to %n pings</numerusform>
             </translation>
         </message>
     </context>

@@ -4273,7 +4273,7 @@
         </message>
         <message>
             <source>RTT</source>
-            <translation>RTT</translation>
+            <translation>往返时延</translation>
         </message>
         <message>
             <source>large packets to the node</source>
@@ -7624,47 +7624,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
     </context>
     <context>
-        <name>RttChart</name>
-        <message>
-            <source>%1 s</source>
-            <translation>%1 秒</translation>
-        </message>
-        <message>
-            <source>Round-trip time chart</source>
-            <translation>往返时延图</translation>
-        </message>
-        <message>
-            <source>No RTT samples yet</source>
-            <translation>暂无 RTT 样本</translation>
-        </message>
-        <message>
-            <source>no response</source>
-            <translation>无响应</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n sample(s) in %1. Latest: %3 (%2 ago).</source>
-            <translation>
-                <numerusform>%1内有 %n 个样本。最新样本：%3（%2前）。</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Min %1, median %2, p99 %3.</source>
-            <translation>最小值 %1，中位数 %2，p99 %3。</translation>
-        </message>
-        <message>
-            <source>No samples yet. Click “Ping now”.</source>
-            <translation>暂无样本。请点击“立即 ping”。</translation>
-        </message>
-        <message>
-            <source>%1 ago</source>
-            <translation>%1前</translation>
-        </message>
-        <message>
-            <source>now</source>
-            <translation>现在</translation>
-        </message>
-    </context>
-    <context>
         <name>SelectionSummary</name>
         <message>
             <source>Selected node</source>
@@ -7949,7 +7908,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
         <message>
             <source>%1 ms</source>
-            <translation>%1 ms</translation>
+            <translation>%1 毫秒</translation>
         </message>
         <message>
             <source>%1 B</source>
@@ -9757,14 +9716,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
     </context>
     <context>
         <name>TimeSlider</name>
-        <message>
-            <source>%1 s</source>
-            <translation>%1 秒</translation>
-        </message>
-        <message>
-            <source>%1  %2</source>
-            <translation>%1  %2</translation>
-        </message>
         <message numerus="yes">
             <source>and %n more</source>
             <translation>
@@ -9772,12 +9723,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             </translation>
         </message>
         <message>
-            <source>Timeline</source>
-            <translation>时间轴</translation>
-        </message>
-        <message>
-            <source>Press Left or Right to step, Page Up or Page Down to move by one probe interval, Home or End to go to the start or end of the simulated range, and Space to run or pause.</source>
-            <translation>按左右方向键单步，按 Page Up 或 Page Down 移动一个探测间隔，按 Home 或 End 转到已模拟范围的起点或终点，按空格键运行或暂停。</translation>
+            <source>Press Left or Right to step, with Shift to move by one second, Page Up or Page Down to move further, Home or End to go to the start or end, and Space to play or pause.</source>
+            <translation>按左、右方向键单步移动，同时按 Shift 键移动一秒，按 Page Up 或 Page Down 键移动更远，按 Home 或 End 键跳到开头或结尾，按空格键播放或暂停。</translation>
         </message>
     </context>
     <context>
@@ -10448,22 +10395,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Stop comparing</source>
             <translation>停止对比</translation>
-        </message>
-    </context>
-    <context>
-        <name>RunChart</name>
-        <message>
-            <source>%1 s</source>
-            <translation>%1 秒</translation>
-        </message>
-        <message>
-            <source>no data</source>
-            <translation>无数据</translation>
-        </message>
-        <message>
-            <source>%1: %2</source>
-            <comment>name of a line and its value</comment>
-            <translation>%1：%2</translation>
         </message>
     </context>
     <context>
@@ -11142,19 +11073,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>No node suspects %1 in this time range.</source>
             <translation>此时间范围内没有节点怀疑 %1。</translation>
-        </message>
-    </context>
-    <context>
-        <name>SuspicionChart</name>
-        <message>
-            <source>Suspicion chart</source>
-            <translation>怀疑趋势图</translation>
-        </message>
-        <message numerus="yes">
-            <source>Peak: %n node(s)</source>
-            <translation>
-                <numerusform>峰值：%n 个节点</numerusform>
-            </translation>
         </message>
     </context>
     <context>
@@ -12128,12 +12046,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>尚无往返时延样本</translation>
         </message>
         <message>
-            <source>Min %1, median %2, p99 %3
-Samples: %4 (latest %5 ago)</source>
-            <translation>最小 %1，中位数 %2，p99 %3
-样本数：%4（最近一次在 %5前）</translation>
-        </message>
-        <message>
             <source>%1/%2</source>
             <comment>agreeing nodes / responding nodes</comment>
             <translation>%1/%2</translation>
@@ -12290,6 +12202,12 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Percentage of Swimscope&apos;s pings that were not acknowledged</source>
             <translation>Swimscope 发出的 ping 中未收到应答的百分比</translation>
+        </message>
+        <message>
+            <source>Min %1, median %2, peak %3
+Samples: %4 (latest %5 ago)</source>
+            <translation>最小 %1，中位数 %2，峰值 %3
+样本数：%4（最近一次在 %5前）</translation>
         </message>
     </context>
     <context>
@@ -12806,22 +12724,28 @@ Samples: %4 (latest %5 ago)</source>
             <translation>无样本</translation>
         </message>
         <message>
-            <source>min %1  median %2  p99 %3 ms</source>
-            <translation>最小 %1  中位数 %2  p99 %3 ms</translation>
-        </message>
-        <message>
             <source>%1  loss %2%</source>
             <translation>%1  丢包率 %2%</translation>
         </message>
-        <message numerus="yes">
-            <source>No response to %n ping(s)</source>
-            <translation>
-                <numerusform>%n 次 ping 无响应</numerusform>
-            </translation>
+        <message>
+            <source>RTT</source>
+            <translation>往返时延</translation>
         </message>
         <message>
-            <source>median %1  peak %2 ms</source>
-            <translation>中位数 %1  峰值 %2 毫秒</translation>
+            <source>Round-trip time chart</source>
+            <translation>往返时延图</translation>
+        </message>
+        <message>
+            <source>%1 ms</source>
+            <translation>%1 毫秒</translation>
+        </message>
+        <message>
+            <source>No response</source>
+            <translation>无响应</translation>
+        </message>
+        <message>
+            <source>median %1  peak %2</source>
+            <translation>中位数 %1  峰值 %2</translation>
         </message>
     </context>
     <context>
@@ -13564,26 +13488,6 @@ Samples: %4 (latest %5 ago)</source>
         </message>
     </context>
     <context>
-        <name>HistorySlider</name>
-        <message>
-            <source>Recorded time</source>
-            <translation>已录制的时间</translation>
-        </message>
-        <message>
-            <source>Press Left or Right to step by event, with Shift to move by one second, Page Up or Page Down to move by one minute, Home or End to go to the start or end, and Space to play or pause.</source>
-            <translation>按左、右方向键逐个事件移动，同时按住 Shift 移动一秒；按 Page Up 或 Page Down 移动一分钟；按 Home 或 End 跳到开头或末尾；按空格键播放或暂停。</translation>
-        </message>
-        <message>
-            <source>Live</source>
-            <translation>实时</translation>
-        </message>
-        <message>
-            <source>%1 at %2: %3</source>
-            <comment>severity, time, finding</comment>
-            <translation>%1（%2）：%3</translation>
-        </message>
-    </context>
-    <context>
         <name>LoggedMessage</name>
         <message>
             <source>(payload not recorded)</source>
@@ -13957,18 +13861,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Not observed</source>
             <translation>未观察</translation>
-        </message>
-        <message>
-            <source>suspicion</source>
-            <translation>怀疑</translation>
-        </message>
-        <message>
-            <source>not observed</source>
-            <translation>未观察</translation>
-        </message>
-        <message>
-            <source>Incomplete: zoom in</source>
-            <translation>不完整：请放大</translation>
         </message>
         <message>
             <source>RTT (ms)</source>
@@ -15005,6 +14897,64 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Cancel</source>
             <translation>取消</translation>
+        </message>
+    </context>
+    <context>
+        <name>HistoryBinding</name>
+        <message>
+            <source>Recorded time</source>
+            <translation>已录制的时间</translation>
+        </message>
+        <message>
+            <source>%1 at %2: %3</source>
+            <comment>severity, time, finding</comment>
+            <translation>%1（%2）：%3</translation>
+        </message>
+    </context>
+    <context>
+        <name>OverviewScene</name>
+        <message>
+            <source>suspicion</source>
+            <translation>怀疑</translation>
+        </message>
+        <message>
+            <source>not observed</source>
+            <translation>未观察</translation>
+        </message>
+        <message>
+            <source>Incomplete: zoom in</source>
+            <translation>不完整：请放大</translation>
+        </message>
+    </context>
+    <context>
+        <name>RunSlider</name>
+        <message>
+            <source>Timeline</source>
+            <translation>时间轴</translation>
+        </message>
+        <message>
+            <source>%1 s</source>
+            <translation>%1 秒</translation>
+        </message>
+    </context>
+    <context>
+        <name>TimeSeriesChart</name>
+        <message>
+            <source>%1 s</source>
+            <translation>%1 秒</translation>
+        </message>
+        <message>
+            <source>no data</source>
+            <translation>无数据</translation>
+        </message>
+        <message>
+            <source>no response</source>
+            <translation>无响应</translation>
+        </message>
+        <message>
+            <source>%1: %2</source>
+            <comment>name of a line and its value</comment>
+            <translation>%1：%2</translation>
         </message>
     </context>
 </TS>

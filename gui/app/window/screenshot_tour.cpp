@@ -63,18 +63,18 @@ QString formatMembers(const NodeTableModel& nodes) {
     QString text;
     for (const QString& name : nodes.nodeNames()) {
         const NodeRecord* record = nodes.record(name);
-        const RttSummary rtt = record->rttSummary();
+        const RttSummary rtt = summarizeRtt(record->rtt);
         text += QStringLiteral(
-                    "  %1 %2 %3 incarnation %4  rtt min %5 median %6 p99 %7 ms, %8 samples, loss "
+                    "  %1 %2 %3 incarnation %4  rtt min %5 median %6 peak %7 ms, %8 samples, loss "
                     "%9 %\n")
                     .arg(name.leftJustified(16), record->address.leftJustified(22),
                          QString::fromLatin1(memberStateName(record->state())).leftJustified(8))
                     .arg(record->incarnation)
                     .arg(formatThreeDecimals(rtt.min), formatThreeDecimals(rtt.median),
-                         formatThreeDecimals(rtt.p99))
+                         formatThreeDecimals(rtt.peak))
                     .arg(rtt.samples)
-                    .arg(rtt.lossPercent ? QString::number(*rtt.lossPercent, 'f', 1)
-                                         : TextFormat::placeholder());
+                    .arg(record->lossPercent() ? QString::number(*record->lossPercent(), 'f', 1)
+                                               : TextFormat::placeholder());
     }
     return text;
 }

@@ -12,8 +12,8 @@
 #include "gui/lab/runs/comparison_formatter.h"
 #include "gui/lab/runs/detection_table.h"
 #include "gui/lab/runs/option_panel.h"
-#include "gui/lab/runs/run_chart.h"
 #include "gui/models/lab/lab_model.h"
+#include "gui/widgets/charts/time_series_chart.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -112,14 +112,15 @@ QWidget* CompareView::makeCharts(QWidget* parent) {
     m_chartGrid->setHorizontalSpacing(16);
     m_chartGrid->setVerticalSpacing(12);
     for (int i = 0; i < kChartCount; ++i) {
-        auto* chart = new RunChart(charts);
+        auto* chart = new TimeSeriesChart(charts);
         chart->setObjectName(QStringLiteral("compareChart%1").arg(i));
         setScaledHeight(*chart, chart->sizeHint().height());
-        connect(chart, &RunChart::crosshairMoved, this, [this](std::optional<double> seconds) {
-            for (RunChart* other : std::as_const(m_charts)) {
-                other->setCrosshair(seconds);
-            }
-        });
+        connect(chart, &TimeSeriesChart::crosshairMoved, this,
+                [this](std::optional<double> seconds) {
+                    for (TimeSeriesChart* other : std::as_const(m_charts)) {
+                        other->setCrosshair(seconds);
+                    }
+                });
         m_charts << chart;
     }
     return charts;
@@ -221,10 +222,11 @@ void CompareView::showCharts(const sim::LabComparison& comparison) {
     for (int i = 0; i < kChartCount; ++i) {
         const ComparisonFormatter::ChartSpec& spec = charts[static_cast<std::size_t>(i)];
         m_charts[i]->setTitle(spec.title);
-        m_charts[i]->setScale(spec.format, spec.minUpperBound);
-        m_charts[i]->setLines({{tr("This run"), spec.points(comparison.baseline), false},
-                               {variantName, spec.points(comparison.variant), false}},
-                              0, end);
+        m_charts[i]->setValueAxis(spec.format, spec.minUpperBound);
+        m_charts[i]->setSeries(
+            {{tr("This run"), spec.points(comparison.baseline)},
+             TimeSeries::makeReference(variantName, spec.points(comparison.variant))},
+            0, end);
     }
 }
 

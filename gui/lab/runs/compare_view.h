@@ -16,7 +16,7 @@ namespace swimscope::gui {
 class DetectionTable;
 class LabModel;
 class OptionPanel;
-class RunChart;
+class TimeSeriesChart;
 
 /// Compares two runs that share a seed and script but use different options. Shows a summary, a
 /// metrics table, charts over virtual time and the detection times of killed nodes. Updates only
@@ -57,7 +57,7 @@ private:
     /// current run, comparison run and difference. Row 0 is the header.
     QList<QList<QLabel*>> m_metricLabels;
     QGridLayout* m_chartGrid;
-    QList<RunChart*> m_charts;
+    QList<TimeSeriesChart*> m_charts;
     QLabel* m_killsTitle;
     DetectionTable* m_kills;
     int m_columns = 0;

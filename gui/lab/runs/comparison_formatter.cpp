@@ -21,23 +21,23 @@ double instantToSeconds(base::Instant instant) {
 }
 
 /// Returns the points of a cumulative counter.
-std::vector<RunChart::Point> counterPoints(const ComparisonSide& side,
-                                           std::uint64_t CurvePoint::*count) {
-    std::vector<RunChart::Point> points;
+std::vector<TimeSeries::Point> counterPoints(const ComparisonSide& side,
+                                             std::uint64_t CurvePoint::*count) {
+    std::vector<TimeSeries::Point> points;
     for (const CurvePoint& point : *side.curve) {
         const auto value = static_cast<double>(point.*count);
-        points.push_back({instantToSeconds(point.at), value, value});
+        points.push_back({instantToSeconds(point.at), value});
     }
     const auto value = static_cast<double>(side.now.*count);
-    points.push_back({instantToSeconds(side.now.at), value, value});
+    points.push_back({instantToSeconds(side.now.at), value});
     return points;
 }
 
 /// Returns a counter's rate per node per second, averaged over the second before each point.
-std::vector<RunChart::Point> ratePoints(const ComparisonSide& side,
-                                        std::uint64_t CurvePoint::*count) {
+std::vector<TimeSeries::Point> ratePoints(const ComparisonSide& side,
+                                          std::uint64_t CurvePoint::*count) {
     constexpr double kWindow = 1;
-    std::vector<RunChart::Point> points;
+    std::vector<TimeSeries::Point> points;
     sim::Curve all = *side.curve;
     all.push_back(side.now);
     std::size_t from = 0;
@@ -50,18 +50,18 @@ std::vector<RunChart::Point> ratePoints(const ComparisonSide& side,
         if (nodeSeconds > 0 &&
             instantToSeconds(all[i].at) - instantToSeconds(all[from].at) >= kWindow / 2) {
             const double rate = static_cast<double>(all[i].*count - all[from].*count) / nodeSeconds;
-            points.push_back({instantToSeconds(all[i].at), rate, rate});
+            points.push_back({instantToSeconds(all[i].at), rate});
         }
     }
     return points;
 }
 
-std::vector<RunChart::Point> healthPoints(const ComparisonSide& side) {
-    std::vector<RunChart::Point> points;
+std::vector<TimeSeries::Point> healthPoints(const ComparisonSide& side) {
+    std::vector<TimeSeries::Point> points;
     for (const CurvePoint& point : *side.curve) {
-        points.push_back({instantToSeconds(point.at), point.healthLow, point.healthHigh});
+        points.push_back({instantToSeconds(point.at), point.healthHigh, point.healthLow});
     }
-    points.push_back({instantToSeconds(side.now.at), side.now.healthHigh, side.now.healthHigh});
+    points.push_back({instantToSeconds(side.now.at), side.now.healthHigh});
     return points;
 }
 

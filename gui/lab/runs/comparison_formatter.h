@@ -9,7 +9,7 @@
 
 #include "engine/sim/frame/lab_frame.h"
 #include "engine/sim/timeline/lab_command.h"
-#include "gui/lab/runs/run_chart.h"
+#include "gui/widgets/charts/time_series.h"
 
 namespace swimscope::gui {
 
@@ -61,10 +61,10 @@ public:
     /// Title, value format and data source of one chart.
     struct ChartSpec {
         QString title;
-        RunChart::Format format;
+        ValueFormat format;
         double minUpperBound = 1;
         /// Extracts the chart's points from one run.
-        std::function<std::vector<RunChart::Point>(const sim::ComparisonSide&)> points;
+        std::function<std::vector<TimeSeries::Point>(const sim::ComparisonSide&)> points;
     };
     static std::vector<ChartSpec> chartSpecs();
 

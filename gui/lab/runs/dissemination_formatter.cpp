@@ -157,31 +157,31 @@ QList<DisseminationFormatter::MetricRow> DisseminationFormatter::metricRows(
     return all;
 }
 
-std::vector<RunChart::Line> DisseminationFormatter::chartLines(
+std::vector<TimeSeries> DisseminationFormatter::chartLines(
     const sim::LabDissemination& dissemination, double& end) {
-    RunChart::Line measured{tr("Measured"), {}, /*steps=*/true};
+    TimeSeries measured{tr("Measured"), {}, TimeSeries::Kind::Steps};
     if (dissemination.samples != nullptr) {
         for (const sim::CoverageSample& sample : *dissemination.samples) {
             const double fraction = 100 * sample.coverage();
-            measured.points.push_back({base::toSeconds(sample.elapsed), fraction, fraction});
+            measured.points.push_back({base::toSeconds(sample.elapsed), fraction});
         }
     }
     end = std::max(0.5, 1.5 * base::toSeconds(dissemination.prediction.timeTo99Percent));
     if (!measured.points.empty()) {
         end = std::max(end, 1.15 * measured.points.back().seconds);
         const double until = base::toSeconds(dissemination.until - dissemination.startedAt);
-        const double last = measured.points.back().high;
-        measured.points.push_back({std::min(end, std::max(until, 0.0)), last, last});
+        const double last = measured.points.back().value.value();
+        measured.points.push_back({std::min(end, std::max(until, 0.0)), last});
     }
-    RunChart::Line expected{tr("Predicted"), {}, false};
+    TimeSeries expected = TimeSeries::makeReference(tr("Predicted"));
     for (const auto& [seconds, fraction] : dissemination.prediction.curve) {
         if (seconds <= end) {
-            expected.points.push_back({seconds, 100 * fraction, 100 * fraction});
+            expected.points.push_back({seconds, 100 * fraction});
         }
     }
     if (!expected.points.empty() && expected.points.back().seconds < end) {
-        const double last = expected.points.back().high;
-        expected.points.push_back({end, last, last});
+        const double last = expected.points.back().value.value();
+        expected.points.push_back({end, last});
     }
     return {std::move(measured), std::move(expected)};
 }

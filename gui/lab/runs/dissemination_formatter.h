@@ -5,7 +5,7 @@
 #include <QString>
 
 #include "engine/sim/frame/lab_frame.h"
-#include "gui/lab/runs/run_chart.h"
+#include "gui/widgets/charts/time_series.h"
 #include "gui/widgets/style/state_glyph.h"
 
 namespace swimscope::gui {
@@ -41,8 +41,8 @@ public:
     static QList<MetricRow> metricRows(const sim::LabDissemination& dissemination);
     /// Returns the measured and predicted curves in percent, and sets `end` to the end of the time
     /// axis in seconds.
-    static std::vector<RunChart::Line> chartLines(const sim::LabDissemination& dissemination,
-                                                  double& end);
+    static std::vector<TimeSeries> chartLines(const sim::LabDissemination& dissemination,
+                                              double& end);
 };
 
 }  // namespace swimscope::gui

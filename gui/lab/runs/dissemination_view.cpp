@@ -12,8 +12,8 @@
 #include "gui/lab/panels/process_fault.h"
 #include "gui/lab/runs/dissemination_formatter.h"
 #include "gui/lab/runs/dissemination_list.h"
-#include "gui/lab/runs/run_chart.h"
 #include "gui/models/lab/lab_model.h"
+#include "gui/widgets/charts/time_series_chart.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -39,9 +39,8 @@ DisseminationView::DisseminationView(LabModel& model, QWidget* parent)
     connect(&model, &LabModel::frameChanged, this, &DisseminationView::onFrame);
     connect(&model, &LabModel::selectionChanged, this, &DisseminationView::updateBroadcastButton);
     setAccessibleName(tr("Update dissemination"));
-    m_chart->setScale([](double value) { return tr("%1%").arg(QLocale().toString(value, 'f', 0)); },
-                      100,
-                      /*fixedTop=*/true);
+    m_chart->setValueAxis(
+        [](double value) { return tr("%1%").arg(QLocale().toString(value, 'f', 0)); }, 100);
     updateBroadcastButton();
 }
 
@@ -97,7 +96,7 @@ QWidget* DisseminationView::makeContent() {
                                "secondary");
     m_formula =
         makeParagraph(content, QStringLiteral("disseminationFormula"), FontRole::Small, "hint");
-    m_chart = new RunChart(content);
+    m_chart = new TimeSeriesChart(content);
     m_chart->setObjectName(QStringLiteral("disseminationChart"));
     m_chart->setTitle(tr("Nodes reached over time"));
     setScaledHeight(*m_chart, kSpreadChartHeight);
@@ -193,7 +192,7 @@ void DisseminationView::showDissemination(const sim::LabDissemination& dissemina
                              : QString());
     double end = 1;
     auto lines = DisseminationFormatter::chartLines(dissemination, end);
-    m_chart->setLines(std::move(lines), 0, end);
+    m_chart->setSeries(std::move(lines), 0, end);
     const auto metrics = DisseminationFormatter::metricRows(dissemination);
     const QStringList headers = {QString(), tr("Measured"), tr("Predicted")};
     for (int column = 0; column < kSpreadColumns; ++column) {

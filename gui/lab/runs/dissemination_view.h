@@ -13,7 +13,7 @@ class QStackedWidget;
 namespace swimscope::gui {
 
 class LabModel;
-class RunChart;
+class TimeSeriesChart;
 class DisseminationList;
 
 /// Shows how one gossip update spreads: a list of updates, a chart of the measured and predicted
@@ -52,7 +52,7 @@ private:
     QLabel* m_emptyText;
     QLabel* m_title;
     QLabel* m_progress;
-    RunChart* m_chart;
+    TimeSeriesChart* m_chart;
     QLabel* m_formula;
     QList<QList<QLabel*>> m_metricLabels;
 };

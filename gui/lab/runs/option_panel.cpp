@@ -28,7 +28,8 @@ public:
 protected:
     void paintEvent(QPaintEvent*) override {
         QPainter painter(this);
-        paintLineSample(painter, QRectF(rect()).adjusted(1, 0, -1, 0), m_index);
+        paintSeriesSample(painter, QRectF(rect()).adjusted(1, 0, -1, 0),
+                          m_index == 0 ? TimeSeries() : TimeSeries::makeReference({}));
     }
 
 private:

@@ -127,13 +127,14 @@ QColor arrowColor(const sim::TraceMessage& message) {
         case swim::State::Alive:
             return theme().aliveT;
         case swim::State::Suspect:
-            return theme().s3;
+            return theme().suspT;
         case swim::State::Dead:
+            return theme().deadT;
         case swim::State::Left:
         case swim::State::Unknown:
             break;
     }
-    return theme().deadT;
+    return theme().leftT;
 }
 
 void paintArrow(QPainter& painter, const QPointF& start, const QPointF& end,
@@ -180,17 +181,17 @@ void paintStateSegment(QPainter& painter, double x1, double x2, double y,
 }
 
 void SpaceTimePainter::paintAxis(double top) {
-    const SpaceTimeScale& scale = m_scene.scale;
-    const int digits = std::max(1, scale.decimalPlaces(kMinTickSpacing));
+    const Axis axis = m_scene.scale.axis();
+    const double step = axis.tickStep(kMinTickSpacing);
+    const int digits = std::max(1, qCeil(-std::log10(step) - 1e-9));
     m_painter.setFont(fontForRole(FontRole::Small));
-    for (const base::Instant tick : scale.ticks(kMinTickSpacing)) {
-        const double x = scale.timeToX(tick);
+    for (const double tick : axis.ticks(step)) {
+        const double x = axis.toPixel(tick);
         m_painter.setPen(QPen(theme().grid, 1));
         m_painter.drawLine(QPointF(x, m_area.top()), QPointF(x, m_area.bottom()));
         m_painter.setPen(theme().text2);
         m_painter.drawText(QRectF(x - 60, top, 120, scaled(kAxisText)), Qt::AlignCenter,
-                           SpaceTimeText::tr("%1 s").arg(QLocale().toString(
-                               base::toSeconds(tick.time_since_epoch()), 'f', digits)));
+                           SpaceTimeText::tr("%1 s").arg(QLocale().toString(tick, 'f', digits)));
     }
 }
 
@@ -383,8 +384,9 @@ void SpaceTimePainter::paintPlayhead(double top, base::Instant now) {
     // Erase tick labels that the playhead label would partly cover.
     const double half =
         QFontMetricsF(fontForRole(FontRole::Small)).horizontalAdvance(caption) / 2 + 8;
-    for (const base::Instant tick : m_scene.scale.ticks(kMinTickSpacing)) {
-        const double at = m_scene.scale.timeToX(tick);
+    const Axis axis = m_scene.scale.axis();
+    for (const double tick : axis.ticks(axis.tickStep(kMinTickSpacing))) {
+        const double at = axis.toPixel(tick);
         const QRectF text(at - half, pill.top(), 2 * half, pill.height());
         if (text.intersects(pill)) {
             m_painter.fillRect(text, theme().surface);

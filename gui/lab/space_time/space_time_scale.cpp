@@ -7,55 +7,27 @@ namespace swimscope::gui {
 
 namespace {
 
-base::Duration fromSeconds(double seconds) {
-    return std::chrono::duration_cast<base::Duration>(std::chrono::duration<double>(seconds));
-}
-
 /// The arrow of a lost message ends after this fraction of the way to the receiver.
 constexpr double kLostArrowFraction = 0.8;
 
 }  // namespace
 
+Axis SpaceTimeScale::axis() const {
+    return {base::toSeconds(from.time_since_epoch()), base::toSeconds(endTime().time_since_epoch()),
+            left, right};
+}
+
 double SpaceTimeScale::timeToX(base::Instant at) const {
-    return left + (right - left) * base::toSeconds(at - from) / base::toSeconds(width);
+    return axis().toPixel(base::toSeconds(at.time_since_epoch()));
 }
 
 base::Instant SpaceTimeScale::xToTime(double x) const {
-    const double fraction = (x - left) / std::max(right - left, 1.0);
-    return std::max(base::Instant{}, from + fromSeconds(fraction * base::toSeconds(width)));
+    return base::Instant(scaleDuration(std::chrono::seconds(1), std::max(0.0, axis().toValue(x))));
 }
 
 int SpaceTimeScale::laneAt(double y, int lanes) const {
     const int lane = static_cast<int>(std::floor((y - top) / laneHeight + 0.5));
     return lane >= 0 && lane < lanes ? lane : -1;
-}
-
-double SpaceTimeScale::tickInterval(double minSpacing) const {
-    const double minimum = base::toSeconds(width) * minSpacing / std::max(right - left, 1.0);
-    const double power = std::pow(10, std::floor(std::log10(std::max(minimum, 1e-6))));
-    for (const double times : {1.0, 2.0, 5.0}) {
-        if (times * power >= minimum) {
-            return times * power;
-        }
-    }
-    return 10 * power;
-}
-
-int SpaceTimeScale::decimalPlaces(double minSpacing) const {
-    return std::clamp(static_cast<int>(std::ceil(-std::log10(tickInterval(minSpacing)) - 1e-9)), 0,
-                      6);
-}
-
-std::vector<base::Instant> SpaceTimeScale::ticks(double minSpacing) const {
-    const double interval = tickInterval(minSpacing);
-    std::vector<base::Instant> ticks;
-    const double begin = base::toSeconds(from.time_since_epoch());
-    const double end = begin + base::toSeconds(width);
-    for (double at = std::ceil(begin / interval - 1e-9) * interval; at <= end + 1e-9;
-         at += interval) {
-        ticks.emplace_back(fromSeconds(at));
-    }
-    return ticks;
 }
 
 QPointF SpaceTimeScale::arrowStart(const TraceArrow& arrow) const {

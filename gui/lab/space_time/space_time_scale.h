@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "engine/base/time.h"
+#include "gui/models/common/axis.h"
 #include "gui/models/lab/trace_layout.h"
 
 namespace swimscope::gui {
@@ -25,17 +26,12 @@ struct SpaceTimeScale {
     /// Returns the lane at `y`, or -1 if there is none. `lanes` is the number of lanes.
     int laneAt(double y, int lanes) const;
     base::Instant endTime() const { return from + width; }
-    /// Returns round tick times within the window, at least `minSpacing` pixels apart.
-    std::vector<base::Instant> ticks(double minSpacing) const;
-    /// Returns the number of decimal places needed to distinguish adjacent ticks.
-    int decimalPlaces(double minSpacing) const;
+    /// Returns the time axis in seconds.
+    Axis axis() const;
 
     QPointF arrowStart(const TraceArrow& arrow) const;
     /// Returns the end point of an arrow. A lost message stops short of its destination lane.
     QPointF arrowEnd(const TraceArrow& arrow, bool lost) const;
-
-private:
-    double tickInterval(double minSpacing) const;
 };
 
 /// Multiplies a duration by `fraction`, truncating to nanoseconds.

@@ -9,10 +9,11 @@
 
 #include "gui/lab/space_time/space_time_chart.h"
 #include "gui/lab/space_time/space_time_legend.h"
-#include "gui/lab/space_time/suspicion_chart.h"
 #include "gui/lab/space_time/trace_text.h"
 #include "gui/lab/timeline/time_text.h"
+#include "gui/models/common/text_format.h"
 #include "gui/models/lab/lab_model.h"
+#include "gui/widgets/charts/time_series_chart.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -22,6 +23,31 @@ namespace {
 
 constexpr int kSidePanelWidth = 310;
 constexpr int kStepsHeight = 110;
+constexpr int kSuspicionChartHeight = 92;
+
+double toRunSeconds(base::Instant at) {
+    return base::toSeconds(at.time_since_epoch());
+}
+
+/// Returns the numbers of nodes that report the subject as suspect and as dead, up to `until`.
+std::vector<TimeSeries> makeSuspicionSeries(std::vector<SuspicionCount> counts,
+                                            base::Instant until) {
+    TimeSeries suspect{
+        TextFormat::stateLabel(MemberState::Suspect), {}, TimeSeries::Kind::Steps, &Theme::suspF};
+    TimeSeries dead{TextFormat::stateLabel(MemberState::Dead),
+                    {},
+                    TimeSeries::Kind::Steps,
+                    &Theme::deadF,
+                    /*isDashed=*/true};
+    if (!counts.empty()) {
+        counts.push_back({until, counts.back().suspect, counts.back().dead});
+    }
+    for (const SuspicionCount& count : counts) {
+        suspect.points.push_back({toRunSeconds(count.at), count.suspect});
+        dead.points.push_back({toRunSeconds(count.at), count.dead});
+    }
+    return {suspect, dead};
+}
 
 }  // namespace
 
@@ -47,7 +73,10 @@ SpaceTimeSidePanel::SpaceTimeSidePanel(LabModel& model, SpaceTimeChart& chart, Q
     m_chartTitle = makeLabel(panel, QStringLiteral("spaceTimeSpreads"), FontRole::BodyStrong);
     m_chartTitle->setText(tr("Suspicion over time"));
     m_count = makeParagraph(panel, QStringLiteral("spaceTimeCount"), FontRole::Small, "secondary");
-    m_suspicionChart = new SuspicionChart(panel);
+    m_suspicionChart = makeWidget<TimeSeriesChart>(panel, QStringLiteral("suspicionChart"));
+    m_suspicionChart->setAccessibleName(tr("Suspicion over time"));
+    m_suspicionChart->setValueAxis([](double count) { return QString::number(count); }, 5);
+    setScaledHeight(*m_suspicionChart, kSuspicionChartHeight);
     m_legendTitle = makeLabel(panel, QStringLiteral("spaceTimeKeyTitle"), FontRole::BodyStrong);
     m_legendTitle->setText(tr("Legend"));
     m_legend = new SpaceTimeLegend(panel);
@@ -142,15 +171,16 @@ void SpaceTimeSidePanel::onTraceLayoutChanged() {
     const QString subject = m_model.nodeName(trace.window.subject);
     m_summary->setText(TraceText::formatSummary(m_model, trace, m_chart.traceLayout()));
     m_count->setText(tr("Nodes that report %1 as suspect (solid) or dead (dashed)").arg(subject));
-    m_suspicionChart->setCounts(m_chart.traceLayout().suspicionCounts, trace.window.from,
-                                trace.window.to, trace.until);
+    m_suspicionChart->setSeries(
+        makeSuspicionSeries(m_chart.traceLayout().suspicionCounts, trace.until),
+        toRunSeconds(trace.window.from), toRunSeconds(trace.window.to));
     m_legend->setSubject(subject);
     updateEventList();
     onFrame();
 }
 
 void SpaceTimeSidePanel::onFrame() {
-    m_suspicionChart->setCurrentTime(m_model.frame().now);
+    m_suspicionChart->setPlayhead(toRunSeconds(m_model.frame().now));
     const auto suspicion = lastSuspicionTime();
     m_lastSuspicionButton->setVisible(
         suspicion && (*suspicion < m_chart.windowStart() ||

@@ -12,7 +12,7 @@ class QPushButton;
 
 namespace swimscope::gui {
 
-class SuspicionChart;
+class TimeSeriesChart;
 class LabModel;
 class SpaceTimeChart;
 class SpaceTimeLegend;
@@ -55,7 +55,7 @@ private:
     QListWidget* m_list;
     QLabel* m_chartTitle;
     QLabel* m_count;
-    SuspicionChart* m_suspicionChart;
+    TimeSeriesChart* m_suspicionChart;
     QLabel* m_legendTitle;
     SpaceTimeLegend* m_legend;
     std::vector<EventRow> m_eventRows;

@@ -13,7 +13,7 @@
 #include "gui/lab/panels/fault_formatter.h"
 #include "gui/lab/timeline/branch_list.h"
 #include "gui/lab/timeline/playback_clock.h"
-#include "gui/lab/timeline/time_slider.h"
+#include "gui/lab/timeline/run_slider.h"
 #include "gui/lab/timeline/time_text.h"
 #include "gui/models/lab/lab_model.h"
 #include "gui/widgets/style/zoom.h"
@@ -70,12 +70,11 @@ void TimeBar::makePlaybackControls() {
     m_unit->addItem(tr("Event"), static_cast<int>(TimeRequests::Unit::Event));
     m_unit->addItem(tr("Probe interval"), static_cast<int>(TimeRequests::Unit::ProbePeriod));
     m_unit->addItem(tr("Gossip interval"), static_cast<int>(TimeRequests::Unit::GossipTick));
-    m_slider = new TimeSlider(m_model, this);
+    m_slider = makeRunSlider(
+        m_model, [this] { return stepUnit(); }, this);
     connect(m_back, &QToolButton::clicked, this, [this] { m_requests.stepBack(stepUnit()); });
     connect(m_run, &QPushButton::clicked, this, [this] { m_requests.toggleRunning(); });
     connect(m_forward, &QToolButton::clicked, this, [this] { m_requests.stepForward(stepUnit()); });
-    connect(m_unit, &QComboBox::currentIndexChanged, this,
-            [this] { m_slider->setUnit(stepUnit()); });
 }
 
 TimeRequests::Unit TimeBar::stepUnit() const {

@@ -32,10 +32,6 @@ void TimeRequests::stepBack(Unit unit) {
     }
 }
 
-void TimeRequests::seekToStart() {
-    seek(base::Instant{});
-}
-
 void TimeRequests::seekToEnd() {
     seek(m_model.frame().end);
 }

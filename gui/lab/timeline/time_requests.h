@@ -18,7 +18,6 @@ public:
     void stepForward(Unit unit);
     /// Steps back by one event or one unit of time.
     void stepBack(Unit unit);
-    void seekToStart();
     /// Seeks to the latest time simulated so far.
     void seekToEnd();
     void seek(base::Instant to);

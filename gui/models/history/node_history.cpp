@@ -7,35 +7,39 @@
 namespace swimscope::gui {
 namespace {
 
-void addRecordedRtt(NodeHistory& node, const std::vector<recording::RttRollup>& rollups) {
-    using Milliseconds = std::chrono::duration<double, std::milli>;
-    RttSummary& summary = node.rttSummary;
-    std::vector<double> medians;
-    double lost = 0;
-    for (const recording::RttRollup& rollup : rollups) {
-        if (!overlaps(rollup.time, node.range)) {
+std::vector<RttSample> mergeRtt(const HistoryModel& history,
+                                const std::vector<RttSample>& samples) {
+    const recording::TimeRange range = history.range();
+    // The recording lags behind the session, so the newest samples are later than its end.
+    const bool showsEnd = range.until >= history.info().extent->until;
+    std::vector<RttSample> merged;
+    for (RttSample sample : samples) {
+        if (showsEnd) {
+            sample.at = std::min(sample.at, toEpochTime(range.until));
+        }
+        if (range.contains(fromEpochTime(sample.at))) {
+            merged.push_back(sample);
+        }
+    }
+    for (const recording::RttRollup& rollup : history.focusedNodeRtt()) {
+        const recording::WallTime middle = rollup.time.from + rollup.time.length() / 2;
+        const bool hasSamples = !samples.empty() && samples.front().at <= toEpochTime(middle) &&
+                                samples.back().at >= toEpochTime(middle);
+        if (hasSamples || !overlaps(rollup.time, range)) {
             continue;
         }
-        const recording::WallTime middle = rollup.time.from + rollup.time.length() / 2;
-        RttSample& sample = node.rtt.emplace_back();
-        sample.at = toEpochTime(std::clamp(middle, node.range.from, node.range.until));
-        summary.samples += std::size_t{rollup.answered} + rollup.lost;
-        lost += rollup.lost;
-        if (rollup.answered > 0) {
-            sample.rttMs = medians.emplace_back(Milliseconds(rollup.p50).count());
-            summary.p99 = std::max(summary.p99.value_or(0), Milliseconds(rollup.p99).count());
-        }
+        merged.push_back({toEpochTime(std::clamp(middle, range.from, range.until)),
+                          rollup.answered > 0 ? base::toMilliseconds(rollup.p50) : -1,
+                          base::toMilliseconds(rollup.p99)});
     }
-    if (!medians.empty()) {
-        std::ranges::sort(medians);
-        summary.median = medians[(medians.size() - 1) / 2];
-        summary.lossPercent = 100 * lost / static_cast<double>(summary.samples);
-    }
+    std::ranges::stable_sort(merged, {}, &RttSample::at);
+    return merged;
 }
 
 }  // namespace
 
-std::optional<NodeHistory> NodeHistory::ofFocusedNode(const HistoryModel& history) {
+std::optional<NodeHistory> NodeHistory::ofFocusedNode(const HistoryModel& history,
+                                                      const NodeRecord& record) {
     const recording::Summary& summary = *history.summary();
     const auto lane =
         std::ranges::find(summary.nodes, history.focusedNode(), &recording::NodeLane::name);
@@ -53,7 +57,7 @@ std::optional<NodeHistory> NodeHistory::ofFocusedNode(const HistoryModel& histor
             node.suspicions.push_back(suspicion.at);
         }
     }
-    addRecordedRtt(node, history.focusedNodeRtt());
+    node.rtt = mergeRtt(history, record.rtt);
     return node;
 }
 

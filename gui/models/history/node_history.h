@@ -10,19 +10,19 @@ namespace swimscope::gui {
 
 /// The recorded history of one node within the shared time range.
 struct NodeHistory {
-    /// Returns the history of HistoryModel::focusedNode(), or nullopt if it has not been recorded.
-    static std::optional<NodeHistory> ofFocusedNode(const HistoryModel& history);
+    /// Returns the history of HistoryModel::focusedNode(), whose record is `record`, or nullopt if
+    /// it has not been recorded.
+    static std::optional<NodeHistory> ofFocusedNode(const HistoryModel& history,
+                                                    const NodeRecord& record);
 
     recording::TimeRange range;
     std::optional<recording::WallTime> cursor{};
     std::vector<recording::TimeRange> gaps{};
     std::vector<recording::StateInterval> intervals{};
     std::vector<recording::WallTime> suspicions{};
-    /// The median of each time bucket. A bucket without any answer is a lost sample.
+    /// The samples of the record, which the node table shows. The recorded buckets extend them into
+    /// the past and, in a replay, into the future.
     std::vector<RttSample> rtt{};
-    /// `samples` counts pings, `median` is the median of `rtt`, and `p99` is the highest p99 of any
-    /// bucket. `min` is unset.
-    RttSummary rttSummary{};
 };
 
 }  // namespace swimscope::gui

@@ -32,12 +32,12 @@ QString rttToolTip(const Node& node, qint64 now) {
     if (node.rtt.empty()) {
         return NodeColumns::tr("No RTT samples yet");
     }
-    const RttSummary summary = node.rttSummary();
+    const RttSummary summary = summarizeRtt(node.rtt);
     const QString age = TextFormat::duration(std::max<qint64>(0, now - node.rtt.back().at));
-    return NodeColumns::tr("Min %1, median %2, p99 %3\nSamples: %4 (latest %5 ago)")
+    return NodeColumns::tr("Min %1, median %2, peak %3\nSamples: %4 (latest %5 ago)")
         .arg(TextFormat::rtt(summary.min), TextFormat::rtt(summary.median),
-             TextFormat::rtt(summary.p99), TextFormat::number(static_cast<qint64>(summary.samples)),
-             age);
+             TextFormat::rtt(summary.peak),
+             TextFormat::number(static_cast<qint64>(summary.samples)), age);
 }
 
 QString lossText(const Node& node, qint64) {
@@ -200,7 +200,7 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
      .title = [] { return NodeColumns::tr("RTT"); },
      .headerToolTip = [] { return NodeColumns::tr("Round-trip time of Swimscope's pings"); },
      .isNumber = true,
-     .changeFlag = NodeStore::Rtt,
+     .isTimeDependent = true,
      .hiddenIn = NodeColumn::ObserveTcp,
      .text = &rttText,
      .toolTip = &rttToolTip,
@@ -213,6 +213,7 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
              return NodeColumns::tr("Percentage of Swimscope's pings that were not acknowledged");
          },
      .isNumber = true,
+     .isTimeDependent = true,
      .hiddenIn = NodeColumn::Observe | NodeColumn::ObserveTcp,
      .text = &lossText,
      .toolTip = &rttToolTip,

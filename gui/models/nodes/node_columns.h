@@ -27,7 +27,7 @@ struct NodeColumn {
     /// The NodeStore::Field flag for this column, or 0 for none. A cell is highlighted when that
     /// field of its node changes.
     unsigned changeFlag = 0;
-    /// True if the text changes as time passes, so that the column is repainted on every tick.
+    /// True if the text changes with the time or with each ping. Every tick repaints the column.
     bool isTimeDependent = false;
     /// The Layout flags of the layouts in which the column is hidden by default.
     unsigned hiddenIn = 0;

@@ -1,19 +1,11 @@
 #include "gui/models/nodes/node_record.h"
 
 #include <algorithm>
-#include <cmath>
 #include <utility>
 
 namespace swimscope::gui {
 
 namespace {
-
-/// Returns the given quantile (0-1) of the sorted values, using the nearest-rank method.
-double nearestRankQuantile(const std::vector<double>& sorted, double quantile) {
-    const auto rank =
-        static_cast<std::size_t>(std::ceil(quantile * static_cast<double>(sorted.size())));
-    return sorted[std::clamp<std::size_t>(rank, 1, sorted.size()) - 1];
-}
 
 bool isAnswered(const RttSample& sample) {
     return sample.rttMs >= 0;
@@ -21,24 +13,21 @@ bool isAnswered(const RttSample& sample) {
 
 }  // namespace
 
-RttSummary NodeRecord::rttSummary() const {
+RttSummary summarizeRtt(const std::vector<RttSample>& samples) {
     RttSummary summary;
+    summary.samples = samples.size();
     std::vector<double> answered;
-    answered.reserve(rtt.size());
-    for (const RttSample& sample : rtt) {
+    for (const RttSample& sample : samples) {
         if (isAnswered(sample)) {
             answered.push_back(sample.rttMs);
+            summary.peak = std::max(summary.peak.value_or(0), sample.peakMs.value_or(sample.rttMs));
         }
     }
-    summary.samples = rtt.size();
-    summary.lossPercent = lossPercent();
-    if (answered.empty()) {
-        return summary;
+    if (!answered.empty()) {
+        std::ranges::sort(answered);
+        summary.min = answered.front();
+        summary.median = answered[(answered.size() - 1) / 2];
     }
-    std::sort(answered.begin(), answered.end());
-    summary.min = answered.front();
-    summary.median = nearestRankQuantile(answered, 0.5);
-    summary.p99 = nearestRankQuantile(answered, 0.99);
     return summary;
 }
 

@@ -13,12 +13,14 @@
 
 namespace swimscope::gui {
 
-/// Result of one ping.
+/// Result of one ping, or of all pings in a time bucket of a recording.
 struct RttSample {
     /// Milliseconds since the epoch.
     qint64 at = 0;
-    /// Round-trip time in milliseconds; negative if the ping timed out.
+    /// Round-trip time in milliseconds; negative if the ping timed out. The median of a bucket.
     double rttMs = -1;
+    /// The highest round-trip time of a bucket.
+    std::optional<double> peakMs{};
 };
 
 /// A period in a node's state history, starting at `at`.
@@ -55,10 +57,9 @@ struct RttSummary {
     /// Unset if no ping has succeeded.
     std::optional<double> min;
     std::optional<double> median;
-    std::optional<double> p99;
-    /// See NodeRecord::lossPercent().
-    std::optional<double> lossPercent;
+    std::optional<double> peak;
 };
+RttSummary summarizeRtt(const std::vector<RttSample>& samples);
 
 /// All data that the GUI has about one node. The record remains after the node dies or leaves.
 struct NodeRecord {
@@ -136,7 +137,6 @@ struct NodeRecord {
         const bool justLeft = isLocal && state() == MemberState::Left;
         return memberStatus && !(justLeft && memberStatus->verdict() != diagnosis::Verdict::Left);
     }
-    RttSummary rttSummary() const;
     /// Returns the round-trip time of the last successful ping, in milliseconds.
     std::optional<double> lastRtt() const;
     /// Returns lastRtt(), or nullopt if the last three pings all timed out.

@@ -1,25 +1,9 @@
 #include "gui/models/overview/wall_time_scale.h"
 
 #include <QDateTime>
-#include <algorithm>
 #include <cmath>
 
 namespace swimscope::gui {
-namespace {
-
-constexpr qint64 kSecondsPerDay = 86400;
-
-qint64 chooseTickSeconds(double minSeconds) {
-    for (const int step :
-         {1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10800, 21600, 43200}) {
-        if (step >= minSeconds) {
-            return step;
-        }
-    }
-    return static_cast<qint64>(std::ceil(minSeconds / kSecondsPerDay)) * kSecondsPerDay;
-}
-
-}  // namespace
 
 std::vector<recording::TimeRange> findGaps(const std::vector<recording::TimeRange>& observed) {
     std::vector<recording::TimeRange> gaps;
@@ -32,23 +16,20 @@ std::vector<recording::TimeRange> findGaps(const std::vector<recording::TimeRang
 }
 
 double WallTimeScale::toX(recording::WallTime time) const {
-    const double share = static_cast<double>((time - range.from).count()) /
-                         static_cast<double>(std::max<qint64>(range.length().count(), 1));
-    return left + std::clamp(share, 0.0, 1.0) * (right - left);
+    return axis().toPixel(axis().clamp(toEpochSeconds(time)));
 }
 
 recording::WallTime WallTimeScale::toTime(double x) const {
-    const double share = std::clamp((x - left) / std::max(right - left, 1.0), 0.0, 1.0);
-    return range.from + std::chrono::round<std::chrono::milliseconds>(share * range.length());
+    return fromEpochTime(std::llround(1000 * axis().clamp(axis().toValue(x))));
 }
 
 std::vector<WallTimeScale::Tick> WallTimeScale::ticks(double minDistance) const {
-    const double seconds = std::chrono::duration<double>(range.length()).count();
-    const qint64 step = chooseTickSeconds(seconds * minDistance / std::max(right - left, 1.0));
-    const qint64 offset = QDateTime::fromMSecsSinceEpoch(toEpochTime(range.from)).offsetFromUtc();
-    const qint64 first = ((toEpochTime(range.from) + 999) / 1000 + offset + step - 1) / step * step;
+    constexpr double kSecondsPerDay = 86400;
+    const double step = axis().clockTickStep(minDistance);
+    const int offset = QDateTime::fromMSecsSinceEpoch(toEpochTime(range.from)).offsetFromUtc();
     std::vector<Tick> result;
-    for (qint64 at = first - offset; at * 1000 <= toEpochTime(range.until); at += step) {
+    for (const double seconds : axis().ticks(step, -offset)) {
+        const qint64 at = std::llround(seconds);
         const QDateTime local = QDateTime::fromSecsSinceEpoch(at);
         const bool showsDate = step >= kSecondsPerDay || local.time() == QTime(0, 0);
         result.push_back({fromEpochTime(at * 1000),

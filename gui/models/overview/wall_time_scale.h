@@ -3,6 +3,7 @@
 #include <QString>
 #include <vector>
 
+#include "gui/models/common/axis.h"
 #include "gui/models/history/history_model.h"
 
 namespace swimscope::gui {
@@ -15,7 +16,11 @@ inline bool overlaps(const recording::TimeRange& a, const recording::TimeRange& 
 /// Returns the periods between the `observed` ones, which must be sorted.
 std::vector<recording::TimeRange> findGaps(const std::vector<recording::TimeRange>& observed);
 
-/// Maps a time range to the horizontal pixels from `left` to `right`.
+inline double toEpochSeconds(recording::WallTime time) {
+    return static_cast<double>(toEpochTime(time)) / 1000;
+}
+
+/// An Axis for recorded times, from the x coordinate `left` to `right`.
 struct WallTimeScale {
     struct Tick {
         recording::WallTime time;
@@ -26,6 +31,10 @@ struct WallTimeScale {
     double left = 0;
     double right = 1;
 
+    /// Returns the axis in seconds since the epoch.
+    Axis axis() const {
+        return {toEpochSeconds(range.from), toEpochSeconds(range.until), left, right};
+    }
     /// Both conversions clamp their result to the scale.
     double toX(recording::WallTime time) const;
     recording::WallTime toTime(double x) const;

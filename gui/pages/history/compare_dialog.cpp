@@ -109,7 +109,8 @@ void CompareDialog::addInstant(Side side, const QString& title, QGridLayout& gri
     edit->setCurrentSection(QDateTimeEdit::SecondSection);
     edit->setKeyboardTracking(false);
     edit->setAccessibleName(title);
-    auto* slider = new HistorySlider(*model, this);
+    auto* slider = makeHistorySlider(
+        *model, [this, side](bool forward) { Q_EMIT stepRequested(side, forward); }, this);
     slider->setAccessibleName(title);
     setScaledHeight(*slider, kInstantRowHeight);
     QLabel* label = makeLabel(this, edit->objectName() + QStringLiteral("Label"));
@@ -130,8 +131,6 @@ void CompareDialog::addInstant(Side side, const QString& title, QGridLayout& gri
         // The model clamps the time to the recording.
         showCursor();
     });
-    connect(slider, &HistorySlider::stepRequested, this,
-            [this, side](bool forward) { Q_EMIT stepRequested(side, forward); });
 }
 
 void CompareDialog::setStatus(Side side, diagnosis::ClusterStatusRef status, const QString& error) {

@@ -2,6 +2,7 @@
 
 #include <QAction>
 #include <QComboBox>
+#include <QGridLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QToolButton>
@@ -15,7 +16,8 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr int kHistoryBarHeight = 44;
+/// Below this width, the slider moves to a row of its own.
+constexpr int kMinInlineSliderWidth = 240;
 
 /// Makes `button` trigger `action` and follow its state. A button without an icon shows the text.
 QAbstractButton* bindToAction(QAbstractButton* button, QAction& action) {
@@ -41,7 +43,7 @@ HistoryBar::HistoryBar(HistoryModel& history, const HistoryActions& actions, QWi
     : QFrame(parent), m_history(history) {
     setObjectName(QStringLiteral("historyBar"));
     setProperty("panel", QStringLiteral("chrome"));
-    setScaledHeight(*this, kHistoryBarHeight);
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     const auto iconButton = [this](const char* name, QAction* action) {
         return bindToAction(makeIconButton(this, QLatin1String(name), QStringLiteral("run")),
                             *action);
@@ -56,22 +58,30 @@ HistoryBar::HistoryBar(HistoryModel& history, const HistoryActions& actions, QWi
     for (const int speed : {1, 2, 5, 10, 60, 300}) {
         m_speed->addItem(tr("%1×").arg(speed), speed);
     }
-    auto* slider = new HistorySlider(history, this);
-    makeRowLayout(this,
-                  {iconButton("historyPrevious", actions.previousEvent),
-                   iconButton("historyPlay", actions.play),
-                   iconButton("historyNext", actions.nextEvent),
-                   m_speed,
-                   Spacing{6},
-                   m_time,
-                   {slider, 1},
-                   textButton("historyCompare", nullptr, actions.compare),
-                   textButton("historyGoLive", "primary", actions.goLive)},
-                  {.margins = {12, 1, 12, 0}, .spacing = 6});
-    connect(slider, &HistorySlider::playRequested, actions.play, &QAction::trigger);
-    connect(slider, &HistorySlider::stepRequested, this, [actions](bool forward) {
+    const auto stepToEvent = [actions](bool forward) {
         (forward ? actions.nextEvent : actions.previousEvent)->trigger();
-    });
+    };
+    QHBoxLayout* playback =
+        makeRowLayout(nullptr,
+                      {iconButton("historyPrevious", actions.previousEvent),
+                       iconButton("historyPlay", actions.play),
+                       iconButton("historyNext", actions.nextEvent), m_speed, Spacing{6}, m_time},
+                      {.spacing = 6});
+    m_slider = makeHistorySlider(history, stepToEvent, this);
+    QHBoxLayout* buttons = makeRowLayout(nullptr,
+                                         {textButton("historyCompare", nullptr, actions.compare),
+                                          textButton("historyGoLive", "primary", actions.goLive)},
+                                         {.spacing = 6});
+    m_grid = new QGridLayout(this);
+    m_grid->setContentsMargins(12, 1, 12, 1);
+    m_grid->setHorizontalSpacing(6);
+    m_grid->setVerticalSpacing(0);
+    m_grid->setColumnStretch(1, 1);
+    m_grid->addLayout(playback, 1, 0);
+    m_grid->addWidget(m_slider, 1, 1);
+    m_grid->addLayout(buttons, 1, 2);
+    onWidgetEvents(*this, {QEvent::Resize}, [this] { placeSlider(); });
+    connect(m_slider, &TimeSlider::playRequested, actions.play, &QAction::trigger);
     connect(actions.compare, &QAction::triggered, this, &HistoryBar::compareRequested);
     connect(m_speed, &QComboBox::currentIndexChanged, this,
             [this] { Q_EMIT speedSelected(m_speed->currentData().toInt()); });
@@ -81,17 +91,36 @@ HistoryBar::HistoryBar(HistoryModel& history, const HistoryActions& actions, QWi
     updateTime();
 }
 
+void HistoryBar::placeSlider() {
+    const int controlsWidth = m_grid->itemAtPosition(1, 0)->sizeHint().width() +
+                              m_grid->itemAtPosition(1, 2)->sizeHint().width();
+    const bool fits = width() - controlsWidth >= scaled(kMinInlineSliderWidth);
+    if (fits != (m_grid->itemAtPosition(1, 1) != nullptr)) {
+        m_grid->removeWidget(m_slider);
+        if (fits) {
+            m_grid->addWidget(m_slider, 1, 1);
+        } else {
+            m_grid->addWidget(m_slider, 0, 0, 1, 3);
+        }
+        m_grid->setContentsMargins(12, 1, 12, fits ? 1 : 6);
+    }
+}
+
 void HistoryBar::updateTime() {
     const std::optional<recording::TimeRange>& extent = m_history.info().extent;
     const qint64 end = extent ? toEpochTime(extent->until) : 0;
     const QString endText = extent ? TextFormat::dayAndTime(end) : QString();
-    m_time->setText(m_history.cursor() ? TextFormat::dayAndTime(toEpochTime(*m_history.cursor()))
-                    : m_history.source() == HistoryModel::Source::RunningSession ? tr("Live")
-                                                                                 : endText);
+    if (m_history.cursor()) {
+        m_time->setText(TextFormat::dayAndTime(toEpochTime(*m_history.cursor())));
+    } else {
+        m_time->setText(m_history.source() == HistoryModel::Source::RunningSession ? tr("Live")
+                                                                                   : endText);
+    }
     m_time->setAccessibleName(tr("Displayed time: %1").arg(m_time->text()));
     // The label never shrinks, so that the slider stays in place during a drag.
     const int needed = m_time->fontMetrics().horizontalAdvance(endText + QLatin1Char('0'));
     m_time->setMinimumWidth(std::max({m_time->minimumWidth(), needed, m_time->sizeHint().width()}));
+    placeSlider();
 }
 
 }  // namespace swimscope::gui

@@ -4,11 +4,13 @@
 
 class QAction;
 class QComboBox;
+class QGridLayout;
 class QLabel;
 
 namespace swimscope::gui {
 
 class HistoryModel;
+class TimeSlider;
 
 /// The actions that the time bar shares with the menu. They must outlive the bar.
 struct HistoryActions {
@@ -19,7 +21,7 @@ struct HistoryActions {
     QAction* goLive = nullptr;
 };
 
-/// The time bar below the pages: playback controls, the time at the cursor and a HistorySlider.
+/// The time bar below the pages: playback controls, the time at the cursor and a slider.
 class HistoryBar final : public QFrame {
     Q_OBJECT
 
@@ -33,11 +35,14 @@ Q_SIGNALS:
     void compareRequested();
 
 private:
+    void placeSlider();
     void updateTime();
 
     HistoryModel& m_history;
     QLabel* m_time;
     QComboBox* m_speed;
+    TimeSlider* m_slider;
+    QGridLayout* m_grid;
 };
 
 }  // namespace swimscope::gui

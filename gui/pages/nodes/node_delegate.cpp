@@ -7,7 +7,7 @@
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_columns.h"
 #include "gui/models/nodes/node_text.h"
-#include "gui/widgets/charts/sparkline.h"
+#include "gui/widgets/charts/time_series.h"
 #include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
@@ -20,6 +20,7 @@ constexpr int kGlyphSize = 14;
 constexpr int kGlyphGap = 6;
 constexpr int kSparkWidth = 52;
 constexpr int kSparkHeight = 13;
+constexpr std::size_t kSparkSamples = 40;
 constexpr int kNumberWidth = 52;
 constexpr int kChipHeight = 18;
 constexpr int kChipPadding = 4;
@@ -87,6 +88,19 @@ bool isStale(const QModelIndex& index) {
     return model != nullptr && model->connectionLostSince();
 }
 
+/// Paints the most recent samples at equal distances, scaled from 0 to `scale` milliseconds.
+void paintSparkline(QPainter& painter, const QRectF& rect, Record record, double scale) {
+    TimeSeries series{.color = record.state() == MemberState::Suspect ? &Theme::suspO : &Theme::s6};
+    const std::size_t count = record.rtt.size();
+    for (std::size_t i = count - std::min(count, kSparkSamples); i < count; ++i) {
+        const double rtt = record.rtt[i].rttMs;
+        series.points.push_back(
+            {-static_cast<double>(count - i), rtt >= 0 ? std::optional(rtt) : std::nullopt});
+    }
+    paintSeries(painter, series, {-double{kSparkSamples}, -1, rect.left(), rect.right()},
+                {0, scale, rect.bottom(), rect.top()}, /*lineWidth=*/1);
+}
+
 void paintRtt(QPainter& painter, const QRect& content, Record record, const QString& text,
               double scale) {
     const auto blank = text.lastIndexOf(QLatin1Char(' '));
@@ -95,12 +109,11 @@ void paintRtt(QPainter& painter, const QRect& content, Record record, const QStr
                               {{text, theme().text2, fontForRole(FontRole::Body)}});
         return;
     }
-    const QColor line = record.state() == MemberState::Suspect ? theme().suspO : theme().s6;
     const int sparkRight = content.right() - scaled(kNumberWidth);
     const QRectF spark(sparkRight - kSparkWidth, content.center().y() - kSparkHeight / 2.0,
                        kSparkWidth, kSparkHeight);
     if (spark.left() >= content.left()) {
-        paintSparkline(painter, spark, record.rtt, scale, line);
+        paintSparkline(painter, spark, record, scale);
     }
     paintRunsRightAligned(painter, content,
                           {{text.left(blank), theme().text, fontForRole(FontRole::Body)},

@@ -110,7 +110,8 @@ void NodeDetailsView::tick(qint64 now) {
     m_pingResult->parentWidget()->setVisible(record != nullptr);
     if (record != nullptr) {
         m_body->showNode(m_model, *record,
-                         m_history ? NodeHistory::ofFocusedNode(*m_history) : std::nullopt, now);
+                         m_history ? NodeHistory::ofFocusedNode(*m_history, *record) : std::nullopt,
+                         now);
         m_editMetadata->setVisible(record->isLocal && !record->isLabView);
     }
 }

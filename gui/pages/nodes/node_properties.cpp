@@ -86,7 +86,7 @@ void NodeProperties::showRecord(const NodeRecord& record) {
     for (const Suspecter& suspecter : record.suspectedBy) {
         suspecters << describeSuspecter(suspecter);
     }
-    // A long list of suspecters is omitted here, because the list of observers above already shows
+    // A long list of suspecters is omitted here, because the list of observers already shows
     // them.
     const bool showSuspecters =
         record.observerCount() == 0 || record.suspecterCount <= kMaxSuspectersListed;

@@ -33,10 +33,10 @@ NodeReportView::NodeReportView(QWidget* parent) : QWidget(parent) {
     QWidget* header = makeHeader();
     m_roundTrip = new RoundTripSection(this);
     QWidget* history = makeHistorySection();
-    m_reportedStates = new ReportedStatesView(this);
     m_properties = new NodeProperties(this);
+    m_reportedStates = new ReportedStatesView(this);
     makeColumnLayout(this,
-                     {header, m_roundTrip, history, m_reportedStates, m_properties, Stretch{}},
+                     {header, m_roundTrip, history, m_properties, m_reportedStates, Stretch{}},
                      {.margins = {12, 12, 12, 12}, .spacing = 16});
     connect(m_reportedStates, &ReportedStatesView::observerSelected, this,
             &NodeReportView::observerSelected);
@@ -104,8 +104,11 @@ void NodeReportView::showNode(const NodeTableModel& model, const NodeRecord& rec
     showStatusBanner(record, now);
     m_roundTrip->showNode(record, recorded, now);
     m_historyBar->setCallsDeadNodesFailed(record.callsDeadNodesFailed);
-    recorded ? m_historyBar->setRecording(*recorded)
-             : m_historyBar->setHistory(record.history, now);
+    if (recorded) {
+        m_historyBar->setRecording(*recorded);
+    } else {
+        m_historyBar->setHistory(record.history, now);
+    }
     const int suspicions = m_historyBar->suspicionCount();
     m_historyNumbers->setText(suspicions > 0 ? tr("%n suspicion(s)", nullptr, suspicions)
                                              : QString());

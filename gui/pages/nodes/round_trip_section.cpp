@@ -2,17 +2,34 @@
 
 #include <QLabel>
 #include <QLocale>
+#include <algorithm>
+#include <cmath>
 #include <optional>
 
 #include "gui/models/common/text_format.h"
-#include "gui/widgets/charts/rtt_chart.h"
+#include "gui/models/nodes/node_text.h"
+#include "gui/models/overview/wall_time_scale.h"
+#include "gui/widgets/charts/time_series_chart.h"
+#include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 namespace {
 
-QString formatTwoDecimals(std::optional<double> value) {
-    return value ? QLocale().toString(*value, 'f', 2) : TextFormat::placeholder();
+constexpr int kRttChartHeight = 112;
+/// Limits of the time axis without a recording, in milliseconds.
+constexpr qint64 kMinRttSpan = 60'000;
+constexpr qint64 kMaxRttSpan = 600'000;
+
+/// The times of the result are seconds since `origin`, which is in milliseconds since the epoch.
+TimeSeries toRttSeries(const std::vector<RttSample>& samples, qint64 origin) {
+    TimeSeries series{RoundTripSection::tr("RTT"), {}, TimeSeries::Kind::Samples};
+    for (const RttSample& sample : samples) {
+        series.points.push_back({static_cast<double>(sample.at - origin) / 1000,
+                                 sample.rttMs >= 0 ? std::optional(sample.rttMs) : std::nullopt,
+                                 sample.peakMs});
+    }
+    return series;
 }
 
 }  // namespace
@@ -21,41 +38,49 @@ RoundTripSection::RoundTripSection(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("rttSection"));
     QLabel* title = makeLabel(this, QStringLiteral("rttTitle"), FontRole::Heading);
     m_statistics = makeParagraph(this, QStringLiteral("rttNumbers"), FontRole::Small, "secondary");
-    m_chart = new RttChart(this);
+    m_chart = makeWidget<TimeSeriesChart>(this, QStringLiteral("rttChart"));
+    m_chart->setAccessibleName(tr("Round-trip time chart"));
+    m_chart->setValueAxis(
+        [](double value) {
+            return tr("%1 ms").arg(QLocale().toString(std::round(10 * value) / 10));
+        },
+        1);
+    setScaledHeight(*m_chart, kRttChartHeight);
     makeColumnLayout(this, {title, m_statistics, m_chart}, {.spacing = 4});
     title->setText(tr("Round-trip time"));
 }
 
 void RoundTripSection::showNode(const NodeRecord& record,
                                 const std::optional<NodeHistory>& recorded, qint64 now) {
-    const bool isRecorded = recorded && !recorded->rtt.empty();
-    isRecorded ? m_chart->setRecording(*recorded) : m_chart->setSamples(record.rtt, now);
-    m_chart->setVisible(!record.isLocal);
-    // Without recorded RTTs, hide the section if the node has left. In Observe mode, also hide it
-    // while there are no RTT samples.
-    setVisible(isRecorded ||
-               (record.state() != MemberState::Left && (!record.isPolled || !record.rtt.empty())));
-    m_statistics->setText(
-        record.isLocal ? tr("Not measured for the local node")
-                       : formatStatistics(isRecorded ? recorded->rttSummary : record.rttSummary()));
+    std::vector<RttSample> samples = recorded ? recorded->rtt : record.rtt;
+    if (recorded) {
+        m_chart->setSeries({toRttSeries(samples, 0)}, recorded->range, recorded->gaps);
+    } else {
+        std::erase_if(samples, [now](const RttSample& old) { return now - old.at > kMaxRttSpan; });
+        const qint64 span = std::max(kMinRttSpan, samples.empty() ? 0 : now - samples.front().at);
+        m_chart->setSeries({toRttSeries(samples, now)}, -static_cast<double>(span) / 1000, 0);
+    }
+    const bool hasCursor = recorded && recorded->cursor;
+    m_chart->setPlayhead(hasCursor ? std::optional(toEpochSeconds(*recorded->cursor))
+                                   : std::nullopt);
+    m_chart->setVisible(!record.isLocal && !samples.empty());
+    setVisible(!samples.empty() || (record.state() != MemberState::Left && !record.isPolled));
+    m_statistics->setText(record.isLocal
+                              ? tr("Not measured for the local node")
+                              : formatStatistics(summarizeRtt(samples), displayedLoss(record)));
 }
 
-QString RoundTripSection::formatStatistics(const RttSummary& summary) {
+QString RoundTripSection::formatStatistics(const RttSummary& summary,
+                                           std::optional<double> lossPercent) {
     if (summary.samples == 0) {
         return tr("No samples");
     }
     if (!summary.median) {
-        return tr("No response to %n ping(s)", nullptr, static_cast<int>(summary.samples));
+        return tr("No response");
     }
-    const QString median = formatTwoDecimals(summary.median);
-    const QString p99 = formatTwoDecimals(summary.p99);
-    const QString times =
-        summary.min
-            ? tr("min %1  median %2  p99 %3 ms").arg(formatTwoDecimals(summary.min), median, p99)
-            : tr("median %1  peak %2 ms").arg(median, p99);
-    return summary.lossPercent
-               ? tr("%1  loss %2%").arg(times, TextFormat::percent(summary.lossPercent))
-               : times;
+    const QString times = tr("median %1  peak %2")
+                              .arg(TextFormat::rtt(summary.median), TextFormat::rtt(summary.peak));
+    return lossPercent ? tr("%1  loss %2%").arg(times, TextFormat::percent(lossPercent)) : times;
 }
 
 }  // namespace swimscope::gui

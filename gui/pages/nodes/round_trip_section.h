@@ -8,7 +8,7 @@ class QLabel;
 
 namespace swimscope::gui {
 
-class RttChart;
+class TimeSeriesChart;
 
 /// Shows the local node's pings to one node: a chart of recent round-trip times and summary
 /// statistics. Hidden if nothing is measured.
@@ -17,15 +17,15 @@ class RoundTripSection final : public QWidget {
 
 public:
     explicit RoundTripSection(QWidget* parent = nullptr);
-    /// Shows the RTTs of `recorded` if it has any, and otherwise the samples of `record`. `now` is
-    /// in milliseconds since the epoch.
+    /// Shows the samples of `recorded`, or without a recording the last minutes of `record`. `now`
+    /// is in milliseconds since the epoch.
     void showNode(const NodeRecord& record, const std::optional<NodeHistory>& recorded, qint64 now);
 
 private:
-    static QString formatStatistics(const RttSummary& summary);
+    static QString formatStatistics(const RttSummary& summary, std::optional<double> lossPercent);
 
     QLabel* m_statistics;
-    RttChart* m_chart;
+    TimeSeriesChart* m_chart;
 };
 
 }  // namespace swimscope::gui

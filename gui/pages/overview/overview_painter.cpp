@@ -9,7 +9,7 @@
 #include "gui/models/common/text_format.h"
 #include "gui/models/overview/overview_text.h"
 #include "gui/widgets/charts/lane_paint.h"
-#include "gui/widgets/charts/rtt_chart.h"
+#include "gui/widgets/charts/time_series.h"
 #include "gui/widgets/style/severity_glyph.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
@@ -26,37 +26,33 @@ constexpr int kMaxLaneBarHeight = 20;
 /// Buckets that are further apart are not connected.
 constexpr std::chrono::seconds kMaxRttPause{15};
 
-struct BandColors {
-    QColor text;
-    QColor tint;
-};
-
-BandColors bandColors(diagnosis::Severity severity) {
-    const Theme& t = theme();
-    return severity == diagnosis::Severity::Critical  ? BandColors{t.error, t.errorB}
-           : severity == diagnosis::Severity::Warning ? BandColors{t.warn, t.warnB}
-                                                      : BandColors{t.info, t.infoB};
-}
-
-double toChartMilliseconds(base::Duration duration) {
-    return std::chrono::duration<double, std::milli>(duration).count();
+/// Returns the medians with their p99, interrupted where no ping was answered.
+TimeSeries makeRttSeries(const recording::Summary& summary, const recording::TimeRange& range) {
+    TimeSeries series;
+    std::optional<recording::WallTime> previousEnd;
+    for (const recording::RttRollup& rollup : summary.rtt) {
+        if (rollup.answered == 0 || !overlaps(rollup.time, range)) {
+            continue;
+        }
+        if (previousEnd && rollup.time.from - *previousEnd > kMaxRttPause) {
+            series.points.push_back({toEpochSeconds(*previousEnd)});
+        }
+        previousEnd = rollup.time.until;
+        series.points.push_back({toEpochSeconds(rollup.time.from + rollup.time.length() / 2),
+                                 base::toMilliseconds(rollup.p50),
+                                 base::toMilliseconds(rollup.p99)});
+    }
+    return series;
 }
 
 /// Returns the axis maximum. Rare spikes are cut off, so that they do not flatten the rest.
-double chooseRttAxisMax(const std::vector<const recording::RttRollup*>& rollups) {
+double chooseRttAxisMax(const TimeSeries& series) {
     std::vector<double> peaks;
-    for (const recording::RttRollup* rollup : rollups) {
-        peaks.push_back(toChartMilliseconds(rollup->p99));
+    for (const TimeSeries::Point& point : series.points) {
+        peaks.push_back(point.bound.value_or(0));
     }
     std::ranges::sort(peaks);
-    return RttChart::roundUpAxisMax(
-        peaks.empty() ? 0 : std::min(peaks.back(), 4 * peaks[(peaks.size() - 1) * 9 / 10]));
-}
-
-QColor rttAreaColor() {
-    QColor color = theme().s1;
-    color.setAlphaF(0.18F);
-    return color;
+    return peaks.empty() ? 0 : std::min(peaks.back(), 4 * peaks[(peaks.size() - 1) * 9 / 10]);
 }
 
 }  // namespace
@@ -130,11 +126,13 @@ void OverviewPainter::paintFindings() {
 void OverviewPainter::paintBand(int item) {
     const FindingBand& band = *m_scene.band(item);
     const diagnosis::Severity severity = band.span->finding.severity;
-    const BandColors colors = bandColors(severity);
+    const StateColors colors = severityColors(severity);
     const QRectF area = m_scene.itemRect(item);
     const bool isHovered = item == m_highlights.hoveredItem;
     QColor outline = colors.text;
-    outline.setAlphaF(isHovered ? 1.0F : band.title.isEmpty() ? 0.4F : 0.7F);
+    if (!isHovered) {
+        outline.setAlphaF(band.title.isEmpty() ? 0.4F : 0.7F);
+    }
     const QRectF box(QPointF(std::round(band.left) + 0.5, area.top() + 1.5),
                      QPointF(std::round(band.right) - 0.5, area.bottom() - 1.5));
     if (band.title.isEmpty()) {
@@ -243,28 +241,22 @@ void OverviewPainter::paintGapLabels() {
 }
 
 void OverviewPainter::paintLegend() {
-    const QFont font = fontForRole(FontRole::Tiny);
-    const QFontMetrics metrics(font);
-    const QRectF& area = m_scene.legendArea;
-    QRectF swatch(m_scene.scale.left, std::round(area.center().y()) - scaled(6), scaled(14),
-                  scaled(12));
-    const auto finishEntry = [&](const QString& label) {
-        const QRectF text(swatch.right() + scaled(5), area.top(),
-                          metrics.horizontalAdvance(label) + 1, area.height());
-        paintText(text, label, font, theme().text2);
-        swatch.moveLeft(text.right() + scaled(14));
-    };
-    for (const recording::LaneState state : m_scene.states) {
-        paintLaneState(m_painter, swatch, state, m_scene.callsDeadNodesFailed);
-        finishEntry(OverviewText::stateLabel(state, m_scene.callsDeadNodesFailed));
-    }
-    paintSuspicionTick(m_painter, swatch.right() - 3, swatch.top(), swatch.height());
-    finishEntry(tr("suspicion"));
-    paintGap(m_painter, swatch);
-    finishEntry(tr("not observed"));
-    if (m_scene.summary->isTruncated) {
-        paintText({QPointF(swatch.left(), area.top()), QPointF(m_scene.scale.right, area.bottom())},
-                  tr("Incomplete: zoom in"), font, theme().warn, Qt::AlignRight);
+    const std::size_t stateCount = m_scene.states.size();
+    for (std::size_t i = 0; i < m_scene.legend.size(); ++i) {
+        const QRectF box = m_scene.legend[i].second.translated(0, m_scene.legendArea.top());
+        const QRectF swatch(box.left(), std::round(box.center().y()) - scaled(6), scaled(14),
+                            scaled(12));
+        if (i < stateCount) {
+            paintLaneState(m_painter, swatch, m_scene.states[i], m_scene.callsDeadNodesFailed);
+        } else if (i == stateCount) {
+            paintSuspicionTick(m_painter, swatch.right() - 3, swatch.top(), swatch.height());
+        } else if (i == stateCount + 1) {
+            paintGap(m_painter, swatch);
+        } else {
+            paintGlyph(m_painter, swatch, Glyph::Warning);
+        }
+        paintText(box.adjusted(scaled(kLegendSwatchWidth), 0, 0, 0), m_scene.legend[i].first,
+                  fontForRole(FontRole::Tiny), theme().text2);
     }
 }
 
@@ -274,19 +266,9 @@ void OverviewPainter::paintRtt() {
     if (area.isEmpty()) {
         return;
     }
-    std::vector<const recording::RttRollup*> rollups;
-    for (const recording::RttRollup& rollup : m_scene.summary->rtt) {
-        if (rollup.answered > 0 && overlaps(rollup.time, scale.range)) {
-            rollups.push_back(&rollup);
-        }
-    }
-    const double axisMax = chooseRttAxisMax(rollups);
-    const double top = area.top() + scaled(6);
-    const double bottom = area.bottom() - 1;
-    const auto toY = [&](double milliseconds) {
-        return bottom - std::min(milliseconds / axisMax, 1.0) * (bottom - top);
-    };
-
+    const TimeSeries series = makeRttSeries(*m_scene.summary, scale.range);
+    const Axis values =
+        makeValueAxis(chooseRttAxisMax(series), area.bottom() - 1, area.top() + scaled(6));
     const QFont font = fontForRole(FontRole::Tiny);
     const int line = scaled(15);
     QFont heading = fontForRole(FontRole::Small);
@@ -294,43 +276,15 @@ void OverviewPainter::paintRtt() {
     paintText(gutter(area.top(), line), tr("RTT (ms)"), heading, theme().text);
     const QRectF p99 = gutter(area.top() + line, line);
     const QRectF p50 = p99.translated(0, line - 2);
-    m_painter.fillRect(QRectF(p99.left(), p99.center().y() - 4, scaled(12), 8), rttAreaColor());
+    m_painter.fillRect(QRectF(p99.left(), p99.center().y() - 4, scaled(12), 8),
+                       seriesRangeColor(series));
     m_painter.fillRect(QRectF(p50.left(), p50.center().y() - 1, scaled(12), 2), theme().s1);
     paintText(p99.adjusted(scaled(17), 0, 0, 0), tr("p99"), font, theme().text2);
     paintText(p50.adjusted(scaled(17), 0, 0, 0), tr("p50"), font, theme().text2);
-    const int divisions = area.height() < scaled(64) ? 1 : 2;
-    for (int i = 0; i <= divisions; ++i) {
-        const double value = axisMax * i / divisions;
-        const double y = std::round(toY(value));
-        m_painter.fillRect(QRectF(scale.left, y, scale.right - scale.left, 1), theme().grid);
-        paintText(gutter(y - line / 2.0, line), QLocale().toString(value, 'g', 6), font,
-                  theme().axis, Qt::AlignRight);
-    }
-
-    m_painter.setRenderHint(QPainter::Antialiasing);
-    for (std::size_t next = 0; next < rollups.size();) {
-        QPolygonF medians;
-        QPolygonF peaks{QPointF(scale.toX(rollups[next]->time.from), bottom)};
-        const auto addPoint = [&](recording::WallTime time, const recording::RttRollup& rollup) {
-            medians << QPointF(scale.toX(time), toY(toChartMilliseconds(rollup.p50)));
-            peaks << QPointF(scale.toX(time), toY(toChartMilliseconds(rollup.p99)));
-        };
-        const recording::RttRollup* last = rollups[next];
-        addPoint(last->time.from, *last);
-        do {
-            last = rollups[next++];
-            addPoint(last->time.from + last->time.length() / 2, *last);
-        } while (next < rollups.size() &&
-                 rollups[next]->time.from - last->time.until <= kMaxRttPause);
-        addPoint(last->time.until, *last);
-        peaks << QPointF(peaks.last().x(), bottom);
-        m_painter.setPen(Qt::NoPen);
-        m_painter.setBrush(rttAreaColor());
-        m_painter.drawPolygon(peaks);
-        m_painter.setPen(QPen(theme().s1, 1.5, Qt::SolidLine, Qt::FlatCap, Qt::BevelJoin));
-        m_painter.drawPolyline(medians);
-    }
-    paintGaps(m_painter, scale, top, bottom - top + 1, m_scene.gaps);
+    paintValueGrid(m_painter, scale.axis(), values,
+                   [](double value) { return QLocale().toString(value, 'g', 6); });
+    paintSeries(m_painter, series, scale.axis(), values);
+    paintGaps(m_painter, scale, values.end, values.start - values.end + 1, m_scene.gaps);
 }
 
 void OverviewPainter::paintTimeMarker(recording::WallTime time, const QColor& color,

@@ -21,6 +21,7 @@ constexpr int kUnlabeledRowHeight = 14;
 constexpr int kMinLaneHeight = 14;
 constexpr int kMaxLaneHeight = 30;
 constexpr int kLaneLegendHeight = 24;
+constexpr int kLegendLineHeight = 17;
 constexpr int kTimeAxisHeight = 22;
 constexpr int kMinRttHeight = 44;
 constexpr int kMaxRttHeight = 240;
@@ -61,15 +62,38 @@ double measureBandLabel(const QString& title, const QString& timeText) {
            (timeText.isEmpty() ? 0 : metrics.horizontalAdvance(timeText) + padding);
 }
 
-std::vector<recording::LaneState> listLegendStates(const std::vector<LaneRow>& rows) {
+std::vector<recording::LaneState> listLegendStates(const recording::Summary& summary) {
     using enum recording::LaneState;
     std::set states{Alive, Suspect, Dead, Left, Partitioned};
-    for (const LaneRow& row : rows) {
-        for (const recording::StateInterval& interval : row.intervals) {
+    for (const recording::NodeLane& lane : summary.nodes) {
+        for (const recording::StateInterval& interval : lane.intervals) {
             states.insert(interval.state);
         }
     }
     return {states.begin(), states.end()};
+}
+
+/// Fills in the legend, which wraps at the right end of the lanes. Returns its height.
+int layOutLegend(OverviewScene& scene) {
+    QStringList labels;
+    for (const recording::LaneState state : scene.states) {
+        labels << OverviewText::stateLabel(state, scene.callsDeadNodesFailed);
+    }
+    labels << OverviewScene::tr("suspicion") << OverviewScene::tr("not observed");
+    if (scene.summary->isTruncated) {
+        labels << OverviewScene::tr("Incomplete: zoom in");
+    }
+    const QFontMetrics metrics(fontForRole(FontRole::Tiny));
+    QRectF box(scene.scale.left, 0, 0, scaled(kLaneLegendHeight));
+    for (const QString& label : std::as_const(labels)) {
+        box.setWidth(scaled(kLegendSwatchWidth) + metrics.horizontalAdvance(label) + 1);
+        if (box.right() > scene.scale.right && !scene.legend.empty()) {
+            box.moveTo(scene.scale.left, box.top() + scaled(kLegendLineHeight));
+        }
+        scene.legend.emplace_back(label, box);
+        box.moveLeft(box.right() + scaled(14));
+    }
+    return qRound(box.bottom());
 }
 
 /// Returns true if a node with a problem is in a collapsed Remainder or beyond `capacity` rows.
@@ -132,9 +156,12 @@ OverviewScene OverviewScene::create(const HistoryModel& history, LaneOptions opt
     const int findingsHeight = std::max(scene.findings.labeledRowCount, 1) * bandHeight +
                                (hasUnlabeled ? scaled(kUnlabeledRowHeight) : 0);
 
+    scene.states = listLegendStates(summary);
+    scene.callsDeadNodesFailed = recording::callsDeadNodesFailed(summary);
+    const int legendHeight = layOutLegend(scene);
     const int spacing = scaled(4);
     const int shared =
-        size.height() - findingsHeight - spacing - scaled(kLaneLegendHeight + kTimeAxisHeight);
+        size.height() - findingsHeight - spacing - legendHeight - scaled(kTimeAxisHeight);
     bool showsRtt = std::ranges::any_of(
         summary.rtt, [](const recording::RttRollup& rollup) { return rollup.answered > 0; });
     const int minRttHeight = showsRtt ? std::max(scaled(kMinRttHeight), shared / 5) : 0;
@@ -153,8 +180,6 @@ OverviewScene OverviewScene::create(const HistoryModel& history, LaneOptions opt
             showsRtt = false;
         }
     }
-    scene.states = listLegendStates(scene.rows);
-    scene.callsDeadNodesFailed = recording::callsDeadNodesFailed(summary);
     const int rowCount = std::max(static_cast<int>(scene.rows.size()), 1);
     scene.rowHeight =
         std::clamp(availableHeight / rowCount, scaled(kMinLaneHeight), scaled(kMaxLaneHeight));
@@ -167,7 +192,7 @@ OverviewScene OverviewScene::create(const HistoryModel& history, LaneOptions opt
     scene.findingsArea = takeArea(findingsHeight);
     top += spacing;
     scene.lanesArea = takeArea(lanesHeight);
-    scene.legendArea = takeArea(scaled(kLaneLegendHeight));
+    scene.legendArea = takeArea(legendHeight);
     scene.rttArea =
         takeArea(showsRtt ? std::clamp(shared - lanesHeight, 0, scaled(kMaxRttHeight)) : 0);
     scene.axisArea = takeArea(scaled(kTimeAxisHeight));

@@ -1,8 +1,10 @@
 #pragma once
 
+#include <QCoreApplication>
 #include <QRectF>
 #include <QSize>
 #include <optional>
+#include <utility>
 
 #include "gui/models/history/history_model.h"
 #include "gui/models/overview/finding_bands.h"
@@ -14,6 +16,9 @@ namespace swimscope::gui {
 /// then the rows form one list of items, which the pointer, the keyboard and screen readers address
 /// by index.
 struct OverviewScene {
+    Q_DECLARE_TR_FUNCTIONS(OverviewScene)
+
+public:
     /// Lays out the current range of `history`. The range and the capacity of `options` are
     /// ignored.
     static OverviewScene create(const HistoryModel& history, LaneOptions options,
@@ -41,6 +46,9 @@ struct OverviewScene {
     std::vector<LaneRow> rows;
     /// The states that the legend explains.
     std::vector<recording::LaneState> states;
+    /// One entry per state, then the suspicion tick, the gap, and a warning if the summary is
+    /// truncated. The areas are relative to `legendArea` and start with the swatch.
+    std::vector<std::pair<QString, QRectF>> legend;
     /// If true, the dead state is labeled "failed", as in Consul and Nomad.
     bool callsDeadNodesFailed = false;
 
@@ -61,6 +69,8 @@ inline constexpr int kBandLabelPadding = 7;
 inline constexpr int kLaneLabelIndent = 14;
 /// Width of the severity glyph in a band's label, including its spacing.
 inline constexpr int kBandGlyphWidth = 16;
+/// Width of a swatch in the legend, including its spacing.
+inline constexpr int kLegendSwatchWidth = 19;
 /// Left and right margin of the Overview's content.
 inline constexpr int kOverviewMargin = 16;
 

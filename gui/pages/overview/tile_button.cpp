@@ -84,9 +84,8 @@ void TileButton::paintEvent(QPaintEvent*) {
     const QFont small = fontForRole(FontRole::Small);
     paintLine(box.top(), line, m_tile.title, small, t.text2);
     paintLine(box.top() + line, box.height() - 2 * line, m_tile.value, valueFont(),
-              m_tile.severity == diagnosis::Severity::Critical  ? t.error
-              : m_tile.severity == diagnosis::Severity::Warning ? t.warn
-                                                                : t.text);
+              m_tile.severity == diagnosis::Severity::Info ? t.text
+                                                           : severityColors(m_tile.severity).text);
     paintLine(box.bottom() + 1 - line, line, m_tile.detail, small, t.text2);
     if (m_tile.severity != diagnosis::Severity::Info) {
         const int size = scaled(kTileGlyphSize);

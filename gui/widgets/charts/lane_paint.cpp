@@ -36,7 +36,7 @@ struct LaneStyle {
 
 LaneStyle laneStyle(LaneState state) {
     const Theme& t = theme();
-    // The saturated fills are nearly the same in both themes.
+    // The amber and pink fills are the same in both themes.
     const QColor onFill = Theme::light().text;
     switch (state) {
         case LaneState::Alive:
@@ -44,7 +44,7 @@ LaneStyle laneStyle(LaneState state) {
         case LaneState::Suspect:
             return {t.suspF, Qt::NoPen, onFill};
         case LaneState::Dead:
-            return {t.deadF, Qt::NoPen, t.isDark ? onFill : t.onAccent};
+            return {t.deadF, Qt::NoPen, t.onAccent};
         case LaneState::Partitioned:
             return {t.confF, Qt::NoPen, onFill};
         case LaneState::Disputed:
@@ -74,6 +74,12 @@ void paintStateMark(QPainter& painter, const QPointF& center, LaneState state,
         painter.drawPolygon(QPolygonF{center + QPointF(0, -r - 0.5), center + QPointF(r + 1, r),
                                       center + QPointF(-r - 1, r)});
     }
+}
+
+QRectF placeTimeLabel(const QPainter& painter, const QPointF& top, const QString& text, int padding,
+                      int width) {
+    const double size = painter.fontMetrics().horizontalAdvance(text) + 2 * padding;
+    return {std::max(0.0, std::min(top.x() - size / 2, width - size)), top.y(), size, scaledF(16)};
 }
 
 }  // namespace
@@ -177,6 +183,20 @@ void paintCursorLine(QPainter& painter, const WallTimeScale& scale, double top, 
     if (cursor && scale.range.contains(*cursor)) {
         painter.fillRect(QRectF(std::round(scale.toX(*cursor)), top, 1, height), theme().accent);
     }
+}
+
+void paintTickLabel(QPainter& painter, const QPointF& top, const QString& text, int width) {
+    painter.setPen(theme().axis);
+    painter.drawText(placeTimeLabel(painter, top, text, 1, width), Qt::AlignCenter, text);
+}
+
+void paintTimeBadge(QPainter& painter, const QPointF& top, const QString& text, int width) {
+    const QRectF badge = placeTimeLabel(painter, top, text, scaled(6), width);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(theme().tooltip);
+    painter.drawRoundedRect(badge, 4, 4);
+    painter.setPen(theme().tooltipText);
+    painter.drawText(badge, Qt::AlignCenter, text);
 }
 
 }  // namespace swimscope::gui

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <QRectF>
+#include <QString>
 #include <optional>
 #include <span>
 
@@ -29,5 +30,9 @@ void paintGaps(QPainter& painter, const WallTimeScale& scale, double top, double
 /// Paints the cursor if there is one within the scale.
 void paintCursorLine(QPainter& painter, const WallTimeScale& scale, double top, double height,
                      std::optional<recording::WallTime> cursor);
+/// Paint the label of a tick, and the badge with the time under the pointer. `top` is the middle of
+/// the top edge. Both stay within a widget that is `width` pixels wide.
+void paintTickLabel(QPainter& painter, const QPointF& top, const QString& text, int width);
+void paintTimeBadge(QPainter& painter, const QPointF& top, const QString& text, int width);
 
 }  // namespace swimscope::gui

@@ -4,6 +4,7 @@
 #include <QPixmap>
 
 #include "gui/widgets/style/icons.h"
+#include "gui/widgets/style/theme.h"
 
 namespace swimscope::gui {
 
@@ -33,6 +34,14 @@ Glyph severityGlyph(diagnosis::Severity severity) {
             break;
     }
     return Glyph::Info;
+}
+
+StateColors severityColors(diagnosis::Severity severity) {
+    if (severity == diagnosis::Severity::Info) {
+        return {theme().info, theme().info, theme().info, theme().infoB};
+    }
+    return stateColors(severity == diagnosis::Severity::Critical ? MemberState::Dead
+                                                                 : MemberState::Suspect);
 }
 
 QIcon badgedAppIcon(ClusterHeadline::Level level) {

@@ -10,6 +10,9 @@ namespace swimscope::gui {
 /// Returns the glyph for a headline level.
 Glyph severityGlyph(ClusterHeadline::Level level);
 Glyph severityGlyph(diagnosis::Severity severity);
+/// Returns the colors of a severity. Critical has those of the dead state, and warning those of the
+/// suspect state.
+StateColors severityColors(diagnosis::Severity severity);
 /// Returns the application icon for the window and the tray. For the warning and critical levels,
 /// it has a severity badge in its corner.
 QIcon badgedAppIcon(ClusterHeadline::Level level);

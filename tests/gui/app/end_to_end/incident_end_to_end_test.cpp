@@ -7,7 +7,7 @@
 #include <QTimer>
 
 #include "gui/pages/history/compare_dialog.h"
-#include "gui/pages/history/history_slider.h"
+#include "gui/widgets/charts/time_slider.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
 
@@ -71,7 +71,7 @@ private Q_SLOTS:
         QVERIFY(differences().filter("Added node").isEmpty());
 
         auto& dialog = m_fixture->find<CompareDialog>("compareDialog");
-        const auto sliders = dialog.findChildren<HistorySlider*>();
+        const auto sliders = dialog.findChildren<TimeSlider*>();
         QTest::keyClick(sliders.first(), Qt::Key_End);
         QTRY_VERIFY_WITH_TIMEOUT(differences().isEmpty(), kTimeoutMs);
         QVERIFY(m_fixture->find<QLabel>("compareEmpty").text().contains("the same"));

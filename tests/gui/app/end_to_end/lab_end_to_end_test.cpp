@@ -14,9 +14,9 @@
 #include "gui/lab/map/lab_map.h"
 #include "gui/lab/map/map_text.h"
 #include "gui/lab/map/painting/map_messages.h"
-#include "gui/lab/timeline/time_slider.h"
 #include "gui/models/member_views/member_views_model.h"
 #include "gui/pages/frame/side_bar.h"
+#include "gui/widgets/charts/time_slider.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
 

@@ -6,11 +6,11 @@
 
 #include "gui/lab/lab_page.h"
 #include "gui/lab/map/lab_map.h"
-#include "gui/lab/timeline/time_slider.h"
 #include "gui/pages/connectivity/connectivity_page.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/nodes/metadata_dialog.h"
 #include "gui/pages/nodes/node_table_view.h"
+#include "gui/widgets/charts/time_slider.h"
 #include "gui/widgets/style/icons.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
@@ -72,6 +72,22 @@ private Q_SLOTS:
             editor->paste();
             QCOMPARE(editor->toPlainText(), QString("text"));
         }
+    }
+
+    void detailsLeaveRoomForTheMetadataAndTheTimeBar() {
+        window().resize(1280, 800);
+        openDemo(5);
+        auto& table = m_fixture->find<NodeTableView>("nodeTable");
+        table.selectRow(m_fixture->bridge->nodes().findRow(m_fixture->peer()));
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->find<QWidget>("rttChart").isVisible() &&
+                                     m_fixture->find<QWidget>("reportedBy").isVisible(),
+                                 kTimeoutMs);
+        QTRY_VERIFY(!m_fixture->find<QWidget>("metaValue").visibleRegion().isEmpty());
+        window().resize(1024, 600);
+        QTRY_COMPARE(window().width(), 1024);
+        m_fixture->find<QWidget>("detailsDock").show();
+        QCoreApplication::processEvents();
+        QTRY_VERIFY(m_fixture->find<QWidget>("historySlider").width() >= 220);
     }
 
     void showsTheSliderHandleAtEveryZoom() {

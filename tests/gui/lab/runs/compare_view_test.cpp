@@ -6,8 +6,8 @@
 #include <QStackedWidget>
 #include <QtTest>
 
-#include "gui/lab/runs/run_chart.h"
 #include "gui/models/lab/lab_model.h"
+#include "gui/widgets/charts/time_series_chart.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/lab_comparisons.h"
 #include "tests/gui/support/lab_frames.h"
@@ -19,7 +19,7 @@ namespace sim = swimscope::sim;
 namespace test = swimscope::gui::test;
 using swimscope::gui::CompareView;
 using swimscope::gui::LabModel;
-using swimscope::gui::RunChart;
+using swimscope::gui::TimeSeriesChart;
 
 std::shared_ptr<sim::LabFrame> comparisonFrame(std::uint64_t baseline, std::uint64_t variant) {
     auto frame = test::labFrame(16);
@@ -67,7 +67,7 @@ private Q_SLOTS:
         QCOMPARE(labelText(view, "compareFigure1-1"), QStringLiteral("2"));
         QCOMPARE(labelText(view, "compareFigure1-2"), QStringLiteral("12"));
         QCOMPARE(labelText(view, "compareFigure1-3"), QStringLiteral("10 fewer"));
-        auto* chart = view.findChild<RunChart*>("compareChart0");
+        auto* chart = view.findChild<TimeSeriesChart*>("compareChart0");
         QCOMPARE(chart->accessibleValue(), QStringLiteral("This run: 2, Lifeguard disabled: 12"));
         model.setFrame(comparisonFrame(3, 30));
         QCOMPARE(labelText(view, "compareFigure1-2"), QStringLiteral("30"));
@@ -80,8 +80,8 @@ private Q_SLOTS:
         CompareView view(model);
         view.show();
         model.setFrame(comparisonFrame(2, 12));
-        auto* first = view.findChild<RunChart*>("compareChart0");
-        auto* last = view.findChild<RunChart*>("compareChart5");
+        auto* first = view.findChild<TimeSeriesChart*>("compareChart0");
+        auto* last = view.findChild<TimeSeriesChart*>("compareChart5");
         QTest::keyClick(first, Qt::Key_Home);
         QVERIFY(last->crosshair().has_value());
         QTest::keyClick(first, Qt::Key_Escape);

@@ -97,11 +97,11 @@ private Q_SLOTS:
         for (const auto& chart : ComparisonFormatter::chartSpecs()) {
             const auto points = chart.points(comparison->baseline);
             QVERIFY(points.size() > 50);
-            QVERIFY(!chart.format(points.back().high).isEmpty());
+            QVERIFY(!chart.format(points.back().value.value()).isEmpty());
         }
         const auto rates = ComparisonFormatter::chartSpecs()[4].points(comparison->baseline);
-        QCOMPARE(rates.front().high, 10.0);
-        QCOMPARE(rates[30].high, 10.0);
+        QCOMPARE(rates.front().value.value(), 10.0);
+        QCOMPARE(rates[30].value.value(), 10.0);
     }
 
     void warnsWhenOtherRunLags() {

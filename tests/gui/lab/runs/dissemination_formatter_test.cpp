@@ -88,10 +88,10 @@ private Q_SLOTS:
         const auto lines = DisseminationFormatter::chartLines(*test::labDissemination(), end);
         QCOMPARE(lines.size(), std::size_t(2));
         QVERIFY(end > 0.78);
-        QCOMPARE(lines[0].points.front().high, 2.5);
-        QCOMPARE(lines[0].points.back().high, 100.0);
+        QCOMPARE(lines[0].points.front().value.value(), 2.5);
+        QCOMPARE(lines[0].points.back().value.value(), 100.0);
         QCOMPARE(lines[0].points.back().seconds, end);
-        QVERIFY(lines[0].steps);
+        QVERIFY(lines[0].kind == swimscope::gui::TimeSeries::Kind::Steps);
         QVERIFY(lines[1].points.back().seconds <= end);
     }
 

@@ -6,8 +6,8 @@
 #include <QStackedWidget>
 #include <QtTest>
 
-#include "gui/lab/runs/run_chart.h"
 #include "gui/models/lab/lab_model.h"
+#include "gui/widgets/charts/time_series_chart.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/lab_disseminations.h"
 #include "tests/gui/support/lab_frames.h"
@@ -19,7 +19,7 @@ namespace sim = swimscope::sim;
 namespace test = swimscope::gui::test;
 using swimscope::gui::DisseminationView;
 using swimscope::gui::LabModel;
-using swimscope::gui::RunChart;
+using swimscope::gui::TimeSeriesChart;
 
 std::shared_ptr<sim::LabFrame> disseminationFrame() {
     auto frame = test::labFrame(40);
@@ -63,7 +63,7 @@ private Q_SLOTS:
                  QStringLiteral("Broadcast from n-03: hello"));
         QCOMPARE(viewLabelText(view, "disseminationFigure1-1"), QStringLiteral("0.38 s"));
         QCOMPARE(viewLabelText(view, "disseminationFigure1-2"), QStringLiteral("0.24 s"));
-        QCOMPARE(view.findChild<RunChart*>("disseminationChart")->accessibleValue(),
+        QCOMPARE(view.findChild<TimeSeriesChart*>("disseminationChart")->accessibleValue(),
                  QStringLiteral("Measured: 100%, Predicted: 100%"));
         QVERIFY(viewLabelText(view, "broadcastNote").isEmpty());
     }

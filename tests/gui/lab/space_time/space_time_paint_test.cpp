@@ -28,7 +28,7 @@ private Q_SLOTS:
         message.kind = sim::MessageKind::Ping;
         QCOMPARE(arrowColor(message), theme().s1);
         message.update = sim::TraceUpdate{State::Suspect, 1};
-        QCOMPARE(arrowColor(message), theme().s3);
+        QCOMPARE(arrowColor(message), theme().suspT);
         message.update->state = State::Alive;
         QCOMPARE(arrowColor(message), theme().aliveT);
         message.update->state = State::Dead;

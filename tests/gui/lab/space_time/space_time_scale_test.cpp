@@ -36,14 +36,6 @@ private Q_SLOTS:
         QCOMPARE(scale.laneAt(10, 3), -1);
     }
 
-    void ticksAreRound() {
-        const auto ticks = threeSecondScale().ticks(90);
-        QCOMPARE(ticks.size(), std::size_t{7});
-        QCOMPARE(ticks.front(), instantFromSeconds(10));
-        QCOMPARE(ticks[1], instantFromSeconds(10.5));
-        QCOMPARE(threeSecondScale().decimalPlaces(90), 1);
-    }
-
     void lostArrowStopsShort() {
         const SpaceTimeScale scale = threeSecondScale();
         const TraceArrow arrow{0, 0, 2, instantFromSeconds(10), instantFromSeconds(11), {}};

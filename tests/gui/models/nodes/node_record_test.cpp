@@ -15,7 +15,7 @@ private Q_SLOTS:
         const NodeRecord record;
         QVERIFY(!record.lastRtt());
         QVERIFY(!record.lossPercent());
-        QCOMPARE(record.rttSummary().samples, std::size_t(0));
+        QCOMPARE(summarizeRtt(record.rtt).samples, std::size_t(0));
     }
 
     void summarizesRttAndLoss() {
@@ -26,12 +26,12 @@ private Q_SLOTS:
         for (int i = 0; i < 25; ++i) {
             record.addSample({200, -1});
         }
-        const auto summary = record.rttSummary();
+        const auto summary = summarizeRtt(record.rtt);
         QCOMPARE(summary.samples, std::size_t(125));
         QCOMPARE(*summary.min, 1.0);
         QCOMPARE(*summary.median, 50.0);
-        QCOMPARE(*summary.p99, 99.0);
-        QCOMPARE(summary.lossPercent.value(), 20.0);
+        QCOMPARE(*summary.peak, 100.0);
+        QCOMPARE(record.lossPercent().value(), 20.0);
     }
 
     void keepsLastRttAfterLostPing() {
@@ -51,8 +51,8 @@ private Q_SLOTS:
     void summarizesTotalLoss() {
         NodeRecord record;
         record.addSample({1, -1});
-        QCOMPARE(record.rttSummary().lossPercent.value(), 100.0);
-        QVERIFY(!record.rttSummary().median);
+        QCOMPARE(record.lossPercent().value(), 100.0);
+        QVERIFY(!summarizeRtt(record.rtt).median);
     }
 
     void dropsOldestSamplesAtLimit() {

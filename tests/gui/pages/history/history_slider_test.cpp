@@ -1,10 +1,14 @@
 #include "gui/pages/history/history_slider.h"
 
 #include <QAccessible>
+#include <QAction>
 #include <QDateTimeEdit>
 #include <QLabel>
 #include <QPushButton>
 
+#include "gui/models/common/text_format.h"
+#include "gui/models/history/history_scale.h"
+#include "gui/pages/history/history_bar.h"
 #include "gui/pages/history/history_dialogs.h"
 #include "tests/gui/support/history_builder.h"
 #include "tests/gui/support/test_program.h"
@@ -16,10 +20,13 @@ class HistorySliderTest : public QObject {
     Q_OBJECT
 
     std::unique_ptr<HistoryModel> m_history;
-    std::unique_ptr<HistorySlider> m_slider;
+    std::unique_ptr<TimeSlider> m_slider;
+    QList<bool> m_steps;
 
     QPoint grooveAt(int seconds) const {
-        return {qRound(m_slider->timeToX(recordedAt(seconds))), m_slider->height() - 16};
+        const HistoryScale scale(*m_history->info().extent, m_history->outline()->observed);
+        const double value = scale.toPosition(recordedAt(seconds)) * m_slider->maximum();
+        return {qRound(m_slider->axis().toPixel(value)), m_slider->height() - 16};
     }
     bool isCursorNear(int seconds) const {
         return m_history->cursor() && std::chrono::abs(*m_history->cursor() - recordedAt(seconds)) <
@@ -33,7 +40,8 @@ private Q_SLOTS:
         swimscope::recording::FindingSpan finding;
         finding.time = recordedRange(30, 40);
         loadOutline(*m_history, {recordedRange(0, 100), recordedRange(5000, 5100)}, {finding});
-        m_slider = std::make_unique<HistorySlider>(*m_history);
+        m_slider.reset(makeHistorySlider(
+            *m_history, [this](bool forward) { m_steps << forward; }, nullptr));
         m_slider->resize(600, 42);
     }
 
@@ -57,19 +65,36 @@ private Q_SLOTS:
     }
 
     void worksByKeyboard() {
-        const QSignalSpy steps(m_slider.get(), &HistorySlider::stepRequested);
         QTest::keyClick(m_slider.get(), Qt::Key_PageUp);
         QTest::keyClick(m_slider.get(), Qt::Key_Right, Qt::ShiftModifier);
         QVERIFY(m_history->cursor() == recordedAt(5041));
         QTest::keyClick(m_slider.get(), Qt::Key_Home);
         QVERIFY(m_history->cursor() == recordedAt(0));
         QVERIFY(QAccessible::queryAccessibleInterface(m_slider.get())
-                    ->text(QAccessible::Value)
-                    .contains("2023"));
+                    ->text(QAccessible::Description)
+                    .contains(TextFormat::shortTime(toEpochTime(recordedAt(0)))));
         QTest::keyClick(m_slider.get(), Qt::Key_Left);
-        QCOMPARE(steps.value(0), QVariantList{false});
+        QCOMPARE(m_steps, QList<bool>{false});
         QTest::keyClick(m_slider.get(), Qt::Key_End);
         QVERIFY(!m_history->cursor());
+    }
+
+    void escapeCancelsDrag() {
+        QTest::mousePress(m_slider.get(), Qt::LeftButton, {}, grooveAt(20));
+        QTest::keyClick(m_slider.get(), Qt::Key_Escape);
+        QTest::mouseRelease(m_slider.get(), Qt::LeftButton, {}, grooveAt(30));
+        QVERIFY(!m_history->cursor());
+    }
+
+    void narrowBarKeepsTheSliderWide() {
+        QAction action("Action");
+        HistoryBar bar(*m_history, {&action, &action, &action, &action, &action});
+        bar.show();
+        for (const int width : {600, 1000}) {
+            bar.resize(width, bar.height());
+            QTRY_VERIFY(bar.findChild<TimeSlider*>()->width() >= 400);
+        }
+        QTRY_VERIFY(bar.findChild<TimeSlider*>()->width() < 800);
     }
 
     void exportDialogLimitsRangeAndMentionsPayloads() {

@@ -3,6 +3,7 @@
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/pages/nodes/node_details_view.h"
 #include "gui/pages/nodes/round_trip_section.h"
+#include "gui/widgets/charts/time_series_chart.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/summary_builder.h"
 #include "tests/gui/support/test_program.h"
@@ -33,10 +34,34 @@ private Q_SLOTS:
         builder.node("n1").state("n1", swimscope::recording::LaneState::Dead, 100, 200);
         builder.rtt(0, 10, 5000, 9000).rtt(400, 410, 1000, 2000).load(history);
         QVERIFY(bar->accessibleDescription().contains("dead"));
-        QVERIFY2(numbers->text().contains("peak 9.00 ms"), qPrintable(numbers->text()));
+        QVERIFY2(numbers->text().contains("peak 9.0 ms"), qPrintable(numbers->text()));
         history.setRangeLength(std::chrono::minutes(5));
         QVERIFY(!bar->accessibleDescription().contains("dead"));
-        QVERIFY2(numbers->text().contains("peak 2.00 ms"), qPrintable(numbers->text()));
+        QVERIFY2(numbers->text().contains("peak 2.0 ms"), qPrintable(numbers->text()));
+    }
+
+    void tableFiguresAndAxisAgree() {
+        NodeTableModel nodes;
+        HistoryModel history;
+        NodeDetailsView view(nodes);
+        view.setHistory(history);
+        view.show();
+        EventBuilder events;
+        nodes.apply(events.started("local").joined("local").joined("n1").take());
+        view.setNode("n1");
+        const auto* numbers = view.findChild<QLabel*>("rttNumbers");
+        const auto* chart = view.findChild<TimeSeriesChart*>("rttChart");
+        SummaryBuilder().node("n1").rtt(0, 10, 200, 22940).load(history);
+        QVERIFY2(numbers->text().contains("peak 22.9 ms"), qPrintable(numbers->text()));
+        QVERIFY(chart->valueAxis().to >= 22.94);
+
+        // This ping is later than the end of the recording.
+        events.after(toEpochTime(SummaryBuilder::at(601)) - events.now());
+        nodes.apply(events.probeAcked("n1", 61.5).take());
+        view.tick(events.now());
+        QCOMPARE(nodes.index(nodes.findRow("n1"), NodeTableModel::Rtt).data(), "61.5 ms");
+        QVERIFY2(numbers->text().contains("peak 61.5 ms"), qPrintable(numbers->text()));
+        QVERIFY(chart->valueAxis().to >= 61.5);
     }
 
     void reportsUnansweredPingsInsteadOfEmptyStatistics() {
@@ -44,7 +69,7 @@ private Q_SLOTS:
         NodeRecord record;
         record.rtt = {{1000, -1}, {2000, -1}};
         section.showNode(record, std::nullopt, 3000);
-        QVERIFY(section.findChild<QLabel*>("rttNumbers")->text().startsWith("No response to 2"));
+        QVERIFY(section.findChild<QLabel*>("rttNumbers")->text().startsWith("No response"));
     }
 };
 

@@ -207,6 +207,15 @@ private Q_SLOTS:
         QCOMPARE(list->childCount(), scene().itemCount());
         QVERIFY(list->child(scene().findItem("node a2"))->text(QAccessible::Name).contains("dead"));
     }
+
+    void wrapsTheLegendInANarrowWindow() {
+        const OverviewScene narrow = OverviewScene::create(*m_history, {}, {500, 400});
+        QVERIFY(narrow.legend.size() >= 7);
+        for (const auto& [label, box] : narrow.legend) {
+            QVERIFY2(box.right() <= 500, qPrintable(label));
+            QVERIFY2(box.bottom() <= narrow.legendArea.height(), qPrintable(label));
+        }
+    }
 };
 
 SWIMSCOPE_GUI_TEST(OverviewPageTest)

@@ -1,5 +1,6 @@
-#include "gui/lab/timeline/time_slider.h"
+#include "gui/lab/timeline/run_slider.h"
 
+#include <QAccessible>
 #include <QHelpEvent>
 #include <QSignalSpy>
 #include <QToolTip>
@@ -36,17 +37,23 @@ Command sliderRequest(const QSignalSpy& requested, int at) {
     return std::get<Command>(requested.at(at).at(0).value<sim::LabCommand>());
 }
 
-class TimeSliderTest : public QObject {
+std::unique_ptr<TimeSlider> makeSlider(LabModel& model) {
+    const auto stepUnit = [] { return sim::StepPlayback::Unit::Event; };
+    return std::unique_ptr<TimeSlider>(swimscope::gui::makeRunSlider(model, stepUnit, nullptr));
+}
+
+class RunSliderTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
     void seeksOnMouseRelease() {
         LabModel model;
-        TimeSlider slider(model);
+        const auto owner = makeSlider(model);
+        TimeSlider& slider = *owner;
         slider.resize(620, slider.height());
         slider.show();
         model.setFrame(frameAt(10, 30));
-        const int x = static_cast<int>(slider.scale().timeToX(base::Instant(seconds(20))));
+        const int x = static_cast<int>(slider.axis().toPixel(20000));
         QSignalSpy requested(&model, &LabModel::commandRequested);
         QTest::mousePress(&slider, Qt::LeftButton, {}, QPoint(40, 23));
         QTest::mouseMove(&slider, QPoint(x, 23));
@@ -59,7 +66,8 @@ private Q_SLOTS:
 
     void keysStepAndJumpToEnds() {
         LabModel model;
-        TimeSlider slider(model);
+        const auto owner = makeSlider(model);
+        TimeSlider& slider = *owner;
         slider.show();
         model.setFrame(frameAt(10, 30));
         QSignalSpy requested(&model, &LabModel::commandRequested);
@@ -81,7 +89,8 @@ private Q_SLOTS:
 
     void escapeCancelsDrag() {
         LabModel model;
-        TimeSlider slider(model);
+        const auto owner = makeSlider(model);
+        TimeSlider& slider = *owner;
         slider.resize(620, slider.height());
         slider.show();
         model.setFrame(frameAt(10, 30));
@@ -94,7 +103,8 @@ private Q_SLOTS:
 
     void marksArePaintedWithTooltips() {
         LabModel model;
-        TimeSlider slider(model);
+        const auto owner = makeSlider(model);
+        TimeSlider& slider = *owner;
         slider.resize(620, slider.height());
         slider.show();
         model.setFrame(frameAt(10, 30));
@@ -105,26 +115,43 @@ private Q_SLOTS:
         const QImage without = grabImage(slider);
         model.setFrame(frame);
         QVERIFY(grabImage(slider) != without);
-        const QPoint at(static_cast<int>(slider.markClusters().at(0).x), 10);
+        const QPoint at(static_cast<int>(slider.axis().toPixel(5000)), 10);
         QHelpEvent help(QEvent::ToolTip, at, slider.mapToGlobal(at));
         QCoreApplication::sendEvent(&slider, &help);
         QVERIFY(QToolTip::text().contains(QLatin1String("n-02 killed")));
         QToolTip::hideText();
+        QSignalSpy requested(&model, &LabModel::commandRequested);
+        QTest::mouseClick(&slider, Qt::LeftButton, {}, at + QPoint(3, 0));
+        QVERIFY(sliderRequest<sim::SeekTime>(requested, 0).to == base::Instant(seconds(5)));
+    }
+
+    void screenReadersReadAndSetTheTime() {
+        LabModel model;
+        const auto owner = makeSlider(model);
+        TimeSlider& slider = *owner;
+        model.setFrame(frameAt(12, 100));
+        QAccessibleInterface* found = QAccessible::queryAccessibleInterface(&slider);
+        QCOMPARE(found->role(), QAccessible::Slider);
+        QVERIFY(found->text(QAccessible::Description).contains(QLatin1String("12.000")));
+        QSignalSpy requested(&model, &LabModel::commandRequested);
+        found->valueInterface()->setCurrentValue(95'000);
+        QVERIFY(sliderRequest<sim::SeekTime>(requested, 0).to == base::Instant(seconds(95)));
     }
 
     void showsSimulatedRangeAhead() {
         LabModel model;
-        TimeSlider slider(model);
+        const auto owner = makeSlider(model);
+        TimeSlider& slider = *owner;
         slider.resize(620, slider.height());
         slider.show();
         model.setFrame(frameAt(10, 10));
-        const int before = countPixels(grabImage(slider), theme().borderStrong);
+        const int before = countPixels(grabImage(slider), theme().control);
         model.setFrame(frameAt(10, 40));
-        QVERIFY(countPixels(grabImage(slider), theme().borderStrong) > before + 500);
+        QVERIFY(countPixels(grabImage(slider), theme().control) > before + 500);
     }
 };
 
 }  // namespace
 
-SWIMSCOPE_GUI_TEST(TimeSliderTest)
-#include "time_slider_test.moc"
+SWIMSCOPE_GUI_TEST(RunSliderTest)
+#include "run_slider_test.moc"

@@ -1,0 +1,64 @@
+#pragma once
+
+#include <QRectF>
+#include <QString>
+#include <functional>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "gui/models/common/axis.h"
+#include "gui/widgets/style/theme.h"
+
+class QPainter;
+
+namespace swimscope::gui {
+
+/// Formats a value of a chart.
+using ValueFormat = std::function<QString(double)>;
+
+/// One line of a chart.
+struct TimeSeries {
+    struct Point {
+        double seconds = 0;
+        /// Unset if the measurement failed, which interrupts the line.
+        std::optional<double> value{};
+        /// The other end of the value range if the point aggregates several samples. The range is
+        /// shaded.
+        std::optional<double> bound{};
+    };
+    /// The value between two points: interpolated, that of the earlier point, or that of the
+    /// nearest point.
+    enum class Kind { Continuous, Steps, Samples };
+
+    QString name{};
+    /// Sorted by time.
+    std::vector<Point> points{};
+    Kind kind = Kind::Continuous;
+    QColor Theme::*color = &Theme::s1;
+    /// A dashed line also has a square end mark, so that it can be identified without color.
+    bool isDashed = false;
+
+    /// Returns the second line of a chart that compares two lines.
+    static TimeSeries makeReference(const QString& name, std::vector<Point> points = {}) {
+        return {name, std::move(points), Kind::Continuous, &Theme::s5, /*isDashed=*/true};
+    }
+    /// Returns the point that represents `seconds`, or nullopt if there is none.
+    std::optional<Point> pointAt(double seconds) const;
+};
+
+/// Paints the line, its value range and its end mark. Values are clamped to the axes. `lineWidth`
+/// is in pixels.
+void paintSeries(QPainter& painter, const TimeSeries& series, const Axis& time, const Axis& values,
+                 double lineWidth = 1.6);
+/// Paints a sample of the line's color, dash pattern and end mark for a legend.
+void paintSeriesSample(QPainter& painter, const QRectF& rect, const TimeSeries& series);
+/// Returns the translucent color of the value range.
+QColor seriesRangeColor(const TimeSeries& series);
+/// Returns an axis from zero at the y coordinate `bottom` to the first tick at or above `maximum`.
+Axis makeValueAxis(double maximum, double bottom, double top);
+/// Paints the grid lines of `values` along `time`, with their labels to the left.
+void paintValueGrid(QPainter& painter, const Axis& time, const Axis& values,
+                    const ValueFormat& format);
+
+}  // namespace swimscope::gui
