@@ -355,21 +355,18 @@ void NodeStore::updateSuspecters(NodeRecord& record) {
     }
 }
 
+/// Does not mark the record as touched. An idle cluster produces several samples per second, so the
+/// table shows them on its next tick instead of repainting a row for each one.
 void NodeStore::addSample(const std::string& node, std::optional<base::Duration> rtt) {
-    NodeRecord* record = findForUpdate(node);
-    if (!record) {
+    const int index = find(TextFormat::nodeName(node));
+    if (index < 0) {
         return;
     }
+    NodeRecord& record = m_records[static_cast<std::size_t>(index)];
     if (rtt) {
-        updateLastSeen(*record, m_clock.wall);
+        updateLastSeen(record, m_clock.wall);
     }
-    const auto before = record->currentRtt();
-    record->addSample({m_clock.wall, rtt ? base::toMilliseconds(*rtt) : -1});
-    const auto now = record->currentRtt();
-    // Highlight the cell only if the rounded value changes.
-    if (before && (!now || qRound(*before * 10) != qRound(*now * 10))) {
-        markChanged(*record, Rtt);
-    }
+    record.addSample({m_clock.wall, rtt ? base::toMilliseconds(*rtt) : -1});
     m_changes.rttsChanged = true;
 }
 

@@ -24,17 +24,17 @@ public:
     enum Field : unsigned {
         State = 1,
         Address = 2,
-        Rtt = 4,
-        Incarnation = 8,
-        Metadata = 16,
-        Agreement = 32,
-        Suspicion = 64
+        Incarnation = 4,
+        Metadata = 8,
+        Agreement = 16,
+        Suspicion = 32
     };
     struct Changes {
         /// Indexes of changed and new records, ascending and without duplicates.
         std::vector<int> touched;
         /// A node's state changed, or a node was added or reaped.
         bool statesChanged = false;
+        /// Ping results were added. Their records are not listed in `touched`.
         bool rttsChanged = false;
         /// Some records are marked for removal.
         bool hasPendingRemovals = false;

@@ -157,29 +157,20 @@ qint64 NodeTableModel::referenceTime() const {
 
 void NodeTableModel::tick(qint64 now) {
     m_now = m_labTime ? referenceTime() : std::max(now, m_store.now());
-    if (std::exchange(m_scaleStale, false)) {
+    const bool hasNewSamples = std::exchange(m_scaleStale, false);
+    if (hasNewSamples) {
         m_scale = computeSparklineScale(m_store).value_or(m_scale);
     }
-    if (m_orderStale && !m_frozen) {
-        m_orderStale = false;
-        setRows(sortRecords(m_order));
-    }
-    if (m_filter.isTimeDependent()) {
-        // A filter on the last-seen time can start or stop matching as time passes.
+    if (hasNewSamples || m_orderStale || m_filter.isTimeDependent()) {
+        // The RTT and the last-seen time affect the order and the filter.
+        m_orderStale = m_frozen;
         setRows(m_frozen ? visibleRecords(allRecords()) : sortRecords(matchingRecords()));
     }
-    if (!m_order.empty()) {
-        // Repaint only the range of the time columns.
-        int first = ColumnCount;
-        int last = 0;
-        for (const NodeColumn& column : nodeColumns()) {
-            if (column.isTimeDependent) {
-                first = std::min<int>(first, column.column);
-                last = column.column;
-            }
+    for (const NodeColumn& column : nodeColumns()) {
+        if (column.isTimeDependent && !m_order.empty()) {
+            Q_EMIT dataChanged(index(0, column.column), index(rowCount() - 1, column.column),
+                               {Qt::DisplayRole, Qt::ToolTipRole, Qt::AccessibleTextRole});
         }
-        Q_EMIT dataChanged(index(0, first), index(rowCount() - 1, last),
-                           {Qt::DisplayRole, Qt::ToolTipRole, Qt::AccessibleTextRole});
     }
 }
 
@@ -248,12 +239,12 @@ double NodeTableModel::sparklineScale() const {
 
 void NodeTableModel::applyStoreChanges() {
     const NodeStore::Changes changes = m_store.takeChanges();
+    m_scaleStale = m_scaleStale || changes.rttsChanged;
     if (changes.touched.empty() && !changes.connectionChanged) {
         return;
     }
     m_rows.resize(static_cast<std::size_t>(m_store.size()), -1);
     m_orderStale = true;
-    m_scaleStale = m_scaleStale || changes.rttsChanged;
     if (changes.statesChanged || hasVisibilityChanged(changes.touched)) {
         std::vector<int> target = visibleRecords(changes.touched);
         if (!m_frozen) {

@@ -213,8 +213,10 @@ GlyphLabel::GlyphLabel(Glyph glyph, int size, QWidget* parent)
 }
 
 void GlyphLabel::setGlyph(Glyph glyph) {
-    m_glyph = glyph;
-    update();
+    if (m_glyph != glyph) {
+        m_glyph = glyph;
+        update();
+    }
 }
 
 void GlyphLabel::paintEvent(QPaintEvent*) {

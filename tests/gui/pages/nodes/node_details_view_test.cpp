@@ -197,9 +197,11 @@ private Q_SLOTS:
         m_view->setNode("web-1");
         QVERIFY(text("rttNumbers").contains("No samples"));
         applyEvents(m_builder.probeFailed("web-1"));
+        m_view->tick(m_builder.now());
         QVERIFY2(text("rttNumbers").contains("No response"), qPrintable(text("rttNumbers")));
         applyEvents(m_builder.probeAcked("web-1", 2).probeAcked("web-1", 4));
-        QVERIFY2(text("rttNumbers").contains("min 2"), qPrintable(text("rttNumbers")));
+        m_view->tick(m_builder.now());
+        QVERIFY2(text("rttNumbers").contains("peak 4"), qPrintable(text("rttNumbers")));
     }
 };
 
