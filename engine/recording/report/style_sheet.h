@@ -6,12 +6,14 @@ namespace swimscope::recording::report {
 /// shows the problems.
 inline constexpr char kStyleSheet[] = R"css(
 :root{color-scheme:light;--page:#fff;--tile:#f8f9fb;--text:#1a1e26;--text2:#535c6a;--line:#dfe2e8;
---link:#2a4cc2;--alive:#bfe6d9;--left:#c4cad4;--critical:#b3261e;--critical-back:#fce9e7;
---warning:#7a4f00;--warning-back:#fdf2db;--info-back:#e8eefd}
+--link:#2a4cc2;--hatch:#c4cad4;--critical:#b3261e;--critical-back:#fce9e7;
+--warning:#7a4f00;--warning-back:#fdf2db;--info:#2a4cc2;--info-back:#e8eefd;
+--alive:#009e73;--suspect:#e69f00;--dead:#b3261e;--disputed:#cc79a7;--left:#6b7482}
 @media screen and (prefers-color-scheme:dark){
 :root{color-scheme:dark;--page:#1b1f26;--tile:#242932;--text:#e5e8ed;--text2:#a3acba;--line:#333a46;
---link:#93acff;--alive:#1f5546;--left:#5f6876;--critical:#ff8d82;--critical-back:#43211f;
---warning:#f5bc4b;--warning-back:#3a2e14;--info-back:#212c4b}}
+--link:#93acff;--hatch:#3f4754;--critical:#ff8d82;--critical-back:#43211f;
+--warning:#f5bc4b;--warning-back:#3a2e14;--info:#93acff;--info-back:#212c4b;
+--alive:#12a57c;--suspect:#e69f00;--dead:#c93c32;--disputed:#cc79a7;--left:#98a2b1}}
 *{box-sizing:border-box;print-color-adjust:exact;-webkit-print-color-adjust:exact}
 body{max-width:1048px;margin:0 auto;padding:32px 24px;background:var(--page);color:var(--text);
 font:14px/1.5 system-ui,sans-serif;overflow-wrap:break-word}
@@ -26,7 +28,7 @@ a:hover{text-decoration:underline}
 footer{margin-top:32px;font-size:12px}
 .critical{--color:var(--critical);--back:var(--critical-back)}
 .warning{--color:var(--warning);--back:var(--warning-back)}
-.info{--color:var(--link);--back:var(--info-back)}
+.info{--color:var(--info);--back:var(--info-back)}
 .badge{padding:1px 8px;border-radius:4px;background:var(--back);color:var(--color);font-size:12px;
 font-weight:600;white-space:nowrap}
 .tiles{display:flex;flex-wrap:wrap;gap:10px;margin:0 0 16px}
@@ -54,15 +56,15 @@ text{fill:var(--color,var(--text2))}
 .middle{text-anchor:middle}
 .band{fill:var(--back);stroke:var(--color);rx:3px}
 .lane{stroke-width:14}
-.lane.alive{stroke:var(--alive);stroke-width:9}
-.lane.suspect{stroke:#e69f00}
-.lane.dead{stroke:#d55e00}
-.lane.partitioned{stroke:#cc79a7}
-.lane.disputed{stroke:#8f6fd8}
-.lane.left{stroke:var(--left);stroke-width:9}
-.lane.unknown{stroke:var(--text2);stroke-width:2}
+.lane.alive{stroke:var(--alive);stroke-width:9;opacity:.28}
+.lane.suspect{stroke:var(--suspect)}
+.lane.dead{stroke:var(--dead)}
+.lane.partitioned{stroke:var(--disputed)}
+.lane.disputed{stroke:var(--disputed);opacity:.45}
+.lane.left{stroke:var(--left);stroke-width:9;opacity:.4}
+.lane.unknown{stroke:var(--left);stroke-width:2}
 .grid{stroke:var(--line)}
-pattern path{stroke:var(--left)}
+pattern path{stroke:var(--hatch)}
 .gap{fill:url(#hatch)}
 .p99{fill:var(--link);opacity:.2}
 .p50{fill:none;stroke:var(--link);stroke-width:1.5}

@@ -16,9 +16,9 @@ using Verdict = poller::LinkProbed::Verdict;
 
 /// A link is asymmetric only if one direction is slower by both this factor and this many
 /// milliseconds. Smaller differences are caused by processing delay on the node that relays the
-/// indirect probe.
+/// indirect probe, which reaches tens of milliseconds on a busy host.
 constexpr double kAsymmetryFactor = 3;
-constexpr double kMinAsymmetryMs = 5;
+constexpr double kMinAsymmetryMs = 50;
 
 std::uint64_t pairKey(std::uint32_t from, std::uint32_t to) {
     return (std::uint64_t{from} << 32) | to;
@@ -86,9 +86,6 @@ void ConnectivityModel::addMeasurement(const events::EventRecord& report,
     m_members.insert({from, to});
     m_failure = {};
     const auto [slot, inserted] = m_links.try_emplace(pairKey(from, to));
-    if (!inserted && slot->second.rttMs >= 0) {
-        m_heatScale.remove(slot->second.rttMs);
-    }
     const auto before = m_previousLinks.find(pairKey(from, to));
     if (!inserted) {
         link.previousRttMs = slot->second.rttMs;
@@ -98,9 +95,6 @@ void ConnectivityModel::addMeasurement(const events::EventRecord& report,
     m_untestedPairCount +=
         (link.verdict == Verdict::HelperUnresponsive ? 1 : 0) -
         (!inserted && slot->second.verdict == Verdict::HelperUnresponsive ? 1 : 0);
-    if (link.rttMs >= 0) {
-        m_heatScale.add(link.rttMs);
-    }
     slot->second = link;
     updateAnomaly(from, to);
     updateAnomaly(to, from);
@@ -235,7 +229,6 @@ void ConnectivityModel::clearLinks() {
     m_untestedPairCount = 0;
     m_anomalyByPair.clear();
     m_sortedAnomalies.clear();
-    m_heatScale = {};
     m_failure = {};
 }
 
@@ -244,7 +237,6 @@ void ConnectivityModel::rebuildDisplayData() {
     if (isMeasuring()) {
         shown.insert(m_order.begin(), m_order.end());
     }
-    m_heatScale.updateThresholds();
     m_anomalies.clear();
     for (auto anomaly = m_sortedAnomalies.begin();
          anomaly != m_sortedAnomalies.end() && m_anomalies.size() < kMaxAnomalies; ++anomaly) {

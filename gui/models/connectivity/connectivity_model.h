@@ -12,7 +12,6 @@
 #include "engine/events/event_record.h"
 #include "gui/models/common/matrix_model.h"
 #include "gui/models/common/wall_clock.h"
-#include "gui/models/connectivity/heat_scale.h"
 #include "gui/models/export/export_table.h"
 
 namespace swimscope::gui {
@@ -101,7 +100,6 @@ public:
     /// Returns the number of live nodes that joined after the session began and are not part of the
     /// measurement.
     int unmeasuredNodeCount() const { return m_unmeasuredNodes; }
-    const HeatScale& heatScale() const { return m_heatScale; }
     /// Exports the measurements from the given source nodes, with one record per pair.
     ExportTable exportRows(const QList<int>& from) const;
 
@@ -148,7 +146,6 @@ private:
     std::unordered_map<std::uint64_t, LinkAnomaly> m_anomalyByPair;
     std::set<LinkAnomaly> m_sortedAnomalies;
     std::vector<LinkAnomaly> m_anomalies;
-    HeatScale m_heatScale;
 };
 
 }  // namespace swimscope::gui

@@ -16,8 +16,6 @@ namespace {
 
 /// Opacity of links that were measured before one of their two nodes went down.
 constexpr double kStaleOpacity = 0.35;
-/// First level of Theme::heat that contrasts more with the surface color than with the text color.
-constexpr std::size_t kFirstInvertedHeat = 4;
 /// Sizes in pixels at 100% zoom.
 constexpr int kLinkIconSize = 14;
 constexpr int kLinkTextPadding = 3;
@@ -53,11 +51,14 @@ QString ConnectivityMatrix::describeLink(int from, int to) const {
     if (age == LinkFreshness::DuringOutage) {
         return tr("not measured since the connection was lost");
     }
-    const QString text =
-        link->verdict == Verdict::HelperUnresponsive ? tr("no response from the source node")
-        : link->verdict == Verdict::Unreachable      ? tr("unreachable")
-        : link->rttMs < 0                            ? tr("reachable")
-                          : tr("reachable (RTT %1)").arg(TextFormat::rtt(link->rttMs));
+    QString text = tr("reachable");
+    if (link->verdict == Verdict::HelperUnresponsive) {
+        text = tr("no response from the source node");
+    } else if (link->verdict == Verdict::Unreachable) {
+        text = tr("unreachable");
+    } else if (link->rttMs >= 0) {
+        text = tr("reachable (RTT %1)").arg(TextFormat::rtt(link->rttMs));
+    }
     return age == LinkFreshness::BeforeNodeDown
                ? tr("%1, measured before one of the nodes went down").arg(text)
                : text;
@@ -67,7 +68,7 @@ void paintUnreachableIcon(QPainter& painter, const QRectF& box) {
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setBrush(Qt::NoBrush);
-    painter.setPen(QPen(theme().danger, 1.5));
+    painter.setPen(QPen(theme().onAccent, 1.5));
     painter.drawEllipse(box);
     const QPointF offset(box.width() * 0.34, -box.height() * 0.34);
     painter.drawLine(box.center() - offset, box.center() + offset);
@@ -112,24 +113,23 @@ void ConnectivityMatrix::paintCell(QPainter& painter, const QRect& cell, int row
 void ConnectivityMatrix::paintLink(QPainter& painter, const QRect& box,
                                    const LinkMeasurement& link) const {
     if (link.verdict == Verdict::Reachable) {
-        const auto heat =
-            static_cast<std::size_t>(m_model.heatScale().level(std::max(0.0, link.rttMs)));
-        painter.fillRect(box, theme().heat[std::min<std::size_t>(heat, 5)]);
+        const auto level = std::ranges::upper_bound(kHeatThresholdsMs, link.rttMs);
+        painter.fillRect(box,
+                         theme().heat[static_cast<std::size_t>(level - kHeatThresholdsMs.begin())]);
         if (link.rttMs >= 0) {
-            paintLinkText(painter, box, TextFormat::rtt(link.rttMs),
-                          heat >= kFirstInvertedHeat ? theme().surface : theme().text);
+            paintLinkText(painter, box, TextFormat::rtt(link.rttMs), theme().text);
         }
         return;
     }
     const bool unresponsive = link.verdict == Verdict::HelperUnresponsive;
-    painter.fillRect(box, unresponsive ? theme().unkB : theme().errorB);
+    painter.fillRect(box, unresponsive ? theme().leftB : theme().danger);
     // If the cell has space for two lines, the legend's caption appears below the symbol.
     const int line = scaled(kLinkIconSize + 2 * kLinkTextPadding);
     const QRect caption(box.left(), box.center().y(), box.width(), line);
     const bool hasCaption =
         box.height() >= 2 * line &&
         paintLinkText(painter, caption, unresponsive ? tr("no response") : tr("unreachable"),
-                      unresponsive ? theme().text2 : theme().text);
+                      unresponsive ? theme().text2 : theme().onAccent);
     const QRect symbol = hasCaption ? caption.translated(0, -line) : box;
     if (unresponsive) {
         painter.setFont(fontForRole(FontRole::TinyStrong));

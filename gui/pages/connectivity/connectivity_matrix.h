@@ -1,9 +1,15 @@
 #pragma once
 
+#include <array>
+
 #include "gui/models/connectivity/connectivity_model.h"
 #include "gui/widgets/tables/matrix_view.h"
 
 namespace swimscope::gui {
+
+/// The round-trip times at which the cell color changes to the next level of Theme::heat. They are
+/// fixed, so that a fast network always has pale cells.
+inline constexpr std::array kHeatThresholdsMs{2, 5, 20, 50, 150};
 
 /// Matrix of measured round-trip times. Rows are the probing nodes and columns are the targets.
 /// A cell shows its RTT or failure as text if the text fits.

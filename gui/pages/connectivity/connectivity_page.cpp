@@ -32,8 +32,7 @@ constexpr QSize kHeatSize(168, 26);
 class LinkLegendIcon final : public QWidget {
 public:
     enum Kind { Heat, Unreachable, NotMeasured, Unresponsive };
-    LinkLegendIcon(Kind kind, const ConnectivityModel& model, QWidget* parent)
-        : QWidget(parent), m_kind(kind), m_model(model) {
+    LinkLegendIcon(Kind kind, QWidget* parent) : QWidget(parent), m_kind(kind) {
         setObjectName(QStringLiteral("linkKey"));
         setFixedSize(kind == Heat ? kHeatSize : QSize(16, 16));
     }
@@ -46,7 +45,8 @@ protected:
         }
         const QRectF box(2, 2, 12, 12);
         if (m_kind == Unreachable) {
-            paintUnreachableIcon(painter, box);
+            painter.fillRect(rect(), theme().danger);
+            paintUnreachableIcon(painter, box.adjusted(1, 1, -1, -1));
         } else if (m_kind == Unresponsive) {
             painter.setFont(fontForRole(FontRole::TinyStrong));
             painter.setPen(theme().text2);
@@ -67,20 +67,13 @@ private:
         }
         painter.setFont(fontForRole(FontRole::Tiny));
         painter.setPen(theme().text2);
-        QString last;
-        for (int i = 0; i < static_cast<int>(m_model.heatScale().thresholds().size()); ++i) {
-            const double step = m_model.heatScale().thresholds()[static_cast<std::size_t>(i)];
-            const QString text = QLocale().toString(step, 'f', step < 1 ? 2 : step < 10 ? 1 : 0);
-            // Skip a label that rounds to the same text as the previous one.
-            if (text != std::exchange(last, text)) {
-                painter.drawText(QRect(width() * (i + 1) / steps - 25, 11, 50, 15), Qt::AlignCenter,
-                                 text);
-            }
+        for (int i = 1; i < steps; ++i) {
+            painter.drawText(QRect(width() * i / steps - 25, 11, 50, 15), Qt::AlignCenter,
+                             QString::number(kHeatThresholdsMs[static_cast<std::size_t>(i - 1)]));
         }
     }
 
     Kind m_kind;
-    const ConnectivityModel& m_model;
 };
 
 QString describeAnomaly(const LinkAnomaly& anomaly, const QString& from, const QString& to) {
@@ -188,15 +181,14 @@ QWidget* ConnectivityPage::makeLegend() {
     setScaledHeight(*legend, kLegendHeight);
     QLabel* title =
         makeLabel(legend, QStringLiteral("linksKeyTitle"), FontRole::Small, "secondary");
-    auto* row =
-        makeRowLayout(legend, {title, new LinkLegendIcon(LinkLegendIcon::Heat, m_model, legend)},
-                      {.margins = {12, 0, 12, 0}, .spacing = 8});
+    auto* row = makeRowLayout(legend, {title, new LinkLegendIcon(LinkLegendIcon::Heat, legend)},
+                              {.margins = {12, 0, 12, 0}, .spacing = 8});
     QList<QLabel*> labels;
     for (const auto kind :
          {LinkLegendIcon::Unreachable, LinkLegendIcon::Unresponsive, LinkLegendIcon::NotMeasured}) {
         labels << makeLabel(legend, QStringLiteral("linkKeyCaption"), FontRole::Small);
         row->addSpacing(8);
-        row->addWidget(new LinkLegendIcon(kind, m_model, legend));
+        row->addWidget(new LinkLegendIcon(kind, legend));
         // Let long translations shrink instead of overlapping.
         labels.last()->setMinimumWidth(1);
         row->addWidget(labels.last());

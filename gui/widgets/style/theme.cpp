@@ -47,10 +47,10 @@ const auto kEntries = std::to_array<Entry>({
     {"suspO", &Theme::suspO, "#8A5A00", "#FFCB66"},
     {"suspT", &Theme::suspT, "#7A4F00", "#F5BC4B"},
     {"suspB", &Theme::suspB, "#FDF2DB", "#3A2E14"},
-    {"deadF", &Theme::deadF, "#D55E00", "#DD6A14"},
-    {"deadO", &Theme::deadO, "#963F00", "#FFA268"},
-    {"deadT", &Theme::deadT, "#A03D00", "#FF9A5C"},
-    {"deadB", &Theme::deadB, "#FCE8DC", "#402618"},
+    {"deadF", &Theme::deadF, "#B3261E", "#C93C32"},
+    {"deadO", &Theme::deadO, "#7D1711", "#FF8D82"},
+    {"deadT", &Theme::deadT, "#B3261E", "#FF8D82"},
+    {"deadB", &Theme::deadB, "#FCE9E7", "#43211F"},
     {"leftO", &Theme::leftO, "#6B7482", "#98A2B1"},
     {"leftT", &Theme::leftT, "#535C6A", "#A3ACBA"},
     {"leftB", &Theme::leftB, "#EEF0F3", "#2A3039"},
@@ -89,10 +89,11 @@ const auto kEntries = std::to_array<Entry>({
     {"band", &Theme::band, "#EEF1F6", "#20252D"},
 });
 
-const std::array<const char*, 6> kHeatLight = {"#EDF2FC", "#C6D6F5", "#93B0EA",
-                                               "#5C83D9", "#2F55B5", "#17357F"};
-const std::array<const char*, 6> kHeatDark = {"#1F2838", "#273C66", "#2F5396",
-                                              "#4470C4", "#7098E6", "#A9C4F8"};
+/// Every level has less contrast with the surface than the fill of an unreachable link.
+const std::array<const char*, 6> kHeatLight = {"#EDF2FC", "#DAE4F9", "#C2D3F4",
+                                               "#A9C0EF", "#8FADE9", "#7599E2"};
+const std::array<const char*, 6> kHeatDark = {"#222C3E", "#253450", "#283D64",
+                                              "#2C477A", "#305190", "#355CA8"};
 
 Theme buildTheme(bool isDark) {
     Theme theme;

@@ -55,12 +55,12 @@ private Q_SLOTS:
     void listsOneWayLinksFirst() {
         ConnectivityModel model;
         EventBuilder events;
-        addProbeResult(events, "a", "c", Verdict::Reachable, 45);
+        addProbeResult(events, "a", "c", Verdict::Reachable, 95);
         addProbeResult(events, "a", "b", Verdict::Unreachable);
         addProbeResult(events, "b", "a", Verdict::Unreachable);
         addProbeResult(events, "c", "d", Verdict::Unreachable, -1, false);
         addProbeResult(events, "d", "c", Verdict::Unreachable, -1, true);
-        addProbeResult(events, "a", "c", Verdict::Reachable, 40);
+        addProbeResult(events, "a", "c", Verdict::Reachable, 90);
         addProbeResult(events, "c", "a", Verdict::Reachable, 2);
         model.apply(events.take());
         QCOMPARE(model.anomalies().size(), std::size_t{3});
@@ -72,35 +72,14 @@ private Q_SLOTS:
         QCOMPARE(model.anomalies()[2].from, QStringLiteral("a"));
     }
 
-    void dividesRttsIntoSixLevels() {
+    void processingDelayIsNotAnAnomaly() {
         ConnectivityModel model;
         EventBuilder events;
-        for (int i = 0; i < 60; ++i) {
-            addProbeResult(events, "n" + std::to_string(i), "m", Verdict::Reachable, i);
-        }
+        addProbeResult(events, "a", "b", Verdict::Reachable, 12);
+        addProbeResult(events, "a", "b", Verdict::Reachable, 25);
+        addProbeResult(events, "b", "a", Verdict::Reachable, 1);
         model.apply(events.take());
-        QCOMPARE(model.heatScale().thresholds().size(), std::size_t{5});
-        QCOMPARE(model.heatScale().level(0), 0);
-        QCOMPARE(model.heatScale().level(59), 5);
-        QVERIFY(model.heatScale().level(20) < model.heatScale().level(40));
-    }
-
-    void similarRttsShareALevel() {
-        ConnectivityModel model;
-        EventBuilder events;
-        for (int i = 0; i < 20; ++i) {
-            addProbeResult(events, "n" + std::to_string(i), "m", Verdict::Reachable, 20 + i % 4);
-        }
-        addProbeResult(events, "far", "m", Verdict::Reachable, 90);
-        model.apply(events.take());
-        QCOMPARE(model.heatScale().level(20), 0);
-        QCOMPARE(model.heatScale().level(23), 0);
-        QCOMPARE(model.heatScale().level(90), 5);
-        model.clear();
-        addProbeResult(events, "a", "m", Verdict::Reachable, 0);
-        addProbeResult(events, "b", "m", Verdict::Reachable, 1);
-        model.apply(events.take());
-        QCOMPARE(model.heatScale().level(0.26), model.heatScale().level(0.9));
+        QVERIFY(model.anomalies().empty());
     }
 
     void countsUnmeasuredNewNodes() {
@@ -143,9 +122,6 @@ private Q_SLOTS:
         model.apply(events.take());
         QVERIFY(model.anomalies().empty());
         QCOMPARE(model.measuredPairCount(), qint64{2});
-        QVERIFY(model.heatScale().thresholds().back() < 10);
-        model.clear();
-        QVERIFY(model.heatScale().thresholds().empty());
     }
 
     void asymmetryRequiresTwoSlowMeasurements() {

@@ -3,6 +3,7 @@
 #include <QApplication>
 #include <QSignalSpy>
 
+#include "engine/recording/report/style_sheet.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/test_program.h"
 
@@ -68,6 +69,35 @@ private Q_SLOTS:
         verifyContrast(t, "suspT", &Theme::suspT, "suspB", &Theme::suspB);
         verifyContrast(t, "deadT", &Theme::deadT, "deadB", &Theme::deadB);
         verifyContrast(t, "leftT", &Theme::leftT, "leftB", &Theme::leftB);
+    }
+
+    void unreachableStandsOutFromEveryRtt() {
+        for (const Theme* t : {&Theme::light(), &Theme::dark()}) {
+            for (const QColor& heat : t->heat) {
+                QVERIFY(contrast(heat, t->surface) < contrast(t->danger, t->surface));
+                QVERIFY(contrast(heat, t->text) >= kMinContrast);
+            }
+        }
+    }
+
+    void statesHaveOneColorInTheWindowAndTheReport() {
+        const QStringList schemes =
+            QString(swimscope::recording::report::kStyleSheet).split("color-scheme:dark;");
+        for (const Theme* t : {&Theme::light(), &Theme::dark()}) {
+            QCOMPARE(t->deadF, t->danger);
+            QCOMPARE(t->deadT, t->error);
+            QCOMPARE(t->suspT, t->warn);
+            QVERIFY(contrast(t->deadF, t->suspF) > 2);
+            const std::pair<const char*, QColor> colors[] = {
+                {"alive", t->aliveF},       {"suspect", t->suspF},  {"dead", t->deadF},
+                {"disputed", t->confF},     {"left", t->leftO},     {"critical", t->error},
+                {"warning", t->warn},       {"info", t->info},      {"critical-back", t->errorB},
+                {"warning-back", t->warnB}, {"info-back", t->infoB}};
+            for (const auto& [name, color] : colors) {
+                const QString declaration = QString("--%1:%2").arg(name, color.name());
+                QVERIFY2(schemes.at(t->isDark ? 1 : 0).contains(declaration), name);
+            }
+        }
     }
 
     void tokensAreUniqueAndValid() {
