@@ -101,7 +101,7 @@ void ClusterTitle::refresh() {
 void ClusterTitle::refreshButton() {
     const SessionStatus& status = m_bridge.status();
     const QColor color =
-        status.hasLab() ? theme().s3 : clusterColor(m_connections.clusterProfile().color);
+        status.hasLab() ? theme().series3 : clusterColor(m_connections.clusterProfile().color);
     QPushButton& button = m_widgets.toolBar->clusterButton();
     // The title of a lab is also the caption of exported images, so it is never elided.
     button.setText(status.isLabView()

@@ -172,8 +172,8 @@ void HelpWindow::highlightMatches(const QStringList& terms) {
         while (!(cursor = m_text->document()->find(term, cursor)).isNull()) {
             QTextEdit::ExtraSelection hit;
             hit.cursor = cursor;
-            hit.format.setBackground(theme().sel);
-            hit.format.setForeground(theme().selText);
+            hit.format.setBackground(theme().selection);
+            hit.format.setForeground(theme().selectionText);
             hits << hit;
         }
     }

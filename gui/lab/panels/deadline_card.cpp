@@ -38,7 +38,7 @@ protected:
         painter.setPen(Qt::NoPen);
         painter.setBrush(theme().border);
         painter.drawRoundedRect(rect(), 2, 2);
-        QColor fill = theme().suspF;
+        QColor fill = theme().suspectFill;
         fill.setAlphaF(m_strong ? 1.0F : 0.65F);
         painter.setBrush(fill);
         painter.drawRoundedRect(QRectF(0, 0, width() * m_fraction, height()), 2, 2);

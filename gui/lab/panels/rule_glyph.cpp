@@ -15,7 +15,7 @@ constexpr int kRuleSize = 14;
 void paintProbe(QPainter& painter, const QRectF& rect, sim::ProtocolRule rule) {
     const QPointF center = rect.center();
     const double radius = rect.width() * 0.34;
-    painter.setPen(QPen(theme().s1, 1.7));
+    painter.setPen(QPen(theme().series1, 1.7));
     painter.setBrush(Qt::NoBrush);
     if (rule == sim::ProtocolRule::TcpProbe) {
         painter.drawRect(QRectF(center - QPointF(radius, radius), QSizeF(2, 2) * radius));
@@ -24,14 +24,14 @@ void paintProbe(QPainter& painter, const QRectF& rect, sim::ProtocolRule rule) {
     painter.drawEllipse(center, radius, radius);
     if (rule == sim::ProtocolRule::IndirectProbe) {
         painter.setPen(Qt::NoPen);
-        painter.setBrush(theme().s1);
+        painter.setBrush(theme().series1);
         painter.drawEllipse(center, radius * 0.42, radius * 0.42);
     }
 }
 
 void paintPushPull(QPainter& painter, const QRectF& rect) {
     painter.setPen(Qt::NoPen);
-    painter.setBrush(theme().s4);
+    painter.setBrush(theme().series4);
     const double width = rect.width() * 0.2;
     const double height = rect.height() * 0.7;
     const double top = rect.center().y() - height / 2;

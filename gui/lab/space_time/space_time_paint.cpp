@@ -47,7 +47,7 @@ bool isDownOrIsolated(sim::HostStatus actual) {
 }
 
 void paintCross(QPainter& painter, const QPointF& at, double size) {
-    painter.setPen(QPen(theme().deadO, 1.8, Qt::SolidLine, Qt::RoundCap));
+    painter.setPen(QPen(theme().deadOutline, 1.8, Qt::SolidLine, Qt::RoundCap));
     painter.drawLine(at + QPointF(-size, -size), at + QPointF(size, size));
     painter.drawLine(at + QPointF(-size, size), at + QPointF(size, -size));
 }
@@ -66,13 +66,13 @@ void paintArrowhead(QPainter& painter, const QPointF& start, const QPointF& end,
 QColor annotationColor(const TraceAnnotation& note) {
     switch (note.kind) {
         case TraceAnnotation::Kind::Suspects:
-            return theme().suspT;
+            return theme().suspectText;
         case TraceAnnotation::Kind::Dies:
-            return theme().deadT;
+            return theme().deadText;
         case TraceAnnotation::Kind::Leaves:
-            return theme().leftT;
+            return theme().leftText;
         case TraceAnnotation::Kind::Refutes:
-            return theme().aliveT;
+            return theme().aliveText;
         case TraceAnnotation::Kind::LostProbe:
             return theme().text;
         case TraceAnnotation::Kind::ActualState:
@@ -125,16 +125,16 @@ QColor arrowColor(const sim::TraceMessage& message) {
     }
     switch (message.update->state) {
         case swim::State::Alive:
-            return theme().aliveT;
+            return theme().aliveText;
         case swim::State::Suspect:
-            return theme().suspT;
+            return theme().suspectText;
         case swim::State::Dead:
-            return theme().deadT;
+            return theme().deadText;
         case swim::State::Left:
         case swim::State::Unknown:
             break;
     }
-    return theme().leftT;
+    return theme().leftText;
 }
 
 void paintArrow(QPainter& painter, const QPointF& start, const QPointF& end,
@@ -175,7 +175,7 @@ void paintStateSegment(QPainter& painter, double x1, double x2, double y,
             paintCross(painter, {x1 + 1, y}, 4.5);
         }
     } else if (state && !absent) {
-        painter.setPen(QPen(theme().aliveF, 2, Qt::SolidLine, Qt::FlatCap));
+        painter.setPen(QPen(theme().aliveFill, 2, Qt::SolidLine, Qt::FlatCap));
         painter.drawLine(QPointF(x1, y), QPointF(x2, y));
     }
 }

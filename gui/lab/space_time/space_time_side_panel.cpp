@@ -32,12 +32,14 @@ double toRunSeconds(base::Instant at) {
 /// Returns the numbers of nodes that report the subject as suspect and as dead, up to `until`.
 std::vector<TimeSeries> makeSuspicionSeries(std::vector<SuspicionCount> counts,
                                             base::Instant until) {
-    TimeSeries suspect{
-        TextFormat::stateLabel(MemberState::Suspect), {}, TimeSeries::Kind::Steps, &Theme::suspF};
+    TimeSeries suspect{TextFormat::stateLabel(MemberState::Suspect),
+                       {},
+                       TimeSeries::Kind::Steps,
+                       &Theme::suspectFill};
     TimeSeries dead{TextFormat::stateLabel(MemberState::Dead),
                     {},
                     TimeSeries::Kind::Steps,
-                    &Theme::deadF,
+                    &Theme::deadFill,
                     /*isDashed=*/true};
     if (!counts.empty()) {
         counts.push_back({until, counts.back().suspect, counts.back().dead});

@@ -122,7 +122,7 @@ void ConnectivityMatrix::paintLink(QPainter& painter, const QRect& box,
         return;
     }
     const bool unresponsive = link.verdict == Verdict::HelperUnresponsive;
-    painter.fillRect(box, unresponsive ? theme().leftB : theme().danger);
+    painter.fillRect(box, unresponsive ? theme().leftTint : theme().danger);
     // If the cell has space for two lines, the legend's caption appears below the symbol.
     const int line = scaled(kLinkIconSize + 2 * kLinkTextPadding);
     const QRect caption(box.left(), box.center().y(), box.width(), line);

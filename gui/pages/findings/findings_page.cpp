@@ -44,7 +44,9 @@ public:
         }
         const bool selected = option.state.testFlag(QStyle::State_Selected);
         const bool hovered = option.state.testFlag(QStyle::State_MouseOver);
-        painter->fillRect(row, selected ? theme().sel : hovered ? theme().hover : theme().surface);
+        painter->fillRect(row, selected  ? theme().selection
+                               : hovered ? theme().hover
+                                         : theme().surface);
         if (selected) {
             painter->fillRect(QRect(row.topLeft(), QSize(3, row.height())), theme().accent);
         }

@@ -27,7 +27,7 @@ public:
         const int kind = index.data(ConsoleModel::KindRole).toInt();
         painter->save();
         if (option.state.testFlag(QStyle::State_Selected)) {
-            painter->fillRect(option.rect, theme().sel);
+            painter->fillRect(option.rect, theme().selection);
         }
         painter->setFont(fontForRole(FontRole::Mono));
         const bool failed = kind == ConsoleModel::Failure;

@@ -40,11 +40,11 @@ HeadlineColors headlineColors(Level level) {
         case Level::Critical:
             return {t.danger, t.onAccent, t.onAccent};
         case Level::Warning:
-            return {t.warnB, t.text, t.text2};
+            return {t.warningTint, t.text, t.text2};
         case Level::Info:
-            return {t.infoB, t.text, t.text2};
+            return {t.infoTint, t.text, t.text2};
         case Level::Healthy:
-            return {t.okB, t.ok, t.text2};
+            return {t.okTint, t.ok, t.text2};
         case Level::Unknown:
             break;
     }

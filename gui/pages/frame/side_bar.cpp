@@ -18,9 +18,9 @@ constexpr int kSectionTitleHeight = 22;
 constexpr int kMarkSize = 12;
 
 QColor badgeBackground(std::optional<Glyph> mark) {
-    return mark == Glyph::Error     ? theme().errorB
-           : mark == Glyph::Warning ? theme().warnB
-                                    : theme().selIdle;
+    return mark == Glyph::Error     ? theme().errorTint
+           : mark == Glyph::Warning ? theme().warningTint
+                                    : theme().selectionInactive;
 }
 
 }  // namespace
@@ -56,14 +56,15 @@ void SideBarItem::paintEvent(QPaintEvent*) {
     painter.setRenderHint(QPainter::Antialiasing);
     const QRect box = rect().adjusted(8, 0, -8, 0);
     painter.setPen(hasFocus() ? QPen(theme().focus, 2) : QPen(Qt::NoPen));
-    painter.setBrush(isChecked() ? theme().sel : (underMouse() ? theme().selIdle : theme().window));
+    painter.setBrush(isChecked() ? theme().selection
+                                 : (underMouse() ? theme().selectionInactive : theme().window));
     painter.drawRoundedRect(QRectF(box).adjusted(1, 1, -1, -1), 6, 6);
     if (isChecked()) {
         painter.setPen(Qt::NoPen);
         painter.setBrush(theme().accent);
         painter.drawRoundedRect(QRectF(0, 8, 3, height() - 16), 1.5, 1.5);
     }
-    const QColor foreground = isChecked() ? theme().selText : theme().text2;
+    const QColor foreground = isChecked() ? theme().selectionText : theme().text2;
     const int left = m_compact ? box.center().x() - kIconSize / 2 + 1 : box.left() + 8;
     painter.drawPixmap(left, (height() - kIconSize) / 2,
                        iconPixmap(m_iconName, foreground, kIconSize, devicePixelRatioF()));

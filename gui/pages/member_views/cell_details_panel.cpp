@@ -48,11 +48,11 @@ protected:
             painter.drawLine(QPointF(4, 7), QPointF(10, 7));
         } else {
             if (m_kind == Self) {
-                painter.setPen(QPen(theme().aliveO, 1.2));
+                painter.setPen(QPen(theme().aliveOutline, 1.2));
                 painter.drawEllipse(center, 5.5, 5.5);
             }
             painter.setPen(Qt::NoPen);
-            painter.setBrush(theme().aliveF);
+            painter.setBrush(theme().aliveFill);
             painter.drawEllipse(center, 2.6, 2.6);
         }
     }

@@ -116,7 +116,7 @@ const QPixmap& MemberViewsMatrix::cachedStateIcon(wire::NodeState reported, bool
     const QPointF center(size.width() / 2.0, size.height() / 2.0);
     if (reported == wire::NodeState::Alive) {
         painter.setPen(Qt::NoPen);
-        painter.setBrush(theme().aliveF);
+        painter.setBrush(theme().aliveFill);
         painter.drawEllipse(center, 2.6, 2.6);
     } else {
         const double edge = kCellGlyphSize * size.height() / 19;
@@ -125,7 +125,7 @@ const QPixmap& MemberViewsMatrix::cachedStateIcon(wire::NodeState reported, bool
     }
     if (self) {
         painter.setPen(
-            QPen(reported == wire::NodeState::Alive ? theme().aliveO : theme().text, 1.2));
+            QPen(reported == wire::NodeState::Alive ? theme().aliveOutline : theme().text, 1.2));
         painter.setBrush(Qt::NoBrush);
         painter.drawEllipse(center, size.height() * 0.29, size.height() * 0.29);
     }
@@ -156,11 +156,11 @@ void MemberViewsMatrix::paintMetadata(QPainter& painter, const QRect& cell, bool
     painter.setRenderHint(QPainter::Antialiasing);
     const QRectF box(QPointF(cell.center()) - QPointF(4.5, 4.5), QSizeF(10, 10));
     if (differs) {
-        fillTint(painter, cell, theme().confB);
-        painter.setPen(QPen(theme().confO, 1.2));
+        fillTint(painter, cell, theme().disputedTint);
+        painter.setPen(QPen(theme().disputedOutline, 1.2));
         painter.setBrush(Qt::NoBrush);
         painter.drawEllipse(box);
-        painter.setBrush(theme().confF);
+        painter.setBrush(theme().disputedFill);
         painter.drawPie(box, 90 * 16, 180 * 16);
     } else {
         painter.setPen(Qt::NoPen);

@@ -112,7 +112,7 @@ protected:
 
 TextRun makeResultRun(const QString& text, SendStatus status) {
     const QColor color = status == SendStatus::Failed    ? theme().error
-                         : status == SendStatus::Partial ? theme().warn
+                         : status == SendStatus::Partial ? theme().warning
                                                          : theme().text2;
     return {text, color, fontForRole(FontRole::Body)};
 }

@@ -52,8 +52,8 @@ protected:
             case MessageLogModel::Direction:
                 return paintRuns(painter, content,
                                  {index.data(MessageLogModel::OutgoingRole).toBool()
-                                      ? TextRun{QStringLiteral("→"), theme().s2, body}
-                                      : TextRun{QStringLiteral("←"), theme().s3, body}});
+                                      ? TextRun{QStringLiteral("→"), theme().series2, body}
+                                      : TextRun{QStringLiteral("←"), theme().series3, body}});
             case MessageLogModel::Bytes:
                 return paintRunsRightAligned(painter, content, {{text, theme().text, body}});
             case MessageLogModel::Preview: {

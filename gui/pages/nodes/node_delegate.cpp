@@ -90,7 +90,8 @@ bool isStale(const QModelIndex& index) {
 
 /// Paints the most recent samples at equal distances, scaled from 0 to `scale` milliseconds.
 void paintSparkline(QPainter& painter, const QRectF& rect, Record record, double scale) {
-    TimeSeries series{.color = record.state() == MemberState::Suspect ? &Theme::suspO : &Theme::s6};
+    TimeSeries series{.color = record.state() == MemberState::Suspect ? &Theme::suspectOutline
+                                                                      : &Theme::series6};
     const std::size_t count = record.rtt.size();
     for (std::size_t i = count - std::min(count, kSparkSamples); i < count; ++i) {
         const double rtt = record.rtt[i].rttMs;
@@ -129,7 +130,7 @@ void paintNumber(QPainter& painter, const QRect& content, const QModelIndex& ind
 
 QColor lossColor(Record record) {
     if (displayedLoss(record).value_or(0) > 0) {
-        return record.state() == MemberState::Dead ? theme().deadT : theme().suspT;
+        return record.state() == MemberState::Dead ? theme().deadText : theme().suspectText;
     }
     return theme().text2;
 }
@@ -139,7 +140,7 @@ void paintAgreement(QPainter& painter, const QRect& content, Record record, cons
     const bool differs = record.hasDisagreement();
     paintRunsRightAligned(
         painter, content,
-        {{text, differs ? theme().suspT : theme().text2, fontForRole(FontRole::Body)}});
+        {{text, differs ? theme().suspectText : theme().text2, fontForRole(FontRole::Body)}});
     const int available = content.width() -
                           QFontMetrics(fontForRole(FontRole::Body)).horizontalAdvance(text) -
                           kChipGap;
@@ -152,7 +153,7 @@ void paintAgreement(QPainter& painter, const QRect& content, Record record, cons
     painter.setPen(Qt::NoPen);
     painter.setBrush(theme().borderStrong);
     painter.drawRect(bar);
-    painter.setBrush(theme().suspF);
+    painter.setBrush(theme().suspectFill);
     painter.drawRect(
         QRectF(bar.topLeft(),
                QSizeF(bar.width() * record.agreeingCount() / record.observerCount(), kBarHeight)));
@@ -282,7 +283,7 @@ void NodeDelegate::paintContent(QPainter& painter, const QRect& content,
         case NodeTableModel::Flaps:
             return paintNumber(painter, content, index,
                                record->memberStatus && record->memberStatus->flapCount() > 0
-                                   ? theme().suspT
+                                   ? theme().suspectText
                                    : theme().text3);
         case NodeTableModel::Tags:
             return paintMeta(painter, content, *record);

@@ -73,8 +73,8 @@ public:
         paintRuns(
             *painter, QRect(left, texts.top(), available, texts.height()),
             {{stateLabel, report->isResponding ? stateColors(state).text : theme().text3, body},
-             {fits ? remark : QString(), report->metadataDiffers ? theme().confT : theme().text2,
-              small}});
+             {fits ? remark : QString(),
+              report->metadataDiffers ? theme().disputedText : theme().text2, small}});
         paintRunsRightAligned(*painter, texts, {{age, theme().text3, small}});
         painter->restore();
     }

@@ -177,7 +177,7 @@ void OverviewPainter::paintRows() {
         if (isSelected || item == m_highlights.hoveredItem) {
             m_painter.setRenderHint(QPainter::Antialiasing);
             m_painter.setPen(Qt::NoPen);
-            m_painter.setBrush(isSelected ? theme().sel : theme().hover);
+            m_painter.setBrush(isSelected ? theme().selection : theme().hover);
             m_painter.drawRoundedRect(label.adjusted(-4, 0, 2, 0), 4, 4);
         }
         paintRowLabel(row, label);
@@ -278,7 +278,7 @@ void OverviewPainter::paintRtt() {
     const QRectF p50 = p99.translated(0, line - 2);
     m_painter.fillRect(QRectF(p99.left(), p99.center().y() - 4, scaled(12), 8),
                        seriesRangeColor(series));
-    m_painter.fillRect(QRectF(p50.left(), p50.center().y() - 1, scaled(12), 2), theme().s1);
+    m_painter.fillRect(QRectF(p50.left(), p50.center().y() - 1, scaled(12), 2), theme().series1);
     paintText(p99.adjusted(scaled(17), 0, 0, 0), tr("p99"), font, theme().text2);
     paintText(p50.adjusted(scaled(17), 0, 0, 0), tr("p50"), font, theme().text2);
     paintValueGrid(m_painter, scale.axis(), values,

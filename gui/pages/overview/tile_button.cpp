@@ -68,7 +68,7 @@ void TileButton::paintEvent(QPaintEvent*) {
                         : underMouse() ? t.borderStrong
                                        : t.border,
                         2 * inset));
-    painter.setBrush(isDown() ? t.sel : underMouse() ? t.hover : t.sunken);
+    painter.setBrush(isDown() ? t.selection : underMouse() ? t.hover : t.sunken);
     painter.drawRoundedRect(QRectF(rect()).adjusted(inset, inset, -inset, -inset), 8, 8);
 
     const int margin = scaled(m_isCompact ? 4 : 9);

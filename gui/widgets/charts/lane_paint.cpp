@@ -40,21 +40,22 @@ LaneStyle laneStyle(LaneState state) {
     const QColor onFill = Theme::light().text;
     switch (state) {
         case LaneState::Alive:
-            return {withOpacity(t.aliveF, t.isDark ? 0.32F : 0.22F), Qt::NoPen, {}};
+            return {withOpacity(t.aliveFill, t.isDark ? 0.32F : 0.22F), Qt::NoPen, {}};
         case LaneState::Suspect:
-            return {t.suspF, Qt::NoPen, onFill};
+            return {t.suspectFill, Qt::NoPen, onFill};
         case LaneState::Dead:
-            return {t.deadF, Qt::NoPen, t.onAccent};
+            return {t.deadFill, Qt::NoPen, t.onAccent};
         case LaneState::Partitioned:
-            return {t.confF, Qt::NoPen, onFill};
+            return {t.disputedFill, Qt::NoPen, onFill};
         case LaneState::Disputed:
-            return {t.confB, QPen(t.isDark ? t.confF : t.confO, 1), t.confT};
+            return {t.disputedTint, QPen(t.isDark ? t.disputedFill : t.disputedOutline, 1),
+                    t.disputedText};
         case LaneState::Left:
-            return {t.leftB, QPen(t.control, 1), t.leftT};
+            return {t.leftTint, QPen(t.control, 1), t.leftText};
         case LaneState::Unknown:
             break;
     }
-    return {t.surface, QPen(t.control, 1, Qt::DashLine), t.leftT};
+    return {t.surface, QPen(t.control, 1, Qt::DashLine), t.leftText};
 }
 
 /// Paints the shape that distinguishes the three saturated states.
@@ -122,7 +123,7 @@ void paintLaneState(QPainter& painter, const QRectF& box, LaneState state,
 
 void paintSuspicionTick(QPainter& painter, double x, double top, double height) {
     const double left = std::round(x) - 1;
-    painter.fillRect(QRectF(left, top, kMinStateWidth, height), theme().suspF);
+    painter.fillRect(QRectF(left, top, kMinStateWidth, height), theme().suspectFill);
 }
 
 void paintLane(QPainter& painter, const WallTimeScale& scale, double top, double height,

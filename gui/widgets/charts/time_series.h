@@ -35,13 +35,13 @@ struct TimeSeries {
     /// Sorted by time.
     std::vector<Point> points{};
     Kind kind = Kind::Continuous;
-    QColor Theme::*color = &Theme::s1;
+    QColor Theme::*color = &Theme::series1;
     /// A dashed line also has a square end mark, so that it can be identified without color.
     bool isDashed = false;
 
     /// Returns the second line of a chart that compares two lines.
     static TimeSeries makeReference(const QString& name, std::vector<Point> points = {}) {
-        return {name, std::move(points), Kind::Continuous, &Theme::s5, /*isDashed=*/true};
+        return {name, std::move(points), Kind::Continuous, &Theme::series5, /*isDashed=*/true};
     }
     /// Returns the point that represents `seconds`, or nullopt if there is none.
     std::optional<Point> pointAt(double seconds) const;

@@ -170,7 +170,7 @@ void TimeSlider::paintGroove(QPainter& painter, double y) const {
         return QRectF(left, y - height / 2, std::max(2.0, mapping.toPixel(span.to) - left), height);
     };
     if (m_highlight && m_highlight != Span{minimum(), maximum()} && isEnabled()) {
-        painter.fillRect(spanRect(*m_highlight, scaled(16)), theme().sel);
+        painter.fillRect(spanRect(*m_highlight, scaled(16)), theme().selection);
     }
     painter.setPen(QPen(theme().control, 1.5, Qt::DotLine, Qt::FlatCap));
     painter.drawLine(QPointF(mapping.start, y), QPointF(mapping.end, y));

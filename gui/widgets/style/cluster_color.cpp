@@ -11,8 +11,9 @@ namespace {
 /// Colors that the user can assign to a connection profile, with the default first. The default is
 /// neutral, so that it implies no severity. The colors are theme members, so each also has a shade
 /// for the dark theme.
-constexpr std::array kChoices{&Theme::s6, &Theme::suspF, &Theme::aliveF, &Theme::s1,
-                              &Theme::s2, &Theme::s3,    &Theme::s5};
+constexpr std::array kChoices{&Theme::series6, &Theme::suspectFill, &Theme::aliveFill,
+                              &Theme::series1, &Theme::series2,     &Theme::series3,
+                              &Theme::series5};
 
 }  // namespace
 

@@ -38,7 +38,7 @@ Glyph severityGlyph(diagnosis::Severity severity) {
 
 StateColors severityColors(diagnosis::Severity severity) {
     if (severity == diagnosis::Severity::Info) {
-        return {theme().info, theme().info, theme().info, theme().infoB};
+        return {theme().info, theme().info, theme().info, theme().infoTint};
     }
     return stateColors(severity == diagnosis::Severity::Critical ? MemberState::Dead
                                                                  : MemberState::Suspect);

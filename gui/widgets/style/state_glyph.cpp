@@ -76,30 +76,31 @@ void paintExclamationMark(QPainter& painter, const QPointF& c, double r, const Q
 void paintState(QPainter& painter, const QPointF& c, double r, Glyph glyph, bool stale) {
     const Theme& t = theme();
     const auto mark = [&](const QColor& fill, const QColor& outline, double width) {
-        setPenAndBrush(painter, stale ? GlyphPaint{t.leftB, t.leftO} : GlyphPaint{fill, outline},
+        setPenAndBrush(painter,
+                       stale ? GlyphPaint{t.leftTint, t.leftOutline} : GlyphPaint{fill, outline},
                        width);
     };
     switch (glyph) {
         case Glyph::Alive:
-            mark(t.aliveF, t.aliveO, 1.1);
+            mark(t.aliveFill, t.aliveOutline, 1.1);
             painter.drawEllipse(c, r * 0.86, r * 0.86);
             return;
         case Glyph::Suspect:
-            mark(t.suspF, t.suspO, 1.2);
+            mark(t.suspectFill, t.suspectOutline, 1.2);
             painter.drawPolygon(placeShape(triangleShape(), c, r));
             return;
         case Glyph::Dead:
-            mark(t.deadF, t.deadO, 1.1);
+            mark(t.deadFill, t.deadOutline, 1.1);
             painter.drawPolygon(placeShape(crossShape(), c, r * 0.92));
             return;
         case Glyph::Left:
-            setPenAndBrush(painter, {QColor(), t.leftO}, 1.5);
+            setPenAndBrush(painter, {QColor(), t.leftOutline}, 1.5);
             painter.drawRect(QRectF(c - QPointF(r, r) * 0.76, QSizeF(2, 2) * (r * 0.76)));
             return;
         case Glyph::Disputed: {
             const double edge = r * 0.86;
             const QRectF disc(c - QPointF(edge, edge), QSizeF(2, 2) * edge);
-            mark(t.confF, t.confO, 1.2);
+            mark(t.disputedFill, t.disputedOutline, 1.2);
             painter.drawPie(disc, 90 * 16, 180 * 16);
             painter.setBrush(Qt::NoBrush);
             painter.drawEllipse(disc);
@@ -110,7 +111,7 @@ void paintState(QPainter& painter, const QPointF& c, double r, Glyph glyph, bool
             painter.drawPolygon(placeShape(starShape(1.05, 0.48), c, r));
             return;
         default: {
-            QPen pen(t.unkO, 1.3);
+            QPen pen(t.leftOutline, 1.3);
             pen.setDashPattern({1.6, 1.6});
             painter.setPen(pen);
             painter.setBrush(Qt::NoBrush);
@@ -123,13 +124,13 @@ void paintSeverity(QPainter& painter, const QPointF& c, double r, Glyph glyph) {
     const Theme& t = theme();
     switch (glyph) {
         case Glyph::Notice:
-            setPenAndBrush(painter, {QColor(), t.notice}, 1.2);
+            setPenAndBrush(painter, {QColor(), t.text2}, 1.2);
             painter.drawEllipse(c, r * 0.45, r * 0.45);
             return;
         case Glyph::Warning:
-            setPenAndBrush(painter, {t.warnB, t.warn}, 1.2);
+            setPenAndBrush(painter, {t.warningTint, t.warning}, 1.2);
             painter.drawPolygon(placeShape(diamondShape(), c, r));
-            paintExclamationMark(painter, c, r, t.warn, /*dotOnTop=*/false);
+            paintExclamationMark(painter, c, r, t.warning, /*dotOnTop=*/false);
             return;
         case Glyph::Error:
             setPenAndBrush(painter, {t.danger, t.danger}, 1.0);
@@ -177,18 +178,18 @@ StateColors stateColors(MemberState state) {
     const Theme& t = theme();
     switch (state) {
         case MemberState::Alive:
-            return {t.text2, t.aliveF, t.aliveO, t.aliveB};
+            return {t.text2, t.aliveFill, t.aliveOutline, t.aliveTint};
         case MemberState::Suspect:
-            return {t.suspT, t.suspF, t.suspO, t.suspB};
+            return {t.suspectText, t.suspectFill, t.suspectOutline, t.suspectTint};
         case MemberState::Dead:
-            return {t.deadT, t.deadF, t.deadO, t.deadB};
+            return {t.deadText, t.deadFill, t.deadOutline, t.deadTint};
         case MemberState::Disputed:
-            return {t.confT, t.confF, t.confO, t.confB};
+            return {t.disputedText, t.disputedFill, t.disputedOutline, t.disputedTint};
         case MemberState::Left:
         case MemberState::Unknown:
             break;
     }
-    return {t.text3, t.leftB, t.leftO, t.leftB};
+    return {t.text3, t.leftTint, t.leftOutline, t.leftTint};
 }
 
 void paintGlyph(QPainter& painter, const QRectF& rect, Glyph glyph, bool stale) {

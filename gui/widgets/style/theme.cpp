@@ -33,57 +33,52 @@ const auto kEntries = std::to_array<Entry>({
     {"onAccent", &Theme::onAccent, "#FFFFFF", "#FFFFFF"},
     {"link", &Theme::link, "#2A4CC2", "#93ACFF"},
     {"focus", &Theme::focus, "#2F55D4", "#7F9BFF"},
-    {"sel", &Theme::sel, "#DBE5FD", "#283A66"},
-    {"selText", &Theme::selText, "#1A1E26", "#F2F4F8"},
-    {"selIdle", &Theme::selIdle, "#E7E9EE", "#2B313B"},
+    {"selection", &Theme::selection, "#DBE5FD", "#283A66"},
+    {"selectionText", &Theme::selectionText, "#1A1E26", "#F2F4F8"},
+    {"selectionInactive", &Theme::selectionInactive, "#E7E9EE", "#2B313B"},
     {"hover", &Theme::hover, "#F1F4F9", "#222730"},
     {"tooltip", &Theme::tooltip, "#22262E", "#E5E8ED"},
     {"tooltipText", &Theme::tooltipText, "#F2F4F7", "#1A1E26"},
-    {"aliveF", &Theme::aliveF, "#009E73", "#12A57C"},
-    {"aliveO", &Theme::aliveO, "#00694D", "#5BD8B3"},
-    {"aliveT", &Theme::aliveT, "#006B4F", "#4FD1AB"},
-    {"aliveB", &Theme::aliveB, "#E2F4EE", "#15352E"},
-    {"suspF", &Theme::suspF, "#E69F00", "#E69F00"},
-    {"suspO", &Theme::suspO, "#8A5A00", "#FFCB66"},
-    {"suspT", &Theme::suspT, "#7A4F00", "#F5BC4B"},
-    {"suspB", &Theme::suspB, "#FDF2DB", "#3A2E14"},
-    {"deadF", &Theme::deadF, "#B3261E", "#C93C32"},
-    {"deadO", &Theme::deadO, "#7D1711", "#FF8D82"},
-    {"deadT", &Theme::deadT, "#B3261E", "#FF8D82"},
-    {"deadB", &Theme::deadB, "#FCE9E7", "#43211F"},
-    {"leftO", &Theme::leftO, "#6B7482", "#98A2B1"},
-    {"leftT", &Theme::leftT, "#535C6A", "#A3ACBA"},
-    {"leftB", &Theme::leftB, "#EEF0F3", "#2A3039"},
-    {"unkO", &Theme::unkO, "#6B7482", "#98A2B1"},
-    {"unkB", &Theme::unkB, "#EEF0F3", "#2A3039"},
-    {"confF", &Theme::confF, "#CC79A7", "#CC79A7"},
-    {"confO", &Theme::confO, "#8A3E68", "#F0B4D2"},
-    {"confT", &Theme::confT, "#8A3366", "#E9A0C6"},
-    {"confB", &Theme::confB, "#F9EAF2", "#3B2433"},
-    {"pausF", &Theme::pausF, "#535C6A", "#A3ACBA"},
+    {"aliveFill", &Theme::aliveFill, "#009E73", "#12A57C"},
+    {"aliveOutline", &Theme::aliveOutline, "#00694D", "#5BD8B3"},
+    {"aliveText", &Theme::aliveText, "#006B4F", "#4FD1AB"},
+    {"aliveTint", &Theme::aliveTint, "#E2F4EE", "#15352E"},
+    {"suspectFill", &Theme::suspectFill, "#E69F00", "#E69F00"},
+    {"suspectOutline", &Theme::suspectOutline, "#8A5A00", "#FFCB66"},
+    {"suspectText", &Theme::suspectText, "#7A4F00", "#F5BC4B"},
+    {"suspectTint", &Theme::suspectTint, "#FDF2DB", "#3A2E14"},
+    {"deadFill", &Theme::deadFill, "#B3261E", "#C93C32"},
+    {"deadOutline", &Theme::deadOutline, "#7D1711", "#FF8D82"},
+    {"deadText", &Theme::deadText, "#B3261E", "#FF8D82"},
+    {"deadTint", &Theme::deadTint, "#FCE9E7", "#43211F"},
+    {"leftOutline", &Theme::leftOutline, "#6B7482", "#98A2B1"},
+    {"leftText", &Theme::leftText, "#535C6A", "#A3ACBA"},
+    {"leftTint", &Theme::leftTint, "#EEF0F3", "#2A3039"},
+    {"disputedFill", &Theme::disputedFill, "#CC79A7", "#CC79A7"},
+    {"disputedOutline", &Theme::disputedOutline, "#8A3E68", "#F0B4D2"},
+    {"disputedText", &Theme::disputedText, "#8A3366", "#E9A0C6"},
+    {"disputedTint", &Theme::disputedTint, "#F9EAF2", "#3B2433"},
     {"info", &Theme::info, "#2A4CC2", "#93ACFF"},
-    {"infoB", &Theme::infoB, "#E8EEFD", "#212C4B"},
-    {"notice", &Theme::notice, "#535C6A", "#A3ACBA"},
-    {"warn", &Theme::warn, "#7A4F00", "#F5BC4B"},
-    {"warnF", &Theme::warnF, "#B97700", "#E69F00"},
-    {"warnB", &Theme::warnB, "#FDF2DB", "#3A2E14"},
+    {"infoTint", &Theme::infoTint, "#E8EEFD", "#212C4B"},
+    {"warning", &Theme::warning, "#7A4F00", "#F5BC4B"},
+    {"warningTint", &Theme::warningTint, "#FDF2DB", "#3A2E14"},
     {"error", &Theme::error, "#B3261E", "#FF8D82"},
-    {"errorB", &Theme::errorB, "#FCE9E7", "#43211F"},
+    {"errorTint", &Theme::errorTint, "#FCE9E7", "#43211F"},
     {"ok", &Theme::ok, "#006B4F", "#4FD1AB"},
-    {"okB", &Theme::okB, "#E2F4EE", "#15352E"},
+    {"okTint", &Theme::okTint, "#E2F4EE", "#15352E"},
     {"danger", &Theme::danger, "#B3261E", "#C93C32"},
-    {"simB", &Theme::simB, "#ECE6FA", "#2A2345"},
-    {"simBd", &Theme::simBd, "#CFC1F0", "#47397A"},
-    {"simT", &Theme::simT, "#533392", "#C9B8FA"},
-    {"repB", &Theme::repB, "#E7E4DC", "#312E26"},
-    {"repBd", &Theme::repBd, "#CBC5B6", "#524C3D"},
-    {"repT", &Theme::repT, "#4D4637", "#DAD1BA"},
-    {"s1", &Theme::s1, "#2F55D4", "#8AA4FF"},
-    {"s2", &Theme::s2, "#0B7285", "#45C2D6"},
-    {"s3", &Theme::s3, "#8F3FB0", "#CF98EC"},
-    {"s4", &Theme::s4, "#7D6600", "#CDB84F"},
-    {"s5", &Theme::s5, "#C2255C", "#FF8AB0"},
-    {"s6", &Theme::s6, "#5C6773", "#A3AFBF"},
+    {"labTint", &Theme::labTint, "#ECE6FA", "#2A2345"},
+    {"labBorder", &Theme::labBorder, "#CFC1F0", "#47397A"},
+    {"labText", &Theme::labText, "#533392", "#C9B8FA"},
+    {"replayTint", &Theme::replayTint, "#E7E4DC", "#312E26"},
+    {"replayBorder", &Theme::replayBorder, "#CBC5B6", "#524C3D"},
+    {"replayText", &Theme::replayText, "#4D4637", "#DAD1BA"},
+    {"series1", &Theme::series1, "#2F55D4", "#8AA4FF"},
+    {"series2", &Theme::series2, "#0B7285", "#45C2D6"},
+    {"series3", &Theme::series3, "#8F3FB0", "#CF98EC"},
+    {"series4", &Theme::series4, "#7D6600", "#CDB84F"},
+    {"series5", &Theme::series5, "#C2255C", "#FF8AB0"},
+    {"series6", &Theme::series6, "#5C6773", "#A3AFBF"},
     {"grid", &Theme::grid, "#E8EAEF", "#262B34"},
     {"axis", &Theme::axis, "#5E6674", "#9CA6B4"},
     {"band", &Theme::band, "#EEF1F6", "#20252D"},
@@ -174,9 +169,9 @@ QPalette Theme::palette() const {
     p.setColor(QPalette::Mid, border);
     p.setColor(QPalette::Dark, borderStrong);
     p.setColor(QPalette::Shadow, control);
-    p.setColor(QPalette::Highlight, sel);
-    p.setColor(QPalette::HighlightedText, selText);
-    p.setColor(QPalette::Inactive, QPalette::Highlight, selIdle);
+    p.setColor(QPalette::Highlight, selection);
+    p.setColor(QPalette::HighlightedText, selectionText);
+    p.setColor(QPalette::Inactive, QPalette::Highlight, selectionInactive);
     p.setColor(QPalette::Inactive, QPalette::HighlightedText, text);
     p.setColor(QPalette::Link, link);
     p.setColor(QPalette::LinkVisited, link);
@@ -258,9 +253,10 @@ void ThemeNotifier::apply(ThemeChoice choice) {
     m_choice = choice;
     const bool dark =
         choice == ThemeChoice::Dark || (choice == ThemeChoice::System && m_desktopIsDark);
-    g_current = m_highContrast ? &Theme::highContrast(dark)
-                : dark         ? &Theme::dark()
-                               : &Theme::light();
+    g_current = dark ? &Theme::dark() : &Theme::light();
+    if (m_highContrast) {
+        g_current = &Theme::highContrast(dark);
+    }
     QApplication::setPalette(g_current->palette());
     // Set the style sheet last, because its palette references are resolved when widgets are
     // polished.

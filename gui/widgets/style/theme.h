@@ -10,8 +10,10 @@
 
 namespace swimscope::gui {
 
-/// One color per design token. This is the only place in the GUI that defines colors. Suffixes: F
-/// is fill, O outline, T text, B background tint and Bd border. s1 to s6 are the chart series.
+/// One color per design token. This is the only place in the GUI that defines colors. A node state
+/// has a fill and an outline for its shapes, a text color and a background tint. The severities use
+/// the same hues: warning that of suspect, and error that of dead. The HTML report repeats these
+/// colors in engine/recording/report/style_sheet.h.
 struct Theme {
     bool isDark = false;
     QColor window;
@@ -29,57 +31,52 @@ struct Theme {
     QColor onAccent;
     QColor link;
     QColor focus;
-    QColor sel;
-    QColor selText;
-    QColor selIdle;
+    QColor selection;
+    QColor selectionText;
+    QColor selectionInactive;
     QColor hover;
     QColor tooltip;
     QColor tooltipText;
-    QColor aliveF;
-    QColor aliveO;
-    QColor aliveT;
-    QColor aliveB;
-    QColor suspF;
-    QColor suspO;
-    QColor suspT;
-    QColor suspB;
-    QColor deadF;
-    QColor deadO;
-    QColor deadT;
-    QColor deadB;
-    QColor leftO;
-    QColor leftT;
-    QColor leftB;
-    QColor unkO;
-    QColor unkB;
-    QColor confF;
-    QColor confO;
-    QColor confT;
-    QColor confB;
-    QColor pausF;
+    QColor aliveFill;
+    QColor aliveOutline;
+    QColor aliveText;
+    QColor aliveTint;
+    QColor suspectFill;
+    QColor suspectOutline;
+    QColor suspectText;
+    QColor suspectTint;
+    QColor deadFill;
+    QColor deadOutline;
+    QColor deadText;
+    QColor deadTint;
+    QColor leftOutline;
+    QColor leftText;
+    QColor leftTint;
+    QColor disputedFill;
+    QColor disputedOutline;
+    QColor disputedText;
+    QColor disputedTint;
     QColor info;
-    QColor infoB;
-    QColor notice;
-    QColor warn;
-    QColor warnF;
-    QColor warnB;
+    QColor infoTint;
+    QColor warning;
+    QColor warningTint;
     QColor error;
-    QColor errorB;
+    QColor errorTint;
     QColor ok;
-    QColor okB;
+    QColor okTint;
     QColor danger;
-    QColor simB;
-    QColor simBd;
-    QColor simT;
-    QColor repB;
-    QColor repBd;
-    QColor repT;
-    QColor s1;
-    QColor s2;
-    QColor s3;
-    QColor s4;
-    QColor s5;
-    QColor s6;
+    QColor labTint;
+    QColor labBorder;
+    QColor labText;
+    QColor replayTint;
+    QColor replayBorder;
+    QColor replayText;
+    QColor series1;
+    QColor series2;
+    QColor series3;
+    QColor series4;
+    QColor series5;
+    QColor series6;
     QColor grid;
     QColor axis;
     QColor band;

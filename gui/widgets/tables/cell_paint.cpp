@@ -94,7 +94,8 @@ private:
 
 QColor backgroundColor(const QStyleOptionViewItem& option) {
     if (option.state.testFlag(QStyle::State_Selected)) {
-        return option.state.testFlag(QStyle::State_Active) ? theme().sel : theme().selIdle;
+        return option.state.testFlag(QStyle::State_Active) ? theme().selection
+                                                           : theme().selectionInactive;
     }
     return isHovered(option) ? theme().hover : theme().surface;
 }

@@ -114,7 +114,7 @@ void paintLabelText(QPainter& painter, const MapScene& scene, int node, const QR
                         scene.hostAt(node) == scene.model.frame().viewpoint;
     const QFont font = nameFont(scene, node);
     const QString name = elideMiddle(label.name, font, static_cast<int>(kMaxNameWidth));
-    const QColor noteColor = label.countdown ? theme().suspT : theme().text2;
+    const QColor noteColor = label.countdown ? theme().suspectText : theme().text2;
     painter.setFont(font);
     painter.setPen(strong || label.countdown ? theme().text : theme().text2);
     if (inOneLine && side == Qt::AlignRight) {

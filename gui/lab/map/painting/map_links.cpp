@@ -50,7 +50,8 @@ void paintCutLink(QPainter& painter, const MessagePath& chord, bool oneWay) {
 }
 
 QColor groupColor(std::uint32_t side) {
-    const std::array colors{theme().info, theme().warnF, theme().confF, theme().aliveF};
+    const std::array colors{theme().info, theme().suspectFill, theme().disputedFill,
+                            theme().aliveFill};
     QColor background = colors[side % colors.size()];
     background.setAlphaF(0.16F);
     return background;

@@ -47,7 +47,7 @@ void paintCountdown(QPainter& painter, const QPointF& center, double radius, dou
     painter.setBrush(Qt::NoBrush);
     painter.setPen(QPen(theme().border, width));
     painter.drawEllipse(box);
-    painter.setPen(QPen(theme().suspF, width, Qt::SolidLine, Qt::FlatCap));
+    painter.setPen(QPen(theme().suspectFill, width, Qt::SolidLine, Qt::FlatCap));
     painter.drawArc(box, 16 * 90, static_cast<int>(16 * 360 * fraction));
 }
 
@@ -187,7 +187,7 @@ void paintEmptyMap(QPainter& painter, const MapScene& scene) {
 }
 
 void paintRubberBand(QPainter& painter, const QRectF& box) {
-    QColor background = theme().sel;
+    QColor background = theme().selection;
     background.setAlphaF(0.4F);
     painter.setRenderHint(QPainter::Antialiasing, /*on=*/false);
     painter.setPen(QPen(theme().focus, 1));
@@ -199,7 +199,7 @@ void paintLasso(QPainter& painter, const QPolygonF& lasso, const QString& text) 
     if (lasso.size() < 2) {
         return;
     }
-    QColor background = theme().errorB;
+    QColor background = theme().errorTint;
     background.setAlphaF(0.5F);
     QPen pen(theme().error, 2);
     pen.setDashPattern({4, 3});

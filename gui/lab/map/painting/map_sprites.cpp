@@ -27,37 +27,37 @@ void paintSimplifiedShape(QPainter& painter, const QPointF& c, double r, NodeSty
     painter.setPen(Qt::NoPen);
     switch (shape) {
         case NodeStyle::Shape::Alive:
-            painter.setBrush(t.aliveF);
+            painter.setBrush(t.aliveFill);
             if (r < kMinRoundRadius) {
                 const double side = std::max(1.0, std::round(1.4 * r));
                 painter.fillRect(QRectF(std::floor(c.x()), std::floor(c.y()), side, side),
-                                 t.aliveF);
+                                 t.aliveFill);
             } else {
                 painter.drawEllipse(c, r * 0.72, r * 0.72);
             }
             return;
         case NodeStyle::Shape::Suspect:
-            painter.setBrush(t.suspF);
+            painter.setBrush(t.suspectFill);
             painter.drawPolygon(QPolygonF{
                 {c + QPointF(0, -1.15 * r), c + QPointF(1.15 * r, r), c + QPointF(-1.15 * r, r)}});
             return;
         case NodeStyle::Shape::Dead:
-            painter.setPen(QPen(t.deadF, std::max(1.2, r * 0.7)));
+            painter.setPen(QPen(t.deadFill, std::max(1.2, r * 0.7)));
             painter.drawLine(c + QPointF(-r, -r), c + QPointF(r, r));
             painter.drawLine(c + QPointF(r, -r), c + QPointF(-r, r));
             return;
         case NodeStyle::Shape::Left:
-            painter.setPen(QPen(t.leftO, 1));
+            painter.setPen(QPen(t.leftOutline, 1));
             painter.setBrush(Qt::NoBrush);
             painter.drawRect(QRectF(c - QPointF(r, r) * 0.8, QSizeF(r, r) * 1.6));
             return;
         case NodeStyle::Shape::Disputed:
-            painter.setPen(QPen(t.confO, 1));
-            painter.setBrush(t.confF);
+            painter.setPen(QPen(t.disputedOutline, 1));
+            painter.setBrush(t.disputedFill);
             painter.drawChord(QRectF(c - QPointF(r, r), QSizeF(r, r) * 2), 90 * 16, 180 * 16);
             return;
         case NodeStyle::Shape::Unknown:
-            painter.setPen(QPen(t.unkO, 1, Qt::DotLine));
+            painter.setPen(QPen(t.leftOutline, 1, Qt::DotLine));
             painter.setBrush(Qt::NoBrush);
             painter.drawEllipse(c, r * 0.8, r * 0.8);
     }
@@ -78,7 +78,7 @@ void paintMark(QPainter& painter, const QPointF& c, double r, NodeStyle::Mark ma
             return;
         case NodeStyle::Mark::Paused: {
             painter.setPen(QPen(t.surface, 1.2));
-            painter.setBrush(t.pausF);
+            painter.setBrush(t.text2);
             painter.drawEllipse(c, r * 0.62, r * 0.62);
             paintPauseBars(painter, c, r, t.surface);
             return;
@@ -113,7 +113,7 @@ void paintSuspicionDot(QPainter& painter, const QPointF& c, double r, NodeStyle:
     const Theme& t = theme();
     const double size = std::clamp(r * 0.36, 1.4, 4.0);
     painter.setPen(QPen(t.surface, r < 4 ? 0.6 : 1.4));
-    painter.setBrush(pip == NodeStyle::SuspicionDot::Suspect ? t.suspF : t.deadF);
+    painter.setBrush(pip == NodeStyle::SuspicionDot::Suspect ? t.suspectFill : t.deadFill);
     painter.drawEllipse(c + QPointF(r, -r) * 0.78, size, size);
 }
 
@@ -184,7 +184,7 @@ void MapSprites::paintNodeSprite(QPainter& painter, const QRectF& area,
     const QPointF center = area.center();
     if (style.selected) {
         painter.setPen(QPen(theme().focus, m_round ? 2 : 1));
-        painter.setBrush(theme().sel);
+        painter.setBrush(theme().selection);
         if (m_round) {
             painter.drawEllipse(center, m_radius + 13, m_radius + 13);
         } else {

@@ -102,20 +102,20 @@ QColor messageColor(MessageStyle style) {
     switch (style) {
         case MessageStyle::Ping:
         case MessageStyle::Indirect:
-            return t.s1;
+            return t.series1;
         case MessageStyle::Ack:
-            return t.s2;
+            return t.series2;
         case MessageStyle::Gossip:
-            return t.s3;
+            return t.series3;
         case MessageStyle::PushPull:
-            return t.s4;
+            return t.series4;
         case MessageStyle::Nack:
-            return t.s5;
+            return t.series5;
         case MessageStyle::Opaque:
         case MessageStyle::Count:
             break;
     }
-    return t.s6;
+    return t.series6;
 }
 
 QString messageStyleName(MessageStyle style) {

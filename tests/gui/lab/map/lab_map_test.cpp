@@ -50,11 +50,11 @@ private Q_SLOTS:
         frame->nodes[4].reportedState = swim::State::Dead;
         model.setFrame(frame);
         QImage image = grabImage(map);
-        QVERIFY(countPixels(image, theme().suspF) > 20);
-        QVERIFY(countPixels(image, theme().deadF) > 20);
+        QVERIFY(countPixels(image, theme().suspectFill) > 20);
+        QVERIFY(countPixels(image, theme().deadFill) > 20);
         map.setShowActualState(true);
         image = grabImage(map);
-        QCOMPARE(countPixels(image, theme().suspF), 0);
+        QCOMPARE(countPixels(image, theme().suspectFill), 0);
     }
 
     void emptyLabPaintsNoNodes() {
@@ -74,7 +74,7 @@ private Q_SLOTS:
         model.select({3, 40});
         grabImage(map);
         model.clear();
-        QVERIFY(countPixels(grabImage(map), theme().aliveF) == 0);
+        QVERIFY(countPixels(grabImage(map), theme().aliveFill) == 0);
         QCOMPARE(map.scene().count(), 0);
     }
 
@@ -97,7 +97,7 @@ private Q_SLOTS:
             model.setFrame(labFrame(nodes));
             for (const QSize size : {QSize(320, 240), QSize(1000, 700)}) {
                 map.resize(size);
-                QVERIFY(countPixels(grabImage(map), theme().aliveF) > 0);
+                QVERIFY(countPixels(grabImage(map), theme().aliveFill) > 0);
             }
         }
     }

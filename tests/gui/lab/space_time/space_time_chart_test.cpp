@@ -56,7 +56,7 @@ class SpaceTimeChartTest : public QObject {
 private Q_SLOTS:
     void paintsSuspicionAsBar() {
         ChartFixture fixture;
-        QVERIFY(countPixels(grabImage(fixture.chart), theme().suspF) > 200);
+        QVERIFY(countPixels(grabImage(fixture.chart), theme().suspectFill) > 200);
     }
 
     void hitTestFindsArrow() {

@@ -24,7 +24,7 @@ private Q_SLOTS:
         legend.setSubject(QStringLiteral("n-07"));
         legend.resize(260, legend.height());
         QVERIFY(legend.accessibleDescription().contains(QStringLiteral("reports n-07 as suspect")));
-        QVERIFY(countPixels(grabImage(legend), theme().suspF) > 50);
+        QVERIFY(countPixels(grabImage(legend), theme().suspectFill) > 50);
     }
 };
 

@@ -26,13 +26,13 @@ private Q_SLOTS:
     void arrowColorFollowsReportedState() {
         sim::TraceMessage message;
         message.kind = sim::MessageKind::Ping;
-        QCOMPARE(arrowColor(message), theme().s1);
+        QCOMPARE(arrowColor(message), theme().series1);
         message.update = sim::TraceUpdate{State::Suspect, 1};
-        QCOMPARE(arrowColor(message), theme().suspT);
+        QCOMPARE(arrowColor(message), theme().suspectText);
         message.update->state = State::Alive;
-        QCOMPARE(arrowColor(message), theme().aliveT);
+        QCOMPARE(arrowColor(message), theme().aliveText);
         message.update->state = State::Dead;
-        QCOMPARE(arrowColor(message), theme().deadT);
+        QCOMPARE(arrowColor(message), theme().deadText);
     }
 
     void lostMessageEndsInCross() {
@@ -42,9 +42,9 @@ private Q_SLOTS:
                 paintArrow(painter, {10, 20}, {80, 20}, message, true);
             });
         };
-        QCOMPARE(countPixels(render(), theme().deadO), 0);
+        QCOMPARE(countPixels(render(), theme().deadOutline), 0);
         message.lost = true;
-        QVERIFY(countPixels(render(), theme().deadO) > 0);
+        QVERIFY(countPixels(render(), theme().deadOutline) > 0);
     }
 
     void suspectSegmentIsThickerThanAlive() {
@@ -56,11 +56,11 @@ private Q_SLOTS:
                                            }),
                                color);
         };
-        const int alive = pixelCount(State::Alive, false, theme().aliveF);
-        const int suspect = pixelCount(State::Suspect, false, theme().suspF);
+        const int alive = pixelCount(State::Alive, false, theme().aliveFill);
+        const int suspect = pixelCount(State::Suspect, false, theme().suspectFill);
         QVERIFY(alive > 0);
         QVERIFY(suspect > 2 * alive);
-        QCOMPARE(pixelCount(State::Alive, true, theme().aliveF), 0);
+        QCOMPARE(pixelCount(State::Alive, true, theme().aliveFill), 0);
     }
 };
 

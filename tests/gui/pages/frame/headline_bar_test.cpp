@@ -72,9 +72,9 @@ private Q_SLOTS:
     void onlyACriticalHeadlineIsSaturated() {
         const auto background = [this] { return grabImage(*m_bar).pixelColor(4, 4); };
         applyStatus(StatusBuilder().healthy());
-        QCOMPARE(background(), theme().okB);
+        QCOMPARE(background(), theme().okTint);
         applyStatus(StatusBuilder().headline(Severity::Warning, base::phrase("sample headline")));
-        QCOMPARE(background(), theme().warnB);
+        QCOMPARE(background(), theme().warningTint);
         applyStatus(StatusBuilder().headline(Severity::Critical, base::phrase("sample headline")));
         QCOMPARE(background(), theme().danger);
     }

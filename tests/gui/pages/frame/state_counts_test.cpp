@@ -44,11 +44,11 @@ private Q_SLOTS:
         counts.resize(600, 28);
         EventBuilder builder;
         model.apply(addPollRound(builder, {MemberViewBuilder("a").add("a")}).take());
-        QVERIFY(countPixels(grabImage(counts), theme().aliveF) > 10);
+        QVERIFY(countPixels(grabImage(counts), theme().aliveFill) > 10);
         auto lost = std::make_shared<diagnosis::ClusterStatus>(*builder.lastStatus);
         lost->connectionLostSince = builder.instant();
         model.apply(builder.add(events::StatusUpdated{lost}).take());
-        QCOMPARE(countPixels(grabImage(counts), theme().aliveF), 0);
+        QCOMPARE(countPixels(grabImage(counts), theme().aliveFill), 0);
         QVERIFY2(counts.summaryText().contains("as of "), qPrintable(counts.summaryText()));
     }
 

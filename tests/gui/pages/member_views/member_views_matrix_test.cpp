@@ -36,13 +36,13 @@ private Q_SLOTS:
             {MemberViewBuilder("a").add("a").add("b"), MemberViewBuilder("b").add("a").add("b")});
         matrix.syncWithModel();
         const QImage baseline = grabImage(matrix);
-        QCOMPARE(countPixels(baseline, theme().deadB), 0);
+        QCOMPARE(countPixels(baseline, theme().deadTint), 0);
         m_builder.after(1000);
         applyViews(partitionedCluster());
         matrix.syncWithModel();
         const QImage split = grabImage(matrix);
-        QVERIFY(countPixels(split, theme().deadB) > 100);
-        QVERIFY(countPixels(split, theme().aliveF) > 10);
+        QVERIFY(countPixels(split, theme().deadTint) > 100);
+        QVERIFY(countPixels(split, theme().aliveFill) > 10);
     }
 
     void hasThreeDisplayModes() {

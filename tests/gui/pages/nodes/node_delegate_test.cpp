@@ -61,7 +61,7 @@ private Q_SLOTS:
                            .take());
         const auto bar = [&](const char* name) {
             return countPixels(cell(m_model->findRow(name), NodeTableModel::Agreement, 78),
-                               theme().suspF);
+                               theme().suspectFill);
         };
         QCOMPARE(bar("x"), 0);
         QVERIFY(bar("y") > 10);

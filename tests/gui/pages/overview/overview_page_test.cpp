@@ -66,8 +66,8 @@ private Q_SLOTS:
         QCOMPARE(scene().maxScroll(), 0);
         QVERIFY(scene().axisArea.bottom() <= timeline()->height());
         const QImage image = grabImage(*timeline());
-        QVERIFY(countPixels(image, theme().deadF) > 500);
-        QVERIFY(countPixels(image, theme().confF) > 100);
+        QVERIFY(countPixels(image, theme().deadFill) > 500);
+        QVERIFY(countPixels(image, theme().disputedFill) > 100);
     }
 
     void problemLanesDisplaceTheRttChart() {

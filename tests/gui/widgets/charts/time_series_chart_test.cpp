@@ -43,8 +43,8 @@ private Q_SLOTS:
                          TimeSeries::makeReference("b", {{0, 3}, {10, 9}})},
                         0, 10);
         const QImage image = grabImage(chart);
-        QVERIFY(countPixels(image, theme().s1) > 50);
-        QVERIFY(countPixels(image, theme().s5) > 50);
+        QVERIFY(countPixels(image, theme().series1) > 50);
+        QVERIFY(countPixels(image, theme().series5) > 50);
         chart.setCrosshair(5);
         QVERIFY(readValue(chart).contains("a: no response"));
     }

@@ -14,16 +14,16 @@ private Q_SLOTS:
     void usesShadeOfCurrentTheme() {
         QCOMPARE(clusterColors().size(), 7);
         ThemeNotifier::instance().apply(ThemeChoice::Dark);
-        QCOMPARE(clusterColor(clusterColors()[3]), Theme::dark().s1);
+        QCOMPARE(clusterColor(clusterColors()[3]), Theme::dark().series1);
         ThemeNotifier::instance().apply(ThemeChoice::Light);
-        QCOMPARE(clusterColor(clusterColors()[3]), Theme::light().s1);
+        QCOMPARE(clusterColor(clusterColors()[3]), Theme::light().series1);
     }
 
     void acceptsCustomColorAndDefaultsInvalid() {
         QCOMPARE(clusterColor("#010203").name(), QStringLiteral("#010203"));
-        QCOMPARE(clusterColor({}), theme().s6);
-        QCOMPARE(clusterColor("no color"), theme().s6);
-        QCOMPARE(clusterSwatch(theme().s1, 10).deviceIndependentSize(), QSizeF(10, 10));
+        QCOMPARE(clusterColor({}), theme().series6);
+        QCOMPARE(clusterColor("no color"), theme().series6);
+        QCOMPARE(clusterSwatch(theme().series1, 10).deviceIndependentSize(), QSizeF(10, 10));
     }
 };
 

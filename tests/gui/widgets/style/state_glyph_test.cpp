@@ -69,10 +69,10 @@ private Q_SLOTS:
     void mapsStatesToGlyphsAndColors() {
         QCOMPARE(severityGlyph(swim::State::Suspect), Glyph::Suspect);
         QCOMPARE(severityGlyph(swim::State::Left), Glyph::Left);
-        QCOMPARE(stateColors(MemberState::Suspect).text, theme().suspT);
-        QCOMPARE(stateColors(MemberState::Dead).fill, theme().deadF);
-        QCOMPARE(stateColors(MemberState::Disputed).outline, theme().confO);
-        QCOMPARE(stateColors(MemberState::Left).tint, theme().leftB);
+        QCOMPARE(stateColors(MemberState::Suspect).text, theme().suspectText);
+        QCOMPARE(stateColors(MemberState::Dead).fill, theme().deadFill);
+        QCOMPARE(stateColors(MemberState::Disputed).outline, theme().disputedOutline);
+        QCOMPARE(stateColors(MemberState::Left).tint, theme().leftTint);
     }
 
     void labelHasRequestedSize() {

@@ -43,32 +43,33 @@ private Q_SLOTS:
         }
         verifyContrast(t, "text3", &Theme::text3, "surface", &Theme::surface);
         verifyContrast(t, "text3", &Theme::text3, "window", &Theme::window);
-        verifyContrast(t, "text", &Theme::text, "sel", &Theme::sel);
-        verifyContrast(t, "text2", &Theme::text2, "sel", &Theme::sel);
-        verifyContrast(t, "selText", &Theme::selText, "sel", &Theme::sel);
-        verifyContrast(t, "text", &Theme::text, "selIdle", &Theme::selIdle);
+        verifyContrast(t, "text", &Theme::text, "selection", &Theme::selection);
+        verifyContrast(t, "text2", &Theme::text2, "selection", &Theme::selection);
+        verifyContrast(t, "selectionText", &Theme::selectionText, "selection", &Theme::selection);
+        verifyContrast(t, "text", &Theme::text, "selectionInactive", &Theme::selectionInactive);
         verifyContrast(t, "onAccent", &Theme::onAccent, "accent", &Theme::accent);
         verifyContrast(t, "link", &Theme::link, "surface", &Theme::surface);
         verifyContrast(t, "error", &Theme::error, "surface", &Theme::surface);
         verifyContrast(t, "tooltipText", &Theme::tooltipText, "tooltip", &Theme::tooltip);
         verifyContrast(t, "onAccent", &Theme::onAccent, "danger", &Theme::danger);
-        verifyContrast(t, "ok", &Theme::ok, "okB", &Theme::okB);
-        verifyContrast(t, "repT", &Theme::repT, "repB", &Theme::repB);
+        verifyContrast(t, "ok", &Theme::ok, "okTint", &Theme::okTint);
+        verifyContrast(t, "replayText", &Theme::replayText, "replayTint", &Theme::replayTint);
     }
 
     void keepsStateLabelsReadable_data() { keepsTextReadable_data(); }
     void keepsStateLabelsReadable() {
         QFETCH(bool, dark);
         const Theme& t = dark ? Theme::dark() : Theme::light();
-        for (const auto background : {&Theme::surface, &Theme::sel}) {
-            verifyContrast(t, "aliveT", &Theme::aliveT, "surface or sel", background);
-            verifyContrast(t, "suspT", &Theme::suspT, "surface or sel", background);
-            verifyContrast(t, "deadT", &Theme::deadT, "surface or sel", background);
-            verifyContrast(t, "leftT", &Theme::leftT, "surface or sel", background);
+        for (const auto background : {&Theme::surface, &Theme::selection}) {
+            verifyContrast(t, "aliveText", &Theme::aliveText, "surface or selection", background);
+            verifyContrast(t, "suspectText", &Theme::suspectText, "surface or selection",
+                           background);
+            verifyContrast(t, "deadText", &Theme::deadText, "surface or selection", background);
+            verifyContrast(t, "leftText", &Theme::leftText, "surface or selection", background);
         }
-        verifyContrast(t, "suspT", &Theme::suspT, "suspB", &Theme::suspB);
-        verifyContrast(t, "deadT", &Theme::deadT, "deadB", &Theme::deadB);
-        verifyContrast(t, "leftT", &Theme::leftT, "leftB", &Theme::leftB);
+        verifyContrast(t, "suspectText", &Theme::suspectText, "suspectTint", &Theme::suspectTint);
+        verifyContrast(t, "deadText", &Theme::deadText, "deadTint", &Theme::deadTint);
+        verifyContrast(t, "leftText", &Theme::leftText, "leftTint", &Theme::leftTint);
     }
 
     void unreachableStandsOutFromEveryRtt() {
@@ -84,15 +85,17 @@ private Q_SLOTS:
         const QStringList schemes =
             QString(swimscope::recording::report::kStyleSheet).split("color-scheme:dark;");
         for (const Theme* t : {&Theme::light(), &Theme::dark()}) {
-            QCOMPARE(t->deadF, t->danger);
-            QCOMPARE(t->deadT, t->error);
-            QCOMPARE(t->suspT, t->warn);
-            QVERIFY(contrast(t->deadF, t->suspF) > 2);
+            QCOMPARE(t->deadFill, t->danger);
+            QCOMPARE(t->deadText, t->error);
+            QCOMPARE(t->suspectText, t->warning);
+            QVERIFY(contrast(t->deadFill, t->suspectFill) > 2);
             const std::pair<const char*, QColor> colors[] = {
-                {"alive", t->aliveF},       {"suspect", t->suspF},  {"dead", t->deadF},
-                {"disputed", t->confF},     {"left", t->leftO},     {"critical", t->error},
-                {"warning", t->warn},       {"info", t->info},      {"critical-back", t->errorB},
-                {"warning-back", t->warnB}, {"info-back", t->infoB}};
+                {"alive", t->aliveFill},         {"suspect", t->suspectFill},
+                {"dead", t->deadFill},           {"disputed", t->disputedFill},
+                {"left", t->leftOutline},        {"critical", t->error},
+                {"warning", t->warning},         {"info", t->info},
+                {"critical-back", t->errorTint}, {"warning-back", t->warningTint},
+                {"info-back", t->infoTint}};
             for (const auto& [name, color] : colors) {
                 const QString declaration = QString("--%1:%2").arg(name, color.name());
                 QVERIFY2(schemes.at(t->isDark ? 1 : 0).contains(declaration), name);
@@ -110,7 +113,7 @@ private Q_SLOTS:
             QVERIFY2((Theme::dark().*token.color).isValid(), token.name);
         }
         QVERIFY(names.contains("text"));
-        QVERIFY(names.contains("suspB"));
+        QVERIFY(names.contains("suspectTint"));
         for (const QColor& heat : Theme::dark().heat) {
             QVERIFY(heat.isValid());
         }

@@ -51,9 +51,9 @@ private Q_SLOTS:
         QCOMPARE(countPixels(row(true), theme().accent), 0);
         option.state = QStyle::State_Selected | QStyle::State_Active;
         QVERIFY(countPixels(row(true), theme().accent) > 20);
-        QVERIFY(countPixels(row(false), theme().sel) > 1000);
+        QVERIFY(countPixels(row(false), theme().selection) > 1000);
         option.state = QStyle::State_Selected;
-        QVERIFY(countPixels(row(false), theme().selIdle) > 1000);
+        QVERIFY(countPixels(row(false), theme().selectionInactive) > 1000);
     }
 
     void configuresTable() {

@@ -30,7 +30,7 @@ public:
 
 protected:
     void paintCell(QPainter& painter, const QRect& cell, int row, int column) override {
-        painter.fillRect(cell.adjusted(8, 8, -8, -8), theme().aliveF);
+        painter.fillRect(cell.adjusted(8, 8, -8, -8), theme().aliveFill);
         painted.insert({row, column});
     }
     QString cellText(int row, int column) const override {

@@ -80,7 +80,7 @@ private Q_SLOTS:
         const QImage image = renderImage({600, 500}, theme().surface, [&](QPainter& painter) {
             swimscope::gui::paintMessages(painter, ring.scene, sprites, ring.flights);
         });
-        QVERIFY(countPixels(image, theme().s2) > 20);
+        QVERIFY(countPixels(image, theme().series2) > 20);
     }
 
     void ignoresMessagesToUnknownHosts() {

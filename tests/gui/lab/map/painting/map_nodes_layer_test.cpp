@@ -38,10 +38,10 @@ private Q_SLOTS:
         frame->nodes[700].reportedState = swim::State::Dead;
         model.setFrame(frame);
         QCOMPARE(layer.sync(scene, sprites), 2);
-        QVERIFY(countPixels(layer.pixmap().toImage(), theme().suspF) > 3);
+        QVERIFY(countPixels(layer.pixmap().toImage(), theme().suspectFill) > 3);
         model.setFrame(labFrame(1000));
         QCOMPARE(layer.sync(scene, sprites), 2);
-        QCOMPARE(countPixels(layer.pixmap().toImage(), theme().suspF), 0);
+        QCOMPARE(countPixels(layer.pixmap().toImage(), theme().suspectFill), 0);
     }
 
     void restartClearsKilledLabel() {

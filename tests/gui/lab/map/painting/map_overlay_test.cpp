@@ -59,8 +59,8 @@ private Q_SLOTS:
         frame->nodes[2].reportedState = swim::State::Suspect;
         frame->nodes[2].suspicion =
             sim::LabSuspicion{frame->now - milliseconds(1), frame->now + milliseconds(1000), 0, 3};
-        QVERIFY(countPixels(renderTimers(frame), theme().suspF) > 50);
-        QCOMPARE(countPixels(renderTimers(labFrame(5)), theme().suspF), 0);
+        QVERIFY(countPixels(renderTimers(frame), theme().suspectFill) > 50);
+        QCOMPARE(countPixels(renderTimers(labFrame(5)), theme().suspectFill), 0);
     }
 
     void killedNodeHasNoTimer() {
