@@ -8,6 +8,7 @@ option(SWIMSCOPE_STATIC "Also link the CLI statically, if static archives are in
 option(SWIMSCOPE_TESTS "Build the tests" ${SWIMSCOPE_PROGRAMS})
 option(SWIMSCOPE_BENCH "Build the Google Benchmark programs" OFF)
 option(SWIMSCOPE_FAST_ENGINE "Optimize the engine in debug builds, for the simulator tests" OFF)
+option(SWIMSCOPE_PCH "Precompile the standard library and Qt headers" OFF)
 option(SWIMSCOPE_WERROR "Treat compiler warnings as errors (for developers and CI)" OFF)
 option(SWIMSCOPE_FUZZ "Build the libFuzzer targets with fuzzing instrumentation (clang)" OFF)
 
@@ -20,6 +21,13 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 find_program(SWIMSCOPE_CCACHE ccache)
 if(SWIMSCOPE_CCACHE)
   set(CMAKE_CXX_COMPILER_LAUNCHER ${SWIMSCOPE_CCACHE})
+endif()
+
+# A debug build links about 50 test programs, which is much faster with mold.
+if(PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Debug)
+  include(CheckLinkerFlag)
+  check_linker_flag(CXX -fuse-ld=mold SWIMSCOPE_HAS_MOLD)
+  add_link_options($<$<BOOL:${SWIMSCOPE_HAS_MOLD}>:-fuse-ld=mold>)
 endif()
 
 add_library(swimscope_options INTERFACE)
@@ -35,6 +43,10 @@ target_compile_options(swimscope_options INTERFACE
 target_compile_options(swimscope_options INTERFACE
   $<$<AND:$<CXX_COMPILER_ID:GNU>,$<BOOL:${SWIMSCOPE_PROGRAMS}>>:--param=ggc-min-heapsize=1000000>)
 target_include_directories(swimscope_options INTERFACE ${PROJECT_SOURCE_DIR})
+if(SWIMSCOPE_PCH)
+  target_precompile_headers(swimscope_options INTERFACE <algorithm> <chrono> <deque> <filesystem>
+    <functional> <map> <memory> <optional> <set> <span> <sstream> <string> <variant> <vector>)
+endif()
 
 # Builds a target with -O1 instead of -O2, which saves 20% of the compile time. Use it for targets
 # that are not CPU-bound.

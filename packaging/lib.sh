@@ -28,9 +28,9 @@ test_packages=(
     "${build_packages[@]}" "${window_packages[@]}" "${virtual_display_packages[@]}"
     libgtest-dev libgmock-dev nlohmann-json3-dev python3 fonts-noto-core
     serf prometheus prometheus-alertmanager golang-go golang-github-hashicorp-memberlist-dev
-    iproute2 nftables dbus-daemon doxygen man-db fish zsh gdb
+    iproute2 nftables dbus-daemon doxygen man-db fish zsh gdb mold
 )
-developer_packages=(openssh-server clang clang-tidy clang-format libclang-rt-dev libbenchmark-dev)
+developer_packages=(openssh-server clang clang-tidy clang-format libclang-rt-dev libbenchmark-dev mold)
 
 log_step() { printf '== %s\n' "$*"; }
 

@@ -22,6 +22,9 @@ foreach(layer platform base wire io swim poller apps diagnosis events net cluste
     add_executable(${layer}_test ${sources})
     target_link_libraries(${layer}_test PRIVATE swimscope_${layer} GTest::gtest_main)
     set_target_properties(${layer}_test PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
+    if(SWIMSCOPE_PCH)
+      target_precompile_headers(${layer}_test PRIVATE <gtest/gtest.h>)
+    endif()
     target_compile_definitions(${layer}_test PRIVATE
       SWIMSCOPE_VECTORS="${CMAKE_CURRENT_SOURCE_DIR}/vectors"
       SWIMSCOPE_DEMOS="${CMAKE_SOURCE_DIR}/resources/demos")

@@ -31,7 +31,7 @@ foreach(folder models bridge widgets pages lab app)
   add_executable(${program} ${sources} support/test_program.cpp)
   target_link_libraries(${program} PRIVATE swimscope_${folder} Qt6::Test)
   # Qt headers dominate the compile time of a small test, so all files share one unity unit.
-  set_target_properties(${program} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
+  set_target_properties(${program} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
   target_compile_definitions(${program} PRIVATE
     SWIMSCOPE_RESOURCES="${CMAKE_SOURCE_DIR}/resources")
   if(folder MATCHES "^(models|bridge)$")
@@ -58,12 +58,8 @@ foreach(folder models bridge widgets pages lab app)
       SKIP_REGULAR_EXPRESSION ": not run: ")
     # The default font of the tests is DejaVu Sans. Noto Sans is narrower and has taller lines.
     if(folder MATCHES "^(widgets|pages|lab|app)$")
-      set(labels gui full)
-      if(name MATCHES "^(text_clipping|welcome_page)$")
-        set(labels gui)
-      endif()
       add_test(NAME gui.noto.${folder}.${name} COMMAND ${command})
-      set_tests_properties(gui.noto.${folder}.${name} PROPERTIES LABELS "${labels}" TIMEOUT 300
+      set_tests_properties(gui.noto.${folder}.${name} PROPERTIES LABELS "gui;full" TIMEOUT 300
         SKIP_REGULAR_EXPRESSION ": not run: "
         ENVIRONMENT "QT_QPA_PLATFORM=${platform};FONTCONFIG_FILE=${PROJECT_BINARY_DIR}/tests/fonts-noto.conf")
     endif()
@@ -89,10 +85,9 @@ endif()
 if(TARGET gui_app_test)
   add_test(NAME gui.app.text_clipping_dense COMMAND gui_app_test text_clipping)
   set_tests_properties(gui.app.text_clipping_dense PROPERTIES
-    ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QT_SCALE_FACTOR=1.5" LABELS gui
-    TIMEOUT 300)
+    ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QT_SCALE_FACTOR=1.5" LABELS "gui;full")
   # These take longest (about 40 s of CPU time each), so they start first. Their timeout allows for
-  # a heavily loaded io.
+  # a heavily loaded machine.
   set_tests_properties(gui.app.text_clipping gui.app.text_clipping_dense
     gui.noto.app.text_clipping PROPERTIES COST 100 TIMEOUT 900)
 endif()

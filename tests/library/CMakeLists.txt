@@ -39,7 +39,7 @@ add_step(names installed_library "" ${CMAKE_CXX_COMPILER} -std=c++20 -fsyntax-on
 add_step(subproject "" "" ${CMAKE_COMMAND} ${project}
   -DFROM=${CMAKE_CURRENT_SOURCE_DIR}/subproject -DTO=${CMAKE_CURRENT_BINARY_DIR}/subproject
   "-DFLAGS=${CMAKE_CXX_FLAGS}" -P ${script})
-set_tests_properties(library.subproject PROPERTIES COST 100)
+set_tests_properties(library.subproject PROPERTIES COST 100 LABELS "unit;full")
 if(TARGET swimscope_reference)
   add_step(reference "" "" ${CMAKE_COMMAND} --build ${PROJECT_BINARY_DIR}
     --target swimscope_reference)

@@ -46,6 +46,5 @@ add_test(NAME studies.ablation COMMAND swimscope-study ablation --per-cause 5)
 set_tests_properties(studies.program studies.chaos_fixed_seeds PROPERTIES LABELS unit TIMEOUT 1200)
 set_tests_properties(studies.chaos_random_seeds PROPERTIES LABELS "unit;full" TIMEOUT 1200)
 # These are not labeled "unit", because they would take an hour in a sanitizer build.
-set_tests_properties(studies.diagnosis_fixed_seeds studies.ablation
-  PROPERTIES LABELS study TIMEOUT 1200 COST 100)
-set_tests_properties(studies.diagnosis_random_seeds PROPERTIES LABELS "study;full" TIMEOUT 1200)
+set_tests_properties(studies.diagnosis_fixed_seeds studies.diagnosis_random_seeds studies.ablation
+  PROPERTIES LABELS "study;full" TIMEOUT 1200 COST 100)
