@@ -59,7 +59,11 @@ class PollConnectivityTest(Case):
             lambda: connectivity.is_delivered("b", "c") is False and connectivity.is_delivered(
                 "c", "b") is True, "the direction that fails, and the one that works",
             REPORTED_WITHIN)
-        self.record(f"a drop from b to c was seen after {time.monotonic() - since:.1f} s")
+        took = time.monotonic() - since
+        at, _ = connectivity.wait_event("finding", kind="link-one-way",
+                                        timeout=REPORTED_WITHIN - took)
+        self.record(f"a drop from b to c was seen after {took:.1f} s and a finding after "
+                    f"{at - since:.1f} s")
         self.assertEqual(connectivity.wait_exit(), 1)
 
     def test_a_drop_in_both_directions(self):

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <utility>
 
 #include "engine/cli/commands/poll_command.h"
 #include "engine/cli/commands/time_limit.h"
@@ -59,6 +60,12 @@ private:
             !(isFindingDue || results.status->hasUndecidedCause())) {
             return finish();
         }
+        if (isFindingDue && !std::exchange(m_hasRepeated, true)) {
+            // A link is at fault only if other links of its nodes worked after it failed, so the
+            // links that were probed earlier must be probed again.
+            submit(session::ConnectivityCommand{/*confirmed=*/true});
+            return;
+        }
         m_progress.show(base::toSeconds(elapsed) / base::toSeconds(kDiagnosisTimeLimit),
                         "Testing possible causes");
         after(kCauseCheckInterval, [this] { awaitCause(); });
@@ -70,6 +77,7 @@ private:
 
     base::Instant m_start = m_loop.now();
     bool m_isMeasuring = false;
+    bool m_hasRepeated = false;
     std::size_t m_pairs = 0;
     std::size_t m_probed = 0;
     bool m_refused = false;
