@@ -361,13 +361,6 @@
             </translation>
         </message>
         <message numerus="yes">
-            <source>%n failed</source>
-            <translation>
-                <numerusform>%n failed</numerusform>
-                <numerusform>%n failed</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
             <source>partition with %n group(s)</source>
             <translation>
                 <numerusform>partition with %n group</numerusform>

@@ -7966,11 +7966,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>、</translation>
         </message>
         <message>
-            <source>failed</source>
-            <comment>node state</comment>
-            <translation>故障</translation>
-        </message>
-        <message>
             <source>d MMM</source>
             <comment>QDate format</comment>
             <translation>M月d日</translation>
@@ -11606,12 +11601,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             </translation>
         </message>
         <message numerus="yes">
-            <source>%n failed</source>
-            <translation>
-                <numerusform>%n 个节点故障</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
             <source>partition with %n group(s)</source>
             <translation>
                 <numerusform>网络分区（%n 组）</numerusform>
@@ -12703,10 +12692,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Reaped from all member lists as of %1, but the agents still report the node as %2.</source>
             <translation>已从所有成员表中清除（时间：%1），但 agent 仍将该节点报告为 %2。</translation>
-        </message>
-        <message>
-            <source>Failed since %1.</source>
-            <translation>故障时间：%1。</translation>
         </message>
     </context>
     <context>

@@ -237,14 +237,14 @@ QString TextFormat::toolTip(const QString& first, const QString& tip) {
     return toRichText(first + QLatin1Char('\n')).chopped(5) + tip.sliced(kRichTextTag.size());
 }
 
-QString TextFormat::stateLabel(MemberState state, bool callsDeadNodesFailed) {
+QString TextFormat::stateLabel(MemberState state) {
     switch (state) {
         case MemberState::Alive:
             return tr("alive");
         case MemberState::Suspect:
             return tr("suspect");
         case MemberState::Dead:
-            return callsDeadNodesFailed ? tr("failed", "node state") : tr("dead");
+            return tr("dead");
         case MemberState::Left:
             return tr("left");
         case MemberState::Disputed:

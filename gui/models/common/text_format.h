@@ -83,8 +83,7 @@ public:
     /// Returns a tool tip with the line `first` above `tip`, which may be plain text or a result of
     /// toolTip().
     static QString toolTip(const QString& first, const QString& tip);
-    /// See diagnosis::ClusterStatus::callsDeadNodesFailed().
-    static QString stateLabel(MemberState state, bool callsDeadNodesFailed = false);
+    static QString stateLabel(MemberState state);
     static QString stateLabel(swim::State state);
     /// Formats tags as "role=db zone=a".
     static QString tags(const apps::Tags& tags);

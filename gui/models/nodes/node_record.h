@@ -91,8 +91,6 @@ struct NodeRecord {
     QString serfStatus;
     /// The entry of the engine's cluster status from which the record was last updated.
     std::optional<diagnosis::MemberStatus> memberStatus;
-    /// See diagnosis::ClusterStatus::callsDeadNodesFailed().
-    bool callsDeadNodesFailed = false;
     /// True if the record comes from a session in Observe mode.
     bool isPolled = false;
     /// True if the record describes the member list of a lab's viewpoint, which is not polled.

@@ -228,7 +228,6 @@ void NodeStore::applyStatus(const events::StatusUpdated& event) {
         m_recordIndices.push_back(findOrCreate(status));
         NodeRecord& record = m_records[static_cast<std::size_t>(m_recordIndices.back())];
         record.isLabView = event.isLabView;
-        record.callsDeadNodesFailed = m_status->callsDeadNodesFailed();
         // Only the local node's own events decide whether it is shown as left, because peers may
         // still list it as left after it has rejoined.
         const bool isLeft = m_hasLeft || status.verdict() == diagnosis::Verdict::Left;

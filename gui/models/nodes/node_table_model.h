@@ -98,10 +98,6 @@ public:
     /// Returns the time since which no node has responded, in milliseconds since the epoch. The
     /// table has not been updated since that time.
     std::optional<qint64> connectionLostSince() const { return m_store.connectionLostSince(); }
-    /// See NodeRecord::callsDeadNodesFailed, which is the same for all nodes.
-    bool callsDeadNodesFailed() const {
-        return m_store.size() > 0 && m_store.at(0).callsDeadNodesFailed;
-    }
     /// Returns true if NodeColumn::hasData of `column` is true for some node.
     bool hasColumnData(int column) const { return m_counts.populatedColumns.contains(column); }
 

@@ -29,7 +29,7 @@ QString stateText(const NodeRecord& record) {
     if (record.state() == MemberState::Alive && record.serfStatus == QLatin1String("leaving")) {
         return NodeRow::tr("leaving");
     }
-    return TextFormat::stateLabel(record.state(), record.callsDeadNodesFailed);
+    return TextFormat::stateLabel(record.state());
 }
 
 QString describeSuspecter(const Suspecter& suspecter) {

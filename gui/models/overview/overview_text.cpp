@@ -9,14 +9,14 @@
 
 namespace swimscope::gui {
 
-QString OverviewText::stateLabel(recording::LaneState state, bool callsDeadNodesFailed) {
+QString OverviewText::stateLabel(recording::LaneState state) {
     switch (state) {
         case recording::LaneState::Alive:
             return TextFormat::stateLabel(MemberState::Alive);
         case recording::LaneState::Suspect:
             return TextFormat::stateLabel(MemberState::Suspect);
         case recording::LaneState::Dead:
-            return TextFormat::stateLabel(MemberState::Dead, callsDeadNodesFailed);
+            return TextFormat::stateLabel(MemberState::Dead);
         case recording::LaneState::Left:
             return TextFormat::stateLabel(MemberState::Left);
         case recording::LaneState::Partitioned:
@@ -36,10 +36,8 @@ QString OverviewText::period(const recording::TimeRange& time) {
              TextFormat::duration(time.length().count()));
 }
 
-QString OverviewText::describeInterval(const recording::StateInterval& interval,
-                                       bool callsDeadNodesFailed) {
-    return tr("%1: %2", "state and period")
-        .arg(stateLabel(interval.state, callsDeadNodesFailed), period(interval.time));
+QString OverviewText::describeInterval(const recording::StateInterval& interval) {
+    return tr("%1: %2", "state and period").arg(stateLabel(interval.state), period(interval.time));
 }
 
 QString OverviewText::describeGap(const recording::TimeRange& gap) {
@@ -112,13 +110,13 @@ QString OverviewText::rowLabel(const LaneRow& row) {
     return row.name;
 }
 
-QString OverviewText::describeRow(const LaneRow& row, bool callsDeadNodesFailed) {
+QString OverviewText::describeRow(const LaneRow& row) {
     constexpr qsizetype kMaxParts = 8;
     QStringList parts{rowLabel(row)};
     for (auto it = row.intervals.rbegin(); it != row.intervals.rend() && parts.size() < kMaxParts;
          ++it) {
         if (it->state != recording::LaneState::Alive || it == row.intervals.rbegin()) {
-            parts << describeInterval(*it, callsDeadNodesFailed);
+            parts << describeInterval(*it);
         }
     }
     if (!row.suspicions.empty()) {

@@ -13,12 +13,11 @@ class OverviewText {
     Q_DECLARE_TR_FUNCTIONS(OverviewText)
 
 public:
-    /// Returns the name of a state. The dead state is "failed" if `callsDeadNodesFailed` is true.
-    static QString stateLabel(recording::LaneState state, bool callsDeadNodesFailed);
+    /// Returns the name of a state.
+    static QString stateLabel(recording::LaneState state);
     /// Formats a period, as in "03:12:41 to 03:14:02 (1 min 21 s)".
     static QString period(const recording::TimeRange& time);
-    static QString describeInterval(const recording::StateInterval& interval,
-                                    bool callsDeadNodesFailed);
+    static QString describeInterval(const recording::StateInterval& interval);
     static QString describeGap(const recording::TimeRange& gap);
     static QString describeSuspicion(const recording::SummarySuspicion& suspicion);
     static QString describeRtt(const recording::RttRollup& rollup);
@@ -32,7 +31,7 @@ public:
 
     static QString rowLabel(const LaneRow& row);
     /// Returns the label of a row and its most recent problems, for screen readers.
-    static QString describeRow(const LaneRow& row, bool callsDeadNodesFailed);
+    static QString describeRow(const LaneRow& row);
 };
 
 }  // namespace swimscope::gui

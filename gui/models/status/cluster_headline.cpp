@@ -89,8 +89,7 @@ QString ClusterHeadline::shortText() const {
     }
     const diagnosis::VerdictCounts& counts = m_status->counts;
     if (counts.dead > 0) {
-        return m_status->callsDeadNodesFailed() ? tr("%n failed", nullptr, count(counts.dead))
-                                                : tr("%n dead", nullptr, count(counts.dead));
+        return tr("%n dead", nullptr, count(counts.dead));
     }
     if (counts.suspect > 0) {
         return tr("%n suspect", nullptr, count(counts.suspect));

@@ -50,9 +50,7 @@ QString StateCounts::staleSinceText() const {
 QString StateCounts::summaryText() const {
     QStringList parts;
     for (const MemberState state : visibleStates()) {
-        parts << QStringLiteral("%1 %2")
-                     .arg(count(state))
-                     .arg(TextFormat::stateLabel(state, m_model.callsDeadNodesFailed()));
+        parts << QStringLiteral("%1 %2").arg(count(state)).arg(TextFormat::stateLabel(state));
     }
     if (const QString when = staleSinceText(); !when.isEmpty()) {
         parts << when;
@@ -74,9 +72,7 @@ int StateCounts::contentWidth(bool withNames) const {
     int width = kGap;
     for (const MemberState state : visibleStates()) {
         width += kCountGlyphSize + kGap + strong.horizontalAdvance(QString::number(count(state)));
-        width += !withNames ? 0
-                            : 4 + body.horizontalAdvance(TextFormat::stateLabel(
-                                      state, m_model.callsDeadNodesFailed()));
+        width += !withNames ? 0 : 4 + body.horizontalAdvance(TextFormat::stateLabel(state));
         width += kItemSpacing;
     }
     return width + body.horizontalAdvance(staleSinceText());
@@ -107,8 +103,7 @@ void StateCounts::paintEvent(QPaintEvent*) {
         draw(QString::number(nodes), strong, nodes > 0 && !stale ? theme().text : theme().text3);
         if (withNames) {
             left += 4;
-            draw(TextFormat::stateLabel(state, m_model.callsDeadNodesFailed()), body,
-                 stale ? theme().text3 : theme().text2);
+            draw(TextFormat::stateLabel(state), body, stale ? theme().text3 : theme().text2);
         }
         left += kItemSpacing;
     }

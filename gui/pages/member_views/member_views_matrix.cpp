@@ -206,8 +206,7 @@ void MemberViewsMatrix::paintEntry(QPainter& painter, const QRect& cell, int row
 QString MemberViewsMatrix::rowNote(int row) const {
     const diagnosis::MemberStatus& member = m_model.snapshot().memberStatus(row);
     return tr("%1 %2/%3", "verdict, agreeing observers, total observers")
-        .arg(TextFormat::stateLabel(toMemberState(member.nodeVerdict()),
-                                    m_model.snapshot().status->callsDeadNodesFailed()))
+        .arg(TextFormat::stateLabel(toMemberState(member.nodeVerdict())))
         .arg(member.agreeingObserverCount())
         .arg(member.observerCount());
 }

@@ -74,7 +74,7 @@ QWidget* NodeReportView::makeHistorySection() {
 void NodeReportView::showNode(const NodeTableModel& model, const NodeRecord& record,
                               const std::optional<NodeHistory>& recorded, qint64 now) {
     m_glyph->setGlyph(severityGlyph(record.state()));
-    m_glyph->setAccessibleName(TextFormat::stateLabel(record.state(), record.callsDeadNodesFailed));
+    m_glyph->setAccessibleName(TextFormat::stateLabel(record.state()));
     m_name->setText(record.name);
     m_name->setToolTip(TextFormat::toolTip(record.name));
     QStringList summary{record.address.isEmpty() ? tr("address unknown") : record.address,
@@ -103,7 +103,6 @@ void NodeReportView::showNode(const NodeTableModel& model, const NodeRecord& rec
     m_summary->setText(summary.join(QStringLiteral("  ·  ")));
     showStatusBanner(record, now);
     m_roundTrip->showNode(record, recorded, now);
-    m_historyBar->setCallsDeadNodesFailed(record.callsDeadNodesFailed);
     if (recorded) {
         m_historyBar->setRecording(*recorded);
     } else {

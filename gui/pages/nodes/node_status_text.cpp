@@ -52,8 +52,7 @@ QString describeDisputedNode(const NodeRecord& record, qint64 now) {
                     : NodeStatusText::tr("Reported as %3 by %1 of %2 nodes.")
                           .arg(record.agreeingCount())
                           .arg(record.observerCount())
-                          .arg(TextFormat::stateLabel(toMemberState({record.verdict.verdict}),
-                                                      record.callsDeadNodesFailed)));
+                          .arg(TextFormat::stateLabel(toMemberState({record.verdict.verdict}))));
 }
 
 QString describeDeadNode(const NodeRecord& record, qint64 now) {
@@ -65,8 +64,7 @@ QString describeDeadNode(const NodeRecord& record, qint64 now) {
                    "The node did not respond to probes or refute the suspicion in time.");
     }
     const QString since =
-        bold((record.callsDeadNodesFailed ? NodeStatusText::tr("Failed since %1.")
-                                          : NodeStatusText::tr("Dead since %1."))
+        bold(NodeStatusText::tr("Dead since %1.")
                  .arg(TextFormat::startTime(record.since, record.isStartTimeEstimated)));
     return record.suspectedBy.empty() ? since
                                       : since + NodeStatusText::tr("Declared dead by %1.")

@@ -191,7 +191,7 @@ void OverviewPainter::paintRows() {
         }
         const int margin = (m_scene.rowHeight - barHeight) / 2;
         paintLane(m_painter, m_scene.scale, box.top() + margin, barHeight, row.intervals,
-                  row.suspicions, m_scene.callsDeadNodesFailed);
+                  row.suspicions);
         paintFocus(item, {QPointF(label.left() - 4, box.top()),
                           QPointF(m_scene.scale.right + 3, box.bottom())});
     }
@@ -247,7 +247,7 @@ void OverviewPainter::paintLegend() {
         const QRectF swatch(box.left(), std::round(box.center().y()) - scaled(6), scaled(14),
                             scaled(12));
         if (i < stateCount) {
-            paintLaneState(m_painter, swatch, m_scene.states[i], m_scene.callsDeadNodesFailed);
+            paintLaneState(m_painter, swatch, m_scene.states[i]);
         } else if (i == stateCount) {
             paintSuspicionTick(m_painter, swatch.right() - 3, swatch.top(), swatch.height());
         } else if (i == stateCount + 1) {

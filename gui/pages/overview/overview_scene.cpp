@@ -6,7 +6,6 @@
 #include <cmath>
 #include <set>
 
-#include "engine/recording/summary_product.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/overview/overview_text.h"
 #include "gui/widgets/style/type_scale.h"
@@ -77,7 +76,7 @@ std::vector<recording::LaneState> listLegendStates(const recording::Summary& sum
 int layOutLegend(OverviewScene& scene) {
     QStringList labels;
     for (const recording::LaneState state : scene.states) {
-        labels << OverviewText::stateLabel(state, scene.callsDeadNodesFailed);
+        labels << OverviewText::stateLabel(state);
     }
     labels << OverviewScene::tr("suspicion") << OverviewScene::tr("not observed");
     if (scene.summary->isTruncated) {
@@ -115,7 +114,7 @@ QString describeLanePosition(const OverviewScene& scene, const LaneRow& row, dou
     constexpr qsizetype kMaxLines = 8;
     for (const recording::StateInterval& interval : row.intervals) {
         if (overlaps(interval.time, reach) && lines.size() < kMaxLines) {
-            lines << OverviewText::describeInterval(interval, scene.callsDeadNodesFailed);
+            lines << OverviewText::describeInterval(interval);
         }
     }
     for (const recording::SummarySuspicion& suspicion : scene.summary->suspicions) {
@@ -157,7 +156,6 @@ OverviewScene OverviewScene::create(const HistoryModel& history, LaneOptions opt
                                (hasUnlabeled ? scaled(kUnlabeledRowHeight) : 0);
 
     scene.states = listLegendStates(summary);
-    scene.callsDeadNodesFailed = recording::callsDeadNodesFailed(summary);
     const int legendHeight = layOutLegend(scene);
     const int spacing = scaled(4);
     const int shared =
@@ -216,7 +214,7 @@ QString OverviewScene::itemKey(int item) const {
 
 QString OverviewScene::describeItem(int item) const {
     return band(item) != nullptr ? OverviewText::describeBand(*band(item))
-                                 : OverviewText::describeRow(*row(item), callsDeadNodesFailed);
+                                 : OverviewText::describeRow(*row(item));
 }
 
 QRectF OverviewScene::itemRect(int item) const {

@@ -50,7 +50,6 @@ public:
     /// truncated. The areas are relative to `legendArea` and start with the swatch.
     std::vector<std::pair<QString, QRectF>> legend;
     /// If true, the dead state is labeled "failed", as in Consul and Nomad.
-    bool callsDeadNodesFailed = false;
 
     /// The areas have the full width. `rttArea` is empty if no RTT was measured or if lanes with
     /// problems need its space.

@@ -85,8 +85,7 @@ QRectF placeTimeLabel(const QPainter& painter, const QPointF& top, const QString
 
 }  // namespace
 
-void paintLaneState(QPainter& painter, const QRectF& box, LaneState state,
-                    bool callsDeadNodesFailed) {
+void paintLaneState(QPainter& painter, const QRectF& box, LaneState state) {
     const LaneStyle style = laneStyle(state);
     const double inset =
         isQuietState(state) ? std::round(box.height() * (1 - kQuietHeightShare) / 2) : 0;
@@ -110,7 +109,7 @@ void paintLaneState(QPainter& painter, const QRectF& box, LaneState state,
                        style.text);
     }
     const QRectF textBox = bar.adjusted(hasOutline ? scaled(5) : markWidth, 0, -3, 0);
-    const QString label = OverviewText::stateLabel(state, callsDeadNodesFailed);
+    const QString label = OverviewText::stateLabel(state);
     painter.setFont(fontForRole(FontRole::Tiny));
     const QFontMetrics metrics = painter.fontMetrics();
     if (metrics.ascent() <= bar.height() + 1 &&
@@ -128,7 +127,7 @@ void paintSuspicionTick(QPainter& painter, double x, double top, double height) 
 
 void paintLane(QPainter& painter, const WallTimeScale& scale, double top, double height,
                std::span<const recording::StateInterval> intervals,
-               std::span<const recording::WallTime> suspicions, bool callsDeadNodesFailed) {
+               std::span<const recording::WallTime> suspicions) {
     // Short problems are widened, so they are painted over the quiet states.
     const auto paintStates = [&](bool quiet) {
         QRectF previous;
@@ -143,7 +142,7 @@ void paintLane(QPainter& painter, const WallTimeScale& scale, double top, double
                 interval.state == LaneState::Alive ? width : std::max(width, kMinStateWidth),
                 height);
             if (box.width() > 0 && (box != previous || interval.state == LaneState::Dead)) {
-                paintLaneState(painter, box, interval.state, callsDeadNodesFailed);
+                paintLaneState(painter, box, interval.state);
                 previous = box;
             }
         }

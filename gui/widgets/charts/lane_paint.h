@@ -13,15 +13,14 @@ class QPainter;
 namespace swimscope::gui {
 
 /// Paints one state in `box`, which has the full height of a lane. A wide box gets the state's
-/// name. The dead state is labeled "failed" if `callsDeadNodesFailed` is true.
-void paintLaneState(QPainter& painter, const QRectF& box, recording::LaneState state,
-                    bool callsDeadNodesFailed);
+/// name.
+void paintLaneState(QPainter& painter, const QRectF& box, recording::LaneState state);
 /// Paints the tick of a suspicion, centered on `x`.
 void paintSuspicionTick(QPainter& painter, double x, double top, double height);
 /// Paints the states and suspicions of a lane. Both must be sorted by time.
 void paintLane(QPainter& painter, const WallTimeScale& scale, double top, double height,
                std::span<const recording::StateInterval> intervals,
-               std::span<const recording::WallTime> suspicions, bool callsDeadNodesFailed);
+               std::span<const recording::WallTime> suspicions);
 /// Paints the hatching of a period that was not observed.
 void paintGap(QPainter& painter, const QRectF& box);
 /// Paints those of `gaps` that overlap the scale.

@@ -75,10 +75,10 @@ void StateHistoryBar::setRecording(const NodeHistory& history) {
 QString StateHistoryBar::describeInterval(std::size_t i) const {
     const recording::StateInterval& interval = m_history.intervals[i];
     if (m_isRecording) {
-        return OverviewText::describeInterval(interval, m_callsDeadNodesFailed);
+        return OverviewText::describeInterval(interval);
     }
     return tr("%1 for %3 starting at %2, incarnation %4")
-        .arg(OverviewText::stateLabel(interval.state, m_callsDeadNodesFailed),
+        .arg(OverviewText::stateLabel(interval.state),
              TextFormat::timeOfDay(toEpochTime(interval.time.from)),
              TextFormat::duration(interval.time.length().count()))
         .arg(m_incarnations[i]);
@@ -117,8 +117,7 @@ void StateHistoryBar::paintEvent(QPaintEvent*) {
     const WallTimeScale mapping = scale();
     const int laneHeight = scaled(kHistoryLaneHeight);
     paintGaps(painter, mapping, 2, laneHeight, m_history.gaps);
-    paintLane(painter, mapping, 2, laneHeight, m_history.intervals, m_history.suspicions,
-              m_callsDeadNodesFailed);
+    paintLane(painter, mapping, 2, laneHeight, m_history.intervals, m_history.suspicions);
     paintCursorLine(painter, mapping, 0, laneHeight + 4, m_history.cursor);
     painter.setFont(fontForRole(FontRole::Tiny));
     painter.setPen(theme().axis);

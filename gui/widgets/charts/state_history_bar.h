@@ -20,7 +20,6 @@ public:
     /// Shows a recorded history in its time range.
     void setRecording(const NodeHistory& history);
     /// If enabled, the dead state is labeled "failed". Call this before setting the history.
-    void setCallsDeadNodesFailed(bool enabled) { m_callsDeadNodesFailed = enabled; }
     /// Returns how many times the node was suspected.
     int suspicionCount() const;
     QSize sizeHint() const override { return {300, 36}; }
@@ -43,7 +42,6 @@ private:
     /// The incarnation in each interval of a node record.
     std::vector<std::uint32_t> m_incarnations;
     bool m_isRecording = false;
-    bool m_callsDeadNodesFailed = false;
     double m_zoom = 1;
 };
 

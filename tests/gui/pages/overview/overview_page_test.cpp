@@ -104,12 +104,12 @@ private Q_SLOTS:
         QVERIFY(scene().describePosition(scene().rttArea.center()).contains("Slowest node: n1"));
     }
 
-    void callsDeadConsulNodesFailed() {
+    void callsDeadConsulNodesDead() {
         SummaryBuilder builder;
         builder.nodes("a", 2, {{"role", "node"}, {"dc", "dc1"}, {"id", "1"}});
         builder.state("a2", State::Dead, 200, 600).load(*m_history);
         const auto consul = OverviewScene::create(*m_history, {}, {976, 300});
-        QVERIFY(consul.describeItem(consul.findItem("node a2")).contains("failed: "));
+        QVERIFY(consul.describeItem(consul.findItem("node a2")).contains("dead: "));
     }
 
     void clickingABandSeeksIntoTheFinding() {
