@@ -281,7 +281,12 @@ QList<QToolButton*> makeSegmentButtons(QWidget* parent, const QString& objectNam
         button->setCheckable(true);
         button->setChecked(i == 0);
         button->setFocusPolicy(Qt::StrongFocus);
-        const char* position = i == 0 ? "first" : (i == count - 1 ? "last" : "middle");
+        const char* position = "middle";
+        if (i == 0) {
+            position = "first";
+        } else if (i == count - 1) {
+            position = "last";
+        }
         button->setProperty("segment", QLatin1String(position));
         group->addButton(button, i);
         buttons << button;

@@ -33,7 +33,12 @@ apps::Application detectNodeApplication(const NodeRecord& record, bool serf) {
         role.product = "Swimscope";
     }
     const bool inRing = record.memberStatus && !record.memberStatus->ringTags()->empty();
-    const char* stateName = serf ? "serf" : inRing ? "dskit" : "";
+    const char* stateName = "";
+    if (serf) {
+        stateName = "serf";
+    } else if (inRing) {
+        stateName = "dskit";
+    }
     return apps::detectApplication(TextFormat::unescapeNodeName(record.name), role, stateName);
 }
 

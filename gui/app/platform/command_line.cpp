@@ -155,9 +155,13 @@ ConnectionSettings toConnectionSettings(const CLI::App& app, const session::Live
 
 ConnectionSettings readCluster(const CLI::App& app, const ConnectionArguments& given) {
     session::LiveSettings live = given.settings;
-    live.mode = given.observe.empty() ? AccessMode::Join
-                : given.tcpOnly       ? AccessMode::ObserveTcp
-                                      : AccessMode::Observe;
+    if (given.observe.empty()) {
+        live.mode = AccessMode::Join;
+    } else if (given.tcpOnly) {
+        live.mode = AccessMode::ObserveTcp;
+    } else {
+        live.mode = AccessMode::Observe;
+    }
     live.seeds.insert(live.seeds.end(), given.observe.begin(), given.observe.end());
     if (live.mode == AccessMode::Join && live.app == "alertmanager") {
         reject("--app alertmanager requires --observe");

@@ -14,10 +14,14 @@ namespace {
 QtMessageHandler previousMessageHandler = nullptr;
 
 void logQtMessage(QtMsgType type, const QMessageLogContext& context, const QString& message) {
-    const logging::Level level = type == QtDebugMsg     ? logging::Level::Debug
-                                 : type == QtInfoMsg    ? logging::Level::Info
-                                 : type == QtWarningMsg ? logging::Level::Warning
-                                                        : logging::Level::Error;
+    logging::Level level = logging::Level::Error;
+    if (type == QtDebugMsg) {
+        level = logging::Level::Debug;
+    } else if (type == QtInfoMsg) {
+        level = logging::Level::Info;
+    } else if (type == QtWarningMsg) {
+        level = logging::Level::Warning;
+    }
     logging::write(level, "qt", message.toStdString());
     // Qt aborts after a fatal message, possibly before the log's thread has written it.
     if (type == QtFatalMsg || !logging::isEnabled(level) || !logging::isWritingToStderr()) {

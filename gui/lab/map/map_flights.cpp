@@ -112,9 +112,13 @@ void MapFlights::addFlight(const sim::LabMessage& message, double wallMs, bool l
     Flight flight;
     flight.message = message;
     flight.startMs = wallMs;
-    flight.durationMs = m_reducedMotion          ? kStaticFlightMs
-                        : natural < kMinFlightMs ? kMinFlightMs
-                                                 : 0;
+    if (m_reducedMotion) {
+        flight.durationMs = kStaticFlightMs;
+    } else if (natural < kMinFlightMs) {
+        flight.durationMs = kMinFlightMs;
+    } else {
+        flight.durationMs = 0;
+    }
     flight.lost = lost;
     flight.stopsAt = lost ? kLostAt : 1;
     const std::size_t capacity = involvesPreferredHost(message) ? kMaxVisible : m_capacity;

@@ -106,9 +106,13 @@ ZoneGrid chooseZoneGrid(int zones, int largest, const QSizeF& area, double title
 }  // namespace
 
 MapShape MapLayout::defaultShape(int count) {
-    return count <= kMaxRingNodes   ? MapShape::Ring
-           : count <= kMaxZoneNodes ? MapShape::Zones
-                                    : MapShape::Matrix;
+    if (count <= kMaxRingNodes) {
+        return MapShape::Ring;
+    }
+    if (count <= kMaxZoneNodes) {
+        return MapShape::Zones;
+    }
+    return MapShape::Matrix;
 }
 
 bool MapLayout::canFit(MapShape shape, int count) {

@@ -94,9 +94,12 @@ public:
                                                                   : tr("outbound traffic allowed"));
         }
         const bool datagrams = fault.transport == sim::Transport::Datagram;
-        return prefixWithLinkScope(
-            fault.links, fault.enabled ? (datagrams ? tr("UDP blocked") : tr("TCP blocked"))
-                                       : (datagrams ? tr("UDP allowed") : tr("TCP allowed")));
+        if (datagrams) {
+            return prefixWithLinkScope(fault.links,
+                                       fault.enabled ? tr("UDP blocked") : tr("UDP allowed"));
+        }
+        return prefixWithLinkScope(fault.links,
+                                   fault.enabled ? tr("TCP blocked") : tr("TCP allowed"));
     }
     QString operator()(const sim::Disable& fault) const {
         switch (fault.subsystem) {

@@ -68,9 +68,13 @@ QAction* FaultMenu::addFaultAction(QMenu& menu, const QString& name, const QStri
     if (m_model.frame().live && std::erase_if(faults, sim::needsSimulation) > 0) {
         disabledReason = tr("Available only in a simulation, not in a live lab.");
     }
-    setDisabledReason(*action, m_model.hasEnded() ? tr("The lab has ended.")
-                               : faults.empty()   ? disabledReason
-                                                  : QString());
+    if (m_model.hasEnded()) {
+        setDisabledReason(*action, tr("The lab has ended."));
+    } else if (faults.empty()) {
+        setDisabledReason(*action, disabledReason);
+    } else {
+        setDisabledReason(*action, QString());
+    }
     if (action->isEnabled()) {
         // Repeat the text as a tooltip, because a menu wider than the screen truncates it.
         action->setToolTip(text);
@@ -110,9 +114,14 @@ QAction* FaultMenu::addProcessFault(QMenu& menu, ProcessFault::Kind kind, const 
 
 void FaultMenu::addTitle() {
     const auto count = static_cast<int>(m_model.selection().size());
-    const QString title = count == 0   ? tr("No node selected")
-                          : count == 1 ? m_model.nodeName(m_model.currentHost())
-                                       : tr("%n node(s)", nullptr, count);
+    QString title;
+    if (count == 0) {
+        title = tr("No node selected");
+    } else if (count == 1) {
+        title = m_model.nodeName(m_model.currentHost());
+    } else {
+        title = tr("%n node(s)", nullptr, count);
+    }
     QAction* action = m_menu.addAction(escapeMnemonics(title));
     action->setObjectName(QStringLiteral("faultTitle"));
     action->setEnabled(false);

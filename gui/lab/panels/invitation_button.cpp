@@ -50,9 +50,14 @@ void InvitationButton::updateText() {
         externalCount == 0 ? tr("Invite") : tr("%n external node(s)", nullptr, externalCount);
     // In a narrow window, drop the label to leave space for the view tabs.
     const bool isWide = window()->width() >= scaled(kMinWidthForLabel);
-    const QString visibleText = isWide               ? fullText
-                                : externalCount == 0 ? QString()
-                                                     : QString::number(externalCount);
+    QString visibleText;
+    if (isWide) {
+        visibleText = fullText;
+    } else if (externalCount == 0) {
+        visibleText = QString();
+    } else {
+        visibleText = QString::number(externalCount);
+    }
     if (text() != visibleText || accessibleName() != fullText) {
         setText(visibleText);
         setAccessibleName(fullText);

@@ -160,7 +160,13 @@ void MessagePanel::showDeliveryStatus() {
     const QString live = tr("You can drop or delay individual messages only in a simulation.");
     for (QPushButton* button : {m_drop, m_delay, m_delayLong}) {
         button->setEnabled(inFlight && !frame.live && !m_model.hasEnded());
-        button->setToolTip(frame.live ? live : (inFlight ? QString() : notInFlightText));
+        if (frame.live) {
+            button->setToolTip(live);
+        } else if (inFlight) {
+            button->setToolTip(QString());
+        } else {
+            button->setToolTip(notInFlightText);
+        }
     }
 }
 

@@ -92,10 +92,10 @@ QWidget* CompareView::makeMetricsTable(QWidget* parent) {
         for (int column = 0; column < kMetricColumns; ++column) {
             const bool head = row == 0;
             const bool number = column == 1 || column == 2;
+            const FontRole bodyFont = number ? FontRole::BodyStrong : FontRole::Body;
             auto* label = makeLabel(
                 metrics, QStringLiteral("compareFigure%1-%2").arg(row).arg(column),
-                head ? FontRole::SmallStrong : (number ? FontRole::BodyStrong : FontRole::Body),
-                head || !number ? "secondary" : nullptr);
+                head ? FontRole::SmallStrong : bodyFont, head || !number ? "secondary" : nullptr);
             grid->addWidget(label, row, column, number ? Qt::AlignRight : Qt::AlignLeft);
             labels << label;
         }

@@ -118,10 +118,10 @@ QWidget* DisseminationView::makeMetricsTable(QWidget* parent) {
         QList<QLabel*> labels;
         for (int column = 0; column < kSpreadColumns; ++column) {
             const bool strong = column == 1 && row > 0;
+            const FontRole bodyFont = strong ? FontRole::BodyStrong : FontRole::Body;
             auto* label = makeLabel(
                 metrics, QStringLiteral("disseminationFigure%1-%2").arg(row).arg(column),
-                row == 0 ? FontRole::SmallStrong : (strong ? FontRole::BodyStrong : FontRole::Body),
-                strong ? nullptr : "secondary");
+                row == 0 ? FontRole::SmallStrong : bodyFont, strong ? nullptr : "secondary");
             // When space is short, shrink the name column rather than the numbers.
             label->setMinimumWidth(column == 0 ? 1 : 0);
             grid->addWidget(label, row, column, column == 0 ? Qt::AlignLeft : Qt::AlignRight);
@@ -176,10 +176,15 @@ void DisseminationView::updateBroadcastButton() {
     const bool isPaused = m_dissemination != nullptr && !m_dissemination->searchProgress &&
                           !m_dissemination->finished && !m_dissemination->notFound &&
                           m_dissemination->informed < m_dissemination->members && !frame.running;
-    m_note->setText(frame.live ? tr("Update tracking is available only in a simulation because it "
-                                    "requires access to every node's internal state.")
-                    : isPaused ? tr("The simulation is paused. Run it to see the update spread.")
-                               : QString());
+    if (frame.live) {
+        m_note->setText(
+            tr("Update tracking is available only in a simulation because it "
+               "requires access to every node's internal state."));
+    } else if (isPaused) {
+        m_note->setText(tr("The simulation is paused. Run it to see the update spread."));
+    } else {
+        m_note->clear();
+    }
 }
 
 void DisseminationView::showDissemination(const sim::LabDissemination& dissemination) {

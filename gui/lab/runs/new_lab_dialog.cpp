@@ -165,14 +165,19 @@ bool NewLabDialog::isOpenToNetwork() const {
 }
 
 void NewLabDialog::updateControls() {
-    m_description->setText(
-        isOpenToNetwork()
-            ? tr("Runs real nodes in real time. Anyone on this network can join without a password "
-                 "and send messages. Nodes that join are visible to all other nodes.")
-        : isLive() ? tr("Runs real nodes in real time on the loopback interface. Other programs on "
-                        "this host can join. Undo is not available.")
-                   : tr("Runs in virtual time with no network traffic. You can pause, step, rewind "
-                        "and undo."));
+    if (isOpenToNetwork()) {
+        m_description->setText(
+            tr("Runs real nodes in real time. Anyone on this network can join without a password "
+               "and send messages. Nodes that join are visible to all other nodes."));
+    } else if (isLive()) {
+        m_description->setText(
+            tr("Runs real nodes in real time on the loopback interface. Other programs on "
+               "this host can join. Undo is not available."));
+    } else {
+        m_description->setText(
+            tr("Runs in virtual time with no network traffic. You can pause, step, rewind "
+               "and undo."));
+    }
     m_nodes->setMaximum(isLive() ? kMaxLiveNodes : kMaxNodes);
     m_seed->setEnabled(!isLive());
     m_bind->setEnabled(isLive());

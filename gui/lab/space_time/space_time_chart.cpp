@@ -201,9 +201,12 @@ void SpaceTimeChart::setCurrentLane(int lane) {
         const QRectF box =
             plotRect().adjusted(0, scaled(kMinLaneHeight), 0, -scaled(kMinLaneHeight));
         const double y = scale().laneToY(m_lane);
-        const double hidden = y < box.top()      ? y - box.top()
-                              : y > box.bottom() ? y - box.bottom()
-                                                 : 0;
+        double hidden = 0;
+        if (y < box.top()) {
+            hidden = y - box.top();
+        } else if (y > box.bottom()) {
+            hidden = y - box.bottom();
+        }
         verticalScrollBar()->setValue(verticalScrollBar()->value() + static_cast<int>(hidden));
     }
     updateAccessibleText();

@@ -342,7 +342,12 @@ void SpaceTimePainter::paintAnnotation(const TraceAnnotation& note) {
     if (actual) {
         x = std::max(x, m_area.left() + 4);
     }
-    const double below = actual ? y + 5 : boxed ? y + 12 : y - 6 - height;
+    double below = y - 6 - height;
+    if (actual) {
+        below = y + 5;
+    } else if (boxed) {
+        below = y + 12;
+    }
     const QRectF box(x + (boxed ? 12 : 0), below, width, height);
     if (x < m_area.left() || !tryReserveLabelRect(box)) {
         return;

@@ -207,12 +207,18 @@ void SpaceTimeView::updateEmptyState() {
     const bool noTrace = m_chart->trace().window.subject == sim::kNoHost;
     m_stack->setCurrentIndex(noRun || noTrace ? 1 : 0);
     m_run->setVisible(noRun && !frame.live && !frame.nodes.empty());
-    m_empty->setText(
-        frame.live ? tr("The space-time diagram is available only in a simulation because a live "
-                        "lab cannot be replayed. Use the map to see current activity.")
-        : frame.nodes.empty() ? tr("Creating the cluster…")
-        : !noRun              ? tr("Replaying the run to collect messages and state changes…")
-                 : tr("No events yet. Run the simulation to see messages and state changes here."));
+    if (frame.live) {
+        m_empty->setText(
+            tr("The space-time diagram is available only in a simulation because a live "
+               "lab cannot be replayed. Use the map to see current activity."));
+    } else if (frame.nodes.empty()) {
+        m_empty->setText(tr("Creating the cluster…"));
+    } else if (!noRun) {
+        m_empty->setText(tr("Replaying the run to collect messages and state changes…"));
+    } else {
+        m_empty->setText(
+            tr("No events yet. Run the simulation to see messages and state changes here."));
+    }
 }
 
 void SpaceTimeView::showStatus() {

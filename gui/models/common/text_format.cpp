@@ -57,10 +57,16 @@ QString TextFormat::duration(qint64 milliseconds) {
 }
 
 QString TextFormat::shortDuration(qint64 milliseconds) {
-    return milliseconds < kMinute ? duration(milliseconds)
-           : milliseconds < kHour ? tr("%1 min").arg(milliseconds / kMinute)
-           : milliseconds < kDay  ? tr("%1 h").arg(milliseconds / kHour)
-                                  : tr("%1 d").arg(QLocale().toString(milliseconds / kDay));
+    if (milliseconds < kMinute) {
+        return duration(milliseconds);
+    }
+    if (milliseconds < kHour) {
+        return tr("%1 min").arg(milliseconds / kMinute);
+    }
+    if (milliseconds < kDay) {
+        return tr("%1 h").arg(milliseconds / kHour);
+    }
+    return tr("%1 d").arg(QLocale().toString(milliseconds / kDay));
 }
 
 QString TextFormat::rtt(std::optional<double> milliseconds) {

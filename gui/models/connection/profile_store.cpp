@@ -158,9 +158,13 @@ QString profileDisplayName(const ClusterProfile& cluster) {
         return settings.attach->cluster.empty() ? ProfileStore::tr("Service")
                                                 : TextFormat::nodeName(settings.attach->cluster);
     }
-    return !cluster.name.isEmpty()     ? cluster.name
-           : !settings.label.isEmpty() ? settings.label
-                                       : settings.seeds.value(0);
+    if (!cluster.name.isEmpty()) {
+        return cluster.name;
+    }
+    if (!settings.label.isEmpty()) {
+        return settings.label;
+    }
+    return settings.seeds.value(0);
 }
 
 QStringList describeTarget(const ConnectionSettings& settings) {

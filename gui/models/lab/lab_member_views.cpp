@@ -57,9 +57,12 @@ void countAgreeingObservers(const diagnosis::ViewMatrix& matrix, std::size_t row
         const poller::ViewRow* entry = matrix.row(row, observer);
         const bool alive = entry != nullptr && entry->state == wire::NodeState::Alive;
         const bool suspect = entry != nullptr && entry->state == wire::NodeState::Suspect;
-        const bool agrees = member.verdict() == diagnosis::Verdict::Alive     ? alive
-                            : member.verdict() == diagnosis::Verdict::Suspect ? suspect
-                                                                              : !alive && !suspect;
+        bool agrees = !alive && !suspect;
+        if (member.verdict() == diagnosis::Verdict::Alive) {
+            agrees = alive;
+        } else if (member.verdict() == diagnosis::Verdict::Suspect) {
+            agrees = suspect;
+        }
         member.agreeingObserverCount += agrees ? 1 : 0;
         const bool suspects =
             suspect || (entry != nullptr && entry->state == wire::NodeState::Dead);

@@ -109,7 +109,14 @@ private:
         const HostActivity& activity = m_activity.at(host);
         const auto helpers = m_helpers.find(m_firstSuspecter);
         const bool helps = helpers != m_helpers.end() && helpers->second.contains(host);
-        const int group = host == m_firstSuspecter ? 0 : host == subject() ? 2 : helps ? 1 : 3;
+        int group = 3;
+        if (host == m_firstSuspecter) {
+            group = 0;
+        } else if (host == subject()) {
+            group = 2;
+        } else if (helps) {
+            group = 1;
+        }
         return std::tuple(group, activity.firstSuspicionAt.value_or(base::Instant::max()),
                           activity.firstMessageAt.value_or(base::Instant::max()), host);
     }
@@ -187,7 +194,13 @@ private:
         }
         markFirstDeliveries();
         const auto depth = [](const TraceArrow& arrow) {
-            return arrow.role == ArrowRole::Unrelated ? 0 : arrow.isPrimary ? 2 : 1;
+            if (arrow.role == ArrowRole::Unrelated) {
+                return 0;
+            }
+            if (arrow.isPrimary) {
+                return 2;
+            }
+            return 1;
         };
         std::stable_sort(
             m_layout.arrows.begin(), m_layout.arrows.end(),
@@ -280,11 +293,13 @@ private:
                 ownIncarnation = report.state ? std::optional(report.incarnation) : ownIncarnation;
             } else if (isNotAlive(report.state) && report.at > startTime() &&
                        annotated.insert(*report.state).second) {
-                addAnnotation(*report.state == swim::State::Suspect
-                                  ? TraceAnnotation::Kind::Suspects
-                              : *report.state == swim::State::Dead ? TraceAnnotation::Kind::Dies
-                                                                   : TraceAnnotation::Kind::Leaves,
-                              lane, report.at, 0);
+                auto kind = TraceAnnotation::Kind::Leaves;
+                if (*report.state == swim::State::Suspect) {
+                    kind = TraceAnnotation::Kind::Suspects;
+                } else if (*report.state == swim::State::Dead) {
+                    kind = TraceAnnotation::Kind::Dies;
+                }
+                addAnnotation(kind, lane, report.at, 0);
             }
         }
     }

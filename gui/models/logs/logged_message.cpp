@@ -34,9 +34,13 @@ base::Phrase describeSendResult(const SendResult& result) {
     if (!result.text.empty()) {
         return result.text;
     }
-    return result.status == SendStatus::Pending ? base::phrase("Sending")
-           : result.status == SendStatus::Done  ? base::phrase("Sent")
-                                                : base::phrase("Not sent");
+    if (result.status == SendStatus::Pending) {
+        return base::phrase("Sending");
+    }
+    if (result.status == SendStatus::Done) {
+        return base::phrase("Sent");
+    }
+    return base::phrase("Not sent");
 }
 
 base::Phrase summarizeGroup(const QMap<QString, SendResult>& results) {
@@ -100,10 +104,15 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
                        .coalesce = user->coalesce};
         row.setPayload(user->payload, user->omitted);
         const std::string filters = user->consul ? user->consul->formatFilters() : "";
-        row.result.text = user->historical  ? base::phrase("Sent before this session")
-                          : !user->consul   ? base::Phrase()
-                          : filters.empty() ? base::phrase("Consul event")
-                                            : base::phrase("Consul event ({0})", filters);
+        if (user->historical) {
+            row.result.text = base::phrase("Sent before this session");
+        } else if (!user->consul) {
+            row.result.text = base::Phrase();
+        } else if (filters.empty()) {
+            row.result.text = base::phrase("Consul event");
+        } else {
+            row.result.text = base::phrase("Consul event ({0})", filters);
+        }
     } else if (const auto* reply = std::get_if<apps::QueryResponse>(appEvent);
                reply != nullptr && !reply->isAck) {
         row.content = {.nodes = {TextFormat::nodeName(reply->node)}, .delivery = Delivery::Query};
@@ -191,11 +200,18 @@ QString LoggedMessage::nodeText() const {
     if (nodes.size() > 1) {
         return tr("%n node(s)", nullptr, static_cast<int>(nodes.size()));
     }
-    const QString peer = !nodes.isEmpty()        ? nodes.first()
-                         : !content.tags.empty() ? TextFormat::tags(content.tags)
-                         : outgoing              ? tr("all nodes")
-                         : !address.isEmpty()    ? address
-                                                 : TextFormat::placeholder();
+    QString peer;
+    if (!nodes.isEmpty()) {
+        peer = nodes.first();
+    } else if (!content.tags.empty()) {
+        peer = TextFormat::tags(content.tags);
+    } else if (outgoing) {
+        peer = tr("all nodes");
+    } else if (!address.isEmpty()) {
+        peer = address;
+    } else {
+        peer = TextFormat::placeholder();
+    }
     return receiver.isEmpty() ? peer : tr("%1 → %2").arg(peer, receiver);
 }
 

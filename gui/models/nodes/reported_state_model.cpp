@@ -86,10 +86,12 @@ std::vector<ReportedStateRow> collectReportedStates(
         entry.hasOldIncarnation = entry.listed && entry.incarnation < newest;
     }
     const auto sortKey = [&groups](const ReportedStateRow& entry) {
-        const int group = entry.differsFromMajority ? groups.at(makeStateKey(entry))
-                          : entry.metadataDiffers || entry.hasOldIncarnation
-                              ? std::numeric_limits<int>::max() - 1
-                              : std::numeric_limits<int>::max();
+        int group = std::numeric_limits<int>::max();
+        if (entry.differsFromMajority) {
+            group = groups.at(makeStateKey(entry));
+        } else if (entry.metadataDiffers || entry.hasOldIncarnation) {
+            group = std::numeric_limits<int>::max() - 1;
+        }
         return std::tuple(!entry.isResponding, group, -static_cast<int>(entry.state), entry.since);
     };
     std::stable_sort(entries.begin(), entries.end(),

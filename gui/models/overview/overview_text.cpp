@@ -85,10 +85,16 @@ QString OverviewText::bandTime(const FindingBand& band, const recording::TimeRan
 
 QString OverviewText::describeBand(const FindingBand& band) {
     const diagnosis::Finding& finding = band.span->finding;
-    const QString pattern = finding.supersededBy    ? tr("%1, superseded by another finding")
-                            : band.span->isResolved ? tr("%1, resolved")
-                            : band.isActive         ? tr("%1, active")
-                                                    : tr("%1, active when last observed");
+    QString pattern;
+    if (finding.supersededBy) {
+        pattern = tr("%1, superseded by another finding");
+    } else if (band.span->isResolved) {
+        pattern = tr("%1, resolved");
+    } else if (band.isActive) {
+        pattern = tr("%1, active");
+    } else {
+        pattern = tr("%1, active when last observed");
+    }
     return QStringList{translateCapitalized(finding.text),
                        pattern.arg(FindingsModel::severityLabel(finding.severity)),
                        period(band.span->time)}

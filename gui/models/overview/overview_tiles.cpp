@@ -46,9 +46,13 @@ OverviewTile OverviewTiles::nodes(const diagnosis::ClusterStatus& status, const 
     const int left = counts[diagnosis::Verdict::Left];
     tile.value = formatShare(static_cast<std::size_t>(counts[diagnosis::Verdict::Alive]),
                              status.members.size() - static_cast<std::size_t>(left));
-    tile.severity = dead > 0      ? diagnosis::Severity::Critical
-                    : suspect > 0 ? diagnosis::Severity::Warning
-                                  : diagnosis::Severity::Info;
+    if (dead > 0) {
+        tile.severity = diagnosis::Severity::Critical;
+    } else if (suspect > 0) {
+        tile.severity = diagnosis::Severity::Warning;
+    } else {
+        tile.severity = diagnosis::Severity::Info;
+    }
     if (lastDead && dead == 1) {
         tile.node = TextFormat::nodeName(lastDead->name());
         tile.detail =
@@ -58,11 +62,17 @@ OverviewTile OverviewTiles::nodes(const diagnosis::ClusterStatus& status, const 
                       .arg(tile.node,
                            TextFormat::shortTime(clock.toWallTime(lastDead->verdictSince())));
     } else {
-        tile.detail = dead > 0      ? tr("%1 down", "nodes").arg(TextFormat::number(dead))
-                      : suspect > 0 ? tr("%1 suspect", "nodes").arg(TextFormat::number(suspect))
-                      : unknown > 0 ? tr("%1 unknown", "nodes").arg(TextFormat::number(unknown))
-                      : left > 0    ? tr("%1 left", "nodes").arg(TextFormat::number(left))
-                                    : tr("none down");
+        if (dead > 0) {
+            tile.detail = tr("%1 down", "nodes").arg(TextFormat::number(dead));
+        } else if (suspect > 0) {
+            tile.detail = tr("%1 suspect", "nodes").arg(TextFormat::number(suspect));
+        } else if (unknown > 0) {
+            tile.detail = tr("%1 unknown", "nodes").arg(TextFormat::number(unknown));
+        } else if (left > 0) {
+            tile.detail = tr("%1 left", "nodes").arg(TextFormat::number(left));
+        } else {
+            tile.detail = tr("none down");
+        }
     }
     return tile;
 }
@@ -79,9 +89,13 @@ std::optional<OverviewTile> OverviewTiles::servers(const diagnosis::ClusterStatu
     const std::size_t total = std::max(pool->expectedServers, pool->aliveServers);
     const bool hasMajority = pool->aliveServers > total / 2;
     tile.value = formatShare(pool->aliveServers, total);
-    tile.severity = !hasMajority                 ? diagnosis::Severity::Critical
-                    : pool->aliveServers < total ? diagnosis::Severity::Warning
-                                                 : diagnosis::Severity::Info;
+    if (!hasMajority) {
+        tile.severity = diagnosis::Severity::Critical;
+    } else if (pool->aliveServers < total) {
+        tile.severity = diagnosis::Severity::Warning;
+    } else {
+        tile.severity = diagnosis::Severity::Info;
+    }
     tile.detail = tr("quorum requires %1").arg(total / 2 + 1);
     return tile;
 }

@@ -11,9 +11,13 @@ RemoteStatus::RemoteStatus(const ConnectionSettings& settings)
       m_isAttached(settings.attach.has_value()) {}
 
 QString RemoteStatus::commandBlockReason() const {
-    return m_isAttached    ? tr("Not available while attached to a service, which is read-only")
-           : isConnected() ? QString()
-                           : tr("Not connected to the remote host");
+    if (m_isAttached) {
+        return tr("Not available while attached to a service, which is read-only");
+    }
+    if (isConnected()) {
+        return {};
+    }
+    return tr("Not connected to the remote host");
 }
 
 void RemoteStatus::apply(const events::EventRecord& record) {

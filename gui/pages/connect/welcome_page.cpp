@@ -98,9 +98,13 @@ QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent, const QStri
     address->setProperty("tone", "secondary");
     const QString seed = recent.settings.seeds.value(0);
     // The same private address can belong to different clusters behind different hosts.
-    address->setText(!recent.settings.via.isEmpty() ? describeTarget(recent.settings).last()
-                     : seed == recent.name          ? QString()
-                                                    : seed);
+    if (!recent.settings.via.isEmpty()) {
+        address->setText(describeTarget(recent.settings).last());
+    } else if (seed == recent.name) {
+        address->clear();
+    } else {
+        address->setText(seed);
+    }
     address->setAccessibleName(seed);
     address->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     QLabel* when = makeLabel(row, QStringLiteral("recentTime"), FontRole::Small, "secondary");

@@ -335,10 +335,11 @@ void ConnectivityPage::showLinkDetails() {
                    forward == nullptr || forward->probeTimeoutMs < 0
                        ? QString()
                        : TextFormat::rtt(forward->probeTimeoutMs));
-    m_grid->setRow(Delivers, tr("UDP packets"),
-                   forward == nullptr || !forward->delivers ? QString()
-                   : *forward->delivers                     ? tr("delivered")
-                                                            : tr("not delivered"));
+    QString delivery;
+    if (forward != nullptr && forward->delivers) {
+        delivery = *forward->delivers ? tr("delivered") : tr("not delivered");
+    }
+    m_grid->setRow(Delivers, tr("UDP packets"), delivery);
 }
 
 }  // namespace swimscope::gui

@@ -125,15 +125,17 @@ void FindingCard::showFinding(const QModelIndex& finding, qint64 now) {
     m_title->setText(finding.data().toString());
     const QString severityText = FindingsModel::severityLabel(severity);
     const QString successor = finding.data(FindingsModel::SupersededByRole).toString();
-    m_since->setText(!successor.isEmpty()
-                         ? tr("%1 · Superseded by %2 at %3 · Started %4")
-                               .arg(severityText, successor, TextFormat::shortTime(until), start)
-                     : until == 0
-                         ? tr("%1 · Active since %2 (%3)")
-                               .arg(severityText, start, TextFormat::age(now - since, before))
-                         : tr("%1 · Resolved · Started %2, ended %3 (%4)")
-                               .arg(severityText, start, TextFormat::shortTime(until),
-                                    TextFormat::age(until - since, before)));
+    if (!successor.isEmpty()) {
+        m_since->setText(tr("%1 · Superseded by %2 at %3 · Started %4")
+                             .arg(severityText, successor, TextFormat::shortTime(until), start));
+    } else if (until == 0) {
+        m_since->setText(tr("%1 · Active since %2 (%3)")
+                             .arg(severityText, start, TextFormat::age(now - since, before)));
+    } else {
+        m_since->setText(tr("%1 · Resolved · Started %2, ended %3 (%4)")
+                             .arg(severityText, start, TextFormat::shortTime(until),
+                                  TextFormat::age(until - since, before)));
+    }
     if (const int count = finding.data(FindingsModel::OccurrencesRole).toInt(); count > 1) {
         m_since->setText(tr("%1 · %n occurrence(s)", nullptr, count).arg(m_since->text()));
     }

@@ -44,9 +44,13 @@ public:
         }
         const bool selected = option.state.testFlag(QStyle::State_Selected);
         const bool hovered = option.state.testFlag(QStyle::State_MouseOver);
-        painter->fillRect(row, selected  ? theme().selection
-                               : hovered ? theme().hover
-                                         : theme().surface);
+        if (selected) {
+            painter->fillRect(row, theme().selection);
+        } else if (hovered) {
+            painter->fillRect(row, theme().hover);
+        } else {
+            painter->fillRect(row, theme().surface);
+        }
         if (selected) {
             painter->fillRect(QRect(row.topLeft(), QSize(3, row.height())), theme().accent);
         }

@@ -34,10 +34,20 @@ public:
         const bool typed = kind == ConsoleModel::Input;
         painter->setPen(failed ? theme().error : theme().text3);
         const QRect rect = option.rect.adjusted(12, 0, -8, 0);
-        const QString mark =
-            typed ? QStringLiteral("›") : (failed ? QStringLiteral("!") : QString());
+        QString mark;
+        if (typed) {
+            mark = QStringLiteral("›");
+        } else if (failed) {
+            mark = QStringLiteral("!");
+        }
         painter->drawText(rect, Qt::AlignVCenter | Qt::AlignLeft, mark);
-        painter->setPen(failed ? theme().error : (typed ? theme().text : theme().text2));
+        if (failed) {
+            painter->setPen(theme().error);
+        } else if (typed) {
+            painter->setPen(theme().text);
+        } else {
+            painter->setPen(theme().text2);
+        }
         painter->drawText(rect.adjusted(16, 0, 0, 0), Qt::AlignVCenter | Qt::AlignLeft,
                           index.data(Qt::DisplayRole).toString());
         painter->restore();
@@ -161,9 +171,14 @@ void ConsoleView::complete() {
         return;
     }
     const bool spaced = suffix.startsWith(QLatin1Char(' '));
-    const QString tail = candidates.size() > 1 ? commonPrefix(candidates)
-                         : spaced              ? candidates.first()
-                                               : candidates.first() + QLatin1Char(' ');
+    QString tail;
+    if (candidates.size() > 1) {
+        tail = commonPrefix(candidates);
+    } else if (spaced) {
+        tail = candidates.first();
+    } else {
+        tail = candidates.first() + QLatin1Char(' ');
+    }
     const QString front = line.left(found.from) + tail;
     m_input->setText(front + suffix);
     m_input->setCursorPosition(static_cast<int>(front.size()));

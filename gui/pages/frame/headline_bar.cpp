@@ -52,9 +52,10 @@ HeadlineColors headlineColors(Level level) {
 }
 
 QFont headlineFont(Level level) {
-    return fontForRole(level == Level::Critical  ? FontRole::Heading
-                       : level == Level::Healthy ? FontRole::Body
-                                                 : FontRole::BodyStrong);
+    if (level == Level::Critical) {
+        return fontForRole(FontRole::Heading);
+    }
+    return fontForRole(level == Level::Healthy ? FontRole::Body : FontRole::BodyStrong);
 }
 
 QString targetIconName(Target target) {

@@ -18,9 +18,13 @@ constexpr int kSectionTitleHeight = 22;
 constexpr int kMarkSize = 12;
 
 QColor badgeBackground(std::optional<Glyph> mark) {
-    return mark == Glyph::Error     ? theme().errorTint
-           : mark == Glyph::Warning ? theme().warningTint
-                                    : theme().selectionInactive;
+    if (mark == Glyph::Error) {
+        return theme().errorTint;
+    }
+    if (mark == Glyph::Warning) {
+        return theme().warningTint;
+    }
+    return theme().selectionInactive;
 }
 
 }  // namespace
@@ -56,8 +60,13 @@ void SideBarItem::paintEvent(QPaintEvent*) {
     painter.setRenderHint(QPainter::Antialiasing);
     const QRect box = rect().adjusted(8, 0, -8, 0);
     painter.setPen(hasFocus() ? QPen(theme().focus, 2) : QPen(Qt::NoPen));
-    painter.setBrush(isChecked() ? theme().selection
-                                 : (underMouse() ? theme().selectionInactive : theme().window));
+    if (isChecked()) {
+        painter.setBrush(theme().selection);
+    } else if (underMouse()) {
+        painter.setBrush(theme().selectionInactive);
+    } else {
+        painter.setBrush(theme().window);
+    }
     painter.drawRoundedRect(QRectF(box).adjusted(1, 1, -1, -1), 6, 6);
     if (isChecked()) {
         painter.setPen(Qt::NoPen);

@@ -97,11 +97,13 @@ QString StatusLine::connectionText() const {
             if (!m_status.isObserving()) {
                 return tr("Joining as %1").arg(name);
             }
-            return m_status.connectionState().mode == AccessMode::Observe
-                       ? tr("Not a cluster member")
-                   : m_status.connectionState().isTcpFallback
-                       ? tr("Not a cluster member, TCP only (no response over UDP)")
-                       : tr("Not a cluster member, TCP only");
+            if (m_status.connectionState().mode == AccessMode::Observe) {
+                return tr("Not a cluster member");
+            }
+            if (m_status.connectionState().isTcpFallback) {
+                return tr("Not a cluster member, TCP only (no response over UDP)");
+            }
+            return tr("Not a cluster member, TCP only");
         case Phase::Leaving:
             return tr("Leaving");
         case Phase::Joined:
@@ -188,11 +190,19 @@ QString StatusLine::applicationText() const {
         return names.join(QStringLiteral(" · "));
     }
     // Without a detected product, only the application protocol is known.
-    return cluster.application == QLatin1String("serf")           ? tr("Serf")
-           : cluster.application == QLatin1String("alertmanager") ? tr("Alertmanager")
-           : cluster.application == QLatin1String("dskit")        ? tr("dskit (e.g. Loki, Mimir)")
-           : cluster.application == QLatin1String("auto")         ? QString()
-                                                                  : tr("Plain memberlist");
+    if (cluster.application == QLatin1String("serf")) {
+        return tr("Serf");
+    }
+    if (cluster.application == QLatin1String("alertmanager")) {
+        return tr("Alertmanager");
+    }
+    if (cluster.application == QLatin1String("dskit")) {
+        return tr("dskit (e.g. Loki, Mimir)");
+    }
+    if (cluster.application == QLatin1String("auto")) {
+        return {};
+    }
+    return tr("Plain memberlist");
 }
 
 QString StatusLine::clusterText() const {
@@ -239,9 +249,13 @@ void StatusLine::refresh() {
     m_connection->setText(connectionText());
     setStyleProperty(*m_connection, "tone", QLatin1String(isLost ? "error" : "secondary"));
     m_connection->setToolTip(connectionToolTip());
-    setTextOrHide(*m_health, isMember                              ? memberHealthText()
-                             : isRunning && m_status.isObserving() ? observeHealthText()
-                                                                   : QString());
+    if (isMember) {
+        setTextOrHide(*m_health, memberHealthText());
+    } else if (isRunning && m_status.isObserving()) {
+        setTextOrHide(*m_health, observeHealthText());
+    } else {
+        setTextOrHide(*m_health, QString());
+    }
     m_health->setToolTip(
         isMember
             ? tr("The health score of the local node rises above 0 when its probes are "

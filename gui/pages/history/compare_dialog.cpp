@@ -149,11 +149,17 @@ void CompareDialog::refresh() {
     const int count = m_differences->rowCount();
     m_count->setText(hasBoth ? tr("%n difference(s)", nullptr, count) : QString());
     const QString error = before.error.isEmpty() ? after.error : before.error;
-    setTextOrHide(*m_empty, count > 0          ? QString()
-                            : hasBoth          ? tr("The cluster is the same at both instants.")
-                            : !error.isEmpty() ? error
-                            : isLoaded ? tr("No status was recorded at one of the instants.")
-                                       : tr("Loading…"));
+    if (count > 0) {
+        setTextOrHide(*m_empty, QString());
+    } else if (hasBoth) {
+        setTextOrHide(*m_empty, tr("The cluster is the same at both instants."));
+    } else if (!error.isEmpty()) {
+        setTextOrHide(*m_empty, error);
+    } else if (isLoaded) {
+        setTextOrHide(*m_empty, tr("No status was recorded at one of the instants."));
+    } else {
+        setTextOrHide(*m_empty, tr("Loading…"));
+    }
     QStringList notes;
     for (const Instant& instant : m_instants) {
         if (isCursorInGap(*instant.history)) {

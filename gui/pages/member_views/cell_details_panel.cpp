@@ -173,11 +173,13 @@ void CellDetailsPanel::showDetails() {
     m_glyph->setGlyph(details.cell.listed ? severityGlyph(toMemberState(details.cell.state))
                                           : Glyph::Unknown);
     m_state->setText(MemberViewsText::describeCell(details.cell));
-    m_grid->setRow(Since, tr("Since"),
-                   !details.cell.listed ? QString()
-                   : details.cell.isStartTimeEstimated
-                       ? TextFormat::startTime(details.since, /*isStartTimeEstimated=*/true)
-                       : ago(details.since));
+    QString since;
+    if (details.cell.listed) {
+        since = details.cell.isStartTimeEstimated
+                    ? TextFormat::startTime(details.since, /*isStartTimeEstimated=*/true)
+                    : ago(details.since);
+    }
+    m_grid->setRow(Since, tr("Since"), since);
     m_grid->setRow(LastResponse, tr("Last response"), ago(details.responseTime));
     m_grid->setRow(SelfReported, tr("Self-reported"),
                    details.selfReported && !details.isSelf

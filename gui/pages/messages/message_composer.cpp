@@ -183,20 +183,32 @@ void MessageComposer::adaptToPage(const QSize& page) {
 
 events::Delivery MessageComposer::delivery() const {
     using events::Delivery;
-    return m_deliveryButtons[kReliableButton]->isChecked()     ? Delivery::Reliable
-           : m_deliveryButtons[kBestEffortButton]->isChecked() ? Delivery::BestEffort
-           : m_deliveryButtons[kQueryButton]->isChecked()      ? Delivery::Query
-           : m_rawLimits.broadcastIsUserEvent                  ? Delivery::UserEvent
-                                                               : Delivery::Broadcast;
+    if (m_deliveryButtons[kReliableButton]->isChecked()) {
+        return Delivery::Reliable;
+    }
+    if (m_deliveryButtons[kBestEffortButton]->isChecked()) {
+        return Delivery::BestEffort;
+    }
+    if (m_deliveryButtons[kQueryButton]->isChecked()) {
+        return Delivery::Query;
+    }
+    if (m_rawLimits.broadcastIsUserEvent) {
+        return Delivery::UserEvent;
+    }
+    return Delivery::Broadcast;
 }
 
 void MessageComposer::setDelivery(events::Delivery method) {
     using events::Delivery;
-    m_deliveryButtons[method == Delivery::Reliable     ? kReliableButton
-                      : method == Delivery::BestEffort ? kBestEffortButton
-                      : method == Delivery::Query      ? kQueryButton
-                                                       : kGossipButton]
-        ->setChecked(true);
+    DeliveryButton button = kGossipButton;
+    if (method == Delivery::Reliable) {
+        button = kReliableButton;
+    } else if (method == Delivery::BestEffort) {
+        button = kBestEffortButton;
+    } else if (method == Delivery::Query) {
+        button = kQueryButton;
+    }
+    m_deliveryButtons[button]->setChecked(true);
 }
 
 MessageDraft MessageComposer::toDraft(const OutgoingMessage& message) const {
@@ -278,11 +290,15 @@ void MessageComposer::refresh() {
     constexpr qsizetype kMaxButtonName = 24;
     const auto count = static_cast<int>(message.nodes.size());
     QString name = message.nodes.value(0);
-    m_send->setText(count == 1 && name.size() <= kMaxButtonName
-                        ? tr("Send to %1").arg(name.replace(u'&', QLatin1String("&&")))
-                    : count > 0 ? tr("Send to %n node(s)", nullptr, count)
-                    : isGossip || m_recipients->recipients().isAll ? tr("Send to all nodes")
-                                                                   : tr("Send"));
+    if (count == 1 && name.size() <= kMaxButtonName) {
+        m_send->setText(tr("Send to %1").arg(name.replace(u'&', QLatin1String("&&"))));
+    } else if (count > 0) {
+        m_send->setText(tr("Send to %n node(s)", nullptr, count));
+    } else if (isGossip || m_recipients->recipients().isAll) {
+        m_send->setText(tr("Send to all nodes"));
+    } else {
+        m_send->setText(tr("Send"));
+    }
 }
 
 void MessageComposer::refreshDeliveryButtons() {
@@ -294,11 +310,14 @@ void MessageComposer::refreshDeliveryButtons() {
     };
     label(kReliableButton, tr("Reliable (TCP)"), tr("Uses TCP. Send failures are reported."));
     label(kBestEffortButton, tr("Best effort (UDP)"), tr("Uses UDP. Delivery is not confirmed."));
-    label(kGossipButton, isSerf ? tr("User event") : tr("Broadcast (gossip)"),
-          isSerf ? tr("Uses gossip. Relayed by all agents.")
-          : m_envelope->isChecked()
-              ? tr("Relayed only by Swimscope nodes. May not reach all nodes.")
-              : tr("Uses gossip. Not relayed by other nodes."));
+    if (isSerf) {
+        label(kGossipButton, tr("User event"), tr("Uses gossip. Relayed by all agents."));
+    } else {
+        label(kGossipButton, tr("Broadcast (gossip)"),
+              m_envelope->isChecked()
+                  ? tr("Relayed only by Swimscope nodes. May not reach all nodes.")
+                  : tr("Uses gossip. Not relayed by other nodes."));
+    }
     label(kQueryButton, tr("Query"), tr("Uses gossip. Agents send acks and responses over UDP."));
     m_deliveryButtons[kQueryButton]->setVisible(isSerf);
     setStyleProperty(*m_deliveryButtons[kGossipButton], "segment",

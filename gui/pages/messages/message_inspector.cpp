@@ -88,9 +88,13 @@ private:
             return result.elapsed ? TextFormat::rtt(base::toMilliseconds(*result.elapsed))
                                   : TextFormat::placeholder();
         }
-        return !result.preview.isEmpty() ? MessageInspector::tr("Response: %1").arg(result.preview)
-               : result.text.empty()     ? MessageInspector::tr("Pending")
-                                         : translatePhrase(result.text);
+        if (!result.preview.isEmpty()) {
+            return MessageInspector::tr("Response: %1").arg(result.preview);
+        }
+        if (result.text.empty()) {
+            return MessageInspector::tr("Pending");
+        }
+        return translatePhrase(result.text);
     }
 
     QList<SendResult> m_results;
@@ -111,9 +115,12 @@ protected:
 }  // namespace
 
 TextRun makeResultRun(const QString& text, SendStatus status) {
-    const QColor color = status == SendStatus::Failed    ? theme().error
-                         : status == SendStatus::Partial ? theme().warning
-                                                         : theme().text2;
+    QColor color = theme().text2;
+    if (status == SendStatus::Failed) {
+        color = theme().error;
+    } else if (status == SendStatus::Partial) {
+        color = theme().warning;
+    }
     return {text, color, fontForRole(FontRole::Body)};
 }
 
@@ -192,7 +199,11 @@ void MessageInspector::setMessage(const LoggedMessage* message, const QString& t
     m_time = time;
     if (message != nullptr && !isSamePayload) {
         m_json = formatPayloadAsJson(message->content.payload);
-        m_formats[m_json ? Json : message->content.isText ? Text : Hex]->setChecked(true);
+        if (m_json) {
+            m_formats[Json]->setChecked(true);
+        } else {
+            m_formats[message->content.isText ? Text : Hex]->setChecked(true);
+        }
     }
     refresh();
     if (!isSamePayload) {
@@ -202,9 +213,13 @@ void MessageInspector::setMessage(const LoggedMessage* message, const QString& t
 
 QString MessageInspector::replyError() const {
     const OutgoingMessage& content = m_message->content;
-    return !isDirectDelivery(content.delivery) ? tr("Only direct messages can be replied to")
-           : content.nodes.isEmpty()           ? tr("The source address does not identify one node")
-                                               : QString();
+    if (!isDirectDelivery(content.delivery)) {
+        return tr("Only direct messages can be replied to");
+    }
+    if (content.nodes.isEmpty()) {
+        return tr("The source address does not identify one node");
+    }
+    return {};
 }
 
 void MessageInspector::reply() {
@@ -217,10 +232,11 @@ void MessageInspector::reply() {
 QString MessageInspector::describeOrigin() const {
     const LoggedMessage& message = *m_message;
     const bool isTcp = message.content.delivery == events::Delivery::Reliable;
-    QStringList parts{m_time,
-                      message.address.isEmpty() ? message.deliveryText()
-                      : isTcp                   ? tr("TCP from %1").arg(message.address)
-                                                : tr("UDP from %1").arg(message.address),
+    QString origin = message.deliveryText();
+    if (!message.address.isEmpty()) {
+        origin = (isTcp ? tr("TCP from %1") : tr("UDP from %1")).arg(message.address);
+    }
+    QStringList parts{m_time, origin,
                       QString::fromStdString(base::printable(message.content.name.toStdString())),
                       tr("%1 B").arg(TextFormat::number(message.size))};
     if (message.isTruncated() && !message.content.payload.isEmpty()) {
@@ -240,10 +256,14 @@ void MessageInspector::showPayload() {
     const bool isWide =
         m_payload->width() >= kWideHexDumpChars * m_payload->fontMetrics().horizontalAdvance(u'0');
     const bool isHex = m_formats[Hex]->isChecked();
-    QString text = isHex ? formatHexDump(bytes, isWide ? 16 : 8)
-                   : m_json && m_formats[Json]->isChecked()
-                       ? m_json->text
-                       : TextFormat::escapeForDisplay(bytes.toStdString());
+    QString text;
+    if (isHex) {
+        text = formatHexDump(bytes, isWide ? 16 : 8);
+    } else if (m_json && m_formats[Json]->isChecked()) {
+        text = m_json->text;
+    } else {
+        text = TextFormat::escapeForDisplay(bytes.toStdString());
+    }
     if (text.size() > kMaxShownChars) {
         text =
             text.first(kMaxShownChars) + u'\n' + tr("Click Copy to get the rest of the payload.");
@@ -257,10 +277,14 @@ void MessageInspector::showPayload() {
 
 void MessageInspector::copyPayload() {
     const QByteArray& bytes = m_message->content.payload;
-    QGuiApplication::clipboard()->setText(
-        m_formats[Hex]->isChecked()              ? QString::fromLatin1(bytes.toHex(' '))
-        : m_json && m_formats[Json]->isChecked() ? m_json->text
-                                                 : QString::fromUtf8(bytes));
+    QClipboard* clipboard = QGuiApplication::clipboard();
+    if (m_formats[Hex]->isChecked()) {
+        clipboard->setText(QString::fromLatin1(bytes.toHex(' ')));
+    } else if (m_json && m_formats[Json]->isChecked()) {
+        clipboard->setText(m_json->text);
+    } else {
+        clipboard->setText(QString::fromUtf8(bytes));
+    }
 }
 
 void MessageInspector::refresh() {
@@ -276,15 +300,22 @@ void MessageInspector::refresh() {
         return m_details->setText(tr("Select a message to inspect its payload."));
     }
     const bool hasSender = !m_message->content.nodes.isEmpty() || !m_message->address.isEmpty();
-    m_title->setText(m_message->outgoing ? tr("Sent to %1").arg(m_message->nodeText())
-                     : hasSender         ? tr("Received from %1").arg(m_message->nodeText())
-                                         : tr("Received by gossip"));
+    if (m_message->outgoing) {
+        m_title->setText(tr("Sent to %1").arg(m_message->nodeText()));
+    } else if (hasSender) {
+        m_title->setText(tr("Received from %1").arg(m_message->nodeText()));
+    } else {
+        m_title->setText(tr("Received by gossip"));
+    }
     m_details->setText(describeOrigin());
     const SendStatus status = m_message->status();
-    setStyleProperty(*m_result, "tone",
-                     QLatin1String(status == SendStatus::Failed    ? "error"
-                                   : status == SendStatus::Partial ? "warning"
-                                                                   : "secondary"));
+    const char* tone = "secondary";
+    if (status == SendStatus::Failed) {
+        tone = "error";
+    } else if (status == SendStatus::Partial) {
+        tone = "warning";
+    }
+    setStyleProperty(*m_result, "tone", QLatin1String(tone));
     auto& results = *static_cast<SendResultModel*>(m_nodeTable->model());
     results.setResults(m_message->nodeResults.values());
     QStringList lines{translatePhrase(m_message->describeResult())};
@@ -317,9 +348,13 @@ void MessageInspector::refreshButtons() {
             : replyError().isEmpty() || content.delivery == events::Delivery::UserEvent;
     m_edit->setVisible(isEditable);
     setDisabledReason(*m_edit, incomplete);
-    setDisabledReason(*m_send, !m_message->outgoing    ? replyError()
-                               : !incomplete.isEmpty() ? incomplete
-                                                       : m_composer.checkMessage(content));
+    if (!m_message->outgoing) {
+        setDisabledReason(*m_send, replyError());
+    } else if (!incomplete.isEmpty()) {
+        setDisabledReason(*m_send, incomplete);
+    } else {
+        setDisabledReason(*m_send, m_composer.checkMessage(content));
+    }
     setDisabledReason(*m_formats[Json],
                       m_json ? QString() : tr("The payload is not in a known format"));
     m_copy->setEnabled(!content.payload.isEmpty());

@@ -84,10 +84,15 @@ void PayloadEditor::loadFile(const QString& path) {
     // Opening a FIFO would block the GUI.
     const bool isOpen = info.isFile() && file.open(QIODevice::ReadOnly);
     m_fileContent = isOpen ? file.read(kMaxPayloadFileBytes + 1) : QByteArray();
-    m_fileError = !info.isFile()                                ? tr("not a regular file")
-                  : file.error() != QFile::NoError              ? file.errorString()
-                  : m_fileContent.size() > kMaxPayloadFileBytes ? tr("the file is too large")
-                                                                : QString();
+    if (!info.isFile()) {
+        m_fileError = tr("not a regular file");
+    } else if (file.error() != QFile::NoError) {
+        m_fileError = file.errorString();
+    } else if (m_fileContent.size() > kMaxPayloadFileBytes) {
+        m_fileError = tr("the file is too large");
+    } else {
+        m_fileError = QString();
+    }
     m_lastFormat = File;
     m_format[File]->setChecked(true);
     refresh();

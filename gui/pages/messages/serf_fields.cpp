@@ -60,11 +60,15 @@ void SerfFields::refresh(const MessageDraft& draft, bool showHint) {
     m_hint->setVisible(showHint);
     m_name->setPlaceholderText(isQuery ? tr("Name, e.g. uptime") : tr("Name, e.g. deploy"));
     m_name->setAccessibleName(isQuery ? tr("Query name") : tr("User event name"));
-    m_hint->setText(
-        isQuery ? tr("Each recipient sends an ack and the output of its handler for this query")
-        : draft.isConsulEvent()
-            ? tr("The event will be sent in Consul's format")
-            : tr("Each agent runs its handlers for this event and gossips it to other agents"));
+    if (isQuery) {
+        m_hint->setText(
+            tr("Each recipient sends an ack and the output of its handler for this query"));
+    } else if (draft.isConsulEvent()) {
+        m_hint->setText(tr("The event will be sent in Consul's format"));
+    } else {
+        m_hint->setText(
+            tr("Each agent runs its handlers for this event and gossips it to other agents"));
+    }
 }
 
 }  // namespace swimscope::gui

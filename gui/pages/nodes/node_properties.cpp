@@ -17,9 +17,13 @@ constexpr int kMetadataLineWidth = 260;
 
 QString metadataText(const NodeRecord& record) {
     const QString text = tagsText(record);
-    return record.isListedOnlyByApp() ? NodeProperties::tr("unknown")
-           : text.isEmpty()           ? NodeProperties::tr("none")
-                                      : text;
+    if (record.isListedOnlyByApp()) {
+        return NodeProperties::tr("unknown");
+    }
+    if (text.isEmpty()) {
+        return NodeProperties::tr("none");
+    }
+    return text;
 }
 
 /// Returns one line for each part of the node's application state that Swimscope cannot decode.
@@ -123,10 +127,14 @@ void NodeProperties::showMetadata(const NodeRecord& record) {
     }
     m_meta.value->setText(lines.join(QStringLiteral("<br>")));
     const bool inRings = record.memberStatus && !record.memberStatus->ringTags()->empty();
-    m_meta.title->setText(
-        record.isListedOnlyByApp() ? tr("Metadata")
-        : inRings                  ? tr("Tags")
-                  : tr("Metadata (%1)").arg(TextFormat::byteSize(qint64(record.meta.size()))));
+    if (record.isListedOnlyByApp()) {
+        m_meta.title->setText(tr("Metadata"));
+    } else if (inRings) {
+        m_meta.title->setText(tr("Tags"));
+    } else {
+        m_meta.title->setText(
+            tr("Metadata (%1)").arg(TextFormat::byteSize(qint64(record.meta.size()))));
+    }
     m_meta.value->setAccessibleName(metadataText(record));
 }
 

@@ -111,14 +111,17 @@ QString nodeStatusText(const NodeRecord& record, qint64 now) {
     const auto since = [&record] {
         return TextFormat::startTime(*record.reapedAt, record.isReapTimeEstimated);
     };
-    const QString reaped =
-        record.isLabView ? NodeStatusText::tr("Reaped from the local node's member list.")
-        : record.serfStatus.isEmpty()
-            ? NodeStatusText::tr("Reaped from all member lists as of %1.").arg(since())
-            : NodeStatusText::tr(
-                  "Reaped from all member lists as of %1, but the agents still report the node "
-                  "as %2.")
-                  .arg(since(), record.serfStatus.toHtmlEscaped());
+    QString reaped;
+    if (record.isLabView) {
+        reaped = NodeStatusText::tr("Reaped from the local node's member list.");
+    } else if (record.serfStatus.isEmpty()) {
+        reaped = NodeStatusText::tr("Reaped from all member lists as of %1.").arg(since());
+    } else {
+        reaped = NodeStatusText::tr(
+                     "Reaped from all member lists as of %1, but the agents still report the node "
+                     "as %2.")
+                     .arg(since(), record.serfStatus.toHtmlEscaped());
+    }
     return text.isEmpty() ? reaped : text.trimmed() + QLatin1Char(' ') + reaped;
 }
 

@@ -64,11 +64,15 @@ void TileButton::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     const double inset = hasFocus() ? 1 : 0.5;
-    painter.setPen(QPen(hasFocus()     ? t.focus
-                        : underMouse() ? t.borderStrong
-                                       : t.border,
-                        2 * inset));
-    painter.setBrush(isDown() ? t.selection : underMouse() ? t.hover : t.sunken);
+    const QColor border = underMouse() ? t.borderStrong : t.border;
+    painter.setPen(QPen(hasFocus() ? t.focus : border, 2 * inset));
+    if (isDown()) {
+        painter.setBrush(t.selection);
+    } else if (underMouse()) {
+        painter.setBrush(t.hover);
+    } else {
+        painter.setBrush(t.sunken);
+    }
     painter.drawRoundedRect(QRectF(rect()).adjusted(inset, inset, -inset, -inset), 8, 8);
 
     const int margin = scaled(m_isCompact ? 4 : 9);

@@ -69,9 +69,13 @@ void MotionSettings::updateSettings(Preference preference, bool desktop) {
 }
 
 MotionSettings::Preference MotionSettings::parsePreference(const QString& name) {
-    return name == QLatin1String("full")      ? Preference::Full
-           : name == QLatin1String("reduced") ? Preference::Reduced
-                                              : Preference::System;
+    if (name == QLatin1String("full")) {
+        return Preference::Full;
+    }
+    if (name == QLatin1String("reduced")) {
+        return Preference::Reduced;
+    }
+    return Preference::System;
 }
 
 QString MotionSettings::preferenceName(Preference preference) {

@@ -32,7 +32,13 @@ bool looksLikeIdentifier(QStringView token) {
 /// Splits text into words and separators, so that joining the tokens restores the text.
 QStringList tokenize(const QString& text) {
     const auto charClass = [](QChar c) {
-        return c.isSpace() ? 0 : c.unicode() < kFirstIdeograph ? 1 : 2;
+        if (c.isSpace()) {
+            return 0;
+        }
+        if (c.unicode() < kFirstIdeograph) {
+            return 1;
+        }
+        return 2;
     };
     QStringList tokens;
     for (qsizetype at = 0, end = 0; at < text.size(); at = end) {

@@ -113,7 +113,12 @@ void paintMessages(QPainter& painter, const MapScene& scene, MapSprites& stamps,
         drawPathSegment(painter, message.chord, std::max(0.0, message.progress - kTail),
                         message.progress, scene.isRing() && smooth ? kTailSegments : 1);
     }
-    const double size = scene.isRing() && smooth ? 1 : scene.radius() >= 6 ? 0.75 : 0.55;
+    double size = 0.55;
+    if (scene.isRing() && smooth) {
+        size = 1;
+    } else if (scene.radius() >= 6) {
+        size = 0.75;
+    }
     for (const DrawnMessage& message : drawn) {
         if (message.cross > 0) {
             paintCross(painter, message.chord.at(message.progress), size, message.cross);
