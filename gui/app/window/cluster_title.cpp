@@ -107,7 +107,10 @@ void ClusterTitle::refreshButton() {
     button.setText(status.isLabView()
                        ? name()
                        : elideText(name(), button.font(), scaled(kMaxClusterNameWidth)));
-    button.setIcon(QIcon(clusterSwatch(color, kButtonSwatch)));
+    // Setting an icon lays out the whole window again.
+    if (std::exchange(m_color, color) != color) {
+        button.setIcon(QIcon(clusterSwatch(color, kButtonSwatch)));
+    }
     button.setAccessibleName(tr("Cluster: %1").arg(name()));
     button.setToolTip(
         TextFormat::toolTip(name() + QLatin1Char('\n') + tr("Switch or edit the connection")));

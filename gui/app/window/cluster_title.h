@@ -1,5 +1,6 @@
 #pragma once
 
+#include <QColor>
 #include <QObject>
 
 #include "gui/models/status/cluster_headline.h"
@@ -30,7 +31,6 @@ public:
 private:
     void onStatusUpdated();
     void refreshButton();
-    /// Shows the lab's node count and seed in the connection banner.
 
     SessionBridge& m_bridge;
     const WindowWidgets& m_widgets;
@@ -40,6 +40,8 @@ private:
     QWidget& m_window;
     /// Cluster health level that the window icon currently shows.
     ClusterHeadline::Level m_level = ClusterHeadline::Level::Unknown;
+    /// Color that the cluster button currently shows.
+    QColor m_color;
 };
 
 }  // namespace swimscope::gui
