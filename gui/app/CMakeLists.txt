@@ -7,8 +7,8 @@ swimscope_use_light_optimization(swimscope)
 target_link_libraries(swimscope PRIVATE swimscope_app)
 target_compile_definitions(swimscope PRIVATE SWIMSCOPE_VERSION="${PROJECT_VERSION}")
 # The relocation table is read at every start and stays in memory. Packing it requires a linker and
-# C library from 2022 or later.
-if(NOT CMAKE_CROSSCOMPILING)
+# C library from 2022 or later. With mold 1.10, the packed program does not start.
+if(NOT CMAKE_CROSSCOMPILING AND NOT SWIMSCOPE_HAS_MOLD)
   include(CheckSourceRuns)
   set(CMAKE_REQUIRED_LINK_OPTIONS LINKER:-z,pack-relative-relocs)
   check_source_runs(CXX "int main() {}" SWIMSCOPE_PACKED_RELOCATIONS)
