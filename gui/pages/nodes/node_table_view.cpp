@@ -191,6 +191,16 @@ void NodeTableView::currentChanged(const QModelIndex& current, const QModelIndex
     }
 }
 
+void NodeTableView::focusInEvent(QFocusEvent* event) {
+    if (currentIndex().isValid()) {
+        QTableView::focusInEvent(event);
+        return;
+    }
+    // QTableView would make the first row current, and thereby change the target of an action in
+    // the menu that has just closed.
+    QAbstractScrollArea::focusInEvent(event);  // NOLINT(bugprone-parent-virtual-call)
+}
+
 void NodeTableView::keyPressEvent(QKeyEvent* event) {
     if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) {
         Q_EMIT detailsRequested(selectedNode());
@@ -258,7 +268,11 @@ void NodeTableView::setTagColumnShown(const QString& key, bool shown) {
 }
 
 void NodeTableView::setOrderFrozen(bool frozen) {
-    frozen ? m_unfreezeTimer.start() : m_unfreezeTimer.stop();
+    if (frozen) {
+        m_unfreezeTimer.start();
+    } else {
+        m_unfreezeTimer.stop();
+    }
     if (m_model != nullptr) {
         m_model->setOrderFrozen(frozen);
     }

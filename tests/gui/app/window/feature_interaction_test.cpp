@@ -122,6 +122,18 @@ private Q_SLOTS:
         QCOMPARE(listSelectedNodes(table), selected);
     }
 
+    void keepsAFilteredOutNodeWhenTheTableGetsTheFocus() {
+        openDemo(3);
+        auto& table = m_fixture->find<NodeTableView>("nodeTable");
+        window().selectNode("n-0001");
+        m_fixture->action("actionFind").trigger();
+        QTest::keyClicks(window().focusWidget(), "0003");
+        QTRY_COMPARE_WITH_TIMEOUT(table.model()->rowCount(), 1, kTimeoutMs);
+        QFocusEvent menuClosed(QEvent::FocusIn, Qt::PopupFocusReason);
+        QCoreApplication::sendEvent(&table, &menuClosed);
+        QCOMPARE(m_fixture->find<QLabel>("nodeName").text(), QString("n-0001"));
+    }
+
     void dropsTheSelectedCellOfAHiddenMatrix() {
         openDemo(2);
         window().showView(SideBar::Connectivity);
