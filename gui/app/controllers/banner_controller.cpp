@@ -65,6 +65,11 @@ const diagnosis::EndpointDiagnosis* BannerController::findFailure() const {
     return m_status.isJoinRefused() && !diagnosis::preventsJoin(*failure) ? nullptr : failure;
 }
 
+bool BannerController::canReconnect() const {
+    return m_status.phase() == SessionStatus::Phase::Ended && !m_status.hasLab() &&
+           m_bridge.history().source() != HistoryModel::Source::File;
+}
+
 Banner::Message BannerController::describeConnection() const {
     using Phase = SessionStatus::Phase;
     const RemoteStatus& remote = m_status.remote();
@@ -81,6 +86,9 @@ Banner::Message BannerController::describeConnection() const {
         Banner::Message message = makeDiagnosisMessage(*failure);
         message.isDismissible = m_status.hasReachedCluster();
         return message;
+    }
+    if (m_status.clock().isReplaying() && canReconnect()) {
+        return {Banner::Severity::Info, tr("Disconnected"), {}};
     }
     if (m_status.clock().isReplaying() || m_status.phase() == Phase::Offline) {
         return {};
@@ -139,17 +147,17 @@ Banner::Message BannerController::describeJoin() const {
 void BannerController::refresh() {
     const diagnosis::EndpointDiagnosis* failure = findFailure();
     const bool isRefused = m_status.isJoinRefused() && failure == nullptr;
-    const bool hasEnded = m_status.phase() == SessionStatus::Phase::Ended && !m_status.hasLab();
     // Until a node has responded, the error replaces the empty summary of the cluster.
     const bool isBlocked = failure != nullptr && !m_status.hasReachedCluster();
-    m_widgets.headline->parentWidget()->setVisible(!isBlocked);
-    m_widgets.pages->overview().setContentVisible(!isBlocked);
+    const bool isEmpty = isBlocked || (canReconnect() && !m_status.hasReachedCluster());
+    m_widgets.headline->parentWidget()->setVisible(!isEmpty);
+    m_widgets.pages->overview().setContentVisible(!isEmpty);
 
     m_retry->setVisible(failure != nullptr);
     m_diagnose->setVisible(failure != nullptr);
     m_join->setVisible(isRefused);
     m_observe->setVisible(isRefused);
-    m_reconnect->setVisible(hasEnded);
+    m_reconnect->setVisible(canReconnect());
     m_edit->setVisible(failure != nullptr || isRefused);
     showEditor(isBlocked ? std::optional(findFaultyField(*failure)) : std::nullopt);
     ConnectionSettings edited;
@@ -162,7 +170,11 @@ void BannerController::refresh() {
     setDisabledReason(*m_observe, blockReason);
     setDisabledReason(
         *m_diagnose, m_connections.isDiagnosing() ? tr("A diagnosis is in progress") : blockReason);
-    m_connection->setMessage(describeConnection());
+    Banner::Message message = describeConnection();
+    if (!inputError.isEmpty()) {
+        message.text = inputError;
+    }
+    m_connection->setMessage(message);
 
     // A failure explains the same problem as a warning, in more detail.
     const SessionNotices& notices = m_status.notices();

@@ -83,6 +83,9 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
     m_pendingProfileId.clear();
     m_sessionDoctor.cancel();
     Q_EMIT diagnosingChanged();
+    const bool isSameCluster = m_bridge.status().hasReachedCluster() &&
+                               !m_bridge.status().hasLab() && !cluster.settings.seeds.isEmpty() &&
+                               cluster.settings.seeds == m_cluster.settings.seeds;
     // The bridge emits started() before start() returns, so the cluster name must be set first.
     const ClusterProfile before = std::exchange(m_cluster, cluster);
     m_cluster.settings.stateFile = cluster.id.isEmpty() ? QString() : m_store.stateFile(cluster.id);
@@ -99,7 +102,7 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
     }
     m_requestedMode = cluster.settings.mode;
     m_awaitsResponse = !cluster.settings.seeds.isEmpty() || cluster.settings.attach;
-    Q_EMIT started();
+    Q_EMIT started(isSameCluster);
     return {};
 }
 

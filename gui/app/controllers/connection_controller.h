@@ -70,7 +70,8 @@ public:
     void save() const;
 
 Q_SIGNALS:
-    void started();
+    /// `isSameCluster` is true if the session has the seeds of the one that the window showed.
+    void started(bool isSameCluster);
     void diagnosingChanged();
 
 private:

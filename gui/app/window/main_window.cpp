@@ -109,8 +109,10 @@ void MainWindow::connectSession() {
     connect(&m_bridge.status(), &SessionStatus::changed, this, &MainWindow::refresh);
     connect(&m_layout, &WindowLayout::sessionVisibilityChanged, this, &MainWindow::refresh);
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this, &MainWindow::refresh);
-    connect(&m_connections, &ConnectionController::started, this, [this] {
-        m_navigator.showPage(SideBar::Overview);
+    connect(&m_connections, &ConnectionController::started, this, [this](bool isSameCluster) {
+        if (!isSameCluster) {
+            m_navigator.showPage(SideBar::Overview);
+        }
         refresh();
     });
     connect(&m_navigator, &PageNavigator::pageShown, this, &MainWindow::tick);

@@ -1,5 +1,7 @@
 #include "gui/models/status/session_notices.h"
 
+#include <utility>
+
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/event_access.h"
 #include "gui/models/common/text_format.h"
@@ -41,6 +43,11 @@ bool SessionNotices::apply(const events::EventRecord& report) {
         if (m_isJoined) {
             setNotice();
         }
+        // The warnings about the local node's port, name and tags end with that node.
+        constexpr auto kJoin = events::AccessMode::Join;
+        if (std::exchange(m_mode, state->mode) == kJoin && state->mode != kJoin) {
+            m_persistent = {};
+        }
     } else if (const auto* exchange = eventAs<swim::PushPullDone>(report);
                exchange != nullptr && exchange->join &&
                (!m_text.isEmpty() || !m_failures.empty())) {
@@ -64,6 +71,7 @@ void SessionNotices::clear() {
     m_persistent = {};
     m_failures.clear();
     m_isJoined = false;
+    m_mode = events::AccessMode::Observe;
 }
 
 void SessionNotices::applyNotice(const events::SessionNotice& notice) {

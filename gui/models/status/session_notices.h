@@ -48,6 +48,7 @@ private:
     /// Keyed by address. A host name that cannot be resolved has an empty address.
     std::map<base::Endpoint, diagnosis::EndpointDiagnosis> m_failures;
     bool m_isJoined = false;
+    events::AccessMode m_mode = events::AccessMode::Observe;
 };
 
 }  // namespace swimscope::gui

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "gui/pages/connect/connection_dialog.h"
+#include "gui/pages/frame/session_pages.h"
 #include "tests/gui/support/addresses.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/test_program.h"
@@ -247,13 +248,24 @@ private Q_SLOTS:
         });
         press(strip(), "editConnectionButton");
         QCOMPARE(focused, "keysEdit");
+        const QString advice = strip().message().text;
+        QTest::keyClicks(&editor, "abc\r");
+        QVERIFY(strip().message().text != advice);
+        editor.selectAll();
         QTest::keyClicks(&editor, key() + '\r');
         awaitPeer();
         QCOMPARE(editor.text(), QString());
 
+        m_fixture->window->showView(SideBar::Events);
+        HistoryModel& history = m_fixture->bridge->history();
+        QTRY_VERIFY_WITH_TIMEOUT(history.info().extent.has_value(), kTimeoutMs);
+        history.seek(history.info().extent->from);
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().clock().isReplaying(), kTimeoutMs);
         disconnectAndWait();
+        QVERIFY(strip().isVisible());
         press(strip(), "reconnectButton");
         awaitPeer();
+        QCOMPARE(m_fixture->find<SessionPages>("sessionPages").currentIndex(), SideBar::Events);
         disconnectAndWait();
         auto& recent = m_fixture->find<QMenu>("recentMenu");
         Q_EMIT recent.aboutToShow();

@@ -105,6 +105,20 @@ private Q_SLOTS:
         QCOMPARE(status.notices().text(), QString());
     }
 
+    void clearsTheWarningsAboutTheLocalNodeWhenItStops() {
+        SessionStatus status;
+        status.setStarting(swimscope::gui::test::sessionSettings({}, AccessMode::Join));
+        events::ConnectionState state;
+        state.mode = AccessMode::Join;
+        const events::SessionNotice warning{Severity::Warning, swimscope::base::verbatim("port"),
+                                            /*persistent=*/true};
+        status.apply(EventBuilder().add(warning).add(state).take());
+        QCOMPARE(status.notices().text(), QStringLiteral("port"));
+        state.mode = AccessMode::Observe;
+        status.apply(EventBuilder().add(state).take());
+        QCOMPARE(status.notices().text(), QString());
+    }
+
     void clearsAPersistentWarningWhenItsConditionEnds() {
         SessionStatus status;
         status.setStarting(swimscope::gui::test::sessionSettings({}, AccessMode::Observe));
