@@ -61,6 +61,9 @@ ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent) : QD
     }
     auto* cancel = makeButton(this, QStringLiteral("confirmCancel"));
     cancel->setText(question.confirmLabel.isEmpty() ? tr("Close") : tr("Cancel"));
+    if (!question.cancelLabel.isEmpty()) {
+        cancel->setText(question.cancelLabel);
+    }
     m_confirmButton = makeButton(this, QStringLiteral("confirmDo"), "danger");
     m_confirmButton->setText(question.confirmLabel);
     m_confirmButton->setVisible(!question.confirmLabel.isEmpty());
@@ -91,7 +94,11 @@ ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent) : QD
     connect(m_confirmButton, &QPushButton::clicked, this, &QDialog::accept);
     // Cancel is the default so that pressing Enter cannot confirm by accident.
     cancel->setDefault(true);
-    m_input ? m_input->setFocus() : cancel->setFocus();
+    if (m_input) {
+        m_input->setFocus();
+    } else {
+        cancel->setFocus();
+    }
 }
 
 bool ConfirmDialog::confirm(const Confirmation& question, QWidget* parent) {

@@ -20,6 +20,8 @@ struct Confirmation {
     QString requiredInput;
     /// A shell command to show in full below the message, or an empty string.
     QString command = {};
+    /// Label of the other button. If empty, it is Cancel.
+    QString cancelLabel = {};
 };
 
 /// Asks the user to confirm an irreversible action, or reports an error.

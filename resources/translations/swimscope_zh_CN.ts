@@ -8349,10 +8349,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>存活</translation>
         </message>
         <message>
-            <source>observer&apos;s own entry</source>
-            <translation>观察者自身的条目</translation>
-        </message>
-        <message>
             <source>not listed</source>
             <translation>未列出</translation>
         </message>
@@ -8367,6 +8363,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>partition group</source>
             <translation>分区中的一组节点</translation>
+        </message>
+        <message>
+            <source>a node&apos;s entry for itself</source>
+            <translation>节点自身的条目</translation>
         </message>
     </context>
     <context>
@@ -14413,6 +14413,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Actual &amp;size</source>
             <translation>实际大小(&amp;S)</translation>
+        </message>
+        <message>
+            <source>Later</source>
+            <translation>稍后</translation>
         </message>
     </context>
     <context>

@@ -97,7 +97,8 @@ void WindowAppearance::chooseLanguage(const QString& code) {
         .message = tr("The language changes at the next start."),
         .detail = tr("Restarting now closes the current cluster, recording or lab."),
         .confirmLabel = tr("Restart now"),
-        .requiredInput = {}};
+        .requiredInput = {},
+        .cancelLabel = tr("Later")};
     if (ConfirmDialog::confirm(restart, &m_window)) {
         Q_EMIT restartRequested();
     }

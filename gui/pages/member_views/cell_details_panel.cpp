@@ -85,7 +85,7 @@ CellDetailsPanel::CellDetailsPanel(QWidget* parent) : QFrame(parent) {
                              TextFormat::stateLabel(wire::NodeState::Suspect),
                              TextFormat::stateLabel(wire::NodeState::Dead),
                              TextFormat::stateLabel(wire::NodeState::Left),
-                             tr("observer's own entry"),
+                             tr("a node's entry for itself"),
                              tr("not listed"),
                              tr("missing from a partial response (*)"),
                              tr("changed since the previous response"),
