@@ -92,8 +92,11 @@ void ClusterState::handle(const events::EventRecord& record, const LogHandler& l
         }
     }
     if (isUp() != wasUp) {
-        wasUp ? log(Level::Error, "Connection lost: no node is responding")
-              : log(Level::Info, "Connected");
+        if (wasUp) {
+            log(Level::Error, "Connection lost: no node is responding");
+        } else {
+            log(Level::Info, "Connected");
+        }
     }
 }
 

@@ -239,8 +239,11 @@ Config readConfig(TableReader root, const ConfigDefaults& defaults) {
     ClusterConfig shared;
     shared.historyFolder = defaults.historyFolder;
     if (history != nullptr) {
-        history->is_table() ? readHistory(root.nested(*history->as_table()), shared)
-                            : root.reject("history", "a [history] table");
+        if (history->is_table()) {
+            readHistory(root.nested(*history->as_table()), shared);
+        } else {
+            root.reject("history", "a [history] table");
+        }
     }
     if (clusters == nullptr || !clusters->is_array_of_tables()) {
         root.reject("cluster", "at least one [[cluster]] table");

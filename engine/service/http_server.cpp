@@ -59,9 +59,11 @@ private:
         m_socket.async_read_some(
             asio::buffer(m_input),
             [self = shared_from_this()](const asio::error_code& error, std::size_t size) {
-                error || !self->m_socket.is_open()
-                    ? self->close()
-                    : self->handleInput({self->m_input.data(), size});
+                if (error || !self->m_socket.is_open()) {
+                    self->close();
+                } else {
+                    self->handleInput({self->m_input.data(), size});
+                }
             });
     }
 
@@ -97,7 +99,11 @@ private:
         m_output = formatHeader(response) + (includeBody ? response.body : "");
         asio::async_write(m_socket, asio::buffer(m_output),
                           [self = shared_from_this()](const asio::error_code& error, std::size_t) {
-                              error ? self->close() : self->drain();
+                              if (error) {
+                                  self->close();
+                              } else {
+                                  self->drain();
+                              }
                           });
     }
 

@@ -177,9 +177,11 @@ int run(const StartOptions& options) {
             }
             QTimer::singleShot(0, &window, [&window, &options, error] {
                 // A file manager does not show the standard error stream.
-                options.connection->recordingFile.isEmpty()
-                    ? window.openConnectionDialog(*options.connection, error)
-                    : RecordingController::showOpenError(window, error);
+                if (options.connection->recordingFile.isEmpty()) {
+                    window.openConnectionDialog(*options.connection, error);
+                } else {
+                    RecordingController::showOpenError(window, error);
+                }
             });
         }
     }

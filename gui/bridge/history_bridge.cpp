@@ -123,7 +123,11 @@ const std::string& HistoryBridge::location() const {
 }
 
 void HistoryBridge::setGrowing(bool isGrowing) {
-    isGrowing ? m_timer.start() : m_timer.stop();
+    if (isGrowing) {
+        m_timer.start();
+    } else {
+        m_timer.stop();
+    }
 }
 
 template <typename Job, typename Done>

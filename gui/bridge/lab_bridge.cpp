@@ -1,7 +1,6 @@
 #include "gui/bridge/lab_bridge.h"
 
 #include <QMetaObject>
-#include <QPointer>
 #include <utility>
 
 #include "gui/models/common/engine_text.h"
@@ -55,12 +54,11 @@ void LabBridge::handleResult(const swim::CommandResult& result) {
 }
 
 void LabBridge::save() {
-    submit(sim::SaveRun{[self = QPointer<LabBridge>(this)](const std::string& text) {
-        // This callback runs on the engine thread. Using `self` here is safe, because that thread
+    submit(sim::SaveRun{[this](const std::string& text) {
+        // This callback runs on the engine thread. Using `this` here is safe, because that thread
         // stops before this object is destroyed.
         QMetaObject::invokeMethod(
-            self.data(),
-            [self, bytes = QByteArray::fromStdString(text)] { Q_EMIT self->saved(bytes); },
+            this, [this, bytes = QByteArray::fromStdString(text)] { Q_EMIT saved(bytes); },
             Qt::QueuedConnection);
     }});
 }

@@ -51,6 +51,7 @@ QString chooseFileToSave(QWidget& parent, const QString& title, const QString& n
                      [&](const QString& filter) { dialog.setDefaultSuffix(filterSuffix(filter)); });
     dialog.selectFile(name);
     QString path = runFileDialog(dialog, filters);
+    // Give the name the extension of the chosen type, and ask again if that file exists.
     while (!path.isEmpty() && dialog.selectedNameFilter() != filters.first()) {
         const QString suffix = filterSuffix(dialog.selectedNameFilter());
         const QString typed = QFileInfo(path).suffix();
@@ -58,7 +59,9 @@ QString chooseFileToSave(QWidget& parent, const QString& title, const QString& n
             break;
         }
         // Some desktop dialogs keep the proposed extension when the type changes.
-        path.chop(typed == QFileInfo(name).suffix() ? typed.size() + 1 : 0);
+        if (typed == QFileInfo(name).suffix()) {
+            path.chop(typed.size() + 1);
+        }
         path += QLatin1Char('.') + suffix;
         if (QFileInfo::exists(path)) {
             // The overwrite prompt has not checked this name.

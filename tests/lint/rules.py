@@ -97,6 +97,10 @@ CLOCK_READ = re.compile(
 ORDERED_LAYERS = {"swim", "poller", "sim"}
 
 STATEMENT_EXPRESSION = re.compile(r"[?:]\s*void\(\)|\breturn\s+Q_EMIT\b")
+# A statement that starts with a condition. The condition contains no assignment or open bracket.
+CONDITIONAL_STATEMENT = re.compile(
+    r"(?<=[;{}]\n) +(?! )(?:[\w!.:&|*>\s-]|[=!<>]=|<(?!<)|\([^()]*\))+"
+    r"\?(?:[^;{}]|\{[^;{}]*\})*\);")
 
 PARITY_SECTIONS = [f"1.{number}" for number in range(1, 8)]
 PARITY_HEADING = re.compile(r"## (1\.\d) .*\((\d+) rows\)$")
@@ -262,6 +266,9 @@ def plain_statements(tree):
             continue
         for line, match in source.matches(STATEMENT_EXPRESSION, source.code):
             yield Violation(source.path, line, f"use a plain statement instead of '{match[0]}'")
+        for line, match in source.matches(CONDITIONAL_STATEMENT, source.code):
+            if match[0].count("(") == match[0].count(")") and "return" not in match[0]:
+                yield Violation(source.path, line, "use an if statement instead of '?:'")
 
 
 def no_skipped_tests(tree):

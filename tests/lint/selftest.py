@@ -185,6 +185,9 @@ class FileRules(RuleTest):
         for text in ["a ? f() : void();", "a ? void() : f();", "return Q_EMIT done();"]:
             self.assertViolates(rules.plain_statements, "gui/pages/a.cpp", text)
         self.assertPasses(rules.plain_statements, "gui/pages/a.cpp", "std::function<void()> f;")
+        self.assertViolates(rules.plain_statements, "gui/pages/a.cpp", "{\n    a() ? b() : c(1);\n}")
+        for text in ["x = a ? b() : c();", "return a ? b() : c();", "f(a ? b() : c());"]:
+            self.assertPasses(rules.plain_statements, "gui/pages/a.cpp", "{\n    " + text)
 
     def test_skipped_tests(self):
         for text in ["GTEST" + "_SKIP();", "Q" + 'SKIP("no");', "TEST(A, DISABLED" + "_b) {}"]:

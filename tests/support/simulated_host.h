@@ -341,7 +341,11 @@ private:
         input();
         m_isInEngine = false;
         for (events::EventRecord& record : m_engine->takeEvents()) {
-            onRecord ? onRecord(record) : records.push_back(std::move(record));
+            if (onRecord) {
+                onRecord(record);
+            } else {
+                records.push_back(std::move(record));
+            }
         }
         const base::Instant due = std::max(m_engine->deadline(), now()) + m_suspendedTime;
         if (std::exchange(m_armed, due) != due) {

@@ -8,7 +8,11 @@ base::Bytes encode(const SerfKeyResponse& message) {
     base::Bytes out{static_cast<std::uint8_t>(SerfType::KeyResponse)};
     Packer packer(out);
     const auto writeKeys = [&] {
-        message.keys.empty() ? packer.writeNil() : packer.writeArray(message.keys);
+        if (message.keys.empty()) {
+            packer.writeNil();
+        } else {
+            packer.writeArray(message.keys);
+        }
     };
     packer.writeFields(Field{"Keys", writeKeys}, Field{"Message", message.message},
                        Field{"PrimaryKey", message.primaryKey}, Field{"Result", message.result});

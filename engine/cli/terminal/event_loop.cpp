@@ -87,7 +87,11 @@ void EventLoop::stop() {
 
 void EventLoop::giveUpIfStuck() {
     m_loop.after(kFlushTimeout, [this, before = m_output.pending()] {
-        m_output.pending() < before ? giveUpIfStuck() : m_loop.stop();
+        if (m_output.pending() < before) {
+            giveUpIfStuck();
+        } else {
+            m_loop.stop();
+        }
     });
 }
 
@@ -130,7 +134,11 @@ void EventLoop::dispatchLines() {
         }
         if (!line) {
             return m_input.read([this](const std::string& text) {
-                text.empty() ? m_lines.markEndOfInput() : m_lines.feed(text);
+                if (text.empty()) {
+                    m_lines.markEndOfInput();
+                } else {
+                    m_lines.feed(text);
+                }
             });
         }
         if (line->tooLong) {

@@ -141,7 +141,11 @@ private:
                 continue;
             }
             for (const std::string* name : {&names.first, &names.second}) {
-                link.failures() > 0 ? void(failing.insert(*name)) : void(++working[*name]);
+                if (link.failures() > 0) {
+                    failing.insert(*name);
+                } else {
+                    ++working[*name];
+                }
             }
         }
         for (const auto& [name, count] : working) {

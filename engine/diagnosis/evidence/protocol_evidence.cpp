@@ -33,7 +33,9 @@ public:
         } else if (entry->needsCheck) {
             m_evidence.probeRequests.push_back({Probe::ProtocolCheck, name, reach.address});
         }
-        m_keyEntry = isEncrypted ? entry : m_keyEntry;
+        if (isEncrypted) {
+            m_keyEntry = entry;
+        }
 
         const Facts observed = entry->result ? collectObservations(*entry->result) : Facts();
         Facts facts = observed & kProtocolFacts;

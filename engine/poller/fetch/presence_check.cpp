@@ -76,7 +76,11 @@ StreamPing* PresenceCheck::findPing(io::ExchangeId id) {
 
 void PresenceCheck::expire(base::Instant now) {
     if (!m_udpDone && now >= m_due) {
-        m_triesLeft > 0 ? sendUdpPing(now) : finishUdpPing({});
+        if (m_triesLeft > 0) {
+            sendUdpPing(now);
+        } else {
+            finishUdpPing({});
+        }
     }
     if (!m_stream || m_tcpReported) {
         return;

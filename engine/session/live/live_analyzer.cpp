@@ -136,7 +136,11 @@ void LiveAnalyzer::beginCatchUp(base::Instant now) {
 void LiveAnalyzer::endRound(base::Instant now, bool isPaused) {
     if (m_phase == Phase::CatchingUp) {
         m_phase = Phase::Running;
-        isPaused ? pause(now) : apply(now, diagnosis::PollingPaused{false});
+        if (isPaused) {
+            pause(now);
+        } else {
+            apply(now, diagnosis::PollingPaused{false});
+        }
     }
     evaluateIfChanged(now);
 }

@@ -260,15 +260,21 @@ bool LocalNode::drain(base::Instant now, bool isIdle) {
         for (apps::AppNode::AnyEvent& event : nodeEvents) {
             auto* nodeEvent = std::get_if<swim::Event>(&event);
             isActive = isActive || !isRoutineEvent(nodeEvent);
-            nodeEvent ? handleNodeEvent(now, std::move(*nodeEvent), isIdle && !isActive)
-                      : handleAppEvent(now, std::get<apps::AppEvent>(std::move(event)));
+            if (nodeEvent) {
+                handleNodeEvent(now, std::move(*nodeEvent), isIdle && !isActive);
+            } else {
+                handleAppEvent(now, std::get<apps::AppEvent>(std::move(event)));
+            }
         }
     } while (!nodeEvents.empty());
     storeSecurity();
     // While the join is refused, the cluster is displayed from the polled member lists only.
     if (m_machine.isAdmitted() != m_monitor.hasLocalNode()) {
-        m_machine.isAdmitted() ? attachToMonitor(now)
-                               : m_monitor.detachLocalNode(now, m_config.settings.name);
+        if (m_machine.isAdmitted()) {
+            attachToMonitor(now);
+        } else {
+            m_monitor.detachLocalNode(now, m_config.settings.name);
+        }
     }
     return isActive;
 }
@@ -355,7 +361,11 @@ void LocalNode::handleNodeEvent(base::Instant now, swim::Event event, bool isDef
             return;
         }
     }
-    isDeferred ? m_outbox.defer(std::move(event)) : m_outbox.report(std::move(event));
+    if (isDeferred) {
+        m_outbox.defer(std::move(event));
+    } else {
+        m_outbox.report(std::move(event));
+    }
 }
 
 void LocalNode::tick(base::Instant now) {

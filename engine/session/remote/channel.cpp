@@ -62,7 +62,11 @@ void Channel::Impl::read() {
         while (dispatched && *dispatched && !isClosed) {
             dispatched = dispatch();
         }
-        dispatched ? read() : close(dispatched.error().phrase());
+        if (dispatched) {
+            read();
+        } else {
+            close(dispatched.error().phrase());
+        }
     });
 }
 
@@ -173,7 +177,11 @@ Channel::Channel(net::Loop& loop, platform::Descriptor input, platform::Descript
          {std::pair(&m_impl->input, &input), std::pair(&m_impl->output, &output)}) {
         asio::error_code error;
         stream->assign(descriptor->get(), error);
-        error ? m_impl->closeSoon(base::verbatim(error.message())) : void(descriptor->release());
+        if (error) {
+            m_impl->closeSoon(base::verbatim(error.message()));
+        } else {
+            descriptor->release();
+        }
     }
     if (!m_impl->handlers.onGreeting) {
         m_impl->hasGreeting = true;

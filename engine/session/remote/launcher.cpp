@@ -137,7 +137,11 @@ Launcher::Launcher(net::Loop& loop, RemoteSettings settings, base::Duration time
       m_timer(loop) {
     m_timer.after({}, [this, timeout] {
         setTimeout(timeout);
-        m_settings.via.empty() ? connectToService() : runCommand(Step::Shell);
+        if (m_settings.via.empty()) {
+            connectToService();
+        } else {
+            runCommand(Step::Shell);
+        }
     });
 }
 
@@ -164,7 +168,11 @@ Channel::Handlers Launcher::makeChannelHandlers() {
 
 void Launcher::connectToService() {
     auto channel = Channel::connect(m_loop, m_settings.attach->socket, makeChannelHandlers());
-    channel ? void(m_channel = *std::move(channel)) : fail({channel.error().phrase()});
+    if (channel) {
+        m_channel = *std::move(channel);
+    } else {
+        fail({channel.error().phrase()});
+    }
 }
 
 void Launcher::runCommand(Step step) {

@@ -58,7 +58,11 @@ void RemoteDriver::connect() {
     m_phase = Phase::Launching;
     const auto onMessage = [this](const Message& message) {
         const base::Status status = handleMessage(message);
-        status ? deliverEvents() : handleClosed({status.error().phrase()});
+        if (status) {
+            deliverEvents();
+        } else {
+            handleClosed({status.error().phrase()});
+        }
     };
     m_launcher.emplace(
         m_loop, remote(), m_hasConnected ? kRestartTimeout : kFirstStartTimeout,
@@ -273,7 +277,11 @@ void RemoteDriver::finish(std::function<void()> done) {
     m_onFinished = std::move(done);
     m_timer.cancel();
     const bool hasEngine = m_launcher && m_phase != Phase::Launching && !remote().attach;
-    hasEngine ? m_launcher->closeOutput() : handleClosed({});
+    if (hasEngine) {
+        m_launcher->closeOutput();
+    } else {
+        handleClosed({});
+    }
 }
 
 void RemoteDriver::reportState(StateKind kind, base::Phrase text) {

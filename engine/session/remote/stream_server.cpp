@@ -69,7 +69,11 @@ void StreamServer::finish(const base::Phrase& error) {
         }
     };
     m_timer.after(kExitTimeout, done);
-    m_engine ? m_engine->finish(done) : done();
+    if (m_engine) {
+        m_engine->finish(done);
+    } else {
+        done();
+    }
 }
 
 base::Status StreamServer::handleMessage(Message message) {

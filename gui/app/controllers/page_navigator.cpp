@@ -100,7 +100,11 @@ void PageNavigator::connectPages() {
 void PageNavigator::connectOverview() {
     OverviewPage& overview = m_widgets.pages->overview();
     connect(&overview, &OverviewPage::pageRequested, this, [this](int page, const QString& node) {
-        node.isEmpty() ? showPage(page) : showNode(node);
+        if (node.isEmpty()) {
+            showPage(page);
+        } else {
+            showNode(node);
+        }
     });
     const OverviewTimeline* timeline = &overview.timeline();
     connect(timeline, &OverviewTimeline::nodeSelected, this, &PageNavigator::selectNode);

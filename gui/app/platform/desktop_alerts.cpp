@@ -63,7 +63,11 @@ void DesktopAlerts::resetForSession() {
             QSettings().value(mutedFindingsSettingsKey(m_cluster())).toStringList();
         m_policy.setMutedKeys({keys.begin(), keys.end()});
     }
-    m_status.hasLab() ? m_timer.stop() : m_timer.start();
+    if (m_status.hasLab()) {
+        m_timer.stop();
+    } else {
+        m_timer.start();
+    }
     updateTray();
 }
 

@@ -28,8 +28,11 @@ QAbstractButton* bindToAction(QAbstractButton* button, QAction& action) {
             button->setToolTip(HistoryBar::tr("%1 (%2)").arg(action.iconText(), keys));
         }
         button->setAccessibleName(action.iconText());
-        button->icon().isNull() ? button->setText(action.iconText())
-                                : button->setIcon(action.icon());
+        if (button->icon().isNull()) {
+            button->setText(action.iconText());
+        } else {
+            button->setIcon(action.icon());
+        }
     };
     QObject::connect(&action, &QAction::changed, button, update);
     QObject::connect(button, &QAbstractButton::clicked, &action, &QAction::trigger);

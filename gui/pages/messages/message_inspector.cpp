@@ -180,7 +180,11 @@ MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
     });
     connect(m_send, &QPushButton::clicked, this, [this] {
         // Pass a copy, because the selection can change while the confirmation dialog is open.
-        m_message->outgoing ? m_composer.send(OutgoingMessage(m_message->content)) : reply();
+        if (m_message->outgoing) {
+            m_composer.send(OutgoingMessage(m_message->content));
+        } else {
+            reply();
+        }
     });
     connect(&composer, &MessageComposer::conditionsChanged, this,
             &MessageInspector::refreshButtons);

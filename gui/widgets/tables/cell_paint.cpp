@@ -226,7 +226,11 @@ void RowDelegate::paintContent(QPainter& painter, const QRect& content,
     const QVector<TextRun> run{
         {index.data(Qt::DisplayRole).toString(), theme().text, fontForRole(FontRole::Body)}};
     const bool right = index.data(Qt::TextAlignmentRole).toInt() & Qt::AlignRight;
-    right ? paintRunsRightAligned(painter, content, run) : paintRuns(painter, content, run);
+    if (right) {
+        paintRunsRightAligned(painter, content, run);
+    } else {
+        paintRuns(painter, content, run);
+    }
 }
 
 }  // namespace swimscope::gui

@@ -180,11 +180,19 @@ bool FilterBar::eventFilter(QObject* watched, QEvent* event) {
     if (watched == m_field && event->type() == QEvent::KeyPress) {
         const int key = static_cast<QKeyEvent*>(event)->key();
         if (key == Qt::Key_Escape) {
-            m_field->text().isEmpty() ? Q_EMIT escapePressed() : m_field->clear();
+            if (m_field->text().isEmpty()) {
+                Q_EMIT escapePressed();
+            } else {
+                m_field->clear();
+            }
             return true;
         }
         if (key == Qt::Key_Down) {
-            m_field->text().isEmpty() ? showHistory() : showCompletions();
+            if (m_field->text().isEmpty()) {
+                showHistory();
+            } else {
+                showCompletions();
+            }
             return true;
         }
     }

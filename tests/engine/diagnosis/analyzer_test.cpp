@@ -651,8 +651,11 @@ TEST(Analyzer, AdvisesCheckingProcessesThatNowRefuse) {
     const auto advice = [](bool readBefore, poller::FetchError failure) {
         AnalyzerFixture scenario;
         const auto peers = [](ViewBuilder& view) { view.alive("c").alive("d"); };
-        readBefore ? scenario.pollRound({"a", "b", "c", "d"})
-                   : scenario.pollRound({"a", "b"}, peers);
+        if (readBefore) {
+            scenario.pollRound({"a", "b", "c", "d"});
+        } else {
+            scenario.pollRound({"a", "b"}, peers);
+        }
         scenario.status();
         for (int i = 0; i < 4; ++i) {
             scenario.wait(5s).feedNoResponse("c", failure).feedNoResponse("d", failure);
@@ -1151,7 +1154,11 @@ TEST(Analyzer, DeadNodesSupersedeFlapping) {
     scenario.pollRound(all);
     for (std::uint32_t i = 1; i < 12; ++i) {
         scenario.wait(5s).pollRound(all, [&](ViewBuilder& view) {
-            i % 2 == 1 ? view.suspect("a-05", i) : view.alive("a-05", i);
+            if (i % 2 == 1) {
+                view.suspect("a-05", i);
+            } else {
+                view.alive("a-05", i);
+            }
         });
         scenario.status();
     }

@@ -102,7 +102,11 @@ void feedPartition(AnalyzerFixture& scenario, const std::vector<std::string>& al
         scenario.wait(5s).pollRound(all, [&](test::ViewBuilder& view) {
             for (const std::string& name : all) {
                 const bool isSameGroup = (view.build()->observer <= "a-04") == (name <= "a-04");
-                isSameGroup ? view.alive(name) : view.dead(name);
+                if (isSameGroup) {
+                    view.alive(name);
+                } else {
+                    view.dead(name);
+                }
             }
         });
         cutLinks(scenario, all, isAcrossGroups);

@@ -186,7 +186,11 @@ TEST(SuspicionTracker, SuspectingAbsentNodeIsNotFalse) {
     scenario.pollAll(all).wait(1s);
     const std::vector<std::string> peers{"a-01", "a-02", "a-03", "a-04"};
     const auto withSuspicion = [](ViewBuilder& view) {
-        view.build()->observer == "a-01" ? view.suspect("a-05") : view.alive("a-05");
+        if (view.build()->observer == "a-01") {
+            view.suspect("a-05");
+        } else {
+            view.alive("a-05");
+        }
     };
     for (int round = 0; round < 3; ++round) {
         scenario.feedNoResponse("a-05", poller::FetchError::TimedOut);

@@ -405,7 +405,11 @@ TEST(Hostile, RandomBytesNeverDoHarm) {
             peer.feed(rest.first(piece));
             rest = rest.subspan(piece);
         }
-        random.nextBelow(2) == 0 ? peer.close() : peer.reset();
+        if (random.nextBelow(2) == 0) {
+            peer.close();
+        } else {
+            peer.reset();
+        }
         // The poller follows up with TCP pings for the listed names. Reply to them with the same
         // bytes.
         for (int i = 0; i < 100 && !peer.isDone(); ++i) {

@@ -372,7 +372,11 @@ void JoinMachine::tickState(const JoinContext& context, bool hasLivePeers) {
             // Keep asking one member per second, to detect when inbound UDP starts to work.
             m_actions.emplace_back(poller::PollerCommand(poller::RunReverseProbes{
                 std::ssize(context.status.members) * kReverseProbeInterval}));
-            hasLivePeers ? withdraw() : restart(0, /*keepsLostAddress=*/false);
+            if (hasLivePeers) {
+                withdraw();
+            } else {
+                restart(0, /*keepsLostAddress=*/false);
+            }
         }
     } else if (const auto* moving = in<join::Moving>()) {
         // Leave as soon as a seed has responded, before the peers' probes to the old address fail

@@ -596,7 +596,11 @@ protected:
         laptop.start();
         for (int step = 0; step < 30; ++step) {
             laptop.cluster.runFor(drawTime());
-            random.nextBelow(2) == 0 ? submitRandomCommand() : applyRandomFault();
+            if (random.nextBelow(2) == 0) {
+                submitRandomCommand();
+            } else {
+                applyRandomFault();
+            }
         }
         laptop.host.setAddress(laptop.host.address().value_or(laptopIp(0)));
         laptop.host.setUdpBlocked(false);
@@ -643,7 +647,11 @@ TEST_P(RandomSession, NeverAnnouncesATakenName) {
     laptop.start();
     for (int step = 0; step < 30; ++step) {
         laptop.cluster.runFor(drawTime());
-        random.nextBelow(4) == 0 ? togglePeer() : submitRandomCommand();
+        if (random.nextBelow(4) == 0) {
+            togglePeer();
+        } else {
+            submitRandomCommand();
+        }
         ASSERT_EQ(laptop.host.nodeConnections, 0u);
     }
     laptop.cluster.runFor(30s);

@@ -64,7 +64,11 @@ class RemoteSessionTest : public QObject {
         if (const auto* command = dialog->findChild<QPlainTextEdit*>("confirmCommand")) {
             m_questions << command->toPlainText();
         }
-        m_handlers.isEmpty() ? void(dialog->close()) : m_handlers.takeFirst()(*dialog);
+        if (m_handlers.isEmpty()) {
+            dialog->close();
+        } else {
+            m_handlers.takeFirst()(*dialog);
+        }
     }
 
     EventBuilder& addState(AccessMode mode, Kind kind, const std::string& text = {}) {

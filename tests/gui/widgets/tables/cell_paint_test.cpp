@@ -17,8 +17,11 @@ class CellPaintTest : public QObject {
 
     static QImage runs(const QRect& available, const QVector<TextRun>& text, bool right = false) {
         return renderImage({200, 30}, Qt::white, [&](QPainter& painter) {
-            right ? paintRunsRightAligned(painter, available, text)
-                  : paintRuns(painter, available, text);
+            if (right) {
+                paintRunsRightAligned(painter, available, text);
+            } else {
+                paintRuns(painter, available, text);
+            }
         });
     }
     static TextRun run(const QString& text, const QColor& color = Qt::black) {
