@@ -9006,6 +9006,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Other nodes will treat the local node as a server. They may count it as a voter and route client requests to it.</source>
             <translation>其他节点会将本地节点视为服务器，可能将其计为投票者，并将客户端请求路由到本地节点。</translation>
         </message>
+        <message>
+            <source>Disconnect from the cluster?</source>
+            <translation>断开与集群的连接？</translation>
+        </message>
     </context>
     <context>
         <name>ConfirmDialog</name>
@@ -14143,18 +14147,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Open recording</source>
             <translation>打开录制文件</translation>
-        </message>
-        <message>
-            <source>Disconnect from %1?</source>
-            <translation>是否断开与 %1 的连接？</translation>
-        </message>
-        <message>
-            <source>Swimscope stops monitoring and recording the cluster while it shows a recording.</source>
-            <translation>显示录制文件期间，Swimscope 将停止监控和录制该集群。</translation>
-        </message>
-        <message>
-            <source>Disconnect</source>
-            <translation>断开</translation>
         </message>
         <message>
             <source>Cannot open recording</source>

@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 
 #include "engine/events/connection_state.h"
+#include "gui/bridge/session_bridge.h"
 #include "gui/bridge/settings_mapping.h"
 #include "gui/widgets/confirm_dialog.h"
 
@@ -114,6 +115,21 @@ bool confirmLeave(const QString& cluster, bool joined, QWidget* window) {
          Confirmations::tr("Disconnect from %1?").arg(cluster),
          joined ? Confirmations::tr("The local node will leave the cluster gracefully.")
                 : Confirmations::tr("Swimscope stops monitoring and recording the cluster."),
+         Confirmations::tr("Disconnect"),
+         {}},
+        window);
+}
+
+bool confirmEndMonitoring(SessionBridge& bridge, QWidget* window) {
+    const SessionStatus& status = bridge.status();
+    if (!bridge.isRunning() || status.hasLab() || !status.hasReachedCluster() ||
+        status.remote().isAttached()) {
+        return true;
+    }
+    return ConfirmDialog::confirm(
+        {Confirmations::tr("Disconnect"),
+         Confirmations::tr("Disconnect from the cluster?"),
+         Confirmations::tr("Swimscope stops monitoring and recording the cluster."),
          Confirmations::tr("Disconnect"),
          {}},
         window);

@@ -8,6 +8,8 @@ class QWidget;
 
 namespace swimscope::gui {
 
+class SessionBridge;
+
 /// The cluster details shown in confirmation dialogs.
 struct ConfirmationContext {
     explicit ConfirmationContext(const ClusterProfile& cluster, int livePeerCount = 0);
@@ -43,6 +45,9 @@ bool confirmServerRole(const QString& role, QWidget* window);
 /// Asks before ending the session to return to the start page. If `joined` is true, peers will see
 /// the leave.
 bool confirmLeave(const QString& cluster, bool joined, QWidget* window);
+/// Asks before a recording, a lab or the demo replaces the session, if that session monitors a real
+/// cluster. Returns true without asking otherwise.
+bool confirmEndMonitoring(SessionBridge& bridge, QWidget* window);
 /// Asks before a broadcast, which cannot be recalled. For a production cluster, the user must type
 /// its name.
 bool confirmBroadcast(const ConfirmationContext& cluster, QWidget* window);

@@ -109,8 +109,11 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
 void ConnectionController::rememberCluster() {
     const SessionStatus& status = m_bridge.status();
     // While the previous session is leaving, the status still describes that session.
-    if (!m_bridge.isRunning() || !status.hasReachedCluster() ||
-        !std::exchange(m_awaitsResponse, false) || status.hasLab()) {
+    if (!m_awaitsResponse || !m_bridge.isRunning() || !status.hasReachedCluster()) {
+        return;
+    }
+    m_awaitsResponse = false;
+    if (status.hasLab()) {
         return;
     }
     m_workingKeys[describeTarget(m_cluster.settings)] = m_cluster.settings.keys;
@@ -156,7 +159,8 @@ void ConnectionController::startSavedProfile(const QString& id, const QVector<QB
     }
     if (!keys.isEmpty()) {
         cluster.settings.keys = keys;
-        return startOrOpenDialog(cluster);
+        startOrOpenDialog(cluster);
+        return;
     }
     m_pendingProfileId = id;
     m_keyStore.fetch(id);
@@ -188,7 +192,8 @@ void ConnectionController::startOrOpenDialog(ClusterProfile cluster) {
 
 void ConnectionController::startRecentCluster(const RecentCluster& recent) {
     if (!recent.profile.isEmpty()) {
-        return startSavedProfile(recent.profile);
+        startSavedProfile(recent.profile);
+        return;
     }
     ClusterProfile cluster;
     cluster.settings = recent.settings;
@@ -323,11 +328,20 @@ void ConnectionController::setAccessMode(AccessMode mode) {
     const events::ConnectionState& state = m_bridge.status().connectionState();
     const bool joined = m_requestedMode == AccessMode::Join && state.mode == AccessMode::Join &&
                         state.kind != events::ConnectionState::Kind::Refused;
-    if (mode == AccessMode::Join && (joined || !confirmJoin(confirmationContext(), &m_window))) {
+    if (mode == AccessMode::Join && joined) {
         return;
     }
+    if (approveAccessMode(mode)) {
+        m_bridge.setAccessMode(mode);
+    }
+}
+
+bool ConnectionController::approveAccessMode(AccessMode mode) {
+    if (mode == AccessMode::Join && !confirmJoin(confirmationContext(), &m_window)) {
+        return false;
+    }
     m_requestedMode = mode;
-    m_bridge.setAccessMode(mode);
+    return true;
 }
 
 bool ConnectionController::confirmMeasurement() {
@@ -349,6 +363,8 @@ void ConnectionController::diagnose() {
     const QString error = m_sessionDoctor.checkSeeds(m_cluster.settings);
     if (error.isEmpty()) {
         Q_EMIT diagnosingChanged();
+    } else {
+        ConfirmDialog::showError(m_window, tr("Cannot diagnose the connection"), error);
     }
 }
 

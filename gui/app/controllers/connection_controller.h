@@ -59,6 +59,9 @@ public:
     /// Changes the access mode of the running session. Joining requires confirmation. The last
     /// choice wins, even if it is made while the local node is still leaving.
     void setAccessMode(AccessMode mode);
+    /// Returns true if the session may change to `mode`, and then keeps that mode for reconnect().
+    /// Joining requires confirmation.
+    bool approveAccessMode(AccessMode mode);
     /// Returns true if connectivity may be measured. Measuring sends UDP packets, so TCP-only
     /// Observe mode asks for confirmation once per session.
     bool confirmMeasurement();

@@ -3,6 +3,7 @@
 #include <QMenu>
 #include <QPushButton>
 
+#include "gui/app/controllers/confirmations.h"
 #include "gui/app/controllers/connection_controller.h"
 #include "gui/app/controllers/lab_controller.h"
 #include "gui/app/window/main_tool_bar.h"
@@ -45,19 +46,23 @@ LabActions::LabActions(SessionBridge& bridge, LabController& labs,
             &LabController::openNetworkLabDialog);
     connect(&bridge, &SessionBridge::labStarting, this, &LabActions::connectLessons,
             Qt::SingleShotConnection);
-    connect(&labs, &LabController::statusMessage, widgets.status, &StatusLine::setProgress);
+    connect(&labs, &LabController::statusMessage, widgets.status,
+            &StatusLine::showTemporaryMessage);
     connect(&lessons, &LessonLibrary::changed, this, &LabActions::rebuildLessonActions);
     rebuildLessonActions();
 }
 
 void LabActions::addStartActions(WindowMenus& menus, ConnectionController& connections) {
     const auto section = WindowMenus::Section::LabStart;
-    QAction* demo = menus.add(section, {"actionDemo", tr("Start &demo cluster"), "", "nodes"},
-                              [this, &connections] {
-                                  ClusterProfile cluster;
-                                  cluster.settings.labNodes = kDemoNodes;
-                                  m_widgets.status->setProgress(connections.start(cluster));
-                              });
+    QAction* demo = menus.add(
+        section, {"actionDemo", tr("Start &demo cluster"), "", "nodes"}, [this, &connections] {
+            if (!confirmEndMonitoring(m_bridge, m_widgets.status->window())) {
+                return;
+            }
+            ClusterProfile cluster;
+            cluster.settings.labNodes = kDemoNodes;
+            m_widgets.status->showTemporaryMessage(connections.start(cluster));
+        });
     QAction* simulation =
         menus.add(section, {"actionSimulation", tr("Start &simulation"), "", "lab"},
                   [this] { m_labs.startWithNodeCount(kSimulationNodes); });

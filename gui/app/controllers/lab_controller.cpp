@@ -12,6 +12,7 @@
 #include "engine/base/text_file.h"
 #include "engine/session/limits.h"
 #include "engine/session/live/address_choice.h"
+#include "gui/app/controllers/confirmations.h"
 #include "gui/bridge/lesson_library.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/lab/lessons/lesson_text.h"
@@ -60,6 +61,9 @@ QString LabController::start(const LabRequest& request) {
 }
 
 void LabController::startOrShowError(const LabRequest& request) {
+    if (!confirmEndMonitoring(m_bridge, &m_window)) {
+        return;
+    }
     const QString error = start(request);
     if (!error.isEmpty()) {
         ConfirmDialog::showError(

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "engine/recording/report/report.h"
+#include "gui/app/controllers/confirmations.h"
 #include "gui/app/controllers/history_controller.h"
 #include "gui/app/controllers/task_dialog.h"
 #include "gui/app/window/cluster_title.h"
@@ -139,14 +140,7 @@ void RecordingController::openRecording(const QString& path) {
 }
 
 void RecordingController::showRecording(const QString& path) {
-    if (m_bridge.isRunning() && !m_bridge.status().hasLab() &&
-        !ConfirmDialog::confirm({tr("Open recording"),
-                                 tr("Disconnect from %1?").arg(m_title.name()),
-                                 tr("Swimscope stops monitoring and recording the cluster while it "
-                                    "shows a recording."),
-                                 tr("Disconnect"),
-                                 {}},
-                                &m_window)) {
+    if (!confirmEndMonitoring(m_bridge, &m_window)) {
         return;
     }
     ConnectionSettings settings;

@@ -174,6 +174,8 @@ void SendController::updateRecipients() {
 }
 
 void SendController::setSendingAllowed(bool allowed) {
+    // The click has already checked the button, but sending stays locked until the user confirms.
+    m_allowSending->setChecked(false);
     m_allowSending->setChecked(allowed &&
                                confirmAllowSending(m_connections.confirmationContext(), &m_window));
     refresh();
@@ -218,8 +220,12 @@ bool SendController::approveConsoleCommand(session::SessionCommand& command) {
         return measure->confirmed;
     }
     if (const auto* setMode = std::get_if<session::SetModeCommand>(&command)) {
-        return setMode->mode != AccessMode::Join ||
-               confirmJoin(m_connections.confirmationContext(), &m_window);
+        return !setMode->mode || m_connections.approveAccessMode(*setMode->mode);
+    }
+    if (const auto* join = std::get_if<session::JoinCommand>(&command)) {
+        // Another seed needs no confirmation, unless the join may merge two clusters.
+        const bool addsSeed = !m_bridge.status().isObserving() && !join->allowMerge;
+        return addsSeed || m_connections.approveAccessMode(AccessMode::Join);
     }
     const auto message = session::describeSentMessage(0, command);
     if (!message) {

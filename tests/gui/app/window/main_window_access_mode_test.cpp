@@ -263,6 +263,35 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->messages().rowCount(), 1, kTimeoutMs);
     }
 
+    void consoleJoinRequiresConfirmation() {
+        startWithPeer(false);
+        type("mode observe");
+        const SessionStatus& status = m_fixture->bridge->status();
+        QTRY_VERIFY_WITH_TIMEOUT(status.isObserving(), kTimeoutMs);
+        int questions = 0;
+        onNextDialog([&questions](QWidget& dialog) {
+            ++questions;
+            press(dialog, "confirmDo");
+        });
+        type(qPrintable("join " + m_peer->status().address()));
+        QCOMPARE(questions, 1);
+        QTRY_VERIFY_WITH_TIMEOUT(!status.isObserving(), kTimeoutMs);
+    }
+
+    void asksBeforeALabReplacesTheCluster() {
+        startWithPeer(false);
+        for (const char* action : {"actionSimulation", "actionDemo"}) {
+            QString question;
+            onNextDialog([&question](QWidget& dialog) {
+                question = dialog.findChild<QLabel*>("confirmMessage")->text();
+                press(dialog, "confirmCancel");
+            });
+            m_fixture->action(action).trigger();
+            QCOMPARE(question, QString("Disconnect from the cluster?"));
+            QCOMPARE(kind(), Kind::Joined);
+        }
+    }
+
     void consoleBroadcastRequiresOnlyItsConfirmation() {
         startWithPeer(false);
         QVERIFY(!m_fixture->find<QToolButton>("sendingPill").isVisible());
