@@ -14,6 +14,7 @@
 #include "gui/models/common/text_format.h"
 #include "gui/pages/frame/side_bar.h"
 #include "gui/widgets/style/cluster_color.h"
+#include "gui/widgets/style/icons.h"
 #include "gui/widgets/style/severity_glyph.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
