@@ -54,7 +54,7 @@ private:
         const bool hasFailedLink = std::ranges::any_of(results.links, [](const auto& entry) {
             return entry.second.verdict != poller::LinkProbed::Verdict::Reachable;
         });
-        const bool isFindingDue = hasFailedLink && results.status->headline.healthy;
+        const bool isFindingDue = hasFailedLink && results.status->findings.empty();
         const base::Duration elapsed = m_loop.now() - m_start;
         if (m_refused || elapsed >= kDiagnosisTimeLimit ||
             !(isFindingDue || results.status->hasUndecidedCause())) {
