@@ -40,14 +40,15 @@ public:
     ClusterStatusRef evaluate(base::Instant now);
     /// Returns the changes that evaluate() has detected since the last call, oldest first.
     std::vector<Change> takeChanges();
+    /// Returns the events of the findings since the last call, oldest first.
+    std::vector<FindingEvent> takeFindingEvents();
     /// Returns each node whose unresolved suspicions have changed since the last call, together
     /// with those suspicions. A node that is no longer suspected has an empty list.
     std::vector<SuspectedNode> takeSuspicionChanges();
 
-    /// Returns the members to save for the next run. Omits the nodes that Swimscope itself runs.
-    /// Also omits a dead node if the user has acknowledged its failure and no member list includes
-    /// it any longer.
-    std::vector<SavedMember> saveMembers() const;
+    /// Returns the members and unresolved findings in a form that does not depend on the version.
+    /// Omits the nodes that Swimscope itself runs.
+    HistoryRestored saveHistory() const;
     /// Returns true if nodes respond over TCP but none acks this host's UDP pings.
     bool isUdpUnavailable() const;
 

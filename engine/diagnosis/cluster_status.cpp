@@ -28,6 +28,24 @@ void VerdictCounts::add(const NodeVerdict& nodeVerdict) {
     }
 }
 
+const char* healthName(Health health) {
+    switch (health) {
+        case Health::Critical:
+            return "critical";
+        case Health::Warning:
+            return "warning";
+        case Health::Converging:
+            return "converging";
+        case Health::Incomplete:
+            return "incomplete";
+        case Health::Alone:
+            return "alone";
+        case Health::Healthy:
+            break;
+    }
+    return "healthy";
+}
+
 Change makeJoinChange(const wire::Identity& newcomer, base::Instant at) {
     return {Change::Kind::Joined, at, std::string(newcomer.name()), Severity::Info,
             base::phrase("{0} joined ({1})", newcomer.name(), newcomer.address().toString())};
@@ -55,12 +73,6 @@ const char* changeName(Change::Kind kind) {
             return "moved";
         case Change::Kind::Restarted:
             return "restarted";
-        case Change::Kind::FindingBegan:
-            return "finding-active";
-        case Change::Kind::FindingEnded:
-            return "finding-resolved";
-        case Change::Kind::FindingSuperseded:
-            return "finding-superseded";
         case Change::Kind::ConnectionLost:
             return "connection-lost";
         case Change::Kind::ConnectionRestored:
@@ -93,18 +105,6 @@ bool ClusterStatus::hasPendingCheck() const {
 
 bool ClusterStatus::callsDeadNodesFailed() const {
     return std::ranges::any_of(pools, &PoolSummary::hasServers);
-}
-
-bool ClusterStatus::isAcknowledged(const Finding& finding) const {
-    for (std::size_t i = 0; i < finding.nodes.size(); ++i) {
-        const MemberStatus* member = find(finding.nodes[i]);
-        const bool isDead = member != nullptr && member->verdict() == Verdict::Dead;
-        if ((i < finding.culpritCount || isDead) &&
-            (member == nullptr || !member->isAcknowledged())) {
-            return false;
-        }
-    }
-    return finding.culpritCount > 0 && !finding.until;
 }
 
 }  // namespace swimscope::diagnosis

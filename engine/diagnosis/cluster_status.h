@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -37,12 +38,27 @@ struct VerdictCounts {
     bool operator==(const VerdictCounts&) const = default;
 };
 
-/// A one-sentence summary of the cluster and the page that shows the details.
+/// The status of the cluster. The first value whose condition is true applies.
+enum class Health : std::uint8_t {
+    Critical,  ///< A critical finding is active.
+    Warning,   ///< A warning is active.
+    /// A finding is pending or recovering, a node is suspect, dead or disputed, or member lists
+    /// disagree about a live node. Nodes that left or were replaced do not count.
+    Converging,
+    Incomplete,  ///< A check is pending, nodes were skipped, or the data is stale.
+    Alone,       ///< The only node lists no peer.
+    Healthy,
+};
+/// Returns the stable name for use in scripts, for example "converging".
+const char* healthName(Health health);
+
+/// The status of the cluster, its summary in one sentence, and the page that shows the details.
 struct Headline {
     enum class Page : std::uint8_t { Nodes, MemberViews, Connectivity, Findings, Checks };
-    /// True if no problem was found, no check is pending and no node was skipped.
-    bool healthy = false;
-    Severity severity = Severity::Info;
+    Health health = Health::Incomplete;
+    /// True if there are alarms and all of them are acknowledged.
+    bool isAcknowledged = false;
+    /// The title of the first alarm, or else a sentence that starts with the status.
     base::Phrase text;
     Page page = Page::Nodes;
     /// Members to highlight on that page.
@@ -52,6 +68,9 @@ struct Headline {
     std::optional<base::Instant> since;
     bool isStartTimeEstimated = false;
 
+    bool isHealthy() const { return health == Health::Healthy || health == Health::Alone; }
+    /// Returns true if the status requires attention. The CLI then exits with status 1.
+    bool isAlarm() const { return health == Health::Critical || health == Health::Warning; }
     bool operator==(const Headline&) const = default;
 };
 
@@ -68,20 +87,15 @@ struct Change {
         TagsChanged,  ///< The text lists the old and new values.
         Moved,        ///< The node's address changed.
         Restarted,
-        FindingBegan,
-        FindingEnded,
-        FindingSuperseded,  ///< See Finding::supersededBy.
-        ConnectionLost,     ///< No node responds any longer.
+        ConnectionLost,  ///< No node responds any longer.
         ConnectionRestored,
     };
     Kind kind = Kind::Joined;
     base::Instant at{};
-    /// The affected node. Empty for changes of findings or of the connection.
+    /// The affected node. Empty for changes of the connection.
     std::string node;
     Severity severity = Severity::Info;
     base::Phrase text;
-    /// If a finding began or ended, the nodes that the finding blames. At most kMaxFindingNodes.
-    std::vector<std::string> culprits{};
     /// The joined nodes, if many nodes joined at once. Such a mass join is reported as one change
     /// whose `node` and `text` are empty. makeJoinChange() creates the change for one of these
     /// nodes.
@@ -134,10 +148,13 @@ struct ClusterStatus {
     /// The responding observers of each partition group, largest group first. Empty if there is no
     /// partition.
     std::vector<std::vector<std::string>> partitions;
-    /// Active findings, most severe first and then oldest first.
+    /// The active and recovering findings: alarms first, then by severity, then by the number of
+    /// affected nodes, then newest first.
     std::vector<Finding> findings;
-    /// Resolved findings, most recent first, at most kMaxResolvedFindings.
-    std::vector<Finding> resolvedFindings;
+    /// The nodes with a symptom that may still pass, sorted. They have no finding yet.
+    std::vector<std::string> pendingNodes;
+    /// The name of the successor of each dead node that another node has replaced.
+    std::map<std::string, std::string, std::less<>> successors;
     /// The probes that would decide between candidates or keep a finding's evidence current.
     std::vector<ProbeRequest> probeRequests;
     /// The gossip pools that the members belong to, largest first.
@@ -162,10 +179,6 @@ struct ClusterStatus {
     bool hasUndecidedCause() const;
     /// Returns true if the cluster's product calls a dead node "failed", as Consul and Nomad do.
     bool callsDeadNodesFailed() const;
-    /// Returns true if the finding is active and the user has acknowledged every node that it
-    /// blames and every dead node that it affects. Such a finding raises no alert, and the headline
-    /// prefers other findings. The cluster is still not reported as healthy.
-    bool isAcknowledged(const Finding& finding) const;
 };
 using ClusterStatusRef = std::shared_ptr<const ClusterStatus>;
 

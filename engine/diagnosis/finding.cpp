@@ -14,4 +14,18 @@ const char* severityName(Severity severity) {
     return "critical";
 }
 
+const char* findingStateName(FindingState state) {
+    switch (state) {
+        case FindingState::Pending:
+            return "pending";
+        case FindingState::Active:
+            return "active";
+        case FindingState::Recovering:
+            return "recovering";
+        case FindingState::Resolved:
+            break;
+    }
+    return "resolved";
+}
+
 }  // namespace swimscope::diagnosis

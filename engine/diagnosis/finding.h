@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "engine/base/phrase.h"
+#include "engine/base/shared.h"
 #include "engine/base/time.h"
 #include "engine/diagnosis/cause_code.h"
 
@@ -24,23 +25,48 @@ struct Candidate {
     bool operator==(const Candidate&) const = default;
 };
 
-/// A diagnosed problem or notable condition with a single cause. Its texts never include elapsed
-/// times, so the finding does not change while the condition lasts.
+/// The life cycle of a finding. FindingTracker specifies the transitions.
+enum class FindingState : std::uint8_t {
+    Pending,     ///< The symptom may still pass. Such a finding never leaves this layer.
+    Active,      ///< The cause is confirmed, or the symptom has lasted.
+    Recovering,  ///< The cause is gone, but its effects remain.
+    Resolved,    ///< The affected nodes respond, and the member lists agree.
+};
+/// Returns "pending", "active", "recovering" or "resolved".
+const char* findingStateName(FindingState state);
+
+/// One step in the course of a finding, such as an earlier hypothesis or the recovery.
+struct FindingStage {
+    /// Time since the start of the finding. Never negative.
+    base::Duration offset{};
+    base::Phrase text;
+
+    bool operator==(const FindingStage&) const = default;
+};
+
+/// One fault from its first symptom to its recovery. `id` and `since` never change, and the other
+/// fields are revised in place. A resolved finding describes the fault at its worst. The texts
+/// never include elapsed times.
 struct Finding {
+    /// Eight hexadecimal digits, derived from the start time and the first node.
+    std::string id;
+    FindingState state = FindingState::Active;
     CauseCode cause = CauseCode::Suspected;
     Severity severity = Severity::Warning;
-    /// Identifies what the finding is about. Together with `cause`, it forms the finding's stable
-    /// key.
+    /// The codes of the other conditions that the same fault produces, such as `server-lost` for a
+    /// dead node. Their titles are part of `evidence`.
+    std::vector<CauseCode> relatedCauses;
+    /// Distinguishes the matches of one rule. It is not displayed.
     std::string subject;
     /// The title: the condition and its subject, in about 70 characters at most.
     base::Phrase text;
     /// Supporting evidence, at most kMaxEvidenceLines lines.
     std::vector<base::Phrase> evidence;
-    /// The possible causes, in order of rule precedence. Empty unless isSymptom(cause) is true.
+    /// The possible causes, the most likely first. Empty unless isSymptom(cause) is true.
     std::vector<Candidate> candidates;
-    /// Number of times that the condition has occurred, at least 1.
+    /// 1 plus the number of times that a relapse has reopened the finding.
     std::size_t occurrences = 1;
-    /// The recommended action, starting with an imperative.
+    /// The recommended action, starting with an imperative. Empty unless the finding is active.
     base::Phrase advice;
     /// True if the advice is to remove a node from the cluster. That requires proof that the node
     /// is gone.
@@ -54,13 +80,42 @@ struct Finding {
     /// first observed, and it may have begun earlier.
     base::Instant since{};
     bool isStartTimeEstimated = false;
-    /// When the finding was resolved. Empty while it is active.
+    /// When the fault ended. Set only if the finding is resolved. If `isEndTimeEstimated` is set,
+    /// the end was not observed, and the fault lasted at least until this time.
     std::optional<base::Instant> until;
-    /// Set if the finding ended because a finding with this cause took its place, so the condition
-    /// has not necessarily cleared.
-    std::optional<CauseCode> supersededBy;
+    bool isEndTimeEstimated = false;
+    /// True if the user has acknowledged every culprit and every affected dead node. Such a finding
+    /// raises no notification, and the headline prefers other findings.
+    bool isAcknowledged = false;
+    /// Oldest first, at most kMaxFindingStages.
+    std::vector<FindingStage> stages;
 
+    /// Returns true for an active finding of severity warning or critical.
+    bool isAlarm() const { return state == FindingState::Active && severity != Severity::Info; }
     bool operator==(const Finding&) const = default;
+};
+
+/// Reports that a finding began, changed or ended. Consumers use these events instead of comparing
+/// successive statuses.
+struct FindingEvent {
+    enum class Kind : std::uint8_t {
+        /// The finding became active. After a relapse, its `id` is that of a finding that ended.
+        Began,
+        /// The finding was restored from the history. It began in an earlier run.
+        Restored,
+        /// Anything but the evidence and the affected nodes other than the culprits has changed.
+        Changed,
+        Ended,
+    };
+    Kind kind = Kind::Began;
+    base::Shared<Finding> finding;
+    /// True if the last of the finding's stages is new. Logs for people omit the other changes.
+    bool hasNewStage = false;
+    /// English lines for the diagnostic log: the facts about the first culprit, and the facts that
+    /// exclude each other cause.
+    std::vector<std::string> trace = {};
+
+    bool operator==(const FindingEvent&) const = default;
 };
 
 }  // namespace swimscope::diagnosis

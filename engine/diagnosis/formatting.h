@@ -33,7 +33,9 @@ Phrase formatLabeledNames(const Phrase& description, const std::vector<std::stri
 Phrase formatPoolName(const PoolSummary& pool);
 /// Formats the pool's name, size, servers, last announced leader and elections, as far as known.
 Phrase formatPool(const PoolSummary& pool);
-/// Formats each candidate of a finding, for example "mtu (deciding check: padded pings)".
+/// Returns the translatable name of a status, such as "Converging".
+Phrase formatHealth(Health health);
+/// Formats each candidate of a finding in words, with the check that would decide.
 std::vector<Phrase> formatCandidates(std::span<const Candidate> candidates);
 /// Formats a time as "2025-11-23 00:00:00 UTC".
 std::string formatUtcTime(std::chrono::system_clock::time_point time);

@@ -15,8 +15,7 @@ ResponseCount countResponses(const ClusterStatus& status);
 /// Returns the page that best shows a finding with this cause.
 Headline::Page pageForCause(CauseCode cause);
 
-/// Summarizes the cluster in one sentence: a lost connection, the most severe finding, or confirmed
-/// health. Does not read `status.headline`.
+/// Computes the status that every front end shows. Does not read `status.headline`.
 Headline makeHeadline(const ClusterStatus& status);
 
 }  // namespace swimscope::diagnosis

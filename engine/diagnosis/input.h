@@ -8,7 +8,8 @@
 
 #include "engine/apps/serf/serf_address_lookup.h"
 #include "engine/base/address.h"
-#include "engine/diagnosis/cause_code.h"
+#include "engine/base/bytes.h"
+#include "engine/diagnosis/finding.h"
 #include "engine/diagnosis/state/verdict.h"
 #include "engine/poller/event.h"
 #include "engine/swim/event.h"
@@ -21,13 +22,28 @@ struct SavedMember {
     std::string name;
     base::Endpoint address;
     Verdict verdict = Verdict::Unknown;
-    /// When the member entered the state in `verdict`, and when that state was last confirmed.
+    /// When the member entered the state in `verdict`.
     std::chrono::system_clock::time_point since;
-    std::chrono::system_clock::time_point confirmed;
     /// True if the state may have begun before `since`.
     bool isStartTimeEstimated = false;
+    /// The member's last metadata, which contains its tags.
+    base::Bytes meta = {};
+    bool isAcknowledged = false;
+    /// See ClusterStatus::successors. Empty if the member was not replaced.
+    std::string successor = {};
 
     bool operator==(const SavedMember&) const = default;
+};
+
+/// A finding that was active or recovering at the end of an earlier run.
+struct SavedFinding {
+    /// Its `since` and `until` are ignored.
+    Finding finding;
+    /// The start of the finding, and the last time at which the cluster was observed.
+    std::chrono::system_clock::time_point since;
+    std::chrono::system_clock::time_point observedUntil;
+
+    bool operator==(const SavedFinding&) const = default;
 };
 
 /// The wall-clock time at which this input is applied. Apply it at startup and whenever the system
@@ -46,9 +62,18 @@ struct PollingPaused {
 struct LocalAddressesFound {
     std::vector<base::IpAddress> addresses;
 };
-/// The members saved by an earlier run. Apply it after WallClockSynced and before the first event.
-struct MembersRestored {
+/// The members and findings of an earlier run, from an untrusted file. Apply it after
+/// WallClockSynced. Members that are already known and findings with a known `id` are ignored.
+struct HistoryRestored {
     std::vector<SavedMember> members;
+    std::vector<SavedFinding> findings = {};
+
+    bool operator==(const HistoryRestored&) const = default;
+};
+/// The number of nodes that the user expects to be alive, not counting the nodes that Swimscope
+/// runs. Zero turns the check off.
+struct NodeCountExpected {
+    std::uint32_t count = 0;
 };
 /// Swimscope has started a local node. No finding ever blames the local node.
 struct LocalNodeStarted {
@@ -68,8 +93,8 @@ struct UdpProbingChanged {
     bool isEnabled = false;
 };
 /// The user has set or cleared the acknowledgment that a node is dead. Ignored unless the node is
-/// dead or already acknowledged. The acknowledgment changes neither the verdict nor the findings
-/// (see ClusterStatus::isAcknowledged()), and it ends when the node returns or leaves.
+/// dead or already acknowledged. The acknowledgment ends when the node returns or leaves. See
+/// Finding::isAcknowledged.
 struct NodeAcknowledged {
     std::string node;
     bool acknowledged = true;
@@ -93,8 +118,8 @@ using Input = std::variant<
     swim::NodeRefuted, swim::NodeDied, swim::NameTaken, swim::ProbeAnswered, swim::ProbeFailed,
     // Facts from the session.
     apps::SerfMemberAddress, WallClockSynced, SystemResumed, PollingPaused, LocalAddressesFound,
-    MembersRestored, LocalNodeStarted, LocalNodeStopped, InboundUdpChecked, UdpProbingChanged,
-    NodeAcknowledged, RuleDisabled>;
+    HistoryRestored, LocalNodeStarted, LocalNodeStopped, InboundUdpChecked, UdpProbingChanged,
+    NodeAcknowledged, RuleDisabled, NodeCountExpected>;
 
 /// Returns the event as an input, or nullopt if the analyzer does not use events of its type.
 std::optional<Input> toInput(const poller::PollerEvent& event);

@@ -10,7 +10,7 @@ namespace swimscope::diagnosis {
 inline constexpr std::size_t kMaxEvidenceLines = 12;
 /// Maximum number of nodes listed in a finding.
 inline constexpr std::size_t kMaxFindingNodes = 256;
-/// Maximum number of active findings. The least severe and newest ones are dropped.
+/// Maximum number of tracked findings. Further matches are ignored, the least severe first.
 inline constexpr std::size_t kMaxFindings = 1000;
 /// Maximum number of nodes for which reachability, pings and settings are tracked.
 inline constexpr std::size_t kMaxTracked = 16384;
@@ -23,8 +23,8 @@ inline constexpr std::size_t kSeriesHistory = 6;
 inline constexpr std::size_t kRttHistory = 16;
 /// Maximum number of member views in the view matrix.
 inline constexpr std::size_t kMaxObservers = 65000;
-/// Maximum number of resolved findings to keep.
-inline constexpr std::size_t kMaxResolvedFindings = 500;
+/// Maximum number of stages per finding. The first and the most recent ones are kept.
+inline constexpr std::size_t kMaxFindingStages = 24;
 /// Maximum numbers of downtime periods and of refutations recorded per node.
 inline constexpr std::size_t kMaxAbsences = 8;
 inline constexpr std::size_t kMaxRefutations = 16;

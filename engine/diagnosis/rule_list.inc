@@ -55,8 +55,6 @@ SWIMSCOPE_RULE(TcpBlocked)
 
 // Restarts and failed processes
 SWIMSCOPE_RULE(CrashLoop)
-SWIMSCOPE_RULE(Replaced)
-SWIMSCOPE_RULE(Restarting)
 SWIMSCOPE_RULE(LeftButRunning)
 SWIMSCOPE_RULE(GossipStalled)
 SWIMSCOPE_RULE(FdExhaustion)
@@ -68,7 +66,6 @@ SWIMSCOPE_RULE(PartialPartition)
 SWIMSCOPE_RULE(Isolated)
 SWIMSCOPE_RULE(LinkOneWay)
 SWIMSCOPE_RULE(LinkBroken)
-SWIMSCOPE_RULE(SlowLink)
 
 // Dead nodes and stale entries
 SWIMSCOPE_RULE(RingUnhealthy)
@@ -81,6 +78,7 @@ SWIMSCOPE_RULE(FalseSuspicions)
 // Applications
 SWIMSCOPE_RULE(NoQuorum)
 SWIMSCOPE_RULE(ServerLost)
+SWIMSCOPE_RULE(TooFewNodes)
 SWIMSCOPE_RULE(BootstrapMismatch)
 SWIMSCOPE_RULE(NodeIdChanged)
 SWIMSCOPE_RULE(RingAddress)

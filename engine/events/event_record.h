@@ -163,7 +163,7 @@ using SessionEvent =
     std::variant<swim::Event, apps::AppEvent, SessionStarted, SessionNotice, NodeMetrics,
                  MemberListing, SessionEnded, poller::PollerEvent, StatusUpdated, diagnosis::Change,
                  diagnosis::SuspectedNode, EndpointDiagnosed, PollerMetrics, ViewpointChanged,
-                 ConnectionState, PollingState, MessageSent>;
+                 ConnectionState, PollingState, MessageSent, diagnosis::FindingEvent>;
 
 /// An event with its timestamp and the ID of the node that it comes from. Thousands may be queued,
 /// so large, rare payloads are stored out of line (base::Shared).
