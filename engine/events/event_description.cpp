@@ -375,12 +375,6 @@ EventDescription describeChangeKind(diagnosis::Change::Kind kind) {
             return member(phrase("moved"));
         case Kind::Restarted:
             return member(phrase("restart"));
-        case Kind::FindingBegan:
-            return finding(phrase("finding"));
-        case Kind::FindingEnded:
-            return finding(phrase("resolved"));
-        case Kind::FindingSuperseded:
-            return finding(phrase("superseded"));
         case Kind::ConnectionLost:
             return finding(phrase("offline"));
         case Kind::ConnectionRestored:
@@ -389,15 +383,41 @@ EventDescription describeChangeKind(diagnosis::Change::Kind kind) {
     return {};
 }
 
+Severity toEventSeverity(diagnosis::Severity severity) {
+    if (severity == diagnosis::Severity::Info) {
+        return Severity::Info;
+    }
+    return severity == diagnosis::Severity::Critical ? Severity::Error : Severity::Warning;
+}
+
+Description describe(const diagnosis::FindingEvent& event, const Context&) {
+    const diagnosis::Finding& finding = *event.finding;
+    EventDescription result{.kind = phrase("finding"),
+                            .category = Category::Findings,
+                            .source = phrase("diagnosis"),
+                            .message = finding.text};
+    if (event.kind == diagnosis::FindingEvent::Kind::Changed) {
+        if (!event.hasNewStage || finding.stages.empty()) {
+            return std::nullopt;
+        }
+        result.message = finding.stages.back().text;
+    }
+    if (finding.state == diagnosis::FindingState::Resolved) {
+        result.kind = phrase("resolved");
+    } else if (finding.state == diagnosis::FindingState::Recovering) {
+        result.kind = phrase("recovering");
+    } else {
+        result.severity = toEventSeverity(finding.severity);
+    }
+    if (finding.culpritCount == 1 && !finding.nodes.empty()) {
+        result.node = finding.nodes.front();
+    }
+    return result;
+}
+
 Description describe(const diagnosis::Change& event, const Context&) {
     EventDescription result = describeChangeKind(event.kind);
-    if (event.severity == diagnosis::Severity::Critical) {
-        result.severity = Severity::Error;
-    } else if (event.severity == diagnosis::Severity::Warning) {
-        result.severity = Severity::Warning;
-    } else {
-        result.severity = Severity::Info;
-    }
+    result.severity = toEventSeverity(event.severity);
     result.node = event.node;
     result.source = phrase("diagnosis");
     result.message = event.text;

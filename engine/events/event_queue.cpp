@@ -44,6 +44,10 @@ bool isDroppable(const EventRecord& record) {
                      std::holds_alternative<swim::PeerInputRejected>(*event));
 }
 
+bool isFindingEvent(const EventRecord& record) {
+    return std::holds_alternative<diagnosis::FindingEvent>(record.event);
+}
+
 /// Points to an event's payload and to its count of truncated bytes.
 struct Payload {
     base::Bytes* bytes = nullptr;
@@ -143,8 +147,14 @@ bool EventQueue::replaceStatus(EventRecord& record) {
         return false;
     }
     if (m_status) {
-        m_pending.records[*m_status] = std::move(record);
-        return true;
+        const auto previous = m_pending.records.begin() + static_cast<std::ptrdiff_t>(*m_status);
+        if (std::none_of(previous, m_pending.records.end(), isFindingEvent)) {
+            *previous = std::move(record);
+            return true;
+        }
+        // A status must not move ahead of the events of its findings.
+        m_pending.records.erase(previous);
+        m_samples.clear();
     }
     m_status = m_pending.records.size();
     m_pending.records.push_back(std::move(record));
@@ -236,7 +246,12 @@ void EventQueue::handleOverflow(const EventRecord& last) {
     if (m_status) {
         status = std::move(m_pending.records[*m_status]);
     }
-    m_pending.records.clear();
+    std::vector<EventRecord>& kept = m_pending.records;
+    kept.push_back(last);
+    std::erase_if(kept, std::not_fn(isFindingEvent));
+    kept.erase(kept.begin(),
+               kept.end() - static_cast<std::ptrdiff_t>(std::min(kept.size(), m_capacity / 2)));
+    m_pending.dropped -= kept.size();
     m_samples.clear();
     MemberListing listing = m_snapshot ? m_snapshot() : MemberListing{};
     listing.lost = true;

@@ -19,7 +19,8 @@ std::size_t estimateSize(const EventRecord& record);
 /// RTT sample per node, truncates payloads to kTruncatedPayloadSize, and drops nonessential events
 /// such as RTT samples and reports of rejected input. State changes, messages and command results
 /// are preserved. If the queue still overflows, it counts its events as dropped and replaces them
-/// with one MemberListing, from which the consumer can resynchronize.
+/// with one MemberListing, from which the consumer can resynchronize. The status and the latest
+/// finding events, up to half the capacity, survive an overflow.
 class EventQueue {
 public:
     using Snapshot = std::function<MemberListing()>;

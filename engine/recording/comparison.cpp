@@ -1,7 +1,6 @@
 #include "engine/recording/comparison.h"
 
 #include <algorithm>
-#include <set>
 
 #include "engine/apps/app_protocol.h"
 #include "engine/diagnosis/formatting.h"
@@ -65,12 +64,8 @@ void compareMember(const diagnosis::MemberStatus& before, const diagnosis::Membe
 /// Adds the findings of `status` that `other` does not have.
 void addUnmatchedFindings(Kind kind, const diagnosis::ClusterStatus& status,
                           const diagnosis::ClusterStatus& other, Differences& result) {
-    std::set<std::pair<diagnosis::CauseCode, std::string_view>> known;
-    for (const diagnosis::Finding& finding : other.findings) {
-        known.emplace(finding.cause, finding.subject);
-    }
     for (const diagnosis::Finding& finding : status.findings) {
-        if (!known.contains({finding.cause, finding.subject})) {
+        if (std::ranges::count(other.findings, finding.id, &diagnosis::Finding::id) == 0) {
             const bool hasOneCulprit = finding.culpritCount == 1 && !finding.nodes.empty();
             Difference& difference = result.emplace_back(Difference{
                 kind, hasOneCulprit ? finding.nodes.front() : "", {}, {}, finding.severity});

@@ -1,5 +1,7 @@
 #include "engine/recording/entry.h"
 
+#include <algorithm>
+#include <iterator>
 #include <type_traits>
 #include <utility>
 
@@ -33,7 +35,7 @@ std::size_t estimateSize(const Entry& entry) {
     } else if (const auto* event = std::get_if<events::SessionEvent>(&entry.content)) {
         size += events::estimateSize({0, {}, {}, *event});
     } else if (const auto* keyframe = std::get_if<Keyframe>(&entry.content)) {
-        size += keyframe->analyzerState.size() + estimateInputSize(*keyframe);
+        size += keyframe->analyzerState.size() + estimateInputSize(keyframe->history);
     }
     return size;
 }
@@ -51,6 +53,26 @@ std::optional<events::SessionEvent> toSessionEvent(diagnosis::Input input) {
             }
         },
         input);
+}
+
+std::vector<events::SessionEvent> takeAnalyzerEvents(diagnosis::Analyzer& analyzer,
+                                                     const diagnosis::ClusterStatus& status,
+                                                     bool isFirst) {
+    using diagnosis::FindingEvent;
+    std::vector<events::SessionEvent> all;
+    std::vector<FindingEvent> findingEvents = analyzer.takeFindingEvents();
+    for (const diagnosis::Finding& finding : status.findings) {
+        const auto introduces = [&](const FindingEvent& event) {
+            return event.finding->id == finding.id && event.kind != FindingEvent::Kind::Changed;
+        };
+        if (isFirst && std::ranges::none_of(findingEvents, introduces)) {
+            all.emplace_back(FindingEvent{FindingEvent::Kind::Restored, finding});
+        }
+    }
+    std::ranges::move(analyzer.takeChanges(), std::back_inserter(all));
+    std::ranges::move(findingEvents, std::back_inserter(all));
+    std::ranges::move(analyzer.takeSuspicionChanges(), std::back_inserter(all));
+    return all;
 }
 
 }  // namespace swimscope::recording

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "engine/base/bytes.h"
-#include "engine/diagnosis/input.h"
+#include "engine/diagnosis/analyzer.h"
 #include "engine/events/event_record.h"
 
 namespace swimscope::recording {
@@ -18,8 +18,8 @@ struct Evaluation {};
 struct Keyframe {
     /// The result of diagnosis::Analyzer::saveState(). Empty at the start of a session.
     base::Bytes analyzerState;
-    /// The known members. They replace `analyzerState` in a version that cannot load that state.
-    std::vector<diagnosis::SavedMember> members;
+    /// Replaces `analyzerState` in a replay by a version that cannot load that state.
+    diagnosis::HistoryRestored history;
     /// Earlier events that still apply, such as the connection state. See events::EventDigest.
     std::vector<events::EventRecord> context;
 };
@@ -38,5 +38,11 @@ std::size_t estimateSize(const Entry& entry);
 
 /// Returns the event of the poller or the local node that an input contains, if sessions emit it.
 std::optional<events::SessionEvent> toSessionEvent(diagnosis::Input input);
+
+/// Returns the events that precede `status`, the analyzer's latest result. If `isFirst` is set, the
+/// consumer has received no earlier result, so the findings that began earlier count as restored.
+std::vector<events::SessionEvent> takeAnalyzerEvents(diagnosis::Analyzer& analyzer,
+                                                     const diagnosis::ClusterStatus& status,
+                                                     bool isFirst);
 
 }  // namespace swimscope::recording

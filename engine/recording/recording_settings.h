@@ -36,6 +36,9 @@ struct RecordingSettings {
     /// If the clock is at most this far behind the end of the database, entries get the time of
     /// that end. SessionWriter describes the effect of a larger difference.
     std::chrono::seconds clockTolerance{15};
+    /// True if the database is a copy from a service that still observes the cluster. The time
+    /// that the transfer took is then not a gap.
+    bool isLiveCopy = false;
 
     bool operator==(const RecordingSettings&) const = default;
 };

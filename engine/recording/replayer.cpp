@@ -178,12 +178,9 @@ void Replayer::Impl::apply(Entry entry, const EventHandler& onEvent) {
         }
         return;
     }
-    status = analyzer->evaluate(analyzerTime);
-    for (diagnosis::Change& change : analyzer->takeChanges()) {
-        report(std::move(change));
-    }
-    for (diagnosis::SuspectedNode& suspected : analyzer->takeSuspicionChanges()) {
-        report(std::move(suspected));
+    const bool isFirst = !std::exchange(status, analyzer->evaluate(analyzerTime));
+    for (events::SessionEvent& event : takeAnalyzerEvents(*analyzer, *status, isFirst)) {
+        report(std::move(event));
     }
     report(events::StatusUpdated{status});
 }
@@ -206,7 +203,7 @@ void Replayer::Impl::restore(const Entry& entry, const Keyframe& keyframe,
     }
     if (!keyframe.analyzerState.empty() && !analyzer->loadState(keyframe.analyzerState)) {
         analyzer->apply(entry.at, diagnosis::WallClockSynced{entry.wallTime});
-        analyzer->apply(entry.at, diagnosis::MembersRestored{keyframe.members});
+        analyzer->apply(entry.at, keyframe.history);
         onEvent({0, entry.at, entry.wallTime,
                  events::SessionNotice{
                      events::SessionNotice::Severity::Warning,

@@ -248,6 +248,9 @@ base::Status SessionWriter::open(const std::string& location) {
     if (!store) {
         return base::Error{store.error()};
     }
+    if (m_settings.isLiveCopy) {
+        (*store)->continueLastPeriod();
+    }
     if (m_encoder) {
         const base::Status rewound = rewindIfAhead(**store, location);
         if (base::Status copied = rewound ? carryOver(**store) : rewound; !copied) {
@@ -275,9 +278,9 @@ base::Status SessionWriter::carryOver(StoreWriter& store) {
         if (record.wallTime > m_now) {
             continue;
         }
-        if (overlaps
-                ? record.wallTime > end && std::holds_alternative<diagnosis::Change>(record.event)
-                : record.wallTime >= m_segmentStart) {
+        const bool isChange = std::holds_alternative<diagnosis::Change>(record.event) ||
+                              std::holds_alternative<diagnosis::FindingEvent>(record.event);
+        if (overlaps ? record.wallTime > end && isChange : record.wallTime >= m_segmentStart) {
             store.summarize(record);
         }
     }

@@ -46,14 +46,22 @@ struct NodeLane {
     std::vector<StateInterval> intervals;
 };
 
-/// One period in which a finding was active.
+/// One finding from its start to its end, across gaps, restarts and relapses.
 struct FindingSpan {
+    /// The start can precede the recording.
     TimeRange time;
-    /// False if the finding was still active when observation ended at `time.until`.
+    /// False if the finding was still unresolved when observation ended at `time.until`.
     bool isResolved = false;
-    /// The last version of the finding, with the highest severity that it reached. Its `since` and
-    /// `until` are not meaningful.
+    /// The last version of the finding. Its `since` and `until` are not meaningful.
     diagnosis::Finding finding;
+    /// When the finding was first reported. A replay up to this time includes the finding.
+    WallTime detectedAt{};
+
+    /// Returns false if the fault lasted at least until `time.until`.
+    bool isEndObserved() const { return isResolved && !finding.isEndTimeEstimated; }
+    WallTime timeOf(const diagnosis::FindingStage& stage) const {
+        return time.from + std::chrono::floor<WallTime::duration>(stage.offset);
+    }
 };
 
 /// A change in the cluster; see diagnosis::Change.

@@ -69,11 +69,7 @@ inline constexpr base::Duration kCommitInterval = std::chrono::seconds(2);
 /// lost.
 inline constexpr std::size_t kEarlyCommitBytes = 4u << 20;
 inline constexpr std::size_t kMaxQueuedEntryBytes = 128u << 20;
-/// Interval between writes of the state file, and the maximum file size that is read.
-inline constexpr base::Duration kSaveInterval = std::chrono::seconds(30);
-inline constexpr std::size_t kMaxStateFile = 8u << 20;
-/// The state file stores the members known from earlier sessions. At most this many of them are
-/// polled as additional seeds.
+/// Maximum number of nodes from the history that are polled as additional seeds.
 inline constexpr std::size_t kMaxRestoredSeeds = 64;
 /// The nodes that an active finding blames are polled at this interval, at most
 /// kMaxCulpritPolls at a time, so that the finding's evidence does not become stale.

@@ -77,18 +77,17 @@ struct LiveSettings {
     std::string app = "auto";
     /// Resolver configuration file for seed host names. If empty, the system's file is used.
     std::string dnsConfig;
-    /// File that stores the members' names, addresses and last verdicts across restarts. It never
-    /// contains keys or payloads and is created if missing. Empty disables it.
-    std::string stateFile;
-    /// If set, the session is recorded. After a storage error, the session emits a warning and
-    /// continues to record in memory.
+    /// A finding is raised if fewer nodes are alive. Zero turns the check off.
+    std::uint32_t expectedNodes = 0;
+    /// If set, the session is recorded, and restores the nodes and findings of the file that it
+    /// continues. After a storage error, the session emits a warning and records in memory.
     std::optional<recording::RecordingSettings> recording;
     /// If set, receives the same entries as a recording, on the engine thread.
     std::shared_ptr<recording::EntrySink> entrySink;
-    /// Members from an earlier session. If not empty, they replace those in `stateFile`.
-    std::vector<diagnosis::SavedMember> knownMembers;
+    /// The nodes and findings that a remote engine restores, because that engine has no recording.
+    diagnosis::HistoryRestored history;
     /// If enabled, the engine runs in another process. Addresses and `dnsConfig` then refer to the
-    /// host of that process. `stateFile` and `recording` always refer to this host.
+    /// host of that process. `recording` always refers to this host.
     RemoteSettings remote;
 
     /// Interval between poll rounds, which are sampled; see poller::PollSampler. Zero runs a single

@@ -163,6 +163,12 @@ void SessionLog::logEvent(const events::EventRecord& record) {
             logging::write(Level::Debug, m_component, text);
         }
     }
+    if (const auto* event = std::get_if<diagnosis::FindingEvent>(&record.event)) {
+        for (const std::string& line : event->trace) {
+            logging::write(Level::Debug, m_component,
+                           base::printable("finding " + event->finding->id + ": " + line));
+        }
+    }
 }
 
 void SessionLog::logDescription(const events::EventRecord& record, EventDescription description) {

@@ -256,6 +256,20 @@ std::optional<pb::Severity> toWire(diagnosis::Severity value) {
     return std::nullopt;
 }
 
+std::optional<pb::FindingState> toWire(diagnosis::FindingState value) {
+    switch (value) {
+        case diagnosis::FindingState::Pending:
+            return pb::FINDING_STATE_PENDING;
+        case diagnosis::FindingState::Active:
+            return pb::FINDING_STATE_ACTIVE;
+        case diagnosis::FindingState::Recovering:
+            return pb::FINDING_STATE_RECOVERING;
+        case diagnosis::FindingState::Resolved:
+            return pb::FINDING_STATE_RESOLVED;
+    }
+    return std::nullopt;
+}
+
 std::optional<pb::InboundStatus> toWire(diagnosis::InboundStatus value) {
     switch (value) {
         case diagnosis::InboundStatus::NotRequested:

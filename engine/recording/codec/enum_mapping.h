@@ -25,6 +25,7 @@ std::optional<pb::ProbeKind> toWire(swim::ProbeKind value);
 std::optional<pb::Transport> toWire(swim::MessageTransport value);
 std::optional<pb::Verdict> toWire(diagnosis::Verdict value);
 std::optional<pb::Severity> toWire(diagnosis::Severity value);
+std::optional<pb::FindingState> toWire(diagnosis::FindingState value);
 std::optional<pb::InboundStatus> toWire(diagnosis::InboundStatus value);
 std::optional<pb::NoticeSeverity> toWire(events::SessionNotice::Severity value);
 std::optional<pb::Delivery> toWire(events::Delivery value);

@@ -342,8 +342,8 @@ void map(Mapper& mapper, pb::LocalAddressesFound& pb, diagnosis::LocalAddressesF
     PB_REPEATED(addresses, addresses);
 }
 
-void map(Mapper& mapper, pb::MembersRestored& pb, diagnosis::MembersRestored& value) {
-    PB_REPEATED_MESSAGE(members, members);
+void map(Mapper& mapper, pb::NodeCountExpected& pb, diagnosis::NodeCountExpected& value) {
+    PB_FIELD(count, count);
 }
 
 void map(Mapper& mapper, pb::LocalNodeStarted& pb, diagnosis::LocalNodeStarted& value) {
@@ -374,7 +374,7 @@ void map(Mapper& mapper, pb::RuleDisabled& pb, diagnosis::RuleDisabled& value) {
 }  // namespace
 
 bool map(Mapper& mapper, pb::Input& pb, diagnosis::Input& value) {
-    static_assert(std::variant_size_v<diagnosis::Input> == 31,
+    static_assert(std::variant_size_v<diagnosis::Input> == 32,
                   "Add the new input to recording.proto and to this function");
     PB_ALTERNATIVE(fetch_succeeded, poller::FetchSucceeded);
     PB_ALTERNATIVE(fetch_failed, poller::FetchFailed);
@@ -400,7 +400,8 @@ bool map(Mapper& mapper, pb::Input& pb, diagnosis::Input& value) {
     PB_ALTERNATIVE(system_resumed, diagnosis::SystemResumed);
     PB_ALTERNATIVE(polling_paused, diagnosis::PollingPaused);
     PB_ALTERNATIVE(local_addresses_found, diagnosis::LocalAddressesFound);
-    PB_ALTERNATIVE(members_restored, diagnosis::MembersRestored);
+    PB_ALTERNATIVE(history_restored, diagnosis::HistoryRestored);
+    PB_ALTERNATIVE(node_count_expected, diagnosis::NodeCountExpected);
     PB_ALTERNATIVE(local_node_started, diagnosis::LocalNodeStarted);
     PB_ALTERNATIVE(local_node_stopped, diagnosis::LocalNodeStopped);
     PB_ALTERNATIVE(inbound_udp_checked, diagnosis::InboundUdpChecked);

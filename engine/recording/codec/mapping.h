@@ -45,6 +45,7 @@ void map(Mapper& mapper, pb::Candidate& pb, diagnosis::Candidate& value);
 void map(Mapper& mapper, pb::Finding& pb, diagnosis::Finding& value);
 void map(Mapper& mapper, pb::Member& pb, swim::Member& value);
 void map(Mapper& mapper, pb::SavedMember& pb, diagnosis::SavedMember& value);
+void map(Mapper& mapper, pb::HistoryRestored& pb, diagnosis::HistoryRestored& value);
 void map(Mapper& mapper, pb::List& pb, poller::ViewRows& value);
 /// Maps a push/pull user state. The decoded bytes are equivalent to the original, not identical.
 void map(Mapper& mapper, pb::UserState& pb, base::Bytes& value);

@@ -12,7 +12,7 @@ namespace {
 
 void mapKeyframe(Mapper& mapper, pb::Keyframe& pb, Keyframe& value) {
     PB_FIELD(analyzer_state, analyzerState);
-    PB_REPEATED_MESSAGE(members, members);
+    PB_MESSAGE(history, history);
     const auto mapRecord = [&mapper](pb::EventRecord& stored, events::EventRecord& record) {
         stored.set_observer(convert(mapper, stored.observer(), record.observer));
         stored.set_instant(convert(mapper, stored.instant(), record.instant));

@@ -57,4 +57,14 @@ base::Result<diagnosis::Finding> decodeFinding(base::BytesView bytes) {
                                                                bytes, codec::map);
 }
 
+base::Bytes encodeMember(const diagnosis::SavedMember& member) {
+    return encodeSingleRecord<pb::SavedMember, diagnosis::SavedMember>(
+        pb::Segment::kMemberFieldNumber, member, codec::map);
+}
+
+base::Result<diagnosis::SavedMember> decodeMember(base::BytesView bytes) {
+    return decodeSingleRecord<pb::SavedMember, diagnosis::SavedMember>(
+        pb::Segment::kMemberFieldNumber, bytes, codec::map);
+}
+
 }  // namespace swimscope::recording

@@ -228,6 +228,11 @@ void map(Mapper& mapper, pb::Candidate& pb, diagnosis::Candidate& value) {
     PB_FIELD(check, check);
 }
 
+static void map(Mapper& mapper, pb::FindingStage& pb, diagnosis::FindingStage& value) {
+    PB_FIELD(offset, offset);
+    PB_FIELD(text, text);
+}
+
 void map(Mapper& mapper, pb::Finding& pb, diagnosis::Finding& value) {
     PB_FIELD(cause, cause);
     PB_FIELD(severity, severity);
@@ -243,7 +248,12 @@ void map(Mapper& mapper, pb::Finding& pb, diagnosis::Finding& value) {
     PB_FIELD(since, since);
     PB_FIELD(is_start_time_estimated, isStartTimeEstimated);
     PB_OPTIONAL(until, until);
-    PB_OPTIONAL(superseded_by, supersededBy);
+    PB_FIELD(id, id);
+    PB_FIELD(state, state);
+    PB_REPEATED(related_causes, relatedCauses);
+    PB_FIELD(is_end_time_estimated, isEndTimeEstimated);
+    PB_FIELD(is_acknowledged, isAcknowledged);
+    PB_REPEATED_MESSAGE(stages, stages);
     mapper.require(value.occurrences > 0 && value.culpritCount <= value.nodes.size());
 }
 
@@ -259,8 +269,21 @@ void map(Mapper& mapper, pb::SavedMember& pb, diagnosis::SavedMember& value) {
     PB_FIELD(address, address);
     PB_FIELD(verdict, verdict);
     PB_FIELD(since, since);
-    PB_FIELD(confirmed, confirmed);
     PB_FIELD(is_start_time_estimated, isStartTimeEstimated);
+    PB_FIELD(meta, meta);
+    PB_FIELD(is_acknowledged, isAcknowledged);
+    PB_FIELD(successor, successor);
+}
+
+static void map(Mapper& mapper, pb::SavedFinding& pb, diagnosis::SavedFinding& value) {
+    PB_MESSAGE(finding, finding);
+    PB_FIELD(since, since);
+    PB_FIELD(observed_until, observedUntil);
+}
+
+void map(Mapper& mapper, pb::HistoryRestored& pb, diagnosis::HistoryRestored& value) {
+    PB_REPEATED_MESSAGE(members, members);
+    PB_REPEATED_MESSAGE(findings, findings);
 }
 
 }  // namespace swimscope::recording::codec

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <span>
 #include <tuple>
 
 #include "engine/recording/summary_product.h"
@@ -11,17 +12,17 @@ namespace swimscope::recording::report {
 
 namespace {
 
-/// Returns the findings in report order, without the early symptoms of other findings.
+/// Returns the kMaxReportedFindings most severe findings in order of time, and then the others.
 std::vector<const FindingSpan*> selectFindings(const Summary& summary) {
     std::vector<const FindingSpan*> findings;
     for (const FindingSpan& span : summary.findings) {
-        if (span.finding.severity != diagnosis::Severity::Info || !span.finding.supersededBy ||
-            span.time.until > summary.range.until) {
-            findings.push_back(&span);
-        }
+        findings.push_back(&span);
     }
     std::ranges::stable_sort(findings, std::greater(),
                              [](const FindingSpan* span) { return span->finding.severity; });
+    std::ranges::stable_sort(
+        std::span(findings).first(std::min(findings.size(), kMaxReportedFindings)), {},
+        [](const FindingSpan* span) { return span->time.from; });
     return findings;
 }
 
@@ -85,7 +86,6 @@ Incident::Incident(const Summary& source)
         }
     }
     findingCount = findings.size();
-    supersededCount = summary.findings.size() - findingCount;
     for (std::size_t i = 0; i < findingCount; ++i) {
         for (const std::string& name : findings[i]->finding.nodes) {
             if (const auto node = byName.find(name); node != byName.end()) {

@@ -11,6 +11,7 @@ namespace swimscope::recording::report {
 /// Limits on the size of a report.
 inline constexpr std::size_t kMaxReportedFindings = 100;
 inline constexpr std::size_t kMaxReportedNodes = 200;
+inline constexpr std::size_t kMaxReportedEvents = 100;
 inline constexpr std::size_t kMaxLanes = 40;
 
 /// What happened to one node in the time range.
@@ -33,12 +34,9 @@ struct Incident {
     explicit Incident(const Summary& source);
 
     const Summary& summary;
-    /// The reported findings, most severe first and then oldest first. A finding's number is its
-    /// index plus 1.
+    /// The reported findings, oldest first. A finding's number is its index plus 1.
     std::vector<const FindingSpan*> findings;
-    /// Number of info findings that are omitted because another finding superseded them.
-    std::size_t supersededCount = 0;
-    /// Number of all other findings, including those beyond kMaxReportedFindings.
+    /// Number of all findings, including those beyond kMaxReportedFindings.
     std::size_t findingCount = 0;
     /// All nodes, the most severely affected first.
     std::vector<NodeHistory> nodes;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <map>
 #include <span>
 
 #include "engine/diagnosis/formatting.h"
@@ -40,6 +41,28 @@ Phrase describeLength(std::chrono::milliseconds length) {
     return phrase("{0} h {1} min", seconds / 3600, seconds / 60 % 60);
 }
 
+Phrase describeDuration(const FindingSpan& span) {
+    const Phrase length = describeLength(span.time.length());
+    const bool isExact = span.isEndObserved() && !span.finding.isStartTimeEstimated;
+    return isExact ? length : phrase("at least {0}", length);
+}
+
+Phrase describeEnd(const FindingSpan& span) {
+    if (span.isResolved) {
+        return phrase("Resolved");
+    }
+    return span.finding.state == diagnosis::FindingState::Recovering
+               ? phrase("Recovering when last observed")
+               : phrase("Active when last observed");
+}
+
+/// Returns true for a change that no finding describes.
+bool isReportedEvent(const SummaryEvent& event) {
+    using enum diagnosis::Change::Kind;
+    return event.kind == Restarted || event.kind == TagsChanged || event.kind == Replaced ||
+           event.kind == Moved || event.kind == Joined || event.kind == Left;
+}
+
 Phrase describeSeverity(Severity severity) {
     switch (severity) {
         case Severity::Critical:
@@ -74,17 +97,15 @@ private:
     /// Omits the date and the time zone if they are the same for the whole range and for `time`.
     std::string formatTime(WallTime time) const;
     Phrase describePeriod(TimeRange time) const;
-    Phrase describeEnd(const FindingSpan& span) const;
     Markup writeBadge(Severity severity) const;
     Markup writeTable(const std::vector<Phrase>& titles, const Markup& rows) const;
     /// Returns the first kMaxListedItems items in elements of this type, and the number of others.
     template <typename Item, typename Format>
     Markup writeItems(const char* tag, const std::vector<Item>& items, Format format) const;
-    Markup writeTile(const Phrase& title, const Phrase& value, const Phrase& detail,
-                     const char* style = "") const;
+    Markup writeTile(const Phrase& title, const Phrase& value, const Phrase& detail) const;
     Markup writeRttTile() const;
     Markup writeTiles() const;
-    Markup writeFindingTable() const;
+    Markup writeChronology() const;
     Markup writeFinding(std::size_t number, const FindingSpan& span) const;
     Markup writeNode(const NodeHistory& node) const;
     Markup writeNodes() const;
@@ -109,15 +130,6 @@ std::string ReportWriter::formatTime(WallTime time) const {
 Phrase ReportWriter::describePeriod(TimeRange time) const {
     return phrase("{0} to {1} ({2})", formatTime(time.from), formatTime(time.until),
                   describeLength(time.length()));
-}
-
-Phrase ReportWriter::describeEnd(const FindingSpan& span) const {
-    if (span.isResolved) {
-        const auto& successor = span.finding.supersededBy;
-        return successor ? phrase("Superseded by {0}", std::string(causeName(*successor)))
-                         : phrase("Resolved");
-    }
-    return phrase("Active when last observed");
 }
 
 Markup ReportWriter::writeBadge(Severity severity) const {
@@ -145,12 +157,11 @@ Markup ReportWriter::writeItems(const char* tag, const std::vector<Item>& items,
                : list + element(tag, text(phrase("{0} more", items.size() - kMaxListedItems)));
 }
 
-Markup ReportWriter::writeTile(const Phrase& title, const Phrase& value, const Phrase& detail,
-                               const char* style) const {
-    return element("div",
-                   element("dt", text(title)) +
-                       element("dd", {{"class", std::string("value ") + style}}, text(value)) +
-                       element("dd", {{"class", "note"}}, text(detail)));
+Markup ReportWriter::writeTile(const Phrase& title, const Phrase& value,
+                               const Phrase& detail) const {
+    return element("div", element("dt", text(title)) +
+                              element("dd", {{"class", "value"}}, text(value)) +
+                              element("dd", {{"class", "note"}}, text(detail)));
 }
 
 Markup ReportWriter::writeRttTile() const {
@@ -183,15 +194,9 @@ Markup ReportWriter::writeTiles() const {
     }
     const auto suspected = std::ranges::count_if(
         m_incident.nodes, [](const NodeHistory& node) { return !node.suspicions.empty(); });
-    const char* style = "";
-    if (critical > 0) {
-        style = "critical";
-    } else if (warning > 0) {
-        style = "warning";
-    }
     return element("dl", {{"class", "tiles"}},
                    writeTile(phrase("Findings"), phrase("{0}", m_incident.findingCount),
-                             phrase("{0} critical, {1} warning", critical, warning), style) +
+                             phrase("{0} critical, {1} warning", critical, warning)) +
                        writeTile(phrase("Affected nodes"), phrase("{0}", m_incident.affectedCount),
                                  counted(m_incident.nodes.size(), "of {0} node", "of {0} nodes")) +
                        writeTile(phrase("Suspicions"), phrase("{0}", m_summary.suspicions.size()),
@@ -202,29 +207,48 @@ Markup ReportWriter::writeTiles() const {
                                  counted(m_incident.gaps.size(), "{0} gap", "{0} gaps")));
 }
 
-Markup ReportWriter::writeFindingTable() const {
-    if (m_incident.findings.empty()) {
-        return element("p", text(m_summary.observed.empty()
-                                     ? phrase("The cluster was not observed in this time range.")
-                                     : phrase("No finding was active in the observed time.")));
+Markup ReportWriter::writeChronology() const {
+    std::multimap<WallTime, Markup> cells;
+    std::size_t eventCount = 0;
+    for (auto event = m_summary.events.rbegin(); event != m_summary.events.rend(); ++event) {
+        if (isReportedEvent(*event) && ++eventCount <= kMaxReportedEvents) {
+            cells.emplace_hint(
+                cells.begin(), event->at,
+                element("td", {{"class", "name"}, {"colspan", "4"}}, text(event->text)));
+        }
     }
-    Markup rows;
     std::size_t number = 0;
     for (const FindingSpan* span : m_incident.findings) {
         const Markup title = text(phrase("{0}. {1}", ++number, span->finding.text));
-        rows += element("tr", makeCell("name", linkToFinding(number, title)) +
-                                  makeCell("", writeBadge(span->finding.severity)) +
-                                  makeCell("nowrap", Markup(formatTime(span->time.from))) +
-                                  makeCell("nowrap", text(describeLength(span->time.length()))) +
-                                  makeCell("", text(describeEnd(*span))));
+        cells.emplace(span->time.from, makeCell("name", linkToFinding(number, title)) +
+                                           makeCell("", writeBadge(span->finding.severity)) +
+                                           makeCell("nowrap", text(describeDuration(*span))) +
+                                           makeCell("", text(describeEnd(*span))));
     }
-    const Markup table = writeTable({phrase("Finding"), phrase("Severity"), phrase("Start"),
-                                     phrase("Duration"), phrase("Status")},
-                                    rows);
-    return number == m_incident.findingCount
-               ? table
-               : table + note(phrase("The report lists the {0} most severe of {1} findings.",
-                                     number, m_incident.findingCount));
+    Markup rows;
+    for (const auto& [time, content] : cells) {
+        rows += element("tr", makeCell("nowrap", Markup(formatTime(time))) + content);
+    }
+    Markup section;
+    if (number == 0) {
+        section = element("p", text(m_summary.observed.empty()
+                                        ? phrase("The cluster was not observed in this time range.")
+                                        : phrase("No finding was active in the observed time.")));
+    }
+    if (!rows.empty()) {
+        section += writeTable({phrase("Time"), phrase("Finding or event"), phrase("Severity"),
+                               phrase("Duration"), phrase("Status")},
+                              rows);
+    }
+    if (number < m_incident.findingCount) {
+        section += note(phrase("The report lists the {0} most severe of {1} findings.", number,
+                               m_incident.findingCount));
+    }
+    if (eventCount > kMaxReportedEvents) {
+        section += note(
+            phrase("The report lists the last {0} of {1} events.", kMaxReportedEvents, eventCount));
+    }
+    return section;
 }
 
 Markup ReportWriter::writeFinding(std::size_t number, const FindingSpan& span) const {
@@ -240,13 +264,19 @@ Markup ReportWriter::writeFinding(std::size_t number, const FindingSpan& span) c
         }
         return items.empty() ? items : element("ul", items);
     };
-    Markup period = text(describePeriod(span.time)) + Markup(" · ") + text(describeEnd(span));
+    Markup period = text(phrase("{0} to {1} ({2})", formatTime(span.time.from),
+                                formatTime(span.time.until), describeDuration(span))) +
+                    Markup(" · ") + text(describeEnd(span));
     if (finding.isStartTimeEstimated) {
         period += element("div", {{"class", "note"}},
                           text(phrase("The condition may have begun before it was observed.")));
     }
     add(phrase("Time"), period);
-    add(phrase("Code"), element("code", Markup(causeName(finding.cause))));
+    Markup stages;
+    for (const diagnosis::FindingStage& stage : finding.stages) {
+        stages += element("div", Markup(formatTime(span.timeOf(stage)) + " · ") + text(stage.text));
+    }
+    add(phrase("Stages"), stages);
     add(phrase("Nodes"), text(base::formatList(finding.nodes, kMaxListedNames)));
     add(phrase("Evidence"), list(finding.evidence));
     add(phrase("Possible causes"), list(diagnosis::formatCandidates(finding.candidates)));
@@ -309,11 +339,7 @@ Markup ReportWriter::write(const RecordingInfo& info) const {
                               formatDateTime(range.until), describeLength(range.length()))) +
                   note(phrase("This report contains node names, addresses and tag values. Check it "
                               "before you share it.")) +
-                  element("h2", text(phrase("Summary"))) + writeTiles() + writeFindingTable();
-    if (m_incident.supersededCount > 0) {
-        body += note(counted(m_incident.supersededCount, "{0} superseded info finding is omitted.",
-                             "{0} superseded info findings are omitted."));
-    }
+                  element("h2", text(phrase("Summary"))) + writeTiles() + writeChronology();
     if (m_summary.isTruncated) {
         body += note(phrase("The time range has too many entries, so the oldest are omitted."));
     }

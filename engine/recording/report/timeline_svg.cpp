@@ -150,7 +150,16 @@ Markup TimelinePainter::draw() {
 void TimelinePainter::drawFindings() {
     std::vector<std::vector<std::pair<int, int>>> rows;
     std::size_t omitted = m_incident.findingCount - m_incident.findings.size();
-    for (std::size_t index = 0; index < m_incident.findings.size(); ++index) {
+    // Critical findings take their rows first, and info findings have no band.
+    std::vector<std::size_t> order;
+    for (const auto severity : {diagnosis::Severity::Critical, diagnosis::Severity::Warning}) {
+        for (std::size_t index = 0; index < m_incident.findings.size(); ++index) {
+            if (m_incident.findings[index]->finding.severity == severity) {
+                order.push_back(index);
+            }
+        }
+    }
+    for (const std::size_t index : order) {
         const FindingSpan& span = *m_incident.findings[index];
         const std::string title = base::printable(
             m_language.render(base::phrase("{0}. {1}", index + 1, span.finding.text)));

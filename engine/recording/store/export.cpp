@@ -52,6 +52,7 @@ void copySegment(Database& source, Database& target, std::int64_t id) {
 }
 
 /// Copies the rows that overlap `range`, clipped to it. A row that only touches it is omitted.
+/// A finding keeps its start.
 void copySummary(Database& source, Database& target, TimeRange range) {
     const Values bounds{range.from, range.until};
     const Values boundsAndEnd{range.from, range.until, queryObservedUntil(source)};
@@ -66,10 +67,10 @@ void copySummary(Database& source, Database& target, TimeRange range) {
     copy("recording", "*", "", {});
     copy("periods", "id, " + clipped, overlaps, boundsAndEnd);
     copy("node_states", clipped + ", node, state", overlaps, boundsAndEnd);
-    copy(
-        "findings",
-        "id, " + clipped + ", is_resolved AND until_ms <= ?2, code, subject, severity, title, data",
-        overlaps, boundsAndEnd);
+    copy("findings",
+         "id, from_ms, min(coalesce(until_ms, ?3), ?2), is_resolved AND until_ms <= ?2, "
+         "detected_ms, code, severity, title, data",
+         overlaps, boundsAndEnd);
     copy("events", "*", " WHERE at_ms BETWEEN ? AND ?", bounds);
     copy("suspicions", "*", " WHERE at_ms BETWEEN ? AND ?", bounds);
     for (const char* table : {"cluster_rtt", "node_rtt"}) {

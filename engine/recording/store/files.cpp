@@ -46,6 +46,10 @@ base::Error makeNewerVersionError(const std::string& path) {
     return {base::phrase("Cannot open {0}: the file requires a newer version of Swimscope", path)};
 }
 
+base::Error makeOlderVersionError(const std::string& path) {
+    return {base::phrase("Cannot open {0}: the file requires an older version of Swimscope", path)};
+}
+
 base::Error makeDamagedError(const std::string& path) {
     return {base::phrase("Cannot read {0}: the file is damaged", path)};
 }
@@ -56,7 +60,8 @@ base::Error makeCanceledError() {
 
 bool isContentError(const base::Phrase& error) {
     return std::ranges::any_of(
-        std::array{makeNotRecordingError, makeNewerVersionError, makeDamagedError},
+        std::array{makeNotRecordingError, makeNewerVersionError, makeOlderVersionError,
+                   makeDamagedError},
         [&](auto make) { return std::string_view(error.key()) == make({}).text.phrase().key(); });
 }
 

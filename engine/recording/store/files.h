@@ -13,6 +13,7 @@ base::Error makeReadError(const std::string& path, std::error_code error);
 base::Error makeWriteError(const std::string& path, std::error_code error);
 base::Error makeNotRecordingError(const std::string& path);
 base::Error makeNewerVersionError(const std::string& path);
+base::Error makeOlderVersionError(const std::string& path);
 base::Error makeDamagedError(const std::string& path);
 base::Error makeCanceledError();
 /// Returns true for the errors that describe the contents of a file, which a retry cannot fix.

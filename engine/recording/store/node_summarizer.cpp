@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "engine/apps/display_tags.h"
+#include "engine/recording/codec/text_codec.h"
 #include "engine/recording/store/schema.h"
 
 namespace swimscope::recording::storage {
@@ -33,7 +34,17 @@ LaneState NodeSummarizer::Conditions::laneState(const diagnosis::MemberStatus& m
     return LaneState::Unknown;
 }
 
-void NodeSummarizer::update(WallTime now, const diagnosis::ClusterStatus& status) {
+void NodeSummarizer::update(WallTime now, base::Instant instant,
+                            const diagnosis::ClusterStatus& status) {
+    m_instant = instant;
+    if (m_successors != status.successors) {
+        m_successors = status.successors;
+        for (const diagnosis::MemberStatus& member : status.members) {
+            if (member.verdict() != diagnosis::Verdict::Alive) {
+                saveMember(now, member);
+            }
+        }
+    }
     const bool isConnectionLost = status.connectionLostSince.has_value();
     if (isConnectionLost == m_conditions.isConnectionLost &&
         status.partitions == m_conditions.partitions) {
@@ -61,6 +72,7 @@ void NodeSummarizer::compareMembers(WallTime now, const diagnosis::MemberStatuse
             removeMember(now, m_members[old++]);
         } else if (!before || after->name() < before->name()) {
             writeIdentity(*after);
+            saveMember(now, *after);
             openInterval(now, after->name(), conditions.laneState(*after));
             ++next;
         } else if (hasSameConditions && old == next && old % kBlock == 0 &&
@@ -71,6 +83,10 @@ void NodeSummarizer::compareMembers(WallTime now, const diagnosis::MemberStatuse
                  *before->identity() != *after->identity()) ||
                 before->ringTags() != after->ringTags()) {
                 writeIdentity(*after);
+                saveMember(now, *after);
+            } else if (before->verdict() != after->verdict() ||
+                       before->isAcknowledged() != after->isAcknowledged()) {
+                saveMember(now, *after);
             }
             const LaneState state = conditions.laneState(*after);
             if (state != m_conditions.laneState(*before)) {
@@ -85,6 +101,7 @@ void NodeSummarizer::compareMembers(WallTime now, const diagnosis::MemberStatuse
 }
 
 void NodeSummarizer::removeMember(WallTime now, const diagnosis::MemberStatus& member) {
+    m_batch.push_back({"UPDATE nodes SET data = NULL WHERE name = ?", {member.name()}});
     if (!member.isSwimscopeNode() || member.verdict() != diagnosis::Verdict::Alive) {
         closeInterval(now, member.name());
         return;
@@ -109,6 +126,21 @@ void NodeSummarizer::writeIdentity(const diagnosis::MemberStatus& member) {
     for (const auto& [key, value] : tags) {
         m_batch.push_back({"INSERT INTO node_tags VALUES (?, ?, ?)", {member.name(), key, value}});
     }
+}
+
+void NodeSummarizer::saveMember(WallTime now, const diagnosis::MemberStatus& member) {
+    const auto successor = m_successors.find(member.name());
+    const diagnosis::SavedMember saved{
+        std::string(member.name()),
+        member.address(),
+        member.verdict(),
+        subtractAge(now, m_instant - member.verdictSince()),
+        member.isStartTimeEstimated(),
+        base::toBytes(member.identity()->meta()),
+        member.isAcknowledged(),
+        successor == m_successors.end() ? std::string() : successor->second};
+    m_batch.push_back({"UPDATE nodes SET data = ? WHERE name = ?",
+                       {member.isSwimscopeNode() ? Value() : encodeMember(saved), member.name()}});
 }
 
 void NodeSummarizer::openInterval(WallTime now, std::string_view node, LaneState state) {

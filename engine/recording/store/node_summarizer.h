@@ -17,7 +17,8 @@ public:
     /// `batch` must outlive the summarizer.
     explicit NodeSummarizer(Batch& batch) : m_batch(batch) {}
 
-    void update(WallTime now, const diagnosis::ClusterStatus& status);
+    /// `instant` is the session's time at `now`.
+    void update(WallTime now, base::Instant instant, const diagnosis::ClusterStatus& status);
     std::size_t nodeCount() const { return m_members.size(); }
 
 private:
@@ -34,12 +35,16 @@ private:
                         const Conditions& conditions);
     void removeMember(WallTime now, const diagnosis::MemberStatus& member);
     void writeIdentity(const diagnosis::MemberStatus& member);
+    /// Stores what a later session restores.
+    void saveMember(WallTime now, const diagnosis::MemberStatus& member);
     void openInterval(WallTime now, std::string_view node, LaneState state);
     void closeInterval(WallTime now, std::string_view node);
 
     Batch& m_batch;
     diagnosis::MemberStatuses m_members;
     Conditions m_conditions;
+    std::map<std::string, std::string, std::less<>> m_successors;
+    base::Instant m_instant{};
 };
 
 }  // namespace swimscope::recording::storage

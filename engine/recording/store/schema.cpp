@@ -13,7 +13,7 @@ namespace {
 
 /// "SWIM" in ASCII.
 constexpr std::int64_t kApplicationId = 0x5357494d;
-constexpr std::int64_t kSchemaVersion = 1;
+constexpr std::int64_t kSchemaVersion = 2;
 
 /// checkSchema() compares this text with the file, so any change requires a new kSchemaVersion.
 constexpr std::array kSchema = {
@@ -23,13 +23,14 @@ constexpr std::array kSchema = {
     "CREATE INDEX segments_with_payloads ON segments (id) WHERE has_payloads",
     "CREATE TABLE blocks (id INTEGER PRIMARY KEY, segment_id INTEGER, data BLOB)",
     "CREATE TABLE periods (id INTEGER PRIMARY KEY, from_ms INTEGER, until_ms INTEGER)",
-    "CREATE TABLE nodes (id INTEGER PRIMARY KEY AUTOINCREMENT, name TEXT UNIQUE, address TEXT)",
+    "CREATE TABLE nodes (id INTEGER PRIMARY KEY AUTOINCREMENT, name TEXT UNIQUE, address TEXT, "
+    "data BLOB)",
     "CREATE TABLE node_tags (node TEXT, key TEXT, value TEXT, PRIMARY KEY (node, key)) "
     "WITHOUT ROWID",
     "CREATE TABLE node_states (from_ms INTEGER, until_ms INTEGER, node TEXT, state TEXT)",
     "CREATE INDEX node_states_by_end ON node_states (until_ms, node)",
-    "CREATE TABLE findings (id INTEGER PRIMARY KEY, from_ms INTEGER, until_ms INTEGER, "
-    "is_resolved INTEGER, code TEXT, subject TEXT, severity TEXT, title TEXT, data BLOB)",
+    "CREATE TABLE findings (id TEXT PRIMARY KEY, from_ms INTEGER, until_ms INTEGER, "
+    "is_resolved INTEGER, detected_ms INTEGER, code TEXT, severity TEXT, title TEXT, data BLOB)",
     "CREATE INDEX findings_by_end ON findings (until_ms)",
     "CREATE TABLE events (at_ms INTEGER, kind TEXT, severity TEXT, node TEXT, text TEXT, "
     "data BLOB)",
@@ -62,6 +63,8 @@ void checkSchema(Database& database) {
     const std::int64_t version = database.queryInteger("PRAGMA user_version");
     if (version > kSchemaVersion) {
         database.fail(makeNewerVersionError(database.displayName()));
+    } else if (version > 0 && version < kSchemaVersion) {
+        database.fail(makeOlderVersionError(database.displayName()));
     }
     // An exact match rules out views, virtual tables and generated columns. Objects that a user has
     // added are ignored.
@@ -93,6 +96,10 @@ WallTime queryObservedUntil(Database& database) {
     database.run("SELECT until_ms FROM periods ORDER BY id DESC LIMIT 1", {},
                  [&](const Row& row) { until = row.time(0); });
     return until;
+}
+
+WallTime subtractAge(WallTime now, base::Duration age) {
+    return std::clamp(now - std::chrono::floor<WallTime::duration>(age), WallTime{}, now);
 }
 
 const char* stateColumnValue(LaneState state) {

@@ -122,8 +122,10 @@ base::Result<std::vector<SummaryEvent>> StoreReader::readEvents(TimeRange range,
 base::Result<std::optional<WallTime>> StoreReader::findAdjacentEvent(WallTime time, bool forward) {
     return m_impl->read([&](storage::Database& database) {
         std::optional<WallTime> found;
-        database.run(forward ? "SELECT at_ms FROM events WHERE at_ms > ? ORDER BY 1 LIMIT 1"
-                             : "SELECT at_ms FROM events WHERE at_ms < ? ORDER BY 1 DESC LIMIT 1",
+        const std::string select =
+            "SELECT at_ms FROM (SELECT at_ms FROM events UNION ALL SELECT detected_ms FROM "
+            "findings UNION ALL SELECT until_ms FROM findings WHERE is_resolved) WHERE at_ms ";
+        database.run(select + (forward ? "> ? ORDER BY 1 LIMIT 1" : "< ? ORDER BY 1 DESC LIMIT 1"),
                      {time}, [&](const storage::Row& row) { found = row.time(0); });
         return found;
     });
@@ -143,6 +145,10 @@ base::Result<std::map<std::string, std::string>> StoreReader::listNodes() {
                      [&](const storage::Row& row) { nodes[row.text(0)] = row.text(1); });
         return nodes;
     });
+}
+
+base::Result<diagnosis::HistoryRestored> StoreReader::readLastState() {
+    return m_impl->read(storage::queryLastState);
 }
 
 base::Result<std::vector<SegmentInfo>> StoreReader::listSegments() {

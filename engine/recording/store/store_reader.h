@@ -10,6 +10,7 @@
 
 #include "engine/base/bytes.h"
 #include "engine/base/result.h"
+#include "engine/diagnosis/input.h"
 #include "engine/recording/summary.h"
 
 namespace swimscope::recording {
@@ -47,12 +48,15 @@ public:
     base::Result<Summary> readOutline(TimeRange range);
     /// Returns the last `limit` events in `range`, oldest first.
     base::Result<std::vector<SummaryEvent>> readEvents(TimeRange range, std::size_t limit);
-    /// Returns the time of the first event after `time`, or of the last one before it.
+    /// Returns the time of the first event after `time`, or of the last one before it. The
+    /// detection and the end of a finding count as events.
     base::Result<std::optional<WallTime>> findAdjacentEvent(WallTime time, bool forward);
     /// Returns the RTTs of one node in at most 720 buckets. A stored bucket covers 10 seconds to 5
     /// minutes, depending on the cluster size, and appears when it has ended.
     base::Result<std::vector<RttRollup>> readNodeRtt(const std::string& node, TimeRange range);
 
+    /// Returns the known nodes and the unresolved findings at the end of the recording.
+    base::Result<diagnosis::HistoryRestored> readLastState();
     /// Returns the last address of each recorded node by name. An unknown address is empty.
     base::Result<std::map<std::string, std::string>> listNodes();
 

@@ -50,8 +50,8 @@ std::uint64_t queryUsedBytes(Database& database) {
                                       database.queryInteger("PRAGMA page_size"));
 }
 
-/// Deletes everything before the segment `first`. Node states and findings that span its start are
-/// not rewritten, because readers clip them to the recording.
+/// Deletes everything before the segment `first`. Rows that span its start are not rewritten,
+/// because readers clip node states to the recording, and a finding keeps its start.
 void deleteBefore(Database& database, const SegmentInfo& first) {
     database.run("DELETE FROM segments WHERE id < ?", {first.id});
     for (const char* sql :
@@ -258,6 +258,10 @@ void StoreWriter::summarize(const events::EventRecord& record) {
 
 void StoreWriter::beginGap(WallTime at) {
     m_impl->summarizer.endPeriod(m_impl->advance(at));
+}
+
+void StoreWriter::continueLastPeriod() {
+    m_impl->summarizer.continuePeriod(storage::queryObservedUntil(*m_impl->database));
 }
 
 base::Status StoreWriter::commit(WallTime now) {

@@ -39,6 +39,8 @@ public:
     /// Ends the observed period at `at`, for example because polling is paused or this host was
     /// suspended. The next cluster status that is not paused starts a new period.
     void beginGap(WallTime at);
+    /// Lets the first cluster status extend the last stored period, if that has just ended.
+    void continueLastPeriod();
     /// Stores everything in one transaction and extends the recording to `now`. After a failure,
     /// such as a full disk or a deleted file, earlier commits stay valid and the writer must not be
     /// used again.

@@ -9,6 +9,9 @@ namespace swimscope::recording::storage {
 
 namespace {
 
+/// After a longer transfer, a copied history lacks too many events to count as observed.
+constexpr std::chrono::seconds kMaxContinuedGap{30};
+
 std::string toEnglishColumn(const base::Phrase& text) {
     return base::truncateText(text.english(), kMaxTextBytes);
 }
@@ -16,7 +19,6 @@ std::string toEnglishColumn(const base::Phrase& text) {
 }  // namespace
 
 void Summarizer::resume(Database& database) {
-    m_lastFindingId = database.queryInteger("SELECT max(id) FROM findings");
     closeOpenRows(queryObservedUntil(database));
 }
 
@@ -27,6 +29,11 @@ void Summarizer::add(WallTime now, const events::EventRecord& record) {
         addChange(now, *change);
     } else if (const auto* suspected = std::get_if<diagnosis::SuspectedNode>(&record.event)) {
         addSuspicion(now, *suspected);
+    } else if (const auto* event = std::get_if<diagnosis::FindingEvent>(&record.event)) {
+        // Open findings are taken from the status, because new evidence produces no event.
+        if (event->kind == diagnosis::FindingEvent::Kind::Ended) {
+            endFinding(now, record.instant, *event->finding);
+        }
     } else if (m_period) {
         m_period->rtt.add(now, record.event, m_period->nodes.nodeCount());
     }
@@ -37,12 +44,26 @@ void Summarizer::addStatus(WallTime now, base::Instant instant,
     if (status.isPaused) {
         return endPeriod(now);
     }
+    WallTime from = now;
     if (!m_period) {
         m_period.emplace(m_batch, now);
-        m_batch.push_back({"INSERT INTO periods (from_ms, until_ms) VALUES (?1, ?1)", {now}});
+        m_batch.push_back({"UPDATE nodes SET data = NULL", {}});
+        const std::optional<WallTime> end = std::exchange(m_continuedEnd, std::nullopt);
+        if (end && now >= *end && now <= *end + kMaxContinuedGap) {
+            from = *end;
+        } else {
+            m_batch.push_back({"INSERT INTO periods (from_ms, until_ms) VALUES (?1, ?1)", {now}});
+        }
     }
-    m_period->nodes.update(now, status);
-    updateFindings(now, instant, status);
+    m_period->nodes.update(from, instant - (now - from), status);
+    for (const diagnosis::Finding& finding : status.findings) {
+        const OpenFinding first{subtractAge(now, instant - finding.since), now};
+        OpenFinding& row = m_period->findings.try_emplace(finding.id, first).first->second;
+        if (row.latest != finding) {
+            row.latest = finding;
+            row.hasChanged = true;
+        }
+    }
 }
 
 void Summarizer::addChange(WallTime now, const diagnosis::Change& change) {
@@ -72,56 +93,25 @@ void Summarizer::addSuspicion(WallTime now, const diagnosis::SuspectedNode& susp
     }
 }
 
-void Summarizer::updateFindings(WallTime now, base::Instant instant,
-                                const diagnosis::ClusterStatus& status) {
-    auto ended = std::exchange(m_period->findings, {});
-    for (const diagnosis::Finding& finding : status.findings) {
-        const FindingKey key{finding.cause, finding.subject};
-        if (auto continued = ended.extract(key)) {
-            m_period->findings.insert(std::move(continued));
-        } else if (!m_period->findings.contains(key)) {
-            const auto age = std::chrono::floor<WallTime::duration>(instant - finding.since);
-            m_period->findings[key] =
-                beginFinding(std::clamp(now - age, m_period->start, now), finding);
-        }
-        ActiveFinding& active = m_period->findings[key];
-        active.highestSeverity = std::max(active.highestSeverity, finding.severity);
-        if (active.latest != finding) {
-            active.latest = finding;
-            active.hasChanged = true;
-        }
+void Summarizer::endFinding(WallTime now, base::Instant instant,
+                            const diagnosis::Finding& finding) {
+    OpenFinding row{subtractAge(now, instant - finding.since), now};
+    if (m_period && m_period->findings.contains(finding.id)) {
+        row = std::move(m_period->findings.extract(finding.id).mapped());
     }
-    for (auto& [key, active] : ended) {
-        for (const diagnosis::Finding& resolved : status.resolvedFindings) {
-            if (resolved.cause == key.first && resolved.subject == key.second) {
-                active.latest.supersededBy = resolved.supersededBy;
-                break;
-            }
-        }
-        writeFinding(active);
-        m_batch.push_back(
-            {"UPDATE findings SET until_ms = ?, is_resolved = 1 WHERE id = ?", {now, active.id}});
-    }
+    row.latest = finding;
+    writeFinding(row, subtractAge(now, instant - finding.until.value_or(instant)));
 }
 
-Summarizer::ActiveFinding Summarizer::beginFinding(WallTime since,
-                                                   const diagnosis::Finding& finding) {
-    // A recurring finding can report a start before the end of its previous occurrence.
+void Summarizer::writeFinding(const OpenFinding& row, const Value& until) {
+    const diagnosis::Finding& finding = row.latest;
     m_batch.push_back(
-        {"INSERT INTO findings (id, from_ms, is_resolved, code, subject) "
-         "SELECT ?1, coalesce(max(until_ms), ?2), 0, ?3, ?4 FROM findings "
-         "WHERE until_ms > ?2 AND code = ?3 AND subject = ?4",
-         {++m_lastFindingId, since, diagnosis::causeName(finding.cause), finding.subject}});
-    return {m_lastFindingId};
-}
-
-void Summarizer::writeFinding(ActiveFinding& active) {
-    diagnosis::Finding finding = active.latest;
-    finding.severity = active.highestSeverity;
-    m_batch.push_back({"UPDATE findings SET severity = ?, title = ?, data = ? WHERE id = ?",
-                       {diagnosis::severityName(finding.severity), toEnglishColumn(finding.text),
-                        encodeFinding(finding), active.id}});
-    active.hasChanged = false;
+        {"INSERT INTO findings VALUES (?1, ?2, max(?2, ?3), ?3 NOTNULL, ?4, ?5, ?6, ?7, ?8) "
+         "ON CONFLICT (id) DO UPDATE SET until_ms = max(from_ms, ?3), is_resolved = ?3 NOTNULL, "
+         "code = ?5, severity = ?6, title = ?7, data = ?8",
+         {finding.id, row.since, until, row.detectedAt, diagnosis::causeName(finding.cause),
+          diagnosis::severityName(finding.severity), toEnglishColumn(finding.text),
+          encodeFinding(finding)}});
 }
 
 void Summarizer::flush(WallTime now) {
@@ -129,9 +119,9 @@ void Summarizer::flush(WallTime now) {
         return;
     }
     m_period->rtt.advance(now);
-    for (auto& [key, active] : m_period->findings) {
-        if (active.hasChanged) {
-            writeFinding(active);
+    for (auto& [id, row] : m_period->findings) {
+        if (std::exchange(row.hasChanged, false)) {
+            writeFinding(row, /*until=*/{});
         }
     }
     m_batch.push_back(

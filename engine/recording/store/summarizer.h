@@ -23,6 +23,8 @@ public:
 
     /// Continues an existing database, and ends the rows that a killed session has left open.
     void resume(Database& database);
+    /// See StoreWriter::continueLastPeriod(). `end` is the end of that period.
+    void continuePeriod(WallTime end) { m_continuedEnd = end; }
     void add(WallTime now, const events::EventRecord& record);
     /// Extends the current period to `now`, and writes the findings that have changed.
     void flush(WallTime now);
@@ -30,34 +32,31 @@ public:
     bool isObserving() const { return m_period.has_value(); }
 
 private:
-    struct ActiveFinding {
-        std::int64_t id = 0;
+    struct OpenFinding {
+        WallTime since{};
+        WallTime detectedAt{};
         diagnosis::Finding latest{};
-        diagnosis::Severity highestSeverity = diagnosis::Severity::Info;
         bool hasChanged = true;
     };
-    using FindingKey = std::pair<diagnosis::CauseCode, std::string>;
     struct Period {
-        Period(Batch& batch, WallTime now) : start(now), nodes(batch), rtt(batch, now) {}
+        Period(Batch& batch, WallTime now) : nodes(batch), rtt(batch, now) {}
 
-        WallTime start;
         NodeSummarizer nodes;
         RttSummarizer rtt;
-        std::map<FindingKey, ActiveFinding> findings;
+        std::map<std::string, OpenFinding> findings;
     };
 
     void addStatus(WallTime now, base::Instant instant, const diagnosis::ClusterStatus& status);
     void addChange(WallTime now, const diagnosis::Change& change);
     void addSuspicion(WallTime now, const diagnosis::SuspectedNode& suspected);
-    void updateFindings(WallTime now, base::Instant instant,
-                        const diagnosis::ClusterStatus& status);
-    ActiveFinding beginFinding(WallTime since, const diagnosis::Finding& finding);
-    void writeFinding(ActiveFinding& active);
+    void endFinding(WallTime now, base::Instant instant, const diagnosis::Finding& finding);
+    /// Inserts or revises a row. `until` is null unless the finding is resolved.
+    void writeFinding(const OpenFinding& row, const Value& until);
     void closeOpenRows(WallTime at);
 
     Batch& m_batch;
     std::optional<Period> m_period;
-    std::int64_t m_lastFindingId = 0;
+    std::optional<WallTime> m_continuedEnd;
     /// The incarnation of each open suspicion. Confirmations by other nodes add no row.
     std::map<std::string, std::uint32_t> m_suspicions;
 };

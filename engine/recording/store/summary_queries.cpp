@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/diagnosis/limits.h"
 #include "engine/recording/codec/text_codec.h"
 #include "engine/recording/store/rtt_summarizer.h"
 #include "engine/recording/store/schema.h"
@@ -10,9 +11,6 @@
 namespace swimscope::recording::storage {
 
 namespace {
-
-/// A finding that is diagnosed again within this time after a gap continues its span.
-constexpr std::chrono::seconds kRediagnosisTime{30};
 
 /// Returns the enumerator up to `last` that has the given name.
 template <typename Enum>
@@ -63,9 +61,8 @@ bool querySpans(Database& database, const std::string& table, const std::string&
                                   "until_ms >= ?1 ORDER BY until_ms DESC LIMIT ?4"}) {
         database.run(select + condition, {range.from, range.until, end, limit + 1 - count},
                      [&](const Row& row) {
-                         const TimeRange time = row.range(0);
                          if (++count <= limit) {
-                             onSpan({std::clamp(start, time.from, time.until), time.until}, row);
+                             onSpan(row.range(0), row);
                          }
                      });
     }
@@ -102,7 +99,9 @@ void sortIntervals(Database& database, std::vector<StateInterval>& intervals) {
 
 void queryLanes(Database& database, TimeRange range, Summary& summary) {
     std::map<std::string, std::vector<StateInterval>> lanes;
+    const WallTime start = queryExtent(database).value_or(TimeRange{}).from;
     const auto addInterval = [&](TimeRange time, const Row& row) {
+        time.from = std::clamp(start, time.from, time.until);
         // Longer names are truncated, so the intervals of different nodes could overlap.
         if (row.blob(2).size() <= kMaxTextBytes) {
             lanes[row.text(2)].push_back(
@@ -197,27 +196,13 @@ std::vector<RttRollup> queryRollups(Database& database, const std::string& selec
     return merged;
 }
 
-/// Merges each finding that a gap interrupted with its continuation. The findings must be sorted.
-void mergeAcrossGaps(Summary& summary) {
-    const auto continues = [&](const FindingSpan& earlier, const FindingSpan& later) {
-        const auto resumed =
-            std::ranges::lower_bound(summary.observed, earlier.time.until, {}, &TimeRange::from);
-        return !earlier.isResolved && resumed != summary.observed.end() &&
-               later.time.from <= resumed->from + kRediagnosisTime;
-    };
-    std::map<std::pair<diagnosis::CauseCode, std::string>, std::size_t> latest;
-    for (FindingSpan& span : std::exchange(summary.findings, {})) {
-        const auto [entry, isNew] = latest.try_emplace({span.finding.cause, span.finding.subject});
-        if (!isNew && continues(summary.findings[entry->second], span)) {
-            FindingSpan& earlier = summary.findings[entry->second];
-            span.time.from = earlier.time.from;
-            span.finding.severity = std::max(span.finding.severity, earlier.finding.severity);
-            span.finding.isStartTimeEstimated = earlier.finding.isStartTimeEstimated;
-            earlier = std::move(span);
-        } else {
-            entry->second = summary.findings.size();
-            summary.findings.push_back(std::move(span));
-        }
+/// An export can end before a finding does, but contains the finding's last version.
+void removeLaterStages(FindingSpan& span) {
+    std::erase_if(span.finding.stages, [&](const diagnosis::FindingStage& stage) {
+        return span.timeOf(stage) > span.time.until + std::chrono::seconds(1);
+    });
+    if (span.finding.state == diagnosis::FindingState::Resolved) {
+        span.finding.state = diagnosis::FindingState::Active;
     }
 }
 
@@ -227,13 +212,13 @@ void queryOutline(Database& database, TimeRange range, FindingCache& cache, Summ
     queryPeriods(database, range, summary);
     FindingCache previous = std::exchange(cache, {});
     const auto addFinding = [&](TimeRange time, const Row& row) {
-        FindingSpan span{time, row.integer(3, 1) == 1, {}};
+        FindingSpan span{time, row.integer(3, 1) == 1, {}, row.time(4)};
         const FindingCache::key_type key{row.integer(2), time.from, time.until};
         if (auto cached = previous.extract(key)) {
             span.finding = cached.mapped();
             cache.insert(std::move(cached));
         } else {
-            database.run("SELECT data FROM findings WHERE id = ?", {row.integer(2)},
+            database.run("SELECT data FROM findings WHERE rowid = ?", {row.integer(2)},
                          [&](const Row& data) {
                              span.finding = takeDecoded(database, decodeFinding(data.blob(0)));
                          });
@@ -241,14 +226,47 @@ void queryOutline(Database& database, TimeRange range, FindingCache& cache, Summ
                 cache.emplace(key, span.finding);
             }
         }
+        if (!span.isResolved) {
+            removeLaterStages(span);
+        }
         summary.findings.push_back(std::move(span));
     };
-    summary.isTruncated |=
-        !querySpans(database, "findings", "id, is_resolved", range, kMaxFindingSpans, addFinding);
+    summary.isTruncated |= !querySpans(database, "findings", "rowid, is_resolved, detected_ms",
+                                       range, kMaxFindingSpans, addFinding);
     std::ranges::sort(summary.findings, {}, [](const FindingSpan& span) {
-        return std::tie(span.time.from, span.finding.cause, span.finding.subject, span.time.until);
+        return std::tie(span.time.from, span.finding.id);
     });
-    mergeAcrossGaps(summary);
+}
+
+diagnosis::HistoryRestored queryLastState(Database& database) {
+    diagnosis::HistoryRestored history;
+    database.run("SELECT data FROM nodes WHERE data NOTNULL ORDER BY name LIMIT ?",
+                 {diagnosis::kMaxTracked}, [&](const Row& row) {
+                     if (auto member = decodeMember(row.blob(0))) {
+                         history.members.push_back(*std::move(member));
+                     }
+                 });
+    const WallTime end = queryObservedUntil(database);
+    database.run(
+        "SELECT from_ms, data FROM findings "
+        "WHERE NOT is_resolved AND coalesce(until_ms, ?1) >= ?1 LIMIT ?2",
+        {end, diagnosis::kMaxFindings}, [&](const Row& row) {
+            // This version may lack the finding's code.
+            if (auto finding = decodeFinding(row.blob(1))) {
+                FindingSpan span{{row.time(0), end}, false, *std::move(finding)};
+                removeLaterStages(span);
+                history.findings.push_back({std::move(span.finding), span.time.from, end});
+            }
+        });
+    // Only the loss of the connection is observed while that loss lasts.
+    const auto lost = std::ranges::find(history.findings, diagnosis::CauseCode::ConnectionLost,
+                                        [](const auto& saved) { return saved.finding.cause; });
+    for (diagnosis::SavedFinding& saved : history.findings) {
+        if (lost != history.findings.end() && saved.since < lost->since) {
+            saved.observedUntil = lost->since;
+        }
+    }
+    return history;
 }
 
 void queryDetails(Database& database, TimeRange range, Summary& summary) {

@@ -6,17 +6,20 @@
 #include <tuple>
 #include <vector>
 
+#include "engine/diagnosis/input.h"
 #include "engine/recording/store/database.h"
 
 /// Reads and validates the summary tables. All functions require a transaction and a range within
 /// the epoch and kLatestTime. Errors are left in the Database.
 namespace swimscope::recording::storage {
 
-/// Decoded findings by row ID, start and end. A row never changes after its finding is resolved.
+/// Decoded findings by row ID, start and end. Only a relapse changes a resolved row, and its end.
 using FindingCache = std::map<std::tuple<std::int64_t, WallTime, WallTime>, diagnosis::Finding>;
 
 /// Fills `observed` and `findings`. Afterward, `cache` contains the resolved findings of the range.
 void queryOutline(Database& database, TimeRange range, FindingCache& cache, Summary& summary);
+/// See StoreReader::readLastState().
+diagnosis::HistoryRestored queryLastState(Database& database);
 /// Fills `nodes`, `events`, `suspicions` and `rtt`.
 void queryDetails(Database& database, TimeRange range, Summary& summary);
 /// Returns the last `limit` events, oldest first.

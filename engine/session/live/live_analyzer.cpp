@@ -28,22 +28,18 @@ bool isRoutineInput(const diagnosis::Input& input) {
 
 }  // namespace
 
-LiveAnalyzer::LiveAnalyzer(base::Instant now, const std::string& file,
-                           const AnalyzerEnvironment& environment, EventOutbox& outbox)
+LiveAnalyzer::LiveAnalyzer(base::Instant now, const AnalyzerEnvironment& environment,
+                           EventOutbox& outbox)
     : m_environment(environment),
       m_outbox(outbox),
-      m_file(file),
       m_analyzer(environment),
       m_status(std::make_shared<const diagnosis::ClusterStatus>()),
       m_clocks(environment.clocksAt(now)) {}
 
-void LiveAnalyzer::start(base::Instant now, const std::vector<diagnosis::SavedMember>& members) {
+void LiveAnalyzer::start(base::Instant now, const diagnosis::HistoryRestored& history) {
     m_analyzer.apply(now, diagnosis::WallClockSynced{m_environment.clocksAt(now).wall});
-    const auto restored = members.empty() ? m_file.read() : members;
-    if (!restored) {
-        m_outbox.notify(events::SessionNotice::Severity::Warning, restored.error().phrase());
-    } else if (!restored->empty()) {
-        m_analyzer.apply(now, diagnosis::MembersRestored{*restored});
+    if (history != diagnosis::HistoryRestored()) {
+        m_analyzer.apply(now, history);
     }
     // Compute the cluster status now, so that the restored members are available as targets for the
     // first poll round.
@@ -58,7 +54,7 @@ base::Status LiveAnalyzer::startFromState(base::Instant now, base::BytesView sta
 void LiveAnalyzer::apply(base::Instant now, const diagnosis::Input& input) {
     if (m_analyzer.apply(syncClocks(now), input)) {
         m_changed = true;
-        scheduleEvaluation(now, m_status->headline.healthy && isRoutineInput(input));
+        scheduleEvaluation(now, m_status->headline.isHealthy() && isRoutineInput(input));
     }
 }
 
@@ -84,15 +80,12 @@ void LiveAnalyzer::evaluate(base::Instant now) {
         return;
     }
     diagnosis::ClusterStatusRef status = m_analyzer.evaluate(syncClocks(now));
-    std::vector<diagnosis::Change> changes = m_analyzer->takeChanges();
-    std::vector<diagnosis::SuspectedNode> suspicions = m_analyzer->takeSuspicionChanges();
-    const bool idle = std::exchange(m_changed, false) && changes.empty() && suspicions.empty();
+    std::vector<events::SessionEvent> changes =
+        recording::takeAnalyzerEvents(*m_analyzer, *status, !std::exchange(m_hasEvaluated, true));
+    const bool idle = std::exchange(m_changed, false) && changes.empty();
     m_delay = idle ? std::min(2 * m_delay, kTickInterval) : kEvaluateDelay;
-    for (diagnosis::Change& change : changes) {
+    for (events::SessionEvent& change : changes) {
         m_outbox.report(std::move(change));
-    }
-    for (diagnosis::SuspectedNode& suspicion : suspicions) {
-        m_outbox.report(std::move(suspicion));
     }
     if (status != m_status) {
         m_status = std::move(status);
@@ -104,17 +97,13 @@ void LiveAnalyzer::tick(base::Instant now) {
     if (m_phase != Phase::Running) {
         return;
     }
-    if (!m_status->headline.healthy) {
+    if (!m_status->headline.isHealthy()) {
         scheduleEvaluation(now, /*isRoutine=*/false);
     } else if (now >= m_status->at + kHealthyInterval) {
         // Each event already causes the cluster status to be recomputed. This periodic evaluation
         // only detects nodes that have stopped responding. Those timeouts are long in a healthy
         // cluster, so it can run less often.
         evaluate(now);
-    }
-    if (now - m_lastSave >= kSaveInterval) {
-        m_lastSave = now;
-        save();
     }
 }
 
@@ -142,7 +131,6 @@ void LiveAnalyzer::endRound(base::Instant now, bool isPaused) {
             apply(now, diagnosis::PollingPaused{false});
         }
     }
-    evaluateIfChanged(now);
 }
 
 base::Instant LiveAnalyzer::syncClocks(base::Instant now) {
@@ -163,18 +151,7 @@ base::Instant LiveAnalyzer::syncClocks(base::Instant now) {
 void LiveAnalyzer::close(base::Instant now) {
     if (!isClosed()) {
         evaluate(now);
-        save();
         m_phase = Phase::Closed;
-    }
-}
-
-void LiveAnalyzer::save() {
-    if (!m_file.isEnabled()) {
-        return;
-    }
-    const base::Status written = m_file.write(m_analyzer->saveMembers());
-    if (!written && !std::exchange(m_writeFailed, true)) {
-        m_outbox.notify(events::SessionNotice::Severity::Warning, written.error().phrase());
     }
 }
 

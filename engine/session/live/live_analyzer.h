@@ -7,20 +7,17 @@
 #include "engine/session/limits.h"
 #include "engine/session/live/event_outbox.h"
 #include "engine/session/live/recording_analyzer.h"
-#include "engine/session/live/state_file.h"
 
 namespace swimscope::session {
 
-/// Drives the Analyzer of a live cluster. It batches events into evaluations,
-/// reports the results and persists the known members in the state file.
+/// Drives the Analyzer of a live cluster. It batches events into evaluations and reports the
+/// results.
 class LiveAnalyzer {
 public:
-    /// `file` is the path of the state file; see LiveSettings::stateFile.
-    LiveAnalyzer(base::Instant now, const std::string& file, const AnalyzerEnvironment& environment,
-                 EventOutbox& outbox);
+    LiveAnalyzer(base::Instant now, const AnalyzerEnvironment& environment, EventOutbox& outbox);
 
-    /// Restores `members`, or those in the state file if `members` is empty, and evaluates.
-    void start(base::Instant now, const std::vector<diagnosis::SavedMember>& members);
+    /// Restores `history` and evaluates.
+    void start(base::Instant now, const diagnosis::HistoryRestored& history);
     /// Starts from the result of diagnosis::Analyzer::saveState() instead. Fails if it is invalid.
     base::Status startFromState(base::Instant now, base::BytesView state);
     /// Re-evaluates periodically, because a missing response produces no event. Called from
@@ -31,7 +28,7 @@ public:
     /// Accepts events again after pause(). Evaluations resume with endRound(), because the earlier
     /// data is stale and the new data is incomplete until then.
     void beginCatchUp(base::Instant now);
-    /// Evaluates the results of a poll round. `isPaused` is true if no further round follows.
+    /// Ends a catch-up after a poll round. `isPaused` is true if no further round follows.
     void endRound(base::Instant now, bool isPaused);
     /// Passes an event from the poller or the local node to the analyzer, except during a pause.
     template <typename Event>
@@ -58,8 +55,8 @@ public:
     std::optional<base::Instant> deadline() const { return m_deadline; }
     /// Returns the status from the last evaluation. It is empty before the first one.
     const diagnosis::ClusterStatus& status() const { return *m_status; }
-    std::vector<diagnosis::SavedMember> saveMembers() const { return m_analyzer->saveMembers(); }
-    /// Runs a final evaluation, writes the state file and stops evaluating.
+    diagnosis::HistoryRestored saveHistory() const { return m_analyzer->saveHistory(); }
+    /// Runs a final evaluation and stops evaluating.
     void close(base::Instant now);
     bool isClosed() const { return m_phase == Phase::Closed; }
 
@@ -70,24 +67,20 @@ private:
     /// Checks for suspend and wall clock jumps, and returns the analyzer's current time. Called
     /// before each event and evaluation.
     base::Instant syncClocks(base::Instant now);
-    void save();
 
     const AnalyzerEnvironment& m_environment;
     EventOutbox& m_outbox;
-    StateFile m_file;
     RecordingAnalyzer m_analyzer;
     diagnosis::ClusterStatusRef m_status;
     ClockJumpDetector m_clocks;
     /// The analyzer's time. It never decreases, although events can arrive slightly late.
     base::Instant m_now{};
-    base::Instant m_lastSave{};
     /// Delay before the next evaluation. It grows while new events cause no changes.
     base::Duration m_delay = kEvaluateDelay;
     std::optional<base::Instant> m_deadline;
     bool m_changed = false;
     Phase m_phase = Phase::Running;
-    /// Ensures that a write error is reported only once.
-    bool m_writeFailed = false;
+    bool m_hasEvaluated = false;
 };
 
 }  // namespace swimscope::session

@@ -144,6 +144,10 @@ void LiveDriver::execute(swim::CommandId id, SessionCommand command) {
     run([&](base::Instant now) { m_engine.execute(now, id, std::move(command)); });
 }
 
+void LiveDriver::restore(const diagnosis::HistoryRestored& history) {
+    run([&](base::Instant now) { m_engine.restore(now, history); });
+}
+
 void LiveDriver::finish(std::function<void()> done) {
     m_onFinished = std::move(done);
     run([this](base::Instant now) { m_engine.finish(now); });

@@ -21,6 +21,7 @@ public:
     base::Status bind() { return m_engine.bind(); }
     void start();
     void execute(swim::CommandId id, SessionCommand command);
+    void restore(const diagnosis::HistoryRestored& history);
     /// Ends the session (see LiveEngine::finish()) and then calls `done` once.
     void finish(std::function<void()> done);
     events::MemberListing memberListing() const { return m_engine.memberListing(); }

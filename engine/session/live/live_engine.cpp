@@ -37,6 +37,12 @@ void LiveEngine::execute(base::Instant now, swim::CommandId id, SessionCommand c
     drain(now);
 }
 
+void LiveEngine::restore(base::Instant now, const diagnosis::HistoryRestored& history) {
+    m_outbox.setTime(now);
+    m_monitor.restore(now, history);
+    drain(now);
+}
+
 void LiveEngine::finish(base::Instant now) {
     m_outbox.setTime(now);
     m_modes.finish(now);

@@ -22,6 +22,8 @@ public:
     base::Status bind();
     void start(base::Instant now);
     void execute(base::Instant now, swim::CommandId id, SessionCommand command);
+    /// See ClusterMonitor::restore().
+    void restore(base::Instant now, const diagnosis::HistoryRestored& history);
     /// Leaves the cluster if necessary and waits briefly for open TCP connections; see hasEnded().
     void finish(base::Instant now);
     /// Handles the events of the poller and the local node; see Transport.

@@ -25,7 +25,7 @@ base::Status RecordingAnalyzer::load(base::Instant now, base::BytesView state) {
     if (recording::EntrySink* recorder = m_environment.recorder(); recorder && status) {
         m_keyframeAt = now;
         recorder->add({now, m_environment.clocksAt(now).wall,
-                       recording::Keyframe{base::toBytes(state), m_analyzer.saveMembers(), {}}});
+                       recording::Keyframe{base::toBytes(state), m_analyzer.saveHistory(), {}}});
     }
     return status;
 }
@@ -43,7 +43,7 @@ diagnosis::ClusterStatusRef RecordingAnalyzer::evaluate(base::Instant now) {
             m_segmentCpuTime = {};
             recorder->add(
                 {now, wallTime,
-                 recording::Keyframe{m_analyzer.saveState(), m_analyzer.saveMembers(), {}}});
+                 recording::Keyframe{m_analyzer.saveState(), m_analyzer.saveHistory(), {}}});
         }
         recorder->add({now, wallTime, recording::Evaluation{}});
     }

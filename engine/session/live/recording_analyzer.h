@@ -23,7 +23,7 @@ public:
     /// Returns the CPU time of the last evaluation, without the time to record it.
     base::Duration evaluationTime() const { return m_evaluationTime; }
     /// Gives access to the results. Calls of apply() and evaluate() made this way are not recorded.
-    diagnosis::Analyzer* operator->() { return &m_analyzer; }
+    diagnosis::Analyzer& operator*() { return m_analyzer; }
     const diagnosis::Analyzer* operator->() const { return &m_analyzer; }
 
 private:

@@ -50,5 +50,7 @@ inline constexpr base::Duration kMaxReconnectDelay = std::chrono::seconds(30);
 /// Maximum lead of the remote clock over this host's clock. It keeps future times out of the
 /// history.
 inline constexpr base::Duration kMaxClockLead = std::chrono::minutes(1);
+/// If the keyframe of a service appears to be older, the clocks of the two hosts differ.
+inline constexpr base::Duration kMaxKeyframeDelay = std::chrono::seconds(3);
 
 }  // namespace swimscope::session::remote

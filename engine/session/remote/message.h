@@ -23,7 +23,7 @@ struct StateReport {
 };
 /// Starts a live session. It is the first message of a client, unless that is AttachRequest.
 struct StartRequest {
-    /// `keyFile`, `stateFile`, `recording`, `entrySink`, `tuneNode` and, except for its key file,
+    /// `keyFile`, `recording`, `entrySink`, `tuneNode` and, except for its key file,
     /// `remote` are not transferred. Of `tunePoller`, only the effect on the rates and on `self` is
     /// transferred.
     LiveSettings settings;
@@ -59,8 +59,9 @@ struct Refusal {
     base::Phrase reason;
 };
 
-using Message = std::variant<Heartbeat, StartRequest, AttachRequest, CommandRequest, ChunkRequest,
-                             HistoryChunk, EntryBlock, Refusal, StateReport, KeyRequest, KeyList>;
+using Message =
+    std::variant<Heartbeat, StartRequest, AttachRequest, CommandRequest, ChunkRequest, HistoryChunk,
+                 EntryBlock, Refusal, StateReport, KeyRequest, KeyList, diagnosis::HistoryRestored>;
 
 /// Start of the text line that a server sends first. buildId() follows.
 inline constexpr std::string_view kGreetingPrefix = "swimscope-stream ";

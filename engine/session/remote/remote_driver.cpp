@@ -31,7 +31,7 @@ diagnosis::ClusterStatusRef markDisconnected(const diagnosis::ClusterStatus& pau
     // Otherwise, the last known node states would be displayed as current.
     status->connectionLostSince = paused.connectionLostSince.value_or(paused.at);
     status->headline = {};
-    status->headline.severity = diagnosis::Severity::Warning;
+    status->headline.health = diagnosis::Health::Warning;
     status->headline.text = base::phrase("Remote connection lost, showing earlier data");
     status->headline.since = paused.at;
     return status;
@@ -44,7 +44,7 @@ RemoteDriver::RemoteDriver(net::Loop& loop, LiveSettings settings, Sink sink)
       m_sink(std::move(sink)),
       m_request{std::move(settings)},
       m_recorder(makeRecorder(m_request.settings)),
-      m_follower(m_request.settings.stateFile, remote().attach.has_value(), m_recorder.get(),
+      m_follower(m_request.settings.recording, remote().attach.has_value(), m_recorder.get(),
                  readWallClock()),
       m_timer(loop) {}
 
@@ -76,7 +76,7 @@ void RemoteDriver::sendRequest() {
     m_isCatchingUp = m_hasConnected;
     m_lag = {};
     watchResults();
-    m_request.settings.knownMembers = m_follower.beginConnection(readWallClock());
+    m_request.settings.history = m_follower.beginConnection(readWallClock());
     if (remote().attach) {
         AttachRequest attach{*remote().attach};
         if (!m_recorder || !m_history.beginDownload()) {
@@ -114,6 +114,9 @@ base::Status RemoteDriver::handleMessage(const Message& message) {
     }
     const base::Instant before = m_follower.entryTime();
     base::Status status = m_follower.applyBlock(base::asBytes(block->data), readWallClock());
+    if (auto history = m_follower.takeLateHistory()) {
+        m_launcher->send(*std::move(history));
+    }
     // The additional percent keeps a slow remote clock from accumulating a lag.
     const base::Duration covered = std::max(m_follower.entryTime() - before, {});
     m_lag -= std::min(covered + covered / 100, m_lag);
@@ -158,7 +161,8 @@ void RemoteDriver::adoptHistory() {
     m_recorder->reconfigure({.file = m_history.path(),
                              .clusterName = remote().attach->cluster,
                              .retention = {std::chrono::seconds(0), kMaxHistoryBytes},
-                             .clockTolerance = std::chrono::hours(24)},
+                             .clockTolerance = std::chrono::hours(24),
+                             .isLiveCopy = true},
                             /*clear=*/false);
 }
 

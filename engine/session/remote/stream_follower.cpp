@@ -9,11 +9,14 @@
 
 namespace swimscope::session::remote {
 
-StreamFollower::StreamFollower(std::string stateFile, bool isAttached, recording::EntrySink* sink,
-                               WallClock now)
-    : m_stateFile(std::move(stateFile)), m_isAttached(isAttached), m_sink(sink), m_epoch(now) {}
+StreamFollower::StreamFollower(const std::optional<recording::RecordingSettings>& settings,
+                               bool isAttached, recording::EntrySink* sink, WallClock now)
+    : m_history(isAttached ? std::nullopt : settings),
+      m_isAttached(isAttached),
+      m_sink(sink),
+      m_epoch(now) {}
 
-std::vector<diagnosis::SavedMember> StreamFollower::beginConnection(WallClock now) {
+diagnosis::HistoryRestored StreamFollower::beginConnection(WallClock now) {
     m_hasKeyframe = false;
     if (m_isAttached) {
         m_decoder.emplace(base::Instant());
@@ -27,12 +30,13 @@ std::vector<diagnosis::SavedMember> StreamFollower::beginConnection(WallClock no
     if (m_analyzer) {
         m_analyzer->beginCatchUp(m_now);
         if (!m_localNodeAddress.empty()) {
-            applyInput(diagnosis::LocalNodeStopped{m_localNodeAddress});
+            applyInput(m_now, diagnosis::LocalNodeStopped{m_localNodeAddress});
         }
     } else {
-        m_analyzer.emplace(m_now, m_stateFile, *this, m_outbox).start(m_now, {});
+        m_analyzer.emplace(m_now, *this, m_outbox)
+            .start(m_now, m_history.load(nullptr).value_or(diagnosis::HistoryRestored()));
     }
-    return m_analyzer->saveMembers();
+    return m_analyzer->saveHistory();
 }
 
 base::Status StreamFollower::applyBlock(base::BytesView block, WallClock now,
@@ -65,7 +69,7 @@ base::Status StreamFollower::applyBlock(base::BytesView block, WallClock now,
         m_now = std::max(m_now, entry.at);
         m_outbox.setTime(m_now);
         if (const auto* input = std::get_if<diagnosis::Input>(&entry.content)) {
-            applyInput(*input);
+            applyInput(entry.at, *input);
         } else if (auto* event = std::get_if<events::SessionEvent>(&entry.content)) {
             if (const auto* started = std::get_if<events::SessionStarted>(event);
                 started && !started->name.empty()) {
@@ -73,8 +77,7 @@ base::Status StreamFollower::applyBlock(base::BytesView block, WallClock now,
             }
             m_outbox.report(std::move(*event));
         } else {
-            m_analyzer->evaluate(m_now);
-            m_analyzer->tick(m_now);
+            m_analyzer->evaluate(entry.at);
         }
     }
 }
@@ -85,9 +88,11 @@ base::Status StreamFollower::applyKeyframe(const recording::Entry& entry, WallCl
     }
     const auto& keyframe = std::get<recording::Keyframe>(entry.content);
     m_now = entry.at;
-    m_epoch = now - m_now.time_since_epoch();
+    // If the clocks agree, the delay of the connection must not shift the service's times.
+    const bool isSameClock = entry.wallTime <= now && entry.wallTime >= now - kMaxKeyframeDelay;
+    m_epoch = (isSameClock ? entry.wallTime : now) - m_now.time_since_epoch();
     m_outbox.setTime(m_now);
-    m_analyzer.emplace(m_now, std::string(), *this, m_outbox);
+    m_analyzer.emplace(m_now, *this, m_outbox);
     if (!m_analyzer->startFromState(m_now, keyframe.analyzerState)) {
         return protocolError();
     }
@@ -97,17 +102,28 @@ base::Status StreamFollower::applyKeyframe(const recording::Entry& entry, WallCl
     return {};
 }
 
-void StreamFollower::applyInput(const diagnosis::Input& input) {
-    // The engine has received these members from this analyzer.
-    if (std::holds_alternative<diagnosis::MembersRestored>(input) && !m_isAttached) {
+void StreamFollower::applyInput(base::Instant at, const diagnosis::Input& input) {
+    // The engine has received this history from this analyzer.
+    if (std::holds_alternative<diagnosis::HistoryRestored>(input) && !m_isAttached) {
         return;
     }
     if (std::holds_alternative<diagnosis::LocalNodeStopped>(input)) {
         m_localNodeAddress.clear();
     }
-    m_analyzer->apply(m_now, input);
+    m_analyzer->apply(at, input);
+    if (const auto* synced = std::get_if<diagnosis::WallClockSynced>(&input)) {
+        m_clockLead = synced->time - clocksAt(at).wall;
+    }
+    const auto* fetched = std::get_if<poller::FetchSucceeded>(&input);
+    if (auto history = fetched ? m_history.load(fetched->view.get()) : std::nullopt) {
+        // The history has the times of this host's clock.
+        m_analyzer->apply(at, diagnosis::WallClockSynced{clocksAt(at).wall});
+        m_analyzer->apply(at, *history);
+        m_analyzer->apply(at, diagnosis::WallClockSynced{clocksAt(at).wall + m_clockLead});
+        m_lateHistory = std::move(history);
+    }
     if (const auto* round = std::get_if<poller::PollProgress>(&input); round && round->done) {
-        m_analyzer->endRound(m_now, /*isPaused=*/false);
+        m_analyzer->endRound(at, /*isPaused=*/false);
     }
 }
 

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "engine/recording/codec/segment_codec.h"
+#include "engine/recording/history_loader.h"
 #include "engine/session/live/live_analyzer.h"
 #include "engine/session/remote/limits.h"
 
@@ -14,25 +15,30 @@ namespace swimscope::session::remote {
 ///
 /// For an engine that the session has started, the analyzer and its time continue across
 /// connections, like a paused session that resumes. For a service, each connection starts from the
-/// service's analyzer state and time. The class has no socket or clock. Not thread-safe.
+/// service's analyzer state and time. The analyzer evaluates at the same instants as the
+/// engine's, so that their findings agree. The class has no socket or clock. Not thread-safe.
 class StreamFollower final : public AnalyzerEnvironment {
 public:
     using WallClock = std::chrono::system_clock::time_point;
 
     /// `sink` receives the recording and may be null. It must outlive the follower.
-    StreamFollower(std::string stateFile, bool isAttached, recording::EntrySink* sink,
-                   WallClock now);
+    StreamFollower(const std::optional<recording::RecordingSettings>& settings, bool isAttached,
+                   recording::EntrySink* sink, WallClock now);
 
-    /// Prepares for the entries of a new connection. Returns the members that a new engine should
+    /// Prepares for the entries of a new connection. Returns the history that a new engine should
     /// restore.
-    std::vector<diagnosis::SavedMember> beginConnection(WallClock now);
+    diagnosis::HistoryRestored beginConnection(WallClock now);
     /// Applies the content of an EntryBlock. After an error, the connection must end. A block
     /// that exceeds kMaxBlockExpansion or takes more than `maxCpuTime` is an error.
     base::Status applyBlock(base::BytesView block, WallClock now,
                             base::Duration maxCpuTime = kMaxBlockCpuTime);
+    /// Returns a history that the last block has identified. The engine should restore it too.
+    std::optional<diagnosis::HistoryRestored> takeLateHistory() {
+        return std::exchange(m_lateHistory, std::nullopt);
+    }
     /// Pauses the status as of the last entry, which starts a gap in the recording.
     void endConnection();
-    /// Writes the state file and stops the analyzer.
+    /// Stops the analyzer.
     void close();
 
     /// Reports an event of the session itself.
@@ -52,13 +58,16 @@ private:
     recording::EntrySink* recorder() const override { return m_sink; }
 
     base::Status applyKeyframe(const recording::Entry& entry, WallClock now);
-    void applyInput(const diagnosis::Input& input);
+    void applyInput(base::Instant at, const diagnosis::Input& input);
 
-    const std::string m_stateFile;
+    recording::HistoryLoader m_history;
+    std::optional<diagnosis::HistoryRestored> m_lateHistory;
     const bool m_isAttached;
     recording::EntrySink* const m_sink;
     /// The wall time at instant zero. This host's clock is used, because the remote one may differ.
     WallClock m_epoch;
+    /// The lead of the remote wall clock, which the analyzer uses, over this host's.
+    base::Duration m_clockLead{};
     /// Time of the latest entry or event.
     base::Instant m_now{};
     EventOutbox m_outbox{*this};

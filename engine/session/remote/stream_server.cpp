@@ -89,6 +89,11 @@ base::Status StreamServer::handleMessage(Message message) {
         m_clientKeys = std::move(list->keys);
         return {};
     }
+    if (const auto* history = std::get_if<diagnosis::HistoryRestored>(&message);
+        history && m_engine) {
+        m_engine->restore(*history);
+        return {};
+    }
     if (auto* start = std::get_if<StartRequest>(&message); start && !m_sender) {
         return startEngine(std::move(*start));
     }

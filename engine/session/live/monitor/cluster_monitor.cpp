@@ -13,7 +13,8 @@ ClusterMonitor::ClusterMonitor(base::Instant now, SessionConfig config, Environm
     : m_config(std::move(config)),
       m_environment(environment),
       m_outbox(outbox),
-      m_analyzer(now, m_config.settings.stateFile, environment, outbox),
+      m_history(m_config.settings.recording),
+      m_analyzer(now, environment, outbox),
       m_poller(m_config, environment),
       m_polls(m_config.settings, m_poller, outbox),
       m_probes(m_config.settings, m_poller, m_analyzer, outbox),
@@ -21,12 +22,20 @@ ClusterMonitor::ClusterMonitor(base::Instant now, SessionConfig config, Environm
       m_seedChecker(m_config, m_poller) {}
 
 void ClusterMonitor::start(base::Instant now) {
-    m_analyzer.start(now, m_config.settings.knownMembers);
+    m_analyzer.start(now, m_history.load(nullptr).value_or(m_config.settings.history));
+    m_analyzer.apply(now, diagnosis::NodeCountExpected{m_config.settings.expectedNodes});
     updateUdpProbing(now);
     updateAddresses(now);
     m_poller.transport().start();
-    m_polls.start(status());
+    m_polls.addRestoredSeeds(status());
+    m_polls.start();
     configurePolling(now, {});
+}
+
+void ClusterMonitor::restore(base::Instant now, const diagnosis::HistoryRestored& history) {
+    m_analyzer.apply(now, history);
+    m_analyzer.evaluate(now);
+    m_polls.addRestoredSeeds(status());
 }
 
 void ClusterMonitor::tick(base::Instant now) {
@@ -192,6 +201,10 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
     }
     if (!fetched || !isForeignCluster(*fetched->view)) {
         m_analyzer.handle(now, event);
+        // The history must precede the first evaluation of a view, which would begin new findings.
+        if (const auto history = fetched ? m_history.load(fetched->view.get()) : std::nullopt) {
+            restore(now, *history);
+        }
     }
     if (m_config.settings.autoStart && (fetched || !hasLocalNode())) {
         m_seedChecker.handleEvent(event);
@@ -205,6 +218,7 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
         // The status of a round is reported before its end.
         if (progress->done) {
             m_analyzer.endRound(now, m_polls.isPaused());
+            m_analyzer.evaluateIfChanged(now);
         }
         m_polls.handleProgress(*progress);
     } else if (const auto* failed = std::get_if<poller::FetchFailed>(&event)) {

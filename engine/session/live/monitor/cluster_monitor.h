@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/recording/history_loader.h"
 #include "engine/session/live/join/join_machine.h"
 #include "engine/session/live/monitor/poll_schedule.h"
 #include "engine/session/live/monitor/probe_dispatcher.h"
@@ -30,6 +31,8 @@ public:
     ClusterMonitor(const ClusterMonitor&) = delete;
 
     void start(base::Instant now);
+    /// Restores a history that was identified only after start().
+    void restore(base::Instant now, const diagnosis::HistoryRestored& history);
     /// Performs periodic work. Called about once per second, and less often while idle.
     void tick(base::Instant now);
     /// Submits the queued commands and handles the poller's events.
@@ -80,6 +83,7 @@ private:
     SessionConfig m_config;
     const Environment& m_environment;
     EventOutbox& m_outbox;
+    recording::HistoryLoader m_history;
     LiveAnalyzer m_analyzer;
     PollerHost m_poller;
     PollSchedule m_polls;

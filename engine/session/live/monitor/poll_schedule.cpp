@@ -21,13 +21,19 @@ bool isLeaveIntent(base::BytesView message) {
 
 }  // namespace
 
-void PollSchedule::start(const diagnosis::ClusterStatus& restored) {
+void PollSchedule::addRestoredSeeds(const diagnosis::ClusterStatus& restored) {
     for (const diagnosis::MemberStatus& member : restored.members) {
-        if (m_restoredSeeds.size() < kMaxRestoredSeeds &&
+        if (m_restoredSeeds.size() < kMaxRestoredSeeds && !member.wasEverListed() &&
             member.verdict() != diagnosis::Verdict::Left && !member.address().ip.empty()) {
             m_restoredSeeds.push_back(member.address().toString());
         }
     }
+    if (!m_restoredSeeds.empty()) {
+        restart();
+    }
+}
+
+void PollSchedule::start() {
     m_isStarted = m_settings.autoStart;
     restart();
 }
@@ -101,13 +107,17 @@ void PollSchedule::tick(base::Instant now, const diagnosis::ClusterStatus& statu
     std::vector<std::string> culprits;
     for (const diagnosis::Finding& finding : status.findings) {
         if (finding.severity != diagnosis::Severity::Info) {
-            findings.emplace(finding.cause, finding.subject);
+            findings.emplace(finding.id, finding.cause, finding.state);
         }
         for (std::size_t i = 0; i < std::min(finding.culpritCount, finding.nodes.size()) &&
                                 culprits.size() < kMaxCulpritPolls;
              ++i) {
             culprits.push_back(finding.nodes[i]);
         }
+    }
+    for (std::size_t i = 0; i < status.pendingNodes.size() && culprits.size() < kMaxCulpritPolls;
+         ++i) {
+        culprits.push_back(status.pendingNodes[i]);
     }
     const bool awaitsRecheck = status.undecidedUntil && *status.undecidedUntil > now;
     if (std::exchange(m_findings, findings) != findings || awaitsRecheck) {

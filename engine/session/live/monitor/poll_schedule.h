@@ -3,6 +3,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -16,10 +17,11 @@ public:
     PollSchedule(const LiveSettings& settings, PollerHost& poller, EventOutbox& outbox)
         : m_settings(settings), m_poller(poller), m_outbox(outbox) {}
 
-    /// Starts polling if LiveSettings::autoStart is set. The members in `restored`, saved by an
-    /// earlier session, serve as additional seeds. A member that the configured seeds have reaped
-    /// may be alive across a partition.
-    void start(const diagnosis::ClusterStatus& restored);
+    /// Starts polling if LiveSettings::autoStart is set.
+    void start();
+    /// Polls the members that are known only from the history as additional seeds. A member that
+    /// the configured seeds have reaped may be alive across a partition.
+    void addRestoredSeeds(const diagnosis::ClusterStatus& restored);
     /// Prevents any further round from being started by this class.
     void close() { m_isStarted = false; }
     /// While paused, this class starts no round and requests no poll.
@@ -42,7 +44,8 @@ public:
     /// Polls the nodes that lose pings or that piggybacked gossip names.
     void handleEvent(const poller::PollerEvent& event);
     void handleProgress(const poller::PollProgress& progress);
-    /// Widens the rounds if the findings have changed, and polls their culprits occasionally.
+    /// Widens the rounds if the findings have changed, and occasionally polls their culprits and
+    /// the pending nodes.
     void tick(base::Instant now, const diagnosis::ClusterStatus& status);
     /// Returns true if the cluster is healthy and unchanged.
     bool isIdle(const diagnosis::ClusterStatus& status) const;
@@ -61,8 +64,8 @@ private:
     /// The last progress of any round, and the seeds that the last complete round did not resolve.
     poller::PollProgress m_progress;
     std::vector<base::Phrase> m_unresolvedSeeds;
-    /// Cause and subject of the warnings and critical findings at the last tick.
-    std::set<std::pair<diagnosis::CauseCode, std::string>> m_findings;
+    /// ID, cause and state of the warnings and critical findings at the last tick.
+    std::set<std::tuple<std::string, diagnosis::CauseCode, diagnosis::FindingState>> m_findings;
     base::Instant m_nextCulpritPoll{};
 };
 
