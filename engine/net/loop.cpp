@@ -7,6 +7,8 @@
 #include <asio/post.hpp>
 #include <asio/steady_timer.hpp>
 
+#include "engine/platform/process.h"
+
 namespace swimscope::net {
 
 struct Loop::Impl {
@@ -21,7 +23,7 @@ struct Loop::Impl {
     asio::io_context context{1};
     asio::executor_work_guard<asio::io_context::executor_type> work =
         asio::make_work_guard(context);
-    const std::chrono::steady_clock::time_point start = std::chrono::steady_clock::now();
+    const base::Duration start = platform::timeSinceBoot();
 };
 
 Loop::Loop() : m_impl(std::make_unique<Impl>()) {}
@@ -56,8 +58,7 @@ void Loop::after(base::Duration delay, std::function<void()> work) {
 }
 
 base::Instant Loop::now() const {
-    return base::Instant(std::chrono::duration_cast<base::Duration>(
-        std::chrono::steady_clock::now() - m_impl->start));
+    return base::Instant(platform::timeSinceBoot() - m_impl->start);
 }
 
 asio::io_context& Loop::context() {

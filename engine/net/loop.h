@@ -30,6 +30,7 @@ public:
     /// Calls `work` once after `delay`, subject to the kernel's timer resolution.
     void after(base::Duration delay, std::function<void()> work);
     /// Returns the monotonic time since the loop was created.
+    /// The time includes suspends of this host, so that an instant keeps its wall time.
     base::Instant now() const;
     asio::io_context& context();
 

@@ -99,13 +99,11 @@ public:
     /// Drops all UDP packets to and from this host.
     void setUdpBlocked(bool isBlocked) { m_isUdpBlocked = isBlocked; }
     /// Stops the engine for `duration` while the cluster runs. The host wakes up with the address
-    /// `ip`. Its monotonic clock stops in the meantime, unless only the process was stopped.
-    void suspend(base::Duration duration, std::optional<base::IpAddress> ip,
-                 bool stopsClock = true) {
+    /// `ip`.
+    void suspend(base::Duration duration, std::optional<base::IpAddress> ip) {
         m_isSuspended = true;
         updateFirewall();
         m_cluster.runFor(duration);
-        m_suspendedTime += stopsClock ? duration : base::Duration::zero();
         m_isSuspended = false;
         m_armed.reset();
         setAddress(ip);
@@ -132,8 +130,7 @@ public:
     }
     std::optional<base::IpAddress> findRoute(const base::IpAddress&) const override { return m_ip; }
     ClockReading clocksAt(base::Instant time) const override {
-        const base::Duration sinceBoot = time - base::Instant{} + m_suspendedTime;
-        return {time, sinceBoot, bootTime + sinceBoot};
+        return {time, bootTime + time.time_since_epoch()};
     }
     base::Duration cpuTime() const override {
         return readCpuTime ? readCpuTime() : base::Duration();
@@ -214,8 +211,7 @@ private:
             deliver([](auto& to, auto time) { to.expire(time); });
         }
         std::optional<base::Instant> deadline() const override {
-            const auto due = machine && !host.m_isSuspended ? machine->deadline() : std::nullopt;
-            return due ? std::optional(*due + host.m_suspendedTime) : std::nullopt;
+            return machine && !host.m_isSuspended ? machine->deadline() : std::nullopt;
         }
         void takeActions(std::vector<io::Action>& out) override {
             out.clear();
@@ -295,7 +291,7 @@ private:
         Port* m_port = nullptr;
     };
 
-    base::Instant now() const { return m_cluster.now() - m_suspendedTime; }
+    base::Instant now() const { return m_cluster.now(); }
 
     template <typename Options>
     static std::function<void(Options&)> withSeededNonces(std::function<void(Options&)> tune) {
@@ -347,7 +343,7 @@ private:
                 records.push_back(std::move(record));
             }
         }
-        const base::Instant due = std::max(m_engine->deadline(), now()) + m_suspendedTime;
+        const base::Instant due = std::max(m_engine->deadline(), now());
         if (std::exchange(m_armed, due) != due) {
             m_cluster.scheduleAt(due, [this, due] {
                 if (m_armed == due) {
@@ -368,7 +364,6 @@ private:
     std::vector<sim::HostId> m_separatedHosts;
     bool m_isUdpBlocked = false;
     bool m_isSuspended = false;
-    base::Duration m_suspendedTime{};
     bool m_isInEngine = false;
     std::optional<base::Instant> m_armed;
     swim::CommandId m_lastId = 0;

@@ -2,8 +2,6 @@
 
 #include <utility>
 
-#include "engine/platform/process.h"
-
 namespace swimscope::session {
 
 namespace {
@@ -11,24 +9,15 @@ namespace {
 /// Smallest difference between clocks that counts as a jump. Smaller differences are noise, because
 /// the clocks are read one after another and NTP adjusts their rate.
 constexpr base::Duration kMinJump = std::chrono::seconds(1);
-/// The clocks are read every second, so a gap this long means that the process or its virtual
-/// machine was stopped.
+/// The clocks are read every second, so a gap this long means that this host was suspended or
+/// the process was stopped.
 constexpr base::Duration kMaxGap = std::chrono::seconds(10);
 
 }  // namespace
 
-ClockReading readClocks(base::Instant steady) {
-    ClockReading reading;
-    reading.steady = steady;
-    reading.wall = std::chrono::system_clock::now();
-    reading.sinceBoot = platform::timeSinceBoot();
-    return reading;
-}
-
 bool ClockJumpDetector::detectSuspend(const ClockReading& now) {
     const ClockReading before = std::exchange(m_suspendReference, now);
-    return now.sinceBoot - before.sinceBoot > kMaxGap ||
-           (now.sinceBoot - before.sinceBoot) - (now.steady - before.steady) > kMinJump;
+    return now.steady - before.steady > kMaxGap;
 }
 
 bool ClockJumpDetector::detectWallClockJump(const ClockReading& now) {

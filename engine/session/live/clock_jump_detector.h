@@ -8,16 +8,11 @@ namespace swimscope::session {
 
 /// Values of this host's clocks at one point in time.
 struct ClockReading {
-    /// Monotonic clock that stops while the host is suspended.
+    /// Monotonic clock that keeps running while the host is suspended.
     base::Instant steady{};
-    /// Clock that keeps running during suspend. Its origin is arbitrary.
-    base::Duration sinceBoot{};
     std::chrono::system_clock::time_point wall;
 };
-/// Reads the system clocks. `steady` is the current time of the event loop.
-ClockReading readClocks(base::Instant steady);
-/// Detects system suspend and wall clock changes, which a monotonic clock alone cannot reveal. The
-/// caller supplies the clock readings.
+/// Detects system suspend and wall clock changes. The caller supplies the clock readings.
 class ClockJumpDetector {
 public:
     explicit ClockJumpDetector(const ClockReading& first)

@@ -174,11 +174,7 @@ std::optional<base::IpAddress> LiveDriver::findRoute(const base::IpAddress& peer
 
 ClockReading LiveDriver::clocksAt(base::Instant now) const {
     // The engine may have been busy since `now`. That time must not look like a clock jump.
-    ClockReading reading = readClocks(now);
-    const base::Duration elapsed = m_loop.now() - now;
-    reading.sinceBoot -= elapsed;
-    reading.wall -= elapsed;
-    return reading;
+    return {now, std::chrono::system_clock::now() - (m_loop.now() - now)};
 }
 
 base::Duration LiveDriver::cpuTime() const {

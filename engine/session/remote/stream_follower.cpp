@@ -159,7 +159,7 @@ events::MemberListing StreamFollower::memberListing() const {
 }
 
 ClockReading StreamFollower::clocksAt(base::Instant now) const {
-    return {now, now.time_since_epoch(), m_epoch + now.time_since_epoch()};
+    return {now, m_epoch + now.time_since_epoch()};
 }
 
 base::Duration StreamFollower::cpuTime() const {

@@ -577,7 +577,7 @@ protected:
             case 1:
                 return host.setAddress(network);
             case 2:
-                return host.suspend(drawTime(), network, /*stopsClock=*/random.nextBelow(2) == 0);
+                return host.suspend(drawTime(), network);
             case 3:
                 return host.setUdpBlocked(random.nextBelow(2) == 0);
             case 4:
