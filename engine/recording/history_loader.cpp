@@ -1,5 +1,7 @@
 #include "engine/recording/history_loader.h"
 
+#include <algorithm>
+
 #include "engine/apps/app_protocol.h"
 #include "engine/apps/tags.h"
 #include "engine/recording/store/history_folder.h"
@@ -8,6 +10,14 @@
 namespace swimscope::recording {
 
 std::optional<diagnosis::HistoryRestored> HistoryLoader::load(const poller::MemberView* view) {
+    if (m_unconfirmed && view != nullptr) {
+        auto history = std::exchange(m_unconfirmed, std::nullopt);
+        const auto isListed = [view](const diagnosis::SavedMember& member) {
+            const poller::ViewRow* row = view->find(member.name);
+            return row != nullptr && row->identity->address() == member.address;
+        };
+        return std::ranges::any_of(history->members, isListed) ? history : std::nullopt;
+    }
     if (!m_settings) {
         return std::nullopt;
     }
@@ -26,10 +36,18 @@ std::optional<diagnosis::HistoryRestored> HistoryLoader::load(const poller::Memb
     if (path.empty()) {
         return std::nullopt;
     }
-    m_settings.reset();
+    const std::vector<std::string> seeds = std::exchange(m_settings, std::nullopt)->seeds;
     const auto reader = StoreReader::open(path);
     auto history = reader ? (*reader)->readLastState() : base::Error{reader.error()};
-    return history ? std::optional(*std::move(history)) : std::nullopt;
+    if (!history) {
+        return std::nullopt;
+    }
+    const auto isKnown = [&](const std::string& seed) { return (*reader)->hasSeed(seed); };
+    if (view == nullptr && std::ranges::none_of(seeds, isKnown)) {
+        m_unconfirmed = *std::move(history);
+        return std::nullopt;
+    }
+    return *std::move(history);
 }
 
 }  // namespace swimscope::recording

@@ -163,6 +163,7 @@ void SessionWriter::beginSegment(Keyframe& keyframe) {
     m_segment.clear();
     m_segmentStart = m_now;
     m_hasDroppedEntry = false;
+    m_store->setSeeds(m_settings.seeds);
     m_store->beginSegment(m_now);
 }
 

@@ -1,13 +1,12 @@
 #include "engine/base/bytes.h"
 #include "engine/base/key_parser.h"
-#include "engine/diagnosis/state_file.h"
 #include "engine/session/console.h"
 #include "engine/sim/script/script.h"
 #include "engine/sim/timeline/run_text.h"
 #include "tests/fuzz/fuzz_security.h"
 #include "tests/support/loaded_state.h"
 
-/// Fuzzes the text parsers for lab scripts, saved runs, state files, keys and console commands.
+/// Fuzzes the text parsers for lab scripts, saved runs, keys and console commands.
 /// Also fuzzes the analyzer's saved state. Each must succeed or return an error message.
 namespace swimscope::fuzz {
 namespace {
@@ -27,13 +26,6 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     fuzz::requireValueOrError(sim::readRun(text));
     fuzz::requireValueOrError(base::parseKeys(text));
     fuzz::requireValueOrError(session::parseConsoleLine(text.substr(0, text.find('\n'))));
-    const auto members = diagnosis::parseStateFile(text);
-    fuzz::requireValueOrError(members);
-    if (members) {
-        // The serialized form must parse again.
-        const auto reparsed = diagnosis::parseStateFile(diagnosis::serializeStateFile(*members));
-        fuzz::require(reparsed && reparsed->size() == members->size());
-    }
     // The input follows the current layout hash, so that a seed outlasts small layout changes.
     static const base::Bytes kEmptyState = diagnosis::Analyzer().saveState();
     base::Bytes state(kEmptyState.begin(), kEmptyState.begin() + test::kLayoutHashBytes);

@@ -9,6 +9,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     if (const auto phrase = recording::decodePhrase(bytes)) {
         phrase->english();
     }
+    static_cast<void>(recording::decodeMember(bytes));
     if (const auto finding = recording::decodeFinding(bytes)) {
         base::english(finding->evidence);
     }

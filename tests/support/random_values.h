@@ -185,6 +185,7 @@ private:
     static void repair(poller::EndpointCheckResult& result) {
         result.responses[0].request.kind = poller::CheckKind::AsConfigured;
     }
+    static void repair(diagnosis::FindingStage& stage) { stage.offset = abs(stage.offset); }
     static void repair(diagnosis::Finding& finding) { finding.culpritCount = 1; }
     static void repair(swim::PushPullDone& event) { event.join = true; }
 

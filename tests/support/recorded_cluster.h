@@ -34,9 +34,9 @@ struct RecordedCluster {
         writer.reset();
     }
     /// Starts a session after kill().
-    void connect(recording::RecordingSettings settings) {
+    void connect(const recording::RecordingSettings& settings) {
         kill();
-        writer = std::make_unique<recording::SessionWriter>(std::move(settings));
+        writer = std::make_unique<recording::SessionWriter>(settings);
         auto& host = *hosts.emplace_back(std::make_unique<session::SimulatedHost>(cluster));
         host.setAddress(base::IpAddress::v4(10, 9, 0, static_cast<std::uint8_t>(hosts.size())));
         host.entrySink = writer.get();
@@ -44,6 +44,7 @@ struct RecordedCluster {
         host.onRecord = [](const events::EventRecord&) {};
         session::LiveSettings live = host.makeSettings(events::AccessMode::Observe);
         live.seeds = {cluster.addressOf(1).toString()};
+        live.recording = settings;
         live.allowAnySubnet = true;
         base::check(static_cast<bool>(host.start(std::move(live))));
     }

@@ -230,6 +230,7 @@ void map(Mapper& mapper, pb::Candidate& pb, diagnosis::Candidate& value) {
 
 static void map(Mapper& mapper, pb::FindingStage& pb, diagnosis::FindingStage& value) {
     PB_FIELD(offset, offset);
+    mapper.require(value.offset >= base::Duration::zero());
     PB_FIELD(text, text);
 }
 

@@ -36,7 +36,7 @@ font-weight:600;white-space:nowrap}
 background:var(--tile)}
 .tiles dd{margin:0}
 .tiles dt,.tiles .note{font-size:12px}
-.value{color:var(--color);font-size:20px;font-weight:700}
+.value{font-size:20px;font-weight:700}
 table{width:100%;border-collapse:collapse}
 th,td{padding:5px 14px 5px 0;border-bottom:1px solid var(--line);text-align:start;
 vertical-align:top}

@@ -18,6 +18,7 @@ constexpr std::int64_t kSchemaVersion = 2;
 /// checkSchema() compares this text with the file, so any change requires a new kSchemaVersion.
 constexpr std::array kSchema = {
     "CREATE TABLE recording (id INTEGER PRIMARY KEY, cluster_name TEXT, writer_version TEXT)",
+    "CREATE TABLE seeds (seed TEXT)",
     "CREATE TABLE segments (id INTEGER PRIMARY KEY, from_ms INTEGER, until_ms INTEGER, "
     "starts_session INTEGER, has_payloads INTEGER, data BLOB)",
     "CREATE INDEX segments_with_payloads ON segments (id) WHERE has_payloads",

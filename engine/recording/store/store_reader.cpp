@@ -151,6 +151,13 @@ base::Result<diagnosis::HistoryRestored> StoreReader::readLastState() {
     return m_impl->read(storage::queryLastState);
 }
 
+bool StoreReader::hasSeed(const std::string& seed) {
+    const auto count = m_impl->read([&](storage::Database& database) {
+        return database.queryInteger("SELECT count(*) FROM seeds WHERE seed = ?", {seed});
+    });
+    return count && *count > 0;
+}
+
 base::Result<std::vector<SegmentInfo>> StoreReader::listSegments() {
     return m_impl->read(storage::querySegments);
 }

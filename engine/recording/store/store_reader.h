@@ -57,6 +57,8 @@ public:
 
     /// Returns the known nodes and the unresolved findings at the end of the recording.
     base::Result<diagnosis::HistoryRestored> readLastState();
+    /// Returns true if the last session had this seed, and false after an error.
+    bool hasSeed(const std::string& seed);
     /// Returns the last address of each recorded node by name. An unknown address is empty.
     base::Result<std::map<std::string, std::string>> listNodes();
 

@@ -227,6 +227,13 @@ StoreWriter::~StoreWriter() {
     }
 }
 
+void StoreWriter::setSeeds(const std::vector<std::string>& seeds) {
+    m_impl->batch.push_back({"DELETE FROM seeds", {}});
+    for (const std::string& seed : seeds) {
+        m_impl->batch.push_back({"INSERT INTO seeds VALUES (?)", {seed}});
+    }
+}
+
 void StoreWriter::beginSegment(WallTime at) {
     // During a gap, the previous segment does not extend to the new one.
     if (m_impl->summarizer.isObserving()) {

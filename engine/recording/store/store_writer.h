@@ -30,6 +30,8 @@ public:
     /// Ends the observed period, stores the remaining data and compacts the last segment.
     ~StoreWriter();
 
+    /// Replaces the seeds of the previous session.
+    void setSeeds(const std::vector<std::string>& seeds);
     /// Starts a segment, and compacts the previous one.
     void beginSegment(WallTime at);
     /// Appends the output of a SegmentEncoder to the current segment.

@@ -42,6 +42,9 @@ base::Result<std::unique_ptr<Session>> startLive(LiveSettings settings,
                                                  std::function<void()> onWake) {
     const SessionLog log("session");
     log.logStep("starting with " + describeSettings(settings));
+    if (settings.recording && settings.recording->seeds.empty()) {
+        settings.recording->seeds = settings.seeds;
+    }
     auto checked = checkSettings(settings);
     if (!checked) {
         log.logStartError(checked.error().phrase());

@@ -29,6 +29,21 @@ std::string noticeText(const EventRecord& record) {
     return std::get<SessionNotice>(record.event).text;
 }
 
+TEST(EventQueue, FindingEventPrecedesItsStatusAndSurvivesAnOverflow) {
+    for (const int noticeCount : {0, 100}) {
+        EventQueue queue(16, kBytes, makeListing, [] {});
+        queue.put({0, {}, {}, StatusUpdated{}});
+        queue.put({0, {}, {}, diagnosis::FindingEvent{}});
+        queue.put({0, {}, {}, StatusUpdated{}});
+        for (int i = 0; i < noticeCount; ++i) {
+            queue.put(notice("a"));
+        }
+        EventBatch batch;
+        ASSERT_TRUE(queue.take(batch));
+        EXPECT_TRUE(std::holds_alternative<diagnosis::FindingEvent>(batch.records[0].event));
+    }
+}
+
 TEST(EventQueue, DeliversEventsOnceInOrder) {
     EventQueue queue(100, kBytes, makeListing, [] {});
     EventBatch batch;

@@ -107,8 +107,7 @@ constexpr bool isOmitted(std::tuple<Omitted...>*) {
 Entries makeAllEntries(std::uint64_t seed) {
     test::ValueGenerator values(seed);
     Entries entries;
-    Keyframe keyframe{
-        values.make<base::Bytes>(), values.make<std::vector<diagnosis::SavedMember>>(), {}};
+    Keyframe keyframe{values.make<base::Bytes>(), values.make<diagnosis::HistoryRestored>(), {}};
     const auto add = [&](auto content) {
         entries.push_back(
             makeEntry(std::move(content), values.make<base::Instant>().time_since_epoch()));

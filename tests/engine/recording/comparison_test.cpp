@@ -80,7 +80,7 @@ TEST(Comparison, MatchesFindingsByCauseAndSubject) {
     const auto makeDown = [](const std::string& node, const std::string& title) {
         diagnosis::Finding finding;
         finding.cause = diagnosis::CauseCode::Dead;
-        finding.subject = node;
+        finding.id = node;
         finding.text = base::verbatim(title);
         finding.nodes = {node};
         finding.culpritCount = 1;

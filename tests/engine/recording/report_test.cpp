@@ -109,17 +109,32 @@ TEST_F(IncidentReport, SizeIsLimitedForALargeCluster) {
     }
 }
 
-TEST_F(IncidentReport, OmitsSupersededInfoFindings) {
-    addDeadNode("warning").supersededBy = diagnosis::CauseCode::Partition;
-    diagnosis::Finding& symptom = addDeadNode("info");
-    symptom.severity = diagnosis::Severity::Info;
-    symptom.supersededBy = diagnosis::CauseCode::Partition;
+TEST_F(IncidentReport, ListsFindingsAndEventsInOrderOfTime) {
+    addDeadNode("first").stages = {{7s, base::verbatim("Stopped responding")}};
+    addDeadNode("second").severity = diagnosis::Severity::Critical;
+    summary.findings[1].time = between(30min, 40min);
+    summary.findings[1].isResolved = true;
+    using enum diagnosis::Change::Kind;
+    summary.events = {
+        {summary.range.from + 15min, Restarted, {}, "a", base::verbatim("a restarted")},
+        {summary.range.from + 45min, TagsChanged, {}, "a", base::verbatim("new tags")}};
     render();
-    EXPECT_TRUE(has("Node down: warning") && has("1 superseded info finding is omitted."));
-    EXPECT_FALSE(has("Node down: info"));
-    summary.range = between(0s, 30min);
+    std::size_t position = 0;
+    for (const char* text :
+         {"1. Node down: first", "at least 50 min", "a restarted", "2. Node down: second",
+          ">10 min 0 s", "new tags", "12:10:07 · Stopped responding"}) {
+        position = html.find(text, position);
+        ASSERT_NE(position, std::string::npos) << text;
+    }
+}
+
+TEST_F(IncidentReport, InfoFindingHasNoBandAndNoCode) {
+    diagnosis::Finding& finding = addDeadNode("a");
+    finding.severity = diagnosis::Severity::Info;
+    finding.cause = diagnosis::CauseCode::SettingDiffers;
     render();
-    EXPECT_TRUE(has("Node down: info")) << "the successor is outside the range";
+    EXPECT_TRUE(has("Node down: a"));
+    EXPECT_FALSE(has("class=\"band\"") || has("setting-differs"));
 }
 
 TEST_F(IncidentReport, AcceptsAnEmptyRangeAndDoesNotCallItHealthy) {

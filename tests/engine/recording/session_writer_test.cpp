@@ -356,6 +356,15 @@ TEST_F(RecordedSession, SeekAfterAKeyframeKeepsDeadNodesAndEarlierChanges) {
     EXPECT_EQ(replayer.status()->counts.dead, 1u);
     EXPECT_TRUE(hasChange(*late, diagnosis::Change::Kind::Died));
 
+    std::vector<std::string> restored;
+    for (const events::EventRecord& record : late->records) {
+        const auto* event = std::get_if<diagnosis::FindingEvent>(&record.event);
+        if (event && event->kind == diagnosis::FindingEvent::Kind::Restored) {
+            restored.push_back(event->finding->id);
+        }
+    }
+    EXPECT_EQ(restored, std::vector{hosts.back()->status().findings.at(0).id});
+
     const auto early = replayer.seek(healthyAt);
     EXPECT_TRUE(early->isReset);
     EXPECT_EQ(replayer.status()->counts.alive, 5u);
@@ -364,6 +373,64 @@ TEST_F(RecordedSession, SeekAfterAKeyframeKeepsDeadNodesAndEarlierChanges) {
     const auto forward = replayer.seek(healthyAt + 60s);
     EXPECT_FALSE(forward->isReset);
     EXPECT_TRUE(hasChange(*forward, diagnosis::Change::Kind::Died));
+}
+
+TEST_F(RecordedSession, RestartKeepsFindingsAcknowledgmentsAndTags) {
+    sim::HostId victim = 1;
+    for (const RecordingSettings& settings : {RecordingSettings{.folder = folder},
+                                              {.file = folder + "/same-seeds", .seeds = {"a"}},
+                                              {.file = folder + "/other-seeds"}}) {
+        SCOPED_TRACE(settings.file);
+        const std::string name = cluster.host(++victim).name();
+        connect(settings);
+        run(20s);
+        ASSERT_TRUE(cluster.apply(sim::Kill{victim}));
+        run(30s);
+        hosts.back()->submit(session::AcknowledgeCommand{name});
+        run(4s);
+        const std::vector<FindingSpan> before = readAll().findings;
+        ASSERT_FALSE(before.empty());
+        kill();
+        cluster.runFor(2min);
+        connect(settings);
+        run(30s);
+
+        const std::vector<FindingSpan> after = readAll().findings;
+        ASSERT_EQ(after.size(), before.size());
+        EXPECT_EQ(after.back().finding.id, before.back().finding.id);
+        EXPECT_TRUE(after.back().finding.isAcknowledged);
+        const diagnosis::ClusterStatus& status = hosts.back()->status();
+        const auto live =
+            std::ranges::find(status.findings, before.back().finding.id, &diagnosis::Finding::id);
+        ASSERT_NE(live, status.findings.end());
+        EXPECT_EQ(live->since.time_since_epoch(), before.back().time.from.time_since_epoch());
+        EXPECT_FALSE(status.find(name)->identity()->meta().empty());
+    }
+}
+
+TEST_F(RecordedSession, RestartFindsTheOtherGroupOfAPartition) {
+    connect({.folder = folder});
+    run(20s);
+    ASSERT_TRUE(cluster.apply(sim::Partition{{{1, 2, 3}, {4, 5}}}));
+    run(2min);
+    connect({.folder = folder});
+    run(30s);
+    EXPECT_EQ(hosts.back()->status().partitions.size(), 2u);
+    ASSERT_EQ(readAll().findings.size(), 1u);
+    EXPECT_FALSE(readAll().findings[0].isResolved);
+}
+
+TEST_F(RecordedSession, SuspendKeepsTheStartOfAFinding) {
+    connect({});
+    run(20s);
+    ASSERT_TRUE(cluster.apply(sim::Kill{3}));
+    run(30s);
+    session::SimulatedHost& host = *hosts.back();
+    const auto start = host.clocksAt(host.status().findings.at(0).since).wall;
+    host.suspend(5min, host.address());
+    run(30s);
+    EXPECT_EQ(host.clocksAt(host.status().findings.at(0).since).wall, start);
+    EXPECT_EQ(readAll().findings.size(), 1u);
 }
 
 TEST_F(RecordedSession, ReplayFollowsAGrowingRecording) {

@@ -77,7 +77,7 @@ inline diagnosis::Finding makeFinding(const std::string& node, Offset since,
     diagnosis::Finding finding;
     finding.cause = diagnosis::CauseCode::Dead;
     finding.severity = severity;
-    finding.subject = node;
+    finding.id = node;
     finding.text = base::phrase("Node down: {0}", node);
     finding.since = base::Instant(since);
     return finding;
@@ -152,6 +152,11 @@ protected:
     }
     void emit(Offset at, const diagnosis::ClusterStatus& status) {
         emit(at, events::StatusUpdated{std::make_shared<diagnosis::ClusterStatus>(status)});
+    }
+    void resolve(Offset at, diagnosis::Finding finding, Offset until) {
+        finding.state = diagnosis::FindingState::Resolved;
+        finding.until = base::Instant(until);
+        emit(at, diagnosis::FindingEvent{diagnosis::FindingEvent::Kind::Ended, finding});
     }
     void commit(Offset at) { ASSERT_EQ(reasonOf(writer->commit(kStart + at)), ""); }
     /// Leaves a closed file with one node, finding, event and ping.

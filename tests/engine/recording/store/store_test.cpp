@@ -77,6 +77,7 @@ protected:
             emit(i * 10min + 1s, makeDeath(name));
             emit(i * 10min + 1s, makePing(name, 1ms));
             writer->append(makeNoise(100'000));
+            resolve((i + 1) * 10min, status.findings[1], (i + 1) * 10min);
             commit((i + 1) * 10min);
         }
     }
@@ -275,9 +276,11 @@ TEST_F(Store, RefusesOtherFiles) {
     expectRefused(kNotRecording);
 }
 
-TEST_F(Store, RefusesANewerFormat) {
+TEST_F(Store, RefusesOtherFormatVersions) {
     recordSample();
-    runSql(path, "PRAGMA user_version = 2");
+    runSql(path, "PRAGMA user_version = 1");
+    expectRefused("the file requires an older version of Swimscope");
+    runSql(path, "PRAGMA user_version = 3");
     expectRefused("the file requires a newer version of Swimscope");
 }
 
@@ -362,6 +365,7 @@ TEST_F(Store, RetentionByAgeDeletesSegmentsAndSummaryRows) {
     EXPECT_EQ(summary.observed, std::vector{between(40min, 1h)});
     EXPECT_EQ(summary.nodes.at(0).intervals.at(0).time, between(40min, 1h));
     EXPECT_EQ(summary.findings.size(), 3U);
+    EXPECT_EQ(summary.findings.at(0).time.from, kStart);
     EXPECT_EQ(summary.events.size(), 2U);
     EXPECT_EQ(summary.rtt.size(), 2U);
     EXPECT_EQ(runSql(path, "SELECT count(*) FROM nodes; SELECT count(*) FROM node_tags"), "3;2;");
@@ -403,6 +407,7 @@ TEST_F(Store, MemoryStaysFlatOverAWeek) {
         writer->append(makeNoise(10'000));
         emit(hour * 1h, status);
         emit(hour * 1h, makePing(name, 1ms));
+        resolve(hour * 1h, status.findings[0], hour * 1h);
         commit(hour * 1h);
         ASSERT_TRUE(writer->applyRetention({24h, 0}));
         afterTwoDays = hour == 48 ? sqlite3_memory_used() : afterTwoDays;
@@ -431,6 +436,7 @@ TEST_F(Store, ExportContainsOnlyTheSegmentsOfTheRange) {
     EXPECT_EQ(summary.nodes[0].intervals.at(0).time, between(10min, 30min));
     EXPECT_EQ(summary.nodes[1].tags.size(), 1U);
     EXPECT_EQ(summary.findings.size(), 3U);
+    EXPECT_EQ(summary.findings.at(0).time.from, kStart);
     EXPECT_EQ(valueOf(reader->readNodeRtt("only-2", kAllTime)).size(), 1U);
     EXPECT_TRUE(valueOf(reader->readSegment(2)) == makeNoise(100'000));
 }

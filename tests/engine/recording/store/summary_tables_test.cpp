@@ -65,25 +65,39 @@ TEST_F(SummaryTables, PauseIsAGap) {
     EXPECT_EQ(summary.findings[0].time, between(0s, 40s));
 }
 
-TEST_F(SummaryTables, FindingContinuesOnlyIfItIsDiagnosedSoonAfterAGap) {
-    startSession();
-    auto status = makeStatus({makeMember("a"), makeMember("b")});
-    status.findings = {makeFinding("a", 0s, diagnosis::Severity::Critical), makeFinding("b", 0s)};
-    emit(0s, status);
-    commit(10s);
+TEST_F(SummaryTables, FindingThatEndedInAGapHasNoObservedEnd) {
+    recordSample();
     startSession(60s);
-    status.findings = {makeFinding("a", 60s)};
+    auto status = makeStatus({makeMember("n1")});
+    status.findings = {makeFinding("n1", 0s)};
     emit(60s, status);
-    status.findings = {makeFinding("b", 100s)};
-    emit(100s, status);
-    commit(110s);
+    status.findings[0].isEndTimeEstimated = true;
+    resolve(65s, status.findings[0], 10s);
+    commit(70s);
     const Summary summary = readAll();
-    ASSERT_EQ(summary.findings.size(), 3U);
-    EXPECT_EQ(summary.findings[0].time, between(0s, 100s));
+    ASSERT_EQ(summary.findings.size(), 1U);
+    EXPECT_EQ(summary.findings[0].time, between(0s, 10s));
     EXPECT_TRUE(summary.findings[0].isResolved);
-    EXPECT_EQ(summary.findings[0].finding.severity, diagnosis::Severity::Critical);
-    EXPECT_EQ(summary.findings[1].time, between(0s, 10s));
-    EXPECT_EQ(summary.findings[2].time, between(100s, 110s));
+    EXPECT_FALSE(summary.findings[0].isEndObserved());
+}
+
+TEST_F(SummaryTables, LastStateIsThatOfTheLastCommit) {
+    recordSample();
+    startSession(60s);
+    auto status = makeStatus({makeMember("a", Verdict::Dead, "dc=eu"), makeMember("gone")});
+    status.findings = {makeFinding("a", 50s)};
+    emit(60s, status);
+    status.members = makeStatus({status.members[0]}).members;
+    status.successors = {{"a", "b"}};
+    emit(61s, status);
+    commit(62s);
+    const diagnosis::HistoryRestored state = valueOf(openReader()->readLastState());
+    ASSERT_EQ(state.members.size(), 1U);
+    EXPECT_EQ(state.members[0].successor, "b");
+    EXPECT_EQ(base::asText(state.members[0].meta), "dc=eu");
+    ASSERT_EQ(state.findings.size(), 1U);
+    EXPECT_EQ(state.findings[0].since, kStart + 50s);
+    EXPECT_EQ(state.findings[0].observedUntil, kStart + 62s);
 }
 
 TEST_F(SummaryTables, KeepsTheLastMetadataAndRingTags) {
@@ -108,33 +122,32 @@ TEST_F(SummaryTables, KeepsTheTagsOfANodeThatNoMemberListContains) {
     EXPECT_EQ(readAll().nodes.at(0).tags, (apps::Tags{{"dc", "eu"}}));
 }
 
-TEST_F(SummaryTables, FindingKeepsItsStartLastTextAndHighestSeverity) {
+TEST_F(SummaryTables, RevisionsAndRelapsesKeepOneSpan) {
     startSession();
-    auto status = makeStatus({makeMember("a")});
-    emit(0s, status);
-    status.findings = {makeFinding("a", 4s, diagnosis::Severity::Critical)};
-    emit(10s, status);
-    commit(11s);
     const auto reader = openReader();
-    EXPECT_EQ(valueOf(reader->readOutline(kAllTime)).findings.at(0).time, between(4s, 11s));
-    status.findings = {makeFinding("a", 4s)};
-    status.findings[0].advice = base::verbatim("Check a");
-    emit(15s, status);
-    status.findings.clear();
-    emit(20s, status);
-    status.findings = {makeFinding("a", 4s)};
-    emit(25s, status);
-    commit(30s);
-    for (int read = 0; read < 2; ++read) {
+    const auto readSpan = [&](Offset at) {
+        commit(at);
         const Summary outline = valueOf(reader->readOutline(kAllTime));
-        EXPECT_TRUE(outline.nodes.empty());
-        ASSERT_EQ(outline.findings.size(), 2U);
-        EXPECT_EQ(outline.findings[0].time, between(4s, 20s));
-        EXPECT_TRUE(outline.findings[0].isResolved);
-        EXPECT_EQ(outline.findings[0].finding.severity, diagnosis::Severity::Critical);
-        EXPECT_EQ(outline.findings[0].finding.advice.english(), "Check a");
-        EXPECT_EQ(outline.findings[1].time, between(20s, 30s));
-    }
+        EXPECT_EQ(outline.findings.size(), 1U);
+        return outline.findings.at(0);
+    };
+    auto status = makeStatus({makeMember("a")});
+    status.findings = {makeFinding("a", 4s)};
+    emit(10s, status);
+    EXPECT_EQ(readSpan(11s).time, between(4s, 11s));
+    resolve(20s, status.findings[0], 18s);
+    EXPECT_EQ(readSpan(21s).time, between(4s, 18s));
+    EXPECT_TRUE(readSpan(22s).isEndObserved());
+    EXPECT_EQ(valueOf(reader->findAdjacentEvent(kStart, true)), kStart + 10s);
+    EXPECT_EQ(valueOf(reader->findAdjacentEvent(kStart + 10s, true)), kStart + 18s);
+
+    status.findings[0].cause = diagnosis::CauseCode::Hung;
+    status.findings[0].stages = {{21s, base::verbatim("Hung")}};
+    emit(25s, status);
+    const FindingSpan span = readSpan(30s);
+    EXPECT_EQ(span.time, between(4s, 30s));
+    EXPECT_FALSE(span.isResolved);
+    EXPECT_EQ(span.timeOf(span.finding.stages.at(0)), kStart + 25s);
 }
 
 TEST_F(SummaryTables, StoresEventsAndAMassJoinAsOne) {

@@ -4,7 +4,6 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/session/live/state_file.h"
 #include "tests/engine/session/live/session_harness.h"
 
 namespace swimscope::session {
@@ -75,23 +74,16 @@ TEST(ObserveSession, ListsMembersWithVerdicts) {
     EXPECT_EQ(listing->members.front().state, swim::State::Alive);
 }
 
-/// A state file in which one member was dead an hour ago.
-struct SavedStateFile {
-    SavedStateFile(const std::string& name, const std::string& address) {
-        const auto then = std::chrono::system_clock::now() - std::chrono::hours(1);
-        EXPECT_TRUE(StateFile(path).write(
-            {{name, *base::Endpoint::parse(address), diagnosis::Verdict::Dead, then, then}}));
-    }
-    ~SavedStateFile() { std::filesystem::remove(path); }
-    const std::string path = std::filesystem::temp_directory_path() /
-                             ("known-" + std::to_string(std::random_device()()));
-};
+/// Returns a history in which one member has been dead for a minute.
+diagnosis::HistoryRestored makeHistory(const std::string& name, const std::string& address) {
+    const auto then = std::chrono::system_clock::now() - std::chrono::minutes(1);
+    return {{{name, *base::Endpoint::parse(address), diagnosis::Verdict::Dead, then}}};
+}
 
-TEST(ObserveSession, AcknowledgesADeadNodeFromTheStateFile) {
-    const SavedStateFile record("gone", "127.0.0.1:1");
+TEST(ObserveSession, AcknowledgesADeadNodeFromTheHistory) {
     SessionHarness survivor(memberSettings("stays"));
     LiveSettings settings = observerSettings(addressOf(survivor));
-    settings.stateFile = record.path;
+    settings.history = makeHistory("gone", "127.0.0.1:1");
     SessionHarness observing(settings);
     const auto isDead = [](bool acknowledged) {
         return [=](const events::StatusUpdated& now) {
@@ -109,12 +101,11 @@ TEST(ObserveSession, AcknowledgesADeadNodeFromTheStateFile) {
     observing.end();
 }
 
-TEST(ObserveSession, FindsPartitionedNodeFromStateFile) {
+TEST(ObserveSession, FindsPartitionedNodeFromHistory) {
     SessionHarness here(memberSettings("here"));
     SessionHarness there(memberSettings("there"));
-    const SavedStateFile record("there", addressOf(there));
     LiveSettings settings = observerSettings(addressOf(here));
-    settings.stateFile = record.path;
+    settings.history = makeHistory("there", addressOf(there));
     SessionHarness observing(settings);
     EXPECT_TRUE(observing.awaitEvent<events::StatusUpdated>([](const events::StatusUpdated& now) {
         const diagnosis::MemberStatus* member = now.status->find("there");

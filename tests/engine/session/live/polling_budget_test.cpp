@@ -53,7 +53,7 @@ struct SampledCluster : test::AnalyzedCluster {
     }
     /// Returns true if the cluster is healthy throughout `duration`.
     bool staysHealthy(base::Duration duration) {
-        return run(duration, [this] { return !status().headline.healthy; });
+        return run(duration, [this] { return !status().headline.isHealthy(); });
     }
     bool isMarkedDead(const std::string& name) const {
         const swim::MemberTable& table = polled.cluster.node(1)->table();
@@ -100,7 +100,8 @@ TEST_P(PollingGoals, ChecksFinishWithinLimitOfOneShotStatus) {
         [](sim::Cluster&, LiveSettings& settings) { settings.allowAnySubnet = true; });
     EXPECT_FALSE(session.run(15s, [&] {
         const diagnosis::ClusterStatus& status = session.status();
-        return status.headline.healthy && !status.hasPendingCheck() && status.probeRequests.empty();
+        return status.headline.isHealthy() && !status.hasPendingCheck() &&
+               status.probeRequests.empty();
     })) << session.status().headline.text.english();
 }
 
@@ -162,9 +163,9 @@ TEST(PollingBudget, ViewsFromBeforeChangeCauseNoFinding) {
     EXPECT_TRUE(session.run(150s, [&] {
         const diagnosis::ClusterStatus& status = session.status();
         return status.counts.disputed + status.counts.dead + status.partitions.size() > 0 ||
-               status.headline.severity != diagnosis::Severity::Info;
+               status.headline.isAlarm();
     })) << session.dump();
-    EXPECT_TRUE(session.status().headline.healthy) << session.status().headline.text.english();
+    EXPECT_TRUE(session.status().headline.isHealthy()) << session.status().headline.text.english();
 }
 
 TEST(PollingBudget, RefreshObeysLimitWithoutStarvingPings) {
@@ -199,7 +200,7 @@ TEST(PollingBudget, PauseSendsNothingAndReportsNothing) {
     session.run(5min);
     EXPECT_EQ(session.totalBytes(), bytes);
     EXPECT_TRUE(session.status().isPaused);
-    EXPECT_FALSE(session.status().headline.healthy);
+    EXPECT_FALSE(session.status().headline.isHealthy());
     EXPECT_EQ(session.status().counts.alive, 6u);
 
     session.polled.host.submit(RefreshCommand{});

@@ -130,7 +130,7 @@ TEST(RemoteSession, ReconnectsAndLeavesGapInHistory) {
     const auto* paused = session.awaitEvent<events::StatusUpdated>(
         [](const auto& update) { return update.status->isPaused; });
     ASSERT_TRUE(paused);
-    EXPECT_FALSE(paused->status->headline.healthy);
+    EXPECT_FALSE(paused->status->headline.isHealthy());
     EXPECT_TRUE(paused->status->connectionLostSince);
     EXPECT_THAT(paused->status->headline.text.english(), HasSubstr("Remote connection lost"));
     ASSERT_TRUE(awaitAlive(session, 1));
@@ -171,7 +171,7 @@ TEST(RemoteSession, IsNotCurrentWhileOnlyHeartbeatsOrSingleBytesArrive) {
         ASSERT_TRUE(lost);
         EXPECT_THAT(lost->text.english(), HasSubstr("No current results"));
         EXPECT_TRUE(session.awaitEvent<events::StatusUpdated>([](const auto& update) {
-            return update.status->connectionLostSince && !update.status->headline.healthy;
+            return update.status->connectionLostSince && !update.status->headline.isHealthy();
         }));
     }
 }
@@ -475,6 +475,8 @@ TEST(AttachedSession, ShowsServiceHistoryAndIsReadOnly) {
     EXPECT_EQ(awaitRecordingStart(attached), serviceStart);
     EXPECT_FALSE(attached.execute(SetModeCommand{AccessMode::Join}).ok);
     const std::string copy = attached->recordingState().location;
+    const recording::TimeRange allTime{*serviceStart, recording::WallTime::max()};
+    EXPECT_EQ((*recording::StoreReader::open(copy))->readOutline(allTime)->observed.size(), 1U);
     attached.end();
     EXPECT_FALSE(std::filesystem::exists(copy));
     loop.stop();
