@@ -15,7 +15,7 @@ namespace swimscope::service {
 class ClusterRunner : public std::enable_shared_from_this<ClusterRunner> {
 public:
     ClusterRunner(net::Loop& loop, ClusterConfig config, const LogHandler& log);
-    /// Blocks until the session has saved its history and its state file.
+    /// Blocks until the session has saved its history.
     ~ClusterRunner();
 
     /// Starts the session, or schedules another attempt. Call it once.

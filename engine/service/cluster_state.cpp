@@ -3,25 +3,14 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/service/limits.h"
+
 namespace swimscope::service {
 
 namespace {
 
 using diagnosis::Finding;
 using logging::Level;
-
-const Finding* findSameFinding(const std::vector<Finding>& findings, const Finding& wanted) {
-    const auto found = std::ranges::find_if(findings, [&](const Finding& finding) {
-        return finding.cause == wanted.cause && finding.subject == wanted.subject;
-    });
-    return found == findings.end() ? nullptr : &*found;
-}
-
-void logFinding(const LogHandler& log, Level level, const std::string& event,
-                const Finding& finding) {
-    log(level, "finding " + event + ": " + diagnosis::severityName(finding.severity) + " " +
-                   diagnosis::causeName(finding.cause) + ": " + finding.text.english());
-}
 
 Level levelOf(diagnosis::Severity severity) {
     switch (severity) {
@@ -34,23 +23,32 @@ Level levelOf(diagnosis::Severity severity) {
     }
 }
 
-void updateStatus(ClusterState& state, diagnosis::ClusterStatusRef status, const LogHandler& log) {
-    const diagnosis::ClusterStatusRef before = std::exchange(state.status, std::move(status));
-    for (const Finding& finding : before->findings) {
-        if (findSameFinding(state.status->findings, finding) == nullptr) {
-            const Finding* ended = findSameFinding(state.status->resolvedFindings, finding);
-            logFinding(log, Level::Info, ended && ended->supersededBy ? "superseded" : "resolved",
-                       finding);
-        }
+void handleFinding(ClusterState& state, const diagnosis::FindingEvent& event,
+                   const LogHandler& log) {
+    using Kind = diagnosis::FindingEvent::Kind;
+    const Finding& finding = *event.finding;
+    if (event.kind == Kind::Began) {
+        ++state.findingsStarted[static_cast<std::size_t>(finding.cause)];
     }
-    for (const Finding& finding : state.status->findings) {
-        const Finding* old = findSameFinding(before->findings, finding);
-        if (old == nullptr) {
-            ++state.findingsStarted[static_cast<std::size_t>(finding.cause)];
-        }
-        if (old == nullptr || old->severity != finding.severity) {
-            logFinding(log, levelOf(finding.severity), old ? "changed" : "active", finding);
-        }
+    if (event.kind != Kind::Changed || event.hasNewStage) {
+        const char* const step =
+            event.kind == Kind::Restored ? "restored" : diagnosis::findingStateName(finding.state);
+        log(finding.isAlarm() ? levelOf(finding.severity) : Level::Info,
+            "finding " + finding.id + " " + step + ": " +
+                diagnosis::severityName(finding.severity) + " " +
+                diagnosis::causeName(finding.cause) + ": " + finding.text.english());
+    }
+}
+
+void updatePings(std::deque<ClusterState::Ping>& pings, const events::EventRecord& record) {
+    const auto* ping =
+        std::get_if<poller::PingCompleted>(std::get_if<poller::PollerEvent>(&record.event));
+    if (ping != nullptr && ping->rtt && !ping->viaTcp) {
+        pings.push_back({record.instant, *ping->rtt});
+    }
+    while (!pings.empty() &&
+           (pings.size() > kMaxRttSamples || record.instant - pings.front().at > kRttWindow)) {
+        pings.pop_front();
     }
 }
 
@@ -67,6 +65,7 @@ void updateEpoch(ClusterState& state, const events::EventRecord& record) {
 
 void ClusterState::handle(const events::EventRecord& record, const LogHandler& log) {
     const bool wasUp = isUp();
+    updatePings(pings, record);
     const events::SessionEvent* event = &record.event;
     const auto* round = std::get_if<poller::PollProgress>(std::get_if<poller::PollerEvent>(event));
     if (round != nullptr && round->done) {
@@ -77,7 +76,9 @@ void ClusterState::handle(const events::EventRecord& record, const LogHandler& l
         hasResponded = hasResponded || round->answered > 0;
     } else if (const auto* update = std::get_if<events::StatusUpdated>(event)) {
         updateEpoch(*this, record);
-        updateStatus(*this, update->status, log);
+        status = update->status;
+    } else if (const auto* finding = std::get_if<diagnosis::FindingEvent>(event)) {
+        handleFinding(*this, *finding, log);
     } else if (const auto* change = std::get_if<diagnosis::Change>(event)) {
         changes[change->kind] += std::max<std::size_t>(change->newcomers.size(), 1);
     } else if (const auto* metrics = std::get_if<events::PollerMetrics>(event)) {

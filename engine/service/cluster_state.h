@@ -3,6 +3,7 @@
 #include <array>
 #include <chrono>
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <map>
 #include <optional>
@@ -26,6 +27,10 @@ struct ClusterState {
         WallTime end;
         base::Duration duration{};
     };
+    struct Ping {
+        base::Instant at{};
+        base::Duration rtt{};
+    };
 
     std::string name;
     bool isSessionRunning = false;
@@ -44,6 +49,8 @@ struct ClusterState {
     /// True after the first poll round in which a node responded.
     bool hasResponded = false;
     events::PollerMetrics traffic;
+    /// The acked UDP pings within kRttWindow, oldest first.
+    std::deque<Ping> pings;
 
     /// Returns true if `status` describes the present state of the cluster.
     bool isUp() const { return hasResponded && !status->connectionLostSince && !status->isPaused; }

@@ -17,6 +17,7 @@
 #include "engine/base/key_parser.h"
 #include "engine/base/seed.h"
 #include "engine/base/text_file.h"
+#include "engine/diagnosis/limits.h"
 #include "engine/recording/store/history_folder.h"
 #include "engine/service/limits.h"
 #include "engine/session/key_sources.h"
@@ -200,6 +201,7 @@ ClusterConfig readCluster(TableReader table, ClusterConfig cluster) {
                             parseInterval);
     table.read<std::string>("rate_limit", cluster.rateLimit,
                             "bytes per second from \"1k\" to \"100G\"", parseRateLimit);
+    table.readAmount<std::uint32_t>("expect", cluster.expectedNodes, diagnosis::kMaxTracked, 1);
     table.readFlag("tcp_only", cluster.isTcpOnly);
     table.readFlag("any_subnet", cluster.allowAnySubnet);
     // A misspelled key is reported as unknown before the intended key is reported as missing.
@@ -275,7 +277,7 @@ session::LiveSettings ClusterConfig::toLiveSettings() const {
     settings.pollInterval = pollInterval;
     settings.rateLimit = rateLimit;
     settings.allowAnySubnet = allowAnySubnet;
-    settings.stateFile = historyFolder + "/" + name + ".state";
+    settings.expectedNodes = expectedNodes;
     settings.recording = {.file = databasePath(),
                           .folder = historyFolder,
                           .clusterName = name,

@@ -32,6 +32,7 @@ struct ClusterConfig {
     std::string dnsConfig;
     base::Duration pollInterval = session::LiveSettings().pollInterval;
     std::uint64_t rateLimit = session::LiveSettings().rateLimit;
+    std::uint32_t expectedNodes = 0;
     bool isTcpOnly = false;
     bool allowAnySubnet = false;
     std::string historyFolder;

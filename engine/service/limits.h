@@ -20,11 +20,15 @@ inline constexpr base::Duration kHttpTimeout = std::chrono::seconds(10);
 
 /// Maximum number of series per cluster. The series that name a node are omitted first.
 inline constexpr std::size_t kMaxSeriesPerCluster = 400;
-/// Maximum numbers of series for individual findings and for individual nodes, per cluster.
-inline constexpr std::size_t kMaxFindingSeries = 25;
+/// Maximum numbers of findings and of nodes that have their own series, per cluster.
+inline constexpr std::size_t kMaxExportedFindings = 50;
 inline constexpr std::size_t kMaxNodeSeries = 100;
-/// Length in bytes at which a node name in a label is truncated.
-inline constexpr std::size_t kMaxLabelBytes = 128;
+/// Lengths in bytes at which a node name in a label, and any other label, is truncated.
+inline constexpr std::size_t kMaxNodeLabelBytes = 128;
+inline constexpr std::size_t kMaxLabelBytes = 1024;
+/// Maximum age and number of the pings from which the RTT percentiles are computed.
+inline constexpr base::Duration kRttWindow = std::chrono::minutes(1);
+inline constexpr std::size_t kMaxRttSamples = 4096;
 
 /// Range of the exponential backoff between attempts to start a session.
 inline constexpr base::Duration kMinRetryDelay = std::chrono::seconds(1);

@@ -24,9 +24,9 @@ struct Metric {
 using Labels = std::initializer_list<std::pair<std::string_view, std::string_view>>;
 
 /// Returns a quoted label value that is valid UTF-8 and has a bounded length.
-std::string quoteLabel(std::string_view value) {
+std::string quoteLabel(std::string_view value, std::size_t maxBytes = kMaxLabelBytes) {
     std::string quoted = "\"";
-    for (const char c : base::truncateText(base::printable(value), kMaxLabelBytes)) {
+    for (const char c : base::truncateText(base::printable(value), maxBytes)) {
         switch (c) {
             case '\\':
                 quoted += "\\\\";
@@ -93,7 +93,8 @@ private:
     std::string formatLabels(Labels labels) const {
         std::string list = m_clusterLabel;
         for (const auto& [name, value] : labels) {
-            list += (list.empty() ? "" : ",") + std::string(name) + "=" + quoteLabel(value);
+            list += (list.empty() ? "" : ",") + std::string(name) + "=" +
+                    quoteLabel(value, name == "node" ? kMaxNodeLabelBytes : kMaxLabelBytes);
         }
         return list.empty() ? "" : "{" + list + "}";
     }
@@ -203,7 +204,9 @@ void addFindingCounts(MetricWriter& out, const ClusterStatus& status) {
         counts[{rule.code, rule.severity}] = 0;
     }
     for (const diagnosis::Finding& finding : status.findings) {
-        ++counts[{diagnosis::causeName(finding.cause), finding.severity}];
+        if (finding.state == diagnosis::FindingState::Active) {
+            ++counts[{diagnosis::causeName(finding.cause), finding.severity}];
+        }
     }
     for (const auto& [key, count] : counts) {
         out.add({"findings", "Active findings by cause and severity."}, count,
@@ -213,15 +216,24 @@ void addFindingCounts(MetricWriter& out, const ClusterStatus& status) {
 
 void addFindingDetails(MetricWriter& out, const ClusterState& cluster) {
     const std::span<const diagnosis::Finding> findings = cluster.status->findings;
-    for (const auto& finding : findings.first(std::min(findings.size(), kMaxFindingSeries))) {
-        const bool hasCulprit = finding.culpritCount > 0 && !finding.nodes.empty();
+    for (const auto& finding : findings.first(std::min(findings.size(), kMaxExportedFindings))) {
+        std::string nodes;
+        for (const std::string& node : finding.nodes) {
+            nodes += (nodes.empty() ? "" : ", ") + node;
+        }
+        out.add({"finding_info", "Description of a finding. The value is always 1."}, 1,
+                {{"id", finding.id},
+                 {"cause", diagnosis::causeName(finding.cause)},
+                 {"title", finding.text.english()},
+                 {"nodes", nodes},
+                 {"advice", finding.advice.english()}});
+        out.add({"finding_active", "Whether a finding is active (1) or recovering (0)."},
+                finding.state == diagnosis::FindingState::Active,
+                {{"id", finding.id}, {"severity", diagnosis::severityName(finding.severity)}});
         const auto since = std::chrono::time_point_cast<ClusterState::WallTime::duration>(
             cluster.epoch + finding.since.time_since_epoch());
-        out.add({"finding_start_time_seconds", "Start time of the most severe active findings."},
-                toUnixSeconds(since),
-                {{"cause", diagnosis::causeName(finding.cause)},
-                 {"severity", diagnosis::severityName(finding.severity)},
-                 {"node", hasCulprit ? finding.nodes.front() : std::string()}});
+        out.add({"finding_start_time_seconds", "Start time of a finding."}, toUnixSeconds(since),
+                {{"id", finding.id}});
     }
 }
 
@@ -239,17 +251,39 @@ void addNodeDetails(MetricWriter& out, const ClusterStatus& status) {
     }
 }
 
-void addVerdictMetrics(MetricWriter& out, const ClusterState& cluster) {
+void addRttMetrics(MetricWriter& out, std::deque<ClusterState::Ping> pings) {
+    if (pings.empty()) {
+        return;
+    }
+    std::ranges::sort(pings, {}, &ClusterState::Ping::rtt);
+    for (const std::size_t percent : {50U, 90U, 99U}) {
+        const std::size_t rank = (pings.size() * percent + 99) / 100;
+        out.add({"rtt_seconds", "Round-trip time of this host's UDP pings in the last minute."},
+                base::toSeconds(pings[rank - 1].rtt), {{"percentile", std::to_string(percent)}});
+    }
+}
+
+void addDiagnosisMetrics(MetricWriter& out, const ClusterState& cluster) {
+    using enum diagnosis::Health;
     const ClusterStatus& status = *cluster.status;
-    out.add({"cluster_healthy", "Whether no problem was found and no check is pending."},
-            status.headline.healthy);
-    addNodeCounts(out, status);
-    addPartitionMetrics(out, status);
-    addServerMetrics(out, status);
+    out.add({"cluster_healthy", "Whether the status is healthy or alone."},
+            status.headline.isHealthy());
+    for (const auto health : {Critical, Warning, Converging, Incomplete, Alone, Healthy}) {
+        out.add({"cluster_status", "Whether the cluster has this status."},
+                status.headline.health == health, {{"status", diagnosis::healthName(health)}});
+    }
     addFindingCounts(out, status);
+    if (cluster.isUp()) {
+        addNodeCounts(out, status);
+        addPartitionMetrics(out, status);
+        addServerMetrics(out, status);
+        addRttMetrics(out, cluster.pings);
+    }
     // The details come last, so that only they can reach the series limit.
     addFindingDetails(out, cluster);
-    addNodeDetails(out, status);
+    if (cluster.isUp()) {
+        addNodeDetails(out, status);
+    }
 }
 
 }  // namespace
@@ -262,9 +296,7 @@ std::string formatMetrics(const ServiceState& service, std::span<const ClusterSt
         addSessionMetrics(out, cluster);
         addTrafficMetrics(out, cluster.traffic);
         addEventCounters(out, cluster);
-        if (cluster.isUp()) {
-            addVerdictMetrics(out, cluster);
-        }
+        addDiagnosisMetrics(out, cluster);
     }
     return out.text();
 }

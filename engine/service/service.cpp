@@ -1,7 +1,6 @@
 #include "engine/service/service.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <utility>
 
 #include "engine/service/findings_page.h"
@@ -82,26 +81,10 @@ base::Result<std::unique_ptr<session::remote::AttachServer>> Service::openSocket
 }
 
 void Service::updateClusters(const std::vector<ClusterConfig>& clusters) {
-    // If all seeds have changed, the known nodes may belong to another cluster.
-    std::vector<std::string> obsoleteStateFiles;
-    for (const ClusterConfig& cluster : clusters) {
-        const auto old = m_clusters.find(cluster.name);
-        const session::LiveSettings settings = cluster.toLiveSettings();
-        if (old != m_clusters.end() &&
-            std::ranges::find_first_of(settings.seeds,
-                                       old->second->config().toLiveSettings().seeds) ==
-                settings.seeds.end()) {
-            obsoleteStateFiles.push_back(settings.stateFile);
-        }
-    }
     // Old sessions stop first, because new sessions may need their ports and databases.
     std::erase_if(m_clusters, [&clusters](const auto& entry) {
         return std::ranges::find(clusters, entry.second->config()) == clusters.end();
     });
-    for (const std::string& path : obsoleteStateFiles) {
-        std::error_code ignored;
-        std::filesystem::remove(path, ignored);
-    }
     for (const ClusterConfig& cluster : clusters) {
         if (std::shared_ptr<ClusterRunner>& runner = m_clusters[cluster.name]; !runner) {
             runner = std::make_shared<ClusterRunner>(m_loop, cluster, m_log);

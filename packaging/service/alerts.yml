@@ -1,58 +1,64 @@
 # Prometheus alert rules for `swimscope-node serve`. Requires Prometheus 2.42 or later.
 # docs/service.md describes the alerts. The service serves the pages that runbook_url links to.
 groups:
-  # keep_firing_for bridges a restart of the service, after which findings are detected again.
   - name: swimscope-findings
     rules:
-      - alert: SwimscopeNetworkPartition
-        expr: swimscope_findings{cause=~"partition|partial-partition", severity!="info"} > 0
-        for: 30s
-        keep_firing_for: 1m
-        annotations:
-          summary: "Network partition in cluster {{ $labels.cluster }}"
-          description: "Groups of nodes cannot reach each other. Check the network between them."
-          runbook_url: "http://{{ $labels.instance }}/findings#{{ $labels.cause }}"
+      # Keeps the last description of a finding for its alert while the service is stopped.
+      - record: id:swimscope_finding_info:last
+        expr: |
+          swimscope_finding_info
+          or on (cluster, id)
+          (id:swimscope_finding_info:last and on (cluster, id) ALERTS{alertname="SwimscopeFinding"})
 
-      - alert: SwimscopeQuorumLost
-        expr: swimscope_findings{cause="no-quorum", severity="critical"} > 0
-        for: 30s
-        keep_firing_for: 1m
-        annotations:
-          summary: "Quorum lost in cluster {{ $labels.cluster }}"
-          description: "The servers cannot elect a leader. Restart the missing servers."
-          runbook_url: "http://{{ $labels.instance }}/findings#{{ $labels.cause }}"
-
-      - alert: SwimscopeCriticalFinding
-        expr: >-
-          swimscope_findings{cause!~"partition|partial-partition|no-quorum", severity="critical"} > 0
+      # One alert per finding. Its labels omit everything that a revision changes, except for the
+      # severity.
+      - alert: SwimscopeFinding
+        expr: |
+          max by (cluster, id, severity) (
+            swimscope_finding_active{severity!="info"} == 1
+            or
+            # A firing alert continues during the recovery and during a stop of the service.
+            ALERTS{alertname="SwimscopeFinding", alertstate="firing"} and on (cluster, id) (
+              swimscope_finding_active == 0
+              or
+              last_over_time(swimscope_finding_active[6m])
+                unless on (cluster, id) swimscope_finding_active
+                unless on (cluster) swimscope_cluster_up == 1
+            )
+          )
         for: 1m
+        # Bridges a relapse, and the `for` time after a change of the severity.
         keep_firing_for: 1m
         annotations:
-          summary: "Critical finding in cluster {{ $labels.cluster }}: {{ $labels.cause }}"
-          description: "Active findings with this cause: {{ $value }}. Check the service log."
-          runbook_url: "http://{{ $labels.instance }}/findings#{{ $labels.cause }}"
+          summary: >-
+            {{ with printf "id:swimscope_finding_info:last{cluster=%q, id=%q}" $labels.cluster $labels.id | query }}
+            {{- with (first .).Labels -}}
+            {{ .title }}
+            {{- end }}{{ end }}
+          description: >-
+            {{ with printf "id:swimscope_finding_info:last{cluster=%q, id=%q}" $labels.cluster $labels.id | query }}
+            {{- with (first .).Labels -}}
+            {{ or .advice "The cluster is recovering." }}{{ with .nodes }} Nodes: {{ . }}{{ end }}
+            {{- end }}{{ end }}
+          runbook_url: >-
+            {{ with printf "id:swimscope_finding_info:last{cluster=%q, id=%q}" $labels.cluster $labels.id | query }}
+            {{- with (first .).Labels -}}
+            http://{{ .instance }}/findings#{{ .cause }}
+            {{- end }}{{ end }}
 
-      - alert: SwimscopeWarningFinding
-        expr: swimscope_findings{cause!~"partition|partial-partition", severity="warning"} > 0
-        for: 5m
-        keep_firing_for: 1m
-        annotations:
-          summary: "Warning in cluster {{ $labels.cluster }}: {{ $labels.cause }}"
-          description: "Active findings with this cause: {{ $value }}. Check the service log."
-          runbook_url: "http://{{ $labels.instance }}/findings#{{ $labels.cause }}"
-
-  # The findings are absent while a cluster is not monitored, so these alerts take their place.
   - name: swimscope-service
     rules:
+      # Usually a finding names the reason, such as a wrong key, and fires instead.
       - alert: SwimscopeClusterUnreachable
-        expr: swimscope_cluster_up == 0 and swimscope_session_running == 1
-        for: 30s
+        expr: |
+          swimscope_cluster_up == 0 and swimscope_session_running == 1
+          unless on (cluster, instance) swimscope_finding_active{severity!="info"} == 1
+        for: 1m
         labels:
           severity: critical
-          cause: connection-lost
         annotations:
-          summary: "No node of cluster {{ $labels.cluster }} responds"
-          description: "The state of the cluster is unknown. Check the nodes, the network and the keys."
+          summary: "Cannot poll cluster {{ $labels.cluster }}"
+          description: "The state of the cluster is unknown. Check the service log for the reason."
           runbook_url: "http://{{ $labels.instance }}/findings#connection-lost"
 
       - alert: SwimscopeSessionFailed

@@ -93,10 +93,7 @@ class ServiceTest(Case):
         service = self.serve(self.unreachable_cluster())
         causes = set(re.findall(r'cause="([^"]+)"', service.get("/metrics")[1]))
         rules = ALERTS.read_text(encoding="utf-8")
-        named = re.findall(r'cause(?:=~?|!~|: )"?([a-z|-]+)', rules)
-        named += re.findall(r"/findings#([a-z-]+)", rules)
-        self.assertIn("no-quorum", named)
-        self.assertLessEqual(set("|".join(named).split("|")), causes)
+        self.assertLessEqual(set(re.findall(r"/findings#([a-z-]+)", rules)), causes)
         self.assertLessEqual(causes, set(re.findall(r'<h3 id="(.*?)">', service.get("/findings")[1])))
 
     def test_reports_a_dead_node_with_a_hostile_name(self):
@@ -106,9 +103,10 @@ class ServiceTest(Case):
         service.wait_value("nodes", 3, cluster="prod", verdict="alive")
         self.assertEqual(service.get("/-/ready"), (200, "prod: connected\n"))
         victim.kill()
-        service.wait_value("findings", 1, cause="dead", severity="critical")
+        service.wait_value("findings", 1, cause="dead", severity="warning")
         self.assertEqual(service.values("node_verdict", node=r'c\"} 1\\', verdict="dead"), [1])
-        service.wait_log("<3>cluster prod: finding active: critical dead: Node down: ")
+        service.wait(re.compile(r"<4>cluster prod: finding \w+ active: warning dead: ").match,
+                     "the log line of the finding")
         self.assertEqual(first.alive(), {"a", "b"}, "the service must not join")
         promtool("check", "metrics", text=service.get("/metrics")[1])
 
@@ -118,7 +116,8 @@ class ServiceTest(Case):
         service.wait_value("cluster_up", 1)
         agent.stop()
         service.wait_value("cluster_up", 0)
-        self.assertEqual(service.values("nodes") + service.values("findings"), [])
+        self.assertEqual(service.values("nodes"), [])
+        service.wait_value("finding_active", 1)
         self.assertEqual([service.get(path)[0] for path in ("/-/healthy", "/-/ready")], [200, 503])
         agent.resume()
         service.wait_value("nodes", 1, verdict="alive")
@@ -129,16 +128,24 @@ class ServiceTest(Case):
         service = self.serve(clusters)
         service.wait_value("nodes", 3, verdict="alive")
         victim.kill()
-        service.wait_log("finding active: critical dead")
+        service.wait_log("active: warning dead")
+        finding, = re.findall(r'finding_active.*id="(\w+)"', service.get("/metrics")[1])
         service.signal(signal.SIGTERM)
         self.assertEqual(service.wait_exit(), 0)
         service.wait_log("Session stopped")
         self.assertIn("Node down: c", run_cli("replay", Path(self.scratch, "prod.swimscope")).stdout)
-        # The new agent has never listed the dead node, so only the state file can supply it.
+        # The new agent has never listed the dead node, so only the history can supply it.
         for process in self.processes:
             process.end()
         SerfAgent("a", first.address.rsplit(":", 1)[0])
-        self.serve(clusters).wait_value("node_verdict", 1, node="c")
+        service = self.serve(clusters)
+        service.wait_value("node_verdict", 1, node="c")
+        service.wait_value("finding_active", 1, id=finding)
+
+    def test_reports_fewer_nodes_than_expected(self):
+        agent, _ = self.start_agents("a", "b")
+        service = self.serve(cluster_table("prod", [agent.address], interval="1s", expect=3))
+        service.wait_value("finding_info", 1, cause="too-few-nodes")
 
     def test_reload_changes_only_what_differs(self):
         agent, = self.start_agents("a")
@@ -172,6 +179,7 @@ class ServiceTest(Case):
         service = self.serve(cluster_table("prod", [agent.address], key_file="keys"))
         service.wait_log("Cannot reach the cluster")
         self.assertEqual(service.values("cluster_up") + service.values("nodes"), [0])
+        service.wait_value("finding_info", 1, cause="wrong-key")
         keys.write_text(KEY, encoding="ascii")
         service.reload()
         service.wait_value("cluster_up", 1)

@@ -43,18 +43,19 @@ class ServiceAlertsTest(Case):
                    "Prometheus reports a healthy cluster")
         self.assertEqual(self.prometheus.firing(), [])
 
-    def assert_fires(self, name, cause):
-        alert, = wait_until(lambda: self.prometheus.firing(name), f"{name} fires", ALERT_TIMEOUT, 1)
-        self.assertEqual((alert["labels"]["cluster"], alert["labels"]["cause"]), ("prod", cause))
+    def assert_fires(self, cause):
+        alert, = wait_until(self.prometheus.firing, "an alert fires", ALERT_TIMEOUT, 1)
+        self.assertEqual(set(alert["labels"]), {"alertname", "cluster", "id", "severity"})
+        self.assertEqual(alert["labels"]["severity"], "critical")
         url, anchor = urllib.parse.urldefrag(alert["annotations"]["runbook_url"])
         self.assertIn(f'<h3 id="{anchor}">{cause}<', fetch(url)[1])
         promtool("check", "metrics", text=self.service.get("/metrics")[1])
 
-    def assert_resolves(self, name, cause):
-        wait_until(lambda: not self.prometheus.firing(name), f"{name} resolves", ALERT_TIMEOUT, 1)
+    def assert_resolves(self, cause):
+        wait_until(lambda: not self.prometheus.firing(), "the alert resolves", ALERT_TIMEOUT, 1)
         self.assertEqual(self.service.values("cluster_up"), [1])
         self.assertTrue(self.service.seen(
-            lambda line: re.search(rf"finding (resolved|superseded): \w+ {cause}:", line)))
+            lambda line: re.search(rf"finding \w+ resolved: \w+ {cause}:", line)))
 
     def test_a_partition_fires_and_resolves(self):
         self.start(servers=1, clients=4)
@@ -63,30 +64,30 @@ class ServiceAlertsTest(Case):
             for agent in group:
                 self.network.rules(host_of(agent),
                                    f"ip saddr {{ {', '.join(map(host_of, rest))} }} drop")
-        self.assert_fires("SwimscopeNetworkPartition", "partition")
+        self.assert_fires("partition")
         self.assertEqual(self.service.values("partition_groups"), [2])
         self.assertEqual(self.service.values("partition_largest_group_ratio"), [0.6])
         for agent in self.agents:
             self.network.rules(host_of(agent))
-        self.assert_resolves("SwimscopeNetworkPartition", "partition")
+        self.assert_resolves("partition")
 
     def test_lost_quorum_fires_and_resolves(self):
         self.start(servers=3, clients=1)
         for agent in self.agents[1:3]:
             agent.kill()
-        self.assert_fires("SwimscopeQuorumLost", "no-quorum")
+        self.assert_fires("no-quorum")
         self.assertEqual(self.service.values("servers_alive"), [1])
         self.assertEqual(self.service.values("servers_expected"), [3])
         for agent in self.agents[1:3]:
             ConsulAgent(agent.name, host_of(agent), self.scratch, [self.agents[0].address], expect=3)
-        self.assert_resolves("SwimscopeQuorumLost", "no-quorum")
+        self.assert_resolves("no-quorum")
 
     def test_dashboard_rules_and_reference_match_the_metrics(self):
         self.start(servers=1, clients=2)
         # The series that name a node exist only during an incident.
         self.agents[2].kill()
         wait_until(lambda: self.prometheus.query(
-            'swimscope_node_verdict and on (node) swimscope_finding_start_time_seconds'),
+            'swimscope_node_verdict and on (cluster) swimscope_finding_start_time_seconds'),
             "Prometheus reports the dead node")
         exported = set(METRIC.findall(self.service.get("/metrics")[1]))
         for query in dashboard_queries():

@@ -51,7 +51,6 @@ TEST(Config, DefaultsToLoopbackAndARecordedObserveSession) {
     EXPECT_EQ(config->socket, "/run/s.sock");
     const session::LiveSettings settings = config->clusters.at(0).toLiveSettings();
     EXPECT_EQ(settings.mode, session::AccessMode::Observe);
-    EXPECT_EQ(settings.stateFile, "/state/prod.state");
     EXPECT_EQ(settings.recording->file, "/state/prod.swimscope");
     EXPECT_EQ(settings.recording->retention, recording::Retention());
 }

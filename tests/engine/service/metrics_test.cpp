@@ -18,7 +18,7 @@ protected:
 
     void handle(events::SessionEvent event) {
         const ClusterState::WallTime wallTime(std::chrono::seconds(1'800'000'000));
-        m_state.handle({0, base::Instant(std::chrono::seconds(100)), wallTime, std::move(event)},
+        m_state.handle({0, m_now, wallTime, std::move(event)},
                        [this](logging::Level, const std::string& text) { m_log.push_back(text); });
     }
     void publish() { handle(events::StatusUpdated{std::make_shared<ClusterStatus>(m_status)}); }
@@ -36,7 +36,7 @@ protected:
         diagnosis::Finding& finding = m_status.findings.emplace_back();
         finding.cause = cause;
         finding.severity = severity;
-        finding.subject = node;
+        finding.id = node;
         finding.text = base::verbatim("Title");
         finding.nodes = {node};
         finding.culpritCount = 1;
@@ -54,8 +54,9 @@ protected:
         }
         return series;
     }
-    bool hasVerdicts() const { return !scrape("verdict=").empty() || !scrape("severity=").empty(); }
+    bool hasVerdicts() const { return !scrape("verdict=").empty(); }
 
+    base::Instant m_now{std::chrono::seconds(100)};
     ClusterState m_state;
     ClusterStatus m_status;
     std::vector<std::string> m_log;
@@ -93,7 +94,7 @@ TEST_F(Metrics, TheWorstCaseOfAThousandNodesHasAtMost400SeriesAndEveryCount) {
     EXPECT_LE(scrape("{cluster=\"prod\"").size(), 400U);
     EXPECT_EQ(scrape("").size() - scrape("{cluster=\"prod\"").size(), 3U);
     EXPECT_EQ(scrape("swimscope_findings{").size(), 3 * diagnosis::kCauseCodeCount);
-    EXPECT_FALSE(scrape("swimscope_node_verdict").empty());
+    EXPECT_FALSE(scrape("swimscope_finding_active").empty());
 }
 
 TEST_F(Metrics, HostileNamesAreEscapedBoundedAndUnique) {
@@ -109,23 +110,52 @@ TEST_F(Metrics, HostileNamesAreEscapedBoundedAndUnique) {
                      prefix + std::string(128, 'x') + R"(...",verdict="dead"} 1)"}));
 }
 
-TEST_F(Metrics, AFindingIsCountedOnceAndLoggedAtEachTransition) {
-    finishRound(1);
+TEST_F(Metrics, FindingsStayExportedWithoutAConnectionAndDuringTheRecovery) {
     addFinding(CauseCode::Hung, Severity::Warning, "db");
+    m_status.connectionLostSince = base::Instant();
     publish();
+    EXPECT_EQ(
+        scrape("swimscope_finding_"),
+        (Lines{R"(swimscope_finding_active{cluster="prod",id="db",severity="warning"} 1)",
+               R"(swimscope_finding_info{cluster="prod",id="db",cause="hung",)"
+               R"(title="Title",nodes="db",advice=""} 1)",
+               R"(swimscope_finding_start_time_seconds{cluster="prod",id="db"} 1799999990)"}));
+    m_status.findings[0].state = diagnosis::FindingState::Recovering;
     publish();
-    m_status.findings[0].severity = Severity::Critical;
-    publish();
-    EXPECT_EQ(scrape("start_time"),
-              Lines{R"(swimscope_finding_start_time_seconds{cluster="prod",cause="hung",)"
-                    R"(severity="critical",node="db"} 1799999990)"});
-    m_status.findings.clear();
-    publish();
+    EXPECT_TRUE(scrape("finding_active").at(0).ends_with(" 0"));
+}
+
+TEST_F(Metrics, AFindingIsCountedOnceAndLoggedAtEachStage) {
+    using enum diagnosis::FindingEvent::Kind;
+    addFinding(CauseCode::Hung, Severity::Warning, "db");
+    diagnosis::Finding& finding = m_status.findings[0];
+    for (const auto kind : {Began, Changed, Restored}) {
+        handle(diagnosis::FindingEvent{kind, finding});
+    }
+    finding.state = diagnosis::FindingState::Recovering;
+    handle(diagnosis::FindingEvent{Changed, finding, /*hasNewStage=*/true});
+    finding.state = diagnosis::FindingState::Resolved;
+    handle(diagnosis::FindingEvent{Ended, finding});
     EXPECT_EQ(scrape("cause=\"hung\"}"),
               Lines{R"(swimscope_findings_started_total{cluster="prod",cause="hung"} 1)"});
-    EXPECT_EQ(m_log, (Lines{"Connected", "finding active: warning hung: Title",
-                            "finding changed: critical hung: Title",
-                            "finding resolved: critical hung: Title"}));
+    EXPECT_EQ(m_log, (Lines{"finding db active: warning hung: Title",
+                            "finding db restored: warning hung: Title",
+                            "finding db recovering: warning hung: Title",
+                            "finding db resolved: warning hung: Title"}));
+}
+
+TEST_F(Metrics, RttPercentilesCoverTheLastMinute) {
+    for (int i = 100; i > 0; --i) {
+        handle(poller::PollerEvent(poller::PingCompleted{"a", {}, std::chrono::seconds(i), {}}));
+    }
+    finishRound(1);
+    EXPECT_EQ(scrape("rtt"),
+              (Lines{R"(swimscope_rtt_seconds{cluster="prod",percentile="50"} 50)",
+                     R"(swimscope_rtt_seconds{cluster="prod",percentile="90"} 90)",
+                     R"(swimscope_rtt_seconds{cluster="prod",percentile="99"} 99)"}));
+    m_now += std::chrono::seconds(61);
+    finishRound(1);
+    EXPECT_EQ(scrape("rtt"), Lines{});
 }
 
 }  // namespace

@@ -4,61 +4,113 @@ rule_files:
 evaluation_interval: 15s
 
 tests:
-  - name: a partition fires one alert with its cause and resolves
+  - name: a revised cause and a service stop of five minutes keep one alert
     interval: 15s
     input_series:
-      - series: swimscope_findings{instance="host:9946", cluster="prod", cause="partition", severity="critical"}
-        values: 0 1x7 0x20
+      - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="a", severity="warning"}
+        values: 1x11 stale _x20 1x6 stale
+      - series: 'swimscope_finding_info{instance="host:9946", cluster="prod", id="a", cause="unreachable", title="Node unreachable: n6", nodes="n6", advice="Check n6."}'
+        values: 1x7 stale
+      - series: 'swimscope_finding_info{instance="host:9946", cluster="prod", id="a", cause="dead", title="Node down: n6", nodes="n6", advice="Check n6."}'
+        values: _x8 1x3 stale _x20 1x6 stale
+      - series: swimscope_cluster_up{instance="host:9946", cluster="prod"}
+        values: 1x11 stale _x19 0 1x40
     alert_rule_test:
-      - {eval_time: 30s, alertname: SwimscopeNetworkPartition}
-      - eval_time: 45s
-        alertname: SwimscopeNetworkPartition
-        exp_alerts:
-          - exp_labels: {instance: "host:9946", cluster: prod, cause: partition, severity: critical}
+      - {eval_time: 45s, alertname: SwimscopeFinding}
+      - eval_time: 2m
+        alertname: SwimscopeFinding
+        exp_alerts: &dead
+          - exp_labels: {cluster: prod, id: a, severity: warning}
             exp_annotations:
-              summary: Network partition in cluster prod
-              description: Groups of nodes cannot reach each other. Check the network between them.
-              runbook_url: http://host:9946/findings#partition
-      - {eval_time: 2m, alertname: SwimscopeCriticalFinding}
-      - {eval_time: 4m, alertname: SwimscopeNetworkPartition}
-
-  - name: lost quorum keeps firing across a restart of the service
-    interval: 15s
-    input_series:
-      - series: swimscope_findings{instance="host:9946", cluster="prod", cause="no-quorum", severity="critical"}
-        values: 1x5 stale 0 1x3 0x20
-    alert_rule_test:
-      - eval_time: 1m45s
-        alertname: SwimscopeQuorumLost
-        exp_alerts:
-          - exp_labels: {instance: "host:9946", cluster: prod, cause: no-quorum, severity: critical}
-            exp_annotations:
-              summary: Quorum lost in cluster prod
-              description: The servers cannot elect a leader. Restart the missing servers.
-              runbook_url: http://host:9946/findings#no-quorum
-      - {eval_time: 1m15s, alertname: SwimscopeCriticalFinding}
-      - {eval_time: 5m, alertname: SwimscopeQuorumLost}
-
-  - name: other findings fire by severity, and info never fires
-    interval: 15s
-    input_series:
-      - {series: 'swimscope_findings{cause="dead", severity="critical"}', values: 2x30}
-      - {series: 'swimscope_findings{cause="hung", severity="critical"}', values: 0x30}
-      - {series: 'swimscope_findings{cause="no-quorum", severity="warning"}', values: 1x30}
-      - {series: 'swimscope_findings{cause="restarting", severity="info"}', values: 1x30}
+              summary: "Node down: n6"
+              description: "Check n6. Nodes: n6"
+              runbook_url: http://host:9946/findings#dead
+      - {eval_time: 7m45s, alertname: SwimscopeFinding, exp_alerts: *dead}
+      - {eval_time: 11m, alertname: SwimscopeFinding}
+    # The alert fires without a gap from minute 1 to minute 11.
     promql_expr_test:
-      - expr: ALERTS{alertstate="firing"}
-        eval_time: 4m
+      - expr: &firing_samples sum by (id, severity) (count_over_time(ALERTS{alertstate="firing"}[15m]))
+        eval_time: 15m
         exp_samples:
-          - &dead
-            labels: ALERTS{alertname="SwimscopeCriticalFinding", alertstate="firing", cause="dead", severity="critical"}
-            value: 1
-      - expr: ALERTS
-        eval_time: 6m
+          - {labels: '{id="a", severity="warning"}', value: 40}
+
+  - name: a second finding has its own alert, and info has none
+    interval: 15s
+    input_series:
+      - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="a", severity="warning"}
+        values: 1x60
+      - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="b", severity="warning"}
+        values: _x20 1x40
+      - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="c", severity="info"}
+        values: 1x60
+      - series: swimscope_cluster_up{instance="host:9946", cluster="prod"}
+        values: 1x60
+    promql_expr_test:
+      - expr: *firing_samples
+        eval_time: 15m
         exp_samples:
-          - *dead
-          - labels: ALERTS{alertname="SwimscopeWarningFinding", alertstate="firing", cause="no-quorum", severity="warning"}
-            value: 1
+          - {labels: '{id="a", severity="warning"}', value: 57}
+          - {labels: '{id="b", severity="warning"}', value: 37}
+
+  - name: a recovery continues an alert but starts none
+    interval: 15s
+    input_series:
+      - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="a", severity="warning"}
+        values: 1x7 0x31 stale
+      - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="b", severity="warning"}
+        values: 1x2 0x57
+      - series: swimscope_cluster_up{instance="host:9946", cluster="prod"}
+        values: 1x60
+    promql_expr_test:
+      - expr: *firing_samples
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{id="a", severity="warning"}', value: 40}
+
+  - name: an escalation replaces the alert without a gap or an overlap
+    interval: 15s
+    input_series:
+      - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="a", severity="warning"}
+        values: 1x19 stale
+      - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="a", severity="critical"}
+        values: _x20 1x40
+      - series: swimscope_cluster_up{instance="host:9946", cluster="prod"}
+        values: 1x60
+    promql_expr_test:
+      - expr: *firing_samples
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{id="a", severity="warning"}', value: 20}
+          - {labels: '{id="a", severity="critical"}', value: 37}
+
+  - name: the alert of a removed cluster resolves, and a pending one never fires
+    interval: 15s
+    input_series:
+      - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="a", severity="warning"}
+        values: 1x7 stale
+      - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="b", severity="warning"}
+        values: _x6 1 1 stale
+      - series: swimscope_cluster_up{instance="host:9946", cluster="prod"}
+        values: 1x7 stale
+    alert_rule_test:
+      - {eval_time: 10m, alertname: SwimscopeFinding}
+    promql_expr_test:
+      - {expr: 'ALERTS{id="b"}', eval_time: 3m}
+
+  - name: a finding that explains a lost connection is its only alert
+    interval: 15s
+    input_series:
+      - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="a", severity="warning"}
+        values: 1x60
+      - series: swimscope_cluster_up{instance="host:9946", cluster="prod"}
+        values: 0x60
+      - series: swimscope_session_running{instance="host:9946", cluster="prod"}
+        values: 1x60
+    promql_expr_test:
+      - expr: *firing_samples
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{id="a", severity="warning"}', value: 57}
 
   - name: each failure of the service fires exactly one alert
     interval: 15s
