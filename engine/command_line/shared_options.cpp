@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <memory>
 
+#include "engine/diagnosis/limits.h"
 #include "engine/session/key_sources.h"
 #include "engine/session/settings.h"
 #include "engine/sim/script/script_values.h"
@@ -104,6 +105,13 @@ void addClusterOptions(CLI::App& app, session::LiveSettings& settings,
            "--rate-limit", storeRateLimit,
            "Limit polls and probes to this many bytes per second (default: 256k)")
         ->type_name("RATE");
+    const auto storeExpected = [&settings](int count) {
+        checkRange("--expect", count, 1, static_cast<int>(diagnosis::kMaxTracked));
+        settings.expectedNodes = static_cast<std::uint32_t>(count);
+    };
+    app.add_option_function<int>("--expect", storeExpected,
+                                 "Report a finding if fewer nodes are alive (default: no minimum)")
+        ->type_name("N");
 }
 
 void addRemoteOptions(CLI::App& app, session::RemoteSettings& settings) {
@@ -199,10 +207,6 @@ void addAdvancedOptions(CLI::App& app, session::LiveSettings& settings) {
     app.add_option("--dns-config", settings.dnsConfig,
                    "Read the DNS server from this file (default: /etc/resolv.conf)")
         ->type_name("FILE");
-    app.add_option("--state-file", settings.stateFile,
-                   "Save known nodes to this file and restore them at startup; keys and messages "
-                   "are not saved")
-        ->type_name("FILE");
 }
 
 void addScriptOptions(CLI::App& app, std::optional<std::size_t>& nodes,
@@ -227,6 +231,10 @@ void addLive(CLI::App& app, bool& live) {
 void addSeed(CLI::App& app, std::optional<std::uint64_t>& seed) {
     app.add_option("--seed", seed, "Set the random seed (default: 1, unless a script sets it)")
         ->type_name("N");
+}
+
+void addShowAll(CLI::App& app, bool& showAll) {
+    app.add_flag("--all", showAll, "List every node and finding (default: fewer than 100 lines)");
 }
 
 void addTcpOnly(CLI::App& app, bool& tcpOnly) {

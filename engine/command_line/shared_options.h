@@ -41,6 +41,7 @@ void addJson(CLI::App& app, bool& json);
 void addLive(CLI::App& app, bool& live);
 void addSeed(CLI::App& app, std::optional<std::uint64_t>& seed);
 void addTcpOnly(CLI::App& app, bool& tcpOnly);
+void addShowAll(CLI::App& app, bool& showAll);
 void addVersion(CLI::App& app);
 
 /// Adds an option whose value is a positive duration with a unit, such as "500ms".

@@ -261,7 +261,9 @@ void NodeProgram::printEvent(const events::EventRecord& record) {
     const auto* round =
         std::get_if<poller::PollProgress>(std::get_if<poller::PollerEvent>(&record.event));
     if (const auto* update = std::get_if<events::StatusUpdated>(&record.event)) {
-        m_loop.print(m_findings.update(update->status, now));
+        m_findings.setStatus(update->status);
+    } else if (const auto* finding = std::get_if<diagnosis::FindingEvent>(&record.event)) {
+        m_loop.print(m_findings.format(*finding, now));
     } else if (round != nullptr && round->done) {
         m_loop.print(m_findings.finishRound(now));
     } else if (m_json) {

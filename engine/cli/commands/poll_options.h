@@ -19,6 +19,8 @@ struct PollProgramOptions {
     /// Node name that `doctor` expects at the address. Empty accepts any node.
     std::string name;
     bool json = false;
+    /// Lifts the limits on the length of the text report of `status` (--all).
+    bool showAll = false;
     /// Disables the pings of `status` (--tcp-only).
     bool tcpOnly = false;
     /// Prints the piggybacked gossip that `status` receives (--gossip).

@@ -122,19 +122,20 @@ base::Status printStatusAt(const OpenRecording& source, const ReplayOptions& opt
             writeText(stdio.errors, eventText(record));
         }
     }
-    output.write(
-        formatReplayedStatus(step->records, *time, options.json, detectTextStyle(stdio.output)));
+    output.write(formatReplayedStatus(step->records, *time, options.json,
+                                      detectTextStyle(stdio.output), options.showAll));
     return {};
 }
 
-base::Status printWholeRecording(const OpenRecording& source, bool json, OutputWriter& output) {
+base::Status printWholeRecording(const OpenRecording& source, const ReplayOptions& options,
+                                 OutputWriter& output) {
     const auto segments = source.store->listSegments();
     if (!segments) {
         return base::Error{segments.error()};
     }
     recording::Replayer replayer(*source.store);
-    ReplayPrinter printer(source.info.extent.value_or(TimeRange{}).from, source.observed, json,
-                          detectTextStyle(output.descriptor));
+    ReplayPrinter printer(source.info.extent.value_or(TimeRange{}).from, source.observed,
+                          options.json, detectTextStyle(output.descriptor), options.showAll);
     const auto print = [&](const auto& record) { output.write(printer.handle(record)); };
     for (auto segment = segments->begin(); segment != segments->end() && output.error == 0;) {
         const recording::WallTime until = segment->time.until;
@@ -200,6 +201,7 @@ command_line::Parsed<ReplayOptions> parseReplayOptions(command_line::Arguments a
     addRecordingFile(app, options.file);
     addTime(app, "--at", options.at,
             "Print the status at this time (default: print all findings and changes)");
+    command_line::addShowAll(app, options.showAll);
     command_line::addJson(app, options.json);
     return command_line::parse(app, std::move(arguments), options, [] {});
 }
@@ -207,7 +209,7 @@ command_line::Parsed<ReplayOptions> parseReplayOptions(command_line::Arguments a
 int runReplay(const ReplayOptions& options, const Stdio& stdio) {
     return runOnRecording(options.file, stdio, [&](const auto& source, OutputWriter& output) {
         return options.at ? printStatusAt(source, options, stdio, output)
-                          : printWholeRecording(source, options.json, output);
+                          : printWholeRecording(source, options, output);
     });
 }
 

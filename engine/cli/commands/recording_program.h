@@ -14,6 +14,7 @@ struct ReplayOptions {
     std::string file;
     std::optional<TimeArgument> at;
     bool json = false;
+    bool showAll = false;
 };
 
 struct ReportOptions {

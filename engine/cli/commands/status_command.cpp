@@ -19,6 +19,7 @@ void addStatusOptions(CLI::App& app, PollProgramOptions& options) {
     command_line::addDuration(app, "--watch", options.interval,
                               "Poll at this interval, such as 500ms, 5s or 1m, and print changes "
                               "until SIGINT or SIGTERM (default: run once)");
+    command_line::addShowAll(app, options.showAll);
     command_line::addTcpOnly(app, options.tcpOnly);
     app.add_flag("--gossip", options.printGossip,
                  "Print the gossip piggybacked on acks; add --watch to follow it");
@@ -47,7 +48,8 @@ void addStatusOptions(CLI::App& app, PollProgramOptions& options) {
 
 void configureStatus(const CLI::App& app, PollProgramOptions& options) {
     command_line::rejectCombination(app, "--tcp-only", {"--gossip", "--rate"});
-    command_line::rejectCombination(app, "--attach", {"address", "--record", "--tcp-only"});
+    command_line::rejectCombination(app, "--attach",
+                                    {"address", "--record", "--tcp-only", "--expect"});
     if (options.settings.seeds.empty() && !options.settings.remote.attach) {
         command_line::reject("Missing address: expected HOST[:PORT] or --attach");
     }
@@ -134,14 +136,13 @@ int runStatus(const PollProgramOptions& options, const Stdio& stdio) {
 
 const PollCommandDefinition kStatusCommand{
     "Discover the cluster through these nodes",
-    "Prints each node's state, the number of member views that agree, the ping round-trip time\n"
-    "(RTT), the checks and the findings. If the member lists contain more than 256 hosts outside\n"
-    "the subnets (/24, or /64 for IPv6) of the given addresses, those hosts are polled only with\n"
-    "--any-subnet.\n"
-    "\nWithout --watch, the command ends when all checks are done, after at most 15 seconds. "
-    "While\n"
-    "the cause of a symptom is undecided, it runs for up to 35 seconds. Each ack consumes one\n"
-    "retransmission of every broadcast that it carries.\n",
+    "Prints the status, the findings, the nodes and the checks in fewer than 100 lines. Above 40\n"
+    "nodes, only those with problems are listed. If the member lists contain more than 256 hosts\n"
+    "outside the subnets (/24, or /64 for IPv6) of the given addresses, those hosts are polled\n"
+    "only with --any-subnet.\n"
+    "\nWithout --watch, the command ends when all checks are done, after at most 15 seconds.\n"
+    "While the cluster is converging or a cause is undecided, it runs for up to 35 seconds. Each\n"
+    "ack consumes one retransmission of every broadcast that it carries.\n",
     addStatusOptions, configureStatus, runStatus};
 
 }  // namespace swimscope::cli

@@ -3,14 +3,13 @@
 namespace swimscope::cli {
 
 base::Duration oneShotTimeLimit(const diagnosis::ClusterStatus& status) {
-    if (status.hasUndecidedCause() || status.undecidedUntil) {
+    if (status.headline.health == diagnosis::Health::Converging || !status.pendingNodes.empty() ||
+        status.hasUndecidedCause() || status.undecidedUntil) {
         return kDiagnosisTimeLimit;
     }
-    // Failed polls, suspicions and probe requests precede the finding that reports them.
-    const diagnosis::VerdictCounts& counts = status.counts;
+    // Failed polls and probe requests precede the finding that reports them.
     const bool isFindingDue =
-        status.findings.empty() && (status.failedPollCount + counts.suspect + counts.disputed > 0 ||
-                                    !status.probeRequests.empty());
+        !status.headline.isAlarm() && (status.failedPollCount > 0 || !status.probeRequests.empty());
     return status.hasPendingCheck() || isFindingDue ? kCheckTimeLimit : base::Duration{};
 }
 

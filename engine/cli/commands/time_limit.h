@@ -6,9 +6,9 @@
 
 namespace swimscope::cli {
 
-/// Time limits of a one-shot `status` while checks are pending and while a cause or a
-/// disagreement is undecided. Each
-/// is one second below the documented limit, to leave time for the startup and the report.
+/// Time limits of a one-shot `status` while checks are pending, and while the cluster is converging
+/// or a cause is undecided. Each is one second below the documented limit, to leave time for the
+/// startup and the report.
 inline constexpr base::Duration kCheckTimeLimit = std::chrono::seconds(14);
 inline constexpr base::Duration kDiagnosisTimeLimit = std::chrono::seconds(34);
 

@@ -298,6 +298,7 @@ public:
     std::string operator()(const poller::PollerEvent&) { return {}; }
     std::string operator()(const events::StatusUpdated&) { return {}; }
     std::string operator()(const diagnosis::Change&) { return {}; }
+    std::string operator()(const diagnosis::FindingEvent&) { return {}; }
     std::string operator()(const diagnosis::SuspectedNode&) { return {}; }
     std::string operator()(const events::PollerMetrics&) { return {}; }
     std::string operator()(const events::PollingState&) { return {}; }

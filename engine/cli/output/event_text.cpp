@@ -107,6 +107,7 @@ struct EventLineWriter {
     // Poller and diagnosis events are printed by PollPrinter.
     EventLines operator()(const poller::PollerEvent&) const { return {}; }
     EventLines operator()(const diagnosis::Change&) const { return {}; }
+    EventLines operator()(const diagnosis::FindingEvent&) const { return {}; }
     EventLines operator()(const events::EndpointDiagnosed&) const { return {}; }
 };
 

@@ -20,7 +20,7 @@ std::string jsonString(std::string_view text);
 
 /// Start of every line that a command prints with --json. Increment the schema version when an
 /// event or key is removed or changes its meaning.
-inline constexpr const char* kJsonRecordPrefix = R"({"schema":1)";
+inline constexpr const char* kJsonRecordPrefix = R"({"schema":2)";
 
 /// Builds one JSON object on a single line. Fields appear in the order in which they are
 /// added.

@@ -150,31 +150,6 @@ const char* gossipKindName(poller::GossipKind kind) {
     return "user";
 }
 
-/// Returns the value of the "verdict" key in the JSON line for an address diagnosis. Some causes
-/// have a special name there. The others use the name of the cause.
-std::string_view diagnosisVerdictName(const diagnosis::EndpointDiagnosis& finding) {
-    if (finding.isHealthy()) {
-        return "healthy";
-    }
-    switch (*finding.cause) {
-        case diagnosis::CauseCode::Hung:
-            return "unresponsive";
-        case diagnosis::CauseCode::NoKey:
-            return "encrypted";
-        case diagnosis::CauseCode::PartlyEncrypted:
-            return "not-encrypted";
-        case diagnosis::CauseCode::VersionDiffers:
-            return "version-mismatch";
-        case diagnosis::CauseCode::NotMemberlist:
-            return "not-memberlist";
-        case diagnosis::CauseCode::BrokenOff:
-        case diagnosis::CauseCode::Busy:
-            return "partial";
-        default:
-            return diagnosis::causeName(*finding.cause);
-    }
-}
-
 std::string_view inboundStatusName(diagnosis::InboundStatus inbound) {
     switch (inbound) {
         case diagnosis::InboundStatus::NotRequested:
@@ -328,7 +303,7 @@ std::string diagnosisJson(const diagnosis::EndpointDiagnosis& finding, WallTime 
         evidence += item + '\n';
     }
     return beginLine("diagnosis", wall)
-        .add("verdict", diagnosisVerdictName(finding))
+        .add("verdict", finding.isHealthy() ? "healthy" : diagnosis::causeName(*finding.cause))
         .add("cause", finding.cause ? diagnosis::causeName(*finding.cause) : "")
         .add("address", finding.address.toString())
         .add("node", finding.node)

@@ -2,12 +2,21 @@
 
 #include <algorithm>
 
-#include "engine/cli/output/finding_feed.h"
 #include "engine/cli/output/poll_json.h"
 #include "engine/cli/output/poll_text.h"
 #include "engine/cli/output/status_json.h"
 
 namespace swimscope::cli {
+
+namespace {
+
+/// Maximum number of lines of findings, nodes and checks without --all. With the headline, the
+/// times and the blank lines, a report has fewer than 100.
+constexpr std::size_t kMaxReportLines = 90;
+/// Maximum number of pools, and of failed addresses, that are listed without --all.
+constexpr std::size_t kMaxReportItems = 3;
+
+}  // namespace
 
 std::string PollPrinter::handle(const events::EventRecord& record) {
     m_now = m_wall.removeJitter({record.instant, record.wallTime});
@@ -32,8 +41,11 @@ std::string PollPrinter::eventLines(const events::SessionEvent& event) const {
         return {};
     }
     if (const auto* update = std::get_if<events::StatusUpdated>(&event)) {
-        return formatFindingChanges(*m_results.status, *update->status, m_now, json, m_style) +
-               formatCoverageChanges(*update->status);
+        return formatStatusChange(*update->status);
+    }
+    if (const auto* revision = std::get_if<diagnosis::FindingEvent>(&event)) {
+        return json ? findingJson(*revision->finding, m_now)
+                    : findingEventText(*revision, m_now, m_style);
     }
     if (const auto* change = std::get_if<diagnosis::Change>(&event)) {
         return json ? changeJson(*change, m_now) : changeText(*change, m_now, m_style);
@@ -43,25 +55,24 @@ std::string PollPrinter::eventLines(const events::SessionEvent& event) const {
                                                                : "";
 }
 
-/// Returns the checks and pools of `status` if their state has changed. The texts of the checks are
-/// not compared, because they contain ages.
-std::string PollPrinter::formatCoverageChanges(const diagnosis::ClusterStatus& status) const {
+/// Returns a "status" line after a change. Text output reports only changed pools and the return to
+/// health, because findings and nodes have their own lines.
+std::string PollPrinter::formatStatusChange(const diagnosis::ClusterStatus& status) const {
     const diagnosis::ClusterStatus& before = *m_results.status;
-    std::vector<diagnosis::Check> changed = status.checks;
-    std::erase_if(changed, [&before](const diagnosis::Check& check) {
-        const auto old = std::ranges::find(before.checks, check.kind, &diagnosis::Check::kind);
-        return old != before.checks.end() && old->state == check.state;
-    });
+    const diagnosis::Headline& headline = status.headline;
     if (m_options.json) {
-        const bool isSame = changed.empty() && status.checks.size() == before.checks.size() &&
+        // The texts of the checks are not compared, because they contain ages.
+        const auto state = &diagnosis::Check::state;
+        const bool isSame = std::ranges::equal(status.checks, before.checks, {}, state, state) &&
                             status.pools == before.pools &&
-                            status.headline.healthy == before.headline.healthy;
+                            headline.health == before.headline.health &&
+                            (!headline.isAlarm() || headline.text == before.headline.text);
         return isSame ? "" : statusJson(status, m_now);
     }
     const std::string time = timeOfDay(m_now.wall) + " ";
     std::string text;
-    for (const diagnosis::Check& check : changed) {
-        text += time + checksText(std::span(&check, 1), m_style);
+    if (headline.isHealthy() && headline.health != before.headline.health) {
+        text = time + headlineText(headline, m_style);
     }
     for (const diagnosis::PoolSummary& pool : status.pools) {
         // Joins and leaves have their own lines, so a new node count is not reported.
@@ -134,21 +145,25 @@ std::string PollPrinter::reportJson() const {
     return text;
 }
 
-/// Returns the cluster headline, the subcommand's table and the findings.
+/// Returns the cluster headline, the findings, the subcommand's table and the checks.
 std::string PollPrinter::reportText() const {
     const diagnosis::ClusterStatus& status = *m_results.status;
     // If no member is known, the diagnosis of the seed addresses explains the failure.
     std::string text = status.members.empty() ? "" : headlineText(status.headline, m_style);
     const bool isStatus = m_options.subcommand == PollSubcommand::Status;
-    const std::string summary =
-        isStatus ? poolsText(status.pools) + checksText(status.checks, m_style) : "";
+    const std::string pools =
+        limitLines(poolsText(status.pools), isAbridged() ? kMaxReportItems : kNoLineLimit);
+    const std::string summary = isStatus ? pools + checksText(status.checks, m_style) : "";
     std::vector<diagnosis::Finding> findings = status.findings;
     if (status.members.empty()) {
         std::erase_if(findings, [this](const diagnosis::Finding& finding) {
             return m_explainedCauses.contains(finding.cause);
         });
     }
-    for (const std::string& part : {summary, tableText(), findingsText(findings, m_now, m_style)}) {
+    const std::string table = tableText();
+    const std::size_t room =
+        isAbridged() ? kMaxReportLines - countLines(table + summary) : kNoLineLimit;
+    for (const std::string& part : {findingsText(findings, m_now, m_style, room), table, summary}) {
         text += (text.empty() || part.empty() ? "" : "\n") + part;
     }
     if (isStatus && !m_options.interval && status.hasPendingCheck()) {
@@ -168,19 +183,20 @@ std::string PollPrinter::tableText() const {
         }
     } else if (subcommand == PollSubcommand::Status && !m_results.status->members.empty()) {
         const PingResults* pings = m_options.sendsPings() ? &m_results.pings : nullptr;
-        text = membersText(*m_results.status, m_now, pings, m_style);
+        text = membersText(*m_results.status, m_now, pings, m_style, m_options.showAll);
     } else if (subcommand == PollSubcommand::Connectivity && !m_results.links.empty()) {
         text = connectivityText(m_results.links, m_style);
     }
     // List the addresses that did not respond, unless their failure is explained elsewhere in the
     // output. That is the case if the address was diagnosed, and for the named members in `status`,
     // which reports each unreachable member as a finding.
+    std::string failures;
     for (const auto& [address, failure] : m_results.failures) {
         const bool explained = (subcommand == PollSubcommand::Status && !failure.name.empty()) ||
                                m_results.diagnosed.contains(address);
-        text += explained ? "" : gossipText(failure) + "\n";
+        failures += explained ? "" : gossipText(failure) + "\n";
     }
-    return text;
+    return text + limitLines(failures, isAbridged() ? kMaxReportItems : kNoLineLimit);
 }
 
 std::string PollPrinter::finish() {
@@ -206,7 +222,7 @@ bool PollPrinter::isResultComplete() const {
                    std::none_of(m_results.views.begin(), m_results.views.end(),
                                 [](const auto& entry) { return entry.second->partial; });
         case PollSubcommand::Connectivity:
-            return m_results.status->headline.healthy &&
+            return m_results.status->failedPollCount == 0 &&
                    std::all_of(
                        m_results.links.begin(), m_results.links.end(), [](const auto& entry) {
                            return entry.second.verdict == poller::LinkProbed::Verdict::Reachable;
@@ -219,11 +235,7 @@ bool PollPrinter::isResultComplete() const {
 }
 
 bool PollPrinter::isHealthy() const {
-    const auto& findings = m_results.status->findings;
-    const bool hasProblem = std::any_of(findings.begin(), findings.end(), [](const auto& finding) {
-        return finding.severity != diagnosis::Severity::Info;
-    });
-    return !hasProblem && m_complete;
+    return !m_results.status->headline.isAlarm() && m_complete;
 }
 
 }  // namespace swimscope::cli

@@ -12,7 +12,7 @@
 namespace swimscope::cli {
 
 /// Formats the events of a polling session as text or JSON. Each poll round ends with a report. A
-/// text report has the node table and the findings. A JSON report has one `verdict` line per node.
+/// text report has the findings and the node table. A JSON report has one `verdict` line per node.
 /// With `status --watch`, text output has one full report and then only changes.
 class PollPrinter {
 public:
@@ -38,12 +38,16 @@ public:
 
 private:
     std::string eventLines(const events::SessionEvent& event) const;
-    std::string formatCoverageChanges(const diagnosis::ClusterStatus& status) const;
+    std::string formatStatusChange(const diagnosis::ClusterStatus& status) const;
     std::string pollerJson(const poller::PollerEvent& event) const;
     bool isRepeatedResult(const poller::PollerEvent& event) const;
     std::string reportJson() const;
     std::string reportText() const;
     std::string tableText() const;
+    /// Returns true if the text report has a limited length.
+    bool isAbridged() const {
+        return m_options.subcommand == PollSubcommand::Status && !m_options.showAll;
+    }
     bool isResultComplete() const;
 
     const PollProgramOptions m_options;

@@ -12,10 +12,11 @@ namespace swimscope::cli {
 
 namespace {
 
-PollProgramOptions makeStatusOptions(bool json, bool isWatch) {
+PollProgramOptions makeStatusOptions(bool json, bool isWatch, bool showAll) {
     PollProgramOptions options;
     options.subcommand = PollSubcommand::Status;
     options.json = json;
+    options.showAll = showAll;
     if (isWatch) {
         options.interval = base::Duration{};
     }
@@ -55,7 +56,7 @@ std::string ReplayPrinter::formatGapsBefore(recording::WallTime time) {
 
 std::string ReplayPrinter::formatEvent(const events::EventRecord& record) {
     if (!m_session) {
-        m_session.emplace(makeStatusOptions(m_json, /*isWatch=*/true), m_style);
+        m_session.emplace(makeStatusOptions(m_json, /*isWatch=*/true, m_showAll), m_style);
     }
     std::string text = m_session->handle(record);
     const auto* polled = std::get_if<poller::PollerEvent>(&record.event);
@@ -81,9 +82,10 @@ std::string ReplayPrinter::finishSession() {
 }
 
 std::string formatReplayedStatus(std::span<const events::EventRecord> records,
-                                 recording::WallTime time, bool json, TextStyle style) {
+                                 recording::WallTime time, bool json, TextStyle style,
+                                 bool showAll) {
     // The JSON report of a watch has no findings, and the text of a single run advises --watch.
-    PollPrinter printer(makeStatusOptions(json, /*isWatch=*/!json), style);
+    PollPrinter printer(makeStatusOptions(json, /*isWatch=*/!json, showAll), style);
     for (const events::EventRecord& record : records) {
         printer.handle(record);
     }

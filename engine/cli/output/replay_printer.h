@@ -15,8 +15,8 @@ class ReplayPrinter {
 public:
     /// Takes the start of the recording and its observed periods, which must outlive the printer.
     ReplayPrinter(recording::WallTime start, std::span<const recording::TimeRange> observed,
-                  bool json, TextStyle style = {})
-        : m_periods(observed), m_start(start), m_json(json), m_style(style) {}
+                  bool json, TextStyle style = {}, bool showAll = false)
+        : m_periods(observed), m_start(start), m_json(json), m_style(style), m_showAll(showAll) {}
 
     std::string handle(const events::EventRecord& record);
     /// Returns the final output of a session. The next event starts a new session.
@@ -31,6 +31,7 @@ private:
     const recording::WallTime m_start;
     const bool m_json;
     const TextStyle m_style;
+    const bool m_showAll;
     std::optional<PollPrinter> m_session;
     /// True from the end of a poll round until the status that results from it.
     bool m_isReportDue = false;
@@ -39,6 +40,7 @@ private:
 
 /// Formats the status that the records of a seek to `time` end with, as `status` does.
 std::string formatReplayedStatus(std::span<const events::EventRecord> records,
-                                 recording::WallTime time, bool json, TextStyle style = {});
+                                 recording::WallTime time, bool json, TextStyle style = {},
+                                 bool showAll = false);
 
 }  // namespace swimscope::cli

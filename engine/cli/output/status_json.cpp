@@ -68,35 +68,47 @@ std::vector<JsonLine> candidatesJson(const std::vector<diagnosis::Candidate>& ca
 
 std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now) {
     const char* const cause = diagnosis::causeName(finding.cause);
+    std::vector<std::string> related;
+    for (const diagnosis::CauseCode code : finding.relatedCauses) {
+        related.emplace_back(diagnosis::causeName(code));
+    }
+    std::vector<JsonLine> stages;
+    for (const diagnosis::FindingStage& stage : finding.stages) {
+        stages.emplace_back()
+            .add("at", isoTime(now.toWallTime(finding.since + stage.offset)))
+            .add("text", stage.text.english());
+    }
     JsonLine json = beginLine("finding", now.wall);
-    json.add("cause", cause)
-        .add("kind", cause)
+    json.add("id", finding.id)
+        .add("state", diagnosis::findingStateName(finding.state))
+        .add("cause", cause)
+        .add("related", related)
         .add("severity", diagnosis::severityName(finding.severity))
         .add("subject", finding.subject)
         .add("text", finding.text.english())
         .add("evidence", base::english(finding.evidence))
         .addObjects("candidates", candidatesJson(finding.candidates))
+        .addObjects("stages", stages)
         .add("occurrences", std::uint64_t{finding.occurrences})
         .add("advice", finding.advice.english())
         .add("nodes", finding.nodes)
         .add("since", isoTime(now.toWallTime(finding.since)))
         .add("sinceBefore", finding.isStartTimeEstimated)
         .add("ageMs", base::toMilliseconds(now.instant - finding.since));
+    if (finding.isAcknowledged) {
+        json.add("acknowledged", true);
+    }
     if (!finding.until) {
         return json.finish();
     }
     const std::string until = isoTime(now.toWallTime(*finding.until));
     JsonLine resolved = beginLine("findingResolved", now.wall);
-    resolved.add("cause", cause)
-        .add("kind", cause)
+    resolved.add("id", finding.id)
+        .add("cause", cause)
         .add("subject", finding.subject)
-        .add("text", finding.text.english());
-    for (JsonLine* line : {&json, &resolved}) {
-        line->add("until", until);
-        if (finding.supersededBy) {
-            line->add("supersededBy", diagnosis::causeName(*finding.supersededBy));
-        }
-    }
+        .add("text", finding.text.english())
+        .add("until", until);
+    json.add("until", until).add("untilAfter", finding.isEndTimeEstimated);
     return json.finish() + resolved.finish();
 }
 
@@ -121,7 +133,8 @@ std::string statusJson(const diagnosis::ClusterStatus& status, const WallAnchor&
             .add("elections", std::uint64_t{pool.elections});
     }
     return beginLine("status", now.wall)
-        .add("healthy", status.headline.healthy)
+        .add("status", diagnosis::healthName(status.headline.health))
+        .add("healthy", status.headline.isHealthy())
         .add("text", status.headline.text.english())
         .add("skipped", std::uint64_t{status.skippedNodeCount})
         .addObjects("checks", checks)

@@ -1,7 +1,9 @@
 #include "engine/cli/output/status_text.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
+#include <set>
 #include <vector>
 
 #include "engine/apps/app_protocol.h"
@@ -9,22 +11,24 @@
 #include "engine/cli/output/poll_text.h"
 #include "engine/cli/output/text_table.h"
 #include "engine/diagnosis/formatting.h"
+#include "engine/recording/local_time.h"
 
 namespace swimscope::cli {
 
 namespace {
 
-/// Maximum number of disagreements listed. The rest are only counted.
-constexpr std::size_t kMaxListed = 50;
+/// Maximum numbers of nodes and of disagreements that are listed without --all.
+constexpr std::size_t kMaxNodeRows = 40;
+constexpr std::size_t kMaxDisagreements = 5;
 /// Width of the longest state name of a check, plus the column gap.
 constexpr std::size_t kCheckStateWidth = 13;
 
 /// Returns text such as "7 nodes: 4 alive, 2 dead, 1 disputed".
-std::string countsText(const diagnosis::VerdictCounts& counts, const char* deadName) {
+std::string countsText(const diagnosis::VerdictCounts& counts) {
     std::string text;
     for (const auto& [count, name] :
          {std::pair(counts.alive, "alive"), std::pair(counts.suspect, "suspect"),
-          std::pair(counts.dead, deadName), std::pair(counts.left, "left"),
+          std::pair(counts.dead, "dead"), std::pair(counts.left, "left"),
           std::pair(counts.disputed, "disputed"), std::pair(counts.unknown, "unknown")}) {
         if (count > 0) {
             text += (text.empty() ? ": " : ", ") + std::to_string(count) + " " + name;
@@ -35,10 +39,12 @@ std::string countsText(const diagnosis::VerdictCounts& counts, const char* deadN
 }
 
 /// Returns "since 03:12:07", or "since before 03:12:07" if the condition may have begun earlier
-/// than `since`.
+/// than `since`. An old time includes the date.
 std::string formatSinceTime(base::Instant since, bool isUpperBound, const WallAnchor& now) {
+    const bool isOld = now.instant - since > std::chrono::hours(12);
+    const auto time = std::chrono::floor<std::chrono::milliseconds>(now.toWallTime(since));
     return (isUpperBound ? "since before " : "since ") +
-           timeOfDay(now.toWallTime(since)).substr(0, 8);
+           recording::formatLocalTime(time, isOld ? "%Y-%m-%d %H:%M:%S" : "%H:%M:%S");
 }
 
 Color severityColor(diagnosis::Severity severity) {
@@ -68,9 +74,8 @@ Color verdictColor(const diagnosis::NodeVerdict& verdict) {
     }
 }
 
-TableCell verdictCell(const diagnosis::NodeVerdict& verdict, const char* deadName) {
-    const bool isDead = verdict.verdict == diagnosis::Verdict::Dead;
-    return {std::string(isDead ? deadName : diagnosis::verdictName(verdict.verdict)) +
+TableCell verdictCell(const diagnosis::NodeVerdict& verdict) {
+    return {std::string(diagnosis::verdictName(verdict.verdict)) +
                 (verdict.disputed ? ", disputed" : "") + (verdict.indirect ? ", unverified" : ""),
             verdictColor(verdict)};
 }
@@ -106,11 +111,11 @@ std::string rttText(const diagnosis::MemberStatus& member, const PingResults& pi
 
 /// Leaves the SINCE cell empty if `now` is null, and the RTT cell if `pings` is null.
 TableRow makeRow(const diagnosis::MemberStatus& member, const WallAnchor* now,
-                 const PingResults* pings, const char* deadName) {
+                 const PingResults* pings) {
     const apps::MemberRole role = agentRole(*member.role());
     return {printableName(member.name()),
             member.address().ip.empty() ? "?" : member.address().toString(),
-            verdictCell(member.nodeVerdict(), deadName),
+            verdictCell(member.nodeVerdict()),
             printable(role.role),
             printable(role.version),
             printable(role.datacenter),
@@ -148,56 +153,137 @@ std::string disagreementText(const diagnosis::ClusterStatus& status, std::size_t
     return printableName(views.members()[member]) + ": " + text + "\n";
 }
 
+/// Returns the members in the order of the table. Without `includeHealthy`, omits each member that
+/// is alive or has left, unless the member is disputed or a culprit.
+std::vector<const diagnosis::MemberStatus*> selectMembers(const diagnosis::ClusterStatus& status,
+                                                          bool includeHealthy) {
+    std::set<std::string_view> culprits(status.pendingNodes.begin(), status.pendingNodes.end());
+    for (const diagnosis::Finding& finding : status.findings) {
+        if (finding.severity != diagnosis::Severity::Info) {
+            std::copy_n(finding.nodes.begin(), std::min(finding.culpritCount, finding.nodes.size()),
+                        std::inserter(culprits, culprits.end()));
+        }
+    }
+    std::vector<const diagnosis::MemberStatus*> members;
+    std::vector<const diagnosis::MemberStatus*> healthy;
+    for (const diagnosis::MemberStatus& member : status.members) {
+        const bool isNormal = member.verdict() == diagnosis::Verdict::Alive ||
+                              member.verdict() == diagnosis::Verdict::Left;
+        if (!isNormal || member.nodeVerdict().disputed || culprits.contains(member.name())) {
+            members.push_back(&member);
+        } else if (includeHealthy) {
+            healthy.push_back(&member);
+        }
+    }
+    const auto rank = [](const auto* member) { return sortRank(member->nodeVerdict()); };
+    std::ranges::stable_sort(members, {}, rank);
+    std::ranges::stable_sort(healthy, {}, rank);
+    members.insert(members.end(), healthy.begin(), healthy.end());
+    return members;
+}
+
+std::string omissionText(std::size_t count, const std::string& noun) {
+    return std::to_string(count) + " " + noun + (count == 1 ? "" : "s") +
+           " not shown (use --all)\n";
+}
+
+/// Starts with the severity of an active finding, and otherwise with the state.
+std::string findingTitleText(const diagnosis::Finding& finding, const WallAnchor& now,
+                             const TextStyle& style) {
+    std::string text =
+        style.colored(diagnosis::severityName(finding.severity), severityColor(finding.severity));
+    if (finding.state != diagnosis::FindingState::Active) {
+        text = style.colored(diagnosis::findingStateName(finding.state),
+                             finding.until ? Color::Green : Color::Default);
+    }
+    text += std::string(" ") + diagnosis::causeName(finding.cause) + " ";
+    if (finding.until) {
+        const bool isLowerBound = finding.isStartTimeEstimated || finding.isEndTimeEstimated;
+        text += (isLowerBound ? "after at least " : "after ") +
+                base::formatDuration(*finding.until - finding.since).english();
+    } else {
+        text += formatSinceTime(finding.since, finding.isStartTimeEstimated, now);
+    }
+    if (finding.occurrences > 1) {
+        text += " (" + std::to_string(finding.occurrences) + " occurrences)";
+    }
+    return text + ": " + printable(finding.text.english()) + "\n";
+}
+
+std::string findingDetailsText(const diagnosis::Finding& finding) {
+    if (finding.state == diagnosis::FindingState::Recovering && !finding.stages.empty()) {
+        return "    " + printable(finding.stages.back().text.english()) + "\n";
+    }
+    std::string text;
+    for (const std::string& line : base::english(finding.evidence)) {
+        text += "    " + printable(line) + "\n";
+    }
+    return text + candidatesText(finding.candidates);
+}
+
 }  // namespace
 
+std::size_t countLines(std::string_view text) {
+    return static_cast<std::size_t>(std::ranges::count(text, '\n'));
+}
+
+std::string limitLines(const std::string& text, std::size_t limit) {
+    const std::size_t count = countLines(text);
+    if (count <= limit) {
+        return text;
+    }
+    std::size_t end = 0;
+    for (std::size_t i = 0; i < limit; ++i) {
+        end = text.find('\n', end) + 1;
+    }
+    return text.substr(0, end) + omissionText(count - limit, "similar line");
+}
+
 std::string headlineText(const diagnosis::Headline& headline, const TextStyle& style) {
-    const Color color = headline.healthy ? Color::Green : severityColor(headline.severity);
-    return headline.text.empty() ? ""
-                                 : style.colored(printable(headline.text.english()), color) + "\n";
+    Color color = headline.isHealthy() ? Color::Green : Color::Default;
+    std::string text = printable(headline.text.english());
+    if (headline.isAlarm()) {
+        color = headline.health == diagnosis::Health::Critical ? Color::Red : Color::Yellow;
+        text = diagnosis::formatHealth(headline.health).english() + ": " + text;
+    }
+    return text.empty() ? "" : style.colored(text, color) + "\n";
 }
 
 std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor& now,
-                        const PingResults* pings, const TextStyle& style) {
-    std::vector<const diagnosis::MemberStatus*> members;
-    std::string disagreements;
-    std::size_t more = 0;
-    for (std::size_t i = 0; i < status.members.size(); ++i) {
-        members.push_back(&status.members[i]);
-        const std::string line = disagreementText(status, i);
-        if (!line.empty() && more++ < kMaxListed) {
-            disagreements += line;
-        }
+                        const PingResults* pings, const TextStyle& style, bool showAll) {
+    auto members = selectMembers(status, showAll || status.members.size() <= kMaxNodeRows);
+    const bool isTruncated = !showAll && members.size() > kMaxNodeRows;
+    if (isTruncated) {
+        members.resize(kMaxNodeRows);
     }
-    if (more > kMaxListed) {
-        disagreements +=
-            "and " + std::to_string(more - kMaxListed) + " more nodes with inconsistent states\n";
-    }
-    std::stable_sort(members.begin(), members.end(), [](const auto* a, const auto* b) {
-        return sortRank(a->nodeVerdict()) < sortRank(b->nodeVerdict());
-    });
     // The SINCE column shows when each member entered its state. Omit it if that time is
     // unknown for all members, as is the case after a single poll.
     const bool anyOnsetKnown = std::any_of(members.begin(), members.end(), [](const auto* member) {
         return !member->isStartTimeEstimated();
     });
-    const char* const deadName = status.callsDeadNodesFailed() ? "failed" : "dead";
     std::vector<TableRow> rows{
         {"NODE", "ADDRESS", "VERDICT", "TYPE", "VERSION", "DC", "AGREE", "RTT", "SINCE", "TAGS"}};
     for (const diagnosis::MemberStatus* member : members) {
-        rows.push_back(makeRow(*member, anyOnsetKnown ? &now : nullptr, pings, deadName));
+        rows.push_back(makeRow(*member, anyOnsetKnown ? &now : nullptr, pings));
     }
-    return countsText(status.counts, deadName) +
-           formatTable(rows, style, {"TAGS", "SINCE", "VERSION", "DC", "RTT", "TYPE", "AGREE"}) +
-           (disagreements.empty() ? "" : "\n") + disagreements;
+    std::string text = countsText(status.counts);
+    if (!members.empty()) {
+        text +=
+            formatTable(rows, style, {"TAGS", "SINCE", "VERSION", "DC", "RTT", "TYPE", "AGREE"});
+    }
+    if (const std::size_t omitted = status.members.size() - members.size(); omitted > 0) {
+        text += omissionText(omitted, isTruncated ? "more node" : "unaffected node");
+    }
+    std::string disagreements;
+    for (std::size_t i = 0; i < status.members.size(); ++i) {
+        disagreements += disagreementText(status, i);
+    }
+    return text + (disagreements.empty() ? "" : "\n") +
+           limitLines(disagreements, showAll ? kNoLineLimit : kMaxDisagreements);
 }
 
 std::string changeText(const diagnosis::Change& change, const WallAnchor& now,
                        const TextStyle& style) {
-    using Kind = diagnosis::Change::Kind;
-    if (change.kind == Kind::FindingBegan || change.kind == Kind::FindingEnded ||
-        change.kind == Kind::FindingSuperseded) {
-        return {};
-    }
     const std::string text = change.newcomers.empty()
                                  ? printable(change.text.english())
                                  : std::to_string(change.newcomers.size()) + " nodes joined";
@@ -233,25 +319,42 @@ std::string candidatesText(std::span<const diagnosis::Candidate> candidates) {
 }
 
 std::string findingsText(std::span<const diagnosis::Finding> findings, const WallAnchor& now,
-                         const TextStyle& style) {
+                         const TextStyle& style, std::size_t maxLines) {
+    // Titles and advice take at most half of the lines, and two lines report the omissions.
+    const std::size_t shown = std::min(findings.size(), maxLines / 4);
+    std::size_t usedLines = 2 * shown + 2;
+    std::size_t omittedLines = 0;
     std::string text;
-    for (const diagnosis::Finding& finding : findings) {
-        text +=
-            style.colored(diagnosis::severityName(finding.severity),
-                          severityColor(finding.severity)) +
-            " " + diagnosis::causeName(finding.cause) + " " +
-            formatSinceTime(finding.since, finding.isStartTimeEstimated, now) +
-            (finding.occurrences > 1 ? " (" + std::to_string(finding.occurrences) + " occurrences)"
-                                     : "") +
-            ": " + printable(finding.text.english()) + "\n";
-        for (const std::string& line : base::english(finding.evidence)) {
-            text += "    " + printable(line) + "\n";
+    for (const diagnosis::Finding& finding : findings.first(shown)) {
+        text += findingTitleText(finding, now, style);
+        const std::string details = findingDetailsText(finding);
+        usedLines += countLines(details);
+        if (usedLines <= maxLines) {
+            text += details;
+        } else {
+            omittedLines += countLines(details);
         }
-        text += candidatesText(finding.candidates);
         text +=
             finding.advice.empty() ? "" : "    -> " + printable(finding.advice.english()) + "\n";
     }
-    return text;
+    if (shown < findings.size()) {
+        text += omissionText(findings.size() - shown, "more finding");
+    }
+    return text + (omittedLines > 0 ? omissionText(omittedLines, "evidence line") : "");
+}
+
+std::string findingEventText(const diagnosis::FindingEvent& event, const WallAnchor& now,
+                             const TextStyle& style) {
+    using Kind = diagnosis::FindingEvent::Kind;
+    if (event.kind == Kind::Changed && !event.hasNewStage) {
+        return {};
+    }
+    const diagnosis::Finding& finding = *event.finding;
+    // The evidence and the advice of a relapse were printed at the first occurrence.
+    const bool isRelapse = event.kind == Kind::Began && finding.occurrences > 1;
+    return timeOfDay(now.wall) + " " +
+           (isRelapse || event.kind == Kind::Ended ? findingTitleText(finding, now, style)
+                                                   : findingsText({&finding, 1}, now, style));
 }
 
 }  // namespace swimscope::cli

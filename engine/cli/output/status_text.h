@@ -1,5 +1,6 @@
 #pragma once
 
+#include <limits>
 #include <map>
 #include <optional>
 #include <span>
@@ -15,12 +16,20 @@ namespace swimscope::cli {
 /// RTT of the latest UDP ping by node name, or nullopt if that ping got no ack.
 using PingResults = std::map<std::string, std::optional<base::Duration>, std::less<>>;
 
+inline constexpr std::size_t kNoLineLimit = std::numeric_limits<std::size_t>::max();
+
+std::size_t countLines(std::string_view text);
+/// Returns the first `limit` lines, followed by a line with the number of omitted ones.
+std::string limitLines(const std::string& text, std::size_t limit);
+
 /// Formats the one-line summary of the cluster. Empty if there is none.
 std::string headlineText(const diagnosis::Headline& headline, const TextStyle& style);
 /// Formats the member counts by verdict, a table of members with the most severe first, and the
-/// states on which observers disagree. The table has an RTT column if `pings` is given.
+/// states on which observers disagree. The table has an RTT column if `pings` is given. Unless
+/// `showAll` is set, the table has at most 40 rows, and a larger cluster's healthy nodes have none.
 std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor& now,
-                        const PingResults* pings = nullptr, const TextStyle& style = {});
+                        const PingResults* pings = nullptr, const TextStyle& style = {},
+                        bool showAll = false);
 /// Formats one line per pool, with its application, datacenters, servers and leader.
 std::string poolsText(std::span<const diagnosis::PoolSummary> pools);
 /// Formats one line per check, starting with its state.
@@ -28,11 +37,14 @@ std::string checksText(std::span<const diagnosis::Check> checks, const TextStyle
 /// Formats one indented line per candidate cause, with the check that would decide.
 std::string candidatesText(std::span<const diagnosis::Candidate> candidates);
 /// Formats one line per finding, followed by its evidence, candidates and advice. Empty if there
-/// are no findings.
+/// are no findings. To fit into `maxLines`, later findings lose their details or are only counted.
 std::string findingsText(std::span<const diagnosis::Finding> findings, const WallAnchor& now,
-                         const TextStyle& style = {});
-/// Formats a change as a line with its time. Empty for the change of a finding, which
-/// formatFindingChanges() covers.
+                         const TextStyle& style = {}, std::size_t maxLines = kNoLineLimit);
+/// Formats the beginning, a new stage or the end of a finding, with the time. Empty for any other
+/// revision.
+std::string findingEventText(const diagnosis::FindingEvent& event, const WallAnchor& now,
+                             const TextStyle& style = {});
+/// Formats a change as a line with its time.
 std::string changeText(const diagnosis::Change& change, const WallAnchor& now,
                        const TextStyle& style);
 

@@ -81,7 +81,7 @@ public:
         while (const auto line = nextLine()) {
             const json object = json::parse(*line, nullptr, /*allow_exceptions=*/false);
             EXPECT_TRUE(!object.is_object() || object.contains("at")) << *line;
-            EXPECT_TRUE(!object.is_object() || line->starts_with(R"({"schema":1,)")) << *line;
+            EXPECT_TRUE(!object.is_object() || line->starts_with(R"({"schema":2,)")) << *line;
             if (object.is_object() && object["event"] == event) {
                 return object;
             }

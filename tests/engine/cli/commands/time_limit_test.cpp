@@ -20,10 +20,17 @@ TEST(OneShotTimeLimit, WaitsForARecheckThatARuleRequested) {
     EXPECT_EQ(oneShotTimeLimit(status), kDiagnosisTimeLimit);
 }
 
+TEST(OneShotTimeLimit, WaitsWhileTheClusterConverges) {
+    diagnosis::ClusterStatus status;
+    status.headline.health = diagnosis::Health::Converging;
+    EXPECT_EQ(oneShotTimeLimit(status), kDiagnosisTimeLimit);
+}
+
 TEST(OneShotTimeLimit, WaitsForTheFindingAndThenForItsCause) {
     diagnosis::ClusterStatus status;
     status.failedPollCount = 1;
     EXPECT_EQ(oneShotTimeLimit(status), kCheckTimeLimit);
+    status.headline.health = diagnosis::Health::Warning;
     status.findings.emplace_back().candidates = {{diagnosis::CauseCode::Hung, {}}};
     EXPECT_EQ(oneShotTimeLimit(status), kDiagnosisTimeLimit);
     status.findings.back().candidates.clear();

@@ -114,7 +114,7 @@ TEST(PollOptions, RejectsRemovedOptions) {
     for (const char* option : {"--dialect=serf", "--everywhere", "--find-lost"}) {
         EXPECT_EQ(parse({"a", option}).exitCode, 2) << option;
     }
-    for (const char* option : {"--app=serf", "--state-file=file", "--any-subnet"}) {
+    for (const char* option : {"--app=serf", "--expect=3", "--any-subnet"}) {
         EXPECT_TRUE(parse({"a", option}).options) << option;
     }
 }

@@ -33,7 +33,7 @@ TEST(LabNodePrinter, PrintsOnlyChangedNodes) {
     EXPECT_EQ(nodes.formatChanges(frame), "");
     frame.nodes[0].truth = session::HostStatus::Paused;
     const auto line = nlohmann::json::parse(nodes.formatChanges(frame));
-    EXPECT_EQ(line["schema"], 1);
+    EXPECT_EQ(line["schema"], 2);
     EXPECT_EQ(line["event"], "labNode");
     EXPECT_EQ(line["node"], "n-0001");
     EXPECT_EQ(line["actualState"], "paused");

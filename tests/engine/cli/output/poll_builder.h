@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "engine/cli/output/wall_time.h"
+#include "engine/diagnosis/headline.h"
 #include "engine/events/event_record.h"
 #include "engine/poller/event.h"
 
@@ -33,6 +34,7 @@ inline events::EventRecord recordAt(std::chrono::seconds at, events::SessionEven
 
 inline diagnosis::Finding makeFinding(diagnosis::Severity severity = diagnosis::Severity::Warning) {
     diagnosis::Finding finding;
+    finding.id = "0badcafe";
     finding.cause = diagnosis::CauseCode::Partition;
     finding.severity = severity;
     finding.subject = "a|b";
@@ -75,7 +77,7 @@ inline diagnosis::ClusterStatus makeStatus(const std::vector<diagnosis::MemberSt
         status.members.append(member);
     }
     status.matrix.computeSummaries();
-    status.headline.healthy = true;
+    status.headline.health = diagnosis::Health::Healthy;
     return status;
 }
 
@@ -87,6 +89,7 @@ inline events::StatusUpdated statusUpdate(std::vector<diagnosis::Finding> findin
     diagnosis::ClusterStatus status = makeStatus({});
     status.at = base::Instant(std::chrono::seconds(3));
     status.findings = std::move(findings);
+    status.headline = diagnosis::makeHeadline(status);
     return statusUpdate(std::move(status));
 }
 

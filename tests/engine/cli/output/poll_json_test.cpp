@@ -20,7 +20,7 @@ std::vector<json> parseLines(const std::string& text) {
     std::vector<json> all;
     std::istringstream in(text);
     for (std::string line; std::getline(in, line);) {
-        EXPECT_TRUE(line.starts_with(R"({"schema":1,)")) << line;
+        EXPECT_TRUE(line.starts_with(R"({"schema":2,)")) << line;
         all.push_back(json::parse(line));
         EXPECT_TRUE(all.back().contains("event"));
         EXPECT_EQ(all.back()["at"], "1970-01-01T00:00:01.500Z");
@@ -114,9 +114,9 @@ TEST(PollJson, DiagnosisMapsCausesToVerdictNames) {
     using diagnosis::CauseCode;
     const std::pair<std::optional<CauseCode>, const char*> all[] = {
         {std::nullopt, "healthy"},
-        {CauseCode::Hung, "unresponsive"},
-        {CauseCode::NoKey, "encrypted"},
-        {CauseCode::VersionDiffers, "version-mismatch"},
+        {CauseCode::Hung, "hung"},
+        {CauseCode::NoKey, "no-key"},
+        {CauseCode::VersionDiffers, "version-differs"},
         {CauseCode::NotMemberlist, "not-memberlist"},
         {CauseCode::TcpBlocked, "tcp-blocked"}};
     for (const auto& [cause, word] : all) {

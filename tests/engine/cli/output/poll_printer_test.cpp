@@ -28,6 +28,13 @@ events::EventRecord findingsRecord(std::vector<diagnosis::Finding> findings) {
     return recordAt(3s, statusUpdate(std::move(findings)));
 }
 
+using EventKind = diagnosis::FindingEvent::Kind;
+
+events::EventRecord findingRecord(EventKind kind, const diagnosis::Finding& finding,
+                                  bool hasNewStage = false) {
+    return recordAt(3s, diagnosis::FindingEvent{kind, finding, hasNewStage});
+}
+
 /// Returns a status update in which a is alive and b has the given verdict.
 events::EventRecord verdictRecord(diagnosis::Verdict verdict) {
     return recordAt(3s, statusUpdate(makeStatus({makeMember("a", {diagnosis::Verdict::Alive}),
@@ -75,11 +82,18 @@ TEST(PollPrinter, WatchPrintsOnlyChangesAfterFirstReport) {
     EXPECT_EQ(printer.handle(verdictRecord(diagnosis::Verdict::Dead)), "");
     EXPECT_TRUE(printer.handle(recordAt(3s, died)).ends_with("b is dead\n"));
     diagnosis::Finding finding = makeFinding();
-    EXPECT_NE(printer.handle(findingsRecord({finding})).find("Group 1"), std::string::npos);
-    finding.nodes.push_back("c");
-    EXPECT_EQ(printer.handle(findingsRecord({finding})), "");
-    finding.text = base::verbatim("3 groups");
-    EXPECT_TRUE(printer.handle(findingsRecord({finding})).ends_with("updated: 3 groups\n"));
+    const auto print = [&](EventKind kind, bool hasNewStage) {
+        return printer.handle(findingRecord(kind, finding, hasNewStage));
+    };
+    EXPECT_NE(print(EventKind::Began, true).find("Group 1"), std::string::npos);
+    EXPECT_EQ(print(EventKind::Changed, false), "");
+    finding.advice = base::verbatim("Check the router.");
+    EXPECT_TRUE(print(EventKind::Changed, true).ends_with("-> Check the router.\n"));
+    finding.state = diagnosis::FindingState::Resolved;
+    finding.until = base::Instant(3s);
+    finding.isEndTimeEstimated = true;
+    EXPECT_NE(print(EventKind::Ended, true).find(" resolved partition after at least 3"),
+              std::string::npos);
     EXPECT_EQ(endRound(printer), "");
 }
 
@@ -97,24 +111,13 @@ TEST(PollPrinter, JsonStreamsViewsAndFindings) {
               std::string::npos);
     EXPECT_NE(printer.handle(viewRecord(wire::NodeState::Alive)).find("\"member\""),
               std::string::npos);
-    EXPECT_NE(printer.handle(findingsRecord({makeFinding()})).find("\"finding\""),
-              std::string::npos);
-    EXPECT_EQ(printer.handle(findingsRecord({makeFinding()})), "");
+    for (const auto kind : {EventKind::Began, EventKind::Restored, EventKind::Changed}) {
+        EXPECT_NE(printer.handle(findingRecord(kind, makeFinding())).find(R"("id":"0badcafe")"),
+                  std::string::npos);
+    }
     EXPECT_EQ(endRound(printer), "");
-    EXPECT_NE(printer.handle(findingsRecord({})).find("\"findingResolved\""), std::string::npos);
-    EXPECT_TRUE(printer.isHealthy());
     printer.handle(verdictRecord(diagnosis::Verdict::Dead));
     EXPECT_NE(endRound(printer).find("\"verdict\":\"dead\""), std::string::npos);
-}
-
-TEST(PollPrinter, ChangedEvidenceDoesNotRepeatFinding) {
-    PollPrinter printer(printerOptions(PollSubcommand::Status, true, true));
-    diagnosis::Finding finding = makeFinding();
-    EXPECT_NE(printer.handle(findingsRecord({finding})), "");
-    finding.evidence = {base::verbatim("16 pings were lost")};
-    EXPECT_EQ(printer.handle(findingsRecord({finding})), "");
-    finding.nodes.push_back("c");
-    EXPECT_NE(printer.handle(findingsRecord({finding})).find("16 pings"), std::string::npos);
 }
 
 TEST(PollPrinter, PrintsChangesOnlyWhenStreaming) {
@@ -216,18 +219,6 @@ TEST(PollPrinter, GossipOptionStreamsGossipAndEndsWithTraffic) {
     EXPECT_NE(asJson.handle(gossipRecord()).find(R"("event":"gossip")"), std::string::npos);
 }
 
-TEST(FindingFeed, PrintsActiveAndResolvedFindingsAsText) {
-    const auto healthy = statusUpdate(makeStatus({})).status;
-    const auto partitioned = statusUpdate(std::vector{makeFinding()}).status;
-    const WallAnchor now{base::Instant(3s), {}};
-    EXPECT_NE(
-        formatFindingChanges(*healthy, *partitioned, now, /*json=*/false).find("Network partition"),
-        std::string::npos);
-    EXPECT_NE(formatFindingChanges(*partitioned, *healthy, now, /*json=*/false)
-                  .find("resolved: Network partition"),
-              std::string::npos);
-}
-
 TEST(FindingFeed, AbbreviatesTheExplanationOfAnActiveFinding) {
     diagnosis::Finding finding = makeFinding();
     finding.cause = diagnosis::CauseCode::NoKey;
@@ -236,7 +227,7 @@ TEST(FindingFeed, AbbreviatesTheExplanationOfAnActiveFinding) {
     const std::string line = "refused: No key is configured. Set the key.\n";
     FindingFeed feed(/*json=*/false);
     EXPECT_EQ(feed.abbreviate(line), line);
-    feed.update(statusUpdate(std::vector{finding}).status, {});
+    feed.setStatus(statusUpdate(std::vector{finding}).status);
     EXPECT_EQ(feed.abbreviate(line), "refused: See the finding no-key.\n");
 }
 
@@ -250,30 +241,6 @@ TEST(PollPrinter, ListsUnresponsiveNodes) {
     const std::string text = endRound(printer);
     EXPECT_NE(text.find("a -> b"), std::string::npos);
     EXPECT_NE(text.find("b: refused"), std::string::npos);
-}
-
-TEST(FindingChanges, RepeatsAFindingWhoseAdviceOrSeverityChanged) {
-    diagnosis::ClusterStatus before;
-    before.findings = {makeFinding()};
-    diagnosis::ClusterStatus now = before;
-    now.findings[0].advice = base::verbatim("Do not remove it.");
-    EXPECT_TRUE(formatFindingChanges(before, now, {}, false).ends_with("-> Do not remove it.\n"));
-    before = now;
-    now.findings[0].severity = diagnosis::Severity::Info;
-    EXPECT_NE(formatFindingChanges(before, now, {}, false).find(" info "), std::string::npos);
-}
-
-TEST(FindingChanges, NamesTheSuccessorOfASupersededFinding) {
-    diagnosis::ClusterStatus before;
-    before.findings = {makeFinding()};
-    diagnosis::ClusterStatus now;
-    now.resolvedFindings = before.findings;
-    now.resolvedFindings[0].supersededBy = diagnosis::CauseCode::NoQuorum;
-    EXPECT_NE(formatFindingChanges(before, now, {}, false).find(" superseded by no-quorum: "),
-              std::string::npos);
-    const std::string jsonLine = formatFindingChanges(before, now, {}, true);
-    EXPECT_NE(jsonLine.find(R"("supersededBy":"no-quorum")"), std::string::npos);
-    EXPECT_NE(jsonLine.find(R"("until":)"), std::string::npos);
 }
 
 TEST(PollPrinter, OneShotStatusReportsThatChecksWerePending) {

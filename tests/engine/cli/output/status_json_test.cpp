@@ -20,7 +20,7 @@ std::vector<json> lines(const std::string& text) {
     std::vector<json> all;
     std::istringstream in(text);
     for (std::string line; std::getline(in, line);) {
-        EXPECT_TRUE(line.starts_with(R"({"schema":1,)")) << line;
+        EXPECT_TRUE(line.starts_with(R"({"schema":2,)")) << line;
         all.push_back(json::parse(line));
         EXPECT_EQ(all.back()["at"], "1970-01-01T00:01:40.000Z");
     }
@@ -78,10 +78,16 @@ TEST(StatusJson, PrintsVerdictsOnlyForUpdatedMembers) {
 TEST(StatusJson, FindingIncludesCauseAndStartTime) {
     diagnosis::Finding finding = makeFinding();
     finding.since = base::Instant(7s);
+    finding.relatedCauses = {diagnosis::CauseCode::NoQuorum};
+    finding.stages = {{1s, base::verbatim("Split")}};
+    finding.candidates = {{diagnosis::CauseCode::Hung, base::verbatim("a TCP ping")}};
     auto output = lines(findingJson(finding, kNow));
     ASSERT_EQ(output.size(), 1u);
     EXPECT_EQ(output[0]["cause"], "partition");
-    EXPECT_EQ(output[0]["kind"], "partition");
+    EXPECT_EQ(output[0]["state"], "active");
+    EXPECT_EQ(output[0]["related"], json::array({"no-quorum"}));
+    EXPECT_EQ(output[0]["stages"].dump(), R"([{"at":"1970-01-01T00:01:38.000Z","text":"Split"}])");
+    EXPECT_EQ(output[0]["candidates"].dump(), R"([{"cause":"hung","check":"a TCP ping"}])");
     EXPECT_EQ(output[0]["severity"], "warning");
     EXPECT_EQ(output[0]["text"], "Network partition");
     EXPECT_EQ(output[0]["evidence"], (json{"Group 1: a", "Group 2: b"}));

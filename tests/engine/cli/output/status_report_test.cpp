@@ -16,15 +16,32 @@ protected:
         m_status.checks = {{Check::Kind::Udp, Check::State::Pending, base::verbatim("UDP")},
                            {Check::Kind::Raft, Check::State::NotChecked, base::verbatim("Raft")}};
     }
-    static PollPrinter makePrinter(bool asJson, std::optional<base::Duration> interval = {}) {
+    static PollPrinter makePrinter(bool asJson, std::optional<base::Duration> interval = {},
+                                   bool showAll = false) {
         PollProgramOptions options;
         options.subcommand = PollSubcommand::Status;
         options.json = asJson;
         options.interval = interval;
+        options.showAll = showAll;
         return PollPrinter(options);
     }
     std::string update(PollPrinter& printer) const {
         return printer.handle(recordAt(std::chrono::seconds(3), statusUpdate(m_status)));
+    }
+    std::string report(bool showAll = false) const {
+        PollPrinter printer = makePrinter(/*asJson=*/false, {}, showAll);
+        update(printer);
+        return printer.finish();
+    }
+    /// Creates the nodes n1000, n1001 and so on, the dead ones first.
+    void setNodes(int count, int dead) {
+        std::vector<diagnosis::MemberStatus> members;
+        for (int i = 0; i < count; ++i) {
+            members.push_back(
+                makeMember("n" + std::to_string(1000 + i),
+                           {i < dead ? diagnosis::Verdict::Dead : diagnosis::Verdict::Alive}));
+        }
+        m_status = makeStatus(members);
     }
     diagnosis::Finding& addSymptom() {
         diagnosis::Finding& finding = m_status.findings.emplace_back(makeFinding());
@@ -46,8 +63,7 @@ TEST_F(StatusReport, TextHasPoolsChecksAndCandidates) {
     for (const char* part :
          {"Consul LAN pool, datacenter dc1: 2 nodes, 1 of 3 servers alive",
           "last announced leader a, 2 elections\n", "pending      UDP\nnot-checked  Raft\n",
-          "1 alive, 1 failed\n", "(3 occurrences)",
-          "Possible cause: mtu (deciding check: padded pings)\n"}) {
+          "1 alive, 1 dead\n", "(3 occurrences)", "Possible cause: ", "padded pings"}) {
         EXPECT_NE(text.find(part), std::string::npos) << part << " is missing in\n" << text;
     }
 }
@@ -71,14 +87,41 @@ TEST_F(StatusReport, WatchRepeatsTheStatusOnlyIfAStateChanges) {
     EXPECT_EQ(nlohmann::json::parse(update(printer))["checks"][0]["state"], "checked");
 }
 
-TEST_F(StatusReport, ChangedCandidatesRepeatTheFinding) {
-    PollPrinter printer = makePrinter(/*asJson=*/true, std::chrono::seconds(1));
-    diagnosis::Finding& finding = addSymptom();
+TEST_F(StatusReport, TextWatchOmitsChecks) {
+    PollPrinter printer = makePrinter(/*asJson=*/false, std::chrono::seconds(1));
     update(printer);
-    finding.candidates.pop_back();
-    const auto line = nlohmann::json::parse(update(printer));
-    EXPECT_EQ(line["candidates"].dump(), R"([{"cause":"hung","check":"a TCP ping"}])");
-    EXPECT_EQ(line["occurrences"], 3);
+    printer.finishRound();
+    m_status.checks.front().state = Check::State::Checked;
+    EXPECT_EQ(update(printer), "");
+}
+
+TEST_F(StatusReport, ListsOnlyNodesWithProblemsAboveFortyNodes) {
+    setNodes(40, 1);
+    EXPECT_NE(report().find("n1039"), std::string::npos);
+    setNodes(41, 1);
+    diagnosis::Finding& finding = addSymptom();
+    finding.nodes = {"n1007", "n1008"};
+    finding.culpritCount = 1;
+    const std::string text = report();
+    EXPECT_LT(text.find("Network partition"), text.find("n1000"));
+    EXPECT_NE(text.find("n1007"), std::string::npos);
+    EXPECT_EQ(text.find("n1008"), std::string::npos);
+    EXPECT_TRUE(text.ends_with("39 unaffected nodes not shown (use --all)\n")) << text;
+    EXPECT_NE(report(/*showAll=*/true).find("n1040"), std::string::npos);
+}
+
+TEST_F(StatusReport, HasFewerThanAHundredLinesForAnyCluster) {
+    setNodes(1000, 900);
+    m_status.pools.resize(50);
+    m_status.checks.resize(8);
+    for (int i = 0; i < 200; ++i) {
+        addSymptom().evidence.resize(12, base::verbatim("Evidence"));
+    }
+    const std::string text = report();
+    EXPECT_LT(countLines(text), 100U) << text;
+    EXPECT_NE(text.find("Evidence"), std::string::npos);
+    EXPECT_NE(text.find("more findings not shown"), std::string::npos);
+    EXPECT_EQ(report(/*showAll=*/true).find("not shown"), std::string::npos);
 }
 
 }  // namespace

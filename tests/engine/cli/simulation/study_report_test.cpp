@@ -22,7 +22,7 @@ TEST(StudyReport, JsonHasOneFieldPerMetric) {
     const std::string text = studyJson(example());
     EXPECT_EQ(text.find('\n'), text.size() - 1);
     const auto parsed = nlohmann::json::parse(text);
-    EXPECT_EQ(parsed["schema"], 1);
+    EXPECT_EQ(parsed["schema"], 2);
     EXPECT_EQ(parsed["study"], "swim");
     EXPECT_EQ(parsed["falsePositiveRatio"], 61.25);
     EXPECT_EQ(parsed["settings"]["timing"], "lan, period 1 s");
