@@ -37,7 +37,6 @@ class AdviceTest(DiagnosisCase):
             poller.wait_event("poll", since=poller.mark())
         findings = poller.events("finding")
         self.assertTrue(active_problems(findings))
-        for cause in ("dead", "restarting"):
-            self.assertEqual(poller.events("finding", cause=cause), [], describe(findings))
+        self.assertEqual(poller.events("finding", cause="dead"), [], describe(findings))
         for finding in findings:
             self.assertNotIn("force-leave", recommended_actions(finding))

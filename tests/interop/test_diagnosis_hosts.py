@@ -42,7 +42,7 @@ class DiagnosisHostsTest(DiagnosisCase):
         since = local.mark()
         self.hosts().on(host_of(agents[3]), "nft", "flush", "ruleset")
         local.wait_event("findingResolved", "the finding is resolved", since=since,
-                         kind=joined["kind"])
+                         id=joined["id"])
 
     def test_one_connectivity_run_finds_blocked_udp(self):
         agents = self.agents(*"abcd")

@@ -67,6 +67,11 @@ class DiagnosisNodesTest(DiagnosisCase):
         self.assert_verdicts(late, a="alive", b="alive", c="left")
         self.assert_healthy(late)
 
+    def test_fewer_nodes_than_expected(self):
+        seed, _ = self.agents("a", "b")
+        self.assert_diagnosis(CliRun("status", seed.address, "--expect", "3"), "too-few-nodes")
+        self.assert_healthy(CliRun("status", seed.address, "--expect", "2"))
+
     def test_fd_exhaustion(self):
         agents = self.agents()
         # Open descriptors stay valid, but the agent cannot open new ones.
@@ -98,7 +103,7 @@ class DiagnosisNodesTest(DiagnosisCase):
             agent.kill()
         self.wait_diagnosis(poller, "crash-loop", running_nodes="ab")
 
-    def test_a_rolling_restart_is_one_info_finding(self):
+    def test_a_rolling_restart_causes_no_finding(self):
         agents = self.agents(*(f"n-{number:02}" for number in range(20)))
         poller = self.start_poller(agents[0], agents[1])
         since = poller.mark()
@@ -109,8 +114,7 @@ class DiagnosisNodesTest(DiagnosisCase):
             address = agent.address.split(":")[0]
             agents[turn] = SerfAgent(agent.name, address, [neighbor.address])
             neighbor.wait_status(agent.name, "alive")
-        poller.wait(lambda e: e["event"] == "finding" and e["cause"] == "restarting",
-                    "the restarting finding", since=since)
+        poller.wait_event("change", kind="restarted", since=since)
         self.assert_no_problem_reported(poller, since)
 
     def test_another_swimscope_node_causes_no_finding(self):

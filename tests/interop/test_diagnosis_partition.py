@@ -69,7 +69,7 @@ class DiagnosisPartitionTest(DiagnosisCase):
             else:
                 found.append(self.assert_partition(poller, f"{checkpoint} s"))
         self.assertEqual(len({f["text"] for f in found}), 1, found)
-        self.assertEqual(len({f["since"] for f in found}), 1, found)
+        self.assertEqual(len({(f["id"], f["since"]) for f in found}), 1, found)
         self.record(found[-1]["text"])
         cluster.heal()
         for agent in cluster.agents:
@@ -78,6 +78,5 @@ class DiagnosisPartitionTest(DiagnosisCase):
         for one in (poller, late, single_seed):
             wait_until(lambda w=one: not active_problems(active_findings(w.seen(bool))),
                        "no problem is active")
-            # A resolved finding is kept for 30 s in case it recurs.
-            one.wait_event("findingResolved", kind="partition")
+            one.wait_event("findingResolved", cause="partition")
         self.assert_healthy(CliRun("status", cluster.agents[0].address))

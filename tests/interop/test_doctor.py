@@ -102,7 +102,7 @@ class DoctorTest(Case):
         encrypted = self.with_peer(key=key)
         plain = SerfAgent("plain", self.network.address())
         self.verdict(encrypted.address, "healthy", "--key", key, status=0)
-        self.assertIn("version 1", self.verdict(encrypted.address, "encrypted")["text"])
+        self.assertIn("version 1", self.verdict(encrypted.address, "no-key")["text"])
         self.verdict(encrypted.address, "wrong-key", "--key", new_key())
         self.verdict(encrypted.address, "label", "--key", key, "--label", "eu")
         self.verdict(plain.address, "not-encrypted", "--key", key)
@@ -124,7 +124,7 @@ class DoctorTest(Case):
     def test_stopped_process_accepts_but_does_not_respond(self):
         agent = SerfAgent("a", self.network.address())
         agent.stop()
-        self.verdict(agent.address, "unresponsive")
+        self.verdict(agent.address, "hung")
         agent.resume()
         self.verdict(agent.address, "isolated", status=1)
 

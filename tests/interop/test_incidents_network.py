@@ -93,7 +93,7 @@ class NetworkIncidentTest(IncidentCase):
             poller.wait_event("verdict", node=new.name, verdict="alive")
             wait_until(lambda old=old: agents[0].status(old.name) == "failed",
                        f"{old.name} is marked failed", INCIDENT_TIMEOUT)
-        self.wait_cause(poller, "replaced")
+        poller.wait_event("change", kind="replaced")
         self.assertFalse(poller.events("finding", cause="merged"))
         self.assert_only_causes(poller, "dead", may_restart=True, may_force_leave=True)
 

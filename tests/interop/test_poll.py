@@ -157,8 +157,8 @@ class PollTest(Case):
         run = CliRun("status", agents[0].address)
         rows = [(row["observer"], row["node"]) for row in run.of("member")]
         self.assertEqual(len(rows), len(set(rows)), "every row is printed once")
-        self.assertEqual(len(run.of("finding", kind="stale-member")), 1, run.objects)
-        self.record(f"{run.of('finding', kind='stale-member')[0]['text']} {run.errors.strip()}")
+        self.assertEqual(len(run.of("finding", cause="stale-member")), 1, run.objects)
+        self.record(f"{run.of('finding', cause='stale-member')[0]['text']} {run.errors.strip()}")
 
     def test_through_a_port_forward(self):
         agents = self.agents()

@@ -60,7 +60,7 @@ class PollConnectivityTest(Case):
                 "c", "b") is True, "the direction that fails, and the one that works",
             REPORTED_WITHIN)
         took = time.monotonic() - since
-        at, _ = connectivity.wait_event("finding", kind="link-one-way",
+        at, _ = connectivity.wait_event("finding", cause="link-one-way",
                                         timeout=REPORTED_WITHIN - took)
         self.record(f"a drop from b to c was seen after {took:.1f} s and a finding after "
                     f"{at - since:.1f} s")
@@ -75,4 +75,4 @@ class PollConnectivityTest(Case):
         wait_until(
             lambda: connectivity.is_delivered("b", "c") is False and connectivity.is_delivered(
                 "c", "b") is False, "both directions", REPORTED_WITHIN)
-        self.assertEqual(connectivity.events("finding", kind="link-one-way"), [])
+        self.assertEqual(connectivity.events("finding", cause="link-one-way"), [])

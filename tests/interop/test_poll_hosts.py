@@ -47,7 +47,7 @@ class PollHostsTest(Case):
         # The first finding may show an intermediate state in which one node still lists both
         # groups.
         at, found = poller.wait(
-            lambda e: e["event"] == "finding" and e["kind"] == "partition" and
+            lambda e: e["event"] == "finding" and e["cause"] == "partition" and
             all(agent.name in json.dumps(e) for agent in agents), "a partition of all five nodes")
         self.record(f"reported {at - cut:.1f} s after the partition: {found['text']}")
 

@@ -27,9 +27,9 @@ class Poller(JsonProcess):
                    "--watch", every, *(["--bind", home] if home else bind_option()), *more]
         super().__init__(f"swimscope-node {subcommand}", command, home or poller_host())
 
-    def wait_finding(self, kind, about="", timeout=TIMEOUT, since=0):
-        return self.wait(lambda e: e["event"] == "finding" and e["kind"] == kind and
-                         about in json.dumps(e), f"a finding {kind} about {about}", timeout, since)
+    def wait_finding(self, cause, about="", timeout=TIMEOUT, since=0):
+        return self.wait(lambda e: e["event"] == "finding" and e["cause"] == cause and
+                         about in json.dumps(e), f"a finding {cause} about {about}", timeout, since)
 
     def notices(self, text):
         """Returns the notice events that contain `text`."""

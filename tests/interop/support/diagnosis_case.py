@@ -19,24 +19,23 @@ def recommended_actions(finding):
 
 def active_problems(findings):
     """Returns the active warning and critical findings."""
-    return [f for f in findings if f["severity"] != "info" and not f.get("until")]
+    return [f for f in findings if f["severity"] != "info" and f["state"] == "active"]
+
+
+def causes_of(finding):
+    return [finding["cause"], *finding["related"]]
 
 
 def describe(findings):
-    return "\n".join(f"{f['severity']} {f.get('cause')} {f['nodes']}: {f['text']} {f['advice']}"
+    return "\n".join(f"{f['at']} {f['id']} {f['state']} {f['severity']} {causes_of(f)} "
+                     f"{f['nodes']}: {f['text']} {f['advice']}"
                      for f in findings) or "no finding"
 
 
 def active_findings(objects):
     """Returns the findings that are active after these JSON lines, in output order."""
-    active = {}
-    for o in objects:
-        if o["event"] in ("finding", "findingResolved"):
-            key = (o["kind"], o["subject"])
-            active.pop(key, None)
-            if o["event"] == "finding" and not o.get("until"):
-                active[key] = o
-    return list(active.values())
+    latest = {o["id"]: o for o in objects if o["event"] == "finding"}
+    return [finding for finding in latest.values() if finding["state"] == "active"]
 
 
 def last_verdicts(objects):
@@ -88,7 +87,7 @@ class DiagnosisCase(Case):
 
     def _matches(self, finding, cause, culprits):
         first = finding["nodes"][:len(culprits)]
-        return finding["cause"] == cause and set(first) == set(culprits)
+        return cause in causes_of(finding) and set(first) == set(culprits)
 
     def assert_healthy(self, run):
         """Asserts that there is no warning or critical finding and that the exit status is 0."""

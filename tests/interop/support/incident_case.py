@@ -3,7 +3,8 @@
 import re
 
 from support.cli_runs import Poller
-from support.diagnosis_case import DiagnosisCase, active_findings, describe, recommended_actions
+from support.diagnosis_case import (DiagnosisCase, active_findings, causes_of, describe,
+                                    recommended_actions)
 from support.harness import assert_stays, wait_until
 
 # Covers memberlist's suspicion timeout and the 30 s after which it reaps a dead node.
@@ -64,7 +65,7 @@ class IncidentCase(DiagnosisCase):
         disruptive advice. Findings that name only a symptom are allowed."""
         findings = poller.events("finding")
         wrong = [finding for finding in findings if finding["severity"] != "info" and
-                 finding["cause"] not in {*causes, *_SYMPTOMS}]
+                 not set(causes_of(finding)) <= {*causes, *_SYMPTOMS}]
         self.assertFalse(wrong, describe(wrong))
         for finding in findings:
             advice = recommended_actions(finding)
