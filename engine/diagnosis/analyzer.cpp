@@ -7,10 +7,10 @@
 
 #include "engine/diagnosis/archive/state_layout.h"
 #include "engine/diagnosis/coverage.h"
+#include "engine/diagnosis/findings/finding_tracker.h"
 #include "engine/diagnosis/headline.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/observation_store.h"
-#include "engine/diagnosis/rules/finding_tracker.h"
 #include "engine/diagnosis/rules/registry.h"
 
 namespace swimscope::diagnosis {
@@ -49,8 +49,11 @@ struct Analyzer::Impl {
 
     void updateCoverageGap(base::Instant now, bool isConnected);
     void updateRingRows();
-    std::vector<Finding> collectFindings(const ClusterSnapshot& snapshot,
-                                         const Partitions& partitions);
+    void updateFindings(const ClusterSnapshot& snapshot, const Partitions& partitions,
+                        bool isConnected);
+    void recordEvidence(base::Instant now, const Partitions& partitions, const Evidence& evidence);
+    /// Applies the inputs that concern the findings or the time between two evaluations.
+    void applyToHistory(base::Instant now, const Input& input);
     static void addAddressEvidence(const ClusterSnapshot& snapshot, Finding& finding);
     void evaluate(base::Instant now);
     void collectChanges(base::Instant now, const ClusterStatus& next);
@@ -66,23 +69,41 @@ void Analyzer::Impl::updateCoverageGap(base::Instant now, bool isConnected) {
     coverageGap.isOpen = !hasCoverage;
 }
 
-std::vector<Finding> Analyzer::Impl::collectFindings(const ClusterSnapshot& snapshot,
-                                                     const Partitions& partitions) {
+void Analyzer::Impl::updateFindings(const ClusterSnapshot& snapshot, const Partitions& partitions,
+                                    bool isConnected) {
+    const base::Instant now = snapshot.now();
     store.suspicions.updateMutualSuspicions(snapshot, store.separation.separatedAt + kRefuteTime);
-    const bool wasPartitioned =
-        !snapshot.isOneShot() &&
-        findingTracker.wasCriticalSince(CauseCode::Partition, snapshot.now() - kLinkRetestTime);
-    const Observations observed{snapshot, partitions, store,
-                                [&](std::string_view node) {
-                                    return findingTracker.suspicionsExplainedUntil(snapshot.now(),
-                                                                                   node);
-                                },
-                                wasPartitioned};
+    const Observations observed{snapshot, partitions, store};
     const Evidence evidence = collectEvidence(observed);
-    store.separation.record(snapshot.now(), partitions.isPartitioned(),
-                            evidence.connectivity.isSeparated);
+    RuleResults results = applyRules(observed, evidence, store.disabledRules);
+    probeRequests = std::move(results.probeRequests);
+    const bool hasBaseline = snapshot.isOneShot() || snapshot.hasCompletedRound();
+    for (Match& match : results.matches) {
+        Finding& finding = match.finding;
+        if (finding.evidence.empty()) {
+            addAddressEvidence(snapshot, finding);
+        }
+        finding.since = finding.since == base::Instant{} ? now : finding.since;
+        finding.isStartTimeEstimated =
+            finding.isStartTimeEstimated ||
+            (finding.since >= coverageGap.from && finding.since <= coverageGap.until);
+        // The remaining member views of the first round may explain the symptom.
+        match.isTentative = match.isTentative || (!hasBaseline && isSymptom(finding.cause));
+    }
+    const bool isObserved = hasBaseline && isConnected && store.firstResponseAt &&
+                            !evidence.cluster.has(Fact::NoNodeResponds);
+    findingTracker.update({now, store.toWallTime(now), isObserved, {snapshot, evidence}},
+                          std::move(results.matches));
+    recordEvidence(now, partitions, evidence);
+}
+
+/// Stores what later evaluations and the status need of the current evidence.
+void Analyzer::Impl::recordEvidence(base::Instant now, const Partitions& partitions,
+                                    const Evidence& evidence) {
+    store.separation.record(now, partitions.isPartitioned(), evidence.connectivity.isSeparated,
+                            evidence.cluster.has(Fact::GroupsCutOff));
     if (!evidence.symptoms.empty()) {
-        store.timings.handleFault(snapshot.now());
+        store.timings.handleFault(now);
     }
     pools.clear();
     linkCount = 0;
@@ -90,16 +111,16 @@ std::vector<Finding> Analyzer::Impl::collectFindings(const ClusterSnapshot& snap
         pools.push_back(pool.summary);
         linkCount += pool.liveCount < 2 ? 0 : pool.liveCount * (pool.liveCount - 1);
     }
-
-    RuleResults results = applyRules(observed, evidence, store.disabledRules);
-    probeRequests = std::move(results.probeRequests);
-    std::vector<Finding> all = std::move(results.findings);
-    for (Finding& finding : all) {
-        if (finding.evidence.empty()) {
-            addAddressEvidence(snapshot, finding);
+    decltype(store.successors) successors;
+    for (const NodeEvidence* node : evidence.nodesWith({Fact::HasSuccessor})) {
+        successors.emplace(node->name(), node->successor);
+        if (!store.successors.contains(node->name())) {
+            changes.push_back(
+                {Change::Kind::Replaced, now, std::string(node->name()), Severity::Info,
+                 base::phrase("{0} was replaced by {1}", node->name(), node->successor)});
         }
     }
-    return all;
+    store.successors = std::move(successors);
 }
 
 /// Adds the node addresses as evidence to a finding that has none.
@@ -163,17 +184,9 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     }
     const ClusterSnapshot& snapshot = *current;
     const Partitions& partitions = *groups;
-    std::vector<Finding> findings = collectFindings(snapshot, partitions);
     const std::optional<base::Instant> connectionLostSince = store.connectionLostSince(now);
     updateCoverageGap(now, !connectionLostSince);
-    for (Finding& finding : findings) {
-        finding.since = finding.since == base::Instant{} ? now : finding.since;
-        finding.isStartTimeEstimated =
-            finding.isStartTimeEstimated ||
-            (finding.since >= coverageGap.from && finding.since <= coverageGap.until);
-    }
-    findingTracker.update(now, std::move(findings));
-    addProbeRequests(snapshot, findingTracker.heldFindings(), probeRequests);
+    updateFindings(snapshot, partitions, !connectionLostSince);
 
     auto next = std::make_shared<ClusterStatus>();
     next->at = now;
@@ -187,9 +200,11 @@ void Analyzer::Impl::evaluate(base::Instant now) {
         }
     }
     next->findings = findingTracker.findings();
+    next->pendingNodes = findingTracker.pendingNodes();
+    next->successors = store.successors;
+    addProbeRequests(snapshot, next->findings, probeRequests);
     next->probeRequests = std::move(probeRequests);
     next->pools = std::move(pools);
-    next->resolvedFindings = findingTracker.resolvedFindings();
     next->unreachableAddresses = store.unreachableAddresses(now);
     next->undecidedUntil = snapshot.recheckTime();
     store.matrix.computeSummaries();
@@ -204,11 +219,7 @@ void Analyzer::Impl::evaluate(base::Instant now) {
 }
 
 void Analyzer::Impl::collectChanges(base::Instant now, const ClusterStatus& next) {
-    const auto add = [this](std::vector<Change> newChanges) {
-        std::move(newChanges.begin(), newChanges.end(), std::back_inserter(changes));
-    };
-    add(store.tracker.takeChanges());
-    add(findingTracker.takeChanges());
+    std::ranges::move(store.tracker.takeChanges(), std::back_inserter(changes));
     const bool wasDisconnected = status && status->connectionLostSince;
     if (next.connectionLostSince && !wasDisconnected) {
         changes.push_back({Change::Kind::ConnectionLost,
@@ -225,17 +236,28 @@ void Analyzer::Impl::collectChanges(base::Instant now, const ClusterStatus& next
     }
 }
 
+void Analyzer::Impl::applyToHistory(base::Instant now, const Input& input) {
+    if (const auto* restored = std::get_if<HistoryRestored>(&input)) {
+        for (SavedFinding saved : restored->findings) {
+            saved.finding.since = store.toPastInstant(saved.since, now);
+            findingTracker.restore(std::move(saved.finding),
+                                   store.toPastInstant(saved.observedUntil, now));
+        }
+    } else if (status && std::holds_alternative<SystemResumed>(input)) {
+        findingTracker.interrupt();
+        // A separation that was active before the gap may have lasted until its end.
+        SeparationHistory& history = store.separation;
+        history.record(now, history.viewsDivergedAt == status->at,
+                       history.separatedAt == status->at, history.partitionedAt == status->at);
+    }
+}
+
 Analyzer::Analyzer() : m_impl(std::make_unique<Impl>()) {}
 Analyzer::~Analyzer() = default;
 
 bool Analyzer::apply(base::Instant now, const Input& input) {
     m_impl->coverageGap.from = std::min(m_impl->coverageGap.from, now);
-    if (m_impl->status && std::holds_alternative<SystemResumed>(input)) {
-        // A separation that was active before the gap may have lasted until its end.
-        SeparationHistory& history = m_impl->store.separation;
-        history.record(now, history.viewsDivergedAt == m_impl->status->at,
-                       history.separatedAt == m_impl->status->at);
-    }
+    m_impl->applyToHistory(now, input);
     m_impl->dirty |= m_impl->store.apply(now, input);
     return m_impl->dirty;
 }
@@ -253,6 +275,10 @@ std::vector<Change> Analyzer::takeChanges() {
     return std::exchange(m_impl->changes, {});
 }
 
+std::vector<FindingEvent> Analyzer::takeFindingEvents() {
+    return m_impl->findingTracker.takeEvents();
+}
+
 std::vector<SuspectedNode> Analyzer::takeSuspicionChanges() {
     std::vector<SuspectedNode> all;
     for (std::string& node : m_impl->store.suspicions.takeChangedNodes()) {
@@ -262,18 +288,27 @@ std::vector<SuspectedNode> Analyzer::takeSuspicionChanges() {
     return all;
 }
 
-std::vector<SavedMember> Analyzer::saveMembers() const {
-    const auto wall = [this](base::Instant instant) { return m_impl->store.toWallTime(instant); };
-    std::vector<SavedMember> all;
-    for (const MemberStatus& member : m_impl->store.tracker.members()) {
-        if (!member.isSwimscopeNode() && !(member.isAcknowledged() && member.reapedSince())) {
-            all.push_back({std::string(member.name()), member.address(), member.verdict(),
-                           wall(member.verdictSince()),
-                           wall(member.lastResponseTime().value_or(member.verdictSince())),
-                           member.isStartTimeEstimated()});
+HistoryRestored Analyzer::saveHistory() const {
+    const ObservationStore& store = m_impl->store;
+    HistoryRestored history;
+    for (const MemberStatus& member : store.tracker.members()) {
+        if (member.isSwimscopeNode()) {
+            continue;
         }
+        const base::BytesView meta = member.identity()->meta();
+        const auto successor = store.successors.find(member.name());
+        history.members.push_back({std::string(member.name()), member.address(), member.verdict(),
+                                   store.toWallTime(member.verdictSince()),
+                                   member.isStartTimeEstimated(),
+                                   base::Bytes(meta.begin(), meta.end()), member.isAcknowledged(),
+                                   successor == store.successors.end() ? "" : successor->second});
     }
-    return all;
+    for (const Finding& finding : m_impl->findingTracker.findings()) {
+        const base::Instant observedUntil = m_impl->status ? m_impl->status->at : finding.since;
+        history.findings.push_back(
+            {finding, store.toWallTime(finding.since), store.toWallTime(observedUntil)});
+    }
+    return history;
 }
 
 bool Analyzer::isUdpUnavailable() const {

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "engine/diagnosis/rules/registry.h"
+
 namespace swimscope::diagnosis {
 
 Phrase formatState(wire::NodeState state) {
@@ -83,13 +85,31 @@ Phrase formatPool(const PoolSummary& pool) {
     return text;
 }
 
+Phrase formatHealth(Health health) {
+    switch (health) {
+        case Health::Critical:
+            return phrase("Critical");
+        case Health::Warning:
+            return phrase("Warning");
+        case Health::Converging:
+            return phrase("Converging");
+        case Health::Incomplete:
+            return phrase("Incomplete");
+        case Health::Alone:
+            return phrase("Alone");
+        case Health::Healthy:
+            break;
+    }
+    return phrase("Healthy");
+}
+
 std::vector<Phrase> formatCandidates(std::span<const Candidate> candidates) {
     std::vector<Phrase> lines;
     for (const Candidate& candidate : candidates) {
-        const std::string code = causeName(candidate.cause);
+        const Phrase& name = findRule(candidate.cause).candidate.name;
         lines.push_back(candidate.check.empty()
-                            ? base::verbatim(code)
-                            : phrase("{0} (deciding check: {1})", code, candidate.check));
+                            ? name
+                            : phrase("{0} (deciding check: {1})", name, candidate.check));
     }
     return lines;
 }

@@ -1,245 +1,185 @@
 #include "engine/diagnosis/headline.h"
 
 #include <algorithm>
-#include <iterator>
-#include <set>
-#include <string_view>
 
 #include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/rules/registry.h"
 
 namespace swimscope::diagnosis {
 
-Headline::Page pageForCause(CauseCode cause) {
-    return findRule(cause).page;
-}
-
 namespace {
 
-std::size_t countProblems(const std::vector<Finding>& findings) {
-    std::size_t count = 0;
-    for (const Finding& finding : findings) {
-        count += finding.severity == Severity::Info ? 0 : 1;
-    }
-    return count;
+/// Returns false for a node that left or was replaced. A dead node that a Swimscope instance ran is
+/// not expected either, because it was never part of the monitored service.
+bool isExpectedToRespond(const ClusterStatus& status, const MemberStatus& member) {
+    return member.verdict() != Verdict::Left && !status.successors.contains(member.name()) &&
+           !(member.isSwimscopeNode() && member.verdict() == Verdict::Dead);
 }
 
-Headline summarizeFinding(const Finding& finding) {
-    return {false,
-            finding.severity,
+Headline describeStatus(Health health, const Phrase& detail, Headline::Page page,
+                        std::vector<std::string> nodes = {}) {
+    Headline headline;
+    headline.health = health;
+    headline.text = phrase("{0}: {1}", formatHealth(health), detail);
+    headline.page = page;
+    headline.nodes = std::move(nodes);
+    return headline;
+}
+
+Headline describeFinding(const ClusterStatus& status, Health health, const Finding& finding) {
+    // A node without a known address appears in no member list, which only the finding explains.
+    const bool hasUnlistedNode = std::ranges::any_of(finding.nodes, [&status](const auto& name) {
+        const MemberStatus* member = status.find(name);
+        return !member || member->isDeadWithoutAddress();
+    });
+    return {health,
+            finding.isAcknowledged && finding.isAlarm(),
             finding.text,
-            pageForCause(finding.cause),
+            hasUnlistedNode ? Headline::Page::Findings : pageForCause(finding.cause),
             finding.nodes,
             finding.since,
             finding.isStartTimeEstimated};
 }
 
-/// Combines all dead nodes into one headline.
-Headline summarizeDeadNodes(const std::vector<Finding>& findings) {
-    Headline headline{false, Severity::Critical, {}, Headline::Page::Nodes, {}, {}, false};
-    for (const Finding& finding : findings) {
-        if (finding.cause == CauseCode::Dead) {
-            headline.nodes.push_back(finding.subject);
-            if (!headline.since || finding.since < *headline.since) {
-                headline.since = finding.since;
-                headline.isStartTimeEstimated = finding.isStartTimeEstimated;
-            }
-        }
+std::optional<Headline> describeAlarms(const ClusterStatus& status) {
+    const auto count = std::ranges::count_if(status.findings, &Finding::isAlarm);
+    if (count == 0) {
+        return std::nullopt;
     }
-    headline.text =
-        phrase("{0} nodes down: {1}", headline.nodes.size(), formatList(headline.nodes));
-    return headline;
-}
-
-/// Builds the one-sentence cluster summary from `findings`, which are sorted most severe first.
-/// `total` is the number of all warnings and critical findings, including those that are not in
-/// `findings`.
-Headline summarizeFindings(const std::vector<Finding>& findings, std::size_t total) {
-    const Finding& worst = findings.front();
-    std::size_t dead = 0;
-    for (const Finding& finding : findings) {
-        dead += finding.cause == CauseCode::Dead ? 1 : 0;
-    }
-    Headline headline;
-    std::size_t covered = 1;
-    // Summarize the dead nodes instead of the top finding, unless that finding is a lost quorum,
-    // or has another cause and affects at least as many nodes.
-    if (dead > 1 && worst.cause != CauseCode::NoQuorum && worst.severity == Severity::Critical &&
-        (worst.cause == CauseCode::Dead || dead > worst.nodes.size())) {
-        headline = summarizeDeadNodes(findings);
-        covered = dead;
-    } else {
-        headline = summarizeFinding(worst);
-    }
-    const std::size_t more = total - covered;
-    if (more > 0) {
+    const std::span<const Finding> alarms(status.findings.data(), static_cast<std::size_t>(count));
+    const auto open = std::ranges::find(alarms, false, &Finding::isAcknowledged);
+    Headline headline = describeFinding(
+        status, alarms.front().severity == Severity::Critical ? Health::Critical : Health::Warning,
+        open == alarms.end() ? alarms.front() : *open);
+    if (const std::size_t more = alarms.size() - 1; more > 0) {
         headline.text = plural(more, "{0} (and {1} more finding)", "{0} (and {1} more findings)",
                                headline.text, more);
     }
+    if (headline.isAcknowledged) {
+        headline.text = phrase("[Acknowledged] {0}", headline.text);
+    }
     return headline;
 }
 
-/// Returns an info finding that is important enough for the headline, or null if there is none.
-/// Such a finding reports either separate clusters or a node that is down for a restart.
-const Finding* findHeadlineInfoFinding(const ClusterStatus& status) {
-    std::set<std::string_view> away;
-    for (const MemberStatus& member : status.members) {
-        if (member.history()->currentAbsence && member.verdict() != Verdict::Left) {
-            away.insert(member.name());
-        }
+std::optional<Headline> describeStaleData(const ClusterStatus& status) {
+    if (!status.connectionLostSince && !status.isPaused) {
+        return std::nullopt;
     }
-    const auto explanation = std::find_if(
-        status.findings.begin(), status.findings.end(), [&away](const Finding& finding) {
-            const bool names =
-                std::any_of(finding.nodes.begin(), finding.nodes.end(),
-                            [&away](const std::string& name) { return away.contains(name); });
-            return finding.cause == CauseCode::Partition ||
-                   (finding.cause == CauseCode::Restarting && names);
-        });
-    return explanation == status.findings.end() ? nullptr : &*explanation;
+    Headline headline = describeStatus(Health::Incomplete,
+                                       status.connectionLostSince
+                                           ? phrase("no node is responding, showing stale data")
+                                           : phrase("polling paused, showing earlier data"),
+                                       Headline::Page::Nodes);
+    headline.since = status.connectionLostSince;
+    return headline;
 }
 
-/// Returns true if the node is expected to respond. That excludes nodes that have left, and dead
-/// nodes that were run by a Swimscope instance and so are not part of the monitored service.
-bool isExpectedToRespond(const MemberStatus& member) {
-    return member.verdict() != Verdict::Left &&
-           !(member.isSwimscopeNode() && member.verdict() == Verdict::Dead);
-}
-
-Headline summarizeNormalState(const ClusterStatus& status) {
-    const auto [responding, expected] = countResponses(status);
-    std::size_t swimscopeCount = 0;
-    bool agree = true;
+std::optional<Headline> describeConvergence(const ClusterStatus& status) {
+    const auto recovering =
+        std::ranges::find(status.findings, FindingState::Recovering, &Finding::state);
+    if (recovering != status.findings.end()) {
+        Headline headline = describeFinding(status, Health::Converging, *recovering);
+        headline.text = phrase("Converging: recovering from \"{0}\"", recovering->text);
+        return headline;
+    }
     std::vector<std::string> silent;
-    std::vector<std::string> departed;
+    std::vector<std::string> disputed;
     for (const MemberStatus& member : status.members) {
-        if (isExpectedToRespond(member)) {
-            // List a node as not responding only if an ongoing outage is recorded for it. A missing
-            // response alone is not enough, because the node may not have been polled, or a
-            // separate finding may already report it.
-            if (member.history()->currentAbsence) {
-                silent.emplace_back(member.name());
-            }
-            swimscopeCount += member.isSwimscopeNode() ? 1 : 0;
-            agree = agree && member.agreeingObserverCount() == member.observerCount();
-        } else if (member.verdict() != Verdict::Left) {
-            departed.emplace_back(member.name());
+        if (!isExpectedToRespond(status, member) || member.verdict() == Verdict::Unknown) {
+            continue;
+        }
+        if (member.verdict() != Verdict::Alive || member.history()->currentAbsence) {
+            silent.emplace_back(member.name());
+        } else if (member.nodeVerdict().disputed ||
+                   member.agreeingObserverCount() < member.observerCount()) {
+            disputed.emplace_back(member.name());
         }
     }
+    if (!silent.empty()) {
+        return describeStatus(Health::Converging,
+                              phrase("no response from {0}", formatList(silent)),
+                              Headline::Page::Nodes, silent);
+    }
+    if (!disputed.empty()) {
+        return describeStatus(Health::Converging,
+                              phrase("member lists disagree about {0}", formatList(disputed)),
+                              Headline::Page::MemberViews, disputed);
+    }
+    if (!status.pendingNodes.empty()) {
+        return describeStatus(Health::Converging,
+                              phrase("checking {0}", formatList(status.pendingNodes)),
+                              Headline::Page::Nodes, status.pendingNodes);
+    }
+    return std::nullopt;
+}
+
+std::optional<Headline> describeMissingCoverage(const ClusterStatus& status) {
+    const auto [responding, expected] = countResponses(status);
+    const Phrase nodes = formatObserverCount(expected);
     // A node that was not part of the polled sample is alive according to the member views.
     const bool isCovered =
-        responding == expected || (status.counts.alive == expected && status.failedPollCount == 0);
-    const bool isComplete = isCovered && !status.hasPendingCheck() && status.skippedNodeCount == 0;
-    Headline headline;
+        responding >= expected || (status.counts.alive >= expected && status.failedPollCount == 0);
+    Phrase detail;
     if (expected == 0) {
-        headline.text = phrase("No nodes discovered yet");
-    } else if (const Finding* explanation = findHeadlineInfoFinding(status)) {
-        headline = summarizeFinding(*explanation);
-        headline.healthy = isComplete;
-    } else if (!silent.empty()) {
-        headline.text = phrase("{0} of {1} responding, no response from {2}", responding,
-                               counted(expected, "{0} node", "{0} nodes"), formatList(silent));
+        detail = phrase("no nodes discovered yet");
     } else if (responding == 0) {
-        headline.text =
-            phrase("{0} discovered, none polled yet", counted(expected, "{0} node", "{0} nodes"));
+        detail = phrase("{0} discovered, none polled yet", nodes);
     } else if (status.skippedNodeCount > 0) {
-        headline.page = Headline::Page::Checks;
-        headline.text = phrase("Partly checked: {0} of {1} not polled, no issues found in the rest",
-                               status.skippedNodeCount, counted(expected, "{0} node", "{0} nodes"));
-    } else if (responding < expected && !isComplete) {
-        headline.text =
-            phrase("{0} of {1} polled, no issues found so far", status.matrix.responderCount(),
-                   counted(expected, "{0} node", "{0} nodes"));
-    } else if (!status.unreachableAddresses.empty()) {
-        std::vector<std::string> addresses;
-        for (const base::Endpoint& address : status.unreachableAddresses) {
-            addresses.push_back(address.toString());
-        }
-        headline.text =
-            swimscopeCount == expected
-                ? phrase("Cannot poll {0}", formatList(addresses))
-                : phrase("{0}, cannot poll {1}",
-                         counted(expected, "{0} node responding", "{0} nodes responding"),
-                         formatList(addresses));
-    } else if (!isComplete) {
-        headline.page = Headline::Page::Checks;
-        headline.text = phrase("Checks in progress: {0} alive, no issues found so far",
-                               counted(expected, "{0} node", "{0} nodes"));
+        detail = phrase("{0} of {1} not polled, no issues found in the rest",
+                        status.skippedNodeCount, nodes);
+    } else if (!isCovered) {
+        detail = phrase("{0} of {1} polled, no issues found so far", status.matrix.responderCount(),
+                        nodes);
+    } else if (status.hasPendingCheck()) {
+        detail = phrase("{0} alive, checks in progress", nodes);
     } else {
-        const std::size_t views = status.matrix.responderCount();
-        headline.healthy = true;
-        headline.page = Headline::Page::Checks;
-        if (status.members.size() == 1) {
-            headline.text = phrase("Healthy: 1 node alive, which lists no other node");
-        } else if (expected == 1) {
-            headline.text = phrase("Healthy: 1 node alive");
-        } else if (views < expected) {
-            headline.text = phrase("Healthy: all {0} nodes alive, {1} sampled", expected,
-                                   counted(views, "{0} member view", "{0} member views"));
-        } else if (agree) {
-            headline.text = phrase("Healthy: all {0} nodes alive, views consistent", expected);
-        } else {
-            headline.text = phrase("Healthy: all {0} nodes alive", expected);
-        }
-        if (!departed.empty()) {
-            headline.text =
-                plural(departed.size(), "{0} (Swimscope node {1} exited without leaving)",
-                       "{0} (Swimscope nodes {1} exited without leaving)", headline.text,
-                       formatList(departed));
-        }
+        return std::nullopt;
     }
-    return headline;
+    return describeStatus(Health::Incomplete, detail, Headline::Page::Checks);
+}
+
+Headline describeNormalOperation(const ClusterStatus& status) {
+    const std::size_t count = countResponses(status).expected;
+    const std::size_t views = status.matrix.responderCount();
+    if (count == 1) {
+        return describeStatus(
+            Health::Alone,
+            phrase("1 node that lists no peer. If there are more nodes, add their addresses."),
+            Headline::Page::Checks);
+    }
+    return describeStatus(Health::Healthy,
+                          views < count
+                              ? phrase("all {0} nodes alive, {1} sampled", count,
+                                       counted(views, "{0} member view", "{0} member views"))
+                              : phrase("all {0} nodes alive, views consistent", count),
+                          Headline::Page::Checks);
 }
 
 }  // namespace
+
+Headline::Page pageForCause(CauseCode cause) {
+    return findRule(cause).page;
+}
 
 ResponseCount countResponses(const ClusterStatus& status) {
     ResponseCount responses;
     for (const MemberStatus& member : status.members) {
         const bool answers = member.verdict() == Verdict::Alive && !member.nodeVerdict().indirect;
-        responses.expected += isExpectedToRespond(member) ? 1 : 0;
+        responses.expected += isExpectedToRespond(status, member) ? 1 : 0;
         responses.responding += answers ? 1 : 0;
     }
     return responses;
 }
 
 Headline makeHeadline(const ClusterStatus& status) {
-    std::vector<Finding> open;
-    std::copy_if(status.findings.begin(), status.findings.end(), std::back_inserter(open),
-                 [&status](const Finding& finding) { return !status.isAcknowledged(finding); });
-    const std::size_t total = countProblems(status.findings);
-    const bool allAcknowledged = countProblems(open) == 0;
-    if (total > 0 && !(allAcknowledged && status.connectionLostSince)) {
-        Headline headline = summarizeFindings(allAcknowledged ? status.findings : open, total);
-        if (allAcknowledged) {
-            headline.severity = Severity::Info;
-            headline.text = phrase("[Acknowledged] {0}", headline.text);
+    // Stale data precedes convergence, because it cannot show that anything converges.
+    for (const auto describe :
+         {describeAlarms, describeStaleData, describeConvergence, describeMissingCoverage}) {
+        if (std::optional<Headline> headline = describe(status)) {
+            return *std::move(headline);
         }
-        const bool lost = std::any_of(
-            headline.nodes.begin(), headline.nodes.end(), [&status](const std::string& name) {
-                const MemberStatus* member = status.find(name);
-                return member != nullptr && member->isDeadWithoutAddress();
-            });
-        // A node without a known address appears in no member list. Link to the Findings page,
-        // which explains its absence.
-        headline.page = lost ? Headline::Page::Findings : headline.page;
-        return headline;
     }
-    if (status.connectionLostSince) {
-        return {false,
-                Severity::Critical,
-                phrase("Connection lost: no node is responding, showing stale data"),
-                Headline::Page::Nodes,
-                {},
-                status.connectionLostSince,
-                false};
-    }
-    if (status.isPaused) {
-        Headline paused;
-        paused.text = phrase("Polling paused, showing earlier data");
-        return paused;
-    }
-    return summarizeNormalState(status);
+    return describeNormalOperation(status);
 }
 
 }  // namespace swimscope::diagnosis

@@ -5,6 +5,8 @@
 #include <tuple>
 #include <utility>
 
+#include "engine/diagnosis/limits.h"
+
 namespace swimscope::diagnosis {
 
 namespace {
@@ -27,6 +29,7 @@ struct InputVisitor {
         // The local node's member list is not a response, because it arrives periodically even when
         // the network is down. It requires an evaluation only if it has changed.
         const bool isResponse = store.self.empty() || view.observer != store.self;
+        store.rememberAddress(view.address);
         if (isResponse) {
             store.firstResponseAt = store.firstResponseAt.value_or(now);
             store.reachability.handleView(view);
@@ -44,6 +47,9 @@ struct InputVisitor {
     bool operator()(poller::FetchFailed event) {
         if (event.name.empty()) {
             event.name = store.tracker.findUniqueMemberByAddress(event.address);
+        }
+        if (!event.name.empty()) {
+            store.rememberAddress(event.address);
         }
         store.reachability.handleFetchFailure(now, event);
         store.protocolChecks.handleFetchFailure(event);
@@ -69,7 +75,6 @@ struct InputVisitor {
     bool operator()(const poller::PingCompleted& event) {
         store.reachability.handlePing(now, event);
         store.paths.handlePing(now, event);
-        store.links.handlePing(event);
         return true;
     }
     bool operator()(const poller::PingSeriesCompleted& event) {
@@ -158,6 +163,9 @@ struct InputVisitor {
         store.probingSince = input.isEnabled ? std::optional(now) : std::nullopt;
         return true;
     }
+    bool operator()(const NodeCountExpected& input) {
+        return std::exchange(store.expectedNodeCount, input.count) != input.count;
+    }
     bool operator()(const RuleDisabled& input) {
         return store.disabledRules.insert(input.code).second;
     }
@@ -197,19 +205,28 @@ struct InputVisitor {
         return true;
     }
 
-    bool operator()(const MembersRestored& input) {
+    bool operator()(const HistoryRestored& input) {
         for (const SavedMember& member : input.members) {
+            store.rememberAddress(member.address);
+            if (store.tracker.hasMember(member.name)) {
+                continue;
+            }
+            if (!member.successor.empty()) {
+                store.successors[member.name] = member.successor;
+            }
             NodeEvaluation saved;
+            saved.isAcknowledged = member.isAcknowledged;
+            saved.wasEverListed = !member.meta.empty();
+            saved.role = apps::describeMember(member.meta);
             saved.nodeVerdict.verdict = member.verdict;
             // A node that was alive may have been down between the runs, so its uptime restarts
             // now.
             const bool wasAlive = member.verdict == Verdict::Alive;
-            saved.since = wasAlive ? now
-                                   : store.wallInstant - std::chrono::duration_cast<base::Duration>(
-                                                             store.wallTime - member.since);
+            saved.since = wasAlive ? now : store.toPastInstant(member.since, now);
             saved.isStartTimeEstimated = wasAlive || member.isStartTimeEstimated;
             store.tracker.restore(
-                {wire::Identity::create(member.name, member.address, {}, {}), std::move(saved)});
+                {wire::Identity::create(member.name, member.address, member.meta, {}),
+                 std::move(saved)});
             store.matrix.addMember(member.name);
         }
         return true;
@@ -389,6 +406,31 @@ std::vector<base::Endpoint> ObservationStore::unreachableAddresses(base::Instant
         }
     }
     return addresses;
+}
+
+bool ObservationStore::isUnknownAddress(const base::Endpoint& address) const {
+    // A host name can also resolve to an address of the IP version that the cluster does not use.
+    const auto hasSameVersion = [&address](const base::Endpoint& other) {
+        return other.ip.isV4() == address.ip.isV4();
+    };
+    const auto hasAddress = [&address](const MemberStatus& member) {
+        return member.address() == address;
+    };
+    return !formerAddresses.contains(address) &&
+           std::ranges::any_of(formerAddresses, hasSameVersion) &&
+           std::none_of(tracker.members().begin(), tracker.members().end(), hasAddress);
+}
+
+void ObservationStore::rememberAddress(const base::Endpoint& address) {
+    if (formerAddresses.size() < kMaxTracked && !address.ip.empty()) {
+        formerAddresses.insert(address);
+    }
+}
+
+base::Instant ObservationStore::toPastInstant(std::chrono::system_clock::time_point time,
+                                              base::Instant now) const {
+    const auto wallNow = toWallTime(now);
+    return now - (wallNow - std::clamp(time, toWallTime(now - kMaxHistoryAge), wallNow));
 }
 
 std::chrono::system_clock::time_point ObservationStore::toWallTime(base::Instant instant) const {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <chrono>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -35,6 +36,12 @@ struct ObservationStore {
     std::optional<base::Instant> connectionLostSince(base::Instant now) const;
     /// See ClusterStatus::unreachableAddresses.
     std::vector<base::Endpoint> unreachableAddresses(base::Instant now) const;
+    /// Returns true if no current or former node has had the address.
+    bool isUnknownAddress(const base::Endpoint& address) const;
+    void rememberAddress(const base::Endpoint& address);
+    /// Converts an untrusted time from the history. The result is not later than `now`.
+    base::Instant toPastInstant(std::chrono::system_clock::time_point time,
+                                base::Instant now) const;
     std::chrono::system_clock::time_point toWallTime(base::Instant instant) const;
     /// Like toWallTime(), but returns nullopt before the first WallClockSynced.
     std::optional<std::chrono::system_clock::time_point> findWallTime(base::Instant instant) const;
@@ -69,6 +76,12 @@ struct ObservationStore {
     /// The same moment on the monotonic clock and on the wall clock.
     base::Instant wallInstant{};
     std::chrono::system_clock::time_point wallTime;
+    /// See NodeCountExpected.
+    std::uint32_t expectedNodeCount = 0;
+    /// See ClusterStatus::successors.
+    std::map<std::string, std::string, std::less<>> successors;
+    /// Addresses at which nodes have responded or were listed earlier. At most kMaxTracked.
+    std::set<base::Endpoint> formerAddresses;
 };
 
 }  // namespace swimscope::diagnosis

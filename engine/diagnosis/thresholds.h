@@ -90,8 +90,6 @@ inline constexpr double kLossyNodeShare = 0.7;
 /// Loss between peers is similar to the loss from this host from this share. It allows for a fault
 /// that affects one direction between the peers and both directions from this host.
 inline constexpr double kSimilarLossShare = 0.4;
-/// Time for which a finding about loss stays active. It bridges one series that is clean by chance.
-inline constexpr base::Duration kLossHoldTime = std::chrono::seconds(25);
 /// More unresponsive nodes than this probably have a common cause and share one finding.
 inline constexpr std::size_t kMaxSeparateSymptoms = 3;
 
@@ -150,8 +148,6 @@ inline constexpr base::Duration kSuspicionDelay = std::chrono::seconds(10);
 /// Time for which a partition still causes suspicions and stale entries after it has ended: two
 /// push/pull intervals of memberlist's LAN profile.
 inline constexpr base::Duration kSeparationEcho = std::chrono::seconds(60);
-/// Bridges the evaluations between a refutation of an isolated node and the next suspicion.
-inline constexpr base::Duration kIsolationHoldTime = std::chrono::milliseconds(1500);
 /// A node raises false suspicions if it has suspected this many live peers within the window. One
 /// or two refuted suspicions are normal.
 inline constexpr std::size_t kMinFalseSuspicionTargets = 3;
@@ -174,17 +170,6 @@ inline constexpr base::Duration kMutualWindow = std::chrono::minutes(2);
 /// Two groups of member views count as partitioned if at most one in this many entries for the
 /// other group is alive. Nodes detect a partition at different times.
 inline constexpr std::size_t kAliveToleranceRatio = 10;
-/// Number of RTT samples that a link needs, and of which the minimum is used.
-inline constexpr std::size_t kRttSamples = 3;
-/// A link is slow if its RTT exceeds this multiple of the RTT of several detours by the excess. The
-/// excess is well above the scheduling jitter of a busy host.
-inline constexpr int kSlowLinkFactor = 3;
-inline constexpr base::Duration kSlowLinkExcess = std::chrono::milliseconds(20);
-inline constexpr std::size_t kMinDetours = 2;
-/// The excess for a whole node, and for the difference between an RTT and Serf's estimate.
-inline constexpr base::Duration kDistantNodeExcess = std::chrono::milliseconds(50);
-/// A Serf coordinate is trusted if its relative error estimate is at most this value.
-inline constexpr double kMaxCoordinateError = 0.3;
 
 // Life cycle
 
@@ -204,9 +189,9 @@ inline constexpr base::Duration kRejoinTime = std::chrono::seconds(15);
 /// Restarts within this window belong to one rolling restart or crash loop. Kubernetes resets its
 /// restart backoff after the same time.
 inline constexpr base::Duration kRestartWindow = std::chrono::minutes(10);
-/// A completed restart is reported for this long. It is also the longest pause between two steps of
-/// a rolling restart. Chosen to exceed typical readiness delays.
-inline constexpr base::Duration kRestartReportTime = std::chrono::seconds(90);
+/// The longest pause between two steps of a rolling restart or crash loop. Chosen to exceed typical
+/// readiness delays.
+inline constexpr base::Duration kMaxRestartPause = std::chrono::seconds(90);
 /// In a rolling restart, a node is expected to return within the longest earlier downtime
 /// multiplied by this factor. Chosen to tolerate the error of one poll interval.
 inline constexpr int kRestartTimeFactor = 2;
@@ -218,15 +203,11 @@ inline constexpr base::Duration kReplacementLeadTime = std::chrono::seconds(30);
 inline constexpr base::Duration kReplacementDelay = std::chrono::minutes(3);
 /// Minimum number of such replacements. A single join near a failure can be a coincidence.
 inline constexpr std::size_t kMinReplacements = 2;
-/// memberlist keeps a dead entry for this long with WAN timing, and reaps it at the end of the next
-/// probe round (protocol.md 5.7). Two rounds with LAN timing take kReapTimePerMember per member.
-inline constexpr base::Duration kDeadEntryRetention = std::chrono::seconds(60);
-inline constexpr base::Duration kReapTimePerMember = std::chrono::seconds(2);
 /// A node is flapping after this many recoveries within kFlapWindow, and until kFlapExpiry after
 /// the last one. Healthy Serf clusters showed no recoveries in the interoperability tests.
 inline constexpr std::int64_t kFlapThreshold = 3;
 inline constexpr base::Duration kFlapWindow = std::chrono::minutes(10);
-inline constexpr base::Duration kFlapExpiry = std::chrono::minutes(2);
+inline constexpr base::Duration kFlapExpiry = std::chrono::seconds(90);
 /// Recoveries within this time are one event, seen in several member views of one poll round.
 inline constexpr base::Duration kRecoveryMergeWindow = std::chrono::seconds(8);
 
@@ -236,7 +217,7 @@ inline constexpr base::Duration kRecoveryMergeWindow = std::chrono::seconds(8);
 /// Chosen to span several polls of a rotating sample.
 inline constexpr base::Duration kAddressEvidenceTime = std::chrono::minutes(2);
 /// A name conflict is reported for this long after the last response of either process: two poll
-/// intervals. kIntermittentHoldTime bridges longer gaps.
+/// intervals. kSporadicSampleTime bridges longer gaps.
 inline constexpr base::Duration kNameConflictTime = std::chrono::seconds(10);
 /// A process needs at least this long to exit and respond at another address.
 inline constexpr base::Duration kMinMoveTime = std::chrono::seconds(1);
@@ -283,8 +264,6 @@ inline constexpr double kMaxProbeRate = 1.15;
 /// Time after a fault until probe rates are normal again. The worst Lifeguard score needs 36 probe
 /// intervals to decay (protocol.md 5.2).
 inline constexpr base::Duration kLifeguardRecoveryTime = std::chrono::seconds(45);
-/// Time for which a timing finding outlasts its evidence, which fluctuates between samples.
-inline constexpr base::Duration kTimingHoldTime = std::chrono::seconds(30);
 
 // Applications
 
@@ -300,8 +279,6 @@ inline constexpr base::Duration kStatusLookupTime = std::chrono::seconds(4);
 inline constexpr base::Duration kGracefulLeaveDuration = std::chrono::seconds(5);
 /// Time for an Alertmanager record to reach all replicas: 25 of its gossip intervals of 200 ms.
 inline constexpr base::Duration kRecordPropagationTime = std::chrono::seconds(5);
-/// Time for which diverged state stays reported, which bridges one missed poll.
-inline constexpr base::Duration kDivergedStateHoldTime = std::chrono::milliseconds(1500);
 /// Time in which a complete set of servers elects a leader: twice the longest election timeout at
 /// Consul's default `raft_multiplier` of 5.
 inline constexpr base::Duration kElectionTime = std::chrono::seconds(20);
@@ -339,17 +316,29 @@ inline constexpr base::Duration kMinClockSkew = std::chrono::seconds(30);
 /// earlier. It leaves a one-shot `status` time to report within its limit of 15 seconds.
 inline constexpr base::Duration kCheckDuration = std::chrono::seconds(10);
 
-// Finding history
+// Findings
 
-/// Rule::holdTime for evidence that is sampled, such as lost packets: six poll intervals.
-inline constexpr base::Duration kIntermittentHoldTime = std::chrono::seconds(30);
-/// Rule::holdTime that bridges one poll round: the five-second interval plus the round itself.
-inline constexpr base::Duration kPollRoundHoldTime = std::chrono::seconds(7);
-/// A node's finding returns to its previous cause only after the evidence for the current cause has
-/// been absent for this long: three poll intervals.
-inline constexpr base::Duration kCauseReversalDelay = std::chrono::seconds(15);
-/// A finding that returns within this time of being resolved is counted as a recurrence. Equal to
-/// the windows for crash loops and flapping.
-inline constexpr base::Duration kRecurrenceWindow = std::chrono::minutes(10);
+/// Duration of one poll round: the five-second interval plus the round itself.
+inline constexpr base::Duration kPollRoundTime = std::chrono::seconds(7);
+/// Time within which sporadic evidence, such as lost packets, recurs if its cause persists. It
+/// bridges one ping series that is clean by chance.
+inline constexpr base::Duration kSporadicSampleTime = std::chrono::seconds(30);
+/// Equal faults that begin within this time form one finding: three poll intervals.
+inline constexpr base::Duration kGroupingWindow = std::chrono::seconds(15);
+/// A lesser cause replaces a cause that has been absent for this long: three poll intervals.
+inline constexpr base::Duration kRevisionTime = std::chrono::seconds(15);
+/// Time without symptoms after which a fault is over: one poll interval.
+inline constexpr base::Duration kSettleTime = std::chrono::seconds(5);
+/// A symptom that lasts this long does not pass by itself: four push/pull intervals of memberlist's
+/// LAN profile.
+inline constexpr base::Duration kMaxConvergenceTime = std::chrono::minutes(2);
+/// A fault that returns within this time reopens its finding. It covers the first four steps of the
+/// restart backoff of Kubernetes.
+inline constexpr base::Duration kRelapseWindow = std::chrono::minutes(2);
+/// Trouble is widespread if it affects a third of the nodes, or this many. More findings would not
+/// fit on one screen.
+inline constexpr std::size_t kWidespreadNodeCount = 12;
+/// Times from a history are clamped to this age, so that arithmetic on them cannot overflow.
+inline constexpr base::Duration kMaxHistoryAge = std::chrono::years(10);
 
 }  // namespace swimscope::diagnosis

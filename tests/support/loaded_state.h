@@ -43,7 +43,7 @@ inline base::Status loadAndExercise(base::BytesView state) {
         analyzer.evaluate(now += step);
     }
     analyzer.takeSuspicionChanges();
-    analyzer.saveMembers();
+    analyzer.saveHistory();
     analyzer.saveState();
     return {};
 }

@@ -44,7 +44,8 @@ inline void expectSameStatus(const diagnosis::ClusterStatus& a, const diagnosis:
     EXPECT_EQ(a.counts, b.counts);
     EXPECT_EQ(a.partitions, b.partitions);
     EXPECT_EQ(a.findings, b.findings);
-    EXPECT_EQ(a.resolvedFindings, b.resolvedFindings);
+    EXPECT_EQ(a.pendingNodes, b.pendingNodes);
+    EXPECT_EQ(a.successors, b.successors);
     EXPECT_EQ(a.probeRequests, b.probeRequests);
     EXPECT_EQ(a.pools, b.pools);
     EXPECT_EQ(a.checks, b.checks);

@@ -157,11 +157,7 @@ private:
 
     template <typename Enum>
     void transferEnum(Enum& value) {
-        static const std::vector<std::string_view> kNames = [] {
-            std::vector<std::string_view> names;
-            reflection::visitEnumerators<Enum>([&names](auto name) { names.push_back(name); });
-            return names;
-        }();
+        static const std::vector<std::string_view> kNames = reflection::listEnumerators<Enum>();
         store(value,
               static_cast<Enum>(transferEnumerator(static_cast<std::size_t>(value), kNames)));
     }

@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <string_view>
 #include <type_traits>
+#include <vector>
 
 /// Compile-time access to the fields of an aggregate and the enumerators of an enumeration.
 namespace swimscope::diagnosis::reflection {
@@ -88,6 +89,14 @@ constexpr void visitEnumerators(const Visitor& visit) {
         visit(kName);
         visitEnumerators<Enum, Value + 1>(visit);
     }
+}
+
+/// Returns the names of the enumerators, indexed by value.
+template <typename Enum>
+std::vector<std::string_view> listEnumerators() {
+    std::vector<std::string_view> names;
+    visitEnumerators<Enum>([&names](std::string_view name) { names.push_back(name); });
+    return names;
 }
 
 }  // namespace swimscope::diagnosis::reflection

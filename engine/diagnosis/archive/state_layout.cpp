@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <functional>
 
+#include "engine/diagnosis/findings/finding_tracker.h"
 #include "engine/diagnosis/limits.h"
-#include "engine/diagnosis/rules/finding_tracker.h"
 
 namespace swimscope::diagnosis {
 
@@ -17,12 +17,6 @@ bool haveSameRows(const MemberStatuses& members, const ViewMatrix& matrix) {
         isSame = members[row].name() == matrix.members()[row];
     }
     return isSame;
-}
-
-bool areValidFindings(const std::vector<Finding>& active, const std::vector<Finding>& resolved) {
-    return active.size() <= kMaxFindings && resolved.size() <= kMaxResolvedFindings &&
-           std::ranges::all_of(resolved,
-                               [](const Finding& each) { return each.until.has_value(); });
 }
 
 }  // namespace
@@ -124,8 +118,8 @@ void transfer(Archive& archive, AddressHistory& history) {
 }
 
 void transfer(Archive& archive, LinkTracker& tracker) {
-    auto& [links, coordinates] = tracker;
-    archive(links, coordinates);
+    auto& [links] = tracker;
+    archive(links);
     archive.require(links.size() <= kMaxLinks);
     for (const auto& [names, link] : links) {
         archive.require(names.first <= names.second);
@@ -160,19 +154,21 @@ void transfer(Archive& archive, MemberTracker& tracker, const ViewMatrix& matrix
     memberIndex.emplace(members);
 }
 
+void transfer(Archive& archive, Facts& facts) {
+    auto& [words] = facts;
+    archive(words);
+}
+
 void transfer(Archive& archive, FindingTracker& tracker) {
-    auto& [findings, held, histories, resolved, changes] = tracker;
-    archive(findings, held, histories, resolved, changes);
-    archive.require(areValidFindings(findings, resolved));
-    for (const Finding& finding : findings) {
-        archive.require(histories.contains({finding.cause, finding.subject}));
-    }
+    auto& [findings, pending, observedSince, widespreadAt, events] = tracker;
+    archive(findings, pending, observedSince, widespreadAt, events);
+    archive.require(tracker.checkInvariants());
 }
 
 void transfer(Archive& archive, ClusterStatus& status) {
     archive.transferFields(status);
     // Analyzer::evaluate() can return this status to the front ends without recomputing it.
-    if (!archive.require(areValidFindings(status.findings, status.resolvedFindings))) {
+    if (!archive.require(status.findings.size() <= kMaxFindings)) {
         return;
     }
     VerdictCounts counts;
@@ -192,11 +188,12 @@ void transfer(Archive& archive, ObservationStore& store) {
     archive.transferNumber(0, kStateRevision);
     auto& [matrix, reachability, protocolChecks, timings, paths, appStates, suspicions, names,
            links, separation, cadence, tracker, disabledRules, self, nameConflict,
-           inboundUdpBlocked, firstResponseAt, probingSince, isPaused, wallInstant, wallTime] =
-        store;
+           inboundUdpBlocked, firstResponseAt, probingSince, isPaused, wallInstant, wallTime,
+           expectedNodeCount, successors, formerAddresses] = store;
     archive(matrix, reachability, protocolChecks, timings, paths, appStates, suspicions, names,
             links, separation, cadence, disabledRules, self, nameConflict, inboundUdpBlocked,
-            firstResponseAt, probingSince, isPaused, wallInstant, wallTime);
+            firstResponseAt, probingSince, isPaused, wallInstant, wallTime, expectedNodeCount,
+            successors, formerAddresses);
     transfer(archive, tracker, matrix);
     // Differences of instants are added to the wall-clock time.
     using WallTime = std::chrono::system_clock::time_point;

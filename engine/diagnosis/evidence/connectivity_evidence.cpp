@@ -83,7 +83,7 @@ private:
             readLinkMatrix(m_snapshot, m_observed.store.links,
                            m_snapshot.isOneShot() ? base::Instant::min() : validFrom,
                            [this](const std::string& name) { return isEvaluated(name); });
-        if (m_observed.wasPartitioned) {
+        if (wasRecentlyPartitioned()) {
             links.cutOffNodes.clear();
             if (!links.bridges.empty()) {
                 links.groups.clear();
@@ -113,6 +113,11 @@ private:
         return std::ranges::any_of(m_evidence.symptoms, [&name](const Symptom& symptom) {
             return symptom.kind == Fact::ReportedSuspect && symptom.other == name;
         });
+    }
+
+    bool wasRecentlyPartitioned() const {
+        return !m_snapshot.isOneShot() &&
+               m_observed.store.separation.partitionedAt > m_snapshot.now() - kLinkRetestTime;
     }
 
     bool wasRecentlySeparated() const {
@@ -406,7 +411,7 @@ private:
             return;
         }
         // After a partition, nodes rejoin one at a time.
-        if (m_observed.wasPartitioned) {
+        if (wasRecentlyPartitioned()) {
             return;
         }
         // A brief suspicion or a restart must not be taken for isolation.

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <functional>
 #include <map>
 #include <string>
 #include <string_view>
@@ -24,11 +23,6 @@ struct Observations {
     const ClusterSnapshot& snapshot;
     const Partitions& partitions;
     const ObservationStore& store;
-    /// Returns the time until which a past fault elsewhere explains the suspicions of a node.
-    std::function<base::Instant(std::string_view)> suspicionsExplainedUntil;
-    /// True if a partition was reported within the last kLinkRetestTime. Always false in a one-shot
-    /// run.
-    bool wasPartitioned = false;
 };
 
 /// An observation that is inconsistent with a healthy cluster.

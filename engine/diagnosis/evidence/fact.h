@@ -7,6 +7,8 @@
 
 namespace swimscope::diagnosis {
 
+class Archive;
+
 /// An observation about a node, an endpoint or the whole cluster. A fact states what was measured
 /// and never which rule matched. An absent fact may be false or untested, so a test whose negative
 /// result matters has a fact for each result.
@@ -143,7 +145,6 @@ enum class Fact : std::uint8_t {
     HostSilent,        ///< The node's host does not respond, and FailedTogether is absent.
     ProcessSilent,     ///< The host accepts connections, but the process responds to nothing.
     FailureConfirmed,  ///< Peers report the node down, or no peer is left to report on it.
-    Returned,          ///< The node is running again after its process exited.
     Rejoining,         ///< The node returned so recently that member views may still show it down.
     ReturnExpected,    ///< The node is down for no longer than the nodes that restarted before it.
     HasSuccessor,      ///< The node is down, and a new node has taken its place.
@@ -221,6 +222,8 @@ public:
     constexpr bool operator==(const Facts&) const = default;
 
 private:
+    friend void transfer(Archive&, Facts&);
+
     /// One bit for each value of Fact's underlying type.
     std::array<std::uint64_t, 4> m_words{};
 };

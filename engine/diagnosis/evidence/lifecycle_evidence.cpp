@@ -100,7 +100,7 @@ bool isNextRestartStep(base::Instant now, const Absence& down, std::size_t downC
         lastReturn = std::max(lastReturn, restart.until);
     }
     return downCount <= stepSize && restarts.size() >= 2 * stepSize &&
-           down.from < lastReturn + kRestartReportTime &&
+           down.from < lastReturn + kMaxRestartPause &&
            now < down.from + std::max(kRejoinTime, kRestartTimeFactor * longest);
 }
 
@@ -113,7 +113,7 @@ void addRestartFacts(base::Instant now, Evidence& evidence) {
         if (node.facts.hasAny({Fact::IsSwimscope, Fact::SharedAddress, Fact::HasSuccessor})) {
             continue;
         }
-        if (history.currentAbsence && !node.status.reapedSince()) {
+        if (history.currentAbsence && now < history.currentAbsence->from + kRestartWindow) {
             down.push_back(&node);
         }
         const auto isRestart = [now](const Absence& absence) {
@@ -127,7 +127,7 @@ void addRestartFacts(base::Instant now, Evidence& evidence) {
             history.absences,
             [&](const Absence& absence) { return isRestart(absence) && !absence.graceful; }));
         if (crashes >= kCrashLoopExits && node.status.verdict() != Verdict::Left &&
-            (history.currentAbsence || now < last.until + kRestartReportTime)) {
+            (history.currentAbsence || now < last.until + kMaxRestartPause)) {
             evidence.symptoms.push_back(
                 {Fact::Restarted,
                  std::string(node.name()),
@@ -136,10 +136,15 @@ void addRestartFacts(base::Instant now, Evidence& evidence) {
                  std::ranges::find_if(history.absences, isRestart)->from});
         } else if (!history.currentAbsence) {
             restarts.push_back(last);
-            node.facts.add(Fact::Returned);
             node.facts.add(Fact::Rejoining, now < last.until + kRejoinTime);
         }
     }
+    // A node that was down before the latest restart began is not part of the current step.
+    std::erase_if(down, [&restarts](const NodeEvidence* node) {
+        return std::ranges::any_of(restarts, [node](const Absence& restart) {
+            return node->status.history()->currentAbsence->from + kRejoinTime < restart.from;
+        });
+    });
     for (NodeEvidence* node : down) {
         node->facts.add(Fact::ReturnExpected,
                         down.size() <= restarts.size() && !node->facts.has(Fact::Answers) &&
@@ -166,6 +171,19 @@ void addRenamedRestartSymptoms(base::Instant now, Evidence& evidence) {
                                          phrase("{0} exited, and a new name appeared at {1}",
                                                 nodes[i]->name(), address.toString()),
                                          nodes[i]->status.verdictSince()});
+        }
+    }
+}
+
+/// A dead node stays replaced, even after the join time of its successor is no longer known.
+void addKnownSuccessors(const Observations& observed, Evidence& evidence) {
+    for (auto& [member, node] : evidence.nodes) {
+        const auto known = observed.store.successors.find(node.name());
+        const Verdict verdict = node.status.verdict();
+        if (known != observed.store.successors.end() && !node.facts.has(Fact::HasSuccessor) &&
+            (verdict == Verdict::Dead || verdict == Verdict::Unknown)) {
+            node.facts.add(Fact::HasSuccessor);
+            node.successor = known->second;
         }
     }
 }
@@ -210,7 +228,12 @@ void addSuccessorFacts(const ClusterSnapshot& snapshot, Evidence& evidence) {
             joined.erase(match);
         }
     }
-    for (std::size_t i = 0; pairs.size() >= kMinReplacements && i < pairs.size(); ++i) {
+    const auto earlier = std::ranges::count_if(successors, [&snapshot](std::string_view name) {
+        const MemberStatus* status = findStatus(snapshot, name);
+        return status && status->joinedAt() > snapshot.now() - kRestartWindow;
+    });
+    const bool isRollout = pairs.size() + static_cast<std::size_t>(earlier) >= kMinReplacements;
+    for (std::size_t i = 0; isRollout && i < pairs.size(); ++i) {
         pairs[i].first->facts.add(Fact::HasSuccessor);
         pairs[i].first->successor = pairs[i].second;
     }
@@ -235,6 +258,7 @@ void collectLifecycleEvidence(const Observations& observed, Evidence& evidence) 
     }
     markClosedPorts(snapshot, evidence);
     addRenamedRestartSymptoms(snapshot.now(), evidence);
+    addKnownSuccessors(observed, evidence);
     addSuccessorFacts(snapshot, evidence);
     addRestartFacts(snapshot.now(), evidence);
 }

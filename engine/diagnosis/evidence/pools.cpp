@@ -248,6 +248,16 @@ ServerSet::Quorum inferQuorum(const ClusterSnapshot& snapshot, const Pool& pool,
                               const ServerSet& set) {
     using enum ServerSet::Quorum;
     if (set.alive.empty()) {
+        // A single client that is cut off lists all servers as failed, too.
+        const auto hasExited = [&snapshot](const std::string& name) {
+            const Reachability* reach = snapshot.reachability().find(name);
+            return reach && reach->isConnectionRefused();
+        };
+        const bool isOneView =
+            pool.responders.size() == 1 && std::ranges::none_of(set.lost, hasExited);
+        if (!pool.hasOnlyServers && (isOneView || (set.lost.empty() && pool.hasNeverElected))) {
+            return Unknown;
+        }
         // The servers of another site may be running behind a failed WAN link.
         return pool.hasOnlyServers ? Uncertain : Lost;
     }

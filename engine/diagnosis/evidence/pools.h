@@ -20,6 +20,8 @@ struct ServerSet {
         Lost,
         /// Consul has never announced a leader, and the servers have had time to elect one.
         NeverElected,
+        /// The pool has only clients, and their views are no evidence about the servers.
+        Unknown,
     };
 
     /// The datacenter or region.

@@ -56,9 +56,6 @@ private:
                 text =
                     phrase("{0} is marked dead by {1} of {2} (maximum incarnation, cannot refute)",
                            status.name(), tally.dead, observers);
-            } else if (isDeadStateCalledFailed(status)) {
-                text = phrase("{0} is marked failed by {1} of {2}", status.name(), tally.dead,
-                              observers);
             } else {
                 text = phrase("{0} is marked dead by {1} of {2}", status.name(), tally.dead,
                               observers);
@@ -139,7 +136,8 @@ private:
         }
         addSymptom(Fact::Reaped,
                    status.serfStatus() == "failed"
-                       ? phrase("{0} failed and was reaped from all member lists", status.name())
+                       ? phrase("Serf lists {0} as failed, and its peers no longer probe it",
+                                status.name())
                        : phrase("{0} is no longer listed by any node", status.name()),
                    status.verdictSince());
     }
@@ -241,7 +239,10 @@ private:
     }
 
     void checkRefutations(const MemberStatus& status) {
-        if (isFlapping(m_snapshot.status(m_member), m_snapshot.now()) &&
+        // Recoveries are counted for longer than a separation that caused them may last.
+        const base::Instant from = m_context.store.separation.separatedAt + kSeparationEcho;
+        if (isFlapping(status, m_snapshot.now()) &&
+            countRecoveries(status, m_snapshot.now(), from) >= kFlapThreshold &&
             !m_snapshot.hasAnyPacketLoss()) {
             const auto suspecters =
                 m_context.store.suspicions.refutedSuspicionOrigins(status.name());
@@ -249,8 +250,7 @@ private:
                 Fact::RepeatedRefutes,
                 phrase("{0} was suspected or marked dead and recovered {1} times", status.name(),
                        countRecoveries(m_snapshot.status(m_member), m_snapshot.now())),
-                status.history()->refutations.empty() ? status.history()->disputes.front().from
-                                                      : status.history()->refutations.front(),
+                listRecoveries(status, m_snapshot.now(), from).front(),
                 suspecters.size() == 1 ? *suspecters.begin() : std::string());
         }
     }

@@ -2,8 +2,6 @@
 
 #include <utility>
 
-#include "engine/diagnosis/limits.h"
-
 namespace swimscope::diagnosis {
 
 FindingBuilder::FindingBuilder(CauseCode cause, Severity severity, std::string_view subject) {
@@ -14,8 +12,6 @@ FindingBuilder::FindingBuilder(CauseCode cause, Severity severity, std::string_v
 
 FindingBuilder::FindingBuilder(Finding finding) : m_finding(std::move(finding)) {
     m_nodeSet.insert(m_finding.nodes.begin(), m_finding.nodes.end());
-    m_lines = m_finding.evidence.size();
-    m_evidenceFull = m_lines >= kMaxEvidenceLines;
 }
 
 FindingBuilder& FindingBuilder::severity(Severity severity) {
@@ -29,9 +25,12 @@ FindingBuilder& FindingBuilder::text(base::Phrase text) {
 }
 
 FindingBuilder& FindingBuilder::evidence(base::Phrase line) {
-    if (!m_evidenceFull && ++m_lines < kMaxEvidenceLines) {
-        m_finding.evidence.push_back(std::move(line));
-    }
+    m_finding.evidence.push_back(std::move(line));
+    return *this;
+}
+
+FindingBuilder& FindingBuilder::evidence(const std::vector<base::Phrase>& lines) {
+    m_finding.evidence.insert(m_finding.evidence.end(), lines.begin(), lines.end());
     return *this;
 }
 
@@ -83,15 +82,16 @@ FindingBuilder& FindingBuilder::markRemovalAdvised() {
     return *this;
 }
 
-Finding FindingBuilder::build() {
+FindingBuilder& FindingBuilder::markTentative() {
+    m_isTentative = true;
+    return *this;
+}
+
+Match FindingBuilder::build() {
     if (m_finding.culpritCount == 0 && !m_finding.nodes.empty()) {
         m_finding.culpritCount = 1;
     }
-    if (!m_evidenceFull && m_lines >= kMaxEvidenceLines) {
-        const std::size_t rest = m_lines - m_finding.evidence.size();
-        m_finding.evidence.push_back(base::phrase("and {0} more", rest));
-    }
-    return std::move(m_finding);
+    return {std::move(m_finding), {}, m_isTentative};
 }
 
 }  // namespace swimscope::diagnosis

@@ -5,13 +5,12 @@
 #include <unordered_set>
 #include <vector>
 
-#include "engine/diagnosis/finding.h"
+#include "engine/diagnosis/rules/match.h"
 
 namespace swimscope::diagnosis {
 
-/// Builds a Finding and enforces the limit on evidence lines. The node list is not limited here,
-/// because matching symptoms to findings needs the complete list. FindingTracker truncates it
-/// afterward.
+/// Builds a Match. Its nodes and evidence are not limited here, because relating symptoms, matches
+/// and findings needs the complete lists. FindingTracker truncates them.
 class FindingBuilder {
 public:
     FindingBuilder(CauseCode cause, Severity severity, std::string_view subject);
@@ -22,6 +21,7 @@ public:
     FindingBuilder& severity(Severity severity);
     FindingBuilder& text(base::Phrase text);
     FindingBuilder& evidence(base::Phrase line);
+    FindingBuilder& evidence(const std::vector<base::Phrase>& lines);
     FindingBuilder& advice(base::Phrase advice);
     /// Adds a possible cause that the facts about single nodes do not suggest.
     FindingBuilder& candidate(Candidate candidate);
@@ -35,14 +35,13 @@ public:
     /// Marks the finding as one that advises removing a node. Use this only if the node is proven
     /// to be gone.
     FindingBuilder& markRemovalAdvised();
-    Finding build();
+    /// See Match::isTentative.
+    FindingBuilder& markTentative();
+    Match build();
 
 private:
     Finding m_finding;
-    std::size_t m_lines = 0;
-    /// True if the finding passed to the constructor already had the maximum number of evidence
-    /// lines.
-    bool m_evidenceFull = false;
+    bool m_isTentative = false;
     /// The names in `m_finding.nodes`, to detect duplicates.
     std::unordered_set<std::string> m_nodeSet;
 };

@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "engine/diagnosis/limits.h"
-#include "engine/diagnosis/state/flapping.h"
 
 namespace swimscope::diagnosis {
 
@@ -66,14 +65,14 @@ public:
             }
         }
         for (FindingBuilder& finding : reporter.findings()) {
-            addFinding(rule, finding.build());
+            addMatch(rule, finding.build());
         }
     }
 
     std::vector<const Symptom*> listUnexplained() const {
         std::vector<const Symptom*> unexplained;
         for (std::size_t i = 0; i < m_symptoms.size(); ++i) {
-            if (!m_isExplained[i] && !isAftereffect(m_symptoms[i])) {
+            if (!m_isExplained[i] && !isExpected(m_symptoms[i])) {
                 unexplained.push_back(&m_symptoms[i]);
             }
         }
@@ -85,13 +84,19 @@ public:
 private:
     using SymptomIndex = std::unordered_map<std::string_view, std::vector<std::size_t>>;
 
-    /// Returns true if a node is flapping only because of recoveries that an earlier finding
-    /// explains. Recoveries are counted for longer than their cause may last.
-    bool isAftereffect(const Symptom& symptom) const {
-        const ClusterSnapshot& snapshot = m_context.snapshot;
-        return symptom.kind == Fact::RepeatedRefutes &&
-               countRecoveries(*findStatus(snapshot, symptom.node), snapshot.now(),
-                               m_context.suspicionsExplainedUntil(symptom.node)) < kFlapThreshold;
+    /// Returns true if the symptom belongs to a restart or a replacement. Those are events, which
+    /// need no finding.
+    bool isExpected(const Symptom& symptom) const {
+        using enum Fact;
+        const Facts facts = m_context.factsOf(symptom.node);
+        if (facts.has(Restarted)) {
+            return false;
+        }
+        if (facts.has(HasSuccessor)) {
+            return (kNoContactSymptoms | Facts{Renamed, PingLoss}).has(symptom.kind);
+        }
+        return kNoContactSymptoms.has(symptom.kind) && facts.hasAny({ReturnExpected, Rejoining}) &&
+               !facts.hasAny({AddressContested, AddressMismatch});
     }
 
     /// Applies the rule's endpoint clause to the results of the protocol checks.
@@ -107,9 +112,7 @@ private:
                 const EndpointMessage message = rule.endpoint.report(mismatch.check);
                 finding = &out.add("protocol").evidence(message.text).advice(message.advice);
             }
-            const Facts facts = m_context.factsOf(mismatch.name);
-            if (facts.hasAny({Fact::ReportedDead, Fact::Reaped}) ||
-                !facts.has(Fact::PeersReadable)) {
+            if (!m_context.evidence.cluster.has(Fact::PeersReadable)) {
                 finding->severity(Severity::Critical);
             }
             finding->culprit(names.emplace_back(mismatch.name));
@@ -142,11 +145,14 @@ private:
         return found;
     }
 
-    void addFinding(const Rule& rule, Finding reported) {
+    void addMatch(const Rule& rule, Match match) {
+        Finding& reported = match.finding;
         std::set<std::size_t> symptoms = findSymptoms(rule, reported);
-        const bool hasSymptoms = !symptoms.empty();
-        std::erase_if(symptoms, [this](std::size_t i) { return m_isExplained[i]; });
-        if (hasSymptoms && symptoms.empty() && rule.kind != RuleKind::IndependentCause) {
+        const auto isAccountedFor = [this](std::size_t i) {
+            return m_isExplained[i] || isExpected(m_symptoms[i]);
+        };
+        if ((rule.kind == RuleKind::Cause || rule.kind == RuleKind::Symptom) && !symptoms.empty() &&
+            std::ranges::all_of(symptoms, isAccountedFor)) {
             return;
         }
         const std::size_t culprits = std::min(reported.culpritCount, kMaxFindingNodes);
@@ -158,11 +164,19 @@ private:
         }
         FindingBuilder finding(std::move(reported));
         for (const std::size_t i : symptoms) {
-            m_isExplained[i] = true;
             const Symptom& symptom = m_symptoms[i];
-            finding.evidence(symptom.text).node(symptom.node).setStartTimeIfEarlier(symptom.since);
+            match.symptoms.add(symptom.kind);
+            if (m_isExplained[i]) {
+                continue;
+            }
+            m_isExplained[i] = true;
+            finding.evidence(symptom.text).node(symptom.node);
+            if (rule.kind != RuleKind::Access) {
+                finding.setStartTimeIfEarlier(symptom.since);
+            }
         }
-        m_results.findings.push_back(finding.build());
+        match.finding = finding.build().finding;
+        m_results.matches.push_back(std::move(match));
     }
 
     /// Adds the causes that the facts about `node` neither confirm nor exclude.
@@ -233,6 +247,10 @@ std::vector<Candidate> listCandidates(const Facts& facts) {
             candidates.push_back({static_cast<CauseCode>(i), rule.candidate.check});
         }
     }
+    // A cause is the more likely, the more of its typical facts are present.
+    std::ranges::stable_sort(candidates, std::greater(), [&facts](const Candidate& candidate) {
+        return (facts & findRule(candidate.cause).candidate.requiresAny).count();
+    });
     return candidates;
 }
 
@@ -257,6 +275,9 @@ void addProbeRequests(const ClusterSnapshot& snapshot, const std::vector<Finding
         known.emplace(request.probe, request.node);
     }
     for (const Finding& finding : findings) {
+        if (finding.state != FindingState::Active) {
+            continue;
+        }
         std::vector<Probe> probes = findRule(finding.cause).probes;
         for (const Candidate& candidate : finding.candidates) {
             std::ranges::copy(findRule(candidate.cause).probes, std::back_inserter(probes));

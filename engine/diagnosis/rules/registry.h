@@ -15,11 +15,12 @@ const Rule& findRule(CauseCode code);
 /// Returns the first rule whose endpoint clause matches, or nullopt if the endpoint is healthy.
 std::optional<CauseCode> findEndpointCause(const Facts& facts);
 
-/// Returns the causes that the facts neither confirm nor exclude, in order of precedence.
+/// Returns the causes that the facts neither confirm nor exclude, the most likely first.
 std::vector<Candidate> listCandidates(const Facts& facts);
 
 struct RuleResults {
-    std::vector<Finding> findings;
+    /// In order of rule precedence.
+    std::vector<Match> matches;
     /// The probes that the findings and their candidates need, without duplicates.
     std::vector<ProbeRequest> probeRequests;
 };
@@ -29,7 +30,8 @@ struct RuleResults {
 RuleResults applyRules(const Observations& observed, const Evidence& evidence,
                        const std::set<CauseCode>& disabled);
 
-/// Appends the probes that `findings` and their candidates need, unless `requests` has them.
+/// Appends the probes that the active `findings` and their candidates need, unless `requests` has
+/// them.
 void addProbeRequests(const ClusterSnapshot& snapshot, const std::vector<Finding>& findings,
                       std::vector<ProbeRequest>& requests);
 

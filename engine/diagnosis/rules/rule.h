@@ -95,6 +95,8 @@ struct Clause {
 /// States when a cause that is not confirmed is listed as a candidate for a node's symptom. The
 /// facts in the `excludedBy` of the rule's node clause also remove the candidate.
 struct CandidateClause {
+    /// The cause in words, in lowercase.
+    base::Phrase name = {};
     /// Facts of which at least one must be present. If empty, the cause is never a candidate.
     Facts requiresAny = {};
     /// Further facts that rule out the cause, typically the negative result of its probe.
@@ -108,6 +110,12 @@ enum class RuleKind : std::uint8_t {
     Cause,
     /// A cause with direct evidence. Its findings are always reported.
     IndependentCause,
+    /// Like IndependentCause, for a fault of this host's access to the cluster. It hides the faults
+    /// of the nodes and does not explain them.
+    Access,
+    /// Like IndependentCause, for a consequence of failed nodes, such as a lost quorum. It becomes
+    /// part of the finding about those nodes.
+    Impact,
     /// Reports symptoms that no cause explains. The findings list the candidate causes.
     Symptom,
 };
@@ -131,16 +139,15 @@ struct Rule {
     /// If set, the endpoint clause also applies to the protocol checks of nodes and seeds. All
     /// matches form one finding. This is its title, and the argument is the list of names.
     std::optional<base::Template<1>> mismatchTitle = {};
+    /// The title if several nodes have the condition. The arguments are their number and names.
+    std::optional<base::Template<2>> groupTitle = {};
     CandidateClause candidate = {};
     /// Requested for each node for which the cause is a candidate, and for the culprits of its
     /// findings, so that the evidence stays current.
     std::vector<Probe> probes = {};
-    /// Time for which a finding stays active after the rule last matched. Set it if the evidence is
-    /// sporadic, such as lost packets.
-    base::Duration holdTime = {};
-    /// If set, a finding about several nodes that has recurred is titled as recurring and has this
-    /// hold time instead, so that it stays active between occurrences.
-    base::Duration recurringHoldTime = {};
+    /// True if the evidence comes from random samples, such as lost packets, so that one evaluation
+    /// without a match does not show that the cause is gone.
+    bool isSporadic = false;
     /// The GUI page that shows the details.
     Headline::Page page = Headline::Page::Findings;
 };

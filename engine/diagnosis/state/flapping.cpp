@@ -6,7 +6,8 @@
 
 namespace swimscope::diagnosis {
 
-std::int64_t countRecoveries(const MemberStatus& status, base::Instant now, base::Instant from) {
+std::vector<base::Instant> listRecoveries(const MemberStatus& status, base::Instant now,
+                                          base::Instant from) {
     std::vector<base::Instant> times = status.history()->refutations;
     for (const Absence& dispute : status.history()->disputes) {
         times.push_back(dispute.until);
@@ -21,15 +22,18 @@ std::int64_t countRecoveries(const MemberStatus& status, base::Instant now, base
     });
     std::sort(times.begin(), times.end());
     // Recoveries that are close together are one event, seen by different observers.
-    std::int64_t count = 0;
-    base::Instant last{};
+    std::vector<base::Instant> recoveries;
     for (const base::Instant time : times) {
-        if (now < time + kFlapWindow && (count == 0 || time > last + kRecoveryMergeWindow)) {
-            ++count;
-            last = time;
+        if (now < time + kFlapWindow &&
+            (recoveries.empty() || time > recoveries.back() + kRecoveryMergeWindow)) {
+            recoveries.push_back(time);
         }
     }
-    return count;
+    return recoveries;
+}
+
+std::int64_t countRecoveries(const MemberStatus& status, base::Instant now, base::Instant from) {
+    return std::ssize(listRecoveries(status, now, from));
 }
 
 bool isFlapping(const MemberStatus& status, base::Instant now) {

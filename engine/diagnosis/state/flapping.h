@@ -6,8 +6,10 @@
 
 namespace swimscope::diagnosis {
 
-/// Returns how often the member recently recovered from being reported down by peers, although it
-/// kept responding to polls. Recoveries before `from` are not counted.
+/// Returns when the member recently recovered from being reported down by peers, although it
+/// kept responding to polls. Recoveries before `from` are omitted.
+std::vector<base::Instant> listRecoveries(const MemberStatus& status, base::Instant now,
+                                          base::Instant from);
 std::int64_t countRecoveries(const MemberStatus& status, base::Instant now,
                              base::Instant from = base::Instant::min());
 /// Returns true if the member has recently recovered too often for chance.

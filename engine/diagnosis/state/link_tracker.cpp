@@ -4,11 +4,6 @@
 
 namespace swimscope::diagnosis {
 
-base::Duration PeerLink::rtt() const {
-    return *std::min_element(
-        rtts.begin(), rtts.begin() + static_cast<std::ptrdiff_t>(std::min(rttCount, kRttSamples)));
-}
-
 base::Instant PeerLink::firstFailure() const {
     return std::min(forward.failures > 0 ? forward.firstFailure : base::Instant::max(),
                     back.failures > 0 ? back.firstFailure : base::Instant::max());
@@ -40,15 +35,6 @@ void LinkTracker::handleLinkProbe(base::Instant now, const poller::LinkProbed& p
         results.failures = 0;
         results.lastSuccess = now;
         results.oneWayDelivered.reset();
-        if (probe.rtt) {
-            if (link.rttCount == 0 || isMuchSlower(*probe.rtt, link.rtt()) ||
-                isMuchSlower(link.rtt(), *probe.rtt)) {
-                link.rttCount = 0;
-                link.firstRttAt = now;
-            }
-            link.lastRttAt = now;
-            link.rtts[link.rttCount++ % kRttSamples] = *probe.rtt;
-        }
         return;
     }
     results.firstFailure = results.failures == 0 ? now : results.firstFailure;
@@ -63,17 +49,6 @@ void LinkTracker::handleLinkProbe(base::Instant now, const poller::LinkProbed& p
     }
 }
 
-void LinkTracker::handlePing(const poller::PingCompleted& ping) {
-    if (ping.payload.empty() ||
-        (m_coordinates.size() >= kMaxTracked && !m_coordinates.contains(ping.node))) {
-        return;
-    }
-    if (const auto coordinate = apps::decodeAckPayload(ping.payload)) {
-        // A recording stores quantized coordinates, and a replay must give the same findings.
-        m_coordinates[ping.node] = *apps::restoreCoordinate(apps::quantizeCoordinate(*coordinate));
-    }
-}
-
 void LinkTracker::prune(base::Instant now) {
     std::erase_if(m_links, [now](const auto& entry) {
         return std::max(entry.second.lastFailure(), entry.second.lastSuccess()) <
@@ -84,11 +59,6 @@ void LinkTracker::prune(base::Instant now) {
 const PeerLink* LinkTracker::find(const std::string& a, const std::string& b) const {
     const auto known = m_links.find(std::minmax(a, b));
     return known == m_links.end() ? nullptr : &known->second;
-}
-
-const apps::Coordinate* LinkTracker::findCoordinate(const std::string& node) const {
-    const auto known = m_coordinates.find(node);
-    return known == m_coordinates.end() ? nullptr : &known->second;
 }
 
 LinkCoverage LinkTracker::coverage(std::size_t possible) const {

@@ -1,14 +1,12 @@
 #pragma once
 
 #include <algorithm>
-#include <array>
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
 #include <utility>
 
-#include "engine/apps/serf/coordinate.h"
 #include "engine/diagnosis/state/cluster_snapshot.h"
 #include "engine/diagnosis/thresholds.h"
 #include "engine/poller/event.h"
@@ -47,16 +45,7 @@ struct PeerLink {
     /// When a probe last succeeded after several failures, and after a single failure.
     base::Instant repairedAt = base::Instant::min();
     base::Instant briefLossAt = base::Instant::min();
-    /// The last kRttSamples round-trip times from either end, as a ring buffer. A much higher or
-    /// lower RTT replaces all earlier ones.
-    std::array<base::Duration, kRttSamples> rtts{};
-    std::size_t rttCount = 0;
-    /// When the first and the last of the `rttCount` samples were taken.
-    base::Instant firstRttAt{};
-    base::Instant lastRttAt{};
 
-    /// Returns the minimum of the stored RTTs, which ignores load spikes. Requires `rttCount` > 0.
-    base::Duration rtt() const;
     std::uint32_t failures() const { return forward.failures + back.failures; }
     base::Instant firstFailure() const;
     /// Returns the direction that fails while the other one is known to work, or null.
@@ -65,21 +54,20 @@ struct PeerLink {
     base::Instant lastSuccess() const { return std::max(forward.lastSuccess, back.lastSuccess); }
 };
 
-/// Returns true if `rtt` exceeds `expected` by more than jitter can explain.
-inline bool isMuchSlower(base::Duration rtt, base::Duration expected) {
-    return rtt > kSlowLinkFactor * expected + kSlowLinkExcess;
-}
-
 /// The most recent evaluations in which nodes were separated from each other.
 struct SeparationHistory {
     /// The member views formed several groups.
     base::Instant viewsDivergedAt = base::Instant::min();
     /// Nodes of one cluster were cut off from each other, according to views or probes.
     base::Instant separatedAt = base::Instant::min();
+    /// Those nodes formed groups without any connection between them.
+    base::Instant partitionedAt = base::Instant::min();
 
-    void record(base::Instant now, bool haveViewsDiverged, bool areNodesSeparated) {
+    void record(base::Instant now, bool haveViewsDiverged, bool areNodesSeparated,
+                bool areGroupsCutOff) {
         viewsDivergedAt = haveViewsDiverged ? now : viewsDivergedAt;
         separatedAt = areNodesSeparated ? now : separatedAt;
+        partitionedAt = areGroupsCutOff ? now : partitionedAt;
     }
 };
 
@@ -90,16 +78,12 @@ public:
     using Links = std::map<std::pair<std::string, std::string>, PeerLink>;
 
     void handleLinkProbe(base::Instant now, const poller::LinkProbed& probe);
-    /// Stores the Serf coordinate in the ack, if there is one.
-    void handlePing(const poller::PingCompleted& ping);
     /// Removes the links that have had no result for kLinkRetention.
     void prune(base::Instant now);
 
     const Links& all() const { return m_links; }
     /// Returns the link between two nodes in either order, or null if it has no result.
     const PeerLink* find(const std::string& a, const std::string& b) const;
-    /// Returns the node's Serf coordinate, or null if it is unknown.
-    const apps::Coordinate* findCoordinate(const std::string& node) const;
     /// Returns the coverage of a cluster that has `possible` directed links.
     LinkCoverage coverage(std::size_t possible) const;
 
@@ -107,8 +91,6 @@ private:
     friend void transfer(Archive&, LinkTracker&);
 
     Links m_links;
-    /// At most kMaxTracked entries.
-    std::map<std::string, apps::Coordinate> m_coordinates;
 };
 
 }  // namespace swimscope::diagnosis

@@ -69,14 +69,19 @@ void MemberChangeLog::addChanges(base::Instant at, const MemberStatus& before,
             phrase("Views consistent again: all nodes report {0} as {1}", now.name(),
                    formatVerdict(now.verdict())));
     }
+    const std::vector<Absence>& absences = now.history()->absences;
+    if (absences != before.history()->absences && !absences.empty() && absences.back().refused) {
+        add(Change::Kind::Restarted, Severity::Info, at, now.name(),
+            phrase("{0} restarted", now.name()));
+    }
     if (before.wasEverListed() && before.identity() != now.identity()) {
         addIdentityChange(at, *before.identity(), *now.identity());
     }
 }
 
-void MemberChangeLog::addSerfReap(base::Instant at, std::string_view node) {
+void MemberChangeLog::addReap(base::Instant at, std::string_view node) {
     add(Change::Kind::Left, Severity::Info, at, node,
-        phrase("Failed node {0} was reaped by all agents", node));
+        phrase("Dead node {0} was reaped by all nodes", node));
 }
 
 std::vector<Change> MemberChangeLog::take() {
@@ -108,12 +113,9 @@ void MemberChangeLog::addVerdictChange(Verdict before, const MemberStatus& now) 
                     : phrase("{0} is suspected by {1}", now.name(), formatList(now.suspectedBy())));
             break;
         case Verdict::Dead:
-            add(Change::Kind::Died, Severity::Critical, now.verdictSince(), now.name(),
-                isDeadStateCalledFailed(now)
-                    ? phrase("{0} was marked failed by {1} of {2} nodes", now.name(),
-                             now.agreeingObserverCount(), now.observerCount())
-                    : phrase("{0} was marked dead by {1} of {2} nodes", now.name(),
-                             now.agreeingObserverCount(), now.observerCount()));
+            add(Change::Kind::Died, Severity::Warning, now.verdictSince(), now.name(),
+                phrase("{0} was marked dead by {1} of {2} nodes", now.name(),
+                       now.agreeingObserverCount(), now.observerCount()));
             break;
         case Verdict::Left:
             add(Change::Kind::Left, Severity::Info, now.verdictSince(), now.name(),

@@ -16,8 +16,8 @@ public:
     /// with a known verdict, or null.
     void addChanges(base::Instant at, const MemberStatus& before,
                     const base::Ref<NodeEvaluation>& lastKnown, const MemberStatus& now);
-    /// Adds the removal of a failed member by all Serf agents.
-    void addSerfReap(base::Instant at, std::string_view node);
+    /// Adds the removal of a dead member that no node lists any longer.
+    void addReap(base::Instant at, std::string_view node);
     /// Returns and clears the changes, oldest first. A mass join is returned as one change.
     std::vector<Change> take();
 

@@ -16,6 +16,8 @@ using namespace std::chrono_literals;
 /// A member that has left, or a failed member that Serf has removed, stays visible for this long
 /// after all observers have reaped it.
 constexpr base::Duration kLeftRetention = 60s;
+/// Without Serf, a dead member stays for this long after all observers have reaped it.
+constexpr base::Duration kDeadRetention = 1h;
 /// Time that it takes to detect a link failure. Failures reported within this time after a node
 /// returns may stem from its downtime and are ignored.
 constexpr base::Duration kLinkFailureDelay = 3s;
@@ -231,9 +233,10 @@ void updateAbsence(const EvaluationInputs& inputs, const RowUpdate& update,
         history.currentAbsence.reset();
         return;
     }
+    // A reverse probe reveals a new process late, so it can repeat a restart that polls have shown.
     const bool restarted =
         reach && reach->restartedAt &&
-        (history.absences.empty() || *reach->restartedAt > history.absences.back().until);
+        (history.absences.empty() || reach->restartedAfter >= history.absences.back().until);
     if (restarted) {
         appendBounded(history.absences, Absence{*reach->restartedAt, *reach->restartedAt, true},
                       kMaxAbsences);
@@ -305,18 +308,25 @@ void updateLinkFailureCutoff(RowUpdate& update) {
     }
 }
 
-/// Tracks how long a failed member has been missing from all Serf member lists, and returns true
-/// once that exceeds kLeftRetention. Serf keeps failed nodes for a day, so an earlier removal means
-/// that an operator pruned the node or all agents restarted.
-bool updateSerfReapState(const EvaluationInputs& inputs, bool unlisted, RowUpdate& update) {
+/// Tracks how long a dead member has been missing from all lists, and returns true once it is gone.
+/// Serf keeps failed nodes for a day, so their removal is final. memberlist reaps them within a
+/// minute, which leaves an operator no time to notice the failure.
+bool updateReapState(const EvaluationInputs& inputs, bool unlisted, RowUpdate& update) {
     TrackingState& tracking = update.tracking;
-    tracking.wasFailedInSerf = tracking.wasFailedInSerf || update.evaluation.serfStatus == "failed";
-    if (!unlisted || !tracking.wasFailedInSerf || update.evaluation.verdict() != Verdict::Dead) {
-        tracking.serfReapedSince.reset();
+    const NodeEvaluation& now = update.evaluation;
+    // A process that still accepts connections is not gone.
+    const bool isListening = update.reach && update.reach->isFetchFailing() &&
+                             update.reach->isHostReachable() &&
+                             !update.reach->isConnectionRefused();
+    if (!unlisted || now.verdict() != Verdict::Dead || !inputs.hasCompletedRound ||
+        (isListening && !now.isAcknowledged) ||
+        inputs.apps.ringHealth().orphans().contains(std::string(update.name))) {
+        tracking.unlistedSince.reset();
         return false;
     }
-    tracking.serfReapedSince = tracking.serfReapedSince.value_or(inputs.now);
-    return inputs.hasCompletedRound && inputs.now > *tracking.serfReapedSince + kLeftRetention;
+    tracking.unlistedSince = tracking.unlistedSince.value_or(inputs.now);
+    const bool isFinal = inputs.apps.serf().hasData() || now.isAcknowledged;
+    return inputs.now > *tracking.unlistedSince + (isFinal ? kLeftRetention : kDeadRetention);
 }
 
 }  // namespace
@@ -413,8 +423,8 @@ Expiry updateExpiry(const EvaluationInputs& inputs, RowUpdate& update) {
     const bool answers = column && inputs.matrix.isResponding(*column);
     const bool left = now.verdict() == Verdict::Left && now.reapedSince && !answers &&
                       inputs.now > *now.reapedSince + kLeftRetention;
-    if (updateSerfReapState(inputs, unlisted, update)) {
-        return Expiry::ReapedBySerf;
+    if (updateReapState(inputs, unlisted, update)) {
+        return Expiry::Reaped;
     }
     return unlisted && left ? Expiry::Left : Expiry::None;
 }

@@ -47,10 +47,8 @@ struct TrackingState {
     base::Ref<NodeEvaluation> lastKnown;
     /// When the observers began to disagree about the member.
     std::optional<base::Instant> conflictSince;
-    /// `wasFailedInSerf` is true if Serf has listed the member as failed. `serfReapedSince` is
-    /// the time since which no agent has listed the member.
-    bool wasFailedInSerf = false;
-    std::optional<base::Instant> serfReapedSince;
+    /// The time since which the member has been dead and in no member list, Serf list or ring.
+    std::optional<base::Instant> unlistedSince;
     /// True if some observers reported the member dead or left, rather than just not listing
     /// it.
     bool reportedGone = false;
@@ -84,7 +82,7 @@ struct RowUpdate {
 void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update);
 
 /// Why the row of a member is no longer needed.
-enum class Expiry : std::uint8_t { None, Left, ReapedBySerf };
+enum class Expiry : std::uint8_t { None, Left, Reaped };
 /// Returns whether the member has expired. Call it after computeEvaluation().
 Expiry updateExpiry(const EvaluationInputs& inputs, RowUpdate& update);
 

@@ -160,6 +160,7 @@ void MemberTracker::insertRestoredMembers(const ViewMatrix& matrix) {
     for (MemberStatus& status : std::exchange(m_restored, {})) {
         if (const auto row = matrix.findMember(status.name())) {
             m_tracking[*row] = base::Ref<TrackingState>::make();
+            m_tracking[*row].edit().acknowledged = status.isAcknowledged();
             setStatus(*row, std::move(status));
         }
     }
@@ -205,8 +206,8 @@ void MemberTracker::evaluate(const EvaluationInputs& inputs, std::size_t row) {
     RowUpdate update = beginUpdate(inputs, row);
     computeEvaluation(inputs, update);
     const Expiry expiry = updateExpiry(inputs, update);
-    if (expiry == Expiry::ReapedBySerf) {
-        m_changes.addSerfReap(inputs.now, update.name);
+    if (expiry == Expiry::Reaped) {
+        m_changes.addReap(inputs.now, update.name);
     }
     if (expiry != Expiry::None) {
         m_expired.emplace_back(update.name);

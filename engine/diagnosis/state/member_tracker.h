@@ -39,6 +39,7 @@ public:
     /// nodes are not polled individually, very few rows remain.
     const std::vector<std::size_t>& nontrivialRows() const { return m_nontrivialRows; }
     const MemberIndex& memberIndex() const { return *m_memberIndex; }
+    bool hasMember(std::string_view name) const { return findRow(name).has_value(); }
     /// Returns the name of the only member at `address`, or an empty string if there is none or
     /// several.
     std::string findUniqueMemberByAddress(const base::Endpoint& address) const;

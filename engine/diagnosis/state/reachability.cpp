@@ -443,6 +443,10 @@ void ReachabilityTracker::handleReverseProbe(base::Instant now,
     Reachability* reach = findOrAdd(probe.node);
     if (reach && probe.restarted) {
         reach->restartedAt = now;
+        reach->restartedAfter = std::min(reach->reverseProbeAt, now - base::Duration(1));
+    }
+    if (reach) {
+        reach->reverseProbeAt = now;
     }
 }
 

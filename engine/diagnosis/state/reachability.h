@@ -71,6 +71,9 @@ struct Reachability {
 
     /// When the node's ping sequence numbers were last reset, which indicates a new process.
     std::optional<base::Instant> restartedAt;
+    /// The last reverse probe of the process before that one, and the latest reverse probe.
+    base::Instant restartedAfter{};
+    base::Instant reverseProbeAt{};
 
     /// Returns the time of the last response of any kind. Returns nullopt if there is none, or if
     /// another node has since responded at this node's address.

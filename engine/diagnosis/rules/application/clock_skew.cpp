@@ -44,7 +44,7 @@ Rule makeClockSkewRule() {
         .code = "clock-skew",
         .severity = Severity::Warning,
         .cluster = {.report = reportSkewedClocks},
-        .holdTime = kHeartbeatWatchTime,
+        .isSporadic = true,
     };
 }
 

@@ -140,6 +140,7 @@ Rule makeNoQuorumRule() {
     return {
         .code = "no-quorum",
         .severity = Severity::Critical,
+        .kind = RuleKind::Impact,
         .cluster = {.report = reportQuorumLoss},
     };
 }

@@ -80,12 +80,32 @@ bool isQuorumUndecided(const ClusterSnapshot& snapshot, const ServerSet& set) {
     });
 }
 
+void reportClientsWithoutServer(const ClusterSnapshot& snapshot, const Pool& pool,
+                                const ServerSet& set, FindingBuilder& finding) {
+    std::vector<std::string> clients = snapshot.responderNames(pool.responders);
+    std::erase_if(clients, [&](const auto& name) { return isSwimscopeNode(snapshot, name); });
+    for (const std::string& name : set.lost) {
+        finding.culprit(name);
+    }
+    finding.nodes(clients)
+        .text(plural(clients.size(), "{0} client lists no live server: {1}",
+                     "{0} clients list no live server: {1}", pool.summary.application,
+                     formatList(clients, 3)))
+        .evidence(phrase("No server has been polled, so the servers may be running"))
+        .advice(phrase("Check the join addresses (retry_join) of {0} and the network path to the "
+                       "servers. To check the servers, connect to one of them.",
+                       formatList(clients, 3)));
+}
+
 void reportLostServers(const RuleContext& context, Reporter& out) {
     using enum ServerSet::Quorum;
     for (const Pool& pool : context.evidence.pools) {
         for (const ServerSet& set : pool.serverSets) {
-            if (set.alive.size() < set.expectedCount && !isQuorumUndecided(context.snapshot, set) &&
-                (set.quorum == Present || set.quorum == Uncertain)) {
+            if (set.quorum == Unknown) {
+                reportClientsWithoutServer(context.snapshot, pool, set, out.add(set.key));
+            } else if (set.alive.size() < set.expectedCount &&
+                       !isQuorumUndecided(context.snapshot, set) &&
+                       (set.quorum == Present || set.quorum == Uncertain)) {
                 reportLostServer(pool, set, out.add(set.key));
             }
         }
@@ -98,6 +118,7 @@ Rule makeServerLostRule() {
     return {
         .code = "server-lost",
         .severity = Severity::Warning,
+        .kind = RuleKind::Impact,
         .cluster = {.report = reportLostServers},
     };
 }

@@ -185,7 +185,6 @@ Rule makeStateDivergedRule() {
         .severity = Severity::Warning,
         .cluster = {.excludedBy = {Fact::GroupsDisjoint}, .report = reportDivergedState},
         .probes = {Probe::Poll},
-        .holdTime = kDivergedStateHoldTime,
     };
 }
 

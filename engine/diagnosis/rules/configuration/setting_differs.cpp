@@ -101,7 +101,7 @@ Rule makeSettingDiffersRule() {
         .code = "setting-differs",
         .severity = Severity::Warning,
         .cluster = {.report = reportTimingSettings},
-        .holdTime = kTimingHoldTime,
+        .isSporadic = true,
     };
 }
 

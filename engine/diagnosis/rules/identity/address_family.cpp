@@ -45,7 +45,7 @@ Rule makeAddressFamilyRule() {
         .severity = Severity::Warning,
         .explains = kNoContactSymptoms | Facts{RepeatedRefutes},
         .cluster = {.report = reportAddressFamily},
-        .holdTime = kIntermittentHoldTime,
+        .isSporadic = true,
     };
 }
 

@@ -73,7 +73,7 @@ Rule makeBadAdvertiseAddressRule() {
              .excludedBy = {ProcessExited, RespondsOtherwise, Unresponsive},
              .check = phrase(
                  "A comparison of the advertise address with the addresses of the node's host")},
-        .holdTime = kIntermittentHoldTime,
+        .isSporadic = true,
     };
 }
 

@@ -42,16 +42,17 @@ Rule makeDuplicateAddressRule() {
     using enum Fact;
     return {
         .code = "duplicate-address",
-        .severity = Severity::Critical,
+        .severity = Severity::Warning,
         .kind = RuleKind::IndependentCause,
         .explains = kNoContactSymptoms | Facts{Renamed, AddressMismatch, RepeatedRefutes, PingLoss},
         .cluster = {.report = reportDuplicateAddresses},
         .endpoint = {.requiresAll = {NameVaries, SharedAddress},
                      .report = describeDuplicateAddress},
-        .candidate = {.requiresAny = {Renamed},
+        .candidate = {.name = phrase("address used by two nodes"),
+                      .requiresAny = {Renamed},
                       .check = phrase("The names that respond at the address in further polls")},
         .probes = {Probe::Poll},
-        .holdTime = kIntermittentHoldTime,
+        .isSporadic = true,
     };
 }
 

@@ -161,7 +161,7 @@ Rule makeDuplicateNameRule() {
         .explains = kNoContactSymptoms | Facts{Renamed, RepeatedRefutes, PingLoss},
         .cluster = {.report = reportDuplicateNames},
         .probes = {Probe::Poll},
-        .holdTime = kIntermittentHoldTime,
+        .isSporadic = true,
     };
 }
 

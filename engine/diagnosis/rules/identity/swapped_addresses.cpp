@@ -36,7 +36,7 @@ Rule makeSwappedAddressesRule() {
     using enum Fact;
     return {
         .code = "swapped-addresses",
-        .severity = Severity::Critical,
+        .severity = Severity::Warning,
         .kind = RuleKind::IndependentCause,
         .explains = kNoContactSymptoms | Facts{Renamed, AddressMismatch, RepeatedRefutes, PingLoss},
         .cluster = {.report = reportSwappedAddresses},

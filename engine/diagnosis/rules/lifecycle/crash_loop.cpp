@@ -37,12 +37,15 @@ Rule makeCrashLoopRule() {
     using enum Fact;
     return {
         .code = "crash-loop",
-        .severity = Severity::Critical,
+        .severity = Severity::Warning,
         .kind = RuleKind::IndependentCause,
         .explains = kNoContactSymptoms | Facts{Restarted, Renamed, PingLoss, RepeatedRefutes},
         .cluster = {.report = reportCrashLoops},
-        .candidate = {.requiresAny = {Restarted}, .check = phrase("The logs of the node")},
-        .holdTime = kIntermittentHoldTime,
+        .groupTitle = base::Template<2>("Crash loop on {0} nodes: {1}"),
+        .candidate = {.name = phrase("crash loop"),
+                      .requiresAny = {Restarted},
+                      .check = phrase("The logs of the node")},
+        .isSporadic = true,
     };
 }
 

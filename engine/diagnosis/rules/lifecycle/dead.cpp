@@ -14,8 +14,7 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
     const bool hasExited = node.facts.has(Fact::ProcessExited);
     const Phrase reason =
         hasExited ? phrase("connection refused") : phrase("host down or unreachable");
-    finding.text(usesFailedStatus(product) ? phrase("Node failed: {0} ({1})", name, reason)
-                                           : phrase("Node down: {0} ({1})", name, reason));
+    finding.text(phrase("Node down: {0} ({1})", name, reason));
     if (node.facts.has(Fact::VerdictDead)) {
         finding.since(status.verdictSince(), status.isStartTimeEstimated());
     }
@@ -61,14 +60,16 @@ Rule makeDeadRule() {
     using enum Fact;
     return {
         .code = "dead",
-        .severity = Severity::Critical,
+        .severity = Severity::Warning,
         .explains = kNoContactSymptoms,
         .node = {.requiresAll = {FailureConfirmed},
                  .requiresAny = {ProcessExited, HostSilent},
                  .excludedBy = {Answers, IsSwimscope, HasSuccessor, ReturnExpected, Restarted,
                                 AddressContested, AddressInvalid, AddressHostLocal, OtherFamily},
                  .report = reportDeadNode},
-        .candidate = {.requiresAny = {ReportedDead, ReportedSuspect, Reaped, PortClosed, Refused,
+        .groupTitle = base::Template<2>("{0} nodes down: {1}"),
+        .candidate = {.name = phrase("process or host down"),
+                      .requiresAny = {ReportedDead, ReportedSuspect, Reaped, PortClosed, Refused,
                                       NoRoute},
                       .excludedBy = {ReachedByPeers},
                       .check = phrase("A connection to the node, and the reports of its peers")},

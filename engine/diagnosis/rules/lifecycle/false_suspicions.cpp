@@ -53,11 +53,12 @@ Rule makeFalseSuspicionsRule() {
         .explains = {ReportedDead, ReportedSuspect, Missing, RepeatedRefutes},
         .cluster = {.excludedBy = {RecentlyDiverged, MutualSuspicions, AllPathsLossy},
                     .report = reportFalseSuspicions},
-        .candidate = {.requiresAny = {SuspectsPeers, RepeatedRefutes},
+        .candidate = {.name = phrase("a peer raises false suspicions"),
+                      .requiresAny = {SuspectsPeers, RepeatedRefutes},
                       .excludedBy = kFaultsThatCauseSuspicions | Facts{RecentlyDiverged},
                       .check = phrase("Origin of further suspicions")},
         .probes = {Probe::PingSeries, Probe::IndirectProbes},
-        .holdTime = kIntermittentHoldTime,
+        .isSporadic = true,
         .page = Headline::Page::MemberViews,
     };
 }

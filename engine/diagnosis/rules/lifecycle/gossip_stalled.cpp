@@ -19,7 +19,7 @@ Rule makeGossipStalledRule() {
     using enum Fact;
     return {
         .code = "gossip-stalled",
-        .severity = Severity::Critical,
+        .severity = Severity::Warning,
         .explains = {ReportedDead, ReportedSuspect, Missing, Reaped, FetchFailed, NoAck, LinkDown},
         // A blocked handler keeps memberlist's node lock, which push/pull and UDP acks need and TCP
         // acks do not. If UDP pings are acked, the path may be dropping the large response instead.
@@ -29,7 +29,8 @@ Rule makeGossipStalledRule() {
                  .excludedBy = {PathLossy, PathSlow, AcksInBursts, LargePingsLost, AllPathsLossy,
                                 AllPathsLimited},
                  .report = reportStalledGossip},
-        .candidate = {.requiresAny = {TcpPingsAcked},
+        .candidate = {.name = phrase("gossip processing blocked"),
+                      .requiresAny = {TcpPingsAcked},
                       .check = phrase("Thread dump of the process")},
         .probes = {Probe::Poll, Probe::PingSeries},
         .page = Headline::Page::Nodes,

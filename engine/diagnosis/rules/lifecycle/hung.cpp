@@ -30,7 +30,7 @@ Rule makeHungRule() {
     using enum Fact;
     return {
         .code = "hung",
-        .severity = Severity::Critical,
+        .severity = Severity::Warning,
         .explains = {ReportedDead, ReportedSuspect, Missing, Reaped, FetchFailed, NoAck, PingLoss,
                      LinkDown},
         .node = {.requiresAll = {ProcessSilent},
@@ -39,7 +39,9 @@ Rule makeHungRule() {
         .endpoint = {.requiresAll = {Unresponsive},
                      .excludedBy = {UdpAck, TcpAck, Forbidden, Http, Tls, Dskit, ConnectsFail},
                      .report = describeHungProcess},
-        .candidate = {.requiresAny = {Unresponsive},
+        .groupTitle = base::Template<2>("{0} nodes hung: {1}"),
+        .candidate = {.name = phrase("process hung"),
+                      .requiresAny = {Unresponsive},
                       .check = phrase("Ping series to the node, and its state on its peers")},
         .probes = {Probe::Poll, Probe::PingSeries},
         .page = Headline::Page::Nodes,

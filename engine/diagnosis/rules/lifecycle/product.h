@@ -20,9 +20,4 @@ inline std::string findNodeProduct(const ClusterSnapshot& snapshot, const Member
     return isKnown() ? source->role()->product : std::string();
 }
 
-/// Returns true if the CLI of the product shows a dead node as "failed".
-inline bool usesFailedStatus(std::string_view product) {
-    return product == "Consul" || product == "Nomad";
-}
-
 }  // namespace swimscope::diagnosis

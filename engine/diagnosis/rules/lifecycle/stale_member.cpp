@@ -66,33 +66,6 @@ void reportStaleAliveEntry(const RuleContext& context, const NodeEvidence& node,
                        names, node.name()));
 }
 
-/// Reports a dead entry that only a minority has not reaped.
-void reportUnreapedEntry(const ClusterSnapshot& snapshot, const NodeEvidence& node,
-                         const ObserversByState& sides, Reporter& out) {
-    Responders stale = concatenate(sides.dead, sides.left);
-    const base::Duration timeout =
-        kDeadEntryRetention + kReapTimePerMember * static_cast<int>(snapshot.memberCount());
-    // A peer that joined after the leave never had the entry.
-    base::Instant leftAt = snapshot.now();
-    for (const std::size_t peer : stale) {
-        leftAt = std::min(leftAt, snapshot.reportStartTime(node.member, peer));
-    }
-    Responders reaped = sides.absent;
-    std::erase_if(reaped, [&](std::size_t peer) {
-        const MemberStatus* status = findStatus(snapshot, snapshot.responderName(peer));
-        return status && status->joinedAt() > leftAt - kJointJoinWindow;
-    });
-    if (FindingBuilder* finding = addStaleEntry(snapshot, node, stale, reaped, timeout, out)) {
-        finding->severity(Severity::Info)
-            .text(phrase("Stale entry: {0} was not reaped by {1}", node.name(),
-                         formatList(snapshot.responderNames(stale))))
-            .evidence(phrase("Peers never add a node that is already dead to their member lists, "
-                             "so this entry cannot spread"))
-            .advice(phrase("No action is needed. Reaping may be delayed by a probe round that "
-                           "never completes."));
-    }
-}
-
 /// Returns the agents whose Serf member list has `node` with this status.
 std::vector<std::string> findSerfReporters(const RuleContext& context, std::string_view node,
                                            apps::SerfStatus status) {
@@ -137,25 +110,6 @@ void reportStaleFailedEntry(const RuleContext& context, std::string_view node, b
                failed.front()));
 }
 
-/// Reports the dead entry of a node that Serf lists as left, after a force-leave or a missed leave.
-void reportForcedLeave(const ClusterSnapshot& snapshot, const NodeEvidence& node,
-                       const ObserversByState& sides, Reporter& out) {
-    const std::vector<std::string> reporters = snapshot.responderNames(sides.dead);
-    FindingBuilder& finding = out.add(node.name());
-    for (const std::size_t peer : sides.dead) {
-        finding.evidence(
-            formatReport(snapshot.responderName(peer), *snapshot.row(node.member, peer)));
-    }
-    finding.severity(Severity::Info)
-        .culprit(node.name())
-        .nodes(reporters)
-        .text(plural(reporters.size(), "Stale entry: {0} has left, but {1} lists it as dead",
-                     "Stale entry: {0} has left, but {1} list it as dead", node.name(),
-                     formatList(reporters)))
-        .evidence(phrase("No node lists the entry as alive, so it cannot be revived"))
-        .advice(phrase("No action is needed. Dead entries are reaped after 30 to 60 seconds."));
-}
-
 void reportStaleMembers(const RuleContext& context, Reporter& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     for (const auto& [node, since] : context.store.appStates.serf().listStatusConflicts()) {
@@ -167,16 +121,8 @@ void reportStaleMembers(const RuleContext& context, Reporter& out) {
         // A node that has never been contacted may be running and reachable for the minority only.
         const bool isGone =
             node->facts.has(Fact::ProcessExited) || node->status.verdict() == Verdict::Left;
-        if (!isGone || tally.listedCount() == 0 || tally.alive == tally.total()) {
-            continue;
-        }
-        const ObserversByState sides = snapshot.observersByState(node->member);
-        if (tally.liveCount() > 0) {
-            reportStaleAliveEntry(context, *node, sides, out);
-        } else if (tally.dead > 0 && node->status.serfStatus() == "left") {
-            reportForcedLeave(snapshot, *node, sides, out);
-        } else if (node->status.verdict() == Verdict::Left) {
-            reportUnreapedEntry(snapshot, *node, sides, out);
+        if (isGone && tally.liveCount() > 0 && tally.alive < tally.total()) {
+            reportStaleAliveEntry(context, *node, snapshot.observersByState(node->member), out);
         }
     }
 }

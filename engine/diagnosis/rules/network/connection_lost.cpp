@@ -25,7 +25,7 @@ Rule makeConnectionLostRule() {
     return {
         .code = "connection-lost",
         .severity = Severity::Critical,
-        .kind = RuleKind::IndependentCause,
+        .kind = RuleKind::Access,
         .explains = {ReportedDead, ReportedSuspect, FetchFailed, NoAck, PingLoss},
         .cluster = {.requiresAll = {NoNodeResponds},
                     .excludedBy = {SendsForbidden},

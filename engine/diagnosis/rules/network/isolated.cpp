@@ -43,7 +43,7 @@ Rule makeIsolatedRule() {
     using enum Fact;
     return {
         .code = "isolated",
-        .severity = Severity::Critical,
+        .severity = Severity::Warning,
         .kind = RuleKind::IndependentCause,
         .explains = {ReportedDead, ReportedSuspect, Missing, Reaped, LinkDown, RepeatedRefutes},
         .node = {.requiresAll = {CutOffFromPeers},
@@ -52,11 +52,12 @@ Rule makeIsolatedRule() {
                                 Refused, Restarted},
                  .report = reportIsolatedNode},
         .endpoint = {.requiresAll = {ListsOnlyItself}, .report = describeLoneNode},
-        .candidate = {.requiresAny = {ReportedSuspect, ReportedDead, LinkDown, SuspectsPeers},
+        .groupTitle = base::Template<2>("{0} nodes isolated: {1}"),
+        .candidate = {.name = phrase("node cut off from its peers"),
+                      .requiresAny = {ReportedSuspect, ReportedDead, LinkDown, SuspectsPeers},
                       .excludedBy = {PeerLinksWork, KeptAliveByTcp, FetchFailed, AddressUnknown},
                       .check = phrase("Indirect probes to and from the node")},
         .probes = {Probe::Poll, Probe::IndirectProbes},
-        .holdTime = kIsolationHoldTime,
         .page = Headline::Page::MemberViews,
     };
 }

@@ -34,11 +34,12 @@ Rule makeLocalFirewallRule() {
     return {
         .code = "local-firewall",
         .severity = Severity::Critical,
-        .kind = RuleKind::IndependentCause,
+        .kind = RuleKind::Access,
         .explains = {ReportedDead, ReportedSuspect, FetchFailed, NoAck, PingLoss},
         .cluster = {.requiresAll = {SendsForbidden}, .report = reportLocalFirewall},
         .endpoint = {.requiresAll = {Forbidden}, .report = describeLocalFirewall},
-        .candidate = {.requiresAny = {ReachedByPeers},
+        .candidate = {.name = phrase("firewall on this host"),
+                      .requiresAny = {ReachedByPeers},
                       .excludedBy = {UdpAck, TcpAck, Answers},
                       .check = phrase("Firewall rules and routes of this host")},
     };

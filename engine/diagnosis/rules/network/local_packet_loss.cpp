@@ -27,11 +27,12 @@ Rule makeLocalPacketLossRule() {
         .kind = RuleKind::IndependentCause,
         .explains = {FetchFailed, NoAck, PingLoss},
         .cluster = {.requiresAll = {AllPathsLossy, PeerPathsClean}, .report = reportLocalLoss},
-        .candidate = {.requiresAny = {PingLoss, AllPathsLossy},
+        .candidate = {.name = phrase("packet loss at this host"),
+                      .requiresAny = {PingLoss, AllPathsLossy},
                       .excludedBy = {PathClean, PathLossy, PathSilent, PeerPathsLossy},
                       .check = phrase(
                           "Ping series to several nodes, compared with the loss between nodes")},
-        .holdTime = kLossHoldTime,
+        .isSporadic = true,
     };
 }
 

@@ -56,7 +56,8 @@ Rule makeMtuRule() {
         .cluster = {.requiresAll = {AllPathsLimited}, .report = reportLocalMtu},
         .endpoint = {.requiresAll = {LargePingsLost}, .report = describeMtuLimit},
         // An acked padded ping does not exclude a limit in the reverse direction.
-        .candidate = {.requiresAny = {Unresponsive, Truncated},
+        .candidate = {.name = phrase("MTU too small"),
+                      .requiresAny = {Unresponsive, Truncated},
                       .check = phrase("Large pings in both directions")},
         .probes = {Probe::PaddedPings},
         .page = Headline::Page::Nodes,

@@ -27,11 +27,12 @@ Rule makeNetworkPacketLossRule() {
         .kind = RuleKind::IndependentCause,
         .explains = {ReportedSuspect, FetchFailed, NoAck, PingLoss, LinkDown, RepeatedRefutes},
         .cluster = {.requiresAll = {AllPathsLossy, PeerPathsLossy}, .report = reportNetworkLoss},
-        .candidate = {.requiresAny = {PingLoss, AllPathsLossy},
+        .candidate = {.name = phrase("packet loss throughout the network"),
+                      .requiresAny = {PingLoss, AllPathsLossy},
                       .excludedBy = {PathClean, PathLossy, PathSilent, PeerPathsClean},
                       .check = phrase(
                           "Ping series to several nodes, compared with the loss between nodes")},
-        .holdTime = kLossHoldTime,
+        .isSporadic = true,
     };
 }
 

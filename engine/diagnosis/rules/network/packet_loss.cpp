@@ -65,12 +65,14 @@ Rule makePacketLossRule() {
                  .report = reportNodeLoss},
         .cluster = {.excludedBy = {AllPathsLossy}, .report = reportPeerLoss},
         .endpoint = {.requiresAll = {PathLossy}, .report = describeLossyPath},
-        .candidate = {.requiresAny = {PingLoss, NoAck, FetchFailed, ReportedSuspect,
+        .groupTitle = base::Template<2>("Packet loss at {0} nodes: {1}"),
+        .candidate = {.name = phrase("packet loss at the node"),
+                      .requiresAny = {PingLoss, NoAck, FetchFailed, ReportedSuspect,
                                       RepeatedRefutes, PeerLinksLossy},
                       .excludedBy = {AllPathsLossy, PathSlow, AcksInBursts, Refused},
                       .check = phrase("Loss in a ping series, compared with other nodes")},
         .probes = {Probe::PingSeries},
-        .holdTime = kLossHoldTime,
+        .isSporadic = true,
     };
 }
 

@@ -43,11 +43,11 @@ Rule makePartialPartitionRule() {
         .kind = RuleKind::IndependentCause,
         .explains = {ReportedDead, ReportedSuspect, Missing, LinkDown, RepeatedRefutes},
         .cluster = {.requiresAll = {GroupsBridged}, .report = reportPartialPartition},
-        .candidate = {.requiresAny = {RepeatedRefutes, LinkDown},
+        .candidate = {.name = phrase("partial partition"),
+                      .requiresAny = {RepeatedRefutes, LinkDown},
                       .excludedBy = {PeerLinksWork, PeerLinksFail, FetchFailed},
                       .check = phrase("Indirect probes between all groups")},
         .probes = {Probe::IndirectProbes},
-        .holdTime = kLinkRetestTime,
         .page = Headline::Page::Connectivity,
     };
 }

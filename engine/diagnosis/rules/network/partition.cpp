@@ -72,11 +72,11 @@ Rule makePartitionRule() {
         .cluster = {.requiresAny = {GroupsCutOff, GroupsDisjoint},
                     .excludedBy = {GroupsShareAddress},
                     .report = reportPartition},
-        .candidate = {.requiresAny = {FailedTogether, AddressUnknown, ReportedSuspect, LinkDown},
+        .candidate = {.name = phrase("network partition"),
+                      .requiresAny = {FailedTogether, AddressUnknown, ReportedSuspect, LinkDown},
                       .excludedBy = {PeerLinksWork, Refused, Unresponsive, RespondsOtherwise},
                       .check = phrase("Member lists and indirect probes from both sides")},
         .probes = {Probe::Poll, Probe::IndirectProbes},
-        .recurringHoldTime = kSeparationEcho,
         .page = Headline::Page::MemberViews,
     };
 }

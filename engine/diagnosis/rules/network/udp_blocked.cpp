@@ -24,6 +24,20 @@ void reportNodeUdp(const RuleContext&, const NodeEvidence& node, FindingBuilder&
 }
 
 void reportLocalUdp(const RuleContext& context, Reporter& out) {
+    const ReachabilityTracker& tracker = context.snapshot.reachability();
+    const auto local = std::ranges::find_if(tracker.all(), [&tracker](const auto& entry) {
+        return entry.second.respondsAsAdvertised && tracker.isOnThisHost(entry.second);
+    });
+    if (local != tracker.all().end()) {
+        out.add("")
+            .text(phrase("UDP blocked between {0} and its peers", local->first))
+            .evidence(phrase("{0} runs on this host, from which the nodes respond only over TCP",
+                             local->first))
+            .advice(phrase("Allow UDP on the gossip port between these nodes, in both directions. "
+                           "Without UDP, gossip spreads only through push/pull."))
+            .nodes(context.evidence.paths.tcpOnlyNodes);
+        return;
+    }
     out.add("")
         .text(phrase("UDP blocked: on the path to this host or in the whole cluster"))
         .evidence(
@@ -94,7 +108,8 @@ Rule makeUdpBlockedRule() {
         .endpoint = {.requiresAll = {MemberList, NoAck},
                      .excludedBy = {UdpAck, Forbidden},
                      .report = describeUdpBlocked},
-        .candidate = {.requiresAny = {NoAck, LinkDown},
+        .candidate = {.name = phrase("UDP blocked"),
+                      .requiresAny = {NoAck, LinkDown},
                       .excludedBy = {CutOffFromPeers, GroupsCutOff},
                       .check = phrase("Ping series, and member lists after a failed probe")},
         .probes = {Probe::PingSeries},

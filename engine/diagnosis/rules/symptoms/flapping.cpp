@@ -64,7 +64,7 @@ Rule makeFlappingRule() {
                      RepeatedRefutes},
         .cluster = {.report = reportFlappingNodes},
         .probes = {Probe::Poll, Probe::PingSeries, Probe::IndirectProbes},
-        .holdTime = kIntermittentHoldTime,
+        .isSporadic = true,
         .page = Headline::Page::Nodes,
     };
 }

@@ -1,7 +1,6 @@
 #include <algorithm>
 #include <map>
 
-#include "engine/diagnosis/rules/lifecycle/product.h"
 #include "engine/diagnosis/rules/network/group_text.h"
 #include "engine/diagnosis/rules/rule.h"
 
@@ -12,14 +11,10 @@ namespace {
 using SymptomsByNode = std::map<std::string_view, std::vector<const Symptom*>>;
 
 /// Sets the title and advice of a node that its peers report as down and that does not respond.
-void describeUnverifiedFailure(const ClusterSnapshot& snapshot, const MemberStatus& status,
-                               FindingBuilder& finding) {
+void describeUnverifiedFailure(const MemberStatus& status, FindingBuilder& finding) {
     const std::string_view name = status.name();
-    finding.severity(Severity::Critical)
-        .since(status.verdictSince(), status.isStartTimeEstimated())
-        .text(usesFailedStatus(findNodeProduct(snapshot, status))
-                  ? phrase("Node reported failed: {0} (not verified)", name)
-                  : phrase("Node reported dead: {0} (not verified)", name))
+    finding.since(status.verdictSince(), status.isStartTimeEstimated())
+        .text(phrase("Node reported dead: {0} (not verified)", name))
         .advice(phrase("Check whether {0} is running. Swimscope has not reached its host, so the "
                        "node may be down or cut off from its peers.",
                        name));
@@ -134,7 +129,7 @@ void reportJointFailure(const RuleContext& context, SymptomsByNode& byNode, Repo
     if (nodes.size() < 2) {
         return;
     }
-    FindingBuilder& finding = out.add("").severity(Severity::Critical);
+    FindingBuilder& finding = out.add("");
     const std::string tag = findExclusiveTag(context.snapshot, listNames(nodes));
     // Nodes that were already down at the first observation may have failed hours apart.
     const auto dated = std::ranges::count_if(
@@ -198,7 +193,7 @@ void reportSuspectedNodes(const RuleContext& context, Reporter& out) {
         const Facts facts = context.factsOf(name);
         if (facts.has(Fact::VerdictDead) &&
             !facts.hasAny({Fact::Answers, Fact::AddressContested})) {
-            describeUnverifiedFailure(snapshot, *findStatus(snapshot, name), finding);
+            describeUnverifiedFailure(*findStatus(snapshot, name), finding);
             continue;
         }
         const Symptom* main = symptoms.front();
@@ -225,13 +220,13 @@ void reportSuspectedNodes(const RuleContext& context, Reporter& out) {
             (snapshot.now() <
                  since + (facts.has(Fact::PortClosed) ? kExitGraceTime : kRefuteTime) ||
              (symptoms.size() == 1 && isRefutedSuspicion(snapshot, *main)))) {
-            finding.severity(Severity::Info);
+            finding.markTentative();
         }
         // After a partition, suspicions continue to spread and dead entries remain until a
         // refutation arrives.
         if (isRecovering && facts.has(Fact::Answers) && !facts.has(Fact::VerdictDead) &&
             std::ranges::all_of(symptoms, isPeerReport)) {
-            finding.severity(Severity::Info);
+            finding.markTentative();
         }
     }
 }
@@ -247,9 +242,8 @@ Rule makeSuspectedRule() {
         .explains = kNoContactSymptoms |
                     Facts{PingLoss, LateAcks, RepeatedRefutes, Restarted, Renamed, AddressMismatch},
         .cluster = {.report = reportSuspectedNodes},
+        .groupTitle = base::Template<2>("{0} nodes suspected or marked down: {1}"),
         .probes = {Probe::Poll},
-        .holdTime = kPollRoundHoldTime,
-        .recurringHoldTime = kSeparationEcho,
         .page = Headline::Page::Nodes,
     };
 }

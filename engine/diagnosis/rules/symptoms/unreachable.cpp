@@ -84,6 +84,41 @@ void reportUnreachableNodes(const RuleContext& context, Reporter& out) {
     }
 }
 
+/// Reports the given addresses that have never responded and belong to no known node.
+void reportUnreachableSeeds(const RuleContext& context, Reporter& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    std::vector<std::string> names;
+    for (const base::Endpoint& address : context.store.unreachableAddresses(snapshot.now())) {
+        std::string name = address.toString();
+        if (context.store.isUnknownAddress(address) &&
+            std::ranges::count(context.evidence.mismatches, name, &ProtocolMismatch::name) == 0) {
+            names.push_back(std::move(name));
+        }
+    }
+    // If no node responds, the session diagnoses the seeds instead.
+    if (names.empty() || snapshot.responderCount() == 0) {
+        return;
+    }
+    FindingBuilder& finding = out.add("seeds");
+    finding.text(phrase("No node responds at {0}", formatList(names, 2)))
+        .advice(phrase("Check that a node runs at each address and that the firewalls allow TCP "
+                       "and UDP on the gossip port. No member list has a node there."));
+    for (const std::string& name : names) {
+        const Reachability& reach = *snapshot.reachability().find(name);
+        finding.culprit(name)
+            .evidence(phrase("{0}: {1}", name, reach.failureReason))
+            .setStartTimeIfEarlier(*reach.failedSince);
+    }
+    if (!snapshot.hasCompletedRound()) {
+        finding.markTentative();
+    }
+}
+
+void reportUnreachable(const RuleContext& context, Reporter& out) {
+    reportUnreachableNodes(context, out);
+    reportUnreachableSeeds(context, out);
+}
+
 }  // namespace
 
 Rule makeUnreachableRule() {
@@ -93,7 +128,7 @@ Rule makeUnreachableRule() {
         .severity = Severity::Warning,
         .kind = RuleKind::Symptom,
         .explains = {FetchFailed, NoAck},
-        .cluster = {.report = reportUnreachableNodes},
+        .cluster = {.report = reportUnreachable},
         .probes = {Probe::IndirectProbes},
     };
 }

@@ -1,0 +1,453 @@
+#include "engine/diagnosis/findings/finding_tracker.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <set>
+#include <tuple>
+
+#include "engine/diagnosis/findings/match_summary.h"
+#include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/rules/registry.h"
+#include "engine/wire/checksum.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+std::string hashToFindingId(const std::string& key) {
+    char id[9];
+    std::snprintf(id, sizeof id, "%08x", static_cast<unsigned>(wire::crc32(base::asBytes(key))));
+    return id;
+}
+
+/// Returns how long a finding must be without a match before that shows that its cause is gone.
+base::Duration findResamplingTime(const TrackedFinding& tracked) {
+    const Rule& rule = findRule(tracked.finding.cause);
+    if (rule.kind == RuleKind::Access) {
+        return {};
+    }
+    // After an interruption, one poll round shows only the faults that change the member lists.
+    if (rule.isSporadic || isClusterWide(tracked.finding) ||
+        (tracked.isUnconfirmed && !rule.explains.has(Fact::Reaped))) {
+        return kSporadicSampleTime;
+    }
+    const bool needsRound = rule.kind == RuleKind::Symptom ||
+                            std::ranges::count(rule.probes, Probe::IndirectProbes) > 0;
+    return needsRound ? kPollRoundTime : base::Duration();
+}
+
+/// Returns true if `finding` describes the fault at least as well as the earlier `peak`.
+bool isNewPeak(const Finding& finding, const Finding& peak) {
+    const bool isSameCause = finding.cause == peak.cause;
+    const auto rank = [isSameCause](const Finding& each) {
+        return std::tuple(!isUnexplained(each), each.severity, each.cause == CauseCode::NoQuorum,
+                          isSameCause ? each.culpritCount : 0);
+    };
+    return peak.text.empty() || rank(finding) >= rank(peak);
+}
+
+Phrase describeRecovery(const TrackedFinding& tracked, NodeCondition worst) {
+    if (tracked.isUnconfirmed) {
+        return phrase("Last observed before a gap in monitoring");
+    }
+    if (!tracked.symptoms.has(Fact::FetchFailed) || worst > NodeCondition::Disputed) {
+        return phrase("No longer detected");
+    }
+    return worst == NodeCondition::Disputed
+               ? phrase("Responding again, but not yet listed as alive by all peers")
+               : phrase("Responding again");
+}
+
+bool hasVisibleChange(const Finding& a, const Finding& b) {
+    const auto visible = [](const Finding& each) {
+        return std::tie(each.state, each.cause, each.severity, each.relatedCauses, each.text,
+                        each.candidates, each.advice, each.isAcknowledged, each.stages);
+    };
+    return visible(a) != visible(b) || !std::ranges::equal(culpritsOf(a), culpritsOf(b));
+}
+
+}  // namespace
+
+void FindingTracker::update(const Context& context, std::vector<Match> matches) {
+    const base::Instant now = context.now;
+    if (context.isObserved) {
+        m_observedSince = m_observedSince.value_or(now);
+    } else {
+        interrupt();
+    }
+    std::erase_if(m_findings, [now](const TrackedFinding& tracked) {
+        return tracked.finding.until && now > *tracked.finding.until + kRelapseWindow;
+    });
+    if (isTroubleWidespread(matches, context.conditions)) {
+        m_widespreadAt = now;
+    }
+    if (m_widespreadAt && now < *m_widespreadAt + kMaxConvergenceTime) {
+        combineWidespreadMatches(matches, context.conditions);
+    }
+
+    const Assignment assignment = assignMatches(context, matches);
+    std::vector<Finding> before;
+    std::vector<std::size_t> withoutLead;
+    for (std::size_t i = 0; i < m_findings.size(); ++i) {
+        TrackedFinding& tracked = m_findings[i];
+        before.push_back(tracked.finding);
+        const Match* lead = findLeadingMatch(assignment[i]);
+        if (lead && canLead(context, tracked, *lead, assignment[i])) {
+            tracked.revise(now, summarizeMatches(*lead, assignment[i], context.conditions));
+            tracked.finding.isAcknowledged = context.conditions.isAcknowledged(tracked.finding);
+        } else if (context.isObserved && !tracked.finding.until) {
+            withoutLead.push_back(i);
+        }
+    }
+    for (const std::size_t i : withoutLead) {
+        recover(context, m_findings[i], findLeadingMatch(assignment[i]) != nullptr);
+    }
+    applyImpact(context);
+    for (std::size_t i = 0; i < m_findings.size(); ++i) {
+        TrackedFinding& tracked = m_findings[i];
+        if (tracked.matchedAt == now && isNewPeak(tracked.finding, tracked.peak)) {
+            tracked.peak = tracked.finding;
+        }
+        emitEvent(context, before[i], tracked.finding);
+    }
+    std::erase_if(m_pending,
+                  [now](const auto& entry) { return now > entry.second.matchedAt + kSettleTime; });
+}
+
+FindingTracker::Assignment FindingTracker::assignMatches(const Context& context,
+                                                         std::vector<Match>& matches) {
+    Assignment assignment(m_findings.size());
+    std::vector<Match*> remaining;
+    for (Match& match : matches) {
+        const auto owner = isUnexplained(match.finding)
+                               ? std::nullopt
+                               : findOwner(context, match, assignment, Relation::SameRule);
+        if (owner) {
+            assignment[*owner].push_back(&match);
+        } else {
+            remaining.push_back(&match);
+        }
+    }
+    std::ranges::stable_sort(remaining, {}, [](const Match* match) {
+        const Finding& finding = match->finding;
+        const bool isLate = isUnexplained(finding);
+        return std::tuple(match->isTentative, findRule(finding.cause).kind == RuleKind::Impact,
+                          finding.severity == Severity::Info, isLate,
+                          isLate ? finding.since : base::Instant());
+    });
+    for (Match* match : remaining) {
+        auto owner = findOwner(context, *match, assignment, Relation::Relapse);
+        if (!owner) {
+            const PendingSymptom first = addPending(context.now, *match);
+            const base::Duration age = context.now - first.since;
+            match->isTentative = match->isTentative && age < kMaxConvergenceTime;
+            // The cause decides whether the earlier fault is back, so the probes get some time.
+            owner = findOwner(context, *match, assignment, Relation::PossibleRelapse);
+            if (match->isTentative || (owner && age < kSporadicSampleTime) ||
+                m_findings.size() >= kMaxFindings) {
+                continue;
+            }
+            owner = m_findings.size();
+            addFinding(context, *match, first);
+            assignment.emplace_back();
+        }
+        if (context.now >= match->finding.since + kMaxConvergenceTime) {
+            match->isTentative = false;
+        }
+        assignment[*owner].push_back(match);
+        for (const std::string& node : culpritsOf(match->finding)) {
+            m_pending.erase(node);
+        }
+    }
+    return assignment;
+}
+
+std::optional<std::size_t> FindingTracker::findOwner(const Context& context, const Match& match,
+                                                     const Assignment& assignment,
+                                                     Relation weakest) const {
+    std::optional<std::size_t> owner;
+    for (std::size_t i = 0; i < m_findings.size(); ++i) {
+        if (weakest == Relation::SameRule && m_findings[i].finding.cause != match.finding.cause) {
+            continue;
+        }
+        const Relation relation = relate(match, m_findings[i], assignment[i], context.conditions);
+        if (relation >= weakest) {
+            weakest = relation;
+            owner = i;
+        }
+    }
+    return owner;
+}
+
+FindingTracker::PendingSymptom FindingTracker::addPending(base::Instant now, const Match& match) {
+    const Finding& finding = match.finding;
+    const Rule& rule = findRule(finding.cause);
+    const PendingSymptom current{std::min(finding.since, now), now, finding.text};
+    PendingSymptom first = current;
+    if (rule.explains.isEmpty() || rule.kind == RuleKind::Access) {
+        return first;
+    }
+    for (const std::string& node : finding.nodes) {
+        const auto known = m_pending.find(node);
+        if (known != m_pending.end() && known->second.since <= first.since) {
+            first = known->second;
+        }
+    }
+    for (const std::string& node : culpritsOf(finding)) {
+        if (m_pending.size() < kMaxTracked) {
+            m_pending.try_emplace(node, current).first->second.matchedAt = now;
+        }
+    }
+    return first;
+}
+
+void FindingTracker::addFinding(const Context& context, const Match& match,
+                                const PendingSymptom& first) {
+    const auto start = std::chrono::floor<std::chrono::seconds>(
+        context.wallTime.time_since_epoch() - (context.now - first.since));
+    const std::vector<std::string>& nodes = match.finding.nodes;
+    std::string id = std::to_string(start.count()) + (nodes.empty() ? "" : nodes.front());
+    do {
+        id = hashToFindingId(id);
+    } while (std::ranges::any_of(m_findings, [&](auto& other) { return other.finding.id == id; }));
+
+    TrackedFinding& tracked = m_findings.emplace_back();
+    tracked.finding.id = std::move(id);
+    tracked.finding.since = first.since;
+    tracked.finding.isStartTimeEstimated = match.finding.isStartTimeEstimated;
+    if (first.text != match.finding.text) {
+        tracked.addStage(first.since, first.text);
+    } else if (context.now > first.since + kPollRoundTime) {
+        tracked.addStage(first.since, phrase("First symptom"));
+    }
+    // Later matches of this update are related to this preliminary description.
+    tracked.describe(match);
+    tracked.finding.state = FindingState::Pending;
+}
+
+bool FindingTracker::canLead(const Context& context, const TrackedFinding& tracked,
+                             const Match& lead, const std::vector<const Match*>& matches) const {
+    const Finding& current = tracked.finding;
+    const Finding& next = lead.finding;
+    const auto hasCurrentCause = [&current](const Match* match) {
+        return match->finding.cause == current.cause &&
+               isClusterWide(match->finding) == isClusterWide(current);
+    };
+    if (current.until || isUnexplained(current) || isClusterWide(next) ||
+        std::ranges::any_of(matches, hasCurrentCause)) {
+        return true;
+    }
+    const base::Duration absence = observedTimeSince(tracked.matchedAt, context.now);
+    const bool isLeadGone = absence >= std::max(kRevisionTime, findResamplingTime(tracked));
+    if (!isUnexplained(next)) {
+        return isLeadGone || next.severity > current.severity || next.cause < current.cause;
+    }
+    const bool isStillFailing = lead.symptoms.hasAny({Fact::FetchFailed, Fact::Reaped});
+    return absence >= (isStillFailing ? kSporadicSampleTime : kMaxConvergenceTime);
+}
+
+void FindingTracker::recover(const Context& context, TrackedFinding& tracked,
+                             bool hasSymptoms) const {
+    const base::Instant now = context.now;
+    Finding& finding = tracked.finding;
+    if (const TrackedFinding* successor = hasSymptoms ? nullptr : findSuccessor(context, tracked)) {
+        tracked.resolve(phrase("Continued in another finding: {0}", successor->finding.text));
+        return;
+    }
+    const base::Duration absence = observedTimeSince(tracked.matchedAt, now);
+    const Rule& rule = findRule(finding.cause);
+    const bool affectsNodes = finding.severity != Severity::Info && !rule.explains.isEmpty() &&
+                              rule.kind != RuleKind::Access;
+    const NodeCondition worst = affectsNodes && absence < kMaxConvergenceTime
+                                    ? findWorstCondition(context, tracked)
+                                    : NodeCondition::Settled;
+    if (worst >= NodeCondition::Disputed && !tracked.isUnconfirmed) {
+        tracked.troubleAt = now;
+    }
+    if (finding.state == FindingState::Active) {
+        const base::Duration resamplingTime = findResamplingTime(tracked);
+        if (absence < resamplingTime || worst >= NodeCondition::Silent) {
+            return;
+        }
+        const bool isGone = worst == NodeCondition::Gone && !hasSymptoms &&
+                            tracked.symptoms.hasAny(kNoContactSymptoms);
+        if (isGone || finding.severity == Severity::Info) {
+            tracked.resolve(isGone ? phrase("No longer a member: left, replaced or reaped")
+                                   : describeRecovery(tracked, worst));
+            return;
+        }
+        tracked.beginRecovery(tracked.isUnconfirmed ? tracked.matchedAt : now - resamplingTime,
+                              describeRecovery(tracked, worst));
+    }
+    // A fault that has returned before is likely to return again.
+    const base::Duration settleTime = finding.occurrences > 1 ? kSporadicSampleTime : kSettleTime;
+    if (!hasSymptoms && worst <= NodeCondition::Settled &&
+        observedTimeSince(tracked.troubleAt, now) >= settleTime) {
+        const bool hadEffects = tracked.troubleAt > finding.since + finding.stages.back().offset &&
+                                absence < kMaxConvergenceTime;
+        tracked.resolve(hadEffects ? phrase("Listed as alive by all peers")
+                                   : finding.stages.back().text);
+    }
+}
+
+NodeCondition FindingTracker::findWorstCondition(const Context& context,
+                                                 const TrackedFinding& tracked) const {
+    NodeCondition worst = NodeCondition::Gone;
+    for (const std::string& node : tracked.nodes) {
+        const NodeCondition condition = context.conditions.of(node);
+        const auto accountsForNode = [&](const TrackedFinding& other) {
+            if (other.matchedAt != context.now || &other == &tracked) {
+                return false;
+            }
+            // A silent node without a cause may be the beginning of an outage of this host.
+            return condition == NodeCondition::Disputed
+                       ? other.nodes.contains(node) && other.symptoms.hasAny(kNoContactSymptoms)
+                       : other.culprits.contains(node) &&
+                             (condition == NodeCondition::Down || !isUnexplained(other.finding));
+        };
+        if (condition > worst) {
+            const bool isOwn = std::ranges::none_of(m_findings, accountsForNode);
+            worst = std::max(worst, isOwn ? condition : NodeCondition::Settled);
+        }
+    }
+    return worst;
+}
+
+const TrackedFinding* FindingTracker::findSuccessor(const Context& context,
+                                                    const TrackedFinding& tracked) const {
+    if (!tracked.finding.isAlarm() || tracked.symptoms.isEmpty()) {
+        return nullptr;
+    }
+    for (const TrackedFinding& other : m_findings) {
+        const bool explains = isClusterWide(other.finding) ||
+                              (isUnexplained(tracked.finding) && !isUnexplained(other.finding) &&
+                               other.symptoms.hasAny(tracked.symptoms));
+        if (explains && other.matchedAt == context.now && &other != &tracked &&
+            std::ranges::includes(other.nodes, tracked.culprits)) {
+            return &other;
+        }
+    }
+    return nullptr;
+}
+
+base::Duration FindingTracker::observedTimeSince(base::Instant time, base::Instant now) const {
+    return now - std::max(time, m_observedSince.value_or(now));
+}
+
+void FindingTracker::applyImpact(const Context& context) {
+    const NodeConditions& conditions = context.conditions;
+    if (m_findings.empty() || 3 * conditions.downCount() <= conditions.nodeCount()) {
+        return;
+    }
+    const auto isDown = [&](const auto& node) {
+        return conditions.of(node) == NodeCondition::Down;
+    };
+    const auto newest = std::find_if(m_findings.rbegin(), m_findings.rend(), [&](auto& tracked) {
+        return tracked.finding.isAlarm() && std::ranges::any_of(tracked.culprits, isDown);
+    });
+    if (newest != m_findings.rend() && newest->finding.severity != Severity::Critical) {
+        newest->finding.severity = Severity::Critical;
+        std::vector<Phrase>& evidence = newest->finding.evidence;
+        evidence.insert(evidence.begin(),
+                        phrase("More than a third of the nodes are down: {0} of {1}",
+                               conditions.downCount(), conditions.nodeCount()));
+        evidence.resize(std::min(evidence.size(), kMaxEvidenceLines));
+    }
+}
+
+void FindingTracker::emitEvent(const Context& context, const Finding& before,
+                               const Finding& after) {
+    if (!hasVisibleChange(before, after)) {
+        return;
+    }
+    FindingEvent event{FindingEvent::Kind::Changed, after, before.stages != after.stages};
+    if (after.until) {
+        event.kind = FindingEvent::Kind::Ended;
+    } else if (before.until || before.state == FindingState::Pending) {
+        event.kind = FindingEvent::Kind::Began;
+    }
+    if (after.state == FindingState::Active && !after.nodes.empty()) {
+        event.trace = context.conditions.trace(after.nodes.front());
+    }
+    m_events.push_back(std::move(event));
+}
+
+void FindingTracker::restore(Finding finding, base::Instant observedUntil) {
+    const auto hasSameId = [&finding](auto& tracked) { return tracked.finding.id == finding.id; };
+    if (finding.id.empty() || m_findings.size() >= kMaxFindings ||
+        std::ranges::any_of(m_findings, hasSameId)) {
+        return;
+    }
+    const std::vector<FindingStage> stages = std::exchange(finding.stages, {});
+    finding.until.reset();
+    if (finding.state != FindingState::Recovering) {
+        finding.state = FindingState::Active;
+    }
+    TrackedFinding tracked{finding};
+    tracked.describe({finding, findRule(finding.cause).explains});
+    tracked.matchedAt = std::max(observedUntil, finding.since);
+    tracked.troubleAt = tracked.matchedAt;
+    tracked.isUnconfirmed = true;
+    for (const FindingStage& stage : stages) {
+        const auto offset = std::clamp(stage.offset, {}, tracked.matchedAt - finding.since);
+        tracked.addStage(finding.since + offset, stage.text);
+    }
+    if (stages.empty()) {
+        tracked.addStage(finding.since, finding.text);
+    }
+    tracked.peak = tracked.finding;
+    if (isClusterWide(finding)) {
+        m_widespreadAt = observedUntil;
+    }
+    m_events.push_back({FindingEvent::Kind::Restored, tracked.finding});
+    const auto position = std::ranges::find_if(
+        m_findings, [&](const auto& other) { return other.finding.since > finding.since; });
+    m_findings.insert(position, std::move(tracked));
+}
+
+void FindingTracker::interrupt() {
+    m_observedSince.reset();
+    for (TrackedFinding& tracked : m_findings) {
+        // A fault of this host's access is observed precisely while the cluster is not.
+        if (findRule(tracked.finding.cause).kind != RuleKind::Access) {
+            tracked.isUnconfirmed = true;
+        }
+    }
+}
+
+std::vector<Finding> FindingTracker::findings() const {
+    std::vector<Finding> open;
+    for (const TrackedFinding& tracked : m_findings) {
+        if (!tracked.finding.until) {
+            open.push_back(tracked.finding);
+        }
+    }
+    std::ranges::stable_sort(open, std::greater(), [](const Finding& finding) {
+        return std::tuple(finding.isAlarm(), finding.severity, finding.nodes.size(), finding.since);
+    });
+    return open;
+}
+
+std::vector<std::string> FindingTracker::pendingNodes() const {
+    std::vector<std::string> nodes;
+    for (const auto& [node, symptom] : m_pending) {
+        nodes.push_back(node);
+    }
+    return nodes;
+}
+
+bool FindingTracker::checkInvariants() const {
+    std::set<std::string_view> ids;
+    const auto isValid = [&ids](const TrackedFinding& tracked) {
+        const Finding& finding = tracked.finding;
+        return !finding.id.empty() && ids.insert(finding.id).second &&
+               finding.state != FindingState::Pending &&
+               finding.until.has_value() == (finding.state == FindingState::Resolved) &&
+               finding.until.value_or(finding.since) >= finding.since && !finding.stages.empty() &&
+               finding.stages.size() <= kMaxFindingStages &&
+               std::ranges::is_sorted(finding.stages, {}, &FindingStage::offset);
+    };
+    return m_findings.size() <= kMaxFindings && std::ranges::all_of(m_findings, isValid);
+}
+
+}  // namespace swimscope::diagnosis

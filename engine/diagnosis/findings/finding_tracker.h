@@ -1,0 +1,135 @@
+#pragma once
+
+#include <chrono>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "engine/diagnosis/findings/node_conditions.h"
+#include "engine/diagnosis/findings/tracked_finding.h"
+#include "engine/diagnosis/rules/match.h"
+
+namespace swimscope::diagnosis {
+
+class Archive;
+
+/// Turns the matches of successive evaluations into one finding per fault.
+///
+/// Terms. A *match* is the result of one rule in one evaluation. It states a *cause* or only a
+/// *symptom*. The *culprits* of a match or finding are the nodes at fault. The *lead* of a finding
+/// is the best of its current matches, and provides its title and advice.
+///
+/// States.
+///
+///     Pending ---> Active <---> Recovering ---> Resolved
+///                    ^                              |
+///                    +---------- relapse -----------+
+///
+///  - Pending: a tentative match belongs to no finding. Nothing is reported, because most
+///    suspicions are refuted. The match becomes a finding when it is no longer tentative, or after
+///    kMaxConvergenceTime. The finding then starts at the first symptom.
+///  - Active: the lead's rule matches, or its absence proves nothing yet. That is the case until
+///    its evidence has been sampled again, and while an affected node does not respond.
+///  - Recovering: the lead is gone. Remaining symptoms are effects of the fault and do not change
+///    the title, unless they last for kMaxConvergenceTime.
+///  - Resolved: the affected nodes have responded and the member lists have agreed for kSettleTime.
+///    The end is the start of that period. The same cause reopens the finding within
+///    kRelapseWindow.
+///
+/// Rules.
+///  1. Each match belongs to at most one finding: the one with the strongest Relation to it, and
+///     the newest of those. Causes are assigned before symptoms, so that a symptom finding
+///     continues with its cause.
+///  2. A more severe cause, or one with higher rule precedence, replaces the lead at once. Any
+///     other cause waits until the lead has been absent for kRevisionTime, because a fault that is
+///     ending briefly resembles smaller faults.
+///  3. Loss of observation is not a fault of the cluster. While no node responds, or Swimscope is
+///     suspended or not running, no finding recovers or ends, and no symptom replaces a cause. A
+///     finding that does not match again afterward has an estimated end.
+///  4. Severity follows impact. If more than a third of the nodes are down, the newest finding
+///     about such nodes is critical. Only the newest is raised, so that there is one new alert.
+///  5. While trouble is widespread, the matches about single nodes count as one match.
+///
+/// Invariants, which checkInvariants() tests:
+///  - There are at most kMaxFindings findings, and their IDs are distinct and not empty.
+///  - A finding has an end if and only if it is resolved, and does not end before it starts.
+///  - A finding has 1 to kMaxFindingStages stages, in order of time.
+///
+/// The results depend only on the arguments of the calls. Not thread-safe.
+class FindingTracker {
+public:
+    /// The circumstances of one update.
+    struct Context {
+        base::Instant now;
+        /// `now` on the wall clock.
+        std::chrono::system_clock::time_point wallTime;
+        /// False until the first poll round has ended, and while no node responds.
+        bool isObserved;
+        const NodeConditions& conditions;
+    };
+
+    /// Applies the matches of one evaluation, which are in order of rule precedence.
+    void update(const Context& context, std::vector<Match> matches);
+    /// Adds an unresolved finding of an earlier run, which was last observed at `observedUntil`.
+    /// `finding` is untrusted. It is ignored if its ID is empty or known.
+    void restore(Finding finding, base::Instant observedUntil);
+    /// Records that observation was interrupted since the last update.
+    void interrupt();
+
+    /// See ClusterStatus::findings.
+    std::vector<Finding> findings() const;
+    /// See ClusterStatus::pendingNodes.
+    std::vector<std::string> pendingNodes() const;
+    /// Returns the events since the last call, oldest first.
+    std::vector<FindingEvent> takeEvents() { return std::exchange(m_events, {}); }
+
+    bool checkInvariants() const;
+
+private:
+    friend void transfer(Archive&, FindingTracker&);
+
+    /// A run of matches about one node that belong to no finding.
+    struct PendingSymptom {
+        base::Instant since{};
+        base::Instant matchedAt{};
+        /// The title of the first match.
+        base::Phrase text;
+    };
+    /// The matches of each entry of m_findings in the current update.
+    using Assignment = std::vector<std::vector<const Match*>>;
+
+    Assignment assignMatches(const Context& context, std::vector<Match>& matches);
+    /// Returns the index of the finding to which `match` has at least the relation `weakest`.
+    std::optional<std::size_t> findOwner(const Context& context, const Match& match,
+                                         const Assignment& assignment, Relation weakest) const;
+    /// Records the match as pending, and returns the earliest such record of its culprits.
+    PendingSymptom addPending(base::Instant now, const Match& match);
+    void addFinding(const Context& context, const Match& match, const PendingSymptom& first);
+    bool canLead(const Context& context, const TrackedFinding& tracked, const Match& lead,
+                 const std::vector<const Match*>& matches) const;
+    /// Advances a finding that has no lead toward its end.
+    void recover(const Context& context, TrackedFinding& tracked, bool hasSymptoms) const;
+    /// Returns the worst condition among the finding's nodes that no other cause accounts for.
+    NodeCondition findWorstCondition(const Context& context, const TrackedFinding& tracked) const;
+    /// Returns the finding that has taken over the symptoms of all culprits of `tracked`, or null.
+    const TrackedFinding* findSuccessor(const Context& context,
+                                        const TrackedFinding& tracked) const;
+    /// Returns for how long the cluster has been observed since `time`.
+    base::Duration observedTimeSince(base::Instant time, base::Instant now) const;
+    void applyImpact(const Context& context);
+    void emitEvent(const Context& context, const Finding& before, const Finding& after);
+
+    /// In order of creation. Includes the resolved findings that can still be reopened.
+    std::vector<TrackedFinding> m_findings;
+    /// By node, at most kMaxTracked.
+    std::map<std::string, PendingSymptom> m_pending;
+    /// Start of the current period of observation.
+    std::optional<base::Instant> m_observedSince;
+    /// The last update in which trouble was widespread.
+    std::optional<base::Instant> m_widespreadAt;
+    std::vector<FindingEvent> m_events;
+};
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,116 @@
+#include "engine/diagnosis/findings/node_conditions.h"
+
+#include <algorithm>
+#include <set>
+
+#include "engine/base/allow_list.h"
+#include "engine/diagnosis/archive/reflection.h"
+#include "engine/diagnosis/rules/network/group_text.h"
+#include "engine/diagnosis/rules/registry.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+NodeCondition classifyNode(const MemberStatus& status, const Facts& facts) {
+    using enum Fact;
+    if (status.verdict() == Verdict::Left || status.isSwimscopeNode() || facts.has(HasSuccessor)) {
+        return NodeCondition::Gone;
+    }
+    if (facts.hasAny({VerdictDead, FailureConfirmed, ProcessSilent})) {
+        return NodeCondition::Down;
+    }
+    if (status.verdict() != Verdict::Alive || status.history()->currentAbsence ||
+        facts.has(FetchFailed)) {
+        return NodeCondition::Silent;
+    }
+    return status.agreeingObserverCount() < status.observerCount() ? NodeCondition::Disputed
+                                                                   : NodeCondition::Settled;
+}
+
+/// Returns the IPv4 /24 network that contains all of `nodes` and no other live node, or "".
+std::string findExclusiveSubnet(const ClusterSnapshot& snapshot,
+                                const std::vector<std::string>& nodes) {
+    const MemberStatus* first = findStatus(snapshot, nodes.front());
+    if (!first || !first->address().ip.isV4()) {
+        return {};
+    }
+    const base::Cidr subnet{first->address().ip, 24};
+    const std::set<std::string_view> group(nodes.begin(), nodes.end());
+    for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
+        const MemberStatus& status = snapshot.status(member);
+        const bool isInside = subnet.contains(status.address().ip);
+        if (group.contains(status.name()) ? !isInside : isInside && isLivePeer(status)) {
+            return {};
+        }
+    }
+    const std::string address = first->address().ip.toString();
+    return address.substr(0, address.rfind('.')) + ".0/24";
+}
+
+std::string joinFactNames(const Facts& facts) {
+    static const std::vector<std::string_view> kNames = reflection::listEnumerators<Fact>();
+    std::string text;
+    for (std::size_t i = 0; i < kNames.size(); ++i) {
+        if (facts.has(static_cast<Fact>(i))) {
+            text.append(text.empty() ? "" : ", ").append(kNames[i]);
+        }
+    }
+    return text;
+}
+
+}  // namespace
+
+NodeCondition NodeConditions::of(std::string_view node) const {
+    const MemberStatus* status = findStatus(m_snapshot, node);
+    return status ? classifyNode(*status, m_evidence.factsOf(m_snapshot, node))
+                  : NodeCondition::Gone;
+}
+
+std::size_t NodeConditions::nodeCount() const {
+    const auto gone = std::ranges::count_if(m_evidence.nodes, [](const auto& entry) {
+        return classifyNode(entry.second.status, entry.second.facts) == NodeCondition::Gone;
+    });
+    return m_snapshot.memberCount() - static_cast<std::size_t>(gone);
+}
+
+std::size_t NodeConditions::downCount() const {
+    return static_cast<std::size_t>(std::ranges::count_if(m_evidence.nodes, [](const auto& entry) {
+        return classifyNode(entry.second.status, entry.second.facts) == NodeCondition::Down;
+    }));
+}
+
+bool NodeConditions::isAcknowledged(const Finding& finding) const {
+    for (std::size_t i = 0; i < finding.nodes.size(); ++i) {
+        const MemberStatus* member = findStatus(m_snapshot, finding.nodes[i]);
+        const bool isDead = member && member->verdict() == Verdict::Dead;
+        if ((i < finding.culpritCount || isDead) && !(member && member->isAcknowledged())) {
+            return false;
+        }
+    }
+    return finding.culpritCount > 0;
+}
+
+std::string NodeConditions::findCommonTrait(const std::vector<std::string>& nodes) const {
+    if (nodes.size() >= nodeCount()) {
+        return {};
+    }
+    const std::string tag = findExclusiveTag(m_snapshot, nodes);
+    return tag.empty() ? findExclusiveSubnet(m_snapshot, nodes) : tag;
+}
+
+std::vector<std::string> NodeConditions::trace(const std::string& node) const {
+    const Facts facts = m_evidence.factsOf(m_snapshot, node);
+    std::vector<std::string> lines{"Facts about " + node + ": " + joinFactNames(facts)};
+    for (const Rule& rule : allRules()) {
+        const Facts exclusions = facts & (rule.candidate.excludedBy | rule.node.excludedBy);
+        if (facts.hasAny(rule.candidate.requiresAny) && !exclusions.isEmpty() &&
+            !rule.node.matches(facts)) {
+            lines.push_back(std::string(rule.code) + " is excluded by " +
+                            joinFactNames(exclusions));
+        }
+    }
+    return lines;
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,44 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "engine/diagnosis/evidence/evidence.h"
+
+namespace swimscope::diagnosis {
+
+/// How far a node is from normal operation, regardless of the cause.
+enum class NodeCondition : std::uint8_t {
+    Gone,      ///< The node left, was replaced or reaped, or is not a member.
+    Settled,   ///< The node responds, and all current member lists have it as alive.
+    Disputed,  ///< The node responds, but some member list does not have it as alive.
+    Silent,    ///< The node does not respond to this host.
+    Down,      ///< The node does not respond, and its peers or its host confirm the failure.
+};
+
+/// What FindingTracker reads about the nodes in one evaluation.
+class NodeConditions {
+public:
+    /// Both arguments must outlive the object.
+    NodeConditions(const ClusterSnapshot& snapshot, const Evidence& evidence)
+        : m_snapshot(snapshot), m_evidence(evidence) {}
+
+    NodeCondition of(std::string_view node) const;
+    /// Returns the number of nodes that have neither left nor been replaced.
+    std::size_t nodeCount() const;
+    std::size_t downCount() const;
+    /// See Finding::isAcknowledged.
+    bool isAcknowledged(const Finding& finding) const;
+    /// Returns a tag or subnet that all of `nodes` have and no live peer has, or an empty string.
+    std::string findCommonTrait(const std::vector<std::string>& nodes) const;
+    /// See FindingEvent::trace.
+    std::vector<std::string> trace(const std::string& node) const;
+
+private:
+    const ClusterSnapshot& m_snapshot;
+    const Evidence& m_evidence;
+};
+
+}  // namespace swimscope::diagnosis

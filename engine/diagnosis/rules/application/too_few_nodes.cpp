@@ -1,0 +1,55 @@
+#include "engine/diagnosis/rules/rule.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+void reportTooFewNodes(const RuleContext& context, Reporter& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    const std::size_t expected = context.store.expectedNodeCount;
+    if (expected == 0 || snapshot.responderCount() == 0 || !snapshot.hasCompletedRound()) {
+        return;
+    }
+    std::size_t alive = 0;
+    std::vector<std::string> dead;
+    for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
+        const MemberStatus& status = snapshot.status(member);
+        if (status.isSwimscopeNode() || status.verdict() == Verdict::Left) {
+            continue;
+        }
+        if (status.verdict() == Verdict::Dead) {
+            dead.emplace_back(status.name());
+        } else {
+            ++alive;
+        }
+    }
+    if (alive >= expected) {
+        return;
+    }
+    FindingBuilder& finding = out.add("");
+    finding.text(phrase("Too few nodes: {0} alive, {1} expected", alive, expected))
+        .evidence(phrase("Gossip cannot show a node that has never joined"))
+        .advice(
+            phrase("Check that the missing nodes are running and have the right join addresses, "
+                   "key and label."));
+    // Dead nodes account for the shortfall only if no further node is missing.
+    if (alive + dead.size() >= expected) {
+        for (const std::string& name : dead) {
+            finding.culprit(name);
+        }
+    }
+}
+
+}  // namespace
+
+Rule makeTooFewNodesRule() {
+    return {
+        .code = "too-few-nodes",
+        .severity = Severity::Warning,
+        .kind = RuleKind::Impact,
+        .cluster = {.report = reportTooFewNodes},
+        .page = Headline::Page::Nodes,
+    };
+}
+
+}  // namespace swimscope::diagnosis
