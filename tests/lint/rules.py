@@ -38,8 +38,7 @@ LAYERS["examples"] = set()
 VALUE_LAYERS = {"base", "diagnosis", "events", "apps"}
 VALUE_HEADERS = {"engine/swim/member.h", "engine/swim/event.h", "engine/swim/counters.h",
                "engine/poller/member_view.h", "engine/poller/event.h",
-               "engine/recording/summary.h", "engine/recording/summary_product.h",
-               "engine/recording/comparison.h",
+               "engine/recording/summary.h", "engine/recording/comparison.h",
                "engine/recording/recording_settings.h", "engine/session/remote/remote_settings.h",
                "engine/sim/timeline/lab_command.h", "engine/sim/frame/lab_frame.h",
                "engine/sim/cluster/needs_simulation.h"}

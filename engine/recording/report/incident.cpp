@@ -6,8 +6,6 @@
 #include <span>
 #include <tuple>
 
-#include "engine/recording/summary_product.h"
-
 namespace swimscope::recording::report {
 
 namespace {
@@ -69,10 +67,7 @@ auto rankNode(const NodeHistory& node) {
 }  // namespace
 
 Incident::Incident(const Summary& source)
-    : summary(source),
-      findings(selectFindings(source)),
-      gaps(findGaps(source)),
-      callsDeadNodesFailed(recording::callsDeadNodesFailed(source)) {
+    : summary(source), findings(selectFindings(source)), gaps(findGaps(source)) {
     for (const NodeLane& lane : summary.nodes) {
         nodes.push_back({&lane, findProblems(lane)});
     }
@@ -108,14 +103,14 @@ int rankState(LaneState state) {
     return static_cast<int>(std::ranges::find(kOrder, state) - kOrder.begin());
 }
 
-base::Phrase describeLaneState(LaneState state, bool callsDeadNodesFailed) {
+base::Phrase describeLaneState(LaneState state) {
     switch (state) {
         case LaneState::Alive:
             return base::phrase("alive");
         case LaneState::Suspect:
             return base::phrase("suspect");
         case LaneState::Dead:
-            return callsDeadNodesFailed ? base::phrase("failed") : base::phrase("dead");
+            return base::phrase("dead");
         case LaneState::Left:
             return base::phrase("left");
         case LaneState::Partitioned:

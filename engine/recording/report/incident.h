@@ -43,13 +43,11 @@ struct Incident {
     std::size_t affectedCount = 0;
     /// The parts of the range that were not observed.
     std::vector<TimeRange> gaps;
-    /// If true, the dead state is labeled "failed", as in Consul and Nomad.
-    bool callsDeadNodesFailed;
 };
 
 /// Returns a higher number for a more severe state.
 int rankState(LaneState state);
-base::Phrase describeLaneState(LaneState state, bool callsDeadNodesFailed);
+base::Phrase describeLaneState(LaneState state);
 /// Returns the part of `time` that is in `range`.
 TimeRange clip(TimeRange time, TimeRange range);
 /// Returns the ID of the element that has the details of the finding with this number.

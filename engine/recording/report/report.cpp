@@ -294,9 +294,8 @@ Markup ReportWriter::writeNode(const NodeHistory& node) const {
         tags += (tags.empty() ? "" : ", ") + key + "=" + value;
     }
     const Markup states = writeItems("div", node.problems, [this](const StateInterval& interval) {
-        return text(phrase("{0}: {1}",
-                           describeLaneState(interval.state, m_incident.callsDeadNodesFailed),
-                           describePeriod(interval.time)));
+        return text(
+            phrase("{0}: {1}", describeLaneState(interval.state), describePeriod(interval.time)));
     });
     const Markup findings = writeItems("span", node.findings, [](std::size_t number) {
         return linkToFinding(number, Markup(std::to_string(number)));

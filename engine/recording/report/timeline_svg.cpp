@@ -275,7 +275,7 @@ void TimelinePainter::drawLegend() {
     for (const LaneState state : {Alive, Suspect, Dead, Partitioned, Disputed, Left, Unknown}) {
         add(drawPath(std::string("lane ") + storage::stateColumnValue(state),
                      moveTo(x, m_y) + "h14"),
-            describeLaneState(state, m_incident.callsDeadNodesFailed));
+            describeLaneState(state));
     }
     add(drawRect("gap", x, m_y - 6, 14, 12), base::phrase("not observed"));
 }

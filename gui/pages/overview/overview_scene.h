@@ -49,7 +49,6 @@ public:
     /// One entry per state, then the suspicion tick, the gap, and a warning if the summary is
     /// truncated. The areas are relative to `legendArea` and start with the swatch.
     std::vector<std::pair<QString, QRectF>> legend;
-    /// If true, the dead state is labeled "failed", as in Consul and Nomad.
 
     /// The areas have the full width. `rttArea` is empty if no RTT was measured or if lanes with
     /// problems need its space.

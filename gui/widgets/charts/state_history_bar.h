@@ -19,7 +19,6 @@ public:
     void setHistory(const std::vector<StateSpan>& history, qint64 now);
     /// Shows a recorded history in its time range.
     void setRecording(const NodeHistory& history);
-    /// If enabled, the dead state is labeled "failed". Call this before setting the history.
     /// Returns how many times the node was suspected.
     int suspicionCount() const;
     QSize sizeHint() const override { return {300, 36}; }

@@ -67,14 +67,14 @@ TEST_F(IncidentReport, ContainsFindingsAffectedNodesAndGaps) {
     EXPECT_FALSE(has("10.0.0.3")) << "a node that left before the range is not affected";
 }
 
-TEST_F(IncidentReport, CallsDeadConsulNodesFailed) {
+TEST_F(IncidentReport, UsesTheSameStateNamesForConsul) {
     addDeadNode("web-1");
     summary.nodes.push_back(
         {"web-2", "10.0.0.2:7946", {{"role", "node"}, {"dc", "dc1"}, {"id", "2"}}, {}});
     render();
-    EXPECT_TRUE(has("failed: 12:10:00"));
-    EXPECT_TRUE(has(">failed</text>")) << "the legend";
-    EXPECT_FALSE(has(">dead</text>"));
+    EXPECT_TRUE(has("dead: 12:10:00"));
+    EXPECT_TRUE(has(">dead</text>")) << "the legend";
+    EXPECT_FALSE(has(">failed</text>"));
 }
 
 TEST_F(IncidentReport, EscapesAllTextFromPeersAndFiles) {
