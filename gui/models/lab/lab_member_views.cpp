@@ -181,15 +181,14 @@ void LabMemberViews::updateViews(const sim::LabFrame& frame, const SelectedHosts
     }
 }
 
-diagnosis::ClusterStatusRef LabMemberViews::buildStatus(const sim::LabFrame& frame,
-                                                        const SelectedHosts& selection) const {
-    auto status = std::make_shared<diagnosis::ClusterStatus>();
-    status->at = frame.now;
-    status->matrix = m_matrix;
-    status->matrix.computeSummaries();
+MemberViews LabMemberViews::compareViews(const sim::LabFrame& frame,
+                                         const SelectedHosts& selection) const {
+    MemberViews views;
+    views.matrix = m_matrix;
+    views.matrix.computeSummaries();
     const auto unknown = base::Ref<diagnosis::NodeEvaluation>::make();
     for (const std::string_view name : m_matrix.members()) {
-        status->members.append({wire::Identity::create({name}), unknown});
+        views.members.append({wire::Identity::create({name}), unknown});
     }
     for (const HostId host : selection.observed) {
         const sim::LabNode& node = frame.nodes[sim::indexOf(host)];
@@ -200,19 +199,19 @@ diagnosis::ClusterStatusRef LabMemberViews::buildStatus(const sim::LabFrame& fra
             member.incarnation = node.incarnation;
             member.nodeVerdict = node.verdict;
             countAgreeingObservers(m_matrix, *row, member);
-            status->members.edit(*row) = {hostIdentity(host), std::move(member)};
+            views.members.edit(*row) = {hostIdentity(host), std::move(member)};
         }
     }
     const diagnosis::ReachabilityTracker none;
-    const diagnosis::MemberTracker history(status->members);
-    const diagnosis::ClusterSnapshot context(frame.now, status->matrix, history, none, {});
+    const diagnosis::MemberTracker history(views.members);
+    const diagnosis::ClusterSnapshot context(frame.now, views.matrix, history, none, {});
     const diagnosis::Partitions partitions(context);
     if (partitions.isPartitioned()) {
         for (const auto& group : partitions.groups()) {
-            status->partitions.push_back(context.responderNames(group));
+            views.partitions.push_back(context.responderNames(group));
         }
     }
-    return status;
+    return views;
 }
 
 std::shared_ptr<const MemberViewsSnapshot> LabMemberViews::buildSnapshot(
@@ -223,7 +222,7 @@ std::shared_ptr<const MemberViewsSnapshot> LabMemberViews::buildSnapshot(
     updateViews(frame, selection);
     const auto now = std::chrono::duration_cast<std::chrono::milliseconds>(wall.time_since_epoch());
     auto snapshot =
-        buildMemberViewsSnapshot(buildStatus(frame, selection), {frame.now, now.count()});
+        buildMemberViewsSnapshot(compareViews(frame, selection), {frame.now, now.count()});
     snapshot->nodes = frame.nodes.size();
     snapshot->isTruncated = frame.nodes.size() > kMaxNodes || frame.statesTruncated;
     return snapshot;

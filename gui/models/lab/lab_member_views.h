@@ -45,8 +45,7 @@ private:
 
     std::shared_ptr<const std::vector<sim::LabIdentity>> m_identities;
     std::vector<wire::IdentityRef> m_records;
-    diagnosis::ClusterStatusRef buildStatus(const sim::LabFrame& frame,
-                                            const SelectedHosts& selection) const;
+    MemberViews compareViews(const sim::LabFrame& frame, const SelectedHosts& selection) const;
 
     diagnosis::ViewMatrix m_matrix;
     std::vector<sim::HostId> m_observers;

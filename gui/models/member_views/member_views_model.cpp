@@ -295,8 +295,8 @@ ExportTable MemberViewsModel::exportRows(const QList<int>& rows) const {
     const auto cellAt = [snapshot = m_snapshot, rows, observers](qsizetype at) {
         const std::size_t member = snapshot->rows[static_cast<std::size_t>(rows[at / observers])];
         const std::size_t observer = snapshot->columns[static_cast<std::size_t>(at % observers)];
-        const diagnosis::ViewMatrix& matrix = snapshot->status->matrix;
-        return MemberViewExportRow{snapshot->status->members[member], *matrix.view(observer),
+        const diagnosis::ViewMatrix& matrix = snapshot->matrix();
+        return MemberViewExportRow{snapshot->views.members[member], *matrix.view(observer),
                                    matrix.observers()[observer], matrix.cell(member, observer)};
     };
     return makeExportTable(QStringLiteral("member-views"), cellExportFields(m_snapshot->clock),

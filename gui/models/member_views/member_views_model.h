@@ -93,9 +93,7 @@ public:
     ViewCellDetails cellDetails(int row, int column) const;
     /// Returns how many observers responded. The cluster summary (ClusterHeadline) uses the same
     /// counts.
-    diagnosis::ResponseCount responseCounts() const {
-        return diagnosis::countResponses(*m_snapshot->status);
-    }
+    diagnosis::ResponseCount responseCounts() const { return m_snapshot->responses; }
     /// Returns the progress of the latest poll round.
     const poller::PollProgress& pollProgress() const { return m_pollProgress; }
     /// Returns true if the session polls the cluster and can therefore start a poll on request.

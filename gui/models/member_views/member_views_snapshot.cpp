@@ -43,7 +43,7 @@ struct DisputedNode {
 };
 
 std::vector<DisputedNode> findDisputedNodes(const MemberViewsSnapshot& snapshot) {
-    const diagnosis::ViewMatrix& matrix = snapshot.status->matrix;
+    const diagnosis::ViewMatrix& matrix = snapshot.matrix();
     std::vector<DisputedNode> disputed;
     for (std::size_t member = 0; member < matrix.members().size(); ++member) {
         const LivenessCounts counts = countLiveness(matrix, member);
@@ -74,12 +74,11 @@ std::vector<std::size_t> countDisagreements(const diagnosis::ViewMatrix& matrix,
 
 /// Returns the partition group index of each observer. Observers in no group get the group count,
 /// so they sort last.
-std::vector<std::size_t> mapObserversToGroups(const diagnosis::ClusterStatus& status) {
-    std::vector<std::size_t> groupIndices(status.matrix.observers().size(),
-                                          status.partitions.size());
-    for (std::size_t group = 0; group < status.partitions.size(); ++group) {
-        for (const std::string& name : status.partitions[group]) {
-            if (const auto observer = status.matrix.findObserver(name)) {
+std::vector<std::size_t> mapObserversToGroups(const MemberViews& views) {
+    std::vector<std::size_t> groupIndices(views.matrix.observers().size(), views.partitions.size());
+    for (std::size_t group = 0; group < views.partitions.size(); ++group) {
+        for (const std::string& name : views.partitions[group]) {
+            if (const auto observer = views.matrix.findObserver(name)) {
                 groupIndices[*observer] = group;
             }
         }
@@ -89,7 +88,7 @@ std::vector<std::size_t> mapObserversToGroups(const diagnosis::ClusterStatus& st
 
 void arrangeColumns(MemberViewsSnapshot& snapshot, const std::vector<DisputedNode>& disputed,
                     const std::vector<std::size_t>& groupIndices) {
-    const diagnosis::ViewMatrix& matrix = snapshot.status->matrix;
+    const diagnosis::ViewMatrix& matrix = snapshot.matrix();
     const std::vector<std::size_t> disagreements = countDisagreements(matrix, disputed);
     snapshot.columns.resize(disagreements.size());
     std::iota(snapshot.columns.begin(), snapshot.columns.end(), std::size_t{0});
@@ -107,12 +106,12 @@ void arrangeColumns(MemberViewsSnapshot& snapshot, const std::vector<DisputedNod
 /// Builds the row order. Disputed nodes and the nodes of partition groups come first, in the order
 /// in which they appear as observer columns, so that the groups form blocks on the diagonal.
 void arrangeRows(MemberViewsSnapshot& snapshot, const std::vector<DisputedNode>& disputed) {
-    std::vector<bool> isLeading(snapshot.status->matrix.members().size(), false);
+    std::vector<bool> isLeading(snapshot.matrix().members().size(), false);
     for (const DisputedNode& node : disputed) {
         isLeading[node.member] = true;
     }
     // Early in a partition, the other groups can still report a node as alive.
-    for (const auto& group : snapshot.status->partitions) {
+    for (const auto& group : snapshot.views.partitions) {
         for (const std::string& name : group) {
             if (const auto member = snapshot.matrix().findMember(name);
                 member && snapshot.matrix().findObserver(name)) {
@@ -145,9 +144,8 @@ void arrangeRows(MemberViewsSnapshot& snapshot, const std::vector<DisputedNode>&
 
 void computePartitionBlocks(MemberViewsSnapshot& snapshot,
                             const std::vector<std::size_t>& groupIndices) {
-    snapshot.groups.resize(snapshot.status->partitions.size());
-    std::vector<std::size_t> rowGroups(snapshot.status->matrix.members().size(),
-                                       snapshot.groups.size());
+    snapshot.groups.resize(snapshot.views.partitions.size());
+    std::vector<std::size_t> rowGroups(snapshot.matrix().members().size(), snapshot.groups.size());
     for (std::size_t i = 0; i < snapshot.columns.size(); ++i) {
         const std::size_t number = groupIndices[snapshot.columns[i]];
         if (number == snapshot.groups.size()) {
@@ -172,16 +170,24 @@ void computePartitionBlocks(MemberViewsSnapshot& snapshot,
 
 }  // namespace
 
-std::shared_ptr<MemberViewsSnapshot> buildMemberViewsSnapshot(diagnosis::ClusterStatusRef status,
+std::shared_ptr<MemberViewsSnapshot> buildMemberViewsSnapshot(MemberViews views,
                                                               const WallClock& clock) {
     auto snapshot = std::make_shared<MemberViewsSnapshot>();
-    snapshot->status = std::move(status);
+    snapshot->views = std::move(views);
     snapshot->clock = clock;
     const std::vector<DisputedNode> disputed = findDisputedNodes(*snapshot);
-    const std::vector<std::size_t> groupIndices = mapObserversToGroups(*snapshot->status);
+    const std::vector<std::size_t> groupIndices = mapObserversToGroups(snapshot->views);
     arrangeColumns(*snapshot, disputed, groupIndices);
     arrangeRows(*snapshot, disputed);
     computePartitionBlocks(*snapshot, groupIndices);
+    return snapshot;
+}
+
+std::shared_ptr<MemberViewsSnapshot> buildMemberViewsSnapshot(
+    const diagnosis::ClusterStatusRef& status, const WallClock& clock) {
+    auto snapshot = buildMemberViewsSnapshot(
+        MemberViews{status->matrix, status->members, status->partitions}, clock);
+    snapshot->responses = diagnosis::countResponses(*status);
     return snapshot;
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/headline.h"
 #include "gui/models/common/wall_clock.h"
 
 namespace swimscope::gui {
@@ -21,13 +22,23 @@ struct PartitionBlock {
     int rows = 0;
 };
 
+/// The member lists of all observers, and the results of comparing them.
+struct MemberViews {
+    diagnosis::ViewMatrix matrix;
+    /// One entry per node of `matrix`, in the same order.
+    diagnosis::MemberStatuses members;
+    /// The observers of each partition group.
+    std::vector<std::vector<std::string>> partitions;
+};
+
 /// The member view matrix in display order. Disputed rows come first, as do the observers that
 /// differ most from the majority. A snapshot is immutable, so a worker thread can build the next
 /// one while the GUI thread shows the current one.
 struct MemberViewsSnapshot {
-    /// Never null.
-    diagnosis::ClusterStatusRef status = std::make_shared<const diagnosis::ClusterStatus>();
-    /// Indices into the view matrix of `status`. `rows` contains the node index of each row, and
+    MemberViews views;
+    /// Zero in a lab, which is not polled.
+    diagnosis::ResponseCount responses;
+    /// Indices into the view matrix. `rows` contains the node index of each row, and
     /// `columns` contains the observer index of each column. Every observer is also a node, and
     /// `observerNodeIndices` contains its node index for each column. The rows of one partition
     /// group are adjacent, and so are its columns.
@@ -43,7 +54,7 @@ struct MemberViewsSnapshot {
     bool isTruncated = false;
     WallClock clock;
 
-    const diagnosis::ViewMatrix& matrix() const { return status->matrix; }
+    const diagnosis::ViewMatrix& matrix() const { return views.matrix; }
     std::size_t nodeAt(int row) const { return rows[static_cast<std::size_t>(row)]; }
     std::size_t observerAt(int column) const { return columns[static_cast<std::size_t>(column)]; }
     QString rowName(int row) const;
@@ -64,15 +75,17 @@ struct MemberViewsSnapshot {
     bool isStale(int column) const { return !matrix().isResponding(observerAt(column)); }
     /// Returns the aggregated status of the row's node.
     const diagnosis::MemberStatus& memberStatus(int row) const {
-        return status->members[nodeAt(row)];
+        return views.members[nodeAt(row)];
     }
     /// Returns the time of the observer's last response, in milliseconds since the epoch.
     qint64 responseTime(int column) const;
 };
 
-/// Sorts the rows and columns of `status` for display. This visits every cell of the disputed rows,
+/// Sorts the rows and columns of `views` for display. This visits every cell of the disputed rows,
 /// which is too slow for the GUI thread with thousands of nodes.
-std::shared_ptr<MemberViewsSnapshot> buildMemberViewsSnapshot(diagnosis::ClusterStatusRef status,
+std::shared_ptr<MemberViewsSnapshot> buildMemberViewsSnapshot(MemberViews views,
                                                               const WallClock& clock);
+std::shared_ptr<MemberViewsSnapshot> buildMemberViewsSnapshot(
+    const diagnosis::ClusterStatusRef& status, const WallClock& clock);
 
 }  // namespace swimscope::gui

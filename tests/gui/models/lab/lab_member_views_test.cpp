@@ -54,11 +54,11 @@ private Q_SLOTS:
             ReportedStates{{2, 5, swim::State::Suspect}, {1, 5, swim::State::Dead}});
         LabMemberViews lab;
         const auto snapshot = makeSnapshot(lab, *frame);
-        QCOMPARE(snapshot->status->matrix.observers().size(), std::size_t{3});
-        QCOMPARE(snapshot->status->matrix.members().size(), std::size_t{4});
-        const auto dead = *snapshot->status->matrix.findMember("n-05");
+        QCOMPARE(snapshot->matrix().observers().size(), std::size_t{3});
+        QCOMPARE(snapshot->matrix().members().size(), std::size_t{4});
+        const auto dead = *snapshot->matrix().findMember("n-05");
         const auto by = [&](const char* name) {
-            const auto& matrix = snapshot->status->matrix;
+            const auto& matrix = snapshot->matrix();
             return matrix.cell(dead, *matrix.findObserver(name)).state;
         };
         QVERIFY(by("n-01") == wire::NodeState::Dead);
@@ -74,13 +74,13 @@ private Q_SLOTS:
         frame->nodes[2].external = true;
         frame->externalNodes = std::make_shared<const sim::LabExternalNodes>();
         LabMemberViews lab;
-        QCOMPARE(makeSnapshot(lab, *frame)->status->matrix.observers().size(), std::size_t{2});
+        QCOMPARE(makeSnapshot(lab, *frame)->matrix().observers().size(), std::size_t{2});
         sim::LabExternalNodes externalNodes;
         externalNodes.lastPolled = {{3, base::Instant(std::chrono::seconds(8))}};
         externalNodes.reportedStates = {{3, 1, swim::State::Dead}};
         frame->externalNodes = std::make_shared<const sim::LabExternalNodes>(externalNodes);
         const auto snapshot = makeSnapshot(lab, *frame);
-        const auto& matrix = snapshot->status->matrix;
+        const auto& matrix = snapshot->matrix();
         QCOMPARE(matrix.observers().size(), std::size_t{3});
         const auto external = *matrix.findObserver("n-03");
         QVERIFY(matrix.view(external)->receivedAt == base::Instant(std::chrono::seconds(8)));
@@ -100,10 +100,10 @@ private Q_SLOTS:
     void killedObserverHasNoColumn() {
         LabMemberViews lab;
         auto frame = labFrame(4);
-        QCOMPARE(makeSnapshot(lab, *frame)->status->matrix.observers().size(), std::size_t{4});
+        QCOMPARE(makeSnapshot(lab, *frame)->matrix().observers().size(), std::size_t{4});
         auto later = labFrame(4);
         later->nodes[1].truth = sim::HostStatus::Killed;
-        QCOMPARE(makeSnapshot(lab, *later)->status->matrix.observers().size(), std::size_t{3});
+        QCOMPARE(makeSnapshot(lab, *later)->matrix().observers().size(), std::size_t{3});
     }
 
     void reapedNodeIsUnlisted() {
@@ -113,11 +113,11 @@ private Q_SLOTS:
         frame->nodes[1].verdict = {swimscope::diagnosis::Verdict::Alive, /*disputed=*/true};
         LabMemberViews lab;
         const auto snapshot = makeSnapshot(lab, *frame);
-        const auto& matrix = snapshot->status->matrix;
+        const auto& matrix = snapshot->matrix();
         const auto row = *matrix.findMember("n-02");
         QVERIFY(!matrix.cell(row, *matrix.findObserver("n-01")).listed);
         QVERIFY(matrix.cell(row, *matrix.findObserver("n-03")).listed);
-        QVERIFY(snapshot->status->members[row].nodeVerdict().disputed);
+        QVERIFY(snapshot->views.members[row].nodeVerdict().disputed);
     }
 
     void largeLabShowsOnlyDisputedNodes() {
@@ -127,9 +127,9 @@ private Q_SLOTS:
         LabMemberViews lab;
         const auto snapshot = makeSnapshot(lab, *frame);
         QVERIFY(snapshot->isTruncated);
-        QCOMPARE(snapshot->status->matrix.members().size(), std::size_t{2});
-        QCOMPARE(snapshot->status->matrix.observers().size(), LabMemberViews::kMaxNodes);
-        QVERIFY(snapshot->status->matrix.findObserver("n-2900").has_value());
+        QCOMPARE(snapshot->matrix().members().size(), std::size_t{2});
+        QCOMPARE(snapshot->matrix().observers().size(), LabMemberViews::kMaxNodes);
+        QVERIFY(snapshot->matrix().findObserver("n-2900").has_value());
     }
 };
 

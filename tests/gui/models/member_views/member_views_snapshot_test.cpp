@@ -17,12 +17,10 @@ class MemberViewsSnapshotTest : public QObject {
         return buildMemberViewsSnapshot(events.lastStatus, {events.instant(), events.now()});
     }
     static QString rowAt(const MemberViewsSnapshot& snapshot, std::size_t row) {
-        return QString::fromStdString(
-            std::string(snapshot.status->matrix.members()[snapshot.rows[row]]));
+        return QString::fromStdString(std::string(snapshot.matrix().members()[snapshot.rows[row]]));
     }
     static QString columnAt(const MemberViewsSnapshot& snapshot, std::size_t column) {
-        return QString::fromStdString(
-            snapshot.status->matrix.observers()[snapshot.columns[column]]);
+        return QString::fromStdString(snapshot.matrix().observers()[snapshot.columns[column]]);
     }
 
 private Q_SLOTS:
