@@ -16,7 +16,6 @@
 #include <vector>
 
 #include "engine/session/descriptors.h"
-#include "gui/app/controllers/recording_controller.h"
 #include "gui/app/platform/command_line.h"
 #include "gui/app/platform/diagnostics.h"
 #include "gui/app/platform/termination_signals.h"
@@ -24,6 +23,7 @@
 #include "gui/app/window/main_window.h"
 #include "gui/app/window/screenshot_tour.h"
 #include "gui/bridge/session_bridge.h"
+#include "gui/bridge/settings_mapping.h"
 #include "gui/models/connection/key_store.h"
 #include "gui/models/connection/profile_store.h"
 #include "gui/widgets/style/eliding_proxy_style.h"
@@ -166,7 +166,14 @@ int run(const StartOptions& options) {
                            [&] { window.startProfile(profileId, options.profileKeys); });
     }
     if (options.connection) {
-        const QString error = window.startSession(*options.connection);
+        QString error;
+        if (takesScreenshots && !options.connection->recordingFile.isEmpty()) {
+            // An unattended run must exit instead of showing an error dialog.
+            error = checkRecordingFile(options.connection->recordingFile);
+        }
+        if (error.isEmpty()) {
+            error = window.startSession(*options.connection);
+        }
         if (!error.isEmpty()) {
             std::fprintf(stderr, "swimscope: %s\n", qPrintable(error));
             if (takesScreenshots) {
@@ -177,11 +184,7 @@ int run(const StartOptions& options) {
             }
             QTimer::singleShot(0, &window, [&window, &options, error] {
                 // A file manager does not show the standard error stream.
-                if (options.connection->recordingFile.isEmpty()) {
-                    window.openConnectionDialog(*options.connection, error);
-                } else {
-                    RecordingController::showOpenError(window, error);
-                }
+                window.openConnectionDialog(*options.connection, error);
             });
         }
     }

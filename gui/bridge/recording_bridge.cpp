@@ -4,9 +4,31 @@
 #include <QFile>
 #include <utility>
 
+#include "gui/bridge/background_task.h"
 #include "gui/models/common/engine_text.h"
 
 namespace swimscope::gui {
+namespace {
+
+/// Returns the last error message, or an empty string.
+QString deleteHistoriesExcept(const QString& folder, const QString& keptFile) {
+    if (folder.isEmpty()) {
+        return {};
+    }
+    QString error;
+    // listHistories() omits damaged files, which must be deleted too.
+    for (const QFileInfo& file :
+         QDir(folder).entryInfoList({QStringLiteral("*.swimscope")}, QDir::Files)) {
+        if (file != QFileInfo(keptFile)) {
+            const base::Status deleted =
+                recording::deleteHistory(QFile::encodeName(file.filePath()).toStdString());
+            error = deleted ? error : translatePhrase(deleted.error().phrase());
+        }
+    }
+    return error;
+}
+
+}  // namespace
 
 void RecordingBridge::setPreferences(const HistoryPreferences& preferences) {
     const recording::RecordingSettings before = makeSettings(m_connection);
@@ -71,28 +93,20 @@ void RecordingBridge::setState(recording::RecordingState state) {
     Q_EMIT stateChanged();
 }
 
-QString RecordingBridge::clearHistory() {
-    QString error;
-    // listHistories() omits damaged files, which must be deleted too.
-    const QFileInfoList files =
-        m_folder.isEmpty()
-            ? QFileInfoList()
-            : QDir(m_folder).entryInfoList({QStringLiteral("*.swimscope")}, QDir::Files);
-    for (const QFileInfo& file : files) {
-        // The session deletes the database that it writes to.
-        if (m_session == nullptr ||
-            file != QFileInfo(QFile::decodeName(m_state.location.c_str()))) {
-            const base::Status deleted =
-                recording::deleteHistory(QFile::encodeName(file.filePath()).toStdString());
-            error = deleted ? error : translatePhrase(deleted.error().phrase());
-        }
-    }
-    if (m_session != nullptr) {
-        m_session->configureRecording(makeSettings(m_connection), /*clear=*/true);
-    } else {
-        setState({});
-    }
-    return error;
+void RecordingBridge::clearHistory() {
+    // The session deletes the database that it writes to.
+    const QString inUse = isRecording() ? QFile::decodeName(m_state.location.c_str()) : QString();
+    runInBackground(
+        *QThreadPool::globalInstance(),
+        [folder = m_folder, inUse] { return deleteHistoriesExcept(folder, inUse); }, *this,
+        [this](const QString& error) {
+            if (m_session != nullptr) {
+                m_session->configureRecording(makeSettings(m_connection), /*clear=*/true);
+            } else {
+                setState({});
+            }
+            Q_EMIT historyCleared(error);
+        });
 }
 
 }  // namespace swimscope::gui

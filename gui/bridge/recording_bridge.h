@@ -37,14 +37,16 @@ public:
     /// Updates state() from the session.
     void poll();
 
-    /// Deletes the history of the current session and all histories in the folder. Returns an error
-    /// message if one of them remains, or an empty string. Blocks on I/O.
-    QString clearHistory();
+    /// Deletes the history of the current session and all histories in the folder.
+    /// Runs in the background and then emits historyCleared().
+    void clearHistory();
 
 Q_SIGNALS:
     void stateChanged();
     /// Emitted before stateChanged() if state() refers to another database.
     void databaseChanged();
+    /// `error` is empty unless a history remains.
+    void historyCleared(const QString& error);
 
 private:
     void setState(recording::RecordingState state);

@@ -31,30 +31,43 @@ QByteArray renderSvg(QWidget& widget) {
     return buffer.data();
 }
 
-QByteArray renderPng(QWidget& widget) {
+QImage renderImage(QWidget& widget) {
     QImage image(widget.size() * kPrintRatio, QImage::Format_ARGB32_Premultiplied);
     image.setDevicePixelRatio(kPrintRatio);
     image.fill(widget.palette().color(QPalette::Window));
     widget.render(&image);
+    return image;
+}
+
+QByteArray encodePng(const QImage& image) {
     QBuffer buffer;
     buffer.open(QIODevice::WriteOnly);
     image.save(&buffer, "PNG");
     return buffer.data();
 }
 
-}  // namespace
-
-QString exportImage(QWidget& widget, const QString& path) {
-    const QString kind = QFileInfo(path).suffix().toLower();
-    if (kind != QLatin1String("svg") && kind != QLatin1String("png")) {
-        return ImageExport::tr("Invalid image file name: expected a .png or .svg extension");
-    }
-    const QByteArray bytes = kind == QLatin1String("svg") ? renderSvg(widget) : renderPng(widget);
+QString writeImageFile(const QString& path, const QByteArray& bytes) {
     QSaveFile file(path);
     if (!file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size() || !file.commit()) {
         return ImageExport::tr("Cannot write %1: %2").arg(path, file.errorString());
     }
     return {};
+}
+
+}  // namespace
+
+std::function<QString()> prepareImageExport(QWidget& widget, const QString& path) {
+    const QString kind = QFileInfo(path).suffix().toLower();
+    if (kind == QLatin1String("svg")) {
+        return [path, svg = renderSvg(widget)] { return writeImageFile(path, svg); };
+    }
+    if (kind == QLatin1String("png")) {
+        return
+            [path, image = renderImage(widget)] { return writeImageFile(path, encodePng(image)); };
+    }
+    return [] {
+        return ImageExport::tr("Invalid image file name: expected a .png or .svg extension");
+    };
 }
 
 }  // namespace swimscope::gui

@@ -13,6 +13,7 @@
 #include "engine/session/limits.h"
 #include "engine/session/live/address_choice.h"
 #include "gui/app/controllers/confirmations.h"
+#include "gui/app/controllers/task_dialog.h"
 #include "gui/bridge/lesson_library.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/lab/lessons/lesson_text.h"
@@ -206,12 +207,10 @@ void LabController::exportView(QWidget& view, const QStringList& nameParts) {
     if (path.isEmpty()) {
         return;
     }
-    const QString error = exportImage(view, path);
-    if (error.isEmpty()) {
-        Q_EMIT statusMessage(tr("Image saved to %1").arg(path));
-    } else {
-        ConfirmDialog::showError(m_window, tr("Cannot save file"), error);
-    }
+    TaskDialog::start(
+        m_window, tr("Exporting to %1…").arg(path), tr("Cannot save file"),
+        [save = prepareImageExport(view, path)](const auto&) { return save(); },
+        [this, path] { Q_EMIT statusMessage(tr("Image saved to %1").arg(path)); });
 }
 
 }  // namespace swimscope::gui

@@ -95,6 +95,12 @@ RecordingController::RecordingController(SessionBridge& bridge, WindowMenus& men
               [this] { editSettings(); });
     connect(&bridge.recorder(), &RecordingBridge::stateChanged, this,
             &RecordingController::refreshStatusItem);
+    connect(&bridge.recorder(), &RecordingBridge::historyCleared, this,
+            [this](const QString& error) {
+                if (!error.isEmpty()) {
+                    ConfirmDialog::showError(m_window, tr("Cannot clear history"), error);
+                }
+            });
     connect(&bridge.historyBridge(), &HistoryBridge::loadProgressed, this,
             &RecordingController::showLoadProgress);
     connect(&bridge.historyBridge(), &HistoryBridge::loadEnded, this, [this] {
@@ -146,10 +152,6 @@ void RecordingController::showRecording(const QString& path) {
     ConnectionSettings settings;
     settings.recordingFile = path;
     m_bridge.start(settings);
-}
-
-void RecordingController::showOpenError(QWidget& window, const QString& error) {
-    ConfirmDialog::showError(window, tr("Cannot open recording"), error);
 }
 
 void RecordingController::showLoadProgress(int percent) {
@@ -272,13 +274,9 @@ void RecordingController::editSettings() {
     };
     showStorage();
     connect(&recorder, &RecordingBridge::databaseChanged, &dialog, showStorage);
-    connect(&dialog, &HistorySettingsDialog::clearRequested, &dialog, [&] {
-        const QString error = recorder.clearHistory();
-        showStorage();
-        if (!error.isEmpty()) {
-            ConfirmDialog::showError(dialog, tr("Cannot clear history"), error);
-        }
-    });
+    connect(&dialog, &HistorySettingsDialog::clearRequested, &recorder,
+            &RecordingBridge::clearHistory);
+    connect(&recorder, &RecordingBridge::historyCleared, &dialog, showStorage);
     if (dialog.exec() == QDialog::Accepted) {
         recorder.setPreferences(dialog.preferences());
         if (m_persistent) {

@@ -38,8 +38,6 @@ public:
     static bool isRecordingFile(const QString& path);
     /// Checks a recording in the background, and opens it or shows the error.
     void openRecording(const QString& path);
-    /// Shows why a recording cannot be opened in a modal dialog.
-    static void showOpenError(QWidget& window, const QString& error);
     /// Opens the recording that is dropped on the window.
     bool eventFilter(QObject* watched, QEvent* event) override;
 

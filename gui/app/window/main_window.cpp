@@ -263,8 +263,8 @@ QString MainWindow::startSession(const ConnectionSettings& settings) {
         return startLab(*settings.lab);
     }
     if (!settings.recordingFile.isEmpty()) {
-        const QString error = checkRecordingFile(settings.recordingFile);
-        return error.isEmpty() ? m_bridge.start(settings) : error;
+        m_recordings->openRecording(settings.recordingFile);
+        return {};
     }
     ClusterProfile cluster;
     cluster.settings = settings;

@@ -31,7 +31,8 @@ public:
                KeyStore& keyStore, Persistence persistence);
 
     /// Starts a session without a saved profile, or opens a recording. Returns an error message for
-    /// the caller to show, or an empty string.
+    /// the caller to show, or an empty string. A recording opens in the background, and the window
+    /// shows its errors.
     QString startSession(const ConnectionSettings& settings);
     /// Starts a lab. Returns an error message, with the line number for a script error, or an empty
     /// string.

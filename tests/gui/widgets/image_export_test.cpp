@@ -6,12 +6,15 @@
 #include <QSvgRenderer>
 #include <QTemporaryDir>
 #include <QtTest>
+#include <future>
 
 #include "tests/gui/support/test_program.h"
 
 namespace {
 
-using swimscope::gui::exportImage;
+QString exportImage(QWidget& widget, const QString& path) {
+    return std::async(std::launch::async, swimscope::gui::prepareImageExport(widget, path)).get();
+}
 
 class ImageExportTest : public QObject {
     Q_OBJECT

@@ -88,6 +88,12 @@ class HistoryEndToEndTest : public QObject {
         history().seek(time);
         QVERIFY(moved.wait(kTimeoutMs));
     }
+    void clearHistory() {
+        QSignalSpy cleared(&bridge().recorder(), &RecordingBridge::historyCleared);
+        bridge().recorder().clearHistory();
+        QVERIFY(cleared.wait(kTimeoutMs));
+        QCOMPARE(cleared.first().first().toString(), QString());
+    }
     void observeCluster() {
         if (!m_cluster) {
             m_cluster = std::make_unique<SessionBridge>();
@@ -277,7 +283,20 @@ private Q_SLOTS:
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write("text") == 4 && file.flush());
         ConnectionSettings settings;
         settings.recordingFile = file.fileName();
-        QVERIFY(!m_fixture->window->startSession(settings).isEmpty());
+        QString shown;
+        QTimer closer;
+        connect(&closer, &QTimer::timeout, this, [&shown] {
+            if (QWidget* dialog = QApplication::activeModalWidget()) {
+                shown = dialog->windowTitle();
+                for (const QLabel* label : dialog->findChildren<QLabel*>()) {
+                    shown += label->text();
+                }
+                dialog->close();
+            }
+        });
+        closer.start(10);
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        WAIT_FOR_HISTORY(shown.contains("Cannot open recording"));
         QVERIFY(bridge().isRunning());
     }
 
@@ -287,7 +306,8 @@ private Q_SLOTS:
         writeSlowRecording(settings.recordingFile.toStdString());
         const auto findDialog = [this] { return m_fixture->window->findChild<QProgressDialog*>(); };
         QCOMPARE(m_fixture->window->startSession(settings), QString());
-        WAIT_FOR_HISTORY(findDialog() && findDialog()->isVisible());
+        WAIT_FOR_HISTORY(findDialog() && findDialog()->isVisible() &&
+                         findDialog()->windowTitle() == "Open recording");
         findDialog()->findChild<QPushButton*>()->click();
         WAIT_FOR_HISTORY(!findDialog() && !bridge().historyBridge().replayError().empty());
         QCOMPARE(bridge().historyBridge().replayError().english(), "Loading was canceled");
@@ -322,11 +342,11 @@ private Q_SLOTS:
         QCOMPARE(listSavedHistories().size(), 1);
         QVERIFY(listSavedHistories().first()->isEnabled());
 
-        QCOMPARE(bridge().recorder().clearHistory(), QString());
+        clearHistory();
         WAIT_FOR_HISTORY(bridge().recorder().state().isPersistent && history().isAvailable() &&
                          history().info().extent->from > start);
         disconnectAndWait();
-        QCOMPARE(bridge().recorder().clearHistory(), QString());
+        clearHistory();
         QCOMPARE(listSavedHistories().first()->text(), "No saved history");
         QVERIFY(!history().isAvailable());
     }
