@@ -748,10 +748,6 @@
             <translation>可疑</translation>
         </message>
         <message>
-            <source>failed</source>
-            <translation>故障</translation>
-        </message>
-        <message>
             <source>dead</source>
             <translation>失效</translation>
         </message>
@@ -6978,20 +6974,12 @@
             <translation>键盘快捷键</translation>
         </message>
         <message>
-            <source>Run or pause the lab</source>
-            <translation>运行或暂停实验室</translation>
-        </message>
-        <message>
             <source>Undo the last lab action</source>
             <translation>撤销上一个实验室操作</translation>
         </message>
         <message>
             <source>Redo the last lab action</source>
             <translation>重做上一个实验室操作</translation>
-        </message>
-        <message>
-            <source>Selected lab nodes: kill, pause/resume, restart, leave</source>
-            <translation>所选实验室节点：终止、暂停/继续、重启、离开</translation>
         </message>
         <message>
             <source>Cut links from selected nodes to the “View from” node, heal all</source>
@@ -7040,6 +7028,14 @@
         <message>
             <source>The diagnostics are on the clipboard. They contain node names and addresses, but no keys or payloads. Check the text before you paste it into a bug report.</source>
             <translation>诊断信息已复制到剪贴板，其中包含节点名称和地址，但不含密钥或载荷。粘贴到问题报告之前，请先检查内容。</translation>
+        </message>
+        <message>
+            <source>Run or stop the lab</source>
+            <translation>运行或停止实验室</translation>
+        </message>
+        <message>
+            <source>Selected lab nodes: kill, suspend/resume, restart, leave</source>
+            <translation>所选实验室节点：终止、挂起/继续、重启、离开</translation>
         </message>
     </context>
     <context>
@@ -9286,6 +9282,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>SVG images (*.svg)</source>
             <translation>SVG 图像 (*.svg)</translation>
         </message>
+        <message>
+            <source>Exporting to %1…</source>
+            <translation>正在导出到 %1…</translation>
+        </message>
     </context>
     <context>
         <name>FaultMenu</name>
@@ -9504,10 +9504,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>乱序</translation>
         </message>
         <message>
-            <source>Pause for 2 s of every 3 s</source>
-            <translation>每 3 秒暂停 2 秒</translation>
-        </message>
-        <message>
             <source>MTU limit (all links)</source>
             <translation>MTU 限制（所有链路）</translation>
         </message>
@@ -9536,8 +9532,12 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>链路质量</translation>
         </message>
         <message>
-            <source>Pause</source>
-            <translation>暂停</translation>
+            <source>Suspend</source>
+            <translation>挂起</translation>
+        </message>
+        <message>
+            <source>Stall for 2 s of every 3 s</source>
+            <translation>每 3 秒停顿 2 秒</translation>
         </message>
     </context>
     <context>
@@ -9559,12 +9559,12 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>%1 未在运行。</translation>
         </message>
         <message>
-            <source>%1 is not paused.</source>
-            <translation>%1 没有暂停。</translation>
+            <source>%1 is not suspended.</source>
+            <translation>%1 没有挂起。</translation>
         </message>
         <message>
-            <source>%1 is paused.</source>
-            <translation>%1 已暂停。</translation>
+            <source>%1 is suspended.</source>
+            <translation>%1 已挂起。</translation>
         </message>
     </context>
     <context>
@@ -9633,10 +9633,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             </translation>
         </message>
         <message>
-            <source>A live lab runs in real time. Pause, step, rewind and undo are not available.</source>
-            <translation>实时实验室按真实时间运行，无法暂停、单步、回退或撤销。</translation>
-        </message>
-        <message>
             <source>Step back</source>
             <translation>后退一步</translation>
         </message>
@@ -9677,10 +9673,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>播放控件</translation>
         </message>
         <message>
-            <source>Run or pause</source>
-            <translation>运行或暂停</translation>
-        </message>
-        <message>
             <source>Event</source>
             <translation>事件</translation>
         </message>
@@ -9705,12 +9697,20 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>重做</translation>
         </message>
         <message>
-            <source>Pause simulation (Space)</source>
-            <translation>暂停模拟（空格）</translation>
-        </message>
-        <message>
             <source>Run simulation (Space)</source>
             <translation>运行模拟（空格）</translation>
+        </message>
+        <message>
+            <source>Run or stop</source>
+            <translation>运行或停止</translation>
+        </message>
+        <message>
+            <source>A live lab runs in real time. Stop, step, rewind and undo are not available.</source>
+            <translation>实时实验室按真实时间运行，无法停止、单步、回退或撤销。</translation>
+        </message>
+        <message>
+            <source>Stop simulation (Space)</source>
+            <translation>停止模拟（空格）</translation>
         </message>
     </context>
     <context>
@@ -9823,10 +9823,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>已终止</translation>
         </message>
         <message>
-            <source>paused</source>
-            <translation>已暂停</translation>
-        </message>
-        <message>
             <source>slow</source>
             <translation>缓慢</translation>
         </message>
@@ -9917,6 +9913,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>No nodes</source>
             <translation>没有节点</translation>
+        </message>
+        <message>
+            <source>suspended</source>
+            <translation>已挂起</translation>
         </message>
     </context>
     <context>
@@ -10407,10 +10407,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>跟踪更新需要读取每个节点的内部状态，因此仅在模拟中可用。</translation>
         </message>
         <message>
-            <source>The simulation is paused. Run it to see the update spread.</source>
-            <translation>模拟已暂停。继续运行即可查看更新的传播过程。</translation>
-        </message>
-        <message>
             <source>user message</source>
             <translation>用户消息</translation>
         </message>
@@ -10449,6 +10445,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>%1%</source>
             <translation>%1%</translation>
+        </message>
+        <message>
+            <source>The simulation is stopped. Run it to see the update spread.</source>
+            <translation>模拟已停止。继续运行即可查看更新的传播过程。</translation>
         </message>
     </context>
     <context>
@@ -10695,8 +10695,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>在回环接口上实时运行真实节点。本机上的其他程序可以加入。操作无法撤销。</translation>
         </message>
         <message>
-            <source>Runs in virtual time with no network traffic. You can pause, step, rewind and undo.</source>
-            <translation>以虚拟时间运行，不产生网络流量。可以暂停、单步、回退和撤销。</translation>
+            <source>Runs in virtual time with no network traffic. You can stop, step, rewind and undo.</source>
+            <translation>以虚拟时间运行，不产生网络流量。可以停止、单步、回退和撤销。</translation>
         </message>
     </context>
     <context>
@@ -11277,10 +11277,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>%1 被终止</translation>
         </message>
         <message>
-            <source>%1 paused</source>
-            <translation>%1 被暂停</translation>
-        </message>
-        <message>
             <source>%1 resumed</source>
             <translation>%1 恢复运行</translation>
         </message>
@@ -11527,12 +11523,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>无速率限制</translation>
         </message>
         <message>
-            <source>periodic pauses started on %1</source>
-            <translation>%1 开始周期性暂停</translation>
-        </message>
-        <message>
-            <source>periodic pauses stopped on %1</source>
-            <translation>%1 停止周期性暂停</translation>
+            <source>%1 suspended</source>
+            <translation>%1 被挂起</translation>
         </message>
     </context>
     <context>
@@ -12872,16 +12864,16 @@ Samples: %4 (latest %5 ago)</source>
             <translation>恢复</translation>
         </message>
         <message>
-            <source>Restore all links and clear all partitions, slowdowns and pauses</source>
-            <translation>清除所有链路切断、网络分区、减速和暂停</translation>
-        </message>
-        <message>
             <source>Kill</source>
             <translation>终止</translation>
         </message>
         <message>
-            <source>Pause</source>
-            <translation>暂停</translation>
+            <source>Restore all links and clear all partitions, slowdowns and suspensions</source>
+            <translation>清除所有链路切断、网络分区、减速和挂起</translation>
+        </message>
+        <message>
+            <source>Suspend</source>
+            <translation>挂起</translation>
         </message>
     </context>
     <context>
@@ -14478,14 +14470,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>实验已结束。</translation>
         </message>
         <message>
-            <source>A live lab runs in real time and cannot be paused, stepped or rewound.</source>
-            <translation>实时实验室按真实时间运行，无法暂停、单步执行或回退。</translation>
-        </message>
-        <message>
-            <source>&amp;Pause simulation</source>
-            <translation>暂停模拟(&amp;P)</translation>
-        </message>
-        <message>
             <source>Step to next &amp;event</source>
             <translation>前进到下一个事件(&amp;E)</translation>
         </message>
@@ -14508,6 +14492,14 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>&amp;Faults</source>
             <translation>故障(&amp;F)</translation>
+        </message>
+        <message>
+            <source>A live lab runs in real time and cannot be stopped, stepped or rewound.</source>
+            <translation>实时实验室按真实时间运行，无法停止、单步执行或回退。</translation>
+        </message>
+        <message>
+            <source>Run si&amp;mulation</source>
+            <translation>运行模拟(&amp;M)</translation>
         </message>
     </context>
     <context>

@@ -128,13 +128,13 @@ void LabActions::addControlActions(WindowMenus& menus) {
     };
     const auto noSimulation = [&lab, noLab] {
         const QString live =
-            tr("A live lab runs in real time and cannot be paused, stepped or rewound.");
+            tr("A live lab runs in real time and cannot be stopped, stepped or rewound.");
         return firstReason({noLab(), reasonIf(lab.frame().live, live)});
     };
     menus.add(
-        Section::LabTime, {"labMenuRun", tr("&Pause simulation")},
+        Section::LabTime, {"labMenuRun", tr("Run si&mulation")},
         [&lab] { TimeRequests(lab).toggleRunning(); }, noSimulation,
-        [&lab] { return lab.hasNodes() && !lab.frame().running; });
+        [&lab] { return lab.hasNodes() && lab.frame().running; });
     const auto addStep = [&](const WindowMenus::Label& label, Unit unit) {
         menus.add(
             Section::LabTime, label, [&lab, unit] { TimeRequests(lab).stepForward(unit); },

@@ -48,7 +48,7 @@ QString MapText::actualStateName(sim::HostStatus state) {
         case sim::HostStatus::Killed:
             return tr("killed");
         case sim::HostStatus::Paused:
-            return tr("paused");
+            return tr("suspended");
         case sim::HostStatus::Slow:
             return tr("slow");
         case sim::HostStatus::Left:

@@ -51,10 +51,11 @@ FaultButtons::ButtonSpec FaultButtons::primaryAction(const sim::LabNode& node) {
         return makeFaultAction(ProcessFault::Resume, tr("Resume"), QStringLiteral("run"));
     }
     if (node.truth == sim::HostStatus::Isolated || node.truth == sim::HostStatus::Slow) {
-        return {tr("Heal"), tr("Restore all links and clear all partitions, slowdowns and pauses"),
+        return {tr("Heal"),
+                tr("Restore all links and clear all partitions, slowdowns and suspensions"),
                 QStringLiteral("connectivity"), [this] { m_model.requestFault(sim::Heal{}); }};
     }
-    return makeFaultAction(ProcessFault::Pause, tr("Pause"), QStringLiteral("pause"));
+    return makeFaultAction(ProcessFault::Pause, tr("Suspend"), QStringLiteral("pause"));
 }
 
 FaultButtons::ButtonSpec FaultButtons::secondaryAction(const sim::LabNode& node) {

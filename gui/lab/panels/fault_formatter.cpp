@@ -76,7 +76,7 @@ public:
         return tr("%1 killed").arg(name(fault.host));
     }
     QString operator()(const sim::Pause& fault) const {
-        return tr("%1 paused").arg(name(fault.host));
+        return tr("%1 suspended").arg(name(fault.host));
     }
     QString operator()(const sim::Resume& fault) const {
         return tr("%1 resumed").arg(name(fault.host));
@@ -125,8 +125,8 @@ public:
     }
     QString operator()(const sim::Stall& fault) const {
         return fault.paused > base::Duration{}
-                   ? tr("periodic pauses started on %1").arg(name(fault.host))
-                   : tr("periodic pauses stopped on %1").arg(name(fault.host));
+                   ? tr("periodic stalls started on %1").arg(name(fault.host))
+                   : tr("periodic stalls stopped on %1").arg(name(fault.host));
     }
     QString operator()(const sim::Cut& fault) const {
         return (fault.oneWay ? tr("link cut from %1 to %2 (one-way)")

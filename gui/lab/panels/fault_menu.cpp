@@ -137,7 +137,7 @@ void FaultMenu::addProcessFaults() {
     };
     const std::array entries{
         Entry{ProcessFault::Kill, "faultKill", tr("Kill"), "kill"},
-        Entry{ProcessFault::Pause, "faultPause", tr("Pause"), "pause"},
+        Entry{ProcessFault::Pause, "faultPause", tr("Suspend"), "pause"},
         Entry{ProcessFault::Resume, "faultResume", tr("Resume"), "run"},
         Entry{ProcessFault::Restart, "faultRestart", tr("Restart"), "restart"},
         Entry{ProcessFault::RestartAtNewAddress, "faultMove", tr("Restart with new address"), ""},
@@ -177,7 +177,7 @@ void FaultMenu::addPartialFailureMenu() {
     offerEach("faultStutter", tr("Stall repeatedly for 4 s"), [](sim::HostId host) -> Faults {
         return {sim::Stutter{host, std::chrono::seconds(4), milliseconds(200)}};
     });
-    offerEach("faultStall", tr("Pause for 2 s of every 3 s"), [](sim::HostId host) -> Faults {
+    offerEach("faultStall", tr("Stall for 2 s of every 3 s"), [](sim::HostId host) -> Faults {
         return {sim::Stall{host, std::chrono::seconds(2), std::chrono::seconds(1)}};
     });
     offerEach("faultTcp", tr("Exhaust file descriptors (no TCP)"), [](sim::HostId host) -> Faults {

@@ -33,10 +33,10 @@ QString ProcessFault::unavailableReason(Kind kind, const LabModel& model, sim::H
         return tr("%1 is not running.").arg(name);
     }
     if (kind == Resume && !paused) {
-        return tr("%1 is not paused.").arg(name);
+        return tr("%1 is not suspended.").arg(name);
     }
     if ((kind == Pause || kind == Leave) && paused) {
-        return tr("%1 is paused.").arg(name);
+        return tr("%1 is suspended.").arg(name);
     }
     return {};
 }

@@ -181,7 +181,7 @@ void DisseminationView::updateBroadcastButton() {
             tr("Update tracking is available only in a simulation because it "
                "requires access to every node's internal state."));
     } else if (isPaused) {
-        m_note->setText(tr("The simulation is paused. Run it to see the update spread."));
+        m_note->setText(tr("The simulation is stopped. Run it to see the update spread."));
     } else {
         m_note->clear();
     }

@@ -175,7 +175,7 @@ void NewLabDialog::updateControls() {
                "this host can join. Undo is not available."));
     } else {
         m_description->setText(
-            tr("Runs in virtual time with no network traffic. You can pause, step, rewind "
+            tr("Runs in virtual time with no network traffic. You can stop, step, rewind "
                "and undo."));
     }
     m_nodes->setMaximum(isLive() ? kMaxLiveNodes : kMaxNodes);

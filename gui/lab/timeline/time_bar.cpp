@@ -62,7 +62,7 @@ void TimeBar::makePlaybackControls() {
     m_back->setAccessibleName(tr("Step back"));
     m_run = makeButton(this, QStringLiteral("labRun"), "primary", QStringLiteral("run"));
     m_run->setFixedWidth(scaled(40));
-    m_run->setAccessibleName(tr("Run or pause"));
+    m_run->setAccessibleName(tr("Run or stop"));
     m_forward = makeIconButton(this, QStringLiteral("labStepForward"), QStringLiteral("step"));
     m_forward->setAccessibleName(tr("Step forward"));
     m_unit = makeWidget<QComboBox>(this, QStringLiteral("labStepUnit"));
@@ -210,14 +210,14 @@ void TimeBar::updateEnabledState() {
     const sim::LabFrame& frame = m_model.frame();
     const QString live =
         frame.live
-            ? tr("A live lab runs in real time. Pause, step, rewind and undo are not available.")
+            ? tr("A live lab runs in real time. Stop, step, rewind and undo are not available.")
             : QString();
     const auto tip = [&live](const QString& usual) { return live.isEmpty() ? usual : live; };
     const bool available = !frame.live && m_model.hasNodes() && !m_model.hasEnded();
     setEnabledWithTip(*m_back, available && frame.steps > 0, tip(tr("Step back")));
     setEnabledWithTip(
         *m_run, available,
-        tip(frame.running ? tr("Pause simulation (Space)") : tr("Run simulation (Space)")));
+        tip(frame.running ? tr("Stop simulation (Space)") : tr("Run simulation (Space)")));
     setEnabledWithTip(*m_forward, available, tip(tr("Step forward")));
     setEnabledWithTip(*m_unit, available, tip(tr("Step size")));
     setEnabledWithTip(*m_speed, available,

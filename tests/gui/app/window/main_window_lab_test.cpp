@@ -51,11 +51,12 @@ private Q_SLOTS:
         QVERIFY(m_fixture->window->windowTitle().contains("Demo cluster"));
     }
 
-    void labMenuPausesStepsAndInjectsFaults() {
+    void labMenuStopsStepsAndInjectsFaults() {
         QVERIFY(!m_fixture->action("labMenuRun").isEnabled());
         openThreeNodeLab();
-        m_fixture->action("labMenuRun").trigger();
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->action("labMenuRun").isChecked(), kTimeoutMs);
+        m_fixture->action("labMenuRun").trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(!m_fixture->action("labMenuRun").isChecked(), kTimeoutMs);
         QVERIFY(!lab().frame().running);
         const auto steps = lab().frame().steps;
         m_fixture->action("labMenuStepEvent").trigger();

@@ -42,7 +42,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("expected");
         const std::vector<std::pair<const char*, const char*>> rows{
             {"kill n-0003", "n-03 killed"},
-            {"pause n-0003", "n-03 paused"},
+            {"pause n-0003", "n-03 suspended"},
             {"resume n-0003", "n-03 resumed"},
             {"restart n-0003", "n-03 restarted"},
             {"leave n-0003", "n-03 left gracefully"},
@@ -81,7 +81,7 @@ private Q_SLOTS:
         frame->script = std::make_shared<const sim::Script>(script);
         model.setFrame(frame);
         QCOMPARE(FaultFormatter::formatActionsAt(model, base::Instant(seconds(3))),
-                 QStringLiteral("n-02 paused"));
+                 QStringLiteral("n-02 suspended"));
         QCOMPARE(FaultFormatter::formatActionsAt(model, base::Instant(seconds(5))), QString());
         const QString many = FaultFormatter::formatActionsAt(model, base::Instant(seconds(4)));
         QVERIFY(many.startsWith(QLatin1String("n-01 killed; n-02 killed; n-03 killed; ")));

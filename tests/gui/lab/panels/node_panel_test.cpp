@@ -99,7 +99,7 @@ private Q_SLOTS:
         QCOMPARE(std::get<sim::Restart>(requestedFault(requested, 0)).host, sim::HostId(2));
         QVERIFY(button(panel, "nodeSecondFault").isHidden());
         model.select({3});
-        QCOMPARE(button(panel, "nodeFirstFault").text(), QStringLiteral("Pause"));
+        QCOMPARE(button(panel, "nodeFirstFault").text(), QStringLiteral("Suspend"));
         QTest::mouseClick(&button(panel, "nodeSecondFault"), Qt::LeftButton);
         QCOMPARE(std::get<sim::Kill>(requestedFault(requested, 1)).host, sim::HostId(3));
     }

@@ -78,7 +78,7 @@ private Q_SLOTS:
         dissemination->informed = 1;
         frame->dissemination = dissemination;
         model.setFrame(frame);
-        QVERIFY(viewLabelText(view, "broadcastNote").contains(QStringLiteral("is paused")));
+        QVERIFY(viewLabelText(view, "broadcastNote").contains(QStringLiteral("is stopped")));
     }
 
     void liveLabDisablesBroadcastWithReason() {
