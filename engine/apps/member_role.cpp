@@ -38,7 +38,8 @@ MemberRole roleFromGenericTags(const char* product, const Tags& tags, const std:
 }
 
 /// Quotes `argument` for a POSIX shell. Unprintable bytes need the $'...' syntax of bash and zsh.
-/// A quote is then written as \x27, because dash would end the string at \'.
+/// A quote is then written as \047, because dash would end the string at \'. The result never
+/// contains "\x", which base::printableName() would escape when a message quotes the command.
 std::string shellQuote(std::string_view argument) {
     constexpr std::string_view kPlain =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.:-@%+/";
@@ -46,7 +47,8 @@ std::string shellQuote(std::string_view argument) {
         return std::string(argument);
     }
     const bool printable = base::isPrintableUtf8(base::asBytes(argument)) &&
-                           argument.find_first_of("\t\r\n") == std::string_view::npos;
+                           argument.find_first_of("\t\r\n") == std::string_view::npos &&
+                           argument.find("\\x") == std::string_view::npos;
     std::string text = printable ? "'" : "$'";
     for (const char c : argument) {
         if (printable && c == '\'') {
@@ -55,7 +57,10 @@ std::string shellQuote(std::string_view argument) {
             text += c;
         } else {
             const auto byte = static_cast<std::uint8_t>(c);
-            text += "\\x" + base::toHex({&byte, 1});
+            text += '\\';
+            for (const int shift : {6, 3, 0}) {
+                text += static_cast<char>('0' + ((byte >> shift) & 7));
+            }
         }
     }
     return text + "'";

@@ -247,10 +247,15 @@ std::string printableName(std::string_view name) {
     if (name.empty()) {
         return "(no name)";
     }
-    if (isPlainAscii(name)) {
-        return std::string(name);
+    // A literal "\x" is escaped too, so that it cannot be mistaken for an escaped byte.
+    std::string out(name);
+    for (std::size_t at = out.find("\\x"); at != std::string::npos; at = out.find("\\x", at + 4)) {
+        out.replace(at, 1, "\\x5c");
     }
-    std::string out = printable(name);
+    if (isPlainAscii(out)) {
+        return out;
+    }
+    out = printable(out);
     if (isLatinSpoof(out)) {
         out = escaped(out, [](char32_t code) { return !isLatinHomoglyph(code); });
     }

@@ -50,7 +50,7 @@ std::string matrixText(const LinkMap& links, const std::set<std::string>& names,
 }
 
 std::string failedLinkText(const poller::LinkProbed& link) {
-    const std::string pair = printableName(link.from) + " -> " + printable(link.to);
+    const std::string pair = printableName(link.from) + " -> " + printableName(link.to);
     if (link.verdict == Verdict::HelperUnresponsive) {
         return pair + ": " + printableName(link.from) + " did not respond to the probe request";
     }

@@ -98,7 +98,7 @@ std::string LabNodePrinter::formatLine(const session::LabFrame& frame, std::size
         text += ", suspected by " + std::to_string(suspect) + ", marked dead by " +
                 std::to_string(dead);
         for (const auto& [name, state] : now.nonAlive) {
-            text += ", reports " + printable(name) + " " + state;
+            text += ", reports " + printableName(name) + " " + state;
         }
         return text + "\n";
     }

@@ -186,14 +186,7 @@ QString TextFormat::nodeName(std::string_view raw) {
     if (raw.empty()) {
         return {};
     }
-    // If the name itself contains "\x", escape that backslash, so that the text cannot be mistaken
-    // for an escaped byte.
-    std::string escaped(raw);
-    for (std::size_t at = escaped.find("\\x"); at != std::string::npos;
-         at = escaped.find("\\x", at + 4)) {
-        escaped.replace(at, 1, "\\x5c");
-    }
-    return QString::fromStdString(base::printableName(escaped));
+    return QString::fromStdString(base::printableName(raw));
 }
 
 QStringList TextFormat::nodeNames(const std::vector<std::string>& raw) {

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/apps/tags.h"
+#include "engine/base/phrase.h"
 
 namespace swimscope::apps {
 namespace {
@@ -116,7 +117,9 @@ TEST(ProductCommand, QuotesUntrustedNames) {
               "serf force-leave 'a b; rm -rf $HOME'");
     EXPECT_EQ(forceLeaveCommand("Serf", "it's"), "serf force-leave 'it'\\''s'");
     EXPECT_EQ(forceLeaveCommand("Serf", "-prune"), "serf force-leave -- -prune");
-    EXPECT_EQ(forceLeaveCommand("Serf", "a\n'\\\xff"), "serf force-leave $'a\\x0a\\x27\\x5c\\xff'");
+    EXPECT_EQ(forceLeaveCommand("Serf", "a\n'\\\xff"), "serf force-leave $'a\\012\\047\\134\\377'");
+    EXPECT_EQ(base::verbatim(forceLeaveCommand("Serf", "n\\x31")).english(),
+              "serf force-leave $'n\\134x31'");
     EXPECT_EQ(forceLeaveCommand("Serf", ""), "serf force-leave ''");
 }
 

@@ -3,6 +3,7 @@
 #include <QTextDocument>
 #include <QtTest>
 
+#include "gui/models/common/engine_text.h"
 #include "tests/gui/support/test_program.h"
 
 using swimscope::gui::TextFormat;
@@ -100,6 +101,7 @@ private Q_SLOTS:
             QVERIFY2(!displayed.contains(text), qPrintable(text));
             displayed.insert(text);
             QCOMPARE(TextFormat::unescapeNodeName(text), name);
+            QCOMPARE(swimscope::gui::translatePhrase(swimscope::base::verbatim(name)), text);
         }
         QCOMPARE(TextFormat::nodeName("a\xff"), QStringLiteral("a\\xff"));
         QCOMPARE(TextFormat::nodeName("nöde"), QString::fromUtf8("nöde"));
