@@ -143,6 +143,7 @@ void PageNavigator::connectLab() {
 
 void PageNavigator::connectSession() {
     connect(&m_bridge, &SessionBridge::started, this, [this] {
+        m_previousNode = m_bridge.status().hasLab() ? QString() : m_node;
         m_node.clear();
         m_widgets.sideBar->setAvailablePages(m_bridge.status().hasLab(),
                                              !m_bridge.status().isLabView());
@@ -150,7 +151,8 @@ void PageNavigator::connectSession() {
     NodeTableModel& nodes = m_bridge.nodes();
     connect(&nodes, &NodeTableModel::countsChanged, this, [this, &nodes] {
         if (m_node.isEmpty() && nodes.rowCount() > 0) {
-            selectNode(nodes.index(0, 0).data(NodeTableModel::NodeNameRole).toString());
+            const int row = qMax(0, nodes.findRow(m_previousNode));
+            selectNode(nodes.index(row, 0).data(NodeTableModel::NodeNameRole).toString());
         }
     });
     // The selected node's row returns after a filter or a jump in the history has removed it.

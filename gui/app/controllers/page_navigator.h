@@ -55,6 +55,8 @@ private:
     const WindowWidgets& m_widgets;
     WindowLayout& m_layout;
     QString m_node;
+    /// The selection of the previous session, which a reconnection restores.
+    QString m_previousNode;
     /// The key of the finding that was opened from the Overview. It is selected when the status at
     /// the new cursor arrives.
     QString m_soughtFinding;

@@ -351,6 +351,18 @@ private Q_SLOTS:
         QVERIFY(!history().isAvailable());
     }
 
+    void reconnectKeepsSelectedNode() {
+        observeCluster();
+        WAIT_FOR_HISTORY(m_fixture->aliveCount() == 3);
+        auto& table = m_fixture->find<NodeTableView>("nodeTable");
+        table.selectRow(2);
+        const QString selected = table.selectedNode();
+        disconnectAndWait();
+        m_fixture->find<QAbstractButton>("reconnectButton").click();
+        WAIT_FOR_HISTORY(bridge().isRunning() && m_fixture->aliveCount() == 3);
+        QCOMPARE(table.selectedNode(), selected);
+    }
+
     void findingsAndEventsLeadToPreviousSession() {
         observeCluster();
         auto& button = m_fixture->find<QAbstractButton>("showPreviousSessionButton");
