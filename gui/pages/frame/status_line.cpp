@@ -268,7 +268,7 @@ void StatusLine::refresh() {
     m_dropCountLabel->setToolTip(
         tr("Number of events dropped before they could be displayed and number of incoming packets "
            "rejected"));
-    m_cluster->setText(known ? clusterText() : QString());
+    m_cluster->setText(known && phase != Phase::Ended ? clusterText() : QString());
     m_cluster->setToolTip(m_status.cluster().pools.empty()
                               ? QString()
                               : TextFormat::toolTip(describePools(m_status.cluster().pools)));

@@ -263,6 +263,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().clock().isReplaying(), kTimeoutMs);
         disconnectAndWait();
         QVERIFY(strip().isVisible());
+        QCOMPARE(labelText("statusCluster"), QString());
         press(strip(), "reconnectButton");
         awaitPeer();
         QCOMPARE(m_fixture->find<SessionPages>("sessionPages").currentIndex(), SideBar::Events);
