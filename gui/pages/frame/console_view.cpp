@@ -16,6 +16,7 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kConsoleLineHeight = 20;
+constexpr int kConsoleMargins = 40;
 
 /// Paints input lines with a prompt, and errors in the error color with an exclamation mark.
 class LineDelegate final : public QStyledItemDelegate {
@@ -33,7 +34,11 @@ public:
         const bool failed = kind == ConsoleModel::Failure;
         const bool typed = kind == ConsoleModel::Input;
         painter->setPen(failed ? theme().error : theme().text3);
-        const QRect rect = option.rect.adjusted(12, 0, -8, 0);
+        QRect rect = option.rect.adjusted(12, 0, -8, 0);
+        if (failed) {
+            // A long output line makes every row wider than the viewport.
+            rect.setWidth(wrapWidth() + 16);
+        }
         QString mark;
         if (typed) {
             mark = QStringLiteral("›");
@@ -48,15 +53,25 @@ public:
         } else {
             painter->setPen(theme().text2);
         }
-        painter->drawText(rect.adjusted(16, 0, 0, 0), Qt::AlignVCenter | Qt::AlignLeft,
+        painter->drawText(rect.adjusted(16, 0, 0, 0),
+                          Qt::AlignVCenter | Qt::AlignLeft | (failed ? Qt::TextWordWrap : 0),
                           index.data(Qt::DisplayRole).toString());
         painter->restore();
     }
 
     QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const override {
         const QFontMetrics metrics(fontForRole(FontRole::Mono));
-        return {metrics.horizontalAdvance(index.data(Qt::DisplayRole).toString()) + 40,
-                std::max(kConsoleLineHeight, metrics.height() + 2)};
+        const QString text = index.data(Qt::DisplayRole).toString();
+        QSize size(metrics.horizontalAdvance(text), metrics.height());
+        if (index.data(ConsoleModel::KindRole).toInt() == ConsoleModel::Failure) {
+            size = metrics.boundingRect(0, 0, wrapWidth(), 0, Qt::TextWordWrap, text).size();
+        }
+        return {size.width() + kConsoleMargins, std::max(kConsoleLineHeight, size.height() + 2)};
+    }
+
+private:
+    int wrapWidth() const {
+        return static_cast<QListView*>(parent())->viewport()->width() - kConsoleMargins;
     }
 };
 
@@ -81,6 +96,8 @@ ConsoleView::ConsoleView(ConsoleModel& model, QWidget* parent) : QFrame(parent),
     m_log->setFrameShape(QFrame::NoFrame);
     m_log->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_log->setUniformItemSizes(false);
+    // Lays out the rows again when the width changes.
+    m_log->setWordWrap(true);
     m_log->setAccessibleName(tr("Console log"));
     m_log->installEventFilter(this);
     m_prompt = makeLabel(this, QStringLiteral("consolePrompt"), FontRole::Mono, "hint");

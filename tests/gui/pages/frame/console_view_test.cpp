@@ -31,6 +31,15 @@ private Q_SLOTS:
         m_view->show();
     }
 
+    void wrapsErrors() {
+        m_model->add(ConsoleModel::Failure, "Short");
+        m_model->add(ConsoleModel::Failure, QString("Long text ").repeated(20));
+        const auto& log = *m_view->findChild<QListView*>("consoleLog");
+        const QRect row = log.visualRect(m_model->index(1, 0));
+        QVERIFY(row.width() <= log.viewport()->width());
+        QVERIFY(row.height() > log.visualRect(m_model->index(0, 0)).height());
+    }
+
     void submitsLine() {
         QSignalSpy entered(m_view.get(), &ConsoleView::lineEntered);
         QTest::keyClicks(&input(), "members ");
