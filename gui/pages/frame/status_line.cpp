@@ -39,7 +39,10 @@ StatusLine::StatusLine(const SessionStatus& status, QWidget* parent)
     m_traffic = label("statusFlow");
     m_dropCountLabel = label("statusLost");
     m_cluster = label("statusCluster");
-    auto* row = makeRowLayout(this, {m_connection}, {.margins = {12, 0, 12, 0}, .spacing = 8});
+    // No layout manages this widget. Otherwise each new text would lay out the main window, which
+    // repaints everything next to a dock separator.
+    auto* items = makeWidget<QWidget>(this, QStringLiteral("statusItems"));
+    auto* row = makeRowLayout(items, {m_connection}, {.margins = {12, 0, 12, 0}, .spacing = 8});
     for (QLabel* item : {m_route, m_health, m_traffic, m_dropCountLabel}) {
         item->setProperty("role", QStringLiteral("statusItem"));
         item->setIndent(0);
@@ -49,7 +52,10 @@ StatusLine::StatusLine(const SessionStatus& status, QWidget* parent)
     row->addWidget(m_cluster);
     connect(&status, &SessionStatus::changed, this, &StatusLine::refresh);
     refresh();
-    onWidgetEvents(*this, {QEvent::Resize}, [this] { fitItems(); });
+    onWidgetEvents(*this, {QEvent::Resize}, [this, items] {
+        items->resize(size());
+        fitItems();
+    });
 }
 
 void StatusLine::setProgress(const QString& text) {
@@ -301,12 +307,13 @@ void StatusLine::refreshRoute() {
 }
 
 void StatusLine::fitItems() {
-    const auto widthOf = [this](const QWidget* item) {
-        return item->sizeHint().width() + layout()->spacing();
+    const QWidget* items = m_connection->parentWidget();
+    const auto widthOf = [items](const QWidget* item) {
+        return item->sizeHint().width() + items->layout()->spacing();
     };
-    const QMargins margins = layout()->contentsMargins();
+    const QMargins margins = items->layout()->contentsMargins();
     int spare = width() - margins.left() - margins.right();
-    for (const QWidget* item : findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
+    for (const QWidget* item : items->findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
         spare -= item == m_cluster || item == m_traffic || item->isHidden() ? 0 : widthOf(item);
     }
     for (QLabel* item : {m_cluster, m_traffic}) {

@@ -94,7 +94,17 @@ ColumnFitter::ColumnFitter(QTableView& table, std::function<bool(int)> isFreeTex
         m_timer.start();
     };
     const QAbstractItemModel* model = table.model();
-    connect(model, &QAbstractItemModel::dataChanged, this, schedule);
+    connect(model, &QAbstractItemModel::dataChanged, this,
+            [this](const QModelIndex& first, const QModelIndex& last) {
+                // Columns such as the RTT change every second, but rarely need more space.
+                const int column = first.column();
+                const int width = m_neededWidths.value(column);
+                const bool isShown = m_table.isVisible() && !m_table.isColumnHidden(column);
+                const bool isColumnUpdate = column == last.column() && first.row() != last.row();
+                if (!isColumnUpdate || (isShown && measure(column) > width)) {
+                    m_timer.start();
+                }
+            });
     connect(model, &QAbstractItemModel::rowsInserted, this, schedule);
     connect(model, &QAbstractItemModel::rowsRemoved, this, schedule);
     connect(model, &QAbstractItemModel::layoutChanged, this, schedule);

@@ -5,6 +5,7 @@
 #include <QToolButton>
 
 #include "gui/models/status/session_status.h"
+#include "gui/widgets/widget_kit.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/member_view_builder.h"
 #include "tests/gui/support/session_settings.h"
@@ -35,6 +36,24 @@ private Q_SLOTS:
     void initTestCase() {
         m_line = std::make_unique<StatusLine>(m_status);
         m_line->resize(1024, m_line->height());
+    }
+
+    void newTextDoesNotLayOutWindow() {
+        int layouts = 0;
+        QWidget window;
+        auto* line = new StatusLine(m_status, &window);
+        makeRowLayout(&window, {line});
+        window.resize(600, 50);
+        window.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&window));
+        QCoreApplication::processEvents();
+        onWidgetEvents(window, {QEvent::LayoutRequest}, [&layouts] { ++layouts; });
+        const QLabel& text = *line->findChild<QLabel*>("statusLocalNode");
+        const int width = text.width();
+        line->setProgress("A much longer status message");
+        QTRY_VERIFY(text.width() > width);
+        QCoreApplication::processEvents();
+        QCOMPARE(layouts, 0);
     }
 
     void isShortWhileOffline() {
