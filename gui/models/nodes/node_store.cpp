@@ -59,6 +59,17 @@ void updateTags(NodeRecord& record, const diagnosis::MemberStatus& status) {
     record.tags.insert(status.ringTags()->begin(), status.ringTags()->end());
 }
 
+/// Returns true if `status` differs from the record of a polled node only in its response time.
+bool isOnlyNewResponse(const NodeRecord& record, const diagnosis::MemberStatus& status) {
+    if (!record.isPolled || !record.memberStatus || !status.lastResponseTime() ||
+        record.suspecterCount > 0 || record.memberStatus->identity() != status.identity()) {
+        return false;
+    }
+    diagnosis::NodeEvaluation previous = *record.memberStatus->evaluation();
+    previous.lastResponse = status.lastResponseTime();
+    return previous == *status.evaluation();
+}
+
 }  // namespace
 
 void NodeStore::apply(const events::EventRecord& report) {
@@ -222,6 +233,17 @@ void NodeStore::applyStatus(const events::StatusUpdated& event) {
         if (old < recordIndices.size() && before->members[old] == status) {
             m_recordIndices.push_back(recordIndices[old++]);
             continue;
+        }
+        if (old < recordIndices.size() && recordIndices[old] >= 0 && m_localName.isEmpty()) {
+            // The next tick shows the time, so a poll does not repaint every row.
+            NodeRecord& record = m_records[static_cast<std::size_t>(recordIndices[old])];
+            if (isOnlyNewResponse(record, status)) {
+                record.memberStatus = status;
+                updateLastSeen(record, toWallTime(*status.lastResponseTime()));
+                m_changes.rttsChanged = true;
+                m_recordIndices.push_back(recordIndices[old++]);
+                continue;
+            }
         }
         dropUntil(status.name());
         old += old < recordIndices.size() && before->members[old].name() == status.name() ? 1 : 0;

@@ -191,6 +191,14 @@ void NodeTableView::currentChanged(const QModelIndex& current, const QModelIndex
     }
 }
 
+void NodeTableView::dataChanged(const QModelIndex& first, const QModelIndex& last,
+                                const QList<int>& roles) {
+    // For a hidden column, QTableView would repaint the adjacent columns.
+    if (first.column() != last.column() || !isColumnHidden(first.column())) {
+        QTableView::dataChanged(first, last, roles);
+    }
+}
+
 void NodeTableView::focusInEvent(QFocusEvent* event) {
     if (currentIndex().isValid()) {
         QTableView::focusInEvent(event);
