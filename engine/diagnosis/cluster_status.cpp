@@ -103,8 +103,4 @@ bool ClusterStatus::hasPendingCheck() const {
     return std::ranges::find(checks, Check::State::Pending, &Check::state) != checks.end();
 }
 
-bool ClusterStatus::callsDeadNodesFailed() const {
-    return std::ranges::any_of(pools, &PoolSummary::hasServers);
-}
-
 }  // namespace swimscope::diagnosis

@@ -177,8 +177,6 @@ struct ClusterStatus {
     bool hasPendingCheck() const;
     /// Returns true if a finding reports a symptom and lists candidates for its cause.
     bool hasUndecidedCause() const;
-    /// Returns true if the cluster's product calls a dead node "failed", as Consul and Nomad do.
-    bool callsDeadNodesFailed() const;
 };
 using ClusterStatusRef = std::shared_ptr<const ClusterStatus>;
 

@@ -169,9 +169,4 @@ private:
 };
 using MemberStatuses = base::CowArray<MemberStatus, 64>;
 
-/// Returns true if the node's product calls a dead node "failed", as Consul and Nomad do.
-inline bool isDeadStateCalledFailed(const MemberStatus& member) {
-    return member.role()->product == "Consul" || member.role()->product == "Nomad";
-}
-
 }  // namespace swimscope::diagnosis
