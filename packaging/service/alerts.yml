@@ -38,7 +38,7 @@ groups:
           description: >-
             {{ with printf "id:swimscope_finding_info:last{cluster=%q, id=%q}" $labels.cluster $labels.id | query }}
             {{- with (first .).Labels -}}
-            {{ or .advice "The cluster is recovering." }}{{ with .nodes }} Nodes: {{ . }}{{ end }}
+            {{ with .nodes }}Nodes: {{ . }}. {{ end }}{{ or .advice "The cluster is recovering." }}
             {{- end }}{{ end }}
           runbook_url: >-
             {{ with printf "id:swimscope_finding_info:last{cluster=%q, id=%q}" $labels.cluster $labels.id | query }}
@@ -52,7 +52,12 @@ groups:
       - alert: SwimscopeClusterUnreachable
         expr: |
           swimscope_cluster_up == 0 and swimscope_session_running == 1
-          unless on (cluster, instance) swimscope_finding_active{severity!="info"} == 1
+          unless on (cluster, instance) (
+            swimscope_finding_active == 1 and on (cluster, id) (
+              swimscope_finding_active{severity="critical"}
+              or swimscope_finding_info{cause=~"wrong-key|no-key|not-encrypted|label"}
+            )
+          )
         for: 1m
         labels:
           severity: critical

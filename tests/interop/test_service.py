@@ -93,7 +93,8 @@ class ServiceTest(Case):
         service = self.serve(self.unreachable_cluster())
         causes = set(re.findall(r'cause="([^"]+)"', service.get("/metrics")[1]))
         rules = ALERTS.read_text(encoding="utf-8")
-        self.assertLessEqual(set(re.findall(r"/findings#([a-z-]+)", rules)), causes)
+        named = re.findall(r'(?:cause=~"|/findings#)([a-z|-]+)', rules)
+        self.assertLessEqual(set("|".join(named).split("|")), causes)
         self.assertLessEqual(causes, set(re.findall(r'<h3 id="(.*?)">', service.get("/findings")[1])))
 
     def test_reports_a_dead_node_with_a_hostile_name(self):

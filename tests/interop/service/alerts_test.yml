@@ -23,7 +23,7 @@ tests:
           - exp_labels: {cluster: prod, id: a, severity: warning}
             exp_annotations:
               summary: "Node down: n6"
-              description: "Check n6. Nodes: n6"
+              description: "Nodes: n6. Check n6."
               runbook_url: http://host:9946/findings#dead
       - {eval_time: 7m45s, alertname: SwimscopeFinding, exp_alerts: *dead}
       - {eval_time: 11m, alertname: SwimscopeFinding}
@@ -100,6 +100,8 @@ tests:
   - name: a finding that explains a lost connection is its only alert
     interval: 15s
     input_series:
+      - series: swimscope_finding_info{instance="host:9946", cluster="prod", id="a", cause="wrong-key"}
+        values: 1x60
       - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="a", severity="warning"}
         values: 1x60
       - series: swimscope_cluster_up{instance="host:9946", cluster="prod"}
@@ -111,6 +113,19 @@ tests:
         eval_time: 15m
         exp_samples:
           - {labels: '{id="a", severity="warning"}', value: 57}
+
+  - name: an earlier warning does not hide an unreachable cluster
+    interval: 15s
+    input_series:
+      - {series: 'swimscope_finding_active{cluster="prod", id="a", severity="warning"}', values: 1x60}
+      - {series: 'swimscope_cluster_up{cluster="prod"}', values: 0x60}
+      - {series: 'swimscope_session_running{cluster="prod"}', values: 1x60}
+    promql_expr_test:
+      - expr: *firing_samples
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{id="a", severity="warning"}', value: 57}
+          - {labels: '{severity="critical"}', value: 57}
 
   - name: each failure of the service fires exactly one alert
     interval: 15s
