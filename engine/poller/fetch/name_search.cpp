@@ -12,28 +12,27 @@ namespace {
 
 /// Returns the names to ping in order to identify the node that sent `view`, because a push/pull
 /// response does not name its sender. The most likely name comes first. That is `first`, the node
-/// that responded previously. The alive nodes listed at the polled address follow, and then the
-/// other alive nodes. If this yields no name, the nodes that left are used. Suspect nodes are
-/// excluded, because a node never reports itself as suspect. Nodes at other addresses are included
-/// only if their name sorts after `after`, because earlier rounds already tried the preceding
-/// names.
+/// that responded previously. The alive and left nodes listed at the polled address follow, and
+/// then the other alive nodes. If this yields no name, the other nodes that left are used. Suspect
+/// nodes are excluded, because a node never reports itself as suspect. Nodes at other addresses are
+/// included only if their name sorts after `after`, because earlier rounds already tried the
+/// preceding names.
 std::deque<std::string> candidateNames(const MemberView& view, const std::string& first,
                                        const std::string& after) {
     std::deque<std::string> atAddress;
     std::deque<std::string> remaining;
     for (const wire::NodeState state : {wire::NodeState::Alive, wire::NodeState::Left}) {
+        const bool hasCandidates = state == wire::NodeState::Left &&
+                                   (!atAddress.empty() || !remaining.empty() || !first.empty());
         for (const ViewRow& row : view.rows) {
             if (row.state != state || row.name() == first || row.name().empty()) {
                 continue;
             }
             if (row.identity->address().isSameAddress(view.address)) {
                 atAddress.emplace_back(row.name());
-            } else if (row.name() > after) {
+            } else if (!hasCandidates && row.name() > after) {
                 remaining.emplace_back(row.name());
             }
-        }
-        if (!atAddress.empty() || !remaining.empty() || !first.empty()) {
-            break;
         }
     }
     if (!first.empty()) {

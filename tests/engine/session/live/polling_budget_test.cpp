@@ -63,6 +63,22 @@ struct SampledCluster : test::AnalyzedCluster {
     events::PollerMetrics traffic;
 };
 
+TEST(SeedPolling, IdentifiesASeedThatLeftButStillRuns) {
+    sim::Cluster cluster(test::convergedCluster(4));
+    ASSERT_TRUE(cluster.apply(sim::LeaveGracefully{2, /*keepRunning=*/true}));
+    cluster.runFor(3s);
+    SimulatedHost host(cluster);
+    LiveSettings settings = host.makeSettings(AccessMode::Observe);
+    settings.seeds = {cluster.addressOf(2).toString()};
+    settings.allowAnySubnet = true;
+    ASSERT_TRUE(host.start(settings));
+    cluster.runFor(1s);
+    EXPECT_TRUE(host.status().matrix.findObserver(cluster.host(2).name()));
+    cluster.runFor(60s);
+    ASSERT_EQ(host.status().findings.size(), 1U);
+    EXPECT_EQ(host.status().findings[0].cause, CauseCode::LeftButRunning);
+}
+
 struct BudgetGoal {
     const char* name;
     std::size_t nodes;
