@@ -41,8 +41,6 @@ void LiveAnalyzer::start(base::Instant now, const diagnosis::HistoryRestored& hi
     if (history != diagnosis::HistoryRestored()) {
         m_analyzer.apply(now, history);
     }
-    // Compute the cluster status now, so that the restored members are available as targets for the
-    // first poll round.
     evaluate(now);
 }
 

@@ -415,6 +415,9 @@ TEST_F(RecordedSession, RestartFindsTheOtherGroupOfAPartition) {
     run(2min);
     connect({.folder = folder});
     run(30s);
+    for (const SummaryEvent& event : readAll().events) {
+        EXPECT_NE(event.kind, diagnosis::Change::Kind::Died) << event.text.english();
+    }
     EXPECT_EQ(hosts.back()->status().partitions.size(), 2u);
     ASSERT_EQ(readAll().findings.size(), 1u);
     EXPECT_FALSE(readAll().findings[0].isResolved);

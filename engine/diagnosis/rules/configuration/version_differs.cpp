@@ -10,7 +10,10 @@ std::vector<poller::ViewRow> makeVersionRows(const ClusterSnapshot& snapshot) {
     std::vector<poller::ViewRow> rows;
     for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
         const MemberStatus& status = snapshot.status(member);
-        if (status.wasEverListed() && !status.isSwimscopeNode()) {
+        // A member that is known only from the history has no versions.
+        const bool hasVersions = !status.identity()->versionBytes().empty() ||
+                                 snapshot.matrix().newestEntry(member) != nullptr;
+        if (hasVersions && !status.isSwimscopeNode()) {
             rows.push_back({status.identity(), 0,
                             status.verdict() == Verdict::Alive ? wire::NodeState::Alive
                                                                : wire::NodeState::Dead});

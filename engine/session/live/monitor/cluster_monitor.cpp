@@ -22,20 +22,21 @@ ClusterMonitor::ClusterMonitor(base::Instant now, SessionConfig config, Environm
       m_seedChecker(m_config, m_poller) {}
 
 void ClusterMonitor::start(base::Instant now) {
-    m_analyzer.start(now, m_history.load(nullptr).value_or(m_config.settings.history));
+    const auto history = m_history.load(nullptr).value_or(m_config.settings.history);
+    m_analyzer.start(now, history);
     m_analyzer.apply(now, diagnosis::NodeCountExpected{m_config.settings.expectedNodes});
     updateUdpProbing(now);
     updateAddresses(now);
     m_poller.transport().start();
-    m_polls.addRestoredSeeds(status());
+    m_polls.addRestoredSeeds(history, nullptr);
     m_polls.start();
     configurePolling(now, {});
 }
 
-void ClusterMonitor::restore(base::Instant now, const diagnosis::HistoryRestored& history) {
+void ClusterMonitor::restore(base::Instant now, const diagnosis::HistoryRestored& history,
+                             const poller::MemberView* view) {
     m_analyzer.apply(now, history);
-    m_analyzer.evaluate(now);
-    m_polls.addRestoredSeeds(status());
+    m_polls.addRestoredSeeds(history, view);
 }
 
 void ClusterMonitor::tick(base::Instant now) {
@@ -203,7 +204,7 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
         m_analyzer.handle(now, event);
         // The history must precede the first evaluation of a view, which would begin new findings.
         if (const auto history = fetched ? m_history.load(fetched->view.get()) : std::nullopt) {
-            restore(now, *history);
+            restore(now, *history, fetched->view.get());
         }
     }
     if (m_config.settings.autoStart && (fetched || !hasLocalNode())) {

@@ -31,8 +31,9 @@ public:
     ClusterMonitor(const ClusterMonitor&) = delete;
 
     void start(base::Instant now);
-    /// Restores a history that was identified only after start().
-    void restore(base::Instant now, const diagnosis::HistoryRestored& history);
+    /// Restores a history that was identified only after start(), by `view` or by a remote client.
+    void restore(base::Instant now, const diagnosis::HistoryRestored& history,
+                 const poller::MemberView* view = nullptr);
     /// Performs periodic work. Called about once per second, and less often while idle.
     void tick(base::Instant now);
     /// Submits the queued commands and handles the poller's events.

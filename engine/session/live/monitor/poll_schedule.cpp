@@ -21,11 +21,13 @@ bool isLeaveIntent(base::BytesView message) {
 
 }  // namespace
 
-void PollSchedule::addRestoredSeeds(const diagnosis::ClusterStatus& restored) {
-    for (const diagnosis::MemberStatus& member : restored.members) {
-        if (m_restoredSeeds.size() < kMaxRestoredSeeds && !member.wasEverListed() &&
-            member.verdict() != diagnosis::Verdict::Left && !member.address().ip.empty()) {
-            m_restoredSeeds.push_back(member.address().toString());
+void PollSchedule::addRestoredSeeds(const diagnosis::HistoryRestored& history,
+                                    const poller::MemberView* view) {
+    for (const diagnosis::SavedMember& member : history.members) {
+        const bool isGone = member.verdict == diagnosis::Verdict::Left || !member.successor.empty();
+        if (m_restoredSeeds.size() < kMaxRestoredSeeds && !isGone && !member.address.ip.empty() &&
+            !(view && view->find(member.name))) {
+            m_restoredSeeds.push_back(member.address.toString());
         }
     }
     if (!m_restoredSeeds.empty()) {

@@ -19,9 +19,10 @@ public:
 
     /// Starts polling if LiveSettings::autoStart is set.
     void start();
-    /// Polls the members that are known only from the history as additional seeds. A member that
-    /// the configured seeds have reaped may be alive across a partition.
-    void addRestoredSeeds(const diagnosis::ClusterStatus& restored);
+    /// Polls the restored members that `view`, if any, does not list as additional seeds. A member
+    /// that the configured seeds have reaped may be alive across a partition.
+    void addRestoredSeeds(const diagnosis::HistoryRestored& history,
+                          const poller::MemberView* view);
     /// Prevents any further round from being started by this class.
     void close() { m_isStarted = false; }
     /// While paused, this class starts no round and requests no poll.
