@@ -125,8 +125,10 @@ TEST_F(RecordingProgram, StatusFailsAtTheStartIfItCannotRecord) {
 }
 
 // The file must never be regenerated. See tests/vectors/README.md.
-TEST_F(RecordingProgram, ReadsARealRecordingInFormatVersion1) {
-    const std::string fixture = SWIMSCOPE_VECTORS "/recording_v1.swimscope";
+TEST_F(RecordingProgram, ReadsARealRecordingInFormatVersion2) {
+    EXPECT_NE(replay({SWIMSCOPE_VECTORS "/recording_v1.swimscope"}), 0);
+    EXPECT_TRUE(has(errors, "requires an older version"));
+    const std::string fixture = SWIMSCOPE_VECTORS "/recording_v2.swimscope";
     ASSERT_EQ(replay({fixture, "--json"}), 0) << errors;
     std::set<std::string> causes;
     for (const nlohmann::json& line : linesOf("finding")) {
@@ -146,7 +148,7 @@ TEST_F(RecordingProgram, ReadsARealRecordingInFormatVersion1) {
         EXPECT_EQ(verdicts[node], "alive") << node;
     }
     ASSERT_EQ(report({fixture}), 0) << errors;
-    EXPECT_TRUE(has(output, "<code>partition</code>") && has(output, "role=cache"));
+    EXPECT_TRUE(has(output, "Network partition") && has(output, "role=cache"));
 }
 
 }  // namespace

@@ -36,7 +36,7 @@ class IncidentEndToEndTest : public QObject {
     }
     void openRecording() {
         ConnectionSettings settings;
-        settings.recordingFile = SWIMSCOPE_RESOURCES "/../tests/vectors/recording_v1.swimscope";
+        settings.recordingFile = SWIMSCOPE_RESOURCES "/../tests/vectors/recording_v2.swimscope";
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         QTRY_VERIFY_WITH_TIMEOUT(!history().summary()->nodes.empty(), kTimeoutMs);
     }
@@ -91,14 +91,14 @@ private Q_SLOTS:
 
     void exportsTheVisibleRangeInTheCurrentLanguage() {
         QString html = exportReport([this] { m_fixture->action("actionExportReport").trigger(); });
-        QVERIFY(html.contains("<code>partition</code>") && html.contains("Node down: web-3"));
+        QVERIFY(html.contains("4 + 3") && html.contains("Node down: web-3"));
 
         m_fixture->restartIn("zh_CN");
         openRecording();
         history().setRangeLength(std::chrono::seconds(10));
         html = exportReport([this] { m_fixture->find<QPushButton>("overviewExport").click(); });
-        QVERIFY(html.contains("lang=\"zh-CN\"") && html.contains("<code>dead</code>"));
-        QVERIFY(!html.contains("<code>partition</code>") && !html.contains("Node down"));
+        QVERIFY(html.contains("lang=\"zh-CN\"") && html.contains("finding-2"));
+        QVERIFY(!html.contains("4 + 3") && !html.contains("Node down"));
     }
 };
 
