@@ -22,8 +22,6 @@ constexpr auto kMaxContinuedStep = std::chrono::minutes(2);
 /// Limits on the events of one step.
 constexpr std::size_t kStepEvents = 10'000;
 constexpr std::size_t kStepBytes = 32'000'000;
-/// Number of changes from before the keyframe that a reset includes.
-constexpr std::size_t kEarlierChanges = 1'000;
 
 /// Returns a reference to `view` that holds `lease` until the last copy is destroyed.
 poller::MemberViewRef attachLease(poller::MemberViewRef view, poller::ViewBudget::Lease lease) {
@@ -64,7 +62,6 @@ struct Replayer::Impl {
     base::Status checkLimits();
     void apply(Entry entry, const EventHandler& onEvent);
     void restore(const Entry& entry, const Keyframe& keyframe, const EventHandler& onEvent);
-    void prependEarlierChanges(std::vector<events::EventRecord>& records) const;
 };
 
 base::Status Replayer::Impl::advance(const SegmentInfo& info, WallTime time,
@@ -212,42 +209,6 @@ void Replayer::Impl::restore(const Entry& entry, const Keyframe& keyframe,
     }
 }
 
-/// Adds changes from the summary tables, so that the event log does not start at the keyframe.
-void Replayer::Impl::prependEarlierChanges(std::vector<events::EventRecord>& records) const {
-    const WallTime start = segment->time.from;
-    const auto earlier =
-        store.readEvents({WallTime{}, start - std::chrono::milliseconds(1)}, kEarlierChanges);
-    if (!earlier || !status) {
-        return;
-    }
-    const auto anchor = std::ranges::find_if(records, [](const events::EventRecord& record) {
-        return std::holds_alternative<events::StatusUpdated>(record.event);
-    });
-    if (anchor == records.end()) {
-        return;
-    }
-    // A change is dated from its start, which can precede the keyframe that it was detected after.
-    std::vector<base::Phrase> backdated;
-    for (const events::EventRecord& record : records) {
-        const auto* change = std::get_if<diagnosis::Change>(&record.event);
-        if (change && record.wallTime + (change->at - record.instant) < start) {
-            backdated.push_back(change->text);
-        }
-    }
-    std::vector<events::EventRecord> changes;
-    for (auto event = earlier->rbegin(); event != earlier->rend(); ++event) {
-        if (const auto same = std::ranges::find(backdated, event->text); same != backdated.end()) {
-            backdated.erase(same);
-            continue;
-        }
-        const base::Instant at = anchor->instant + (event->at - anchor->wallTime);
-        changes.push_back(
-            {0, at, event->at,
-             diagnosis::Change{event->kind, at, event->node, event->severity, event->text}});
-    }
-    records.insert(records.begin(), changes.rbegin(), changes.rend());
-}
-
 Replayer::Replayer(StoreReader& store, ReplayLimits limits)
     : m_impl(std::make_unique<Impl>(store, limits)) {}
 Replayer::~Replayer() = default;
@@ -289,9 +250,6 @@ base::Result<ReplayStep> Replayer::seek(WallTime time) {
         }
     }
     std::ranges::move(digest.records(), std::back_inserter(step.records));
-    if (step.isReset) {
-        m_impl->prependEarlierChanges(step.records);
-    }
     return step;
 }
 

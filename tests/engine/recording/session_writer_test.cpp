@@ -342,7 +342,7 @@ TEST_F(RecordedSession, ClearingStartsAnEmptyHistoryThatCanBeReplayed) {
     EXPECT_EQ(replayer.status()->counts.dead, 1u);
 }
 
-TEST_F(RecordedSession, SeekAfterAKeyframeKeepsDeadNodesAndEarlierChanges) {
+TEST_F(RecordedSession, SeekAfterAKeyframeKeepsDeadNodesAndFindings) {
     connect({});
     run(20s);
     const WallTime healthyAt = now();
@@ -354,7 +354,6 @@ TEST_F(RecordedSession, SeekAfterAKeyframeKeepsDeadNodesAndEarlierChanges) {
 
     const auto late = replayer.seek(now());
     EXPECT_EQ(replayer.status()->counts.dead, 1u);
-    EXPECT_TRUE(hasChange(*late, diagnosis::Change::Kind::Died));
 
     std::vector<std::string> restored;
     for (const events::EventRecord& record : late->records) {
