@@ -48,8 +48,6 @@ QString ConnectionDoctor::checkSeeds(const ConnectionSettings& settings) {
         // UDP test.
         liveSettings.tunePoller = [](poller::PollerOptions& options) { options.self.reset(); };
     }
-    // The state files belong to the main session, so the check must not write them.
-    liveSettings.stateFile.clear();
     liveSettings.autoStart = false;
     if (liveSettings.seeds.size() > kMaxCheckedSeeds) {
         liveSettings.seeds.resize(kMaxCheckedSeeds);

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "gui/models/common/engine_text.h"
-#include "gui/models/status/findings_model.h"
 
 namespace swimscope::gui {
 
@@ -17,36 +16,20 @@ using recording::WallTime;
 constexpr auto kHistoryRefreshInterval = std::chrono::seconds(2);
 constexpr auto kProgressDelay = std::chrono::seconds(1);
 constexpr auto kProgressInterval = std::chrono::milliseconds(100);
-/// A summary is reloaded when its range has grown by this fraction, which is less than a pixel.
+/// A summary is reloaded when its observed time has grown by this fraction, about half a pixel.
 constexpr int kVisibleGrowthDivisor = 2000;
-/// Limits on the search for the instant at which a finding was first reported.
-constexpr auto kMaxDetectionDelay = std::chrono::minutes(15);
-constexpr std::size_t kMaxSearchedEvents = 10'000;
 
-/// Returns true if a summary of `loaded` no longer represents `wanted`.
-bool isOutdated(TimeRange loaded, TimeRange wanted, WallTime lastChange) {
+/// Returns true if `summary` no longer represents `wanted`.
+bool isOutdated(const recording::Summary& summary, TimeRange wanted, WallTime lastChange) {
+    const TimeRange loaded = summary.range;
+    std::chrono::milliseconds observed{};
+    for (const TimeRange& period : summary.observed) {
+        observed += period.length();
+    }
     const auto shift = std::max(std::chrono::abs(wanted.from - loaded.from),
                                 std::chrono::abs(wanted.until - loaded.until));
-    return shift > wanted.length() / kVisibleGrowthDivisor ||
+    return shift > std::min(observed, wanted.length()) / kVisibleGrowthDivisor ||
            (loaded.until <= lastChange && loaded.until < wanted.until);
-}
-
-/// Returns the first instant after `since` at which the finding was reported, or else `since`.
-base::Result<WallTime> findDetectionTime(StoreReader& store, WallTime since, const QString& key) {
-    const auto events = store.readEvents(
-        {since - std::chrono::milliseconds(10), since + kMaxDetectionDelay}, kMaxSearchedEvents);
-    if (!events) {
-        return base::Error{events.error()};
-    }
-    recording::Replayer replayer(store);
-    for (const recording::SummaryEvent& event : *events) {
-        if (event.kind == diagnosis::Change::Kind::FindingBegan && replayer.seek(event.at) &&
-            replayer.status() &&
-            std::ranges::count(replayer.status()->findings, key, findingKey) > 0) {
-            return event.at;
-        }
-    }
-    return since;
 }
 
 }  // namespace
@@ -72,7 +55,6 @@ HistoryBridge::HistoryBridge(HistoryModel& model, QObject* parent)
     connect(&m_timer, &QTimer::timeout, this, &HistoryBridge::refresh);
     connect(&model, &HistoryModel::selectionChanged, this, &HistoryBridge::loadSummary);
     connect(&model, &HistoryModel::cursorChanged, this, &HistoryBridge::replay);
-    connect(&model, &HistoryModel::findingRequested, this, &HistoryBridge::seekToFinding);
     connect(&m_progressTimer, &QTimer::timeout, this, [this] {
         m_progressTimer.setInterval(kProgressInterval);
         Q_EMIT loadProgressed(m_progress->percent);
@@ -167,7 +149,7 @@ void HistoryBridge::refresh() {
         if (!info) {
             return base::Error{info.error()};
         }
-        if (!info->extent || !isOutdated(outline->range, *info->extent, lastChange)) {
+        if (!info->extent || !isOutdated(*outline, *info->extent, lastChange)) {
             return std::pair(*info, outline);
         }
         auto loaded = store.readOutline(*info->extent);
@@ -181,7 +163,7 @@ void HistoryBridge::refresh() {
             return reportError(loaded.error().phrase());
         }
         m_model.setInfo(std::move(loaded->first), std::move(loaded->second));
-        if (isOutdated(m_model.summary()->range, m_model.range(), m_lastChange)) {
+        if (isOutdated(*m_model.summary(), m_model.range(), m_lastChange)) {
             loadSummary();
         }
     });
@@ -197,7 +179,7 @@ void HistoryBridge::loadSummary() {
     // Selecting another node does not require a new summary.
     const auto load = [summary = m_model.summary(), range = m_model.range(), node,
                        lastChange = m_lastChange](StoreReader& store) mutable -> Loaded {
-        if (isOutdated(summary->range, range, lastChange)) {
+        if (isOutdated(*summary, range, lastChange)) {
             auto loaded = store.readSummary(range);
             if (!loaded) {
                 return base::Error{loaded.error()};
@@ -274,15 +256,6 @@ void HistoryBridge::takeStep() {
             m_model.goLive();
         }
     });
-}
-
-void HistoryBridge::seekToFinding(WallTime since, const QString& key) {
-    read([since, key](StoreReader& store) { return findDetectionTime(store, since, key); }, this,
-         [this, since, source = std::weak_ptr(m_source)](const base::Result<WallTime>& time) {
-             if (source.lock() == m_source) {
-                 m_model.seek(time ? *time : since);
-             }
-         });
 }
 
 void HistoryBridge::reportError(const base::Phrase& error) {

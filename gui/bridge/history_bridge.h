@@ -94,7 +94,6 @@ private:
     void loadSummary();
     void replay();
     void takeStep();
-    void seekToFinding(recording::WallTime since, const QString& key);
     void reportError(const base::Phrase& error);
 
     HistoryModel& m_model;

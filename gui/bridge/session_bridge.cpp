@@ -154,12 +154,19 @@ SessionBridge::SessionBridge(SessionFactory factory, QObject* parent)
 void SessionBridge::connectHistory() {
     connect(&m_recorder, &RecordingBridge::databaseChanged, this,
             [this] { m_historyBridge.open(m_recorder.state().location); });
+    const auto showHistory = [this] {
+        m_models.findings.setHistory(m_history);
+        m_models.eventLog.setHistory(m_history);
+    };
+    connect(&m_history, &HistoryModel::summaryChanged, this, showHistory);
+    connect(&m_history, &HistoryModel::selectionChanged, this, showHistory);
+    connect(this, &SessionBridge::timeChanged, this, showHistory);
     connect(&m_history, &HistoryModel::cursorChanged, this, [this] {
+        m_models.findings.setHistory(m_history);
         if (const std::optional<recording::WallTime> cursor = m_history.cursor()) {
             m_models.suspendLive();
             return m_status.clock().setReplayTime(toEpochTime(*cursor));
         }
-        // Rebuild the models first, so that no replayed finding is ever treated as live.
         m_models.resumeLive();
         m_status.clock().setReplayTime(std::nullopt);
         Q_EMIT timeChanged();
@@ -439,7 +446,6 @@ void SessionBridge::applyEvents(const std::vector<events::EventRecord>& records)
         // The service may have restarted, and its instants are then unrelated to the earlier ones.
         // The earlier events remain available in the downloaded history.
         m_history.goLive();
-        m_status.clock().start();
         m_models.reset(/*isLabView=*/false);
         m_models.applyLive({records.begin() + *reattachedAt, records.end()});
     } else {
@@ -464,6 +470,9 @@ void SessionBridge::handleEvent(const events::EventRecord& record) {
         }
     } else if (eventAs<diagnosis::Change>(record) || eventAs<diagnosis::SuspectedNode>(record)) {
         m_historyBridge.noteChange(fromEpochTime(wallTime(record)));
+    } else if (const auto* event = eventAs<diagnosis::FindingEvent>(record)) {
+        m_historyBridge.noteChange(fromEpochTime(wallTime(record)));
+        Q_EMIT findingChanged(*event);
     } else if (const auto* listing = eventAs<events::MemberListing>(record)) {
         if (m_consoleCommands.count(listing->id) > 0) {
             m_console.add(ConsoleModel::Output, formatMemberList(listing->members));

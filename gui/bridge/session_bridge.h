@@ -106,6 +106,8 @@ Q_SIGNALS:
     void updated();
     /// Emitted after the models have moved to a replayed instant or back to the live session.
     void timeChanged();
+    /// Emitted for the findings of the live session, also during a replay.
+    void findingChanged(const diagnosis::FindingEvent& event);
     /// Emitted instead of submitting a command that acts on the cluster, if
     /// SessionStatus::commandBlockReason() applies.
     void commandRefused(const QString& reason);

@@ -93,7 +93,7 @@ base::Result<session::LiveSettings> mapClusterSettings(const ConnectionSettings&
     mapped.keys = collectKeys(settings);
     mapped.keyFile = settings.keyFile.toStdString();
     mapped.rateLimit = settings.rateLimit.value_or(mapped.rateLimit);
-    mapped.stateFile = settings.stateFile.toStdString();
+    mapped.expectedNodes = settings.expectedNodes;
     mapped.recording = settings.recording;
     mapped.allowServerTags = settings.allowServerTags;
     for (auto tag = settings.tags.begin(); tag != settings.tags.end(); ++tag) {

@@ -3,6 +3,7 @@
 #include <QAbstractItemView>
 #include <QAbstractSpinBox>
 #include <QAction>
+#include <QApplication>
 #include <QButtonGroup>
 #include <QComboBox>
 #include <QFrame>
@@ -351,6 +352,14 @@ QScrollArea* makeScrollArea(QWidget* parent, const QString& objectName, QWidget*
         scroll->viewport()->setAutoFillBackground(false);
         body->setAutoFillBackground(false);
     }
+    // QScrollArea follows the Tab key only between its own children.
+    QObject::connect(qApp, &QApplication::focusChanged, scroll,
+                     [scroll](QWidget* from, QWidget* to) {
+                         if (from != nullptr && to != nullptr && !QApplication::mouseButtons() &&
+                             scroll->widget() != nullptr && scroll->widget()->isAncestorOf(to)) {
+                             scroll->ensureWidgetVisible(to);
+                         }
+                     });
     return scroll;
 }
 

@@ -306,13 +306,6 @@
     <context>
         <name>AlertPolicy</name>
         <message numerus="yes">
-            <source>%n node(s) suspected of failure</source>
-            <translation>
-                <numerusform>%n node suspected of failure</numerusform>
-                <numerusform>%n nodes suspected of failure</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
             <source>and %n more</source>
             <translation>
                 <numerusform>and %n more</numerusform>
@@ -327,44 +320,6 @@
             <translation>
                 <numerusform>Group %1: %n node</numerusform>
                 <numerusform>Group %1: %n nodes</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ClusterHeadline</name>
-        <message numerus="yes">
-            <source>%n dead</source>
-            <translation>
-                <numerusform>%n dead</numerusform>
-                <numerusform>%n dead</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n suspect</source>
-            <translation>
-                <numerusform>%n suspect</numerusform>
-                <numerusform>%n suspect</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n disputed</source>
-            <translation>
-                <numerusform>%n disputed</numerusform>
-                <numerusform>%n disputed</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n finding(s)</source>
-            <translation>
-                <numerusform>%n finding</numerusform>
-                <numerusform>%n findings</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>partition with %n group(s)</source>
-            <translation>
-                <numerusform>partition with %n group</numerusform>
-                <numerusform>partition with %n groups</numerusform>
             </translation>
         </message>
     </context>

@@ -6708,6 +6708,10 @@
             <source>Invalid history: expected 0 to %1 hours</source>
             <translation>历史记录时长无效：应为 0 到 %1 小时</translation>
         </message>
+        <message>
+            <source>Invalid node count: expected a positive whole number</source>
+            <translation>节点数无效：应为正整数</translation>
+        </message>
     </context>
     <context>
         <name>ConsoleModel</name>
@@ -6823,10 +6827,6 @@
             <source>No events yet.</source>
             <translation>暂无事件。</translation>
         </message>
-        <message>
-            <source>No events match the filter.</source>
-            <translation>没有符合过滤条件的事件。</translation>
-        </message>
         <message numerus="yes">
             <source>%n new</source>
             <translation>
@@ -6880,6 +6880,10 @@
         <message>
             <source>Filter, e.g. node:db-1</source>
             <translation>过滤，例如 node:db-1</translation>
+        </message>
+        <message>
+            <source>No events match the filter and the time range.</source>
+            <translation>没有符合过滤条件和时间范围的事件。</translation>
         </message>
     </context>
     <context>
@@ -8469,10 +8473,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>信息</translation>
         </message>
         <message>
-            <source>%1 (resolved): %2</source>
-            <translation>%1（已解决）：%2</translation>
-        </message>
-        <message>
             <source>%1: %2</source>
             <comment>severity, finding</comment>
             <translation>%1：%2</translation>
@@ -8490,24 +8490,28 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>始于</translation>
         </message>
         <message>
-            <source>%1 (superseded): %2</source>
-            <translation>%1（已被取代）：%2</translation>
+            <source>%1 · Resolved · %2 to at least %3</source>
+            <translation>%1 · 已解决 · %2 起，至少持续到 %3</translation>
+        </message>
+        <message>
+            <source>%1 · Resolved · %2 to %3</source>
+            <translation>%1 · 已解决 · %2 至 %3</translation>
+        </message>
+        <message>
+            <source>%1 · Recovering · Started %2</source>
+            <translation>%1 · 恢复中 · 开始时间：%2</translation>
+        </message>
+        <message>
+            <source>%1 · Acknowledged · Started %2</source>
+            <translation>%1 · 已确认 · 开始时间：%2</translation>
+        </message>
+        <message>
+            <source>%1 · Active since %2</source>
+            <translation>%1 · 未解决 · 开始时间：%2</translation>
         </message>
     </context>
     <context>
         <name>FindingsPage</name>
-        <message>
-            <source>%1, since %2, acknowledged</source>
-            <translation>%1，已确认，开始时间：%2</translation>
-        </message>
-        <message>
-            <source>%1, since %2</source>
-            <translation>%1，开始时间：%2</translation>
-        </message>
-        <message>
-            <source>%1, from %2 to %3</source>
-            <translation>%1，%2 – %3</translation>
-        </message>
         <message>
             <source>Resolved</source>
             <translation>已解决</translation>
@@ -8533,10 +8537,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>收到节点响应后，诊断将显示在此处。</translation>
         </message>
         <message>
-            <source>No resolved findings in this session.</source>
-            <translation>本次会话中没有已解决的诊断。</translation>
-        </message>
-        <message>
             <source>No issues detected.</source>
             <translation>未发现问题。</translation>
         </message>
@@ -8557,8 +8557,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>目前未发现问题。</translation>
         </message>
         <message>
-            <source>%1, superseded at %2</source>
-            <translation>%1，已于 %2 被取代</translation>
+            <source>No resolved findings in this time range.</source>
+            <translation>此时间范围内没有已解决的诊断。</translation>
         </message>
     </context>
     <context>
@@ -11530,12 +11530,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
     <context>
         <name>AlertPolicy</name>
         <message numerus="yes">
-            <source>%n node(s) suspected of failure</source>
-            <translation>
-                <numerusform>%n 个节点被怀疑失效</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
             <source>and %n more</source>
             <translation>
                 <numerusform>以及另外 %n 项</numerusform>
@@ -11545,22 +11539,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
     <context>
         <name>ClusterHeadline</name>
         <message>
-            <source>Critical</source>
-            <translation>严重</translation>
-        </message>
-        <message>
-            <source>Warning</source>
-            <translation>警告</translation>
-        </message>
-        <message>
-            <source>Info</source>
-            <translation>信息</translation>
-        </message>
-        <message>
-            <source>Healthy</source>
-            <translation>健康</translation>
-        </message>
-        <message>
             <source>as of %1</source>
             <translation>截至 %1</translation>
         </message>
@@ -11569,47 +11547,13 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>开始时间：%1</translation>
         </message>
         <message>
-            <source>connection lost</source>
-            <translation>连接中断</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n dead</source>
-            <translation>
-                <numerusform>%n 个失效</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n suspect</source>
-            <translation>
-                <numerusform>%n 个可疑</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n disputed</source>
-            <translation>
-                <numerusform>%n 个有争议</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n finding(s)</source>
-            <translation>
-                <numerusform>%n 项诊断</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>partition with %n group(s)</source>
-            <translation>
-                <numerusform>网络分区（%n 组）</numerusform>
-            </translation>
+            <source>%1: %2</source>
+            <comment>status and cluster name</comment>
+            <translation>%1：%2</translation>
         </message>
     </context>
     <context>
         <name>DesktopAlerts</name>
-        <message>
-            <source>%1, %2</source>
-            <comment>status summary and cluster name, e.g. 2 dead, prod</comment>
-            <translation>%1，%2</translation>
-        </message>
         <message>
             <source>Show window</source>
             <translation>显示窗口</translation>
@@ -11624,14 +11568,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
     </context>
     <context>
         <name>FindingCard</name>
-        <message>
-            <source>%1 · Active since %2 (%3)</source>
-            <translation>%1 · 开始时间：%2 · 持续时间：%3</translation>
-        </message>
-        <message>
-            <source>%1 · Resolved · Started %2, ended %3 (%4)</source>
-            <translation>%1 · 已解决 · 开始时间：%2 · 结束时间：%3 · 持续时间：%4</translation>
-        </message>
         <message>
             <source>Cannot check again because Swimscope is not polling the cluster</source>
             <translation>无法重新检查：Swimscope 当前未轮询集群</translation>
@@ -11699,12 +11635,17 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             </translation>
         </message>
         <message>
-            <source>%1 · Superseded by %2 at %3 · Started %4</source>
-            <translation>%1 · 已于 %3 被 %2 取代 · 开始时间：%4</translation>
-        </message>
-        <message>
             <source>Show the cluster at that time</source>
             <translation>显示当时的集群状态</translation>
+        </message>
+        <message>
+            <source>Stages</source>
+            <translation>阶段</translation>
+        </message>
+        <message>
+            <source>%1 (%2)</source>
+            <comment>period and duration</comment>
+            <translation>%1（%2）</translation>
         </message>
     </context>
     <context>
@@ -11896,11 +11837,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>%1 (production)</source>
             <translation>%1（生产环境）</translation>
-        </message>
-        <message>
-            <source>%1, %2</source>
-            <comment>status summary and cluster name, e.g. 2 dead, prod</comment>
-            <translation>%1，%2</translation>
         </message>
         <message>
             <source>%1 - Swimscope</source>
@@ -12552,6 +12488,14 @@ Samples: %4 (latest %5 ago)</source>
             <source>History (hours)</source>
             <translation>历史记录（小时）</translation>
         </message>
+        <message>
+            <source>Expected nodes</source>
+            <translation>预期节点数</translation>
+        </message>
+        <message>
+            <source>Warn if fewer are alive (optional)</source>
+            <translation>存活节点少于此数时警告（可选）</translation>
+        </message>
     </context>
     <context>
         <name>NodeProperties</name>
@@ -12688,6 +12632,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Reaped from all member lists as of %1, but the agents still report the node as %2.</source>
             <translation>已从所有成员表中清除（时间：%1），但 agent 仍将该节点报告为 %2。</translation>
+        </message>
+        <message>
+            <source>Replaced by %1.</source>
+            <translation>已被 %1 替换。</translation>
         </message>
     </context>
     <context>
@@ -13363,36 +13311,36 @@ Samples: %4 (latest %5 ago)</source>
             <translation>此时刻未观察集群。显示的是 %1 的状态。</translation>
         </message>
         <message>
-            <source>Recording continues. Sending and desktop notifications are off.</source>
-            <translation>录制仍在继续。消息发送和桌面通知已停用。</translation>
-        </message>
-        <message>
-            <source>The session has ended.</source>
-            <translation>会话已结束。</translation>
-        </message>
-        <message>
             <source>This is a recording. Swimscope is not connected to the cluster.</source>
             <translation>当前显示的是录制文件。Swimscope 未连接到集群。</translation>
-        </message>
-        <message>
-            <source>Show previous session</source>
-            <translation>显示上一个会话</translation>
-        </message>
-        <message>
-            <source>This page lists only the current session. The history also has earlier sessions, until %1.</source>
-            <translation>此页面只列出当前会话。历史记录中还有更早的会话，截至 %1。</translation>
         </message>
         <message>
             <source>Now: %1</source>
             <translation>当前：%1</translation>
         </message>
         <message>
-            <source>Now: no problems</source>
-            <translation>当前：没有问题</translation>
-        </message>
-        <message>
             <source>Replay of %1</source>
             <translation>重放：%1</translation>
+        </message>
+        <message>
+            <source>Recording and notifications continue. Sending is off.</source>
+            <translation>录制和通知仍在继续。消息发送已停用。</translation>
+        </message>
+        <message>
+            <source>Swimscope is no longer connected to the cluster.</source>
+            <translation>Swimscope 已与集群断开连接。</translation>
+        </message>
+        <message>
+            <source>Set &amp;time range…</source>
+            <translation>设置时间范围(&amp;T)…</translation>
+        </message>
+        <message>
+            <source>Range…</source>
+            <translation>范围…</translation>
+        </message>
+        <message>
+            <source>Range: %1</source>
+            <translation>范围：%1</translation>
         </message>
     </context>
     <context>
@@ -13808,10 +13756,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>24 小时</translation>
         </message>
         <message>
-            <source>Show the whole recording, up to 24 hours</source>
-            <translation>显示全部录制数据，最多 24 小时</translation>
-        </message>
-        <message>
             <source>Show a time range of %1</source>
             <translation>显示 %1的时间范围</translation>
         </message>
@@ -13822,6 +13766,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>The overview appears when a node has responded.</source>
             <translation>有节点响应后将显示概览。</translation>
+        </message>
+        <message>
+            <source>Show the whole recording, up to 24 observed hours</source>
+            <translation>显示全部录制内容，最多 24 小时的观察时间</translation>
         </message>
     </context>
     <context>
@@ -13896,11 +13844,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>Ping：%1 次收到应答，%2 次丢失</translation>
         </message>
         <message>
-            <source>%1 (+%2 similar)</source>
-            <comment>finding title and count</comment>
-            <translation>%1（另有 %2 项类似）</translation>
-        </message>
-        <message>
             <source>%1 for %2</source>
             <comment>start time and duration</comment>
             <translation>%1 起，持续 %2</translation>
@@ -13908,10 +13851,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>since %1</source>
             <translation>自 %1 起</translation>
-        </message>
-        <message>
-            <source>%1, superseded by another finding</source>
-            <translation>%1，已被其他诊断取代</translation>
         </message>
         <message>
             <source>%1, resolved</source>
@@ -13950,6 +13889,23 @@ Samples: %4 (latest %5 ago)</source>
             <source>%1, active</source>
             <translation>%1，未解决</translation>
         </message>
+        <message>
+            <source>%1: %2</source>
+            <comment>time and event</comment>
+            <translation>%1：%2</translation>
+        </message>
+        <message>
+            <source>%1 for at least %2</source>
+            <translation>%1 起，至少持续 %2</translation>
+        </message>
+        <message>
+            <source>%1, resolved while not observed</source>
+            <translation>%1，在未观察期间已解决</translation>
+        </message>
+        <message>
+            <source>%1, recovering</source>
+            <translation>%1，恢复中</translation>
+        </message>
     </context>
     <context>
         <name>OverviewTiles</name>
@@ -13964,10 +13920,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>%1 is down</source>
             <translation>%1 已宕机</translation>
-        </message>
-        <message>
-            <source>%1 down since %2</source>
-            <translation>%1 自 %2 起宕机</translation>
         </message>
         <message>
             <source>%1 down</source>
@@ -14898,6 +14850,14 @@ Samples: %4 (latest %5 ago)</source>
             <source>Incomplete: zoom in</source>
             <translation>不完整：请放大</translation>
         </message>
+        <message>
+            <source>restart</source>
+            <translation>重启</translation>
+        </message>
+        <message>
+            <source>tag change</source>
+            <translation>标签变更</translation>
+        </message>
     </context>
     <context>
         <name>RunSlider</name>
@@ -14928,6 +14888,33 @@ Samples: %4 (latest %5 ago)</source>
             <source>%1: %2</source>
             <comment>name of a line and its value</comment>
             <translation>%1：%2</translation>
+        </message>
+    </context>
+    <context>
+        <name>TimeRangeText</name>
+        <message>
+            <source>Reset</source>
+            <translation>重置</translation>
+        </message>
+        <message>
+            <source>Overview, Findings and Events show this range. The history covers %1 to %2.</source>
+            <translation>概览、诊断和事件页面显示此范围。历史记录涵盖 %1 至 %2。</translation>
+        </message>
+        <message>
+            <source>Time range</source>
+            <translation>时间范围</translation>
+        </message>
+        <message>
+            <source>From</source>
+            <translation>从</translation>
+        </message>
+        <message>
+            <source>To</source>
+            <translation>到</translation>
+        </message>
+        <message>
+            <source>Apply</source>
+            <translation>应用</translation>
         </message>
     </context>
 </TS>

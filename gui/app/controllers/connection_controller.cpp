@@ -88,7 +88,6 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
                                cluster.settings.seeds == m_cluster.settings.seeds;
     // The bridge emits started() before start() returns, so the cluster name must be set first.
     const ClusterProfile before = std::exchange(m_cluster, cluster);
-    m_cluster.settings.stateFile = cluster.id.isEmpty() ? QString() : m_store.stateFile(cluster.id);
     m_cluster.settings.profileId = cluster.id;
     m_cluster.settings.clusterName =
         cluster.settings.labNodes > 0 ? tr("Demo cluster") : clusterName();

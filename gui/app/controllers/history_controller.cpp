@@ -18,23 +18,13 @@
 #include "gui/pages/frame/headline_bar.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/status_line.h"
+#include "gui/pages/history/history_dialogs.h"
 #include "gui/pages/page.h"
 #include "gui/widgets/banner.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 namespace {
-
-std::optional<recording::WallTime> findPreviousSessionEnd(SessionBridge& bridge) {
-    const std::vector<recording::TimeRange>& observed = bridge.history().outline()->observed;
-    const auto current =
-        std::ranges::lower_bound(observed, fromEpochTime(bridge.status().clock().startTime()), {},
-                                 &recording::TimeRange::until);
-    if (current == observed.begin() || current == observed.end()) {
-        return std::nullopt;
-    }
-    return current[-1].until;
-}
 
 QString describeCursor(const HistoryModel& history) {
     const recording::WallTime cursor = *history.cursor();
@@ -47,10 +37,9 @@ QString describeCursor(const HistoryModel& history) {
     }
     switch (history.source()) {
         case HistoryModel::Source::RunningSession:
-            return HistoryController::tr(
-                "Recording continues. Sending and desktop notifications are off.");
+            return HistoryController::tr("Recording and notifications continue. Sending is off.");
         case HistoryModel::Source::EndedSession:
-            return HistoryController::tr("The session has ended.");
+            return HistoryController::tr("Swimscope is no longer connected to the cluster.");
         case HistoryModel::Source::File:
             break;
     }
@@ -71,22 +60,15 @@ HistoryController::HistoryController(SessionBridge& bridge, WindowMenus& menus,
       m_actions(addActions()),
       m_timeBar(new HistoryBar(bridge.history(), m_actions, widgets.pages)),
       m_banner(widgets.addBanner(QStringLiteral("replayBanner"))),
-      m_liveHeadline(makeLabel(m_banner, QStringLiteral("replayLive"), FontRole::BodyStrong)),
-      m_earlierSessions(new Banner(QStringLiteral("earlierSessionsBanner"), widgets.pages)) {
+      m_liveHeadline(makeLabel(m_banner, QStringLiteral("replayLive"), FontRole::BodyStrong)) {
     m_banner->addWidget(m_liveHeadline);
-    static_cast<QBoxLayout*>(widgets.pages->layout())->insertWidget(0, m_earlierSessions);
-    connect(m_earlierSessions->addButton("showPreviousSession", tr("Show previous session")),
-            &QAction::triggered, this, [this] {
-                if (const auto end = findPreviousSessionEnd(m_bridge)) {
-                    m_bridge.history().seek(*end);
-                }
-            });
     widgets.pages->addTimeBar(m_timeBar);
     HistoryModel& history = bridge.history();
     connect(m_timeBar, &HistoryBar::speedSelected, &m_player, &HistoryPlayer::setSpeed);
     connect(&m_player, &HistoryPlayer::playingChanged, this, &HistoryController::refresh);
     connect(&history, &HistoryModel::cursorChanged, this, &HistoryController::refresh);
     connect(&history, &HistoryModel::infoChanged, this, &HistoryController::refresh);
+    connect(&history, &HistoryModel::selectionChanged, this, &HistoryController::refresh);
     connect(&layout, &WindowLayout::sessionVisibilityChanged, this, &HistoryController::refresh);
     connect(&navigator, &PageNavigator::pageShown, this, [this] {
         if (!m_widgets.pages->currentPage().traits().canReplay) {
@@ -124,6 +106,9 @@ HistoryActions HistoryController::addActions() {
     actions.goLive = m_menus.add(
         section, {"actionGoLive", tr("&Go live"), "Alt+End"},
         [this] { m_bridge.history().goLive(); }, atEnd);
+    actions.range = m_menus.add(
+        section, {"actionTimeRange", tr("Set &time range…")},
+        [this] { openTimeRangeDialog(m_bridge.history(), m_timeBar->window()); }, unavailable);
     actions.compare = m_menus.add(
         section, {"actionCompare", tr("Show &changes…")},
         [this] {
@@ -141,9 +126,9 @@ void HistoryController::connectPages() {
         m_bridge.history().seek(fromEpochTime(time));
     });
     connect(&m_widgets.pages->findings(), &FindingsPage::startRequested, this,
-            [this](qint64 since, const QString& key) {
+            [this](const QString& id) {
                 m_player.pause();
-                m_bridge.history().seekToFinding(fromEpochTime(since), key);
+                m_bridge.history().seekToFinding(id.toStdString());
             });
 }
 
@@ -176,6 +161,9 @@ QString HistoryController::unavailableReason() const {
 
 QString HistoryController::atEndReason() const {
     const HistoryModel& history = m_bridge.history();
+    if (!history.isFollowingEnd()) {
+        return {};
+    }
     if (history.source() == HistoryModel::Source::RunningSession) {
         return reasonIf(!history.cursor(), tr("The pages already show the live cluster"));
     }
@@ -189,6 +177,9 @@ void HistoryController::refresh() {
     const bool isRunning = m_bridge.history().source() == HistoryModel::Source::RunningSession;
     m_menus.refresh();
     m_actions.goLive->setText(isRunning ? tr("&Go live") : tr("&Go to end"));
+    const qint64 length = m_bridge.history().rangeLength().count();
+    m_actions.range->setIconText(
+        length == 0 ? tr("Range…") : tr("Range: %1").arg(TextFormat::shortDuration(length)));
     m_actions.play->setText(isAdvancing() ? tr("&Freeze display") : tr("Pl&ay"));
     if (std::exchange(m_showsPause, isAdvancing()) != isAdvancing()) {
         m_actions.play->setIcon(
@@ -203,30 +194,17 @@ void HistoryController::refresh() {
 
 void HistoryController::refreshBanner() {
     const HistoryModel& history = m_bridge.history();
-    SessionPages& pages = *m_widgets.pages;
-    const bool listsSession =
-        &pages.currentPage() == &pages.findings() || &pages.currentPage() == &pages.events();
-    const auto end = findPreviousSessionEnd(m_bridge);
-    QString note;
-    if (end && !history.cursor() && listsSession) {
-        note = tr("This page lists only the current session. The history also has earlier "
-                  "sessions, until %1.")
-                   .arg(TextFormat::dayAndTime(toEpochTime(*end)));
-    }
-    m_earlierSessions->setMessage({.text = note});
     if (!history.cursor()) {
         m_banner->setMessage({});
         return;
     }
     const ClusterHeadline& live = m_bridge.liveHeadline();
-    const bool hasProblem = live.level() == ClusterHeadline::Level::Critical ||
-                            live.level() == ClusterHeadline::Level::Warning;
-    m_liveHeadline->setText(hasProblem ? tr("Now: %1").arg(live.shortText())
-                                       : tr("Now: no problems"));
+    m_liveHeadline->setText(tr("Now: %1").arg(live.healthLabel()));
     m_liveHeadline->setToolTip(TextFormat::toolTip(live.text()));
-    setStyleProperty(*m_liveHeadline, "tone", QLatin1String(hasProblem ? "replayAlert" : "replay"));
+    setStyleProperty(*m_liveHeadline, "tone",
+                     QLatin1String(live.isAlarm() ? "replayAlert" : "replay"));
     m_liveHeadline->setVisible(history.source() == HistoryModel::Source::RunningSession &&
-                               live.level() != ClusterHeadline::Level::Unknown);
+                               live.isAvailable());
     const QString error = translatePhrase(m_bridge.historyBridge().replayError());
     m_banner->setMessage(
         {Banner::Severity::Replay,

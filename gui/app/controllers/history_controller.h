@@ -50,8 +50,6 @@ private:
     Banner* m_banner;
     /// The headline of the running session, shown in the replay banner.
     QLabel* m_liveHeadline;
-    /// Leads from a page that lists only the current session to the previous session.
-    Banner* m_earlierSessions;
     /// True if the play action shows the pause icon.
     bool m_showsPause = false;
 };

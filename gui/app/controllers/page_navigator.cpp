@@ -109,25 +109,16 @@ void PageNavigator::connectOverview() {
     const OverviewTimeline* timeline = &overview.timeline();
     connect(timeline, &OverviewTimeline::nodeSelected, this, &PageNavigator::selectNode);
     connect(timeline, &OverviewTimeline::nodeActivated, this, &PageNavigator::showNode);
-    const auto selectSoughtFinding = [this] {
-        const int row = m_bridge.findings().findRow(m_soughtFinding);
-        if (row >= 0) {
-            m_widgets.pages->findings().select(row);
-        }
-        return row >= 0;
-    };
+    connect(timeline, &OverviewTimeline::findingsRequested, this,
+            [this] { showPage(SideBar::Findings); });
     connect(timeline, &OverviewTimeline::findingActivated, this,
-            [this, selectSoughtFinding](const QString& key) {
-                showPage(SideBar::Findings);
-                m_soughtFinding = key;
-                selectSoughtFinding();
+            [this](const QString& id, recording::WallTime end) {
+                // A replay lists a finding only after its start.
+                if (m_bridge.history().cursor() && m_bridge.findings().findRow(id) < 0) {
+                    m_bridge.history().seek(end);
+                }
+                showFinding(id);
             });
-    connect(&m_bridge.findings(), &FindingsModel::statusUpdated, this, [this, selectSoughtFinding] {
-        if (m_bridge.history().cursor() && selectSoughtFinding()) {
-            m_soughtFinding.clear();
-            m_widgets.pages->focusCurrentPage();
-        }
-    });
 }
 
 void PageNavigator::connectLab() {
@@ -177,7 +168,6 @@ void PageNavigator::connectSession() {
 }
 
 void PageNavigator::showPage(int page) {
-    m_soughtFinding.clear();
     m_widgets.pages->setCurrentIndex(page);
     m_widgets.sideBar->setView(page);
     m_layout.updateDocks();
@@ -254,15 +244,13 @@ void PageNavigator::showHeadlinePage() {
     }
 }
 
-void PageNavigator::showFinding(const QString& key) {
-    const FindingsModel& findings = m_bridge.findings();
-    const QModelIndexList found = findings.match(findings.index(0, 0), FindingsModel::KeyRole, key,
-                                                 /*hits=*/1, Qt::MatchExactly);
-    if (found.isEmpty()) {
+void PageNavigator::showFinding(const QString& id) {
+    const int row = m_bridge.findings().findRow(id);
+    if (row < 0) {
         return showHeadlinePage();
     }
     showPage(SideBar::Findings);
-    m_widgets.pages->findings().select(found.first().row());
+    m_widgets.pages->findings().select(row);
 }
 
 void PageNavigator::moveSelection(int rows) {

@@ -35,9 +35,9 @@ public:
     /// Opens the page that best explains the headline (the one-line cluster status) and selects the
     /// affected nodes.
     void showHeadlinePage();
-    /// Shows the finding with this findingKey(). Falls back to showHeadlinePage() if the finding no
+    /// Shows the finding with this ID. Falls back to showHeadlinePage() if the finding no
     /// longer exists.
-    void showFinding(const QString& key);
+    void showFinding(const QString& id);
 
 Q_SIGNALS:
     void pageShown();
@@ -57,9 +57,6 @@ private:
     QString m_node;
     /// The selection of the previous session, which a reconnection restores.
     QString m_previousNode;
-    /// The key of the finding that was opened from the Overview. It is selected when the status at
-    /// the new cursor arrives.
-    QString m_soughtFinding;
 };
 
 }  // namespace swimscope::gui

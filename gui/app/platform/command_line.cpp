@@ -99,7 +99,7 @@ int readNodeCount(const std::string& option, const std::string& text, int fallba
 LabRequest readLab(const CLI::App& app, const ConnectionArguments& given) {
     rejectCombination(app, given.live ? "--live" : "--simulate",
                       {"--join", "--observe", "--demo", "--name", "--advertise", "--rate-limit",
-                       "--tag", "--meta", "--key", "--key-file", "--merge"});
+                       "--expect", "--tag", "--meta", "--key", "--key-file", "--merge"});
     if (!given.live) {
         rejectCombination(app, "--simulate", {"--app", "--bind", "--label"});
     }
@@ -136,6 +136,7 @@ ConnectionSettings toConnectionSettings(const CLI::App& app, const session::Live
     settings.advertise = QString::fromStdString(live.advertise);
     settings.label = QString::fromStdString(live.label);
     settings.app = QString::fromStdString(live.app);
+    settings.expectedNodes = live.expectedNodes;
     settings.rateLimit = live.rateLimit;
     settings.timing = givenValue(app, "--timing", settings.timing);
     settings.meta = givenValue(app, "--meta", settings.meta);

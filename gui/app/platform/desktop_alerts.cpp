@@ -9,7 +9,7 @@
 #include <QWidget>
 #include <utility>
 
-#include "gui/models/status/findings_model.h"
+#include "gui/models/status/cluster_headline.h"
 #include "gui/models/status/session_status.h"
 #include "gui/widgets/style/severity_glyph.h"
 #include "gui/widgets/widget_kit.h"
@@ -30,11 +30,11 @@ QString mutedFindingsSettingsKey(const QString& cluster) {
 
 }  // namespace
 
-DesktopAlerts::DesktopAlerts(const FindingsModel& findings, const SessionStatus& status,
+DesktopAlerts::DesktopAlerts(const ClusterHeadline& headline, const SessionStatus& status,
                              QAction& enabledAction, std::function<QString()> cluster,
                              bool persistent, QWidget& window)
     : QObject(&window),
-      m_findings(findings),
+      m_headline(headline),
       m_status(status),
       m_enabledAction(enabledAction),
       m_cluster(std::move(cluster)),
@@ -48,8 +48,7 @@ DesktopAlerts::DesktopAlerts(const FindingsModel& findings, const SessionStatus&
             QSettings().setValue(enabledSettingsKey(), on);
         }
     });
-    connect(&m_notifier, &DesktopNotifier::activated, this, [this] { raiseWindow(m_notifiedKey); });
-    connect(&findings, &FindingsModel::statusUpdated, this, &DesktopAlerts::evaluateAlerts);
+    connect(&m_notifier, &DesktopNotifier::activated, this, [this] { raiseWindow(m_notifiedId); });
     connect(&m_timer, &QTimer::timeout, this, &DesktopAlerts::evaluateAlerts);
     m_timer.setInterval(kEvaluateIntervalMs);
     m_clock.start();
@@ -71,8 +70,8 @@ void DesktopAlerts::resetForSession() {
     updateTray();
 }
 
-void DesktopAlerts::setMuted(const QString& findingKey, bool muted) {
-    m_policy.mute(findingKey, muted);
+void DesktopAlerts::setMuted(const QString& muteKey, bool muted) {
+    m_policy.mute(muteKey, muted);
     // An opened recording has no session, and must not replace the settings of its cluster.
     if (m_persistent && m_status.phase() != SessionStatus::Phase::Offline) {
         QSettings().setValue(mutedFindingsSettingsKey(m_cluster()),
@@ -80,25 +79,23 @@ void DesktopAlerts::setMuted(const QString& findingKey, bool muted) {
     }
 }
 
+void DesktopAlerts::handle(const diagnosis::FindingEvent& event) {
+    m_policy.handle(event, m_clock.elapsed());
+}
+
 QString DesktopAlerts::title() const {
-    const QString brief = m_findings.headline().shortText();
-    return brief.isEmpty() ? m_cluster()
-                           : tr("%1, %2", "status summary and cluster name, e.g. 2 dead, prod")
-                                 .arg(brief, m_cluster());
+    return m_headline.makeTitle(m_cluster());
 }
 
 void DesktopAlerts::evaluateAlerts() {
-    if (m_status.hasLab() || m_status.clock().isReplaying() || !m_findings.status()) {
-        return;
-    }
     updateTray();
     const bool windowActive = QApplication::activeWindow() != nullptr;
-    const auto alert = m_policy.evaluate(*m_findings.status(), m_clock.elapsed(), windowActive);
+    const auto alert = m_policy.evaluate(m_clock.elapsed(), windowActive);
     if (windowActive) {
         m_notifier.close();
     }
     if (alert && m_enabledAction.isChecked()) {
-        m_notifiedKey = alert->key;
+        m_notifiedId = alert->id;
         m_notifier.show(title(), alert->lines.join(QLatin1Char('\n')),
                         alert->severity == diagnosis::Severity::Critical);
         QApplication::alert(&m_window);
@@ -119,20 +116,20 @@ void DesktopAlerts::updateTray() {
         connect(m_tray, &QSystemTrayIcon::activated, this, [this] { raiseWindow({}); });
         m_tray->setContextMenu(menu);
     }
-    const QString tip = title() + QLatin1Char('\n') + m_findings.headline().text();
+    const QString tip = title() + QLatin1Char('\n') + m_headline.text();
     if (m_tray->toolTip() != tip || !m_tray->isVisible()) {
-        m_tray->setIcon(badgedAppIcon(m_findings.headline().level()));
+        m_tray->setIcon(badgedAppIcon(m_headline.health()));
         m_tray->setToolTip(tip);
         m_tray->show();
     }
 }
 
-void DesktopAlerts::raiseWindow(const QString& findingKey) {
+void DesktopAlerts::raiseWindow(const QString& findingId) {
     m_window.setWindowState(m_window.windowState() & ~Qt::WindowMinimized);
     m_window.show();
     m_window.raise();
     m_window.activateWindow();
-    Q_EMIT windowRequested(QString(findingKey));
+    Q_EMIT windowRequested(QString(findingId));
 }
 
 }  // namespace swimscope::gui

@@ -14,12 +14,12 @@ class QWidget;
 
 namespace swimscope::gui {
 
-class FindingsModel;
+class ClusterHeadline;
 class SessionStatus;
 
 /// Alerts the user to serious problems while the window is inactive, using a desktop notification,
-/// the window's urgency hint and a tray icon. Labs and replays never cause alerts. AlertPolicy
-/// decides when to alert.
+/// the window's urgency hint and a tray icon. Alerts describe the live cluster, also during a
+/// replay. Labs cause none. AlertPolicy decides when to alert.
 class DesktopAlerts final : public QObject {
     Q_OBJECT
 
@@ -27,27 +27,28 @@ public:
     /// `enabledAction` is the checkable menu item that turns alerts on. `cluster` returns the
     /// current cluster's name. If `persistent` is false, the state of `enabledAction` and the muted
     /// findings are neither loaded nor saved.
-    DesktopAlerts(const FindingsModel& findings, const SessionStatus& status,
+    DesktopAlerts(const ClusterHeadline& headline, const SessionStatus& status,
                   QAction& enabledAction, std::function<QString()> cluster, bool persistent,
                   QWidget& window);
 
-    bool isMuted(const QString& findingKey) const { return m_policy.isMuted(findingKey); }
-    void setMuted(const QString& findingKey, bool muted);
+    bool isMuted(const QString& muteKey) const { return m_policy.isMuted(muteKey); }
+    void setMuted(const QString& muteKey, bool muted);
     /// Resets the alert history and loads the muted findings for a new session.
     void resetForSession();
+    void handle(const diagnosis::FindingEvent& event);
 
 Q_SIGNALS:
-    /// Emitted when the user opens the window from a notification or the tray. `findingKey`
+    /// Emitted when the user opens the window from a notification or the tray. `findingId`
     /// identifies the finding to show; if it is empty, the cluster status is shown.
-    void windowRequested(const QString& findingKey);
+    void windowRequested(const QString& findingId);
 
 private:
     void evaluateAlerts();
     void updateTray();
-    void raiseWindow(const QString& findingKey);
+    void raiseWindow(const QString& findingId);
     QString title() const;
 
-    const FindingsModel& m_findings;
+    const ClusterHeadline& m_headline;
     const SessionStatus& m_status;
     QAction& m_enabledAction;
     std::function<QString()> m_cluster;
@@ -55,8 +56,8 @@ private:
     QWidget& m_window;
     AlertPolicy m_policy;
     DesktopNotifier m_notifier;
-    /// Key of the finding in the current notification.
-    QString m_notifiedKey;
+    /// ID of the finding in the current notification.
+    QString m_notifiedId;
     QTimer m_timer;
     QElapsedTimer m_clock;
     /// Null if there is no system tray.

@@ -32,17 +32,14 @@ struct Badge {
     std::optional<Glyph> mark;
 };
 
-/// Counts the critical and warning findings, as the headline does. Info findings are counted only
-/// if there are no others.
+/// Counts the alarms. Info and recovering findings are counted only if there is no alarm.
 Badge makeFindingsBadge(const FindingsModel& findings) {
-    const int critical = findings.countBySeverity(diagnosis::Severity::Critical);
-    const int warnings = findings.countBySeverity(diagnosis::Severity::Warning);
-    const int infos = findings.countBySeverity(diagnosis::Severity::Info);
-    if (critical + warnings > 0) {
-        return {critical + warnings, severityGlyph(critical > 0 ? diagnosis::Severity::Critical
-                                                                : diagnosis::Severity::Warning)};
+    if (findings.headline().isAlarm()) {
+        return {findings.countBySeverity(diagnosis::Severity::Critical) +
+                    findings.countBySeverity(diagnosis::Severity::Warning),
+                severityGlyph(findings.headline().health())};
     }
-    return infos > 0 ? Badge{infos, severityGlyph(diagnosis::Severity::Info)} : Badge{};
+    return findings.activeCount() > 0 ? Badge{findings.activeCount(), Glyph::Info} : Badge{};
 }
 
 }  // namespace
@@ -88,11 +85,7 @@ void ClusterTitle::refresh() {
                             m_bridge.history().source() != HistoryModel::Source::File;
     m_widgets.toolBar->setProduction(production);
     const QString title = production ? tr("%1 (production)").arg(name()) : name();
-    const QString brief = m_bridge.findings().headline().shortText();
-    const QString fullTitle =
-        brief.isEmpty()
-            ? title
-            : tr("%1, %2", "status summary and cluster name, e.g. 2 dead, prod").arg(brief, title);
+    const QString fullTitle = m_bridge.findings().headline().makeTitle(title);
     const QString pattern =
         status.clock().isReplaying() ? tr("Replay: %1 - Swimscope") : tr("%1 - Swimscope");
     m_window.setWindowTitle(m_layout.isSessionVisible() ? pattern.arg(fullTitle)
@@ -121,9 +114,9 @@ void ClusterTitle::onStatusUpdated() {
     const FindingsModel& findings = m_bridge.findings();
     const Badge badge = makeFindingsBadge(findings);
     m_widgets.sideBar->setBadge(SideBar::Findings, badge.count, badge.mark);
-    const ClusterHeadline::Level level = findings.headline().level();
-    if (std::exchange(m_level, level) != level) {
-        m_window.setWindowIcon(badgedAppIcon(level));
+    const diagnosis::Health health = findings.headline().health();
+    if (std::exchange(m_health, health) != health) {
+        m_window.setWindowIcon(badgedAppIcon(health));
     }
     refresh();
 }

@@ -38,8 +38,8 @@ private:
     const ConnectionController& m_connections;
     const LabController& m_labs;
     QWidget& m_window;
-    /// Cluster health level that the window icon currently shows.
-    ClusterHeadline::Level m_level = ClusterHeadline::Level::Unknown;
+    /// Cluster health status that the window icon currently shows.
+    diagnosis::Health m_health = diagnosis::Health::Incomplete;
     /// Color that the cluster button currently shows.
     QColor m_color;
 };

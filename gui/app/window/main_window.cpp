@@ -228,9 +228,13 @@ void MainWindow::connectAlerts(bool persistent) {
                                    {"actionAlerts", tr("&Desktop notifications")}, {});
     enabled->setCheckable(true);
     auto* alerts = new DesktopAlerts(
-        m_bridge.findings(), m_bridge.status(), *enabled, [this] { return m_title.name(); },
+        m_bridge.liveHeadline(), m_bridge.status(), *enabled, [this] { return m_title.name(); },
         persistent, *this);
-    connect(alerts, &DesktopAlerts::windowRequested, &m_navigator, &PageNavigator::showFinding);
+    connect(alerts, &DesktopAlerts::windowRequested, this, [this](const QString& id) {
+        m_bridge.history().goLive();
+        m_navigator.showFinding(id);
+    });
+    connect(&m_bridge, &SessionBridge::findingChanged, alerts, &DesktopAlerts::handle);
     connect(&m_bridge, &SessionBridge::started, alerts, &DesktopAlerts::resetForSession);
     FindingsPage& findings = m_widgets.pages->findings();
     findings.setMutePredicate([alerts](const QString& key) { return alerts->isMuted(key); });

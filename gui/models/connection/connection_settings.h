@@ -44,6 +44,8 @@ struct ConnectionSettings {
     /// as a server.
     bool allowServerTags = false;
     QString meta;
+    /// Fewer alive nodes raise a finding. Zero turns the check off.
+    quint32 expectedNodes = 0;
     /// Limit on the traffic of polls and probes in bytes per second, if not the default. Never
     /// saved.
     std::optional<quint64> rateLimit;
@@ -55,10 +57,7 @@ struct ConnectionSettings {
     QString remoteKeyFile;
     /// If set, shows a cluster of a running service and ignores the cluster settings above.
     std::optional<session::AttachSettings> attach;
-    /// File that preserves the cluster's state between runs; empty for none. It is derived from the
-    /// saved profile but not stored in it.
-    QString stateFile;
-    /// Identify the cluster in the history. Like `stateFile`, they are derived from the profile.
+    /// Identify the cluster in the history. They are derived from the profile, not stored in it.
     QString profileId;
     QString clusterName;
     /// Where the session is recorded. The bridge sets this.

@@ -41,6 +41,12 @@ public:
         const QJsonValue value = lookup(field);
         return !value.isUndefined() && checkField(value.isBool(), field) && value.toBool();
     }
+    quint32 readCount(const char* field) {
+        const QJsonValue value = lookup(field);
+        return !value.isUndefined() && checkField(value.toInt(-1) >= 0, field)
+                   ? static_cast<quint32>(value.toInt())
+                   : 0;
+    }
     QString readChoice(const char* field, const QStringList& choices) {
         const QString choice = readString(field);
         if (choice.isEmpty()) {
@@ -196,6 +202,7 @@ QByteArray profileToJson(const ClusterProfile& profile) {
         {"encrypted", s.encrypted || !s.keys.isEmpty()},
         {"timing", s.timing},
         {"app", s.app},
+        {"expectedNodes", qint64{s.expectedNodes}},
         {"tags", tags},
         {"metadata", s.meta},
         {"via", s.via.text()},
@@ -246,6 +253,7 @@ ClusterProfile profileFromJson(const QByteArray& text, QString& error) {
         "timing", {QStringLiteral("lan"), QStringLiteral("wan"), QStringLiteral("local")});
     s.app = read.readChoice("app", {QStringLiteral("auto"), QStringLiteral("plain"),
                                     QStringLiteral("serf"), QStringLiteral("alertmanager")});
+    s.expectedNodes = read.readCount("expectedNodes");
     s.tags = read.readMap("tags");
     s.meta = read.readString("metadata");
     s.via = RemoteCommand::unapproved(read.readString("via"));
@@ -373,7 +381,6 @@ QString ProfileStore::remove(const QString& id) {
     if (!file.remove()) {
         return tr("Cannot delete %1: %2").arg(file.fileName(), file.errorString());
     }
-    QFile::remove(stateFile(id));
     QSettings().remove(approvalKey(id));
     reload();
     return {};
@@ -399,10 +406,6 @@ QString ProfileStore::exportFile(const QString& id, const QString& path) const {
 
 QString ProfileStore::profilePath(const QString& id) const {
     return QDir(m_directory).filePath(id + QStringLiteral(".json"));
-}
-
-QString ProfileStore::stateFile(const QString& id) const {
-    return QDir(m_directory).filePath(id + QStringLiteral(".record"));
 }
 
 QString ProfileStore::makeUniqueName(const QString& request) const {

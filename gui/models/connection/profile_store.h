@@ -70,9 +70,6 @@ public:
     QString remove(const QString& id);
     QString importFile(const QString& path, QString& newId);
     QString exportFile(const QString& id, const QString& path) const;
-    /// Returns the path of the profile's state file, which contains node names, addresses, and the
-    /// last verdicts with their times. The file is deleted with the profile.
-    QString stateFile(const QString& id) const;
 
 Q_SIGNALS:
     void changed();

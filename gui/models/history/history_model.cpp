@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "gui/models/overview/wall_time_scale.h"
+
 namespace swimscope::gui {
 
 namespace {
 
-/// Limits on the length of a range that fits the recording.
+/// Limits on the observed time in a range that fits the recording.
 constexpr std::chrono::milliseconds kMinFittedLength = std::chrono::minutes(1);
 constexpr std::chrono::milliseconds kMaxFittedLength = std::chrono::hours(24);
 
@@ -16,8 +18,21 @@ constexpr std::chrono::milliseconds kMaxFittedLength = std::chrono::hours(24);
 recording::TimeRange HistoryModel::range() const {
     const recording::TimeRange extent = m_info.extent.value_or(recording::TimeRange{});
     const recording::WallTime end = m_rangeEnd.value_or(extent.until);
-    const auto fitted = std::clamp(extent.length(), kMinFittedLength, kMaxFittedLength);
-    return {end - (m_rangeLength.count() > 0 ? m_rangeLength : fitted), end};
+    const recording::WallTime earliest = std::min(extent.from, end - kMinFittedLength);
+    if (m_rangeLength.count() > 0) {
+        return {std::max(end - m_rangeLength, earliest), end};
+    }
+    recording::WallTime start = end - kMaxFittedLength;
+    for (auto gap = m_gaps.rbegin(); gap != m_gaps.rend() && gap->until > start; ++gap) {
+        start -= std::min(gap->until, end) - std::min(gap->from, end);
+    }
+    return {std::max(start, earliest), end};
+}
+
+recording::TimeRange HistoryModel::listedRange() const {
+    const recording::WallTime start = range().from;
+    return {isAvailable() && start > m_info.extent->from ? start : recording::WallTime::min(),
+            m_rangeEnd.value_or(recording::WallTime::max())};
 }
 
 void HistoryModel::seek(recording::WallTime time) {
@@ -35,6 +50,7 @@ void HistoryModel::seek(recording::WallTime time) {
 
 void HistoryModel::goLive() {
     if (std::exchange(m_rangeEnd, std::nullopt)) {
+        m_rangeLength = m_presetLength;
         Q_EMIT selectionChanged();
     }
     if (m_source == Source::File && isAvailable()) {
@@ -44,10 +60,10 @@ void HistoryModel::goLive() {
     }
 }
 
-void HistoryModel::seekToFinding(recording::WallTime since, const QString& key) {
-    if (isAvailable()) {
-        Q_EMIT findingRequested(since, key);
-    }
+void HistoryModel::seekToFinding(const std::string& id) {
+    const auto span = std::ranges::find(m_outline->findings, id,
+                                        [](const auto& other) { return other.finding.id; });
+    seek(span != m_outline->findings.end() ? span->detectedAt : recording::WallTime::max());
 }
 
 bool HistoryModel::revealCursor() {
@@ -60,7 +76,7 @@ bool HistoryModel::revealCursor() {
 }
 
 void HistoryModel::setRangeLength(std::chrono::milliseconds length) {
-    m_rangeLength = length;
+    m_rangeLength = m_presetLength = length;
     m_rangeEnd.reset();
     revealCursor();
     Q_EMIT selectionChanged();
@@ -68,6 +84,15 @@ void HistoryModel::setRangeLength(std::chrono::milliseconds length) {
 
 void HistoryModel::setRange(recording::TimeRange range) {
     if (!isAvailable()) {
+        return;
+    }
+    // A range that is longer than the recording is cut, and a shorter one is moved into it.
+    if (range.length() > m_info.extent->length()) {
+        range = {std::max(range.from, m_info.extent->from),
+                 std::min(range.until, m_info.extent->until)};
+    }
+    if (range == m_info.extent && measureObservedTime(range, m_gaps) <= kMaxFittedLength) {
+        setRangeLength({});
         return;
     }
     m_rangeLength = std::max(range.length(), kMinRangeLength);
@@ -91,6 +116,7 @@ void HistoryModel::setSource(Source source) {
 void HistoryModel::setInfo(recording::RecordingInfo info, SummaryRef outline) {
     m_info = std::move(info);
     m_outline = std::move(outline);
+    m_gaps = findGaps(m_outline->observed);
     if (!isAvailable() || (m_source == Source::File && !m_cursor)) {
         goLive();
     }

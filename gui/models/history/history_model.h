@@ -40,6 +40,12 @@ public:
     std::optional<recording::WallTime> cursor() const { return m_cursor; }
     /// Returns the visible time range. It follows the end of the recording until the user moves it.
     recording::TimeRange range() const;
+    bool isFollowingEnd() const { return !m_rangeEnd; }
+    /// Returns the period that the lists show. It is range(), but unbounded where that range
+    /// reaches an end of the recording, because the recording lags behind the session.
+    recording::TimeRange listedRange() const;
+    /// Returns the periods within the recording in which the cluster was not observed, sorted.
+    const std::vector<recording::TimeRange>& gaps() const { return m_gaps; }
     /// Returns the selected length of the range, or zero if it fits the recording.
     std::chrono::milliseconds rangeLength() const { return m_rangeLength; }
     /// Returns the summary of a recent range(). Never null. It is loaded asynchronously.
@@ -53,9 +59,10 @@ public:
     /// Moves all pages to `time`, clamped to the recording, and scrolls the range to include it.
     void seek(recording::WallTime time);
     /// Seeks to the instant at which a finding was first reported, which can be later than its
-    /// start `since`. `key` is its findingKey(). The cursor moves asynchronously.
-    void seekToFinding(recording::WallTime since, const QString& key);
-    /// Returns to the live session, or to the end of a file, and makes the range follow it.
+    /// start. Seeks to the end if the finding has not been recorded yet.
+    void seekToFinding(const std::string& id);
+    /// Returns to the live session, or to the end of a file, and makes the range follow it. A zoom
+    /// into the past ends.
     void goLive();
     /// Sets the length of the range, keeping the cursor visible. Zero fits the recording.
     void setRangeLength(std::chrono::milliseconds length);
@@ -77,8 +84,6 @@ Q_SIGNALS:
     void infoChanged();
     /// Emitted when summary() and focusedNodeRtt() were loaded.
     void summaryChanged();
-    /// Emitted by seekToFinding() for the bridge.
-    void findingRequested(recording::WallTime since, const QString& key);
 
 private:
     /// Centers the range on the cursor if the cursor is outside it. Returns true if it moved.
@@ -88,8 +93,11 @@ private:
     recording::RecordingInfo m_info;
     SummaryRef m_summary = std::make_shared<const recording::Summary>();
     SummaryRef m_outline = m_summary;
+    std::vector<recording::TimeRange> m_gaps;
     std::optional<recording::WallTime> m_cursor;
     std::chrono::milliseconds m_rangeLength{};
+    /// The last argument of setRangeLength().
+    std::chrono::milliseconds m_presetLength{};
     /// Unset while the range follows the end of the recording.
     std::optional<recording::WallTime> m_rangeEnd;
     std::string m_focusedNode;

@@ -46,7 +46,7 @@ std::optional<NodeHistory> NodeHistory::ofFocusedNode(const HistoryModel& histor
     if (!history.isAvailable() || lane == summary.nodes.end()) {
         return std::nullopt;
     }
-    NodeHistory node{history.range(), history.cursor(), findGaps(history.outline()->observed)};
+    NodeHistory node{history.range(), history.cursor(), history.gaps()};
     for (const recording::StateInterval& interval : lane->intervals) {
         if (overlaps(interval.time, node.range)) {
             node.intervals.push_back(interval);

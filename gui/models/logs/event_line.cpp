@@ -30,26 +30,17 @@ EventLogModel::Group toLogGroup(EventDescription::Category category) {
 }
 
 /// The status line shows the connection state and the poller's traffic. A failed poll is expected
-/// if the node is dead or has left.
+/// if the node is dead or has left. A restored finding already has its line in the history.
 bool isOmittedFromLog(const events::SessionEvent& event) {
     const auto* pollerEvent = std::get_if<poller::PollerEvent>(&event);
     const auto* failure = std::get_if<poller::FetchFailed>(pollerEvent);
+    const auto* finding = std::get_if<diagnosis::FindingEvent>(&event);
     // The Messages page lists the replies to a query, of which there can be thousands.
     return std::holds_alternative<events::ConnectionState>(event) ||
            std::get_if<apps::QueryResponse>(std::get_if<apps::AppEvent>(&event)) != nullptr ||
            std::get_if<poller::InputRejected>(pollerEvent) != nullptr ||
+           (finding != nullptr && finding->kind == diagnosis::FindingEvent::Kind::Restored) ||
            (failure != nullptr && failure->presumedDown);
-}
-
-/// A change has its own time, because it can be detected late, and a finding can blame several
-/// nodes.
-void applyChange(EventLine& line, const events::EventRecord& report,
-                 const diagnosis::Change& change) {
-    line.instant = change.at;
-    line.at = WallClock::fromEvent(report).toWallTime(change.at);
-    if (change.node.empty()) {
-        line.nodeNames << TextFormat::nodeNames(change.culprits);
-    }
 }
 
 }  // namespace
@@ -108,7 +99,12 @@ std::optional<EventLine> makeEventLine(const events::EventRecord& report, const 
         line.nodeNames << TextFormat::nodeName(event->node);
     }
     if (change != nullptr) {
-        applyChange(line, report, *change);
+        // A change has its own time, because it can be detected late.
+        line.instant = change->at;
+        line.at = WallClock::fromEvent(report).toWallTime(change->at);
+    } else if (const auto* update = eventAs<diagnosis::FindingEvent>(report)) {
+        line.nodeNames = TextFormat::nodeNames(update->finding->nodes)
+                             .mid(0, static_cast<qsizetype>(update->finding->culpritCount));
     }
     line.node = line.nodeNames.join(QStringLiteral(", "));
     return line;

@@ -35,6 +35,8 @@ public:
     bool isMergeable = false;
     /// True for a periodic push/pull that succeeded.
     bool isRoutine = false;
+    /// True if the line comes from the history instead of the event stream.
+    bool isRecorded = false;
     int repeatCount = 1;
     /// Time of the last repetition, in milliseconds since the epoch.
     qint64 lastAt = 0;

@@ -21,6 +21,52 @@ constexpr qint64 kMergeWindowMs = 60000;
 /// this time, it counts as a separate event.
 constexpr qint64 kDuplicateWindowMs = 30000;
 
+/// Maximum number of changes taken from the history. Each jump of a replay formats them again.
+constexpr std::size_t kMaxRecordedChanges = 3000;
+
+bool isLaterLine(const EventLine& a, const EventLine& b) {
+    return a.instant > b.instant;
+}
+
+/// Returns the last changes and the starts and ends of the findings in `range`, sorted by time.
+std::vector<events::EventRecord> collectRecordedEvents(const recording::Summary& summary,
+                                                       const recording::TimeRange& range,
+                                                       const WallClock& clock,
+                                                       const std::set<std::string>& omittedEnds) {
+    using diagnosis::FindingEvent;
+    const auto toInstant = [&](recording::WallTime time) {
+        return clock.instant + (time - fromEpochTime(clock.wall));
+    };
+    std::vector<events::EventRecord> records;
+    for (auto event = summary.events.rbegin();
+         event != summary.events.rend() && records.size() < kMaxRecordedChanges; ++event) {
+        if (range.contains(event->at)) {
+            const base::Instant at = toInstant(event->at);
+            records.push_back(
+                {0, at, event->at,
+                 diagnosis::Change{event->kind, at, event->node, event->severity, event->text}});
+        }
+    }
+    std::ranges::reverse(records);
+    for (const recording::FindingSpan& span : summary.findings) {
+        const auto add = [&](recording::WallTime at, FindingEvent::Kind kind,
+                             diagnosis::FindingState state) {
+            if (range.contains(at)) {
+                diagnosis::Finding finding = span.finding;
+                finding.state = state;
+                records.push_back({0, toInstant(at), at, FindingEvent{kind, std::move(finding)}});
+            }
+        };
+        add(span.detectedAt, FindingEvent::Kind::Began, diagnosis::FindingState::Active);
+        if (span.isResolved && !omittedEnds.contains(span.finding.id)) {
+            add(std::max(span.time.until, span.detectedAt), FindingEvent::Kind::Ended,
+                diagnosis::FindingState::Resolved);
+        }
+    }
+    std::ranges::stable_sort(records, {}, &events::EventRecord::instant);
+    return records;
+}
+
 bool isWithinDuplicateWindow(qint64 loggedAt, const events::EventRecord& report) {
     return wallTime(report) - loggedAt <= kDuplicateWindowMs;
 }
@@ -206,6 +252,15 @@ void EventLogModel::apply(const std::vector<events::EventRecord>& reports) {
             continue;
         }
         auto line = makeEventLine(report, reporterName(report), report.observer != 0);
+        m_clock = WallClock::fromEvent(report);
+        const auto* update = eventAs<diagnosis::FindingEvent>(report);
+        if (line && (update != nullptr || eventAs<diagnosis::Change>(report) != nullptr)) {
+            m_streamStart = std::min(m_streamStart, fromEpochTime(m_clock.wall));
+        }
+        if (update != nullptr && update->finding->until &&
+            m_clock.toWallTime(update->finding->since) < toEpochTime(m_streamStart)) {
+            m_endedFindings.insert(update->finding->id);
+        }
         if (!line || isDuplicate(report, *line) ||
             (line->isMergeable && mergeRepeatedLine(*line, lines))) {
             continue;
@@ -215,15 +270,45 @@ void EventLogModel::apply(const std::vector<events::EventRecord>& reports) {
     m_log->append(std::move(lines));
     // A change can be detected after later events were logged. Insert its line in chronological
     // order instead of appending it.
-    const auto isLater = [](const EventLine& a, const EventLine& b) {
-        return a.instant > b.instant;
-    };
-    std::stable_sort(late.begin(), late.end(),
-                     [&](const EventLine& a, const EventLine& b) { return isLater(b, a); });
-    m_log->insert(std::move(late), isLater);
+    std::ranges::stable_sort(late, {}, &EventLine::instant);
+    m_log->insert(std::move(late), isLaterLine);
     for (const std::uint64_t number : std::exchange(m_updatedLines, {})) {
         emitLineChanged(number);
     }
+}
+
+void EventLogModel::setHistory(const HistoryModel& history) {
+    if (std::exchange(m_range, history.listedRange()) != history.listedRange()) {
+        changeLines([this] { m_log->setFilter(std::bind_front(&EventLogModel::matches, this)); });
+    }
+    const recording::WallTime end = std::min(m_streamStart, fromEpochTime(m_clock.wall));
+    const std::vector<events::EventRecord> records = collectRecordedEvents(
+        *history.summary(),
+        {history.summary()->range.from,
+         std::min(history.summary()->range.until, end - std::chrono::milliseconds(1))},
+        m_clock, m_endedFindings);
+    recording::TimeRange period;
+    if (!records.empty()) {
+        period = {fromEpochTime(wallTime(records.front())),
+                  fromEpochTime(wallTime(records.back()))};
+    }
+    // While a range slides forward, the lines stay, and so does the selection.
+    const bool isLoaded = period.until == m_recorded.until && period.from >= m_recorded.from &&
+                          records.size() <= m_recordedCount;
+    if (isLoaded) {
+        return;
+    }
+    m_recorded = period;
+    m_recordedCount = records.size();
+    std::vector<EventLine> lines;
+    for (const events::EventRecord& record : records) {
+        if (std::optional<EventLine> line = makeEventLine(record, {})) {
+            line->isRecorded = true;
+            lines.push_back(*std::move(line));
+        }
+    }
+    changeLines([this] { m_log->dropIf(&EventLine::isRecorded); });
+    m_log->insert(std::move(lines), isLaterLine);
 }
 
 bool EventLogModel::isDuplicate(const events::EventRecord& report, const EventLine& line) {
@@ -285,6 +370,11 @@ void EventLogModel::clear() {
     m_simulated = false;
     m_repeatGroups.clear();
     m_localStateTimes.clear();
+    m_clock = {};
+    m_streamStart = recording::WallTime::max();
+    m_endedFindings.clear();
+    m_recorded = {};
+    m_recordedCount = 0;
     endResetModel();
 }
 
@@ -308,9 +398,13 @@ void EventLogModel::setRoutineVisible(bool visible) {
 }
 
 void EventLogModel::reapplyFilter() {
+    changeLines([this] { m_log->setFilter(std::bind_front(&EventLogModel::matches, this)); });
+    Q_EMIT filterChanged();
+}
+
+void EventLogModel::changeLines(const std::function<void()>& change) {
     changeRows(
-        [this] { m_log->setFilter([this](const EventLine& line) { return matches(line); }); },
-        [this](int row) { return m_log->lineNumberAt(row); },
+        change, [this](int row) { return m_log->lineNumberAt(row); },
         [this](std::uint64_t number) { return m_log->findRow(number); });
 }
 
@@ -319,7 +413,7 @@ int EventLogModel::totalCount() const {
 }
 
 bool EventLogModel::hasDroppedLines() const {
-    return m_log->hasDroppedLines();
+    return m_log->hasDroppedLines() || m_recordedCount >= kMaxRecordedChanges;
 }
 
 ExportTable EventLogModel::exportRows(const QList<int>& rows) const {
@@ -332,7 +426,8 @@ ExportTable EventLogModel::exportRows(const QList<int>& rows) const {
 }
 
 bool EventLogModel::matches(const EventLine& line) const {
-    if ((m_group != All && line.group != m_group) || (line.isRoutine && !m_isRoutineVisible)) {
+    if ((m_group != All && line.group != m_group) || (line.isRoutine && !m_isRoutineVisible) ||
+        !m_range.contains(fromEpochTime(line.at))) {
         return false;
     }
     return m_filter.matches([&](const FilterTerm& term) {

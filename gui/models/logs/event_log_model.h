@@ -10,8 +10,10 @@
 #include "engine/events/event_description.h"
 #include "engine/events/event_record.h"
 #include "gui/models/common/keyed_model.h"
+#include "gui/models/common/wall_clock.h"
 #include "gui/models/export/export_table.h"
 #include "gui/models/filter/filter.h"
+#include "gui/models/history/history_model.h"
 
 namespace swimscope::gui {
 
@@ -59,6 +61,9 @@ public:
     /// events.
     void setObserverNameResolver(ObserverNameResolver names);
     void apply(const std::vector<events::EventRecord>& reports);
+    /// Hides the lines outside the range of `history`, and adds its changes and findings from
+    /// before the applied events.
+    void setHistory(const HistoryModel& history);
     void clear();
     /// Returns a filter field for each column except the time. Free text matches any column.
     static FilterFields filterFields();
@@ -71,6 +76,10 @@ public:
     /// Returns true if old lines were dropped to stay within the size limits.
     bool hasDroppedLines() const;
     ExportTable exportRows(const QList<int>& rows) const;
+
+Q_SIGNALS:
+    /// Emitted after the user has changed a filter.
+    void filterChanged();
 
 private:
     /// Refers to a log line into which later repetitions are merged.
@@ -85,6 +94,7 @@ private:
     QString makeCellTerm(const EventLine& line, int column) const;
     /// Returns the text of a cell, without the repeat count.
     QString cellText(const EventLine& line, int column) const;
+    void changeLines(const std::function<void()>& change);
     void reapplyFilter();
     /// Returns true if `line` describes a change that another event reports in more detail.
     bool isDuplicate(const events::EventRecord& report, const EventLine& line);
@@ -102,6 +112,16 @@ private:
     std::map<std::pair<QString, QString>, RepeatGroup> m_repeatGroups;
     /// Numbers of existing lines whose repeat count changed during the current batch.
     std::set<std::uint64_t> m_updatedLines;
+    /// The clock of the last applied event.
+    WallClock m_clock;
+    /// The time of the first applied change or finding. The history supplies the earlier ones.
+    recording::WallTime m_streamStart = recording::WallTime::max();
+    /// The findings whose end was applied. The history can date that end before m_streamStart.
+    std::set<std::string> m_endedFindings;
+    /// The period and the number of the lines from the history.
+    recording::TimeRange m_recorded;
+    std::size_t m_recordedCount = 0;
+    recording::TimeRange m_range{recording::WallTime::min(), recording::WallTime::max()};
     Filter m_filter;
     Group m_group = All;
     bool m_isRoutineVisible = false;

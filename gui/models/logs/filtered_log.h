@@ -134,6 +134,16 @@ public:
         }
     }
 
+    /// Removes the lines for which `shouldDrop` returns true. The caller must wrap this call in a
+    /// layout change.
+    void dropIf(const Predicate& shouldDrop) {
+        for (const Entry& entry : m_lines) {
+            m_bytes -= shouldDrop(entry.line) ? entry.line.memoryUsage() : 0;
+        }
+        std::erase_if(m_lines, [&](const Entry& entry) { return shouldDrop(entry.line); });
+        setFilter(m_filter);
+    }
+
     /// Sets the filter; an empty function shows all lines. The caller must wrap this call in a
     /// layout change.
     void setFilter(Predicate filter) {

@@ -89,6 +89,8 @@ struct NodeRecord {
     std::optional<qint64> lastSeen;
     /// Member status in a Serf cluster: alive, leaving, left or failed.
     QString serfStatus;
+    /// Display name of the node that has replaced this dead node, or an empty string.
+    QString successor;
     /// The entry of the engine's cluster status from which the record was last updated.
     std::optional<diagnosis::MemberStatus> memberStatus;
     /// True if the record comes from a session in Observe mode.

@@ -258,6 +258,18 @@ void NodeStore::applyStatus(const events::StatusUpdated& event) {
         }
     }
     dropUntil(std::nullopt);
+    if (!before || before->successors != m_status->successors) {
+        for (int i = 0; i < size(); ++i) {
+            if (!std::exchange(m_records[static_cast<std::size_t>(i)].successor, {}).isEmpty()) {
+                markTouched(i);
+            }
+        }
+        for (const auto& [name, successor] : m_status->successors) {
+            if (NodeRecord* record = findForUpdate(name)) {
+                record->successor = TextFormat::nodeName(successor);
+            }
+        }
+    }
     m_changes.connectionChanged =
         m_changes.connectionChanged ||
         m_connectionLostSince.has_value() != m_status->connectionLostSince.has_value();

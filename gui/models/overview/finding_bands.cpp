@@ -4,8 +4,9 @@
 #include <tuple>
 #include <utility>
 
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
 #include "gui/models/overview/overview_text.h"
-#include "gui/models/status/findings_model.h"
 
 namespace swimscope::gui {
 namespace {
@@ -14,15 +15,17 @@ constexpr double kMinBandWidth = 6;
 constexpr double kBandSpacing = 10;
 /// Limits the number of titles that are translated and measured.
 constexpr std::size_t kMaxLabeledBands = 200;
+constexpr std::size_t kMaxUnlabeledRows = 4;
 
 std::vector<FindingBand> collectBands(const recording::Summary& summary, const WallTimeScale& scale,
-                                      recording::WallTime liveSince) {
+                                      bool isLive) {
     std::vector<FindingBand> bands;
     for (const recording::FindingSpan& span : summary.findings) {
-        if (overlaps(span.time, scale.range)) {
+        if (span.finding.severity != diagnosis::Severity::Info &&
+            overlaps(span.time, scale.range)) {
             FindingBand& band = bands.emplace_back();
             band.span = &span;
-            band.isActive = !span.isResolved && span.time.until >= liveSince;
+            band.isActive = !span.isResolved && isLive;
             band.left = std::min(scale.toX(span.time.from), scale.right - kMinBandWidth);
             band.right = std::max(scale.toX(span.time.until), band.left + kMinBandWidth);
             band.labelLeft = band.labelRight = band.left;
@@ -31,42 +34,15 @@ std::vector<FindingBand> collectBands(const recording::Summary& summary, const W
     return bands;
 }
 
-bool isSupersededSymptom(const diagnosis::Finding& finding) {
-    return finding.supersededBy && diagnosis::isSymptom(finding.cause);
-}
-
 auto bandPriority(const FindingBand& band) {
-    const diagnosis::Finding& finding = band.span->finding;
-    return std::tuple(!isSupersededSymptom(finding), finding.severity != diagnosis::Severity::Info,
-                      !finding.supersededBy, finding.severity, band.span->time.length());
-}
-
-/// Removes and returns the bands that are not candidates for a label. `bands` must be sorted by
-/// priority.
-std::vector<FindingBand> takeMinorBands(std::vector<FindingBand>& bands) {
-    std::vector<FindingBand> minor;
-    for (const FindingBand& band : std::exchange(bands, {})) {
-        const diagnosis::Finding& finding = band.span->finding;
-        const auto similar = std::ranges::find_if(bands, [&](const FindingBand& other) {
-            return finding.severity != diagnosis::Severity::Critical &&
-                   other.span->finding.cause == finding.cause &&
-                   overlaps(other.span->time, band.span->time);
-        });
-        const bool isShared = similar != bands.end();
-        if (isShared) {
-            ++similar->similarCount;
-        }
-        const bool isMinor =
-            isShared || isSupersededSymptom(finding) || bands.size() >= kMaxLabeledBands;
-        (isMinor ? minor : bands).push_back(band);
-    }
-    return minor;
+    return std::tuple(band.span->finding.severity, !band.span->isResolved,
+                      band.span->time.length());
 }
 
 /// Returns copies of `band` with each possible label position, best first.
 std::vector<FindingBand> proposeLabels(FindingBand band, const WallTimeScale& scale,
                                        const BandLabelWidth& labelWidth) {
-    band.title = OverviewText::bandTitle(band);
+    band.title = translateCapitalized(band.span->finding.text);
     std::vector<FindingBand> proposals;
     const QString timeText = OverviewText::bandTime(band, scale.range);
     const double inside = band.right - band.left;
@@ -117,40 +93,50 @@ bool placeBand(BandRows& rows, const std::vector<FindingBand>& proposals, std::s
     return false;
 }
 
+BandRows placeUnlabeledBands(std::vector<FindingBand> bands) {
+    std::ranges::stable_sort(bands, {}, &FindingBand::left);
+    BandRows rows;
+    for (FindingBand& band : bands) {
+        auto row = std::ranges::min_element(rows, {},
+                                            [](const auto& placed) { return placed.back().right; });
+        if (rows.empty() || (row->back().right >= band.left && rows.size() < kMaxUnlabeledRows)) {
+            row = rows.emplace(rows.end());
+        }
+        row->push_back(std::move(band));
+    }
+    return rows;
+}
+
 }  // namespace
 
 QString FindingBand::key() const {
-    return findingKey(span->finding) + QLatin1Char(' ') +
-           QString::number(toEpochTime(span->time.from));
+    return TextFormat::nodeName(span->finding.id);
 }
 
 FindingBands layOutFindings(const recording::Summary& summary, const WallTimeScale& scale,
-                            recording::WallTime liveSince, int maxRows,
-                            const BandLabelWidth& labelWidth) {
-    std::vector<FindingBand> bands = collectBands(summary, scale, liveSince);
+                            bool isLive, int maxRows, const BandLabelWidth& labelWidth) {
+    std::vector<FindingBand> bands = collectBands(summary, scale, isLive);
     std::ranges::stable_sort(bands, std::greater(), bandPriority);
     BandRows rows;
-    std::vector<FindingBand> unlabeled = takeMinorBands(bands);
-    std::size_t incidentRows = 0;
-    for (const FindingBand& band : bands) {
-        const bool isInfo = band.span->finding.severity == diagnosis::Severity::Info;
-        const std::size_t limit =
-            std::min(static_cast<std::size_t>(maxRows), isInfo ? incidentRows + 1 : bands.size());
-        if (!placeBand(rows, proposeLabels(band, scale, labelWidth), limit)) {
-            unlabeled.push_back(band);
-        } else if (!isInfo) {
-            incidentRows = rows.size();
+    std::vector<FindingBand> unlabeled;
+    for (std::size_t i = 0; i < bands.size(); ++i) {
+        const bool isCritical = bands[i].span->finding.severity == diagnosis::Severity::Critical;
+        const auto limit = static_cast<std::size_t>(isCritical ? 2 * maxRows : maxRows);
+        if (i >= kMaxLabeledBands ||
+            !placeBand(rows, proposeLabels(bands[i], scale, labelWidth), limit)) {
+            unlabeled.push_back(bands[i]);
         }
     }
-
-    FindingBands result{{}, static_cast<int>(rows.size()), static_cast<int>(unlabeled.size())};
-    rows.push_back(std::move(unlabeled));
     for (std::vector<FindingBand>& row : rows) {
         std::ranges::stable_sort(row, {}, &FindingBand::left);
     }
-    // The incidents read from the top left to the bottom right.
-    std::ranges::stable_sort(rows.begin(), rows.begin() + static_cast<qsizetype>(incidentRows), {},
+    // The findings read from the top left to the bottom right.
+    std::ranges::stable_sort(rows, {},
                              [](const std::vector<FindingBand>& row) { return row.front().left; });
+
+    FindingBands result{{}, static_cast<int>(rows.size()), 0, static_cast<int>(unlabeled.size())};
+    std::ranges::move(placeUnlabeledBands(std::move(unlabeled)), std::back_inserter(rows));
+    result.unlabeledRowCount = static_cast<int>(rows.size()) - result.labeledRowCount;
     for (std::size_t row = 0; row < rows.size(); ++row) {
         for (FindingBand& band : rows[row]) {
             band.row = static_cast<int>(row);

@@ -14,8 +14,6 @@ struct FindingBand {
     const recording::FindingSpan* span = nullptr;
     /// True if the running session still reports the finding.
     bool isActive = false;
-    /// The number of concurrent findings with the same cause that have no label of their own.
-    int similarCount = 0;
     int row = 0;
     double left = 0;
     double right = 0;
@@ -26,27 +24,26 @@ struct FindingBand {
     QString title{};
     QString timeText{};
 
-    /// Identifies the band across layouts.
+    /// Returns the ID of the finding.
     QString key() const;
 };
 
 struct FindingBands {
-    /// Sorted by row and then by time. Bands without a label share the row `labeledRowCount`.
+    /// Sorted by row and then by time. The rows of bands without a label come last.
     std::vector<FindingBand> bands;
     int labeledRowCount = 0;
+    int unlabeledRowCount = 0;
     int unlabeledCount = 0;
 };
 
 /// Returns the width in pixels of a label, including its padding. `timeText` may be empty.
 using BandLabelWidth = std::function<double(const QString& title, const QString& timeText)>;
 
-/// Arranges the findings that overlap the scale in at most `maxRows` labeled rows, so that neither
-/// bands nor labels overlap. Severe and long findings are labeled first. Info findings add at most
-/// one row, and superseded symptoms get no label. Concurrent findings with the same cause share one
-/// label unless they are critical. `liveSince` is the start of the running session's latest
-/// observed period, or WallTime::max() if no session is running.
+/// Arranges one band for each warning and critical finding that overlaps the scale, so that neither
+/// bands nor labels overlap. Severe, active and long findings are labeled first. Warnings get a
+/// label within `maxRows` rows, and critical findings within twice as many. The other bands fill up
+/// to four thin rows, and overlap only if those are full. `isLive` is true while a session runs.
 FindingBands layOutFindings(const recording::Summary& summary, const WallTimeScale& scale,
-                            recording::WallTime liveSince, int maxRows,
-                            const BandLabelWidth& labelWidth);
+                            bool isLive, int maxRows, const BandLabelWidth& labelWidth);
 
 }  // namespace swimscope::gui

@@ -50,8 +50,7 @@ std::set<std::string_view> findCulprits(const recording::Summary& summary,
     std::set<std::string_view> culprits;
     for (const recording::FindingSpan& span : summary.findings) {
         const diagnosis::Finding& finding = span.finding;
-        if (overlaps(span.time, range) && finding.severity != diagnosis::Severity::Info &&
-            !finding.supersededBy) {
+        if (overlaps(span.time, range) && finding.severity != diagnosis::Severity::Info) {
             const std::span blamed(finding.nodes.data(),
                                    std::min(finding.culpritCount, finding.nodes.size()));
             culprits.insert(blamed.begin(), blamed.end());
@@ -86,6 +85,13 @@ std::vector<LaneGroup> collectLaneGroups(const recording::Summary& summary,
             suspicions[suspicion.node].push_back(suspicion.at);
         }
     }
+    std::map<std::string_view, std::vector<const recording::SummaryEvent*>> marks;
+    for (const recording::SummaryEvent& event : summary.events) {
+        if (options.range.contains(event.at) &&
+            std::ranges::count(kMarkedChanges, event.kind) > 0) {
+            marks[event.node].push_back(&event);
+        }
+    }
     const std::set<std::string_view> culprits = findCulprits(summary, options.range);
     std::map<std::optional<std::string_view>, LaneGroup> byValue;
     for (const recording::NodeLane& lane : summary.nodes) {
@@ -95,6 +101,9 @@ std::vector<LaneGroup> collectLaneGroups(const recording::Summary& summary,
         }
         if (const auto found = suspicions.find(lane.name); found != suspicions.end()) {
             node.row.suspicions = std::move(found->second);
+        }
+        if (const auto found = marks.find(lane.name); found != marks.end()) {
+            node.row.marks = std::move(found->second);
         }
         const auto tag = lane.tags.find(options.groupTag);
         const bool hasTag = !options.groupTag.empty() && tag != lane.tags.end();
@@ -175,7 +184,9 @@ LaneRow summarizeLanes(LaneRow::Kind kind, const QString& name, std::span<const 
         row.intervals = mergeWorstStates(nodes);
         for (const NodeInRange& node : nodes) {
             std::ranges::copy(node.row.suspicions, std::back_inserter(row.suspicions));
+            std::ranges::copy(node.row.marks, std::back_inserter(row.marks));
         }
+        std::ranges::stable_sort(row.marks, {}, &recording::SummaryEvent::at);
         std::ranges::sort(row.suspicions);
     }
     return row;

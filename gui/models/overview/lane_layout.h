@@ -2,6 +2,7 @@
 
 #include <QHash>
 #include <QString>
+#include <array>
 #include <string>
 #include <vector>
 
@@ -34,7 +35,14 @@ struct LaneRow {
     std::vector<recording::StateInterval> intervals{};
     /// The times at which the row's nodes were suspected, sorted.
     std::vector<recording::WallTime> suspicions{};
+    /// The restarts and tag changes of the row's nodes, sorted by time. They point into the
+    /// summary.
+    std::vector<const recording::SummaryEvent*> marks{};
 };
+
+/// The changes that the states of a lane do not show.
+inline constexpr std::array kMarkedChanges{diagnosis::Change::Kind::Restarted,
+                                           diagnosis::Change::Kind::TagsChanged};
 
 struct LaneOptions {
     recording::TimeRange range;

@@ -67,29 +67,31 @@ QString OverviewText::describeRtt(const recording::RttRollup& rollup) {
     return lines.join(QLatin1Char('\n'));
 }
 
-QString OverviewText::bandTitle(const FindingBand& band) {
-    const QString title = translateCapitalized(band.span->finding.text);
-    return band.similarCount > 0 ? tr("%1 (+%2 similar)", "finding title and count")
-                                       .arg(title, TextFormat::number(band.similarCount))
-                                 : title;
+QString OverviewText::describeMark(const recording::SummaryEvent& event) {
+    return tr("%1: %2", "time and event")
+        .arg(TextFormat::shortTime(toEpochTime(event.at)), translatePhrase(event.text));
 }
 
 QString OverviewText::bandTime(const FindingBand& band, const recording::TimeRange& range) {
     const qint64 from = toEpochTime(band.span->time.from);
     const QString start = range.contains(band.span->time.from) ? TextFormat::timeOfDay(from)
                                                                : TextFormat::shortTime(from);
-    return band.isActive ? tr("since %1").arg(start)
-                         : tr("%1 for %2", "start time and duration")
-                               .arg(start, TextFormat::duration(band.span->time.length().count()));
+    if (band.isActive) {
+        return tr("since %1").arg(start);
+    }
+    return (band.span->isEndObserved() ? tr("%1 for %2", "start time and duration")
+                                       : tr("%1 for at least %2"))
+        .arg(start, TextFormat::duration(band.span->time.length().count()));
 }
 
 QString OverviewText::describeBand(const FindingBand& band) {
     const diagnosis::Finding& finding = band.span->finding;
     QString pattern;
-    if (finding.supersededBy) {
-        pattern = tr("%1, superseded by another finding");
-    } else if (band.span->isResolved) {
-        pattern = tr("%1, resolved");
+    if (band.span->isResolved) {
+        pattern =
+            finding.isEndTimeEstimated ? tr("%1, resolved while not observed") : tr("%1, resolved");
+    } else if (finding.state == diagnosis::FindingState::Recovering) {
+        pattern = tr("%1, recovering");
     } else if (band.isActive) {
         pattern = tr("%1, active");
     } else {
@@ -124,6 +126,9 @@ QString OverviewText::describeRow(const LaneRow& row) {
         if (it->state != recording::LaneState::Alive || it == row.intervals.rbegin()) {
             parts << describeInterval(*it);
         }
+    }
+    for (auto it = row.marks.rbegin(); it != row.marks.rend() && parts.size() < kMaxParts; ++it) {
+        parts << describeMark(**it);
     }
     if (!row.suspicions.empty()) {
         parts << tr("%n suspicion(s)", nullptr, static_cast<int>(row.suspicions.size()));

@@ -21,8 +21,8 @@ public:
     static QString describeGap(const recording::TimeRange& gap);
     static QString describeSuspicion(const recording::SummarySuspicion& suspicion);
     static QString describeRtt(const recording::RttRollup& rollup);
+    static QString describeMark(const recording::SummaryEvent& event);
 
-    static QString bandTitle(const FindingBand& band);
     /// Returns the start of a finding, with its duration unless it is active. The day is omitted if
     /// the time axis of `range` shows it.
     static QString bandTime(const FindingBand& band, const recording::TimeRange& range);

@@ -24,9 +24,17 @@ QString formatTileRtt(base::Duration rtt) {
     return QLocale().toString(milliseconds, 'f', milliseconds < 100 ? 1 : 0);
 }
 
+/// Returns the severity of a tile whose value shows a problem. It never differs from the status.
+diagnosis::Severity problemSeverity(const diagnosis::ClusterStatus& status) {
+    if (status.headline.health == diagnosis::Health::Critical) {
+        return diagnosis::Severity::Critical;
+    }
+    return status.headline.isAlarm() ? diagnosis::Severity::Warning : diagnosis::Severity::Info;
+}
+
 }  // namespace
 
-OverviewTile OverviewTiles::nodes(const diagnosis::ClusterStatus& status, const WallClock& clock) {
+OverviewTile OverviewTiles::nodes(const diagnosis::ClusterStatus& status) {
     OverviewTile tile{tr("Nodes alive"), TextFormat::placeholder()};
     if (status.connectionLostSince) {
         tile.detail = tr("connection lost");
@@ -35,6 +43,9 @@ OverviewTile OverviewTiles::nodes(const diagnosis::ClusterStatus& status, const 
     std::map<diagnosis::Verdict, int> counts;
     const diagnosis::MemberStatus* lastDead = nullptr;
     for (const diagnosis::MemberStatus& member : status.members) {
+        if (status.successors.contains(member.name())) {
+            continue;
+        }
         ++counts[member.verdict()];
         if (member.verdict() == diagnosis::Verdict::Dead) {
             lastDead = &member;
@@ -44,23 +55,14 @@ OverviewTile OverviewTiles::nodes(const diagnosis::ClusterStatus& status, const 
     const int suspect = counts[diagnosis::Verdict::Suspect];
     const int unknown = counts[diagnosis::Verdict::Unknown];
     const int left = counts[diagnosis::Verdict::Left];
-    tile.value = formatShare(static_cast<std::size_t>(counts[diagnosis::Verdict::Alive]),
-                             status.members.size() - static_cast<std::size_t>(left));
-    if (dead > 0) {
-        tile.severity = diagnosis::Severity::Critical;
-    } else if (suspect > 0) {
-        tile.severity = diagnosis::Severity::Warning;
-    } else {
-        tile.severity = diagnosis::Severity::Info;
+    const auto alive = static_cast<std::size_t>(counts[diagnosis::Verdict::Alive]);
+    tile.value = formatShare(alive, alive + static_cast<std::size_t>(dead + suspect + unknown));
+    if (dead + suspect > 0) {
+        tile.severity = problemSeverity(status);
     }
     if (lastDead && dead == 1) {
         tile.node = TextFormat::nodeName(lastDead->name());
-        tile.detail =
-            lastDead->isStartTimeEstimated()
-                ? tr("%1 is down").arg(tile.node)
-                : tr("%1 down since %2")
-                      .arg(tile.node,
-                           TextFormat::shortTime(clock.toWallTime(lastDead->verdictSince())));
+        tile.detail = tr("%1 is down").arg(tile.node);
     } else {
         if (dead > 0) {
             tile.detail = tr("%1 down", "nodes").arg(TextFormat::number(dead));
@@ -87,14 +89,9 @@ std::optional<OverviewTile> OverviewTiles::servers(const diagnosis::ClusterStatu
         return tile;
     }
     const std::size_t total = std::max(pool->expectedServers, pool->aliveServers);
-    const bool hasMajority = pool->aliveServers > total / 2;
     tile.value = formatShare(pool->aliveServers, total);
-    if (!hasMajority) {
-        tile.severity = diagnosis::Severity::Critical;
-    } else if (pool->aliveServers < total) {
-        tile.severity = diagnosis::Severity::Warning;
-    } else {
-        tile.severity = diagnosis::Severity::Info;
+    if (pool->aliveServers < total) {
+        tile.severity = problemSeverity(status);
     }
     tile.detail = tr("quorum requires %1").arg(total / 2 + 1);
     return tile;
@@ -115,21 +112,24 @@ OverviewTile OverviewTiles::memberViews(const diagnosis::ClusterStatus& status) 
         }
         tile.value = tr("%1 groups").arg(status.partitions.size());
         tile.detail = tr("%1 nodes", "sum of group sizes").arg(sizes.join(QLatin1String(" + ")));
-        tile.severity = diagnosis::Severity::Critical;
+        tile.severity = problemSeverity(status);
         return tile;
     }
     std::uint32_t views = 0;
+    bool isConsistent = status.headline.health != diagnosis::Health::Converging;
     for (const diagnosis::MemberStatus& member : status.members) {
         views = std::max(views, member.observerCount());
+        isConsistent &= member.verdict() != diagnosis::Verdict::Alive ||
+                        member.agreeingObserverCount() == member.observerCount();
     }
     tile.detail = views > 1 ? tr("%1 views compared").arg(TextFormat::number(views))
                             : tr("too few to compare");
     if (status.counts.disputed > 0) {
         tile.value = tr("%1 disputed", "nodes")
                          .arg(TextFormat::number(static_cast<qint64>(status.counts.disputed)));
-        tile.severity = diagnosis::Severity::Warning;
+        tile.severity = problemSeverity(status);
     } else if (views > 1) {
-        tile.value = status.undecidedUntil ? tr("Converging") : tr("Consistent");
+        tile.value = isConsistent ? tr("Consistent") : tr("Converging");
     }
     return tile;
 }

@@ -5,7 +5,6 @@
 #include <optional>
 
 #include "engine/recording/summary.h"
-#include "gui/models/common/wall_clock.h"
 
 namespace swimscope::gui {
 
@@ -27,8 +26,8 @@ class OverviewTiles {
     Q_DECLARE_TR_FUNCTIONS(OverviewTiles)
 
 public:
-    /// Counts the alive nodes among those that have not left.
-    static OverviewTile nodes(const diagnosis::ClusterStatus& status, const WallClock& clock);
+    /// Counts the alive nodes among those that have neither left nor been replaced.
+    static OverviewTile nodes(const diagnosis::ClusterStatus& status);
     static std::optional<OverviewTile> servers(const diagnosis::ClusterStatus& status);
     static OverviewTile memberViews(const diagnosis::ClusterStatus& status);
     /// Shows the last RTTs that were measured up to `time`.

@@ -1,9 +1,28 @@
 #include "gui/models/overview/wall_time_scale.h"
 
 #include <QDateTime>
+#include <algorithm>
 #include <cmath>
 
+#include "gui/models/common/axis.h"
+
 namespace swimscope::gui {
+namespace {
+
+/// Maximum length of one gap and of all gaps, relative to the observed time.
+constexpr double kMaxGapShare = 0.06;
+constexpr double kMaxTotalGapShare = 0.25;
+
+recording::TimeRange intersect(const recording::TimeRange& a, const recording::TimeRange& b) {
+    const recording::WallTime from = std::max(a.from, b.from);
+    return {from, std::max(from, std::min(a.until, b.until))};
+}
+
+double countMilliseconds(std::chrono::milliseconds length) {
+    return static_cast<double>(length.count());
+}
+
+}  // namespace
 
 std::vector<recording::TimeRange> findGaps(const std::vector<recording::TimeRange>& observed) {
     std::vector<recording::TimeRange> gaps;
@@ -15,27 +34,78 @@ std::vector<recording::TimeRange> findGaps(const std::vector<recording::TimeRang
     return gaps;
 }
 
+std::chrono::milliseconds measureObservedTime(const recording::TimeRange& range,
+                                              const std::vector<recording::TimeRange>& gaps) {
+    std::chrono::milliseconds length = range.length();
+    for (const recording::TimeRange& gap : gaps) {
+        length -= intersect(gap, range).length();
+    }
+    return length;
+}
+
+WallTimeScale::WallTimeScale(recording::TimeRange times, double leftX, double rightX,
+                             const std::vector<recording::TimeRange>& gaps)
+    : range(times), left(leftX), right(rightX), m_points{{times.from, 0}} {
+    const auto count = std::ranges::count_if(
+        gaps, [this](const recording::TimeRange& gap) { return overlaps(gap, range); });
+    const double maxGap =
+        countMilliseconds(measureObservedTime(range, gaps)) *
+        std::min(kMaxGapShare, kMaxTotalGapShare / static_cast<double>(count + 1));
+    const auto extendTo = [this](recording::WallTime time) {
+        const Point last = m_points.back();
+        m_points.push_back({time, last.offset + countMilliseconds(time - last.time)});
+    };
+    for (const recording::TimeRange& gap : gaps) {
+        const recording::TimeRange visible = intersect(gap, range);
+        if (maxGap > 0 && countMilliseconds(visible.length()) > maxGap) {
+            extendTo(visible.from);
+            m_points.push_back({visible.until, m_points.back().offset + maxGap});
+        }
+    }
+    extendTo(range.until);
+}
+
 double WallTimeScale::toX(recording::WallTime time) const {
-    return axis().toPixel(axis().clamp(toEpochSeconds(time)));
+    const auto after = std::ranges::upper_bound(m_points, time, {}, &Point::time);
+    if (after == m_points.begin() || after == m_points.end()) {
+        return after == m_points.end() ? right : left;
+    }
+    const Point& before = after[-1];
+    const double share = 1.0 * (time - before.time) / (after->time - before.time);
+    const double offset = std::lerp(before.offset, after->offset, share);
+    return Axis{0, m_points.back().offset, left, right}.toPixel(offset);
 }
 
 recording::WallTime WallTimeScale::toTime(double x) const {
-    return fromEpochTime(std::llround(1000 * axis().clamp(axis().toValue(x))));
+    const double offset = Axis{0, m_points.back().offset, left, right}.toValue(x);
+    const auto after = std::ranges::upper_bound(m_points, offset, {}, &Point::offset);
+    if (after == m_points.begin() || after == m_points.end()) {
+        return after == m_points.end() ? range.until : range.from;
+    }
+    const Point& before = after[-1];
+    const double share = (offset - before.offset) / (after->offset - before.offset);
+    return before.time +
+           std::chrono::round<std::chrono::milliseconds>((after->time - before.time) * share);
 }
 
 std::vector<WallTimeScale::Tick> WallTimeScale::ticks(double minDistance) const {
-    constexpr double kSecondsPerDay = 86400;
-    const double step = axis().clockTickStep(minDistance);
-    const int offset = QDateTime::fromMSecsSinceEpoch(toEpochTime(range.from)).offsetFromUtc();
+    const double step =
+        Axis{0, m_points.back().offset / 1000, left, right}.clockTickStep(minDistance);
+    const QDateTime start = QDateTime::fromMSecsSinceEpoch(toEpochTime(range.from));
+    const QLatin1String format(step < 60 ? "HH:mm:ss" : "HH:mm");
+    QDate date = start.date();
     std::vector<Tick> result;
-    for (const double seconds : axis().ticks(step, -offset)) {
-        const qint64 at = std::llround(seconds);
-        const QDateTime local = QDateTime::fromSecsSinceEpoch(at);
-        const bool showsDate = step >= kSecondsPerDay || local.time() == QTime(0, 0);
-        result.push_back({fromEpochTime(at * 1000),
-                          showsDate
-                              ? local.date().toString(Qt::ISODate)
-                              : local.toString(QLatin1String(step < 60 ? "HH:mm:ss" : "HH:mm"))});
+    for (std::size_t i = 0; i < m_points.size(); i += 2) {
+        const Axis part{toEpochSeconds(m_points[i].time), toEpochSeconds(m_points[i + 1].time)};
+        for (const double seconds : part.ticks(step, -start.offsetFromUtc())) {
+            const QDateTime local = QDateTime::fromSecsSinceEpoch(std::llround(seconds));
+            const recording::WallTime time = fromEpochTime(local.toMSecsSinceEpoch());
+            if (result.empty() || std::ceil(toX(time) - toX(result.back().time)) >= minDistance) {
+                const bool isNewDay = std::exchange(date, local.date()) != local.date();
+                result.push_back(
+                    {time, isNewDay ? date.toString(Qt::ISODate) : local.toString(format)});
+            }
+        }
     }
     return result;
 }

@@ -3,7 +3,6 @@
 #include <QString>
 #include <vector>
 
-#include "gui/models/common/axis.h"
 #include "gui/models/history/history_model.h"
 
 namespace swimscope::gui {
@@ -16,30 +15,47 @@ inline bool overlaps(const recording::TimeRange& a, const recording::TimeRange& 
 /// Returns the periods between the `observed` ones, which must be sorted.
 std::vector<recording::TimeRange> findGaps(const std::vector<recording::TimeRange>& observed);
 
+/// Returns the length of `range` without the `gaps`.
+std::chrono::milliseconds measureObservedTime(const recording::TimeRange& range,
+                                              const std::vector<recording::TimeRange>& gaps);
+
 inline double toEpochSeconds(recording::WallTime time) {
     return static_cast<double>(toEpochTime(time)) / 1000;
 }
 
-/// An Axis for recorded times, from the x coordinate `left` to `right`.
-struct WallTimeScale {
+/// Maps recorded times to the x coordinates from `left` to `right`. Long gaps are compressed, so
+/// that a few observed minutes remain readable next to a night without observation.
+class WallTimeScale {
+public:
     struct Tick {
         recording::WallTime time;
         QString label;
     };
 
-    recording::TimeRange range;
-    double left = 0;
-    double right = 1;
+    /// `gaps` must be sorted.
+    WallTimeScale(recording::TimeRange times = {}, double leftX = 0, double rightX = 1,
+                  const std::vector<recording::TimeRange>& gaps = {});
 
-    /// Returns the axis in seconds since the epoch.
-    Axis axis() const {
-        return {toEpochSeconds(range.from), toEpochSeconds(range.until), left, right};
-    }
     /// Both conversions clamp their result to the scale.
     double toX(recording::WallTime time) const;
     recording::WallTime toTime(double x) const;
-    /// Returns round local times that are at least `minDistance` pixels apart.
+    /// Returns round local times that are at least `minDistance` pixels apart. No tick is within a
+    /// compressed gap.
     std::vector<Tick> ticks(double minDistance) const;
+
+    recording::TimeRange range;
+    double left;
+    double right;
+
+private:
+    /// A corner of the piecewise linear mapping.
+    struct Point {
+        recording::WallTime time{};
+        /// Milliseconds since the start of the range, after compression.
+        double offset = 0;
+    };
+    /// The start of the range, both ends of each compressed gap, and the end of the range.
+    std::vector<Point> m_points;
 };
 
 }  // namespace swimscope::gui

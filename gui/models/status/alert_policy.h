@@ -7,70 +7,57 @@
 #include <map>
 #include <optional>
 
-#include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/finding.h"
 
 namespace swimscope::gui {
 
 /// A desktop notification, shown while the window is not active.
 struct Alert {
     diagnosis::Severity severity = diagnosis::Severity::Warning;
-    /// One line per new condition, most severe first; at most kMaxLines.
+    /// One line per finding, most severe first; at most kMaxLines.
     QStringList lines;
-    /// Identifies the condition on the first line: a findingKey(), or a fixed key for a condition
-    /// that is not a finding.
-    QString key;
+    /// The ID of the finding on the first line.
+    QString id;
 };
 
-/// Decides which desktop notifications to show and when. Only serious conditions that begin while
-/// the window is inactive cause an alert. Conditions that begin within a few seconds of each other
-/// share one alert, and each condition is reported only once. A condition that was present while
-/// the window was active causes no alert, because the user has already seen it. The class does not
-/// read a clock. The caller passes the time in milliseconds from any monotonic clock.
+/// Decides which desktop notifications to show and when. A finding causes an alert when it becomes
+/// an alarm, and another one if it becomes critical. Findings that begin within a few seconds share
+/// one alert. A finding causes no alert if it is restored, acknowledged or muted, or if the window
+/// was active in the meantime. Times are milliseconds from any monotonic clock.
 class AlertPolicy {
     Q_DECLARE_TR_FUNCTIONS(AlertPolicy)
 
 public:
     static constexpr int kMaxLines = 4;
-    /// Delay before an alert, so that related conditions are batched and brief ones are dropped.
+    /// Delay before an alert, so that related findings are batched and brief ones are dropped.
     static constexpr qint64 kBatchDelayMs = 3000;
     /// Minimum time between two alerts.
     static constexpr qint64 kMinIntervalMs = 10000;
-    /// If a condition disappears and then returns within this interval with an unchanged start
-    /// time, it is not reported again.
-    static constexpr qint64 kDedupWindowMs = 5 * 60 * 1000;
 
-    /// Returns an alert if one is due. Call on every status update and about once per second.
-    std::optional<Alert> evaluate(const diagnosis::ClusterStatus& status, qint64 now,
-                                  bool windowActive);
+    void handle(const diagnosis::FindingEvent& event, qint64 now);
+    /// Returns an alert if one is due. Call about once per second.
+    std::optional<Alert> evaluate(qint64 now, bool windowActive);
     /// Clears the alert history. Call when connecting to another cluster.
     void reset();
 
-    /// Mutes or unmutes the condition with the given findingKey(). Muting does not expire.
+    /// Mutes or unmutes the findings with the given makeMuteKey(). Muting does not expire.
     void mute(const QString& key, bool muted);
     bool isMuted(const QString& key) const { return m_mutedKeys.contains(key); }
     const QSet<QString>& mutedKeys() const { return m_mutedKeys; }
     void setMutedKeys(const QSet<QString>& keys) { m_mutedKeys = keys; }
 
 private:
-    struct Condition {
-        QString key;
-        diagnosis::Severity severity = diagnosis::Severity::Warning;
-        QString text;
-        /// Start time of the condition, if known. If the start time changes, the condition counts
-        /// as a new occurrence.
-        std::optional<base::Instant> since;
-    };
-    struct Occurrence {
-        std::optional<base::Instant> since;
-        qint64 first = 0;
-        qint64 last = 0;
-        bool notified = false;
+    struct Entry {
+        base::Shared<diagnosis::Finding> finding;
+        /// The highest severity that needs no further alert.
+        diagnosis::Severity reported = diagnosis::Severity::Info;
+        qint64 pendingSince = 0;
+
+        bool isPending() const { return finding->isAlarm() && finding->severity > reported; }
     };
 
-    static std::vector<Condition> collectConditions(const diagnosis::ClusterStatus& status);
-    void updateOccurrences(const std::vector<Condition>& conditions, qint64 now, bool windowActive);
-
-    std::map<QString, Occurrence> m_occurrences;
+    /// The unresolved findings by ID.
+    std::map<std::string, Entry> m_entries;
     QSet<QString> m_mutedKeys;
     std::optional<qint64> m_lastAlert;
 };

@@ -1,5 +1,6 @@
 #include "gui/models/status/cluster_headline.h"
 
+#include "engine/diagnosis/formatting.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 
@@ -19,38 +20,12 @@ DeadNodes findDeadNodes(const std::vector<std::string>& nodes,
     return dead;
 }
 
-ClusterHeadline::Level ClusterHeadline::level() const {
-    if (!isAvailable()) {
-        return Level::Unknown;
-    }
-    if (headline().healthy && !m_status->connectionLostSince) {
-        return Level::Healthy;
-    }
-    switch (headline().severity) {
-        case diagnosis::Severity::Critical:
-            return Level::Critical;
-        case diagnosis::Severity::Warning:
-            return Level::Warning;
-        case diagnosis::Severity::Info:
-            break;
-    }
-    return m_status->connectionLostSince ? Level::Warning : Level::Info;
+diagnosis::Health ClusterHeadline::health() const {
+    return isAvailable() ? headline().health : diagnosis::Health::Incomplete;
 }
 
-QString ClusterHeadline::levelLabel() const {
-    switch (level()) {
-        case Level::Critical:
-            return tr("Critical");
-        case Level::Warning:
-            return tr("Warning");
-        case Level::Info:
-            return tr("Info");
-        case Level::Healthy:
-            return tr("Healthy");
-        case Level::Unknown:
-            break;
-    }
-    return {};
+QString ClusterHeadline::healthLabel() const {
+    return translatePhrase(diagnosis::formatHealth(health()));
 }
 
 QString ClusterHeadline::text() const {
@@ -68,37 +43,17 @@ QString ClusterHeadline::timeText() const {
     if (m_ended) {
         return tr("as of %1").arg(TextFormat::shortTime(m_clock.wall));
     }
-    return headline().since && !headline().healthy
+    return headline().since && !headline().isHealthy()
                ? tr("since %1")
                      .arg(TextFormat::startTime(m_clock.toWallTime(*headline().since),
                                                 headline().isStartTimeEstimated))
                : QString();
 }
 
-QString ClusterHeadline::shortText() const {
-    const Level current = level();
-    if (current == Level::Unknown || current == Level::Healthy) {
-        return {};
-    }
-    const auto count = [](std::size_t number) { return static_cast<int>(number); };
-    if (m_status->connectionLostSince) {
-        return tr("connection lost");
-    }
-    if (m_status->partitions.size() > 1) {
-        return tr("partition with %n group(s)", nullptr, count(m_status->partitions.size()));
-    }
-    const diagnosis::VerdictCounts& counts = m_status->counts;
-    if (counts.dead > 0) {
-        return tr("%n dead", nullptr, count(counts.dead));
-    }
-    if (counts.suspect > 0) {
-        return tr("%n suspect", nullptr, count(counts.suspect));
-    }
-    if (counts.disputed > 0) {
-        return tr("%n disputed", nullptr, count(counts.disputed));
-    }
-    return current == Level::Info ? QString()
-                                  : tr("%n finding(s)", nullptr, count(m_status->findings.size()));
+QString ClusterHeadline::makeTitle(const QString& cluster) const {
+    return !isAvailable() || health() == diagnosis::Health::Healthy
+               ? cluster
+               : tr("%1: %2", "status and cluster name").arg(healthLabel(), cluster);
 }
 
 diagnosis::Headline::Page ClusterHeadline::targetPage() const {

@@ -27,25 +27,26 @@ class ClusterHeadline {
     Q_DECLARE_TR_FUNCTIONS(ClusterHeadline)
 
 public:
-    enum class Level { Unknown, Healthy, Info, Warning, Critical };
-
     ClusterHeadline() = default;
     ClusterHeadline(diagnosis::ClusterStatusRef status, WallClock clock)
         : m_status(std::move(status)), m_clock(clock) {}
 
     /// Returns false before the first status update and in sessions that run no diagnosis.
     bool isAvailable() const { return m_status && !m_status->headline.text.empty(); }
-    Level level() const;
-    /// Returns the translated name of level(), such as "Warning", to describe the status icon.
-    QString levelLabel() const;
+    /// Returns Incomplete if no headline is available.
+    diagnosis::Health health() const;
+    /// Returns the translated name of health(), such as "Warning".
+    QString healthLabel() const;
+    bool isAlarm() const { return isAvailable() && headline().isAlarm(); }
+    bool isAcknowledged() const { return isAvailable() && headline().isAcknowledged; }
     QString text() const;
     /// Marks the session as ended. The headline then describes the last known status.
     void markEnded() { m_ended = true; }
     /// Returns "since 03:12:05", or "as of 10:42:05" if the connection is lost or the session has
     /// ended. Empty if no time is known.
     QString timeText() const;
-    /// Returns a short form for the window title, such as "2 dead". Empty if there is no problem.
-    QString shortText() const;
+    /// Returns a title such as "Warning: prod", or only `cluster` if the cluster is healthy.
+    QString makeTitle(const QString& cluster) const;
     diagnosis::Headline::Page targetPage() const;
     QStringList affectedNodes() const;
     /// Returns the dead nodes among nodes(); none after the session has ended.

@@ -2,6 +2,7 @@
 
 #include <QDateTime>
 #include <algorithm>
+#include <set>
 #include <utility>
 #include <variant>
 
@@ -9,36 +10,35 @@
 #include "engine/diagnosis/headline.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
+#include "gui/models/overview/wall_time_scale.h"
 
 namespace swimscope::gui {
 
 namespace {
 
+constexpr std::size_t kMaxEndedFindings = 1000;
+
 QString isoTime(qint64 milliseconds) {
     return QDateTime::fromMSecsSinceEpoch(milliseconds).toUTC().toString(Qt::ISODate);
 }
 
-/// Returns true if both lists contain the same findings in the same order.
-bool hasSameRows(const std::vector<diagnosis::Finding>& a,
-                 const std::vector<diagnosis::Finding>& b) {
-    return std::equal(a.begin(), a.end(), b.begin(), b.end(), [](const auto& lhs, const auto& rhs) {
-        return lhs.cause == rhs.cause && lhs.subject == rhs.subject;
-    });
-}
-
 }  // namespace
 
-QString findingKey(const diagnosis::Finding& finding) {
+QString makeMuteKey(const diagnosis::Finding& finding) {
+    const QStringList culprits =
+        TextFormat::nodeNames(finding.nodes).mid(0, static_cast<qsizetype>(finding.culpritCount));
     return QLatin1String(diagnosis::causeName(finding.cause)) + QLatin1Char(' ') +
-           TextFormat::nodeName(finding.subject);
+           culprits.join(QLatin1Char(' '));
+}
+
+qint64 FindingsModel::Row::timeOf(const diagnosis::FindingStage& stage) const {
+    return since + std::chrono::floor<std::chrono::milliseconds>(stage.offset).count();
 }
 
 FindingsModel::FindingsModel(QObject* parent) : KeyedModel(parent) {}
 
 int FindingsModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() || !m_status
-               ? 0
-               : static_cast<int>(m_status->findings.size() + m_status->resolvedFindings.size());
+    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
 }
 
 int FindingsModel::columnCount(const QModelIndex& parent) const {
@@ -61,49 +61,62 @@ int FindingsModel::activeCount() const {
     return m_status ? static_cast<int>(m_status->findings.size()) : 0;
 }
 
-const diagnosis::Finding& FindingsModel::finding(int row) const {
-    const auto at = static_cast<std::size_t>(row);
-    const std::size_t numActive = m_status->findings.size();
-    return at < numActive ? m_status->findings[at] : m_status->resolvedFindings[at - numActive];
+QString FindingsModel::summarize(const Row& row) {
+    const diagnosis::Finding& finding = *row.finding;
+    const QString severity = severityLabel(finding.severity);
+    const QString since = TextFormat::startTime(row.since, finding.isStartTimeEstimated);
+    if (row.until != 0) {
+        return (row.isEndTimeEstimated ? tr("%1 · Resolved · %2 to at least %3")
+                                       : tr("%1 · Resolved · %2 to %3"))
+            .arg(severity, since, TextFormat::shortTime(row.until));
+    }
+    if (finding.state == diagnosis::FindingState::Recovering) {
+        return tr("%1 · Recovering · Started %2").arg(severity, since);
+    }
+    return (finding.isAcknowledged ? tr("%1 · Acknowledged · Started %2")
+                                   : tr("%1 · Active since %2"))
+        .arg(severity, since);
 }
 
 QVariant FindingsModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || index.row() >= rowCount()) {
         return {};
     }
-    const diagnosis::Finding& finding = this->finding(index.row());
+    const Row& row = m_rows[static_cast<std::size_t>(index.row())];
+    const diagnosis::Finding& finding = *row.finding;
     switch (role) {
         case Qt::DisplayRole:
             if (index.column() == Since) {
-                return TextFormat::startTime(m_clock.toWallTime(finding.since),
-                                             finding.isStartTimeEstimated);
+                return TextFormat::startTime(row.since, finding.isStartTimeEstimated);
             }
             return index.column() == Severity ? severityLabel(finding.severity)
                                               : translateCapitalized(finding.text);
-        case Qt::AccessibleTextRole: {
-            QString format = tr("%1: %2", "severity, finding");
-            if (finding.supersededBy) {
-                format = tr("%1 (superseded): %2");
-            } else if (finding.until) {
-                format = tr("%1 (resolved): %2");
-            }
-            return format.arg(severityLabel(finding.severity), translateCapitalized(finding.text));
-        }
+        case Qt::AccessibleTextRole:
+            return tr("%1: %2", "severity, finding")
+                .arg(summarize(row), translateCapitalized(finding.text));
         case SeverityRole:
             return static_cast<int>(finding.severity);
         case SinceRole:
-            return m_clock.toWallTime(finding.since);
-        case StartTimeEstimatedRole:
-            return finding.isStartTimeEstimated;
+            return row.since;
+        case DurationEstimatedRole:
+            return finding.isStartTimeEstimated || row.isEndTimeEstimated;
         case UntilRole:
-            return finding.until ? m_clock.toWallTime(*finding.until) : qint64(0);
-        case SupersededByRole:
-            return finding.supersededBy ? QString::fromLatin1(causeName(*finding.supersededBy))
-                                        : QString();
+            return row.until;
+        case SummaryRole:
+            return summarize(row);
+        case StageTimesRole:
+        case StageTextsRole: {
+            QStringList cells;
+            for (const diagnosis::FindingStage& stage : finding.stages) {
+                cells << (role == StageTimesRole ? TextFormat::shortTime(row.timeOf(stage))
+                                                 : translateCapitalized(stage.text));
+            }
+            return cells;
+        }
         case EvidenceRole:
             return translatePhrase(finding.evidence);
         case AdviceRole:
-            return translatePhrase(finding.advice);
+            return row.until != 0 ? QString() : translatePhrase(finding.advice);
         case NodesRole:
             return TextFormat::nodeNames(finding.nodes);
         case CandidatesRole:
@@ -111,15 +124,13 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
         case OccurrencesRole:
             return static_cast<int>(finding.occurrences);
         case DeadNodesRole:
-            return QVariant::fromValue(finding.until ? DeadNodes()
-                                                     : findDeadNodes(finding.nodes, *m_status));
-        case AcknowledgedRole:
-            return m_status->isAcknowledged(finding);
+            return QVariant::fromValue(row.until != 0 ? DeadNodes()
+                                                      : findDeadNodes(finding.nodes, *m_status));
         case IsConnectivityRole:
             return diagnosis::pageForCause(finding.cause) ==
                    diagnosis::Headline::Page::Connectivity;
-        case KeyRole:
-            return findingKey(finding);
+        case MuteKeyRole:
+            return makeMuteKey(finding);
         default:
             return {};
     }
@@ -133,32 +144,85 @@ QVariant FindingsModel::headerData(int section, Qt::Orientation orientation, int
 }
 
 void FindingsModel::apply(const std::vector<events::EventRecord>& reports) {
+    bool hasChanged = false;
     for (const events::EventRecord& report : reports) {
+        const WallClock clock = WallClock::fromEvent(report);
+        const auto* event = std::get_if<diagnosis::FindingEvent>(&report.event);
         if (const auto* update = std::get_if<events::StatusUpdated>(&report.event)) {
-            setStatus(report, update->status);
+            m_status = update->status;
+            m_clock = clock;
+            m_headline = {m_status, m_clock};
+            hasChanged = true;
+        } else if (event != nullptr && event->finding->until) {
+            const auto finding = std::make_shared<const diagnosis::Finding>(*event->finding);
+            m_ended.push_front({finding, clock.toWallTime(finding->since),
+                                clock.toWallTime(*finding->until), finding->isEndTimeEstimated});
+            m_ended.resize(std::min(m_ended.size(), kMaxEndedFindings));
+            hasChanged = true;
         }
+    }
+    if (hasChanged) {
+        updateRows();
+        Q_EMIT statusUpdated();
     }
 }
 
-void FindingsModel::setStatus(const events::EventRecord& report,
-                              diagnosis::ClusterStatusRef status) {
-    const auto update = [&] {
-        m_status = std::move(status);
-        m_clock = WallClock::fromEvent(report);
-        m_headline = {m_status, m_clock};
-    };
-    if (m_status && hasSameRows(status->findings, m_status->findings) &&
-        hasSameRows(status->resolvedFindings, m_status->resolvedFindings)) {
-        update();
-        if (rowCount() > 0) {
-            Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
+void FindingsModel::setHistory(const HistoryModel& history) {
+    m_summary = history.summary();
+    m_range = history.listedRange();
+    m_cursor = history.cursor().value_or(recording::WallTime::max());
+    updateRows();
+}
+
+std::vector<FindingsModel::Row> FindingsModel::collectRows() const {
+    std::vector<Row> rows;
+    std::set<std::string_view> ids;
+    if (m_status) {
+        for (const diagnosis::Finding& finding : m_status->findings) {
+            ids.insert(finding.id);
+            rows.push_back({{m_status, &finding}, m_clock.toWallTime(finding.since)});
         }
-    } else {
+    }
+    const auto addEnded = [&](const Row& row) {
+        const recording::TimeRange time{fromEpochTime(row.since), fromEpochTime(row.until)};
+        if (row.until != 0 && time.until <= m_cursor && overlaps(time, m_range) &&
+            ids.insert(row.finding->id).second) {
+            rows.push_back(row);
+        }
+    };
+    std::ranges::for_each(m_ended, addEnded);
+    for (const recording::FindingSpan& span : m_summary->findings) {
+        // Before the first status, an unresolved finding may still be restored.
+        if (span.isResolved || m_status) {
+            addEnded({{m_summary, &span.finding},
+                      toEpochTime(span.time.from),
+                      toEpochTime(span.time.until),
+                      !span.isEndObserved()});
+        }
+    }
+    std::ranges::stable_sort(rows.begin() + activeCount(), rows.end(), std::greater(), &Row::since);
+    return rows;
+}
+
+void FindingsModel::updateRows() {
+    std::vector<Row> rows = collectRows();
+    const auto update = [&] { m_rows = std::move(rows); };
+    // The title and the state determine the height of a row.
+    const auto hasSameLayout = [](const Row& a, const Row& b) {
+        return a.finding->id == b.finding->id && a.finding->text == b.finding->text &&
+               a.finding->state == b.finding->state &&
+               a.finding->isAcknowledged == b.finding->isAcknowledged &&
+               (a.until == 0) == (b.until == 0);
+    };
+    if (!std::ranges::equal(rows, m_rows, hasSameLayout)) {
         changeRows(
             update, [this](int row) { return keyAt(row); },
             [this](const QString& key) { return findRow(key); });
+    } else if (!rows.empty()) {
+        update();
+        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
     }
-    Q_EMIT statusUpdated();
+    Q_EMIT rowsUpdated();
 }
 
 void FindingsModel::markEnded() {
@@ -171,7 +235,10 @@ void FindingsModel::clear() {
     m_status = nullptr;
     m_headline = {};
     m_clock = {};
+    m_ended.clear();
+    m_rows.clear();
     endResetModel();
+    Q_EMIT rowsUpdated();
     Q_EMIT statusUpdated();
 }
 
@@ -179,19 +246,17 @@ int FindingsModel::countBySeverity(diagnosis::Severity severity) const {
     if (!m_status) {
         return 0;
     }
-    return static_cast<int>(
-        std::count_if(m_status->findings.begin(), m_status->findings.end(),
-                      [severity](const auto& finding) { return finding.severity == severity; }));
+    return static_cast<int>(std::count_if(
+        m_status->findings.begin(), m_status->findings.end(), [severity](const auto& finding) {
+            return finding.severity == severity && finding.state == diagnosis::FindingState::Active;
+        }));
 }
 
 QString FindingsModel::keyAt(int row) const {
     if (row < 0 || row >= rowCount()) {
         return {};
     }
-    const diagnosis::Finding& item = finding(row);
-    const QString key = findingKey(item);
-    return item.until ? key + QStringLiteral(" %1").arg(item.since.time_since_epoch().count())
-                      : key;
+    return TextFormat::nodeName(m_rows[static_cast<std::size_t>(row)].finding->id);
 }
 
 int FindingsModel::findRow(const QString& key) const {
@@ -204,18 +269,20 @@ int FindingsModel::findRow(const QString& key) const {
 }
 
 QString FindingsModel::toPlainText(int row) const {
-    const diagnosis::Finding& item = finding(row);
+    const Row& entry = m_rows[static_cast<std::size_t>(row)];
+    const diagnosis::Finding& item = *entry.finding;
     QString text =
         QStringLiteral("[%1] %2\nsince %3%4\n")
             .arg(QLatin1String(diagnosis::severityName(item.severity)), englishText(item.text),
                  item.isStartTimeEstimated ? QStringLiteral("before ") : QString(),
-                 isoTime(m_clock.toWallTime(item.since)));
-    if (item.until) {
-        text += QStringLiteral("until %1\n").arg(isoTime(m_clock.toWallTime(*item.until)));
+                 isoTime(entry.since));
+    if (entry.until != 0) {
+        text += QLatin1String(entry.isEndTimeEstimated ? "until at least %1\n" : "until %1\n")
+                    .arg(isoTime(entry.until));
     }
-    if (item.supersededBy) {
+    for (const diagnosis::FindingStage& stage : item.stages) {
         text +=
-            QStringLiteral("superseded by %1\n").arg(QLatin1String(causeName(*item.supersededBy)));
+            QStringLiteral("%1  %2\n").arg(isoTime(entry.timeOf(stage)), englishText(stage.text));
     }
     if (item.occurrences > 1) {
         text += QStringLiteral("%1 occurrences\n").arg(item.occurrences);
@@ -230,33 +297,30 @@ QString FindingsModel::toPlainText(int row) const {
 }
 
 ExportTable FindingsModel::exportRows(const QList<int>& rows) const {
-    using diagnosis::Finding;
-    const auto at = [clock = m_clock](base::Instant instant) {
-        return makeTimeCell(clock.toWallTime(instant));
-    };
-    std::vector<Finding> findings;
+    std::vector<Row> findings;
     for (const int row : rows) {
-        findings.push_back(finding(row));
+        findings.push_back(m_rows[static_cast<std::size_t>(row)]);
     }
-    const std::vector<ExportField<Finding>> fields{
-        {"cause", [](const Finding& f) { return causeName(f.cause); }},
-        {"severity", [](const Finding& f) { return severityName(f.severity); }},
-        {"subject", [](const Finding& f) { return makeTextCell(TextFormat::nodeName(f.subject)); }},
-        {"text", [](const Finding& f) { return englishText(f.text); }},
-        {"evidence", [](const Finding& f) { return englishText(f.evidence); }},
-        {"advice", [](const Finding& f) { return englishText(f.advice); }},
-        {"nodes", [](const Finding& f) { return TextFormat::nodeNames(f.nodes); }},
-        {"since", [at](const Finding& f) { return at(f.since); }},
-        {"sinceBefore", [](const Finding& f) { return f.isStartTimeEstimated; }},
-        {"until", [at](const Finding& f) { return f.until ? at(*f.until) : QVariant(); }},
-        {"candidates",
-         [](const Finding& f) { return englishText(formatCandidates(f.candidates)); }},
-        {"occurrences", [](const Finding& f) { return static_cast<int>(f.occurrences); }},
-        {"supersededBy",
-         [](const Finding& f) {
-             return f.supersededBy ? QVariant(QString::fromLatin1(causeName(*f.supersededBy)))
-                                   : QVariant();
+    const std::vector<ExportField<Row>> fields{
+        {"id", [](const Row& r) { return TextFormat::nodeName(r.finding->id); }},
+        {"state",
+         [](const Row& r) {
+             return findingStateName(r.until != 0 ? diagnosis::FindingState::Resolved
+                                                  : r.finding->state);
          }},
+        {"cause", [](const Row& r) { return causeName(r.finding->cause); }},
+        {"severity", [](const Row& r) { return severityName(r.finding->severity); }},
+        {"text", [](const Row& r) { return englishText(r.finding->text); }},
+        {"evidence", [](const Row& r) { return englishText(r.finding->evidence); }},
+        {"advice", [](const Row& r) { return englishText(r.finding->advice); }},
+        {"nodes", [](const Row& r) { return TextFormat::nodeNames(r.finding->nodes); }},
+        {"since", [](const Row& r) { return makeTimeCell(r.since); }},
+        {"sinceBefore", [](const Row& r) { return r.finding->isStartTimeEstimated; }},
+        {"until", [](const Row& r) { return makeTimeCell(r.until); }},
+        {"untilAtLeast", [](const Row& r) { return r.isEndTimeEstimated; }},
+        {"candidates",
+         [](const Row& r) { return englishText(formatCandidates(r.finding->candidates)); }},
+        {"occurrences", [](const Row& r) { return static_cast<int>(r.finding->occurrences); }},
     };
     return makeExportTable(QStringLiteral("findings"), fields, std::move(findings));
 }

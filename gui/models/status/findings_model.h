@@ -1,31 +1,37 @@
 #pragma once
 
 #include <QAbstractTableModel>
+#include <deque>
 #include <vector>
 
 #include "engine/events/event_record.h"
 #include "gui/models/common/keyed_model.h"
 #include "gui/models/export/export_table.h"
+#include "gui/models/history/history_model.h"
 #include "gui/models/status/cluster_headline.h"
 
 namespace swimscope::gui {
 
-/// Table of findings, plus the cluster headline. Active findings come first, most severe first,
-/// followed by resolved findings, most recent first. A row's key is stable while the finding is
-/// active.
+/// Table of findings, plus the cluster headline. The active and recovering findings of the
+/// displayed instant come first, in the order of the status. The findings of the history's range
+/// that had ended by then follow, most recent first. A row's key is the finding's ID.
 class FindingsModel final : public KeyedModel<QAbstractTableModel> {
     Q_OBJECT
 
 public:
     enum Column { Severity, Text, Since, ColumnCount };
-    /// Times are in milliseconds since the epoch. UntilRole is 0 while the finding is active.
+    /// Times are in milliseconds since the epoch. UntilRole is 0 until the finding is resolved.
     enum Role {
         SeverityRole = Qt::UserRole + 1,
         SinceRole,
-        StartTimeEstimatedRole,
+        /// bool: the start or the end was not observed.
+        DurationEstimatedRole,
         UntilRole,
-        /// QString: the code in Finding::supersededBy, or an empty string.
-        SupersededByRole,
+        /// QString: the severity, the state and the period in one line.
+        SummaryRole,
+        /// QStringList: the time of each stage, and its text.
+        StageTimesRole,
+        StageTextsRole,
         EvidenceRole,
         AdviceRole,
         NodesRole,
@@ -35,13 +41,11 @@ public:
         OccurrencesRole,
         /// DeadNodes: the dead nodes that an active finding names.
         DeadNodesRole,
-        /// See ClusterStatus::isAcknowledged().
-        AcknowledgedRole,
         /// bool: the finding is about links between nodes, which only a connectivity measurement
         /// reveals.
         IsConnectivityRole,
-        /// QString: the findingKey(), which stays the same if the finding recurs.
-        KeyRole
+        /// QString: see makeMuteKey().
+        MuteKeyRole
     };
 
     explicit FindingsModel(QObject* parent = nullptr);
@@ -51,16 +55,19 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
     void apply(const std::vector<events::EventRecord>& reports);
+    /// Takes the resolved findings, the range and the cursor from `history`.
+    void setHistory(const HistoryModel& history);
+    /// Prepares for the events of another instant. The selection stays.
+    void beginJump() { m_ended.clear(); }
     void clear();
     const ClusterHeadline& headline() const { return m_headline; }
     /// Returns the latest status, or null before the first update.
     const diagnosis::ClusterStatusRef& status() const { return m_status; }
-    /// Returns the number of active findings, which occupy the first rows.
+    /// Returns the number of active and recovering findings, which occupy the first rows.
     int activeCount() const;
     /// Returns the number of active findings with the given severity.
     int countBySeverity(diagnosis::Severity severity) const;
-    /// Returns the row's key: cause and subject, plus the start time for a resolved finding. Empty
-    /// if `row` is out of range.
+    /// Returns the ID of the row's finding, or an empty string if `row` is out of range.
     QString keyAt(int row) const;
     /// Returns the row with the given key, or -1 if there is none.
     int findRow(const QString& key) const;
@@ -69,28 +76,45 @@ public:
     /// Returns the time of the latest status update in milliseconds since the epoch, or 0 before
     /// the first.
     qint64 updatedAt() const { return m_clock.wall; }
-    /// Returns the clock that converts the instants of status().
-    const WallClock& clock() const { return m_clock; }
-    /// Formats a finding for pasting into a ticket: title, evidence and advice, with UTC times.
+    /// Formats a finding for pasting into a ticket: title, stages, evidence and advice, in UTC.
     QString toPlainText(int row) const;
     ExportTable exportRows(const QList<int>& rows) const;
     /// Returns the translated name of a severity.
     static QString severityLabel(diagnosis::Severity severity);
 
 Q_SIGNALS:
-    /// Emitted when the headline or the findings may have changed.
+    /// Emitted when the headline may have changed.
     void statusUpdated();
+    /// Emitted when the rows or the status may have changed.
+    void rowsUpdated();
 
 private:
-    void setStatus(const events::EventRecord& report, diagnosis::ClusterStatusRef status);
-    const diagnosis::Finding& finding(int row) const;
+    struct Row {
+        std::shared_ptr<const diagnosis::Finding> finding;
+        /// See Role.
+        qint64 since = 0;
+        qint64 until = 0;
+        bool isEndTimeEstimated = false;
 
+        qint64 timeOf(const diagnosis::FindingStage& stage) const;
+    };
+
+    std::vector<Row> collectRows() const;
+    void updateRows();
+    static QString summarize(const Row& row);
+
+    std::vector<Row> m_rows;
+    /// The findings that ended last, most recent first. The history has them only after a delay.
+    std::deque<Row> m_ended;
+    HistoryModel::SummaryRef m_summary = std::make_shared<const recording::Summary>();
+    recording::TimeRange m_range{recording::WallTime::min(), recording::WallTime::max()};
+    recording::WallTime m_cursor = recording::WallTime::max();
     diagnosis::ClusterStatusRef m_status;
     WallClock m_clock;
     ClusterHeadline m_headline;
 };
 
-/// Returns the cause and subject of a finding, which together identify it.
-QString findingKey(const diagnosis::Finding& finding);
+/// Returns the cause and the culprits of a finding, which stay the same if the fault recurs.
+QString makeMuteKey(const diagnosis::Finding& finding);
 
 }  // namespace swimscope::gui

@@ -15,7 +15,6 @@ QString SessionClock::replayReason() const {
 
 void SessionClock::start() {
     m_endTime.reset();
-    m_startTime = liveTime();
 }
 
 void SessionClock::stop() {

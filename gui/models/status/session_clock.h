@@ -16,8 +16,6 @@ public:
     qint64 now() const { return m_replayTime ? *m_replayTime : liveTime(); }
     /// Returns the current time, or the end time of an ended session.
     qint64 liveTime() const;
-    /// Returns when the session started, or 0 before the first session.
-    qint64 startTime() const { return m_startTime; }
     bool isReplaying() const { return m_replayTime.has_value(); }
     /// Returns why commands that act on the cluster are disabled during a replay, or else an empty
     /// string.
@@ -32,7 +30,6 @@ Q_SIGNALS:
     void replayingChanged();
 
 private:
-    qint64 m_startTime = 0;
     std::optional<qint64> m_endTime;
     std::optional<qint64> m_replayTime;
 };

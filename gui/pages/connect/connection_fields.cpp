@@ -126,6 +126,13 @@ ParseResult<std::optional<base::Duration>> parseHours(const QString& text) {
     return {std::chrono::seconds(qRound64(hours * 3600)), {}};
 }
 
+ParseResult<quint32> parseNodeCount(const QString& text) {
+    if (text.toInt() <= 0 && !text.trimmed().isEmpty()) {
+        return {0, ConnectionFields::tr("Invalid node count: expected a positive whole number")};
+    }
+    return {text.toUInt(), {}};
+}
+
 QString formatHours(base::Duration duration) {
     return QString::number(base::toSeconds(duration) / 3600);
 }

@@ -35,6 +35,8 @@ QString formatTags(const QMap<QString, QString>& tags);
 /// value.
 ParseResult<std::optional<base::Duration>> parseHours(const QString& text);
 QString formatHours(base::Duration duration);
+/// Returns 0 for an empty text.
+ParseResult<quint32> parseNodeCount(const QString& text);
 QString validateLabel(const QString& text);
 QString validateName(const QString& text);
 QString validateMeta(const QString& text);

@@ -69,8 +69,9 @@ QString describeCommand(const RemoteCommand& via) {
 }
 
 bool hasAdvancedSettings(const ConnectionSettings& settings) {
-    return settings.timing != QLatin1String("lan") || !settings.bind.isEmpty() ||
-           !settings.advertise.isEmpty() || !settings.tags.isEmpty() || !settings.meta.isEmpty();
+    return settings.expectedNodes > 0 || settings.timing != QLatin1String("lan") ||
+           !settings.bind.isEmpty() || !settings.advertise.isEmpty() || !settings.tags.isEmpty() ||
+           !settings.meta.isEmpty();
 }
 
 }  // namespace
@@ -205,6 +206,7 @@ void ConnectionForm::addKeyControls() {
 void ConnectionForm::addAdvancedSection() {
     m_advanced = makeButton(this, QStringLiteral("advancedButton"), "link");
     m_form->addWidget(m_advanced, m_form->rowCount(), 1, Qt::AlignLeft);
+    addField(Field::ExpectedNodes, QStringLiteral("expectedNodes"));
     m_timing = addChoice(QStringLiteral("timing"),
                          {QStringLiteral("lan"), QStringLiteral("wan"), QStringLiteral("local")});
     addField(Field::Bind, QStringLiteral("bind"));
@@ -228,8 +230,9 @@ void ConnectionForm::updateRows(bool showsAdvanced) {
     setRowsVisible({Field::Seeds, Field::Name, Field::Label, Field::Keys}, !attaches);
     setRowsVisible({Field::RemoteKeyFile},
                    !attaches && !lineEdit(Field::Via).text().trimmed().isEmpty());
-    setRowsVisible({Field::Bind, Field::Advertise, Field::Tags, Field::Metadata},
-                   !attaches && showsAdvanced);
+    setRowsVisible(
+        {Field::ExpectedNodes, Field::Bind, Field::Advertise, Field::Tags, Field::Metadata},
+        !attaches && showsAdvanced);
     m_app.label->setVisible(!attaches);
     m_app.box->setVisible(!attaches);
     m_advanced->setVisible(!attaches);
@@ -255,6 +258,8 @@ void ConnectionForm::loadProfile(const ClusterProfile& profile) {
     lineEdit(Field::Seeds).setText(settings.seeds.join(QStringLiteral(", ")));
     lineEdit(Field::Name).setText(settings.name);
     lineEdit(Field::Label).setText(settings.label);
+    lineEdit(Field::ExpectedNodes)
+        .setText(settings.expectedNodes > 0 ? QString::number(settings.expectedNodes) : QString());
     lineEdit(Field::Bind).setText(settings.bind);
     lineEdit(Field::Advertise).setText(settings.advertise);
     lineEdit(Field::Tags).setText(formatTags(settings.tags));
@@ -331,6 +336,7 @@ ConnectionSettings ConnectionForm::settings() const {
     }
     settings.seeds = parseSeeds(lineEdit(Field::Seeds).text()).value;
     settings.name = lineEdit(Field::Name).text().trimmed();
+    settings.expectedNodes = parseNodeCount(lineEdit(Field::ExpectedNodes).text()).value;
     settings.bind = lineEdit(Field::Bind).text().trimmed();
     settings.advertise = lineEdit(Field::Advertise).text().trimmed();
     settings.label = lineEdit(Field::Label).text();
@@ -399,6 +405,8 @@ void ConnectionForm::validate() {
                                        .arg(QCoreApplication::applicationVersion())
                                  : QString();
     bool advancedValid = setFieldStatus(Field::Bind, validateBind(lineEdit(Field::Bind).text()));
+    advancedValid &= setFieldStatus(Field::ExpectedNodes,
+                                    parseNodeCount(lineEdit(Field::ExpectedNodes).text()).error);
     advancedValid &=
         setFieldStatus(Field::Advertise, validateAdvertise(lineEdit(Field::Advertise).text()));
     advancedValid &=
@@ -465,6 +473,7 @@ void ConnectionForm::labelFields() {
     setTexts(Field::Name, tr("Node name"), {});
     setTexts(Field::Label, tr("Label"), tr("None"));
     setTexts(Field::Keys, tr("Keys"), tr("None"));
+    setTexts(Field::ExpectedNodes, tr("Expected nodes"), tr("Warn if fewer are alive (optional)"));
     setTexts(Field::Bind, tr("Bind"), QStringLiteral("0.0.0.0:7946"));
     setTexts(Field::Advertise, tr("Advertise"), tr("Derived from the bind address"));
     setTexts(Field::Tags, tr("Tags"), tr("key=value (space-separated)"));

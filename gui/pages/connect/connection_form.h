@@ -28,6 +28,7 @@ public:
         Name,
         Label,
         Keys,
+        ExpectedNodes,
         Bind,
         Advertise,
         Tags,
@@ -116,7 +117,7 @@ private:
     QGridLayout* m_form;
     ProfileInfoFields m_profileInfo;
     ModeSelector* m_modeSelector;
-    std::array<Row, 13> m_fields;
+    std::array<Row, 14> m_fields;
     QLabel* m_keyringWarning;
     Choice m_app;
     /// The application protocol that the user selected last. It is stored so that the choice

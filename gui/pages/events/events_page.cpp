@@ -99,11 +99,11 @@ EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : TablePage(parent
 
     connect(m_filter, &FilterBar::filterChanged, this,
             [this](const QString& text) { m_filter->setError(m_model.setFilter(text)); });
-    connect(&model, &QAbstractItemModel::layoutChanged, this, [this] {
+    connect(&model, &QAbstractItemModel::layoutChanged, this, &EventsPage::refresh);
+    connect(&model, &EventLogModel::filterChanged, this, [this] {
         if (m_table->currentIndex().isValid()) {
             m_table->scrollTo(m_table->currentIndex());
         }
-        refresh();
     });
     connect(m_filter, &FilterBar::escapePressed, m_table, qOverload<>(&QWidget::setFocus));
     connect(&model, &QAbstractItemModel::rowsAboutToBeInserted, this,
@@ -211,7 +211,8 @@ void EventsPage::refresh() {
                                              : tr("%1 of the last %n event(s)", nullptr, total))
                                    .arg(visibleCount));
     }
-    m_empty->setText(total == 0 ? tr("No events yet.") : tr("No events match the filter."));
+    m_empty->setText(total == 0 ? tr("No events yet.")
+                                : tr("No events match the filter and the time range."));
     m_empty->setVisible(visibleCount == 0);
     m_newEventsButton->setText(tr("%n new", nullptr, m_unseen));
     m_newEventsButton->setAccessibleName(tr("Scroll to the latest event"));

@@ -18,14 +18,31 @@ QString formatBulletList(const QStringList& lines) {
                            : QStringLiteral("•  ") + lines.join(QStringLiteral("\n•  "));
 }
 
+/// Returns an HTML table, or an empty string if the finding has no stages.
+QString formatStages(const QModelIndex& finding) {
+    const QStringList times = finding.data(FindingsModel::StageTimesRole).toStringList();
+    const QStringList texts = finding.data(FindingsModel::StageTextsRole).toStringList();
+    QString rows;
+    for (qsizetype i = 0; i < times.size(); ++i) {
+        rows += QStringLiteral("<tr><td style='white-space:pre'>%1   </td><td>%2</td></tr>")
+                    .arg(times[i], texts[i].toHtmlEscaped());
+    }
+    return rows.isEmpty() ? rows : QStringLiteral("<table cellspacing='0'>%1</table>").arg(rows);
+}
+
 /// Creates a widget with a heading and a paragraph, and returns the paragraph.
-QLabel* makeCandidatesSection(QWidget* parent) {
-    auto* section = makeWidget<QWidget>(parent, QStringLiteral("candidatesSection"));
-    QLabel* title = makeLabel(section, QStringLiteral("candidatesTitle"), FontRole::Heading);
-    title->setText(FindingCard::tr("Possible causes"));
-    QLabel* list = makeParagraph(section, QStringLiteral("findingCandidates"));
-    makeColumnLayout(section, {title, list}, {.margins = {0, 12, 0, 0}, .spacing = 6});
-    return list;
+QLabel* makeCardSection(QWidget* parent, const QString& name, const QString& heading) {
+    auto* section = makeWidget<QWidget>(parent, name + QStringLiteral("Section"));
+    QLabel* title = makeLabel(section, name + QStringLiteral("Title"), FontRole::Heading);
+    title->setText(heading);
+    QLabel* text = makeParagraph(section, name);
+    makeColumnLayout(section, {title, text}, {.margins = {0, 10, 0, 0}, .spacing = 6});
+    return text;
+}
+
+void setSectionText(QLabel& paragraph, const QString& text) {
+    paragraph.setText(text);
+    paragraph.parentWidget()->setVisible(!text.isEmpty());
 }
 
 }  // namespace
@@ -45,18 +62,17 @@ QWidget* FindingCard::makeBody() {
     m_glyph = new GlyphLabel(Glyph::Info, 20, body);
     m_title = makeParagraph(body, QStringLiteral("findingTitle"), FontRole::Page);
     m_since = makeParagraph(body, QStringLiteral("findingSince"), FontRole::Small, "secondary");
-    m_evidenceTitle = makeLabel(body, QStringLiteral("evidenceTitle"), FontRole::Heading);
-    m_evidenceTitle->setText(tr("Evidence"));
-    m_evidence = makeParagraph(body, QStringLiteral("findingEvidence"));
-    m_candidates = makeCandidatesSection(body);
-    m_adviceTitle = makeLabel(body, QStringLiteral("adviceTitle"), FontRole::Heading);
-    m_adviceTitle->setText(tr("Recommended action"));
-    m_advice = makeParagraph(body, QStringLiteral("findingAdvice"));
+    m_advice = makeCardSection(body, QStringLiteral("findingAdvice"), tr("Recommended action"));
+    m_stages = makeCardSection(body, QStringLiteral("findingStages"), tr("Stages"));
+    m_stages->setTextFormat(Qt::RichText);
+    m_evidence = makeCardSection(body, QStringLiteral("findingEvidence"), tr("Evidence"));
+    m_candidates =
+        makeCardSection(body, QStringLiteral("findingCandidates"), tr("Possible causes"));
     m_acknowledge = makeButton(body, QStringLiteral("findingAcknowledge"));
     connect(m_acknowledge, &QPushButton::clicked, this, [this] {
         Q_EMIT acknowledgeRequested(QStringList(m_deadNodes.names), !m_deadNodes.acknowledged);
     });
-    for (QLabel* label : {m_title, m_evidence, m_candidates, m_advice}) {
+    for (QLabel* label : {m_title, m_stages, m_evidence, m_candidates, m_advice}) {
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
     QPushButton* start = makeButton(body, QStringLiteral("findingStart"), "link");
@@ -68,14 +84,11 @@ QWidget* FindingCard::makeBody() {
                      {header,
                       m_since,
                       {start, 0, Qt::AlignLeft},
-                      Spacing{4},
-                      m_evidenceTitle,
-                      m_evidence,
-                      m_candidates->parentWidget(),
-                      Spacing{12},
-                      m_adviceTitle,
-                      m_advice,
+                      m_advice->parentWidget(),
                       {m_acknowledge, 0, Qt::AlignLeft},
+                      m_stages->parentWidget(),
+                      m_evidence->parentWidget(),
+                      m_candidates->parentWidget(),
                       Stretch{}},
                      {.margins = {20, 16, 20, 16}, .spacing = 6});
     return body;
@@ -117,38 +130,24 @@ QWidget* FindingCard::makeFooter() {
 void FindingCard::showFinding(const QModelIndex& finding, qint64 now) {
     const qint64 since = finding.data(FindingsModel::SinceRole).toLongLong();
     const qint64 until = finding.data(FindingsModel::UntilRole).toLongLong();
-    const bool before = finding.data(FindingsModel::StartTimeEstimatedRole).toBool();
-    const QString start = TextFormat::startTime(since, before);
     const auto severity =
         static_cast<diagnosis::Severity>(finding.data(FindingsModel::SeverityRole).toInt());
     m_glyph->setGlyph(severityGlyph(severity));
     m_title->setText(finding.data().toString());
-    const QString severityText = FindingsModel::severityLabel(severity);
-    const QString successor = finding.data(FindingsModel::SupersededByRole).toString();
-    if (!successor.isEmpty()) {
-        m_since->setText(tr("%1 · Superseded by %2 at %3 · Started %4")
-                             .arg(severityText, successor, TextFormat::shortTime(until), start));
-    } else if (until == 0) {
-        m_since->setText(tr("%1 · Active since %2 (%3)")
-                             .arg(severityText, start, TextFormat::age(now - since, before)));
-    } else {
-        m_since->setText(tr("%1 · Resolved · Started %2, ended %3 (%4)")
-                             .arg(severityText, start, TextFormat::shortTime(until),
-                                  TextFormat::age(until - since, before)));
-    }
+    const QString length =
+        TextFormat::age((until != 0 ? until : now) - since,
+                        finding.data(FindingsModel::DurationEstimatedRole).toBool());
+    m_since->setText(tr("%1 (%2)", "period and duration")
+                         .arg(finding.data(FindingsModel::SummaryRole).toString(), length));
     if (const int count = finding.data(FindingsModel::OccurrencesRole).toInt(); count > 1) {
         m_since->setText(tr("%1 · %n occurrence(s)", nullptr, count).arg(m_since->text()));
     }
-    const QStringList candidates = finding.data(FindingsModel::CandidatesRole).toStringList();
-    m_candidates->setText(formatBulletList(candidates));
-    m_candidates->parentWidget()->setVisible(!candidates.isEmpty());
-    const QStringList evidence = finding.data(FindingsModel::EvidenceRole).toStringList();
-    m_evidence->setText(formatBulletList(evidence));
-    m_evidenceTitle->setVisible(!evidence.isEmpty());
-    m_advice->setText(finding.data(FindingsModel::AdviceRole).toString());
-    // A resolved finding needs no advice.
-    m_advice->setVisible(until == 0 && !m_advice->text().isEmpty());
-    m_adviceTitle->setVisible(until == 0 && !m_advice->text().isEmpty());
+    setSectionText(*m_advice, finding.data(FindingsModel::AdviceRole).toString());
+    setSectionText(*m_stages, formatStages(finding));
+    setSectionText(*m_evidence,
+                   formatBulletList(finding.data(FindingsModel::EvidenceRole).toStringList()));
+    setSectionText(*m_candidates,
+                   formatBulletList(finding.data(FindingsModel::CandidatesRole).toStringList()));
     m_nodes = finding.data(FindingsModel::NodesRole).toStringList();
     // Some findings do not refer to a specific node.
     m_show->setVisible(!m_nodes.isEmpty());

@@ -12,8 +12,8 @@ namespace swimscope::gui {
 
 class GlyphLabel;
 
-/// Shows the details of one finding (title, start time, evidence, candidates and advice) with its
-/// action buttons.
+/// Shows the details of one finding (title, state, advice, stages, evidence and candidates) with
+/// its action buttons.
 class FindingCard final : public QFrame {
     Q_OBJECT
 
@@ -48,10 +48,9 @@ private:
     GlyphLabel* m_glyph;
     QLabel* m_title;
     QLabel* m_since;
-    QLabel* m_evidenceTitle;
+    QLabel* m_stages;
     QLabel* m_evidence;
     QLabel* m_candidates;
-    QLabel* m_adviceTitle;
     QLabel* m_advice;
     QPushButton* m_show;
     QPushButton* m_recheckButton;

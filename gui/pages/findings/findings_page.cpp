@@ -70,49 +70,30 @@ public:
                           index.data().toString());
         painter->setFont(fontForRole(FontRole::Small));
         painter->setPen(resolved ? theme().text3 : theme().text2);
-        painter->drawText(text, Qt::AlignLeft | Qt::AlignBottom, formatSubtitle(index));
+        painter->drawText(text, Qt::AlignLeft | Qt::AlignBottom | Qt::TextWordWrap,
+                          index.data(FindingsModel::SummaryRole).toString());
     }
 
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
         const auto* list = qobject_cast<const QListView*>(option.widget);
         const int width = list != nullptr ? list->viewport()->width() : kListWidth;
         const QRect bounds(0, 0, width - kTextLeft - 14, 1000);
-        const QFontMetrics strong(fontForRole(FontRole::BodyStrong));
-        const int text =
-            strong.boundingRect(bounds, Qt::AlignLeft | Qt::TextWordWrap, index.data().toString())
+        const auto measure = [&](FontRole font, int role) {
+            return QFontMetrics(fontForRole(font))
+                .boundingRect(bounds, Qt::AlignLeft | Qt::TextWordWrap, index.data(role).toString())
                 .height();
-        return {width, dividerHeight(index) + text +
-                           QFontMetrics(fontForRole(FontRole::Small)).height() + 24};
+        };
+        return {width, dividerHeight(index) + measure(FontRole::BodyStrong, Qt::DisplayRole) +
+                           measure(FontRole::Small, FindingsModel::SummaryRole) + 24};
     }
 
 private:
     static bool isResolved(const QModelIndex& index) {
         return index.data(FindingsModel::UntilRole).toLongLong() != 0;
     }
-    static bool isSuperseded(const QModelIndex& index) {
-        return !index.data(FindingsModel::SupersededByRole).toString().isEmpty();
-    }
     int dividerHeight(const QModelIndex& index) const {
         return index.row() == m_model.activeCount() && isResolved(index) ? scaled(kDividerHeight)
                                                                          : 0;
-    }
-    static QString formatSubtitle(const QModelIndex& index) {
-        const qint64 until = index.data(FindingsModel::UntilRole).toLongLong();
-        const QString since =
-            TextFormat::startTime(index.data(FindingsModel::SinceRole).toLongLong(),
-                                  index.data(FindingsModel::StartTimeEstimatedRole).toBool());
-        const QString severityText =
-            index.siblingAtColumn(FindingsModel::Severity).data().toString();
-        if (index.data(FindingsModel::AcknowledgedRole).toBool()) {
-            return FindingsPage::tr("%1, since %2, acknowledged").arg(severityText, since);
-        }
-        if (isSuperseded(index)) {
-            return FindingsPage::tr("%1, superseded at %2")
-                .arg(severityText, TextFormat::shortTime(until));
-        }
-        return until == 0 ? FindingsPage::tr("%1, since %2").arg(severityText, since)
-                          : FindingsPage::tr("%1, from %2 to %3")
-                                .arg(severityText, since, TextFormat::shortTime(until));
     }
     static void paintDivider(QPainter& painter, const QRect& rect) {
         const QRect title(rect.left(), rect.top(), rect.width(), scaled(kDividerHeight));
@@ -148,7 +129,7 @@ FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
     m_card = new FindingCard(this);
     auto* row = makeRowLayout(nullptr, {m_list, {m_card, 1}, {m_checks, 1}});
     makeColumnLayout(this, {makeToolBar(), {row, 1}});
-    connect(&model, &FindingsModel::statusUpdated, this, &FindingsPage::refresh);
+    connect(&model, &FindingsModel::rowsUpdated, this, &FindingsPage::refresh);
     connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this,
             &FindingsPage::showSelectedFinding);
     // The model looks up every hidden row again, and applyFilter() follows anyway.
@@ -158,9 +139,8 @@ FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
         }
     });
     const auto requestStart = [this] {
-        if (const QModelIndex index = m_model.index(selectedRow(), 0); index.isValid()) {
-            Q_EMIT startRequested(index.data(FindingsModel::SinceRole).toLongLong(),
-                                  index.data(FindingsModel::KeyRole).toString());
+        if (selectedRow() >= 0) {
+            Q_EMIT startRequested(m_model.keyAt(selectedRow()));
         }
     };
     onRowActivated(*m_list, requestStart);
@@ -173,7 +153,7 @@ FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
             [this] { QApplication::clipboard()->setText(selectedText()); });
     connect(m_card, &FindingCard::muteRequested, this, [this](bool mute) {
         Q_EMIT muteRequested(
-            m_model.index(selectedRow(), 0).data(FindingsModel::KeyRole).toString(), mute);
+            m_model.index(selectedRow(), 0).data(FindingsModel::MuteKeyRole).toString(), mute);
         showSelectedFinding();
     });
     setAccessibleName(tr("Findings"));
@@ -285,19 +265,21 @@ void FindingsPage::applyFilter() {
     for (int row = 0; row < m_model.rowCount(); ++row) {
         const bool hidden = m_filterButtons[Checks]->isChecked() ||
                             m_filterButtons[row < activeCount ? Resolved : Active]->isChecked();
-        m_list->setRowHidden(row, hidden);
+        if (hidden != m_list->isRowHidden(row)) {
+            m_list->setRowHidden(row, hidden);
+        }
         first = first < 0 && !hidden ? row : first;
     }
     const diagnosis::ClusterStatus* status = m_model.status().get();
     QString note;
     if (status == nullptr ||
-        (activeCount == 0 && status->members.empty() && !status->headline.healthy)) {
+        (activeCount == 0 && status->members.empty() && !status->headline.isHealthy())) {
         note = tr("Findings will appear here once nodes start responding.");
     } else if (m_filterButtons[Resolved]->isChecked()) {
-        note = tr("No resolved findings in this session.");
+        note = tr("No resolved findings in this time range.");
     } else if (activeCount == 0) {
-        note =
-            status->headline.healthy ? tr("No issues detected.") : tr("No issues detected so far.");
+        note = status->headline.isHealthy() ? tr("No issues detected.")
+                                            : tr("No issues detected so far.");
     }
     m_checks->showStatus(note, status);
     m_list->setVisible(first >= 0);
@@ -316,7 +298,7 @@ void FindingsPage::showSelectedFinding() {
     const QModelIndex index = m_model.index(row, FindingsModel::Text);
     m_card->showFinding(index, m_now);
     m_card->setMuteState(m_isMuted != nullptr,
-                         m_isMuted && m_isMuted(index.data(FindingsModel::KeyRole).toString()));
+                         m_isMuted && m_isMuted(index.data(FindingsModel::MuteKeyRole).toString()));
 }
 
 /// Selects the first active finding if a resolved one or the checks were shown, because a returning

@@ -40,13 +40,12 @@ public:
 
 Q_SIGNALS:
     void nodeRequested(const QString& name);
-    /// Emitted to go to the start of a finding. `since` is in milliseconds since the epoch, and
-    /// `key` is the finding's findingKey().
-    void startRequested(qint64 since, const QString& key);
+    /// Emitted to go to the start of a finding.
+    void startRequested(const QString& id);
     void pollRequested();
     void measureRequested();
     void acknowledgeRequested(const QStringList& nodes, bool acknowledged);
-    /// `key` is the finding's findingKey().
+    /// See makeMuteKey() for `key`.
     void muteRequested(const QString& key, bool mute);
 
 protected:

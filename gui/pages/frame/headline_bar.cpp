@@ -24,7 +24,7 @@ constexpr int kHeadlineTextLeft = 46;
 constexpr int kHeadlineRight = 12;
 constexpr int kHeadlineGap = 16;
 
-using Level = ClusterHeadline::Level;
+using diagnosis::Health;
 using Target = diagnosis::Headline::Page;
 
 struct HeadlineColors {
@@ -33,29 +33,33 @@ struct HeadlineColors {
     QColor secondaryText;
 };
 
-/// Returns the colors for a headline level. Only the critical level has a saturated background.
-HeadlineColors headlineColors(Level level) {
+/// Returns the colors for a status. Only the critical status has a saturated background.
+HeadlineColors headlineColors(const ClusterHeadline& headline) {
     const Theme& t = theme();
-    switch (level) {
-        case Level::Critical:
+    if (headline.isAcknowledged()) {
+        return {t.window, t.text, t.text2};
+    }
+    switch (headline.health()) {
+        case Health::Critical:
             return {t.danger, t.onAccent, t.onAccent};
-        case Level::Warning:
+        case Health::Warning:
             return {t.warningTint, t.text, t.text2};
-        case Level::Info:
+        case Health::Converging:
             return {t.infoTint, t.text, t.text2};
-        case Level::Healthy:
+        case Health::Alone:
+        case Health::Healthy:
             return {t.okTint, t.ok, t.text2};
-        case Level::Unknown:
+        case Health::Incomplete:
             break;
     }
     return {t.window, t.text2, t.text2};
 }
 
-QFont headlineFont(Level level) {
-    if (level == Level::Critical) {
+QFont headlineFont(Health health) {
+    if (health == Health::Critical) {
         return fontForRole(FontRole::Heading);
     }
-    return fontForRole(level == Level::Healthy ? FontRole::Body : FontRole::BodyStrong);
+    return fontForRole(health == Health::Healthy ? FontRole::Body : FontRole::BodyStrong);
 }
 
 QString targetIconName(Target target) {
@@ -118,16 +122,17 @@ void HeadlineBar::refresh() {
     const QString fullText =
         QStringList{headline.text(), headline.timeText()}.join(QLatin1Char(' '));
     setVisible(headline.isAvailable());
-    // The headline of a healthy cluster already starts with its level.
+    // A headline without an alarm already starts with its status.
     const QString labeled =
-        fullText.startsWith(headline.levelLabel())
+        fullText.startsWith(headline.healthLabel())
             ? fullText.trimmed()
-            : tr("%1: %2", "severity, headline").arg(headline.levelLabel(), fullText.trimmed());
+            : tr("%1: %2", "severity, headline").arg(headline.healthLabel(), fullText.trimmed());
     setAccessibleName(headline.isAvailable() ? labeled : tr("No cluster data yet"));
     setAccessibleDescription(tr("Open the %1 page").arg(targetPageName()));
     setToolTip(
         TextFormat::toolTip(fullText.trimmed() + QLatin1Char('\n') + accessibleDescription()));
-    setStyleProperty(*m_acknowledge, "onDanger", headline.level() == Level::Critical);
+    setStyleProperty(*m_acknowledge, "onDanger",
+                     headline.health() == Health::Critical && !headline.isAcknowledged());
     placeAcknowledgeButton();
     fitHeight();
     update();
@@ -163,7 +168,7 @@ QRect HeadlineBar::textRect() const {
 
 QStringList HeadlineBar::elidedLines() const {
     const ClusterHeadline& headline = m_model.headline();
-    const QFont font = headlineFont(headline.level());
+    const QFont font = headlineFont(headline.health());
     const QFontMetrics metrics(font);
     const int available = qMax(40, textRect().width());
     const QString text = headline.text();
@@ -187,10 +192,10 @@ void HeadlineBar::fitHeight() {
 
 void HeadlineBar::paintEvent(QPaintEvent*) {
     const ClusterHeadline& headline = m_model.headline();
-    const HeadlineColors colors = headlineColors(headline.level());
+    const HeadlineColors colors = headlineColors(headline);
     QPainter painter(this);
     painter.fillRect(rect(), colors.background);
-    const bool isCritical = headline.level() == Level::Critical;
+    const bool isCritical = headline.health() == Health::Critical && !headline.isAcknowledged();
     const QRectF mark(kHeadlineMarkLeft, (scaled(kHeadlineHeight) - kHeadlineMark) / 2.0,
                       kHeadlineMark, kHeadlineMark);
     if (isCritical) {
@@ -203,13 +208,13 @@ void HeadlineBar::paintEvent(QPaintEvent*) {
     } else {
         painter.fillRect(QRect(0, height() - 1, width(), 1), theme().border);
     }
-    paintGlyph(painter, mark, severityGlyph(headline.level()));
+    paintGlyph(painter, mark, severityGlyph(headline.health()));
 
     const QStringList textLines = elidedLines();
-    const QFontMetrics metrics(headlineFont(headline.level()));
+    const QFontMetrics metrics(headlineFont(headline.health()));
     const QRect available = textRect();
     const int top = (height() - metrics.height() * static_cast<int>(textLines.size())) / 2;
-    painter.setFont(headlineFont(headline.level()));
+    painter.setFont(headlineFont(headline.health()));
     painter.setPen(colors.text);
     int widest = 0;
     for (int i = 0; i < textLines.size(); ++i) {

@@ -72,7 +72,8 @@ HistoryBar::HistoryBar(HistoryModel& history, const HistoryActions& actions, QWi
                       {.spacing = 6});
     m_slider = makeHistorySlider(history, stepToEvent, this);
     QHBoxLayout* buttons = makeRowLayout(nullptr,
-                                         {textButton("historyCompare", nullptr, actions.compare),
+                                         {textButton("historyRange", nullptr, actions.range),
+                                          textButton("historyCompare", nullptr, actions.compare),
                                           textButton("historyGoLive", "primary", actions.goLive)},
                                          {.spacing = 6});
     m_grid = new QGridLayout(this);

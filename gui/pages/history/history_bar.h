@@ -17,6 +17,7 @@ struct HistoryActions {
     QAction* previousEvent = nullptr;
     QAction* play = nullptr;
     QAction* nextEvent = nullptr;
+    QAction* range = nullptr;
     QAction* compare = nullptr;
     QAction* goLive = nullptr;
 };

@@ -66,7 +66,72 @@ QPushButton* layOutHistoryDialog(QDialog& dialog, const QString& title,
     return accept;
 }
 
+QDateTimeEdit* makeTimeEdit(QDialog& dialog, const char* name, recording::WallTime time = {}) {
+    auto* edit = makeWidget<QDateTimeEdit>(&dialog, QLatin1String(name));
+    edit->setDisplayFormat(QStringLiteral("yyyy-MM-dd HH:mm:ss"));
+    edit->setDateTime(QDateTime::fromSecsSinceEpoch(toEpochTime(time) / 1000));
+    return edit;
+}
+
+/// Returns the entered range within `extent`, including the whole last second.
+recording::TimeRange readTimeRange(const QDateTimeEdit& from, const QDateTimeEdit& until,
+                                   const recording::TimeRange& extent) {
+    return {std::max(fromEpochTime(from.dateTime().toMSecsSinceEpoch()), extent.from),
+            std::min(fromEpochTime(until.dateTime().toMSecsSinceEpoch() + 999), extent.until)};
+}
+
+/// Disables `accept` while the entered range has no instant within `extent`.
+void requireValidRange(QDateTimeEdit* from, QDateTimeEdit* until, recording::TimeRange extent,
+                       QPushButton* accept) {
+    for (QDateTimeEdit* edit : {from, until}) {
+        QObject::connect(edit, &QDateTimeEdit::dateTimeChanged, accept, [=] {
+            const recording::TimeRange range = readTimeRange(*from, *until, extent);
+            setDisabledReason(
+                *accept, range.from > range.until
+                             ? ExportRecordingDialog::tr("Select a time range within the history")
+                             : QString());
+        });
+    }
+}
+
+struct TimeRangeText {
+    Q_DECLARE_TR_FUNCTIONS(TimeRangeText)
+};
+
 }  // namespace
+
+void openTimeRangeDialog(HistoryModel& history, QWidget* parent) {
+    auto* dialog = makeWidget<QDialog>(parent, QStringLiteral("timeRangeDialog"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    const recording::TimeRange extent = history.info().extent.value_or(history.range());
+    QDateTimeEdit* from = makeTimeEdit(*dialog, "rangeFrom", history.range().from);
+    QDateTimeEdit* until = makeTimeEdit(*dialog, "rangeUntil", history.range().until);
+    QPushButton* reset = makeHistoryButton(*dialog, "rangeReset", TimeRangeText::tr("Reset"));
+    const QString note =
+        TimeRangeText::tr(
+            "Overview, Findings and Events show this range. The history covers %1 to %2.")
+            .arg(TextFormat::dayAndTime(toEpochTime(extent.from)),
+                 TextFormat::dayAndTime(toEpochTime(extent.until)));
+    QPushButton* accept = layOutHistoryDialog(
+        *dialog, TimeRangeText::tr("Time range"),
+        {makeHistoryForm({{TimeRangeText::tr("From"), from}, {TimeRangeText::tr("To"), until}}),
+         makeHistoryNote(*dialog, "rangeExtent", note)},
+        reset, TimeRangeText::tr("Apply"));
+    requireValidRange(from, until, extent, accept);
+    QObject::connect(reset, &QPushButton::clicked, &history, [dialog, &history] {
+        history.setRangeLength({});
+        dialog->reject();
+    });
+    QObject::connect(dialog, &QDialog::accepted, &history, [=, &history] {
+        recording::TimeRange range = readTimeRange(*from, *until, extent);
+        // The recording has grown while the dialog was open.
+        if (range.until == extent.until) {
+            range.until = history.info().extent.value_or(extent).until;
+        }
+        history.setRange(range);
+    });
+    dialog->open();
+}
 
 HistorySettingsDialog::HistorySettingsDialog(const HistoryPreferences& preferences, QWidget* parent)
     : QDialog(parent) {
@@ -140,8 +205,8 @@ ExportRecordingDialog::ExportRecordingDialog(const recording::RecordingInfo& inf
                                              recording::TimeRange initial, QWidget* parent)
     : QDialog(parent), m_extent(*info.extent) {
     setObjectName(QStringLiteral("exportRecordingDialog"));
-    m_from = makeWidget<QDateTimeEdit>(this, QStringLiteral("exportFrom"));
-    m_until = makeWidget<QDateTimeEdit>(this, QStringLiteral("exportUntil"));
+    m_from = makeTimeEdit(*this, "exportFrom");
+    m_until = makeTimeEdit(*this, "exportUntil");
     QPushButton* all = makeHistoryButton(*this, "exportAll", tr("Select all"));
     connect(all, &QPushButton::clicked, this, [this] { setRange(m_extent); });
     QPushButton* accept = layOutHistoryDialog(
@@ -166,15 +231,7 @@ ExportRecordingDialog::ExportRecordingDialog(const recording::RecordingInfo& inf
          makeHistoryNote(*this, "exportPermissions",
                          tr("Only the owner can read the file (mode 0600)."), nullptr)},
         all, tr("Export…"));
-    for (QDateTimeEdit* edit : {m_from, m_until}) {
-        edit->setDisplayFormat(QStringLiteral("yyyy-MM-dd HH:mm:ss"));
-        connect(edit, &QDateTimeEdit::dateTimeChanged, this, [this, accept] {
-            const recording::TimeRange selected = range();
-            setDisabledReason(*accept, selected.from > selected.until
-                                           ? tr("Select a time range within the history")
-                                           : QString());
-        });
-    }
+    requireValidRange(m_from, m_until, m_extent, accept);
     setRange({std::max(initial.from, m_extent.from), std::min(initial.until, m_extent.until)});
 }
 
@@ -184,9 +241,7 @@ void ExportRecordingDialog::setRange(recording::TimeRange range) {
 }
 
 recording::TimeRange ExportRecordingDialog::range() const {
-    // The range includes the whole last second.
-    return {std::max(fromEpochTime(m_from->dateTime().toMSecsSinceEpoch()), m_extent.from),
-            std::min(fromEpochTime(m_until->dateTime().toMSecsSinceEpoch() + 999), m_extent.until)};
+    return readTimeRange(*m_from, *m_until, m_extent);
 }
 
 }  // namespace swimscope::gui

@@ -12,6 +12,11 @@ class QSpinBox;
 
 namespace swimscope::gui {
 
+class HistoryModel;
+
+/// Opens a window-modal dialog that sets the start and the end of HistoryModel::range().
+void openTimeRangeDialog(HistoryModel& history, QWidget* parent);
+
 /// Edits the history preferences, and shows where the history is stored.
 class HistorySettingsDialog final : public QDialog {
     Q_OBJECT

@@ -6,14 +6,14 @@
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/history/history_model.h"
-#include "gui/models/history/history_scale.h"
+#include "gui/models/overview/wall_time_scale.h"
 #include "gui/models/status/findings_model.h"
 #include "gui/widgets/style/severity_glyph.h"
 
 namespace swimscope::gui {
 namespace {
 
-/// The slider's values are the positions of a HistoryScale, multiplied by this number.
+/// The slider's values are the coordinates of a WallTimeScale from 0 to this number.
 constexpr int kHistorySliderMaximum = 1'000'000'000;
 
 /// Connects a TimeSlider to a HistoryModel. It is a child of the slider.
@@ -25,12 +25,8 @@ public:
     TimeSlider* slider() const { return m_slider; }
 
 private:
-    int toValue(recording::WallTime time) const {
-        return qRound(m_scale.toPosition(time) * kHistorySliderMaximum);
-    }
-    recording::WallTime toTime(int value) const {
-        return m_scale.toTime(static_cast<double>(value) / kHistorySliderMaximum);
-    }
+    int toValue(recording::WallTime time) const { return qRound(m_scale.toX(time)); }
+    recording::WallTime toTime(int value) const { return m_scale.toTime(value); }
     void showOutline();
     void showCursor();
     void seek(int value);
@@ -39,9 +35,10 @@ private:
     HistoryModel& m_history;
     std::function<void(bool)> m_stepToEvent;
     TimeSlider* m_slider;
-    HistoryScale m_scale;
-    /// The outline whose findings are the marks.
+    WallTimeScale m_scale;
     HistoryModel::SummaryRef m_outline;
+    /// The finding of each mark. Points into m_outline.
+    std::vector<const recording::FindingSpan*> m_marked;
 };
 
 HistoryBinding::HistoryBinding(HistoryModel& history, std::function<void(bool)> stepToEvent,
@@ -53,7 +50,7 @@ HistoryBinding::HistoryBinding(HistoryModel& history, std::function<void(bool)> 
     m_slider->setAccessibleName(tr("Recorded time"));
     setParent(m_slider);
     connect(&history, &HistoryModel::infoChanged, this, &HistoryBinding::showOutline);
-    connect(&history, &HistoryModel::selectionChanged, this, &HistoryBinding::showCursor);
+    connect(&history, &HistoryModel::selectionChanged, this, &HistoryBinding::showOutline);
     connect(&history, &HistoryModel::cursorChanged, this, &HistoryBinding::showCursor);
     connect(m_slider, &TimeSlider::valueChanged, this, &HistoryBinding::seek);
     connect(m_slider, &TimeSlider::stepRequested, this, &HistoryBinding::step);
@@ -62,10 +59,8 @@ HistoryBinding::HistoryBinding(HistoryModel& history, std::function<void(bool)> 
         seek(m_slider->value());
         showOutline();
     });
-    connect(m_slider, &TimeSlider::markClicked, this, [this](std::size_t index) {
-        const recording::FindingSpan& span = m_outline->findings[index];
-        m_history.seekToFinding(span.time.from, findingKey(span.finding));
-    });
+    connect(m_slider, &TimeSlider::markClicked, this,
+            [this](std::size_t index) { m_history.seek(m_marked[index]->detectedAt); });
     showOutline();
 }
 
@@ -76,18 +71,29 @@ void HistoryBinding::showOutline() {
         return;
     }
     m_outline = m_history.outline();
-    m_scale = {m_history.info().extent.value_or(recording::TimeRange()), m_outline->observed};
+    m_scale = {m_history.range(), 0, kHistorySliderMaximum, m_history.gaps()};
     std::vector<TimeSlider::Span> spans;
-    for (const recording::TimeRange& period : m_outline->observed) {
-        spans.push_back({toValue(period.from), toValue(period.until)});
+    for (recording::TimeRange period : m_outline->observed) {
+        // The outline is reloaded less often than the recording grows.
+        if (period.until == m_outline->range.until) {
+            period.until = recording::WallTime::max();
+        }
+        if (overlaps(period, m_scale.range)) {
+            spans.push_back({toValue(period.from), toValue(period.until)});
+        }
     }
     m_slider->setSpans(std::move(spans));
     std::vector<TimeSlider::Mark> marks;
+    m_marked.clear();
     for (const recording::FindingSpan& span : m_outline->findings) {
-        marks.push_back({toValue(span.time.from), severityGlyph(span.finding.severity)});
+        if (span.finding.severity != diagnosis::Severity::Info &&
+            overlaps(span.time, m_scale.range)) {
+            marks.push_back({toValue(span.time.from), severityGlyph(span.finding.severity)});
+            m_marked.push_back(&span);
+        }
     }
     m_slider->setMarks(std::move(marks), [this](std::size_t index) {
-        const recording::FindingSpan& span = m_outline->findings[index];
+        const recording::FindingSpan& span = *m_marked[index];
         return tr("%1 at %2: %3", "severity, time, finding")
             .arg(FindingsModel::severityLabel(span.finding.severity),
                  TextFormat::shortTime(toEpochTime(span.time.from)),
@@ -97,13 +103,12 @@ void HistoryBinding::showOutline() {
 }
 
 void HistoryBinding::showCursor() {
-    m_slider->setHighlight({toValue(m_history.range().from), toValue(m_history.range().until)});
     m_slider->showValue(toValue(m_history.cursor().value_or(recording::WallTime::max())),
                         kHistorySliderMaximum);
 }
 
 void HistoryBinding::seek(int value) {
-    if (value == kHistorySliderMaximum && !m_slider->isSliderDown()) {
+    if (value == kHistorySliderMaximum && !m_slider->isSliderDown() && m_history.isFollowingEnd()) {
         m_history.goLive();
     } else {
         m_history.seek(toTime(value));
@@ -115,7 +120,7 @@ void HistoryBinding::step(TimeSlider::Step size, bool forward) {
         m_stepToEvent(forward);
     } else if (m_history.cursor() || !forward) {
         const std::chrono::seconds distance(size == TimeSlider::Step::Page ? 60 : 1);
-        m_history.seek(m_history.cursor().value_or(m_scale.toTime(1)) +
+        m_history.seek(m_history.cursor().value_or(m_scale.range.until) +
                        (forward ? distance : -distance));
     }
 }

@@ -41,7 +41,8 @@ QString undecodedStateText(const NodeRecord& record) {
 }
 
 QString versionText(const NodeRecord& record) {
-    if (record.isListedOnlyByApp()) {
+    // A reaped node that was restored from the history has no versions.
+    if (record.isListedOnlyByApp() || (record.reapedAt && record.versions.pMax == 0)) {
         return NodeProperties::tr("unknown");
     }
     const swim::Versions& v = record.versions;

@@ -102,6 +102,10 @@ QString describeState(const NodeRecord& record, qint64 now) {
 
 QString nodeStatusText(const NodeRecord& record, qint64 now) {
     QString text = describeState(record, now);
+    if (!record.successor.isEmpty()) {
+        text = text.trimmed() + QLatin1Char(' ') +
+               NodeStatusText::tr("Replaced by %1.").arg(record.successor.toHtmlEscaped());
+    }
     if (record.isAcknowledged()) {
         text = text.trimmed() + QLatin1Char(' ') + NodeStatusText::tr("Acknowledged.");
     }

@@ -65,8 +65,9 @@ OverviewPage::OverviewPage(HistoryModel& history, const FindingsModel& findings,
     const QStringList lengths{tr("Fit"), tr("5 min"), tr("1 h"), tr("6 h"), tr("24 h")};
     for (int i = 0; i < m_rangeButtons.size(); ++i) {
         m_rangeButtons[i]->setText(lengths[i]);
-        m_rangeButtons[i]->setToolTip(i == 0 ? tr("Show the whole recording, up to 24 hours")
-                                             : tr("Show a time range of %1").arg(lengths[i]));
+        m_rangeButtons[i]->setToolTip(i == 0
+                                          ? tr("Show the whole recording, up to 24 observed hours")
+                                          : tr("Show a time range of %1").arg(lengths[i]));
         m_rangeButtons[i]->setAccessibleName(m_rangeButtons[i]->toolTip());
     }
     updateArrangement();
@@ -136,12 +137,13 @@ void OverviewPage::updateTiles() {
     const diagnosis::ClusterStatus* status = m_findings.status().get();
     std::array<std::optional<OverviewTile>, SuspicionsTile + 1> tiles;
     if (status != nullptr && status->members.size() > 0) {
-        tiles[NodesTile] = OverviewTiles::nodes(*status, m_findings.clock());
+        tiles[NodesTile] = OverviewTiles::nodes(*status);
         tiles[ServersTile] = OverviewTiles::servers(*status);
         tiles[MemberViewsTile] = OverviewTiles::memberViews(*status);
     }
     if (m_history.isAvailable()) {
-        const recording::TimeRange range = m_history.range();
+        recording::TimeRange range = m_history.range();
+        range.until = std::clamp(m_history.cursor().value_or(range.until), range.from, range.until);
         const recording::Summary& summary = *m_history.summary();
         tiles[RttTile] = OverviewTiles::rtt(summary, m_history.cursor().value_or(range.until));
         tiles[SuspicionsTile] = OverviewTiles::suspicions(summary, range);

@@ -5,6 +5,7 @@
 #include <QPainter>
 #include <algorithm>
 #include <cmath>
+#include <map>
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/overview/overview_text.h"
@@ -26,19 +27,20 @@ constexpr int kMaxLaneBarHeight = 20;
 /// Buckets that are further apart are not connected.
 constexpr std::chrono::seconds kMaxRttPause{15};
 
-/// Returns the medians with their p99, interrupted where no ping was answered.
-TimeSeries makeRttSeries(const recording::Summary& summary, const recording::TimeRange& range) {
+/// Returns the medians with their p99, interrupted where no ping was answered. The times are
+/// x coordinates, because the scale is not linear.
+TimeSeries makeRttSeries(const recording::Summary& summary, const WallTimeScale& scale) {
     TimeSeries series;
     std::optional<recording::WallTime> previousEnd;
     for (const recording::RttRollup& rollup : summary.rtt) {
-        if (rollup.answered == 0 || !overlaps(rollup.time, range)) {
+        if (rollup.answered == 0 || !overlaps(rollup.time, scale.range)) {
             continue;
         }
         if (previousEnd && rollup.time.from - *previousEnd > kMaxRttPause) {
-            series.points.push_back({toEpochSeconds(*previousEnd)});
+            series.points.push_back({scale.toX(*previousEnd)});
         }
         previousEnd = rollup.time.until;
-        series.points.push_back({toEpochSeconds(rollup.time.from + rollup.time.length() / 2),
+        series.points.push_back({scale.toX(rollup.time.from + rollup.time.length() / 2),
                                  base::toMilliseconds(rollup.p50),
                                  base::toMilliseconds(rollup.p99)});
     }
@@ -55,6 +57,22 @@ double chooseRttAxisMax(const TimeSeries& series) {
     return peaks.empty() ? 0 : std::min(peaks.back(), 4 * peaks[(peaks.size() - 1) * 9 / 10]);
 }
 
+/// Paints a ring for a restart and a diamond for a tag change.
+void paintChangeMark(QPainter& painter, const QPointF& center, diagnosis::Change::Kind kind) {
+    const double r = scaledF(4);
+    painter.setRenderHint(QPainter::Antialiasing);
+    if (kind == diagnosis::Change::Kind::Restarted) {
+        painter.setPen(QPen(theme().text, 1.6));
+        painter.setBrush(theme().surface);
+        painter.drawEllipse(center, r, r);
+        return;
+    }
+    painter.setPen(QPen(theme().surface, 1));
+    painter.setBrush(theme().accent);
+    const double tip = 1.5 * r;
+    painter.drawPolygon(QPolygonF{{-tip, 0}, {0, -tip}, {tip, 0}, {0, tip}}.translated(center));
+}
+
 }  // namespace
 
 void OverviewPainter::paint() {
@@ -66,6 +84,14 @@ void OverviewPainter::paint() {
     paintGapLabels();
     paintLegend();
     paintRtt();
+    if (const std::optional<recording::TimeRange>& selection = m_highlights.selection) {
+        QColor shade = theme().accent;
+        shade.setAlphaF(0.18F);
+        m_painter.fillRect(
+            QRectF(QPointF(m_scene.scale.toX(selection->from), 0),
+                   QPointF(m_scene.scale.toX(selection->until), m_scene.axisArea.top())),
+            shade);
+    }
     if (m_highlights.pointer) {
         paintTimeMarker(*m_highlights.pointer, theme().control, theme().surface);
     }
@@ -113,10 +139,9 @@ void OverviewPainter::paintFindings() {
                   tr("None in this time range"), font, theme().text3);
     }
     if (findings.unlabeledCount > 0) {
-        const QRectF last = m_scene.itemRect(count - 1);
-        paintText(gutter(last.top(), last.height()).adjusted(scaled(kLaneLabelIndent), 0, 0, 0),
+        paintText(m_scene.moreLinkRect(),
                   tr("%1 more", "findings").arg(TextFormat::number(findings.unlabeledCount)),
-                  fontForRole(FontRole::Tiny), theme().text3);
+                  fontForRole(FontRole::Tiny), theme().link);
     }
     for (int item = 0; item < count; ++item) {
         paintBand(item);
@@ -136,7 +161,7 @@ void OverviewPainter::paintBand(int item) {
     const QRectF box(QPointF(std::round(band.left) + 0.5, area.top() + 1.5),
                      QPointF(std::round(band.right) - 0.5, area.bottom() - 1.5));
     if (band.title.isEmpty()) {
-        m_painter.fillRect(box.adjusted(-0.5, 3.5, 0.5, -3.5).toRect(), outline);
+        m_painter.fillRect(box.adjusted(-0.5, 1.5, 0.5, -1.5).toRect(), outline);
         return paintFocus(item, area);
     }
     const double radius = std::min(4.0, box.width() / 2);
@@ -192,6 +217,13 @@ void OverviewPainter::paintRows() {
         const int margin = (m_scene.rowHeight - barHeight) / 2;
         paintLane(m_painter, m_scene.scale, box.top() + margin, barHeight, row.intervals,
                   row.suspicions);
+        std::map<diagnosis::Change::Kind, double> nextX;
+        for (const recording::SummaryEvent* mark : row.marks) {
+            if (const double x = m_scene.scale.toX(mark->at); x >= nextX[mark->kind]) {
+                paintChangeMark(m_painter, {x, box.center().y()}, mark->kind);
+                nextX[mark->kind] = x + scaled(6);
+            }
+        }
         paintFocus(item, {QPointF(label.left() - 4, box.top()),
                           QPointF(m_scene.scale.right + 3, box.bottom())});
     }
@@ -226,11 +258,14 @@ void OverviewPainter::paintGapLabels() {
     for (const recording::TimeRange& gap : m_scene.gaps) {
         const double left = m_scene.scale.toX(gap.from);
         const double right = m_scene.scale.toX(gap.until);
-        if (right - left < scaled(40)) {
+        if (right - left < scaled(24)) {
             continue;
         }
-        const QString text =
+        QString text =
             tr("Not observed") + QLatin1Char('\n') + TextFormat::duration(gap.length().count());
+        if (metrics.size(0, text).width() + 8 > right - left) {
+            text = TextFormat::shortDuration(gap.length().count());
+        }
         QRectF box({}, metrics.size(0, text) + QSize(8, 6));
         if (box.width() <= right - left && box.height() <= m_scene.lanesArea.height()) {
             box.moveCenter({(left + right) / 2, m_scene.lanesArea.center().y()});
@@ -242,15 +277,18 @@ void OverviewPainter::paintGapLabels() {
 
 void OverviewPainter::paintLegend() {
     const std::size_t stateCount = m_scene.states.size();
+    const std::size_t marksEnd = stateCount + m_scene.markKinds.size();
     for (std::size_t i = 0; i < m_scene.legend.size(); ++i) {
         const QRectF box = m_scene.legend[i].second.translated(0, m_scene.legendArea.top());
         const QRectF swatch(box.left(), std::round(box.center().y()) - scaled(6), scaled(14),
                             scaled(12));
         if (i < stateCount) {
             paintLaneState(m_painter, swatch, m_scene.states[i]);
-        } else if (i == stateCount) {
+        } else if (i < marksEnd) {
+            paintChangeMark(m_painter, swatch.center(), m_scene.markKinds[i - stateCount]);
+        } else if (i == marksEnd) {
             paintSuspicionTick(m_painter, swatch.right() - 3, swatch.top(), swatch.height());
-        } else if (i == stateCount + 1) {
+        } else if (i == marksEnd + 1) {
             paintGap(m_painter, swatch);
         } else {
             paintGlyph(m_painter, swatch, Glyph::Warning);
@@ -266,7 +304,8 @@ void OverviewPainter::paintRtt() {
     if (area.isEmpty()) {
         return;
     }
-    const TimeSeries series = makeRttSeries(*m_scene.summary, scale.range);
+    const TimeSeries series = makeRttSeries(*m_scene.summary, scale);
+    const Axis time{scale.left, scale.right, scale.left, scale.right};
     const Axis values =
         makeValueAxis(chooseRttAxisMax(series), area.bottom() - 1, area.top() + scaled(6));
     const QFont font = fontForRole(FontRole::Tiny);
@@ -281,9 +320,9 @@ void OverviewPainter::paintRtt() {
     m_painter.fillRect(QRectF(p50.left(), p50.center().y() - 1, scaled(12), 2), theme().series1);
     paintText(p99.adjusted(scaled(17), 0, 0, 0), tr("p99"), font, theme().text2);
     paintText(p50.adjusted(scaled(17), 0, 0, 0), tr("p50"), font, theme().text2);
-    paintValueGrid(m_painter, scale.axis(), values,
+    paintValueGrid(m_painter, time, values,
                    [](double value) { return QLocale().toString(value, 'g', 6); });
-    paintSeries(m_painter, series, scale.axis(), values);
+    paintSeries(m_painter, series, time, values);
     paintGaps(m_painter, scale, values.end, values.start - values.end + 1, m_scene.gaps);
 }
 

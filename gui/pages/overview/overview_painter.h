@@ -22,6 +22,8 @@ public:
         std::optional<recording::WallTime> cursor{};
         /// The time under the pointer.
         std::optional<recording::WallTime> pointer{};
+        /// The period that a drag has selected so far.
+        std::optional<recording::TimeRange> selection{};
     };
 
     OverviewPainter(QPainter& painter, const OverviewScene& scene, const Highlights& highlights)

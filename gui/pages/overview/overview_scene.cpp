@@ -16,7 +16,7 @@ namespace {
 
 // Heights and widths in pixels at normal zoom.
 constexpr int kBandRowHeight = 23;
-constexpr int kUnlabeledRowHeight = 14;
+constexpr int kUnlabeledRowHeight = 12;
 constexpr int kMinLaneHeight = 14;
 constexpr int kMaxLaneHeight = 30;
 constexpr int kLaneLegendHeight = 24;
@@ -26,8 +26,8 @@ constexpr int kMinRttHeight = 44;
 constexpr int kMaxRttHeight = 240;
 constexpr int kMinGutterWidth = 112;
 constexpr int kMaxGutterWidth = 260;
-/// Distance in pixels within which the pointer is on a suspicion tick.
-constexpr double kTickReach = 3;
+/// Distance in pixels within which the pointer is on a suspicion tick or a mark.
+constexpr double kTickReach = 4;
 
 /// Returns the width of the label column. The longest name stands in for the widest one, so that
 /// only one name is measured.
@@ -78,6 +78,14 @@ int layOutLegend(OverviewScene& scene) {
     for (const recording::LaneState state : scene.states) {
         labels << OverviewText::stateLabel(state);
     }
+    for (const diagnosis::Change::Kind kind : kMarkedChanges) {
+        if (std::ranges::count(scene.summary->events, kind, &recording::SummaryEvent::kind) > 0) {
+            scene.markKinds.push_back(kind);
+            labels << (kind == diagnosis::Change::Kind::Restarted
+                           ? OverviewScene::tr("restart")
+                           : OverviewScene::tr("tag change"));
+        }
+    }
     labels << OverviewScene::tr("suspicion") << OverviewScene::tr("not observed");
     if (scene.summary->isTruncated) {
         labels << OverviewScene::tr("Incomplete: zoom in");
@@ -117,6 +125,11 @@ QString describeLanePosition(const OverviewScene& scene, const LaneRow& row, dou
             lines << OverviewText::describeInterval(interval);
         }
     }
+    for (const recording::SummaryEvent* mark : row.marks) {
+        if (reach.contains(mark->at) && lines.size() < kMaxLines) {
+            lines << OverviewText::describeMark(*mark);
+        }
+    }
     for (const recording::SummarySuspicion& suspicion : scene.summary->suspicions) {
         if (reach.contains(suspicion.at) && lines.size() < kMaxLines &&
             (row.kind == LaneRow::Kind::Node
@@ -140,20 +153,15 @@ OverviewScene OverviewScene::create(const HistoryModel& history, LaneOptions opt
     const recording::Summary& summary = *scene.summary;
     const double left = kOverviewMargin + measureGutter(summary, options.groupTag);
     scene.scale = {history.range(), left,
-                   std::max<double>(size.width() - kOverviewMargin, left + 1)};
-    const std::vector<recording::TimeRange>& observed = history.outline()->observed;
-    scene.gaps = findGaps(observed);
-    const bool isLive =
-        history.source() == HistoryModel::Source::RunningSession && !observed.empty();
-    const recording::WallTime liveSince =
-        isLive ? observed.back().from : recording::WallTime::max();
+                   std::max<double>(size.width() - kOverviewMargin, left + 1), history.gaps()};
+    scene.gaps = history.gaps();
+    const bool isLive = history.source() == HistoryModel::Source::RunningSession;
 
     const int bandHeight = scaled(kBandRowHeight);
     const int maxBandRows = std::clamp(size.height() / 4 / bandHeight, 3, 6);
-    scene.findings = layOutFindings(summary, scene.scale, liveSince, maxBandRows, measureBandLabel);
-    const bool hasUnlabeled = scene.findings.unlabeledCount > 0;
+    scene.findings = layOutFindings(summary, scene.scale, isLive, maxBandRows, measureBandLabel);
     const int findingsHeight = std::max(scene.findings.labeledRowCount, 1) * bandHeight +
-                               (hasUnlabeled ? scaled(kUnlabeledRowHeight) : 0);
+                               scene.findings.unlabeledRowCount * scaled(kUnlabeledRowHeight);
 
     scene.states = listLegendStates(summary);
     const int legendHeight = layOutLegend(scene);
@@ -222,8 +230,11 @@ QRectF OverviewScene::itemRect(int item) const {
         const double left = std::min(found->left, found->labelLeft);
         const bool isLabeled = found->row < findings.labeledRowCount;
         const int height = scaled(isLabeled ? kBandRowHeight : kUnlabeledRowHeight);
-        return {left, isLabeled ? found->row * height : findingsArea.bottom() - height,
-                std::max(found->right, found->labelRight) - left, static_cast<double>(height)};
+        const double top =
+            isLabeled ? found->row * height
+                      : moreLinkRect().top() + (found->row - findings.labeledRowCount) * height;
+        return {left, top, std::max(found->right, found->labelRight) - left,
+                static_cast<double>(height)};
     }
     const int index = item - static_cast<int>(findings.bands.size());
     return {0, lanesArea.top() + index * rowHeight - scroll, lanesArea.width(),
@@ -277,6 +288,12 @@ QString OverviewScene::describePosition(const QPointF& position) const {
         }
     }
     return {};
+}
+
+QRectF OverviewScene::moreLinkRect() const {
+    const double height = findings.unlabeledRowCount * scaled(kUnlabeledRowHeight);
+    const double left = kOverviewMargin + scaled(kLaneLabelIndent);
+    return {left, findingsArea.bottom() - height, scale.left - left - 1, height};
 }
 
 int OverviewScene::maxScroll() const {

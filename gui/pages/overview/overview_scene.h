@@ -38,16 +38,19 @@ public:
     /// Returns the plain text that explains `position`, or an empty string.
     QString describePosition(const QPointF& position) const;
     int maxScroll() const;
+    /// Returns the area of the link that counts the bands without a label. It may be empty.
+    QRectF moreLinkRect() const;
 
     HistoryModel::SummaryRef summary;
     WallTimeScale scale;
     std::vector<recording::TimeRange> gaps;
     FindingBands findings;
     std::vector<LaneRow> rows;
-    /// The states that the legend explains.
+    /// The states and marks that the legend explains.
     std::vector<recording::LaneState> states;
-    /// One entry per state, then the suspicion tick, the gap, and a warning if the summary is
-    /// truncated. The areas are relative to `legendArea` and start with the swatch.
+    std::vector<diagnosis::Change::Kind> markKinds;
+    /// One entry per state and per kind of mark, then the suspicion tick, the gap, and a warning if
+    /// the summary is truncated. The areas are relative to `legendArea` and start with the swatch.
     std::vector<std::pair<QString, QRectF>> legend;
 
     /// The areas have the full width. `rttArea` is empty if no RTT was measured or if lanes with

@@ -9,7 +9,6 @@
 #include <cmath>
 
 #include "gui/models/common/text_format.h"
-#include "gui/models/status/findings_model.h"
 #include "gui/pages/overview/overview_painter.h"
 #include "gui/widgets/accessible_items.h"
 #include "gui/widgets/style/theme.h"
@@ -138,7 +137,8 @@ void OverviewTimeline::paintEvent(QPaintEvent*) {
     }
     OverviewPainter::Highlights highlights{.currentItem = m_currentItem,
                                            .showsFocus = m_showsFocus && hasFocus(),
-                                           .cursor = m_history.cursor()};
+                                           .cursor = m_history.cursor(),
+                                           .selection = m_drag ? m_drag->selection : std::nullopt};
     if (m_pointer) {
         highlights.hoveredItem = m_scene.itemAt(*m_pointer);
         if (m_pointer->x() >= m_scene.scale.left && m_pointer->y() >= m_scene.lanesArea.top()) {
@@ -151,7 +151,7 @@ void OverviewTimeline::paintEvent(QPaintEvent*) {
 void OverviewTimeline::mousePressEvent(QMouseEvent* event) {
     if (event->button() == Qt::LeftButton) {
         m_showsFocus = false;
-        m_drag = Drag{event->position(), m_scene.scale.range};
+        m_drag = Drag{event->position(), m_scene.scale.toTime(event->position().x())};
     }
 }
 
@@ -159,14 +159,15 @@ void OverviewTimeline::mouseMoveEvent(QMouseEvent* event) {
     const QPointF position = event->position();
     m_pointer = position;
     const double distance = m_drag ? m_drag->origin.x() - position.x() : 0;
-    if (m_drag && (m_drag->isPanning || std::abs(distance) >= QApplication::startDragDistance())) {
-        m_drag->isPanning = true;
-        setCursor(Qt::ClosedHandCursor);
-        pan(m_drag->range, distance / (m_scene.scale.right - m_scene.scale.left));
+    if (m_drag && (m_drag->selection || std::abs(distance) >= QApplication::startDragDistance())) {
+        const recording::WallTime time = m_scene.scale.toTime(position.x());
+        m_drag->selection = {std::min(m_drag->start, time), std::max(m_drag->start, time)};
+        setCursor(Qt::SizeHorCursor);
     } else {
         const int item = m_scene.itemAt(position);
-        const bool isLink =
-            m_scene.band(item) != nullptr || (item >= 0 && position.x() < m_scene.scale.left);
+        const bool isLink = m_scene.band(item) != nullptr ||
+                            m_scene.moreLinkRect().contains(position) ||
+                            (item >= 0 && position.x() < m_scene.scale.left);
         setCursor(isLink ? Qt::PointingHandCursor : Qt::ArrowCursor);
     }
     update();
@@ -175,9 +176,12 @@ void OverviewTimeline::mouseMoveEvent(QMouseEvent* event) {
 void OverviewTimeline::mouseReleaseEvent(QMouseEvent* event) {
     const std::optional<Drag> drag = std::exchange(m_drag, std::nullopt);
     unsetCursor();
-    if (drag && !drag->isPanning) {
+    if (drag && !drag->selection) {
         click(event->position());
+    } else if (drag && drag->selection->length().count() > 0) {
+        m_history.setRange(*drag->selection);
     }
+    update();
 }
 
 void OverviewTimeline::mouseDoubleClickEvent(QMouseEvent* event) {
@@ -194,7 +198,9 @@ void OverviewTimeline::click(const QPointF& position) {
     if (item >= 0) {
         setCurrentItem(item);
     }
-    if (m_scene.band(item) != nullptr || isOnLabel) {
+    if (m_scene.moreLinkRect().contains(position)) {
+        Q_EMIT findingsRequested();
+    } else if (m_scene.band(item) != nullptr || isOnLabel) {
         activate(item);
     } else {
         m_history.seek(m_scene.scale.toTime(position.x()));
@@ -284,9 +290,7 @@ void OverviewTimeline::setCurrentItem(int item) {
 void OverviewTimeline::activate(int item) {
     // The signals can rebuild the scene, so their arguments are copies.
     if (const FindingBand* band = m_scene.band(item)) {
-        const QString key = findingKey(band->span->finding);
-        m_history.seekToFinding(band->span->time.from, key);
-        Q_EMIT findingActivated(key);
+        Q_EMIT findingActivated(band->key(), band->span->time.until);
     } else if (const LaneRow* row = m_scene.row(item); row && row->kind == LaneRow::Kind::Node) {
         Q_EMIT nodeActivated(QString(row->name));
     } else if (row != nullptr) {
@@ -302,6 +306,9 @@ void OverviewTimeline::seekToChange(bool forward) {
         changes = {band->span->time.from, band->span->time.until};
     } else if (const LaneRow* row = m_scene.row(m_currentItem)) {
         changes = row->suspicions;
+        for (const recording::SummaryEvent* mark : row->marks) {
+            changes.push_back(mark->at);
+        }
         for (const recording::StateInterval& interval : row->intervals) {
             changes.push_back(interval.time.from);
         }
@@ -322,9 +329,13 @@ void OverviewTimeline::zoom(double factor, recording::WallTime anchor) {
         m_history.info().extent.value_or(range).length(), std::chrono::hours(24));
     factor = std::clamp(factor, HistoryModel::kMinRangeLength / (1.0 * range.length()),
                         longest / (1.0 * range.length()));
-    m_history.setRange(
-        {anchor - std::chrono::round<milliseconds>((anchor - range.from) * factor),
-         anchor + std::chrono::round<milliseconds>((range.until - anchor) * factor)});
+    // Zooming in follows the compressed axis. Zooming out is linear, so that it crosses a long gap.
+    const WallTimeScale scale(range, 0, 1, m_history.gaps());
+    const auto move = [&](recording::WallTime edge) {
+        return factor < 1 ? scale.toTime(std::lerp(scale.toX(anchor), scale.toX(edge), factor))
+                          : anchor + std::chrono::round<milliseconds>((edge - anchor) * factor);
+    };
+    m_history.setRange({move(range.from), move(range.until)});
 }
 
 void OverviewTimeline::pan(const recording::TimeRange& range, double share) {

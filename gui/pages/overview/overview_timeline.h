@@ -24,8 +24,9 @@ public:
     int currentItem() const { return m_currentItem; }
 
 Q_SIGNALS:
-    /// Emitted with the findingKey() after a seek to the finding was requested.
-    void findingActivated(const QString& key);
+    /// `end` is the last recorded instant of the finding.
+    void findingActivated(const QString& id, recording::WallTime end);
+    void findingsRequested();
     void nodeSelected(const QString& name);
     /// Emitted to show the details of a node.
     void nodeActivated(const QString& name);
@@ -43,8 +44,9 @@ protected:
 private:
     struct Drag {
         QPointF origin;
-        recording::TimeRange range;
-        bool isPanning = false;
+        recording::WallTime start;
+        /// Set once the pointer has moved too far for a click.
+        std::optional<recording::TimeRange> selection{};
     };
 
     /// Rebuilds the scene. While the widget is hidden, this is deferred until it is shown.

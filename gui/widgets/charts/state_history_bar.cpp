@@ -109,7 +109,7 @@ WallTimeScale StateHistoryBar::scale() const {
         const auto zoomed = std::chrono::round<std::chrono::milliseconds>(range.length() / m_zoom);
         range.from = range.until - std::max(zoomed, kMinHistorySpan);
     }
-    return {range, 0, width() - 3.0};
+    return {range, 0, width() - 3.0, m_history.gaps};
 }
 
 void StateHistoryBar::paintEvent(QPaintEvent*) {

@@ -75,18 +75,26 @@ void TimeSeriesChart::setSeries(std::vector<TimeSeries> series, double from, dou
     m_series = std::move(series);
     m_from = from;
     m_to = std::max(to, from + 0.001);
-    m_wallRange.reset();
+    m_wallScale.reset();
     update();
 }
 
 void TimeSeriesChart::setSeries(std::vector<TimeSeries> series, recording::TimeRange range,
                                 std::vector<recording::TimeRange> gaps) {
     setSeries(std::move(series), toEpochSeconds(range.from), toEpochSeconds(range.until));
-    m_wallRange = range;
+    m_wallScale.emplace(range, m_from, m_to, gaps);
+    for (TimeSeries& line : m_series) {
+        for (TimeSeries::Point& point : line.points) {
+            point.seconds = m_wallScale->toX(fromEpochTime(std::llround(1000 * point.seconds)));
+        }
+    }
     m_gaps = std::move(gaps);
 }
 
 void TimeSeriesChart::setPlayhead(std::optional<double> seconds) {
+    if (m_wallScale && seconds && *seconds > m_from && *seconds < m_to) {
+        seconds = m_wallScale->toX(fromEpochTime(std::llround(1000 * *seconds)));
+    }
     if (std::exchange(m_playhead, seconds) != seconds) {
         update();
     }
@@ -109,8 +117,8 @@ void TimeSeriesChart::moveCrosshair(std::optional<double> seconds) {
 }
 
 QString TimeSeriesChart::formatTime(double seconds) const {
-    if (m_wallRange) {
-        return TextFormat::shortTime(std::llround(1000 * seconds));
+    if (m_wallScale) {
+        return TextFormat::shortTime(toEpochTime(m_wallScale->toTime(seconds)));
     }
     return tr("%1 s").arg(QLocale().toString(seconds, 'f', std::abs(seconds) < 10 ? 2 : 1));
 }
@@ -188,8 +196,9 @@ void TimeSeriesChart::paintEvent(QPaintEvent*) {
         paintSeries(painter, *series, time, values);
         paintFailureMarks(painter, *series, time, values.start);
     }
-    if (m_wallRange) {
-        paintGaps(painter, {*m_wallRange, time.start, time.end}, values.end, plotHeight, m_gaps);
+    if (m_wallScale) {
+        paintGaps(painter, {m_wallScale->range, time.start, time.end, m_gaps}, values.end,
+                  plotHeight, m_gaps);
     }
     if (m_playhead && *m_playhead >= m_from && *m_playhead <= m_to) {
         painter.fillRect(QRectF(std::round(time.toPixel(*m_playhead)), values.end, 1, plotHeight),
@@ -238,10 +247,10 @@ void TimeSeriesChart::paintTimeLabels(QPainter& painter, const Axis& time, doubl
         paintTickLabel(painter, {time.toPixel(seconds), top}, text, width());
     };
     const double spacing = scaled(kChartTickSpacing);
-    if (m_wallRange) {
-        const WallTimeScale scale{*m_wallRange, time.start, time.end};
+    if (m_wallScale) {
+        const WallTimeScale scale{m_wallScale->range, time.start, time.end, m_gaps};
         for (const WallTimeScale::Tick& tick : scale.ticks(1.2 * spacing)) {
-            paintLabel(toEpochSeconds(tick.time), tick.label);
+            paintLabel(m_wallScale->toX(tick.time), tick.label);
         }
         return;
     }

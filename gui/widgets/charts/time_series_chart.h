@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "engine/recording/summary.h"
+#include "gui/models/overview/wall_time_scale.h"
 #include "gui/widgets/charts/time_series.h"
 
 namespace swimscope::gui {
@@ -66,7 +66,8 @@ private:
     double m_from = 0;
     double m_to = 1;
     /// Set if the axis shows times of day.
-    std::optional<recording::TimeRange> m_wallRange;
+    /// Maps recorded times to the seconds of the axis, which differ if a gap is compressed.
+    std::optional<WallTimeScale> m_wallScale;
     std::vector<recording::TimeRange> m_gaps;
     std::optional<double> m_playhead;
     std::optional<double> m_crosshair;

@@ -71,11 +71,6 @@ void TimeSlider::setSpans(std::vector<Span> spans) {
     }
 }
 
-void TimeSlider::setHighlight(Span span) {
-    m_highlight = span;
-    update();
-}
-
 void TimeSlider::setMarks(std::vector<Mark> marks, MarkText text) {
     m_marks = std::move(marks);
     m_markText = std::move(text);
@@ -169,9 +164,6 @@ void TimeSlider::paintGroove(QPainter& painter, double y) const {
         const double left = mapping.toPixel(span.from);
         return QRectF(left, y - height / 2, std::max(2.0, mapping.toPixel(span.to) - left), height);
     };
-    if (m_highlight && m_highlight != Span{minimum(), maximum()} && isEnabled()) {
-        painter.fillRect(spanRect(*m_highlight, scaled(16)), theme().selection);
-    }
     painter.setPen(QPen(theme().control, 1.5, Qt::DotLine, Qt::FlatCap));
     painter.drawLine(QPointF(mapping.start, y), QPointF(mapping.end, y));
     painter.setPen(Qt::NoPen);

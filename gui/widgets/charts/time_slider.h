@@ -28,6 +28,7 @@ public:
     struct Span {
         int from = 0;
         int to = 0;
+
         bool operator==(const Span&) const = default;
     };
     /// The step of an arrow key, of an arrow key with Shift, and of Page Up or Page Down.
@@ -42,8 +43,6 @@ public:
     void showValue(int value, int maximum);
     /// Sets the parts of the range that have data. The rest of the groove is dotted.
     void setSpans(std::vector<Span> spans);
-    /// Shades the part of the range that the pages show, unless it is the whole range.
-    void setHighlight(Span span);
     /// Sets the marks, sorted by value. `text` returns the tooltip of a mark. Adjacent marks are
     /// merged into the most severe one.
     void setMarks(std::vector<Mark> marks, MarkText text);
@@ -86,7 +85,6 @@ private:
     Format m_format;
     Format m_tickFormat;
     std::vector<Span> m_spans;
-    std::optional<Span> m_highlight;
     std::vector<Mark> m_marks;
     MarkText m_markText;
     /// The value under the pointer, if the pointer is over the groove or dragging.

@@ -8,17 +8,18 @@
 
 namespace swimscope::gui {
 
-Glyph severityGlyph(ClusterHeadline::Level level) {
-    switch (level) {
-        case ClusterHeadline::Level::Critical:
+Glyph severityGlyph(diagnosis::Health health) {
+    switch (health) {
+        case diagnosis::Health::Critical:
             return Glyph::Error;
-        case ClusterHeadline::Level::Warning:
+        case diagnosis::Health::Warning:
             return Glyph::Warning;
-        case ClusterHeadline::Level::Info:
+        case diagnosis::Health::Converging:
             return Glyph::Info;
-        case ClusterHeadline::Level::Healthy:
+        case diagnosis::Health::Alone:
+        case diagnosis::Health::Healthy:
             return Glyph::Ok;
-        case ClusterHeadline::Level::Unknown:
+        case diagnosis::Health::Incomplete:
             break;
     }
     return Glyph::Notice;
@@ -44,9 +45,9 @@ StateColors severityColors(diagnosis::Severity severity) {
                                                                  : MemberState::Suspect);
 }
 
-QIcon badgedAppIcon(ClusterHeadline::Level level) {
+QIcon badgedAppIcon(diagnosis::Health health) {
     QIcon plain = applicationIcon();
-    if (level != ClusterHeadline::Level::Critical && level != ClusterHeadline::Level::Warning) {
+    if (health != diagnosis::Health::Critical && health != diagnosis::Health::Warning) {
         return plain;
     }
     QIcon marked;
@@ -56,7 +57,7 @@ QIcon badgedAppIcon(ClusterHeadline::Level level) {
         // The badge must be large enough to be recognized in a taskbar.
         const double side = size.width() * 0.62;
         paintGlyph(painter, QRectF(size.width() - side, size.height() - side, side, side),
-                   severityGlyph(level));
+                   severityGlyph(health));
         painter.end();
         marked.addPixmap(pixmap);
     }

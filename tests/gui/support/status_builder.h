@@ -58,6 +58,7 @@ public:
             m_status.members.edit(row) = {m_status.members[row].identity(), std::move(member)};
         }
         m_status.findings.back().culpritCount = m_status.members.size();
+        m_status.findings.back().isAcknowledged = true;
         return *this;
     }
     /// Adds a node that is alive again. Connectivity failures recorded for it before `linksFrom`
@@ -70,16 +71,19 @@ public:
         m_status.matrix.addMember(name);
         return *this;
     }
-    StatusBuilder& resolved(const std::string& name, base::Instant since, base::Instant until) {
-        auto finding =
-            makeFinding(diagnosis::CauseCode::Dead, name, diagnosis::Severity::Warning, since);
+    /// Returns the event for the end of the finding that dead() adds.
+    static diagnosis::FindingEvent resolved(
+        const std::string& name, base::Instant since, base::Instant until,
+        diagnosis::Severity severity = diagnosis::Severity::Warning) {
+        auto finding = makeFinding(diagnosis::CauseCode::Dead, name, severity, since);
+        finding.state = diagnosis::FindingState::Resolved;
         finding.until = until;
-        m_status.resolvedFindings.push_back(std::move(finding));
-        return *this;
+        return {diagnosis::FindingEvent::Kind::Ended, finding};
     }
-    StatusBuilder& suspects(std::size_t count) {
-        m_status.counts.suspect = count;
-        return *this;
+    /// Returns an event for the last finding.
+    diagnosis::FindingEvent event(
+        diagnosis::FindingEvent::Kind kind = diagnosis::FindingEvent::Kind::Began) const {
+        return {kind, m_status.findings.back()};
     }
     StatusBuilder& partitionGroups(std::vector<std::vector<std::string>> groups) {
         m_status.partitions = std::move(groups);
@@ -91,14 +95,13 @@ public:
     }
     StatusBuilder& healthy() {
         m_status.headline = {};
-        m_status.headline.healthy = true;
+        m_status.headline.health = diagnosis::Health::Healthy;
         m_status.headline.text = base::phrase("all nodes alive, views consistent");
         return *this;
     }
-    StatusBuilder& headline(diagnosis::Severity severity, base::Phrase text,
+    StatusBuilder& headline(diagnosis::Health health, base::Phrase text,
                             std::optional<base::Instant> since = {}) {
-        m_status.headline.healthy = false;
-        m_status.headline.severity = severity;
+        m_status.headline.health = health;
         m_status.headline.text = std::move(text);
         m_status.headline.since = since;
         return *this;
@@ -119,6 +122,7 @@ private:
     static diagnosis::Finding makeFinding(diagnosis::CauseCode cause, const std::string& subject,
                                           diagnosis::Severity severity, base::Instant since) {
         diagnosis::Finding finding;
+        finding.id = "id-" + subject;
         finding.cause = cause;
         finding.severity = severity;
         finding.subject = subject;

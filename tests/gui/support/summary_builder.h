@@ -50,6 +50,8 @@ public:
         recording::FindingSpan& span = m_summary.findings.emplace_back();
         span.time = {at(from), at(until)};
         span.isResolved = at(until) < m_summary.range.until;
+        span.detectedAt = at(from);
+        span.finding.id = "id-" + subject;
         span.finding.cause = cause;
         span.finding.subject = subject;
         span.finding.severity = severity;
@@ -58,8 +60,8 @@ public:
         span.finding.culpritCount = 1;
         return *this;
     }
-    SummaryBuilder& supersededBy(diagnosis::CauseCode cause) {
-        m_summary.findings.back().finding.supersededBy = cause;
+    SummaryBuilder& change(diagnosis::Change::Kind kind, const std::string& name, int second) {
+        m_summary.events.push_back({at(second), kind, {}, name, base::verbatim(changeName(kind))});
         return *this;
     }
     SummaryBuilder& suspicion(const std::string& name, const std::string& by, int second) {

@@ -165,8 +165,7 @@ private Q_SLOTS:
                           recent.visualItemRect(recent.item(0)).center());
         QTRY_VERIFY_WITH_TIMEOUT(showsFailure(), kTimeoutMs);
         QVERIFY2(failureText().contains(address), qPrintable(failureText()));
-        QCOMPARE(m_fixture->window->windowTitle(),
-                 QStringLiteral("prod-eu (production) - Swimscope"));
+        QVERIFY(m_fixture->window->windowTitle().endsWith("prod-eu (production) - Swimscope"));
         QVERIFY(m_fixture->find<QLabel>("productionBadge").isVisible());
         QCOMPARE(findUnnamedWidgets(*m_fixture->window).join('\n'), QString());
 

@@ -88,7 +88,7 @@ class RemoteSessionTest : public QObject {
         m_events.add(events::StatusUpdated{
             StatusBuilder()
                 .deadWithoutAddress("db")
-                .headline(diagnosis::Severity::Warning, base::verbatim("db is down"))
+                .headline(diagnosis::Health::Warning, base::verbatim("db is down"))
                 .headlineTarget(diagnosis::Headline::Page::Nodes, {"db"})});
         deliver();
     }
@@ -181,7 +181,7 @@ private Q_SLOTS:
         QVERIFY(isShown("connectionBanner"));
         QCOMPARE(m_fixture->bannerMessage().title, "Connection lost");
         QVERIFY(text("statusLocalNode").startsWith("Connection lost"));
-        QVERIFY(m_fixture->window->windowTitle().startsWith("connection lost"));
+        QVERIFY(m_fixture->window->windowTitle().startsWith("Incomplete"));
         QVERIFY(m_fixture->bridge->nodes().connectionLostSince());
         QVERIFY(!isShown("statusHealth"));
         QVERIFY(!m_fixture->find<QWidget>("headlineAcknowledge").isEnabled());

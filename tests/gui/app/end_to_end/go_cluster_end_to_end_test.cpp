@@ -86,7 +86,7 @@ private Q_SLOTS:
         button.click();
         QTRY_VERIFY_WITH_TIMEOUT(peerRecord().isAcknowledged(), kTimeoutMs);
         QCOMPARE(peerRecord().state(), MemberState::Dead);
-        QVERIFY(headline.level() != ClusterHeadline::Level::Healthy);
+        QVERIFY(headline.health() != swimscope::diagnosis::Health::Healthy);
         button.click();
         QTRY_VERIFY_WITH_TIMEOUT(!peerRecord().isAcknowledged(), kTimeoutMs);
         QCOMPARE(peerRecord().state(), MemberState::Dead);

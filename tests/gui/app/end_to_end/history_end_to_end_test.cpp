@@ -18,6 +18,7 @@
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/history/history_dialogs.h"
 #include "gui/pages/nodes/node_table_view.h"
+#include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
 
@@ -56,9 +57,9 @@ class HistoryEndToEndTest : public QObject {
     static void writeSlowRecording(const std::string& path) {
         using namespace swimscope;
         const auto now = std::chrono::system_clock::now();
-        diagnosis::MembersRestored restored;
+        diagnosis::HistoryRestored restored;
         for (int i = 0; i < 2'000; ++i) {
-            restored.members.push_back({std::to_string(i), {}, diagnosis::Verdict::Dead, now, now});
+            restored.members.push_back({std::to_string(i), {}, diagnosis::Verdict::Dead, now});
         }
         recording::SessionWriter writer({.file = path});
         writer.add({{}, now, recording::Keyframe{}});
@@ -149,7 +150,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->find<NodeTableView>("nodeTable").selectedNode(), m_killed);
         QCOMPARE(m_fixture->find<SessionPages>("sessionPages").currentIndex(), int{SideBar::Nodes});
         QVERIFY(m_fixture->find<QWidget>("replayBanner").isVisible());
-        QCOMPARE(m_fixture->find<QLabel>("replayLive").text(), QStringLiteral("Now: 1 dead"));
+        QCOMPARE(m_fixture->find<QLabel>("replayLive").text(), QStringLiteral("Now: Warning"));
         QVERIFY(m_fixture->window->windowTitle().startsWith("Replay"));
 
         const WallTime later = now();
@@ -363,23 +364,32 @@ private Q_SLOTS:
         QCOMPARE(table.selectedNode(), selected);
     }
 
-    void findingsAndEventsLeadToPreviousSession() {
+    void findingsAndEventsContinueAcrossARestart() {
         observeCluster();
-        auto& button = m_fixture->find<QAbstractButton>("showPreviousSessionButton");
-        m_fixture->window->showView(SideBar::Findings);
-        QVERIFY(!button.isVisible());
+        WAIT_FOR_HISTORY(m_fixture->aliveCount() == 3);
+        QStringList peers = m_cluster->nodes().nodeNames();
+        peers.removeAll(m_cluster->status().nodeName());
+        m_cluster->setLabNodeRunning(peers.first(), /*running=*/false);
+        WAIT_FOR_HISTORY(deadCount() == 1 && bridge().findings().headline().isAlarm());
+        const QString id = bridge().findings().keyAt(0);
+        const auto countDeaths = [this] {
+            return rows(bridge().events(), {EventLogModel::Kind}).count("dead");
+        };
+        const auto expectOneFault = [&] {
+            WAIT_FOR_HISTORY(hasActiveFinding(id) && countDeaths() > 0);
+            QCOMPARE(countDeaths(), 1);
+            QCOMPARE(bridge().findings().rowCount(), bridge().findings().activeCount());
+        };
         disconnectAndWait();
+        expectOneFault();
         observeCluster();
-        for (const auto page : {SideBar::Findings, SideBar::Events}) {
-            m_fixture->window->showView(page);
-            WAIT_FOR_HISTORY(button.isVisible());
-            button.click();
-            QVERIFY(history().cursor() == history().outline()->observed.front().until);
-            QVERIFY(!button.isVisible());
-            history().seek(*history().cursor() + std::chrono::milliseconds(1));
-            QVERIFY(m_fixture->bannerMessage("replayBanner").text.contains("not observed"));
-            history().goLive();
-        }
+        WAIT_FOR_HISTORY(history().gaps().size() == 1);
+        expectOneFault();
+        seek(WallTime::max());
+        expectOneFault();
+        seek(history().gaps().front().from + std::chrono::milliseconds(1));
+        QVERIFY(m_fixture->bannerMessage("replayBanner").text.contains("not observed"));
+        expectOneFault();
     }
 
     void settingsApplyImmediatelyAndPersist() {

@@ -77,6 +77,7 @@ class DesktopAlertsTest : public QObject {
     }
     void applyStatus(const StatusBuilder& status) {
         m_findings.apply(m_events.after(1000).add(events::StatusUpdated{status}).take());
+        m_alerts->handle(status.event());
     }
 
 private Q_SLOTS:
@@ -102,7 +103,7 @@ private Q_SLOTS:
         m_enabledAction.setCheckable(true);
         m_window = std::make_unique<QWidget>();
         m_alerts = new DesktopAlerts(
-            m_findings, m_status, m_enabledAction, [] { return QStringLiteral("prod"); },
+            m_findings.headline(), m_status, m_enabledAction, [] { return QStringLiteral("prod"); },
             /*persistent=*/true, *m_window);
     }
     void cleanupTestCase() {
@@ -114,7 +115,7 @@ private Q_SLOTS:
     void notifiesOnceForRealClustersOnly() {
         const StatusBuilder unhealthy =
             StatusBuilder()
-                .headline(diagnosis::Severity::Critical, base::phrase("node failure detected"))
+                .headline(diagnosis::Health::Critical, base::phrase("node failure detected"))
                 .dead("<b>in-a-lab</b>");
         ConnectionSettings liveLab = swimscope::gui::test::simulationSettings();
         liveLab.lab->live = true;
@@ -126,36 +127,25 @@ private Q_SLOTS:
         startSession();
         applyStatus(
             StatusBuilder()
-                .headline(diagnosis::Severity::Critical, base::phrase("node failure detected"))
+                .headline(diagnosis::Health::Critical, base::phrase("node failure detected"))
                 .dead("<b>db-3</b>"));
         QTRY_COMPARE_WITH_TIMEOUT(m_service.notifications.size(), 1, kNotifyTimeoutMs);
         const FakeService::Notification notification = m_service.notifications.first();
-        QCOMPARE(notification.title, QStringLiteral("1 dead, prod"));
+        QCOMPARE(notification.title, QStringLiteral("Critical: prod"));
         QCOMPARE(notification.body, QStringLiteral("Node &lt;b&gt;db-3&lt;/b&gt; is down"));
 
         QSignalSpy requested(m_alerts, &DesktopAlerts::windowRequested);
         QTRY_VERIFY_WITH_TIMEOUT((Q_EMIT m_service.ActionInvoked(7, "default"),
                                   QCoreApplication::processEvents(), !requested.isEmpty()),
                                  kNotifyTimeoutMs);
-        QCOMPARE(requested.first().value(0).toString(), QStringLiteral("dead <b>db-3</b>"));
+        QCOMPARE(requested.first().value(0).toString(), QStringLiteral("id-<b>db-3</b>"));
         QCOMPARE(m_service.notifications.size(), 1);
     }
 
-    void ignoresReplayButReportsWhatBeganMeanwhile() {
-        const auto statusWithDead = [](const char* node) {
-            return StatusBuilder()
-                .headline(diagnosis::Severity::Critical, base::phrase("node failure detected"))
-                .dead(node);
-        };
+    void notifiesDuringReplay() {
         startSession();
         m_status.clock().setReplayTime(1);
-        applyStatus(statusWithDead("old"));
-        // Without a replay, one of these evaluations would raise an alert.
-        QSignalSpy evaluations(m_alerts->findChild<QTimer*>(), &QTimer::timeout);
-        QTRY_VERIFY_WITH_TIMEOUT(evaluations.count() > AlertPolicy::kBatchDelayMs / 1000 + 1,
-                                 kNotifyTimeoutMs);
-        applyStatus(statusWithDead("new"));
-        m_status.clock().setReplayTime(std::nullopt);
+        applyStatus(StatusBuilder().dead("new"));
         QTRY_COMPARE_WITH_TIMEOUT(m_service.notifications.size(), 1, kNotifyTimeoutMs);
         QCOMPARE(m_service.notifications.first().body, QStringLiteral("Node new is down"));
     }

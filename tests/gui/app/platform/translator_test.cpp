@@ -62,12 +62,11 @@ private Q_SLOTS:
             base::phrase("{0}; {1}",
                          base::phrase("{0} is marked dead by {1} of {2}", std::string("db-3"), 2,
                                       base::counted(3, "{0} node", "{0} nodes")),
-                         base::plural(4, "Node restarted: {0}", "Nodes restarted: {0}", names(3)));
+                         names(3));
         Translator translator;
         translator.setLanguage("zh_CN");
-        QCOMPARE(
-            translatePhrase(phrase),
-            QStringLiteral("db-3 被 3 个节点中的 2 个标记为失效；节点已重启：a、b、c 和另外 1 个"));
+        QCOMPARE(translatePhrase(phrase),
+                 QStringLiteral("db-3 被 3 个节点中的 2 个标记为失效；a、b、c 和另外 1 个"));
         QCOMPARE(translatePhrase(base::formatDuration(std::chrono::milliseconds(1500))),
                  QStringLiteral("1.5 秒"));
         translator.setLanguage("en");

@@ -172,7 +172,7 @@ class TextClippingTest : public QObject {
         status->findings[0].occurrences = 12;
         status->pools = {{"Consul", "LAN", {"eu-west-1"}, 240, 3, 3, nodeName(1), 2}};
         events.add(events::PollingState{false, std::chrono::seconds(5), 256'000});
-        status->headline.severity = diagnosis::Severity::Warning;
+        status->headline.health = diagnosis::Health::Warning;
         status->headline.text = base::phrase(
             "{0} is marked dead, but {1} still reports it as alive", nodeName(5), nodeName(6));
         events.add(events::StatusUpdated{status});

@@ -40,6 +40,7 @@ class ProfileStoreTest : public QObject {
         s.timing = "wan";
         s.app = "serf";
         s.tags = {{"role", "scope"}};
+        s.expectedNodes = 7;
         s.meta = "text";
         return profile;
     }
@@ -75,6 +76,7 @@ private Q_SLOTS:
         QCOMPARE(s.timing, expected.timing);
         QCOMPARE(s.app, expected.app);
         QCOMPARE(s.tags, expected.tags);
+        QCOMPARE(s.expectedNodes, expected.expectedNodes);
         QCOMPARE(s.meta, expected.meta);
     }
 
@@ -95,10 +97,7 @@ private Q_SLOTS:
         QCOMPARE(store.find(copied)->name, QStringLiteral("staging 2"));
         QVERIFY(!rename(copied, "STAGING").isEmpty());
         QVERIFY(!rename(copied, " ").isEmpty());
-        QFile record(store.stateFile(copied));
-        QVERIFY(record.open(QIODevice::WriteOnly));
         QCOMPARE(store.remove(copied), QString());
-        QVERIFY(!record.exists());
         QCOMPARE(store.profiles().size(), 1);
         QVERIFY(!store.remove(copied).isEmpty());
     }

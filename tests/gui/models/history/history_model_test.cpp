@@ -3,7 +3,7 @@
 #include <QSignalSpy>
 
 #include "gui/models/history/history_player.h"
-#include "gui/models/history/history_scale.h"
+#include "gui/models/overview/wall_time_scale.h"
 #include "tests/gui/support/history_builder.h"
 #include "tests/gui/support/test_program.h"
 
@@ -51,6 +51,15 @@ private Q_SLOTS:
         QVERIFY(history.range() == recordedRange(4700, 5000));
     }
 
+    void fitCoversADayOfObservedTime() {
+        HistoryModel history;
+        loadOutline(history, {recordedRange(0, 86'400), recordedRange(300'000, 300'600)});
+        QVERIFY(history.range() == recordedRange(600, 300'600));
+        history.setRange(recordedRange(100, 200));
+        history.goLive();
+        QVERIFY(history.range() == recordedRange(600, 300'600));
+    }
+
     void zoomHasMinimumLength() {
         HistoryModel history;
         loadOutline(history, {recordedRange(0, 3600)});
@@ -86,20 +95,19 @@ private Q_SLOTS:
     }
 
     void scaleShortensLongGaps() {
-        const HistoryScale scale(recordedRange(0, 86'600),
-                                 {recordedRange(0, 100), recordedRange(86'500, 86'600)});
-        QVERIFY(scale.toPosition(recordedAt(100)) > 0.45);
-        QVERIFY(scale.toPosition(recordedAt(86'500)) > scale.toPosition(recordedAt(100)) + 0.02);
+        const WallTimeScale scale(recordedRange(0, 86'600), 0, 1, {recordedRange(100, 86'500)});
+        QVERIFY(scale.toX(recordedAt(100)) > 0.45);
+        QVERIFY(scale.toX(recordedAt(86'500)) > scale.toX(recordedAt(100)) + 0.02);
         for (const int second : {0, 50, 100, 40'000, 86'550, 86'600}) {
-            QVERIFY(scale.toTime(scale.toPosition(recordedAt(second))) == recordedAt(second));
+            QVERIFY(scale.toTime(scale.toX(recordedAt(second))) == recordedAt(second));
         }
         QVERIFY(scale.toTime(-1) == recordedAt(0));
         QVERIFY(scale.toTime(2) == recordedAt(86'600));
     }
 
     void scaleAcceptsSingleInstant() {
-        const HistoryScale scale(recordedRange(5, 5), {});
-        QCOMPARE(scale.toPosition(recordedAt(5)), 1.0);
+        const WallTimeScale scale(recordedRange(5, 5));
+        QCOMPARE(scale.toX(recordedAt(5)), 1.0);
         QVERIFY(scale.toTime(0.5) == recordedAt(5));
     }
 };

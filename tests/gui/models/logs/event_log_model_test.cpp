@@ -5,6 +5,8 @@
 #include <QtTest>
 
 #include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/status_builder.h"
+#include "tests/gui/support/summary_builder.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
@@ -171,14 +173,33 @@ private Q_SLOTS:
         QVERIFY2(detail.contains("(2 times"), qPrintable(detail));
     }
 
+    void addsTheEarlierHistoryOnceAndFollowsTheRange() {
+        using swimscope::gui::test::SummaryBuilder;
+        using Kind = diagnosis::Change::Kind;
+        HistoryModel history;
+        SummaryBuilder()
+            .change(Kind::Died, "a", 10)
+            .change(Kind::Restarted, "a", 30)
+            .change(Kind::Died, "b", 500)
+            .finding(diagnosis::CauseCode::Dead, "a", diagnosis::Severity::Warning, 20, 40)
+            .load(history);
+        EventBuilder events;
+        events.after(toEpochTime(SummaryBuilder::at(500)) - kStart);
+        applyEvents(events.add(diagnosis::Change{Kind::Died, events.instant(), "b", {}, {}}));
+        for (int i = 0; i < 2; ++i) {
+            m_model->setHistory(history);
+            QCOMPARE(log(),
+                     (QStringList{"dead a", "finding a", "restart a", "resolved a", "dead b"}));
+        }
+        history.setRange({SummaryBuilder::at(25), SummaryBuilder::at(100)});
+        m_model->setHistory(history);
+        QCOMPARE(log(), (QStringList{"restart a", "resolved a"}));
+    }
+
     void listsNodesOfFinding() {
         EventBuilder events;
-        diagnosis::Change split{diagnosis::Change::Kind::FindingBegan,
-                                events.instant(),
-                                {},
-                                diagnosis::Severity::Critical,
-                                swimscope::base::phrase("network partition"),
-                                {"db-1", "db-2"}};
+        const auto split =
+            swimscope::gui::test::StatusBuilder().reaped({"db-1", "db-2"}).acknowledged().event();
         applyEvents(events.joined("c").add(split));
         const QModelIndex cell = m_model->index(1, EventLogModel::Node);
         QCOMPARE(cell.data().toString(), QStringLiteral("db-1, db-2"));
@@ -228,11 +249,7 @@ private Q_SLOTS:
         applyEvents(events.joined("a")
                         .userEvent("deploy", "1")
                         .probeFailed("a")
-                        .add(diagnosis::Change{diagnosis::Change::Kind::FindingBegan,
-                                               events.instant(),
-                                               {},
-                                               diagnosis::Severity::Critical,
-                                               swimscope::base::phrase("network partition")}));
+                        .add(diagnosis::FindingEvent{}));
         m_model->setGroup(EventLogModel::Members);
         QCOMPARE(log(), QStringList{"join a"});
         m_model->setGroup(EventLogModel::Findings);

@@ -14,9 +14,8 @@ class FindingBandsTest : public QObject {
     using Level = swimscope::diagnosis::Severity;
 
     /// One pixel is one second, and each label is 200 pixels wide.
-    static FindingBands layOut(const SummaryBuilder& builder, int maxRows = 3) {
-        return layOutFindings(builder.build(), {builder.build().range, 0, 600},
-                              builder.build().observed.back().from, maxRows,
+    static FindingBands layOut(const SummaryBuilder& builder, int maxRows = 3, bool isLive = true) {
+        return layOutFindings(builder.build(), {builder.build().range, 0, 600}, isLive, maxRows,
                               [](const QString&, const QString&) { return 200.0; });
     }
     static QString labeledSubjects(const FindingBands& result) {
@@ -43,39 +42,26 @@ private Q_SLOTS:
         QCOMPARE(result.bands[2].labelLeft, result.bands[2].left);
     }
 
-    void labelsIncidentsBeforeSymptomsAndInfoFindings() {
+    void labelsCriticalFindingsAndOmitsInfoFindings() {
         SummaryBuilder builder;
-        builder.finding(Cause::Suspected, "symptom", Level::Critical, 0, 500)
-            .supersededBy(Cause::Dead)
-            .finding(Cause::Restarting, "info1", Level::Info, 0, 600)
-            .finding(Cause::Replaced, "info2", Level::Info, 10, 600)
-            .finding(Cause::Dead, "incident", Level::Warning, 300, 310);
-        QCOMPARE(labeledSubjects(layOut(builder)), "incident info1");
-        QCOMPARE(layOut(builder).unlabeledCount, 2);
-        QCOMPARE(labeledSubjects(layOut(builder, 1)), "incident");
-    }
-
-    void sharesALabelBetweenConcurrentWarningsWithOneCause() {
-        SummaryBuilder builder;
-        builder.finding(Cause::PacketLoss, "a", Level::Warning, 10, 100)
-            .finding(Cause::PacketLoss, "b", Level::Warning, 20, 90)
-            .finding(Cause::PacketLoss, "c", Level::Warning, 350, 360);
-        const FindingBands result = layOut(builder);
-        QCOMPARE(labeledSubjects(result), "a c");
-        QVERIFY(result.bands[0].title.endsWith("(+1 similar)"));
+        builder.finding(Cause::Dead, "info", Level::Info, 0, 600)
+            .finding(Cause::Dead, "a", Level::Warning, 0, 600)
+            .finding(Cause::Dead, "b", Level::Warning, 0, 600)
+            .finding(Cause::Partition, "c", Level::Critical, 300, 310)
+            .finding(Cause::NoQuorum, "d", Level::Critical, 305, 310);
+        const FindingBands result = layOut(builder, 1);
+        QCOMPARE(labeledSubjects(result), "c d");
+        QCOMPARE(result.bands.size(), 4U);
+        QVERIFY2(result.bands[2].row != result.bands[3].row, "Each band must be clickable");
     }
 
     void endsAFindingAtItsLastObservation() {
         SummaryBuilder builder;
-        builder.finding(Cause::Dead, "a", Level::Critical, 50, 100)
-            .gap(100, 200)
-            .finding(Cause::Dead, "b", Level::Critical, 300, 600);
-        const FindingBands result = layOut(builder);
-        QCOMPARE(labeledSubjects(result), "a b");
-        const FindingBand& ended = result.bands[0];
-        QVERIFY(ended.timeText.contains(" for 50"));
+        builder.finding(Cause::Dead, "a", Level::Critical, 550, 600);
+        const FindingBand ended = layOut(builder, 3, /*isLive=*/false).bands[0];
+        QVERIFY(ended.timeText.contains(" for at least 50"));
         QVERIFY(OverviewText::describeBand(ended).contains("active when last observed"));
-        const FindingBand& active = result.bands[1];
+        const FindingBand active = layOut(builder).bands[0];
         QVERIFY(active.timeText.startsWith("since "));
         QVERIFY(OverviewText::describeBand(active).contains(", active\n"));
     }

@@ -17,12 +17,13 @@ private Q_SLOTS:
 
     void namesTheOnlyDeadNode() {
         StatusBuilder builder;
-        builder.recovered("a", {}).deadWithoutAddress("b");
-        const OverviewTile tile = OverviewTiles::nodes(*builder.build(), {});
+        builder.recovered("a", {}).deadWithoutAddress("b").headline(
+            swimscope::diagnosis::Health::Warning, {});
+        const OverviewTile tile = OverviewTiles::nodes(*builder.build());
         QCOMPARE(tile.value, "1 / 2");
         QCOMPARE(tile.node, "b");
-        QCOMPARE(tile.severity, Level::Critical);
-        QCOMPARE(OverviewTiles::nodes(*builder.connectionLost({}).build(), {}).detail,
+        QCOMPARE(tile.severity, Level::Warning);
+        QCOMPARE(OverviewTiles::nodes(*builder.connectionLost({}).build()).detail,
                  "connection lost");
     }
 
@@ -34,8 +35,8 @@ private Q_SLOTS:
         pool.expectedServers = 3;
         pool.aliveServers = 2;
         QCOMPARE(OverviewTiles::servers(status)->value, "2 / 3");
-        QCOMPARE(OverviewTiles::servers(status)->severity, Level::Warning);
-        pool.aliveServers = 1;
+        QCOMPARE(OverviewTiles::servers(status)->severity, Level::Info);
+        status.headline.health = swimscope::diagnosis::Health::Critical;
         QCOMPARE(OverviewTiles::servers(status)->severity, Level::Critical);
     }
 

@@ -8,8 +8,7 @@
 using namespace swimscope;
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
-using Level = ClusterHeadline::Level;
-using diagnosis::Severity;
+using diagnosis::Health;
 
 class ClusterHeadlineTest : public QObject {
     Q_OBJECT
@@ -21,25 +20,21 @@ class ClusterHeadlineTest : public QObject {
     static ClusterHeadline makeHeadline(const StatusBuilder& status) {
         return {status.build(), noon()};
     }
-    static StatusBuilder criticalStatus() {
-        return std::move(
-            StatusBuilder().headline(Severity::Critical, base::phrase("cluster unhealthy")));
-    }
 
 private Q_SLOTS:
     void isEmptyBeforeFirstStatus() {
         const ClusterHeadline headline;
         QVERIFY(!headline.isAvailable());
-        QCOMPARE(headline.text() + headline.timeText() + headline.shortText(), QString());
+        QCOMPARE(headline.text() + headline.timeText(), QString());
     }
 
     void showsStartTime() {
-        const auto headline = makeHeadline(
-            StatusBuilder().headline(Severity::Warning, base::phrase("one node is down"),
-                                     base::Instant(std::chrono::minutes(5))));
+        const auto headline =
+            makeHeadline(StatusBuilder().headline(Health::Warning, base::phrase("one node is down"),
+                                                  base::Instant(std::chrono::minutes(5))));
         QCOMPARE(headline.text(), QStringLiteral("One node is down"));
         QCOMPARE(headline.timeText(), QStringLiteral("since 12:05:00"));
-        QVERIFY(headline.level() == Level::Warning);
+        QVERIFY(headline.health() == Health::Warning);
     }
 
     void showsAsOfTimeAfterSessionEnds() {
@@ -49,23 +44,17 @@ private Q_SLOTS:
         QCOMPARE(headline.timeText(), QStringLiteral("as of 12:00:00"));
     }
 
-    void isNotHealthyWhileConnectionIsLost() {
+    void showsAsOfTimeWhileConnectionIsLost() {
         const auto headline = makeHeadline(
             StatusBuilder().healthy().connectionLost(base::Instant(-std::chrono::minutes(78))));
-        QVERIFY(headline.level() != Level::Healthy);
         QCOMPARE(headline.timeText(), QStringLiteral("as of 10:42:00"));
-        QCOMPARE(headline.shortText(), QStringLiteral("connection lost"));
     }
 
-    void providesShortTextForTitle() {
-        QCOMPARE(makeHeadline(StatusBuilder().healthy()).shortText(), QString());
-        QCOMPARE(makeHeadline(criticalStatus().dead("a").dead("b")).shortText(),
-                 QStringLiteral("2 dead"));
-        QCOMPARE(makeHeadline(criticalStatus().suspects(3)).shortText(),
-                 QStringLiteral("3 suspect"));
-        QCOMPARE(makeHeadline(criticalStatus().dead("a").partitionGroups({{"a", "b"}, {"c"}}))
-                     .shortText(),
-                 QStringLiteral("partition with 2 group(s)"));
+    void titleShowsTheStatusOfTheEngine() {
+        QCOMPARE(makeHeadline(StatusBuilder().dead("a").healthy()).makeTitle("prod"), "prod");
+        QCOMPARE(makeHeadline(StatusBuilder().headline(Health::Converging, base::verbatim("text")))
+                     .makeTitle("prod"),
+                 "Converging: prod");
     }
 };
 

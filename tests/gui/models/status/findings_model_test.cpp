@@ -7,6 +7,7 @@
 
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/status_builder.h"
+#include "tests/gui/support/summary_builder.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope;
@@ -40,7 +41,7 @@ private Q_SLOTS:
         QCOMPARE(text.data(FindingsModel::UntilRole).toLongLong(), 0);
         QCOMPARE(text.data(FindingsModel::NodesRole).toStringList(), QStringList({"g", "a"}));
         QCOMPARE(text.data(FindingsModel::EvidenceRole).toStringList().size(), 2);
-        QVERIFY(text.data(Qt::AccessibleTextRole).toString().startsWith("Warning: "));
+        QVERIFY(text.data(Qt::AccessibleTextRole).toString().startsWith("Warning · Active"));
         QCOMPARE(model.countBySeverity(diagnosis::Severity::Warning), 1);
         QCOMPARE(model.countBySeverity(diagnosis::Severity::Critical), 0);
         QCOMPARE(model.updatedAt(), events.now());
@@ -52,9 +53,8 @@ private Q_SLOTS:
         const base::Instant began = events.instant();
         events.after(60000);
         const base::Instant ended = events.instant();
-        model.apply(events
-                        .add(events::StatusUpdated{
-                            StatusBuilder().dead("g", ended).resolved("h", began, ended).healthy()})
+        model.apply(events.add(events::StatusUpdated{StatusBuilder().dead("g", ended)})
+                        .add(StatusBuilder::resolved("h", began, ended))
                         .take());
         QCOMPARE(model.rowCount(), 2);
         QCOMPARE(model.activeCount(), 1);
@@ -67,18 +67,32 @@ private Q_SLOTS:
         QVERIFY(model.toPlainText(1).contains("until 2026-01-02"));
     }
 
-    void namesTheSuccessorOfASupersededFinding() {
+    void listsTheHistoryWithinTheRangeUpToTheCursor() {
+        HistoryModel history;
+        SummaryBuilder builder;
+        const auto add = [&](const char* node, int from, int until) {
+            builder.finding(diagnosis::CauseCode::Dead, node, diagnosis::Severity::Warning, from,
+                            until);
+        };
+        add("g", 5, 600);
+        add("a", 10, 100);
+        add("b", 400, 500);
+        builder.gap(100, 200).load(history);
         FindingsModel model;
-        EventBuilder events;
-        auto status = std::make_shared<diagnosis::ClusterStatus>();
-        diagnosis::Finding& finding = status->resolvedFindings.emplace_back();
-        finding.until = events.instant();
-        finding.supersededBy = diagnosis::CauseCode::NoQuorum;
-        model.apply(events.add(events::StatusUpdated{status}).take());
-        const QModelIndex row = model.index(0, FindingsModel::Text);
-        QCOMPARE(row.data(FindingsModel::SupersededByRole).toString(), QStringLiteral("no-quorum"));
-        QVERIFY(row.data(Qt::AccessibleTextRole).toString().contains("(superseded)"));
-        QCOMPARE(exported(model, 0)["supersededBy"].toString(), QStringLiteral("no-quorum"));
+        model.apply(EventBuilder().add(events::StatusUpdated{StatusBuilder().dead("g")}).take());
+        const auto list = [&] {
+            model.setHistory(history);
+            return rows(model, {FindingsModel::Text}).join("").remove("Node ").remove(" is down");
+        };
+        QCOMPARE(list(), "gba");
+        QVERIFY(
+            !model.index(1, 0).data(FindingsModel::SummaryRole).toString().contains("at least"));
+        QVERIFY(model.index(2, 0).data(FindingsModel::SummaryRole).toString().contains("at least"));
+        history.seek(SummaryBuilder::at(300));
+        QCOMPARE(list(), "ga");
+        history.goLive();
+        history.setRangeLength(std::chrono::minutes(5));
+        QCOMPARE(list(), "gb");
     }
 
     void indexesFollowFindings() {
@@ -92,6 +106,10 @@ private Q_SLOTS:
         model.apply(events.add(events::StatusUpdated{StatusBuilder().dead("f").dead("g")}).take());
         QCOMPARE(selected.row(), 1);
         QCOMPARE(model.findRow(key), 1);
+        model.apply(events.add(StatusBuilder::resolved("g", {}, {}))
+                        .add(events::StatusUpdated{StatusBuilder()})
+                        .take());
+        QCOMPARE(selected.row(), 0);
         model.clear();
         QCOMPARE(model.findRow(key), -1);
         QCOMPARE(model.rowCount(), 0);

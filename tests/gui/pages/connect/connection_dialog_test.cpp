@@ -54,6 +54,14 @@ private Q_SLOTS:
         QCOMPARE(m_dialog->settings().mode, AccessMode::Join);
     }
 
+    void readsTheExpectedNodeCount() {
+        edit("expectedNodesEdit").setText("-1");
+        QVERIFY(m_dialog->validationError().startsWith("Invalid node count"));
+        edit("expectedNodesEdit").setText("7");
+        QVERIFY(connectButton().isEnabled());
+        QCOMPARE(m_dialog->settings().expectedNodes, 7U);
+    }
+
     void rejectsInvalidKeyWithReason() {
         edit("keysEdit").setText(key(15));
         QVERIFY(!connectButton().isEnabled());

@@ -129,12 +129,7 @@ private Q_SLOTS:
 
     void doubleClickOnFindingOpensFindings() {
         EventBuilder builder;
-        using swimscope::diagnosis::Change;
-        builder.add(Change{Change::Kind::FindingBegan,
-                           builder.instant(),
-                           {},
-                           swimscope::diagnosis::Severity::Critical,
-                           swimscope::base::phrase("network partition")});
+        builder.add(swimscope::diagnosis::FindingEvent{});
         m_model->apply(builder.take());
         QSignalSpy findings(m_view.get(), &EventsPage::findingsRequested);
         table().setCurrentIndex(m_model->index(0, 0));

@@ -48,7 +48,8 @@ private Q_SLOTS:
 
     void disabledButtonIsReadableOnTheCriticalBackground() {
         m_page->setStyleSheet(styleSheet(Theme::dark()));
-        applyStatus(StatusBuilder().headline(Severity::Critical, base::phrase("sample headline")));
+        applyStatus(
+            StatusBuilder().headline(diagnosis::Health::Critical, base::phrase("sample headline")));
         m_bar->setAcknowledgeDisabledReason("Not connected");
         auto& button = *m_bar->findChild<QWidget*>("headlineAcknowledge");
         button.ensurePolished();
@@ -60,11 +61,14 @@ private Q_SLOTS:
         const auto gray = [this] {
             return grabImage(*m_bar).convertToFormat(QImage::Format_Grayscale8);
         };
-        applyStatus(StatusBuilder().headline(Severity::Critical, base::phrase("sample headline")));
+        applyStatus(
+            StatusBuilder().headline(diagnosis::Health::Critical, base::phrase("sample headline")));
         const QImage critical = gray();
-        applyStatus(StatusBuilder().headline(Severity::Warning, base::phrase("sample headline")));
+        applyStatus(
+            StatusBuilder().headline(diagnosis::Health::Warning, base::phrase("sample headline")));
         const QImage warning = gray();
-        applyStatus(StatusBuilder().headline(Severity::Info, base::phrase("sample headline")));
+        applyStatus(StatusBuilder().headline(diagnosis::Health::Converging,
+                                             base::phrase("sample headline")));
         QVERIFY(critical != warning);
         QVERIFY(warning != gray());
     }
@@ -73,9 +77,11 @@ private Q_SLOTS:
         const auto background = [this] { return grabImage(*m_bar).pixelColor(4, 4); };
         applyStatus(StatusBuilder().healthy());
         QCOMPARE(background(), theme().okTint);
-        applyStatus(StatusBuilder().headline(Severity::Warning, base::phrase("sample headline")));
+        applyStatus(
+            StatusBuilder().headline(diagnosis::Health::Warning, base::phrase("sample headline")));
         QCOMPARE(background(), theme().warningTint);
-        applyStatus(StatusBuilder().headline(Severity::Critical, base::phrase("sample headline")));
+        applyStatus(
+            StatusBuilder().headline(diagnosis::Health::Critical, base::phrase("sample headline")));
         QCOMPARE(background(), theme().danger);
     }
 
@@ -85,12 +91,12 @@ private Q_SLOTS:
         const auto message = base::phrase("2 nodes down");
         applyStatus(StatusBuilder()
                         .recovered("g", {})
-                        .headline(Severity::Critical, message)
+                        .headline(diagnosis::Health::Critical, message)
                         .headlineTarget(Place::Nodes, {"g"}));
         QVERIFY(!button.isVisible());
         applyStatus(StatusBuilder()
                         .reaped({"g", "h"})
-                        .headline(Severity::Critical, message)
+                        .headline(diagnosis::Health::Critical, message)
                         .headlineTarget(Place::Nodes, {"g", "h", "a"}));
         QVERIFY(button.isVisible());
         QVERIFY(m_bar->rect().contains(button.geometry()));
@@ -102,14 +108,14 @@ private Q_SLOTS:
     }
 
     void wrapsLongHeadline() {
-        applyStatus(
-            StatusBuilder().headline(Severity::Critical, base::phrase("network partition")));
+        applyStatus(StatusBuilder().headline(diagnosis::Health::Critical,
+                                             base::phrase("network partition")));
         const int singleLine = m_bar->height();
         std::string names = "db-1";
         for (int i = 2; i < 60; ++i) {
             names += ", db-" + std::to_string(i);
         }
-        applyStatus(StatusBuilder().headline(Severity::Critical,
+        applyStatus(StatusBuilder().headline(diagnosis::Health::Critical,
                                              base::phrase("network partition: {0}", names)));
         QVERIFY(m_bar->height() > singleLine);
         QCOMPARE(m_bar->elidedLines().size(), 2);

@@ -7,7 +7,7 @@
 #include <QPushButton>
 
 #include "gui/models/common/text_format.h"
-#include "gui/models/history/history_scale.h"
+#include "gui/models/overview/wall_time_scale.h"
 #include "gui/pages/history/history_bar.h"
 #include "gui/pages/history/history_dialogs.h"
 #include "tests/gui/support/history_builder.h"
@@ -24,8 +24,8 @@ class HistorySliderTest : public QObject {
     QList<bool> m_steps;
 
     QPoint grooveAt(int seconds) const {
-        const HistoryScale scale(*m_history->info().extent, m_history->outline()->observed);
-        const double value = scale.toPosition(recordedAt(seconds)) * m_slider->maximum();
+        const WallTimeScale scale(m_history->range(), 0, 1, m_history->gaps());
+        const double value = scale.toX(recordedAt(seconds)) * m_slider->maximum();
         return {qRound(m_slider->axis().toPixel(value)), m_slider->height() - 16};
     }
     bool isCursorNear(int seconds) const {
@@ -39,6 +39,7 @@ private Q_SLOTS:
         m_history = std::make_unique<HistoryModel>();
         swimscope::recording::FindingSpan finding;
         finding.time = recordedRange(30, 40);
+        finding.detectedAt = recordedAt(33);
         loadOutline(*m_history, {recordedRange(0, 100), recordedRange(5000, 5100)}, {finding});
         m_slider.reset(makeHistorySlider(
             *m_history, [this](bool forward) { m_steps << forward; }, nullptr));
@@ -56,12 +57,27 @@ private Q_SLOTS:
         QVERIFY(!m_history->cursor());
     }
 
-    void clickOnMarkRequestsFinding() {
-        std::optional<swimscope::recording::WallTime> requested;
-        connect(m_history.get(), &HistoryModel::findingRequested, m_slider.get(),
-                [&](swimscope::recording::WallTime since) { requested = since; });
+    void followsTheRangeFromTheDialog() {
+        openTimeRangeDialog(*m_history, m_slider.get());
+        const auto enter = [this](const char* name, int second) {
+            m_slider->findChild<QDateTimeEdit*>(name)->setDateTime(
+                QDateTime::fromMSecsSinceEpoch(toEpochTime(recordedAt(second))));
+        };
+        auto& apply = *m_slider->findChild<QPushButton*>("historyAccept");
+        enter("rangeFrom", 20);
+        enter("rangeUntil", 10);
+        QVERIFY(!apply.isEnabled());
+        enter("rangeUntil", 60);
+        apply.click();
+        QTest::keyClick(m_slider.get(), Qt::Key_Home);
+        QVERIFY(isCursorNear(20));
+        QTest::mouseClick(m_slider.get(), Qt::LeftButton, {}, {599, grooveAt(0).y()});
+        QVERIFY(isCursorNear(61));
+    }
+
+    void clickOnMarkSeeksToFinding() {
         QTest::mouseClick(m_slider.get(), Qt::LeftButton, {}, {grooveAt(30).x() + 2, 12});
-        QVERIFY(requested == recordedAt(30));
+        QVERIFY(m_history->cursor() == recordedAt(33));
     }
 
     void worksByKeyboard() {
@@ -88,7 +104,7 @@ private Q_SLOTS:
 
     void narrowBarKeepsTheSliderWide() {
         QAction action("Action");
-        HistoryBar bar(*m_history, {&action, &action, &action, &action, &action});
+        HistoryBar bar(*m_history, {&action, &action, &action, &action, &action, &action});
         bar.show();
         for (const int width : {600, 1000}) {
             bar.resize(width, bar.height());

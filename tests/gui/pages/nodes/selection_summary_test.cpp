@@ -7,6 +7,7 @@
 #include "gui/models/nodes/node_table_model.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/images.h"
+#include "tests/gui/support/status_builder.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
@@ -31,6 +32,18 @@ private Q_SLOTS:
         QVERIFY(!summary.isHidden());
         summary.setNode("nobody");
         QVERIFY(summary.isHidden());
+    }
+
+    void namesTheSuccessorOfAReplacedNode() {
+        auto status = std::make_shared<swimscope::diagnosis::ClusterStatus>(
+            *swimscope::gui::test::StatusBuilder().deadWithoutAddress("old").build());
+        status->successors = {{"old", "new"}};
+        NodeTableModel model;
+        model.apply(EventBuilder().add(swimscope::events::StatusUpdated{status}).take());
+        SelectionSummary summary(model);
+        summary.setDetailsOpen(false);
+        summary.setNode("old");
+        QVERIFY(summary.findChild<QLabel*>("summaryMessage")->text().contains("Replaced by new."));
     }
 
     void summarizesSelectedNode() {

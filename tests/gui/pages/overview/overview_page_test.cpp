@@ -56,6 +56,7 @@ private Q_SLOTS:
         builder.finding(Cause::Partition, "b1", Level::Critical, 60, 120)
             .finding(Cause::Dead, "a2", Level::Warning, 200, 600)
             .finding(Cause::Hung, "a3", Level::Warning, 300, 302);
+        builder.change(swimscope::diagnosis::Change::Kind::Restarted, "b1", 250);
         builder.suspicion("a2", "a1", 190).rtt(0, 400, 900, 3400).gap(400, 500).load(*m_history);
         QCoreApplication::processEvents();
     }
@@ -97,6 +98,7 @@ private Q_SLOTS:
     }
 
     void explainsWhatIsUnderThePointer() {
+        QVERIFY(scene().describePosition(lanePosition("b1", 250)).contains("restarted"));
         QVERIFY(scene().describePosition(position(0, 90)).startsWith("Node b1 is down"));
         QVERIFY(scene().describePosition(lanePosition("a2", 300)).contains("dead: "));
         QVERIFY(scene().describePosition(lanePosition("a2", 190)).contains("a2 suspected by a1"));
@@ -112,13 +114,11 @@ private Q_SLOTS:
         QVERIFY(consul.describeItem(consul.findItem("node a2")).contains("dead: "));
     }
 
-    void clickingABandSeeksIntoTheFinding() {
+    void clickingABandOpensTheFinding() {
         QSignalSpy activated(timeline(), &OverviewTimeline::findingActivated);
-        connect(m_history.get(), &HistoryModel::findingRequested, m_history.get(),
-                &HistoryModel::seek);
         QTest::mouseClick(timeline(), Qt::LeftButton, {}, position(0, 90));
-        QCOMPARE(activated.at(0).at(0).toString(), "partition b1");
-        QCOMPARE(m_history->cursor(), at(60));
+        QCOMPARE(activated.at(0).at(0).toString(), "id-b1");
+        QVERIFY(!m_history->cursor());
     }
 
     void clickingALaneSelectsTheNodeAndSeeks() {
@@ -155,6 +155,7 @@ private Q_SLOTS:
     }
 
     void zoomsPansAndReturnsToAPreset() {
+        SummaryBuilder().nodes("a", 2).load(*m_history);
         auto* fit = find<QToolButton>("overviewRange0");
         QVERIFY(fit->isChecked());
         QTest::keyClick(timeline(), Qt::Key_Plus);
@@ -166,10 +167,17 @@ private Q_SLOTS:
         QTest::mousePress(timeline(), Qt::LeftButton, {}, lanePosition("a2", 300));
         QTest::mouseMove(timeline(), target);
         QTest::mouseRelease(timeline(), Qt::LeftButton, {}, target);
-        QVERIFY(std::chrono::abs(scene().scale.range.from - at(20)) < std::chrono::seconds(2));
+        QVERIFY(std::chrono::abs(scene().scale.range.from - at(300)) < std::chrono::seconds(2));
+        QVERIFY(std::chrono::abs(scene().scale.range.until - at(400)) < std::chrono::seconds(2));
         QVERIFY(!m_history->cursor());
         find<QToolButton>("overviewRange1")->click();
         QCOMPARE(scene().scale.range.from, at(300));
+    }
+
+    void countsSuspicionsUpToTheCursor() {
+        QVERIFY(find<QWidget>("suspicionsTile")->accessibleName().endsWith(": 1"));
+        m_history->seek(at(100));
+        QVERIFY(find<QWidget>("suspicionsTile")->accessibleName().endsWith(": 0"));
     }
 
     void groupsByTheSelectedTag() {
