@@ -33,3 +33,8 @@ if(SWIMSCOPE_BENCH AND TARGET swimscope_pages)
   add_executable(overview_bench overview/overview_bench.cpp)
   target_link_libraries(overview_bench PRIVATE swimscope_options swimscope_pages)
 endif()
+
+if(SWIMSCOPE_BENCH AND TARGET swimscope_app)
+  add_executable(window_bench window/window_bench.cpp)
+  target_link_libraries(window_bench PRIVATE swimscope_options swimscope_app)
+endif()
