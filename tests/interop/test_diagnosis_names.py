@@ -63,7 +63,8 @@ class DiagnosisNamesTest(DiagnosisCase):
         def assert_duplicate_id():
             # These Consul clients have no server, which is a finding of its own.
             found = active_problems(active_findings(CliRun("status", agents[0].address).objects))
-            self.assertEqual([(f["cause"], f["nodes"]) for f in found if f["cause"] != "no-quorum"],
+            self.assertEqual([(f["cause"], f["nodes"]) for f in found
+                              if f["cause"] != "server-lost"],
                              [("duplicate-id", ["web-1", "web-7"])], describe(found))
         assert_duplicate_id()
         SwimscopeNode("local", self.network.address(), [agents[0].address], "serf")

@@ -6,6 +6,7 @@ If SWIMSCOPE_KEEP_RECORDING names a file, the recording of the incidents is copi
 
 import base64
 import contextlib
+import copy
 import ctypes
 import json
 import os
@@ -80,9 +81,10 @@ class RecordingTest(DiagnosisCase):
     def assert_same_lines(self, live, replayed, event):
         """Compares all keys. Times may differ slightly, because the clocks are read separately."""
         def split(objects):
-            lines = [dict(line) for line in objects if line["event"] == event]
-            return lines, [seconds(line.pop(key)) for line in lines for key in TIME_KEYS
-                           if key in line]
+            lines = [copy.deepcopy(line) for line in objects if line["event"] == event]
+            stages = [stage for line in lines for stage in line.get("stages", [])]
+            return lines, [seconds(part.pop(key)) for part in lines + stages for key in TIME_KEYS
+                           if key in part]
         (live_lines, live_times), (lines, times) = split(live), split(replayed)
         self.assertTrue(live_lines, event)
         self.assertEqual(lines, live_lines)

@@ -135,13 +135,20 @@ class ServiceTest(Case):
         self.assertEqual(service.wait_exit(), 0)
         service.wait_log("Session stopped")
         self.assertIn("Node down: c", run_cli("replay", Path(self.scratch, "prod.swimscope")).stdout)
+        service = self.serve(clusters)
+        service.wait_log(f"finding {finding} restored")
+        service.wait_value("nodes", 2, verdict="alive")
+        self.assertEqual(service.values("finding_active", id=finding), [1])
+        self.assertEqual(sum(service.values("findings_started_total")), 0)
+        service.signal(signal.SIGTERM)
+        service.wait_exit()
         # The new agent has never listed the dead node, so only the history can supply it.
         for process in self.processes:
             process.end()
         SerfAgent("a", first.address.rsplit(":", 1)[0])
         service = self.serve(clusters)
         service.wait_value("node_verdict", 1, node="c")
-        service.wait_value("finding_active", 1, id=finding)
+        self.assertEqual(service.values("findings_started_total", cause="version-differs"), [0])
 
     def test_reports_fewer_nodes_than_expected(self):
         agent, _ = self.start_agents("a", "b")

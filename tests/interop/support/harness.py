@@ -291,7 +291,7 @@ class Case(unittest.TestCase):
         if failed:
             for process in self.processes:
                 print(f"--- last output of {process.title} (pid {process.pid}): "
-                      f"{' '.join(process.command)}\n{process.tail()}")
+                      f"{' '.join(map(str, process.command))}\n{process.tail()}")
             print(f"--- repeat with: {repeat_command(self.id())}")
         numbers = "; ".join(self._measurements) or "nothing measured"
         print(f"\ncase {self._title()}: {'FAILED' if failed else 'ok'}, {numbers}, "
