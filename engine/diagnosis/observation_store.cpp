@@ -188,7 +188,7 @@ struct InputVisitor {
         }
         if (event.rtt) {
             const Reachability* reach = store.reachability.find(event.node);
-            const bool isRoutine = reach && reach->lostBits == 0;
+            const bool isRoutine = reach && !reach->hasAnyLoss();
             (*this)(poller::PingCompleted{event.node, {}, event.rtt, event.payload});
             return !isRoutine;
         }
@@ -311,7 +311,7 @@ base::Instant ObservationStore::freshnessCutoff(base::Instant now) const {
     }
     base::Instant newest{};
     for (const auto& entry : reachability.all()) {
-        newest = std::max(newest, entry.second.fetchedAt.value_or(base::Instant{}));
+        newest = std::max(newest, entry.second.fetchedAt().value_or(base::Instant{}));
     }
     return std::max(newest - PollCadence::kOneShotWindow, cadence.lastResumeTime());
 }
@@ -337,9 +337,9 @@ void ObservationStore::updateResponders(base::Instant now) {
             continue;
         }
         const Reachability* reach = reachability.find(name);
-        const bool responding = reach && reach->fetchedAt && !reach->isFetchFailing() &&
-                                !reach->isUnresponsive() && *reach->fetchedAt >= from &&
-                                !(connectionLost && reachability.isOnThisHost(*reach));
+        const bool responding = reach && reach->fetchedAt() && !reach->isFetchFailing() &&
+                                !reach->isUnresponsive() && *reach->fetchedAt() >= from &&
+                                !(connectionLost && reachability.isOnThisHost(reach->address()));
         matrix.setResponding(i, responding);
         anyPeerResponds = anyPeerResponds || responding;
     }
@@ -400,9 +400,9 @@ std::vector<base::Endpoint> ObservationStore::unreachableAddresses(base::Instant
     const base::Instant from = freshnessCutoff(now);
     std::vector<base::Endpoint> addresses;
     for (const auto& [name, reach] : reachability.all()) {
-        if (reach.isFetchFailing() && reach.lastFailureAt >= from &&
-            name == reach.address.toString()) {
-            addresses.push_back(reach.address);
+        if (reach.isFetchFailing() && reach.failure()->lastAt >= from &&
+            name == reach.address().toString()) {
+            addresses.push_back(reach.address());
         }
     }
     return addresses;

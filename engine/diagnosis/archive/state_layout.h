@@ -27,7 +27,6 @@ void transfer(Archive& archive, poller::MemberView& view);
 void transfer(Archive& archive, NodeEvaluation& evaluation);
 void transfer(Archive& archive, MemberStatus& status);
 void transfer(Archive& archive, Finding& finding);
-void transfer(Archive& archive, Reachability& reach);
 void transfer(Archive& archive, LinkResults& results);
 void transfer(Archive& archive, RingTracker::Ring& ring);
 void transfer(Archive& archive, ViewMatrix& matrix);

@@ -127,10 +127,11 @@ void transfer(Archive& archive, Finding& finding) {
 }
 
 void transfer(Archive& archive, Reachability& reach) {
-    archive.transferFields(reach);
-    archive.require((reach.failures == 0 || reach.failedSince) &&
-                    (reach.consecutiveLosses == 0 || reach.lostSince) &&
-                    (!reach.respondsAsAdvertised || reach.fetchedAt));
+    auto& [addresses, fetchedAt, failure, pings, udpAckAt, lastLossAt, tcpAckAt, tcpAcks,
+           returnedAt, reverseProbeAt, restart] = reach;
+    archive(addresses, fetchedAt, failure, pings, udpAckAt, lastLossAt, tcpAckAt, tcpAcks,
+            returnedAt, reverseProbeAt, restart);
+    archive.require(reach.checkInvariants());
 }
 
 void transfer(Archive& archive, LinkResults& results) {

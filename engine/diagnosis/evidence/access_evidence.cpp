@@ -9,7 +9,7 @@ namespace {
 
 /// Returns true if polls of the node fail with `error` and the node acks no pings.
 bool isBlockedBy(const Reachability& reach, poller::FetchError error) {
-    return reach.isFetchFailing() && reach.failureKind == error && !reach.hasUdpAckSinceFailure();
+    return reach.failsWith(error) && !reach.hasUdpAckSinceFailure();
 }
 
 void addOutageFacts(const Observations& observed, Evidence& evidence) {
@@ -17,7 +17,7 @@ void addOutageFacts(const Observations& observed, Evidence& evidence) {
     PathEvidence& paths = evidence.paths;
     for (const ReachabilityTracker::Entry* node : nodes) {
         const Reachability& reach = node->second;
-        if (reach.hasUdpAckSinceFailure() || (reach.isFetchFailing() && reach.isHostReachable())) {
+        if (reach.hasUdpAckSinceFailure() || (reach.isHostReachable())) {
             return;
         }
         paths.lastResponseAt =
@@ -30,7 +30,7 @@ void addOutageFacts(const Observations& observed, Evidence& evidence) {
         const auto& [name, reach] = *node;
         paths.silentNodes.push_back(name);
         failing += reach.isFetchFailing() ? 1 : 0;
-        failingSinceResponse += reach.failedSince > paths.lastResponseAt ? 1 : 0;
+        failingSinceResponse += reach.failedSince() > paths.lastResponseAt ? 1 : 0;
         hasNoNetwork = hasNoNetwork || isBlockedBy(reach, poller::FetchError::NoNetwork) ||
                        isBlockedBy(reach, poller::FetchError::AddressUnavailable);
     }
@@ -47,18 +47,18 @@ void addUdpFacts(const Observations& observed, Evidence& evidence) {
     const auto nodes = observed.snapshot.reachability().referenceNodes();
     base::Instant lastAck{};
     for (const ReachabilityTracker::Entry* node : nodes) {
-        lastAck = std::max(lastAck, node->second.udpAckAt.value_or(lastAck));
+        lastAck = std::max(lastAck, node->second.udpAckAt().value_or(lastAck));
     }
     const auto losing = std::ranges::count_if(nodes, [lastAck](const auto* node) {
-        return node->second.lastLossAt > lastAck + kLostPingDelay;
+        return node->second.lastLossAt() > lastAck + kLostPingDelay;
     });
     // The nodes get their NoAck symptoms one after another. The first one must not be singled out.
     bool isConfirmed = false;
     for (const auto& [member, node] : evidence.nodes) {
         isConfirmed = isConfirmed || node.facts.has(Fact::NoAck);
         if (node.facts.has(Fact::NoAck) ||
-            (losing > 1 && node.reach && node.reach->lastLossAt > lastAck + kLostPingDelay &&
-             node.reach->fetchedAt > node.reach->lostSince && !node.reach->isFetchFailing())) {
+            (losing > 1 && node.reach && node.reach->lastLossAt() > lastAck + kLostPingDelay &&
+             node.reach->fetchedAt() > node.reach->lostSince() && !node.reach->isFetchFailing())) {
             evidence.paths.tcpOnlyNodes.emplace_back(node.name());
         }
     }

@@ -130,7 +130,7 @@ private:
         const Reachability* reach = m_snapshot.reachability().find(name);
         const base::Instant due = m_out.links.since + kSuspicionDelay;
         if (reach && !reach->isFetchFailing() &&
-            reach->fetchedAt >= (m_snapshot.isOneShot() ? base::Instant::min() : due)) {
+            reach->fetchedAt() >= (m_snapshot.isOneShot() ? base::Instant::min() : due)) {
             return true;
         }
         m_snapshot.requestRecheck(due);
@@ -190,7 +190,7 @@ private:
             for (const std::string* name : {&names.first, &names.second}) {
                 const auto entry = unpolled.find(*name);
                 if (entry != unpolled.end() && link.failures() == 0 &&
-                    link.lastSuccess() > entry->second->reach->failedSince) {
+                    link.lastSuccess() > entry->second->reach->failedSince()) {
                     node(*name).facts.add(Fact::ReachedByPeers);
                 }
             }
@@ -469,7 +469,8 @@ private:
                 const auto isShared = [reach](const Absence& other) {
                     return std::chrono::abs(other.from - reach->unresponsiveSince()) <=
                                kOutageRecoveryTime &&
-                           reach->lastFailureAt - kOutageRecoveryTime <= other.until;
+                           (!reach->failure() ||
+                            reach->failure()->lastAt - kOutageRecoveryTime <= other.until);
                 };
                 failed.facts.add(Fact::FailedTogether,
                                  reach && std::ranges::any_of(unmarked, isShared));

@@ -50,7 +50,7 @@ bool wasRunningAfter(const MemberStatus& status, base::Instant time) {
 std::vector<base::IpAddress> listVerifiedAddresses(const Evidence& evidence) {
     std::vector<base::IpAddress> verified;
     for (const auto& [member, node] : evidence.nodes) {
-        if (node.reach && node.reach->respondsAsAdvertised && !node.status.isSwimscopeNode()) {
+        if (node.reach && node.reach->respondsAsAdvertised() && !node.status.isSwimscopeNode()) {
             verified.push_back(node.status.address().ip);
         }
     }
@@ -73,8 +73,8 @@ void addInvalidAddressFacts(const ClusterSnapshot& snapshot, Evidence& evidence)
         }
     }
     for (auto& [member, node] : evidence.nodes) {
-        const bool isRemote = node.reach && node.reach->fetchedAt &&
-                              !node.reach->fetchedFrom.ip.isLoopback() &&
+        const bool isRemote = node.reach && node.reach->fetchedAt() &&
+                              !node.reach->fetchedFrom().ip.isLoopback() &&
                               snapshot.responderCount() > 1;
         const auto isInvalid = [&](const base::IpAddress& ip) {
             return ip.empty() || ip.isUnspecified() ||
@@ -126,14 +126,14 @@ void addResponderFacts(const Observations& observed, NodeEvidence& node, Evidenc
 /// Returns true if a peer lists the node at an address where the node responds but that it does not
 /// advertise. Peers keep the old address of a node that restarts with a new advertise address.
 bool isListedAtUnadvertisedAddress(const ClusterSnapshot& snapshot, const NodeEvidence& node) {
-    if (!node.reach || !node.reach->unadvertisedAddress ||
+    if (!node.reach || !node.reach->unadvertisedAddress() ||
         !snapshot.matrix().hasAddressConflict(node.member) ||
-        ownAddress(snapshot, node.member) == node.reach->unadvertisedAddress) {
+        ownAddress(snapshot, node.member) == node.reach->unadvertisedAddress()) {
         return false;
     }
     for (std::size_t peer = 0; peer < snapshot.responderCount(); ++peer) {
         const poller::ViewRow* row = snapshot.row(node.member, peer);
-        if (row && row->identity->address() == node.reach->unadvertisedAddress) {
+        if (row && row->identity->address() == node.reach->unadvertisedAddress()) {
             return true;
         }
     }
@@ -152,7 +152,7 @@ void addAddressMismatch(const ClusterSnapshot& snapshot, NodeEvidence& node, Evi
          std::string(node.name()),
          {},
          isListedElsewhere ? phrase("{0} responds at {1} but advertises {2}", node.name(),
-                                    node.reach->unadvertisedAddress->toString(), advertised)
+                                    node.reach->unadvertisedAddress()->toString(), advertised)
                            : phrase("{0} advertises {1}", node.name(), advertised),
          snapshot.now()});
 }
@@ -161,13 +161,14 @@ void addReachabilityFacts(const ClusterSnapshot& snapshot,
                           const std::vector<base::IpAddress>& verified, NodeEvidence& node) {
     const Reachability* reach = node.reach;
     const base::Endpoint address = ownAddress(snapshot, node.member);
-    const bool hasResponded = reach && (reach->fetchedAt || reach->udpAckAt || reach->tcpAckAt);
+    const bool hasResponded =
+        reach && (reach->fetchedAt() || reach->udpAckAt() || reach->tcpAckAt());
     node.facts.add(Fact::NeverResponded, !hasResponded);
-    if (reach && reach->respondsAsAdvertised) {
+    if (reach && reach->respondsAsAdvertised()) {
         if (node.facts.has(Fact::ReportedDead) && snapshot.isResponding(node.member)) {
             for (const std::size_t peer : snapshot.observersByState(node.member).dead) {
                 node.facts.add(Fact::AddressRejected,
-                               reach->fetchedFrom == address &&
+                               reach->fetchedFrom() == address &&
                                    snapshot.row(node.member, peer)->identity->address() != address);
             }
         }
@@ -177,11 +178,11 @@ void addReachabilityFacts(const ClusterSnapshot& snapshot,
         // Any other address of this host qualifies only if the node is known to be running.
         node.facts.add(
             Fact::AddressHostLocal,
-            network
-                ? std::ranges::none_of(verified, isInNetwork) && !node.facts.has(Fact::Refused)
-                : reach && reach->refusedByThisHost && !node.status.history()->refutations.empty());
+            network ? std::ranges::none_of(verified, isInNetwork) && !node.facts.has(Fact::Refused)
+                    : reach && reach->failure() && reach->failure()->isRefusedByThisHost &&
+                          !node.status.history()->refutations.empty());
         node.facts.add(Fact::RespondsElsewhere,
-                       reach && reach->unadvertisedAddress && snapshot.isResponding(node.member));
+                       reach && reach->unadvertisedAddress() && snapshot.isResponding(node.member));
     }
 }
 
@@ -191,7 +192,7 @@ bool mayHaveMovedToo(const ClusterSnapshot& snapshot, const NodeEvidence& mover,
                      const NodeEvidence& other) {
     return !snapshot.isOneShot() && mover.facts.has(Fact::AddressMismatch) && mover.reach &&
            other.reach && snapshot.findResponder(other.name()) &&
-           other.reach->fetchedAt < mover.reach->fetchedAt;
+           other.reach->fetchedAt() < mover.reach->fetchedAt();
 }
 
 /// Decides for members that are listed at one address whether they run at the same time or the

@@ -15,25 +15,26 @@ void addContactFacts(const ClusterSnapshot& snapshot, const Facts& cluster, Node
     if (!reach || !reach->isFetchFailing()) {
         return node.facts.add(Fact::Answers, snapshot.isResponding(node.member));
     }
-    const auto ack = std::max(reach->udpAckAt, reach->tcpAckAt);
+    const auto ack = std::max(reach->udpAckAt(), reach->tcpAckAt());
     const bool isRefused = node.facts.has(Fact::Refused);
     const bool answers =
-        (ack >= reach->failedSince && reach->lastFailureAt < *ack + kResponseValidity) ||
+        (ack >= reach->failedSince() && reach->failure()->lastAt < *ack + kResponseValidity) ||
         (!isRefused && (reach->isHostReachable() || node.facts.has(Fact::RespondsOtherwise)));
     // A refusal at any other address may come from a port forward or an unrelated host.
-    const bool isOwnHost = !reach->fetchedAt || reach->address == reach->fetchedFrom ||
-                           (reach->respondsAsAdvertised && reach->address == node.status.address());
+    const bool isOwnHost =
+        !reach->fetchedAt() || reach->address() == reach->fetchedFrom() ||
+        (reach->respondsAsAdvertised() && reach->address() == node.status.address());
     node.facts.add(Fact::Answers, answers);
     node.facts.add(Fact::ProcessExited, !answers && isRefused && isOwnHost);
     // Heavy packet loss and long queues also make connections time out.
     const bool isDegraded =
-        (ack >= reach->failedSince && reach->lastFailureAt < *ack + kCongestedSilenceTime) ||
+        (ack >= reach->failedSince() && reach->failure()->lastAt < *ack + kCongestedSilenceTime) ||
         ((node.facts | cluster).hasAny({Fact::PingLoss, Fact::LateAcks, Fact::AllPathsLossy}) &&
          !node.facts.has(Fact::PathSilent));
     // If UDP was already blocked, lost pings do not confirm a single timeout.
-    const bool isConfirmed = !reach->tcpOnlySince || node.facts.has(Fact::PollsKeepFailing);
+    const bool isConfirmed = !reach->tcpOnlySince() || node.facts.has(Fact::PollsKeepFailing);
     const bool isLocalOutage =
-        snapshot.reachability().wasLocalOutage(*reach->failedSince, reach->lastFailureAt);
+        snapshot.reachability().wasLocalOutage(*reach->failedSince(), reach->failure()->lastAt);
     node.facts.add(Fact::HostSilent, !answers && !isDegraded && !isLocalOutage && isConfirmed &&
                                          node.facts.has(Fact::NoRoute) &&
                                          !node.facts.has(Fact::FailedTogether));
@@ -50,11 +51,11 @@ bool isProcessSilent(const Facts& facts) {
 /// Returns true if the peers confirm that a node whose port has closed is down. Without that, a
 /// firewall may be rejecting only this host.
 bool isExitConfirmed(const ClusterSnapshot& snapshot, const NodeEvidence& node) {
-    const base::Instant exit = *node.reach->failedSince;
+    const base::Instant exit = *node.reach->failedSince();
     const bool isOverdue = snapshot.isOneShot() || snapshot.now() >= exit + kExitGraceTime;
     const ObserversByState sides = snapshot.observersByState(node.member);
     if (sides.total() == 0) {
-        return isOverdue && node.reach->respondsAsAdvertised;
+        return isOverdue && node.reach->respondsAsAdvertised();
     }
     // A member view from before the exit is expected to show the node alive.
     const auto alive = std::ranges::count_if(sides.alive, [&](std::size_t responder) {

@@ -44,8 +44,7 @@ public:
         // probes for such a seed, because it is not a known member.
         if (m_snapshot.memberCount() == 0) {
             for (const ReachabilityTracker::Entry& seed : m_snapshot.reachability().all()) {
-                if (seed.second.isFetchFailing() &&
-                    seed.second.failureKind == poller::FetchError::Unresponsive) {
+                if (seed.second.failsWith(poller::FetchError::Unresponsive)) {
                     request(Probe::PaddedPings, seed);
                 }
             }
@@ -84,7 +83,7 @@ private:
     void request(Probe probe, const ReachabilityTracker::Entry& node) {
         const MemberStatus* status = findStatus(m_snapshot, node.first);
         m_evidence.probeRequests.push_back(
-            {probe, node.first, status ? status->address() : node.second.address});
+            {probe, node.first, status ? status->address() : node.second.address()});
     }
 
     /// Returns the node's series with acks that started between `from` and `until`, oldest first.
@@ -217,16 +216,16 @@ private:
         const bool isPersistent =
             isOneShot ? reach.isFetchFailing() : reach.isFetchFailingPersistently(m_now);
         node.facts.add(Fact::PollsKeepFailing, isPersistent);
-        node.facts.add(Fact::NoRecentAck, reach.udpAckAt < m_now - kSilenceTestTime);
+        node.facts.add(Fact::NoRecentAck, reach.udpAckAt() < m_now - kSilenceTestTime);
         node.facts.add(Fact::TcpPingsAcked,
-                       reach.consecutiveTcpAcks >= (isOneShot ? 1 : kMinTcpAcks));
+                       reach.consecutiveTcpAcks() >= (isOneShot ? 1 : kMinTcpAcks));
         const bool isUnconfirmed =
             reach.isFetchFailing()
                 ? !isPersistent
-                : reach.consecutiveLosses >= kLossesBeforePoll && !reach.tcpOnlySince;
+                : reach.consecutiveLosses() >= kLossesBeforePoll && !reach.tcpOnlySince();
         if (isUnconfirmed && node.status.verdict() != Verdict::Dead) {
             m_evidence.probeRequests.push_back(
-                {Probe::Poll, std::string(node.name()), reach.address});
+                {Probe::Poll, std::string(node.name()), reach.address()});
         }
     }
 
@@ -242,9 +241,9 @@ private:
         // A congested path, which recently delayed or lost acks, can lose a whole series.
         const bool isCongested = !series.empty() && (m_store.paths.isLate(*series.back()->rtt) ||
                                                      sumLoss(series).isSignificant(kNormalLoss));
-        if (latest && !latest->rtt && reach.udpAckAt < latest->from && !isCongested) {
+        if (latest && !latest->rtt && reach.udpAckAt() < latest->from && !isCongested) {
             node.facts.add(Fact::NoRecentAck);
-            if (reach.tcpOnlySince && !reach.isFetchFailing() && !reach.isTcpOnly()) {
+            if (reach.tcpOnlySince() && !reach.isFetchFailing() && !reach.isTcpOnly()) {
                 m_evidence.probeRequests.push_back(
                     {Probe::PingSeries, std::string(node.name()), node.status.address()});
             }
@@ -262,7 +261,7 @@ private:
         // A single lost ping is common, so it does not justify the series to the reference nodes.
         const bool needsComparison =
             isAbnormal || isUntested(record->lateAt) ||
-            (isUntested(record->lostAt) && reach.consecutiveLosses == 0 && reach.hasRecentLoss());
+            (isUntested(record->lostAt) && reach.consecutiveLosses() == 0 && reach.hasRecentLoss());
         // The reference nodes represent a fault that affects every node.
         const bool isCommonFault =
             m_evidence.cluster.hasAny({Fact::AllPathsLossy, Fact::NoNodeAcks}) &&
@@ -349,10 +348,11 @@ private:
         node.facts.add(Fact::PathSlow, isSlow);
         // Bursts from most nodes are due to this host or its link.
         node.facts.add(Fact::AcksInBursts, isStalling && 2 * stalling <= others);
-        node.facts.add(Fact::PathClean,
-                       !isDelayed && !isLossy && path.loss.rate() <= kMaxCleanLoss &&
-                           !latest.hasOutage && record.series.back().rtt &&
-                           node.reach->isAckingPings() && node.reach->failedSince <= latest.until);
+        node.facts.add(Fact::PathClean, !isDelayed && !isLossy &&
+                                            path.loss.rate() <= kMaxCleanLoss &&
+                                            !latest.hasOutage && record.series.back().rtt &&
+                                            node.reach->isAckingPings() &&
+                                            node.reach->failedSince() <= latest.until);
 
         if (isLossy) {
             addSymptom(node, Fact::PingLoss, phrase("Pings to {0} are lost intermittently", name),

@@ -20,8 +20,8 @@ public:
 
     /// Returns the facts about the node or seed `name`.
     Facts examine(const std::string& name, const Reachability& reach) {
-        const ProtocolCheckTracker::Entry* entry = m_checks.find(reach.address);
-        const bool isEncrypted = reach.failureKind == poller::FetchError::KeyMismatch;
+        const ProtocolCheckTracker::Entry* entry = m_checks.find(reach.address());
+        const bool isEncrypted = reach.failsWith(poller::FetchError::KeyMismatch);
         // An ack already proves the protocol, the label and the key.
         if (!entry || !reach.isFetchFailing() ||
             (!isEncrypted && (reach.hasUdpAckSinceFailure() || reach.hasTcpAckSinceFailure()))) {
@@ -31,7 +31,7 @@ public:
         if (isEncrypted && m_keyEntry) {
             entry = m_keyEntry;
         } else if (entry->needsCheck) {
-            m_evidence.probeRequests.push_back({Probe::ProtocolCheck, name, reach.address});
+            m_evidence.probeRequests.push_back({Probe::ProtocolCheck, name, reach.address()});
         }
         if (isEncrypted) {
             m_keyEntry = entry;
@@ -44,7 +44,7 @@ public:
         }
         facts.add(Fact::RespondsOtherwise,
                   !facts.isEmpty() || isEncrypted ||
-                      reach.failureKind == poller::FetchError::InvalidResponse);
+                      reach.failsWith(poller::FetchError::InvalidResponse));
         facts.add(Fact::ProtocolUntested, entry->needsCheck);
         return facts;
     }

@@ -109,7 +109,7 @@ private:
         const auto reporters = std::ranges::count_if(sides.left, [&](std::size_t responder) {
             return m_snapshot.view(responder).requestedAt >= due;
         });
-        if (reporters == 0 || reach->fetchedAt < due) {
+        if (reporters == 0 || reach->fetchedAt() < due) {
             return m_snapshot.requestRecheck(due);
         }
         addSymptom(Fact::ReportedDead,
@@ -203,20 +203,20 @@ private:
         }
         // With periodic polling, ignore fetch failures from an outage that has ended. A node that
         // closes connections was running, so a refuted suspicion does not explain its failures.
-        const bool hasOutageEnded = !m_snapshot.isOneShot() && status.verdict() == Verdict::Alive &&
-                                    reach->lastFailureAt < status.verdictSince() &&
-                                    reach->failureKind != poller::FetchError::Closed;
+        const bool hasOutageEnded = reach->failure() && !m_snapshot.isOneShot() &&
+                                    status.verdict() == Verdict::Alive &&
+                                    reach->failure()->lastAt < status.verdictSince() &&
+                                    !reach->failsWith(poller::FetchError::Closed);
         if (reach->isFetchFailing() && !hasOutageEnded) {
-            const bool isConfirmed = m_snapshot.isOneShot() ||
-                                     reach->isFetchFailingPersistently(m_snapshot.now()) ||
-                                     reach->isConnectionRefused() ||
-                                     reach->failureKind == poller::FetchError::Forbidden ||
-                                     reach->failureKind == poller::FetchError::NoNetwork;
+            const bool isConfirmed =
+                m_snapshot.isOneShot() || reach->isFetchFailingPersistently(m_snapshot.now()) ||
+                reach->isConnectionRefused() || reach->failsWith(poller::FetchError::Forbidden) ||
+                reach->failsWith(poller::FetchError::NoNetwork);
             if (isConfirmed) {
                 addSymptom(Fact::FetchFailed,
                            phrase("Cannot poll {0} at {1}: {2}", status.name(),
-                                  reach->address.toString(), reach->failureReason),
-                           *reach->failedSince);
+                                  reach->address().toString(), reach->failure()->reason),
+                           *reach->failedSince());
             }
         }
         checkRefutations(status);
@@ -228,9 +228,9 @@ private:
         }
         if (streamsOnly) {
             addSymptom(Fact::NoAck,
-                       phrase("{0} consecutive pings to {1} were lost", reach->consecutiveLosses,
+                       phrase("{0} consecutive pings to {1} were lost", reach->consecutiveLosses(),
                               status.name()),
-                       reach->lostSince.value_or(*reach->tcpOnlySince));
+                       reach->lostSince().value_or(*reach->tcpOnlySince()));
         } else {
             addSymptom(Fact::PingLoss,
                        phrase("Pings to {0} are lost intermittently", status.name()),

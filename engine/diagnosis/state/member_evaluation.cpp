@@ -128,7 +128,7 @@ void updateIdentity(const poller::ViewRow* newest, RowUpdate& update) {
     now.wasEverListed = newest || (before && before->wasEverListed());
     if (!now.wasEverListed) {
         const base::Endpoint polledAddress =
-            update.reach ? update.reach->address : base::Endpoint{};
+            update.reach ? update.reach->address() : base::Endpoint{};
         if (!before || (update.reach && before->address() != polledAddress)) {
             update.identity = wire::Identity::create(update.name, polledAddress, {}, {});
         }
@@ -215,14 +215,13 @@ void updateAbsence(const EvaluationInputs& inputs, const RowUpdate& update,
     // that responded at an address that it does not advertise, because its later polls are expected
     // to fail even while it runs.
     const bool silent = reach && reach->lastResponseTime() && reach->isUnresponsive() &&
-                        !reach->unadvertisedAddress;
+                        !reach->unadvertisedAddress();
     const bool isUnknown = now.verdict() == Verdict::Unknown;
     if (now.verdict() == Verdict::Dead || (silent && !isUnknown)) {
         history.currentAbsence = history.currentAbsence.value_or(
             Absence{silent ? reach->unresponsiveSince() : now.since, base::Instant{}, false});
-        history.currentAbsence->refused =
-            history.currentAbsence->refused ||
-            (reach && reach->isFetchFailing() && reach->failureKind == poller::FetchError::Refused);
+        history.currentAbsence->refused = history.currentAbsence->refused ||
+                                          (reach && reach->failsWith(poller::FetchError::Refused));
         return;
     }
     if (history.currentAbsence && now.verdict() == Verdict::Alive && !now.nodeVerdict.indirect) {
@@ -235,11 +234,11 @@ void updateAbsence(const EvaluationInputs& inputs, const RowUpdate& update,
     }
     // A reverse probe reveals a new process late, so it can repeat a restart that polls have shown.
     const bool restarted =
-        reach && reach->restartedAt &&
-        (history.absences.empty() || reach->restartedAfter >= history.absences.back().until);
+        reach && reach->lastRestart() &&
+        (history.absences.empty() || reach->lastRestart()->after >= history.absences.back().until);
     if (restarted) {
-        appendBounded(history.absences, Absence{*reach->restartedAt, *reach->restartedAt, true},
-                      kMaxAbsences);
+        const base::Instant at = reach->lastRestart()->before;
+        appendBounded(history.absences, Absence{at, at, true}, kMaxAbsences);
         return;
     }
     const bool refuted = before && before->identity() == update.identity &&
@@ -301,7 +300,7 @@ void updateLinkFailureCutoff(RowUpdate& update) {
     if (now.isSwimscopeNode) {
         back = now.since;
     } else if (reach) {
-        back = reach->returnedAt;
+        back = reach->returnedAt();
     }
     if (back != base::Instant::min()) {
         now.linkFailureCutoff = back + kLinkFailureDelay;

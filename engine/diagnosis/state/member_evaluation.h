@@ -7,7 +7,7 @@
 
 #include "engine/diagnosis/member_status.h"
 #include "engine/diagnosis/state/app_state_tracker.h"
-#include "engine/diagnosis/state/reachability.h"
+#include "engine/diagnosis/state/reachability_tracker.h"
 #include "engine/diagnosis/state/suspicion_tracker.h"
 #include "engine/diagnosis/state/view_matrix.h"
 

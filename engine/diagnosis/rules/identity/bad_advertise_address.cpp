@@ -37,7 +37,7 @@ void reportBadAdvertiseAddresses(const RuleContext& context, Reporter& out) {
         } else {
             finding.text(phrase("Unreachable advertise address: {0} ({1})", name, address))
                 .evidence(phrase("{0} responds at {1} but advertises {2}", name,
-                                 node->reach->unadvertisedAddress->toString(), address));
+                                 node->reach->unadvertisedAddress()->toString(), address));
         }
     }
 }

@@ -143,7 +143,7 @@ void reportDuplicateNames(const RuleContext& context, Reporter& out) {
         out.add(node->name())
             .culprit(node->name())
             .text(phrase("Name conflict: {0} is rejected at its new address {1}", node->name(),
-                         node->reach->fetchedFrom.toString()))
+                         node->reach->fetchedFrom().toString()))
             .evidence(phrase("Peers still list a dead node with this name at another address"))
             .advice(phrase("Wait about a minute for the peers to reap the old entry."));
     }

@@ -15,7 +15,7 @@ EndpointMessage describeHungProcess(const poller::EndpointCheckResult& check) {
 
 void reportHungNode(const RuleContext&, const NodeEvidence& node, FindingBuilder& finding) {
     finding.text(phrase("Node hung: {0} (accepts TCP connections, no response)", node.name()))
-        .evidence(node.reach->consecutiveLosses > 0
+        .evidence(node.reach->consecutiveLosses() > 0
                       ? phrase("The node responds to neither TCP requests nor UDP pings")
                       : phrase("TCP connections are accepted, but no data is received"))
         .advice(phrase("Check whether the process on {0} is stopped, swapped out or blocked, or "

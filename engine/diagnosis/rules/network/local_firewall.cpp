@@ -21,7 +21,7 @@ void reportLocalFirewall(const RuleContext& context, Reporter& out) {
     out.add("")
         .text(phrase("Firewall on this host blocks traffic to {0}", formatList(names)))
         .evidence(phrase("The operating system rejected outbound traffic: {0}",
-                         context.snapshot.reachability().find(names.front())->failureReason))
+                         context.snapshot.reachability().find(names.front())->failure()->reason))
         .advice(phrase("Allow outbound TCP and UDP to the gossip port in this host's firewall. "
                        "This is not a cluster problem."))
         .nodes(names);

@@ -21,7 +21,7 @@ EndpointMessage describeTcpBlocked(const poller::EndpointCheckResult& check) {
 }
 
 void reportTcpBlocked(const RuleContext&, const NodeEvidence& node, FindingBuilder& finding) {
-    finding.text(phrase("TCP blocked: {0} ({1})", node.name(), node.reach->address.toString()))
+    finding.text(phrase("TCP blocked: {0} ({1})", node.name(), node.reach->address().toString()))
         .evidence(phrase("The node acks UDP pings without loss, but TCP connections to it fail"))
         .advice(phrase("Allow TCP on the gossip port of {0}, and check for connection limits. "
                        "Without push/pull over TCP, missed gossip is never repaired.",

@@ -26,7 +26,7 @@ void reportNodeUdp(const RuleContext&, const NodeEvidence& node, FindingBuilder&
 void reportLocalUdp(const RuleContext& context, Reporter& out) {
     const ReachabilityTracker& tracker = context.snapshot.reachability();
     const auto local = std::ranges::find_if(tracker.all(), [&tracker](const auto& entry) {
-        return entry.second.respondsAsAdvertised && tracker.isOnThisHost(entry.second);
+        return entry.second.respondsAsAdvertised() && tracker.isOnThisHost(entry.second.address());
     });
     if (local != tracker.all().end()) {
         out.add("")

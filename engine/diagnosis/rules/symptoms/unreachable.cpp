@@ -6,7 +6,8 @@ namespace {
 
 /// Returns true if the address that served the node's member list now refuses connections.
 bool hasExited(const Reachability& reach) {
-    return reach.isConnectionRefused() && reach.fetchedAt && reach.fetchedFrom == reach.address;
+    return reach.isConnectionRefused() && reach.fetchedAt() &&
+           reach.fetchedFrom() == reach.address();
 }
 
 Phrase formatUnreachableAdvice(const ClusterSnapshot& snapshot,
@@ -15,7 +16,7 @@ Phrase formatUnreachableAdvice(const ClusterSnapshot& snapshot,
     std::size_t ended = 0;
     for (const Symptom& symptom : symptoms) {
         if (const Reachability* reach = snapshot.reachability().find(symptom.node)) {
-            keys += reach->failureKind == poller::FetchError::KeyMismatch ? 1 : 0;
+            keys += reach->failsWith(poller::FetchError::KeyMismatch) ? 1 : 0;
             ended += hasExited(*reach) ? 1 : 0;
         }
     }
@@ -106,8 +107,8 @@ void reportUnreachableSeeds(const RuleContext& context, Reporter& out) {
     for (const std::string& name : names) {
         const Reachability& reach = *snapshot.reachability().find(name);
         finding.culprit(name)
-            .evidence(phrase("{0}: {1}", name, reach.failureReason))
-            .setStartTimeIfEarlier(*reach.failedSince);
+            .evidence(phrase("{0}: {1}", name, reach.failure()->reason))
+            .setStartTimeIfEarlier(*reach.failedSince());
     }
     if (!snapshot.hasCompletedRound()) {
         finding.markTentative();
