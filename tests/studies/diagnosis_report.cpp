@@ -76,7 +76,7 @@ std::vector<std::string> scoreCells(const DiagnosisStudy::Cause& cause, bool isA
     if (!isAblation) {
         cells.insert(
             cells.end(),
-            {formatTimes(score.timesToCause),
+            {formatTimes(score.timesToCause), formatPercent(score.accountAccuracy()),
              formatPercent(score.fractionOfIncidents(score.withFalseFindings)),
              formatPercent(score.verdictAccuracy()), formatPercent(score.affectedNodeAccuracy())});
     }
@@ -90,8 +90,9 @@ std::string causeTable(const DiagnosisStudy& study) {
                "harmful", "missed", "to finding"}};
     std::vector<std::string> targets{"target", "", ">= 95 %", "<= 5 %", "0", "0"};
     if (!isAblation) {
-        rows.front().insert(rows.front().end(), {"to cause", "noisy", "verdicts", "affected"});
-        targets.insert(targets.end(), {"", "", "<= 5 %", ">= 99.5 %", ">= 95 %"});
+        rows.front().insert(rows.front().end(),
+                            {"to cause", "account", "noisy", "verdicts", "affected"});
+        targets.insert(targets.end(), {"", "", ">= 95 %", "<= 5 %", ">= 99.5 %", ">= 95 %"});
     }
     rows.front().insert(rows.front().end(), {"first instead", "stated wrongly"});
     for (const auto& cause : study.byCause) {
@@ -126,6 +127,7 @@ Json scoreJson(const DiagnosisScore& score) {
             {"wrongCause", score.fractionOfIncidents(score.withWrongCause)},
             {"secondsToFinding", timesJson(score.timesToFinding)},
             {"secondsToCause", timesJson(score.timesToCause)},
+            {"account", score.accountAccuracy()},
             {"noisy", score.fractionOfIncidents(score.withFalseFindings)},
             {"harmfulAdvice", score.harmfulAdvice},
             {"missed", score.missed},

@@ -25,7 +25,8 @@ MODES = ("observe-tcp", "observe", "join")
 FIXED = 5
 RANDOM = 3
 # Measured shares of the incidents of all modes together, rounded up.
-FAILURE_RATES = {"not ranked first": 0.06, "wrong cause": 0.05, "reported as healthy": 0.03}
+FAILURE_RATES = {"not ranked first": 0.06, "wrong cause": 0.05, "reported as healthy": 0.03,
+                 "wrong account": 0.05}
 # Probability that one of these checks fails although its rate is unchanged.
 SIGNIFICANCE = 0.0003
 FOLDER = "tests/studies"
@@ -113,6 +114,7 @@ def random_problems(program):
     incidents = sum(score["incidents"] for score in scores)
     failures = {"not ranked first": incidents - count("rankedFirst"),
                 "wrong cause": count("wrongCause"),
+                "wrong account": incidents - count("account"),
                 "reported as healthy": sum(score["missed"] for score in scores)}
     for name, rate in FAILURE_RATES.items():
         limit = failure_limit(incidents, rate)

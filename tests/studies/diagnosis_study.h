@@ -32,6 +32,9 @@ struct DiagnosisScore {
     std::size_t withFalseFindings = 0;
     std::size_t harmfulAdvice = 0;
     std::size_t missed = 0;
+    /// See IncidentResult::hasCorrectAccount.
+    std::size_t singleFaults = 0;
+    std::size_t correctAccounts = 0;
     double seconds = 0;
     double correctSeconds = 0;
     double affectedSeconds = 0;
@@ -43,6 +46,9 @@ struct DiagnosisScore {
     void add(const IncidentResult& result);
     /// Returns `count` as a fraction of all incidents, or 0 if there are none.
     double fractionOfIncidents(std::size_t count) const;
+    double accountAccuracy() const {
+        return singleFaults > 0 ? double(correctAccounts) / double(singleFaults) : 1;
+    }
     double verdictAccuracy() const { return seconds > 0 ? correctSeconds / seconds : 1; }
     double affectedNodeAccuracy() const {
         return affectedSeconds > 0 ? affectedCorrectSeconds / affectedSeconds : 1;

@@ -26,6 +26,9 @@ constexpr base::Duration kPollRoundTime = 8s;
 /// Length of the period in which the diagnosis output is compared with the actual state of the
 /// simulated cluster.
 constexpr base::Duration kScoringTime = 30s;
+/// Duration of a restart or outage of the observer, and of the observation afterward.
+constexpr base::Duration kInterruptionTime = 20s;
+constexpr base::Duration kFollowUpTime = 40s;
 constexpr base::Duration kHealthyRunTime = 10min;
 
 base::Duration randomDuration(base::Duration from, base::Duration to, base::Random& random) {
@@ -101,6 +104,14 @@ std::string findingKey(const Finding& finding) {
     return std::string(causeName(finding.cause)) + " " + finding.subject;
 }
 
+std::vector<Finding> listActiveFindings(const diagnosis::ClusterStatus& status) {
+    std::vector<Finding> findings = status.findings;
+    std::erase_if(findings, [](const Finding& finding) {
+        return finding.state != diagnosis::FindingState::Active;
+    });
+    return findings;
+}
+
 std::string formatVerdict(const diagnosis::MemberStatus& member) {
     return std::string(diagnosis::verdictName(member.verdict())) +
            (member.nodeVerdict().disputed ? ", disputed" : "");
@@ -122,7 +133,11 @@ public:
         m_env.logAction = [this](const std::string& text) { logLine("action:     " + text); };
         m_env.log().setEventHandler(
             [this](const events::EventRecord& record) { m_oracle.onEvent(record); });
-        m_env.observer().onRecord = [](const events::EventRecord&) {};
+        m_env.observer().onRecord = [this](const events::EventRecord& record) {
+            if (const auto* event = std::get_if<diagnosis::FindingEvent>(&record.event)) {
+                recordFinding(*event);
+            }
+        };
         m_env.observer().entrySink = incident.recorder;
     }
 
@@ -153,6 +168,10 @@ private:
     void scoreCause(const diagnosis::ClusterStatus& status);
     void scoreVerdicts(const diagnosis::ClusterStatus& status);
     bool isDiagnosisCorrect(std::span<const Finding> findings) const;
+    void checkStatus(const diagnosis::ClusterStatus& status);
+    void recordFinding(const diagnosis::FindingEvent& event);
+    void interruptObserver();
+    void scoreAccount();
     void finalizeResult();
 
     std::vector<std::string>* m_log;
@@ -174,6 +193,11 @@ private:
     std::set<std::string> m_countedErrors;
     std::set<std::string> m_wrongVerdicts;
     std::map<std::string, std::size_t> m_topFindingCounts;
+    /// The last version of each finding about the incident, by ID.
+    std::map<std::string, Finding> m_account;
+    /// When the status first showed anything unusual about an affected node.
+    std::optional<base::Instant> m_firstSymptom;
+    bool m_hadOutage = false;
     std::size_t m_scoredTicks = 0;
     std::size_t m_correctTicks = 0;
 };
@@ -238,6 +262,9 @@ void IncidentRunner::scheduleRoutineActivity() {
     if (m_scenario == nullptr && m_random.nextBelow(4) == 0) {
         m_env.duration = m_endAt - m_injectAt;
         m_env.schedule(m_injectAt - now(), [this] { startRollingRestart(m_env); });
+    } else if (m_scenario == nullptr && m_random.nextBelow(4) == 0) {
+        m_env.duration = m_endAt - m_injectAt;
+        m_env.schedule(m_injectAt - now(), [this] { replaceNodes(m_env); });
     }
 }
 
@@ -339,11 +366,6 @@ void IncidentRunner::scoreFindings(const std::vector<Finding>& findings) {
             ++m_result.harmfulAdvice;
         }
     }
-    for (const std::string& key : m_activeFindings) {
-        if (!active.contains(key)) {
-            logLine("resolved:   " + key);
-        }
-    }
     m_activeFindings = std::move(active);
 }
 
@@ -386,10 +408,11 @@ void IncidentRunner::scoreCause(const diagnosis::ClusterStatus& status) {
         return;
     }
     ++m_scoredTicks;
-    const std::vector<Finding>& findings = status.findings;
+    const std::vector<Finding> findings = listActiveFindings(status);
     // Some causes are informational, so a healthy status is correct if it lists them.
     const bool isMissed =
-        findings.empty() || (status.headline.healthy && !m_oracle.reportsAllConditions(findings));
+        (findings.empty() && status.headline.health != diagnosis::Health::Converging) ||
+        (status.headline.isHealthy() && !m_oracle.reportsAllConditions(findings));
     if (isMissed && !std::exchange(m_result.missed, true)) {
         logLine("MISSED:     " + status.headline.text.english());
     }
@@ -433,10 +456,88 @@ void IncidentRunner::scoreVerdicts(const diagnosis::ClusterStatus& status) {
 void IncidentRunner::tick() {
     m_oracle.tick();
     const diagnosis::ClusterStatus& status = m_env.observer().status();
-    scoreFindings(status.findings);
-    measureDelays(status.findings);
+    const std::vector<Finding> findings = listActiveFindings(status);
+    scoreFindings(findings);
+    measureDelays(findings);
+    checkStatus(status);
     scoreCause(status);
     scoreVerdicts(status);
+}
+
+/// Checks that the status agrees with the verdicts, and notes the first symptom of the fault.
+void IncidentRunner::checkStatus(const diagnosis::ClusterStatus& status) {
+    using diagnosis::Verdict;
+    for (const diagnosis::MemberStatus& member : status.members) {
+        if (member.isSwimscopeNode() || member.verdict() == Verdict::Left ||
+            status.successors.contains(member.name())) {
+            continue;
+        }
+        const bool isFailing = member.verdict() == Verdict::Suspect ||
+                               member.verdict() == Verdict::Dead || member.nodeVerdict().disputed;
+        if (isFailing && status.headline.isHealthy() && !std::exchange(m_result.missed, true)) {
+            logLine("MISSED:     healthy, but " + std::string(member.name()) + " is " +
+                    formatVerdict(member));
+        }
+        const bool hasSymptom = isFailing || member.history()->currentAbsence ||
+                                std::ranges::count(status.pendingNodes, member.name()) > 0;
+        if (hasSymptom && !m_firstSymptom &&
+            m_env.isAffected(m_env.cluster().find(member.name()))) {
+            m_firstSymptom = now();
+        }
+    }
+}
+
+void IncidentRunner::recordFinding(const diagnosis::FindingEvent& event) {
+    const Finding& finding = *event.finding;
+    if (event.hasNewStage || event.kind != diagnosis::FindingEvent::Kind::Changed) {
+        logLine("account:    " + finding.id + " since" + formatTimestamp(finding.since) +
+                findingStateName(finding.state) + " " + causeName(finding.cause) + ": " +
+                finding.stages.back().text.english());
+    }
+    if (m_hadOutage && finding.cause == diagnosis::CauseCode::ConnectionLost) {
+        m_account.erase(finding.id);
+    } else if (m_account.contains(finding.id) || m_oracle.reportsAllConditions({&finding, 1}) ||
+               (finding.isAlarm() && !m_env.conditions().empty())) {
+        m_account[finding.id] = finding;
+        m_firstSymptom = m_firstSymptom.value_or(now());
+    }
+}
+
+/// Restarts the session or cuts off its host, while the fault continues.
+void IncidentRunner::interruptObserver() {
+    const auto observe = [this](base::Duration duration) {
+        for (const base::Instant end = now() + duration; now() < end;) {
+            m_env.cluster().runFor(1s);
+            checkStatus(m_env.observer().status());
+        }
+    };
+    if (m_env.connectionLost || m_random.nextBelow(2) == 0) {
+        logLine("action:     restart the session");
+        m_env.observer().restart(kInterruptionTime);
+    } else {
+        logLine("action:     cut off this-host");
+        m_hadOutage = true;
+        m_env.observer().setCutOff(true);
+        observe(kInterruptionTime);
+        m_env.observer().setCutOff(false);
+    }
+    observe(kFollowUpTime);
+}
+
+void IncidentRunner::scoreAccount() {
+    const base::Duration tolerance = session::LiveSettings().pollInterval;
+    std::string error;
+    if (m_account.size() != 1) {
+        error = std::to_string(m_account.size()) + " findings";
+    } else if (const base::Instant start = m_account.begin()->second.since;
+               start < m_env.conditions().front().from - tolerance ||
+               start > *m_firstSymptom + tolerance) {
+        error = "wrong start, the first symptom was at" + formatTimestamp(*m_firstSymptom);
+    }
+    m_result.hasCorrectAccount = error.empty();
+    if (!error.empty()) {
+        logLine("ACCOUNT:    " + error);
+    }
 }
 
 void IncidentRunner::finalizeResult() {
@@ -467,6 +568,12 @@ IncidentResult IncidentRunner::run() {
         tick();
     }
     finalizeResult();
+    // A recording is compared with one uninterrupted session.
+    if (std::ranges::count_if(m_env.conditions(), &InjectedCondition::isRequired) == 1 &&
+        !m_result.unobservable && !m_result.incident.isAblation && !m_result.incident.recorder) {
+        interruptObserver();
+        scoreAccount();
+    }
     return m_result;
 }
 

@@ -53,7 +53,11 @@ struct IncidentResult {
     /// True if the incident left no evidence, because the affected members were reaped before
     /// polling started.
     bool unobservable = false;
-    /// True if at some point the cluster was reported as healthy during the incident.
+    /// For a single fault, true if exactly one finding reported it, across a restart
+    /// or an outage of the observer, with a start within one poll interval of the first symptom.
+    std::optional<bool> hasCorrectAccount;
+    /// True if the status was healthy during the incident, or at any time while a node was suspect,
+    /// dead or disputed.
     bool missed = false;
     /// Number of distinct false findings above info severity.
     std::size_t falseFindings = 0;
@@ -74,7 +78,7 @@ struct IncidentResult {
     /// Returns true if the diagnosis made any error that needs investigation.
     bool failed() const {
         return falseFindings > 0 || !wrongCause.empty() || isCriticalFailure() ||
-               (incident.scenario != kHealthy && !rankedFirst);
+               hasCorrectAccount == false || (incident.scenario != kHealthy && !rankedFirst);
     }
 };
 

@@ -156,7 +156,6 @@ void IncidentOracle::tick() {
         }
         const std::uint32_t generation = cluster.truth().host(id).generation;
         if (generation != host.generation) {
-            host.lastRestart = generation > 1 ? now : host.lastRestart;
             host.generation = generation;
             host.since = now;
         }
@@ -228,8 +227,6 @@ bool IncidentOracle::isCauseAccurate(CauseCode cause, const std::string& name) c
             return isWithinGracePeriod(history->lastSuspected) || isMissing(*history);
         case CauseCode::StaleMember:
             return isWithinGracePeriod(history->lastStaleAlive) && !isAffected(name);
-        case CauseCode::Restarting:
-            return isWithinGracePeriod(history->lastRestart);
         default:
             return false;
     }

@@ -72,7 +72,6 @@ private:
         base::Instant lastStaleAlive{};
         /// The last time at which a running node did not list the host. Updated on demand.
         mutable base::Instant lastUnlisted{};
-        base::Instant lastRestart{};
         std::uint32_t generation = 0;
     };
 

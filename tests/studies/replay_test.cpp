@@ -57,11 +57,11 @@ testing::AssertionResult isSameStatus(const diagnosis::ClusterStatus& live,
         return a.name() == b.name() && *a.evaluation() == *b.evaluation();
     };
     const char* difference =
-        live.at != replayed.at                               ? "time"
-        : live.findings != replayed.findings                 ? "findings"
-        : live.resolvedFindings != replayed.resolvedFindings ? "resolved findings"
-        : live.headline != replayed.headline                 ? "headline"
-        : live.partitions != replayed.partitions             ? "partitions"
+        live.at != replayed.at                       ? "time"
+        : live.findings != replayed.findings         ? "findings"
+        : live.pendingNodes != replayed.pendingNodes ? "pending nodes"
+        : live.headline != replayed.headline         ? "headline"
+        : live.partitions != replayed.partitions     ? "partitions"
         : !std::equal(live.members.begin(), live.members.end(), replayed.members.begin(),
                       replayed.members.end(), isSameMember)
             ? "members"

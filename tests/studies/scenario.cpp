@@ -114,16 +114,6 @@ void breakLinkOneWay(IncidentEnvironment& env) {
     cutRandomLink(env, /*oneWay=*/true);
 }
 
-void addLinkLatency(IncidentEnvironment& env) {
-    const HostId target = env.pickHost();
-    env.markAffected(target);
-    // Choose a latency well above normal for this timing, but low enough that probes still succeed.
-    const base::Duration far = env.cluster().options().node.probeTimeout / 8;
-    const base::Duration least = std::max<base::Duration>(far, 40ms);
-    env.applyFault(SetLatency{{target, kNoHost}, Latency::uniform(least, least + least / 5)});
-    env.beginCondition(CauseCode::SlowLink, {target});
-}
-
 /// Adds a second host that uses the name of a running node. The cluster ignores the second host, so
 /// the conflict can be detected only by polling that host's address directly.
 void addDuplicateName(IncidentEnvironment& env) {
@@ -270,18 +260,13 @@ void stallGossip(IncidentEnvironment& env) {
     disableSubsystem(env, Disable::Subsystem::Gossip, CauseCode::GossipStalled);
 }
 
-/// Restarts the process every few seconds, each time under a new name. The side effect `replaced`
-/// ends once the session has observed kCrashLoopExits restarts.
-void crashRepeatedly(IncidentEnvironment& env, HostId target, int time, std::size_t observed,
-                     std::size_t replaced) {
-    if (env.observer().isStarted() && ++observed == diagnosis::kCrashLoopExits) {
-        env.endCondition(replaced);
-    }
+/// Restarts the process every few seconds, each time under a new name.
+void crashRepeatedly(IncidentEnvironment& env, HostId target, int time) {
     Restart restart{target};
     restart.nodeName = env.name(target) + "-" + std::to_string(time);
     env.applyFault(restart);
     env.schedule(Latency::uniform(8s, 15s).draw(env.random()),
-                 [=, &env] { crashRepeatedly(env, target, time + 1, observed, replaced); });
+                 [=, &env] { crashRepeatedly(env, target, time + 1); });
 }
 void startCrashLoop(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
@@ -289,8 +274,7 @@ void startCrashLoop(IncidentEnvironment& env) {
     // Accept a crash loop finding about any node name (empty list), because the node gets a new
     // name with every restart.
     env.beginCondition(CauseCode::CrashLoop, {});
-    // The first restarts cannot be distinguished from replacements.
-    crashRepeatedly(env, target, 1, 0, env.beginSideEffect(CauseCode::Replaced, {}));
+    crashRepeatedly(env, target, 1);
 }
 
 void restartWithAdvertiseAddress(IncidentEnvironment& env, HostId host,
@@ -530,20 +514,6 @@ void partitionWithBridge(IncidentEnvironment& env) {
     env.beginCondition(CauseCode::PartialPartition, {});
 }
 
-/// Kills one node after another, as an autoscaler does. A node with a new name takes each address.
-void replaceNodes(IncidentEnvironment& env) {
-    const auto count = std::min(std::ssize(env.availableHosts()), env.duration / 15s);
-    for (std::int64_t i = 0; i < count; ++i) {
-        Restart restart{env.pickHost()};
-        restart.nodeName = "new-" + std::to_string(i + 1);
-        env.markAffected(restart.host);
-        const base::Duration turn = env.duration * i / count;
-        env.schedule(turn, [&env, host = restart.host] { env.applyFault(Kill{host}); });
-        env.schedule(turn + 4s, [&env, restart] { env.applyFault(restart); });
-    }
-    env.beginCondition(CauseCode::Replaced, {});
-}
-
 /// Injects one of the faults after which the peers reap a node.
 void injectLastingFault(IncidentEnvironment& env) {
     constexpr std::array kFaults{killNode, pauseNode, isolateNode, partitionCluster};
@@ -596,7 +566,18 @@ void startRollingRestart(IncidentEnvironment& env) {
             env.applyFault(Restart{host, /*newAddress=*/false, std::nullopt});
         });
     }
-    env.beginCondition(CauseCode::Restarting, hosts);
+}
+
+void replaceNodes(IncidentEnvironment& env) {
+    const auto count = std::min(std::ssize(env.availableHosts()), env.duration / 15s);
+    for (std::int64_t i = 0; i < count; ++i) {
+        Restart restart{env.pickHost()};
+        restart.nodeName = "new-" + std::to_string(i + 1);
+        env.markAffected(restart.host);
+        const base::Duration turn = env.duration * i / count;
+        env.schedule(turn, [&env, host = restart.host] { env.applyFault(Kill{host}); });
+        env.schedule(turn + 4s, [&env, restart] { env.applyFault(restart); });
+    }
 }
 
 base::Bytes rotatedKey() {
@@ -606,7 +587,6 @@ base::Bytes rotatedKey() {
 const std::vector<Scenario>& scenarios() {
     static const std::vector<Scenario> kScenarios = {
         {.name = "dead", .inject = killNode, .producesSymptom = true},
-        {.name = "restarting", .inject = startRollingRestart, .minNodes = 8, .extraDelay = 20s},
         {.name = "partition", .inject = partitionCluster, .minNodes = 4, .producesSymptom = true},
         {.name = "isolated", .inject = isolateNode, .minNodes = 4, .producesSymptom = true},
         {.name = "connection-lost",
@@ -741,11 +721,6 @@ const std::vector<Scenario>& scenarios() {
          .inject = injectVersionMismatch,
          .configure = setMismatchedVersion,
          .presentFromStart = true},
-        {.name = "slow-link",
-         .minMode = AccessMode::Observe,
-         .inject = addLinkLatency,
-         .minNodes = 5,
-         .extraDelay = 20s},
         {.name = "mtu",
          .minMode = AccessMode::Observe,
          .inject = limitMtu,
@@ -784,11 +759,6 @@ const std::vector<Scenario>& scenarios() {
          .maxNodes = 30,
          .extraDelay = 40s,
          .producesSymptom = true},
-        {.name = "replaced",
-         .inject = replaceNodes,
-         .minNodes = 8,
-         .arrival = Arrival::Early,
-         .extraDelay = 20s},
         {.name = "rate-limit",
          .minMode = AccessMode::Observe,
          .inject = limitRate,

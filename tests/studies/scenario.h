@@ -58,8 +58,10 @@ struct Scenario {
 };
 
 const std::vector<Scenario>& scenarios();
-/// Restarts the available hosts one at a time. Also used as routine activity.
+/// Restarts the available hosts one at a time. This is routine activity, like replaceNodes().
 void startRollingRestart(IncidentEnvironment& env);
+/// Kills one node after another, as an autoscaler does. A node with a new name takes each address.
+void replaceNodes(IncidentEnvironment& env);
 /// Returns the scenario with this name, or null.
 const Scenario* findScenario(const std::string& name);
 

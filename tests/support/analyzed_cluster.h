@@ -111,11 +111,14 @@ public:
 
     Setup polled;
     std::vector<TimedFinding> history;
+    std::vector<diagnosis::FindingEvent> findingEvents;
 
 private:
     void handle(const events::SessionEvent& event) {
         if (const auto* change = std::get_if<diagnosis::Change>(&event)) {
             m_changes.push_back(*change);
+        } else if (const auto* finding = std::get_if<diagnosis::FindingEvent>(&event)) {
+            findingEvents.push_back(*finding);
         } else if (const auto* found = std::get_if<poller::PollerEvent>(&event);
                    found && polled.onEvent) {
             polled.onEvent(*found);

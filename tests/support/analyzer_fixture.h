@@ -94,7 +94,28 @@ public:
         }
         return status;
     }
-    const std::vector<diagnosis::Finding>& findings() { return status().findings; }
+    /// Returns the active findings. The elements stay valid until they change.
+    const std::vector<diagnosis::Finding>& findings() {
+        std::vector<diagnosis::Finding> active = status().findings;
+        std::erase_if(active, [](const diagnosis::Finding& finding) {
+            return finding.state != diagnosis::FindingState::Active;
+        });
+        if (active != m_active) {
+            m_active = std::move(active);
+        }
+        return m_active;
+    }
+    /// Returns the findings that have ended since the last call.
+    std::vector<diagnosis::Finding> resolvedFindings() {
+        status();
+        std::vector<diagnosis::Finding> resolved;
+        for (const diagnosis::FindingEvent& event : m_analyzer.takeFindingEvents()) {
+            if (event.kind == diagnosis::FindingEvent::Kind::Ended) {
+                resolved.push_back(*event.finding);
+            }
+        }
+        return resolved;
+    }
     /// Returns the first finding with this cause, or null.
     const diagnosis::Finding* find(diagnosis::CauseCode kind) {
         for (const diagnosis::Finding& finding : findings()) {
@@ -131,6 +152,7 @@ public:
 
 private:
     diagnosis::Analyzer m_analyzer;
+    std::vector<diagnosis::Finding> m_active;
     std::unique_ptr<diagnosis::Analyzer> m_restored;
     base::Instant m_now = base::Instant{} + std::chrono::seconds(100);
 };

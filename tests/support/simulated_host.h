@@ -34,6 +34,7 @@ public:
         return settings;
     }
     base::Status start(LiveSettings settings) {
+        m_settings = settings;
         settings.tuneNode = withSeededNonces(std::move(settings.tuneNode));
         settings.tunePoller = withSeededNonces(std::move(settings.tunePoller));
         auto config = checkSettings(std::move(settings));
@@ -107,6 +108,21 @@ public:
         m_isSuspended = false;
         m_armed.reset();
         setAddress(ip);
+    }
+    /// Drops all traffic to and from this host, while its interface stays up.
+    void setCutOff(bool isCutOff) {
+        m_isCutOff = isCutOff;
+        updateFirewall();
+    }
+    /// Kills the session, and starts it again after `downtime` with its members and findings.
+    void restart(base::Duration downtime) {
+        m_settings.history = m_engine->analyzer().saveHistory();
+        m_isSuspended = true;
+        m_engine.reset();
+        m_cluster.runFor(downtime);
+        m_isSuspended = false;
+        m_armed.reset();
+        base::check(static_cast<bool>(start(m_settings)));
     }
     bool hasLocalNode() const {
         return std::ranges::any_of(m_sockets, [](const Socket* open) { return open->isNode(); });
@@ -321,7 +337,7 @@ private:
     /// Cuts off the ports that are closed, unplugged or suspended, and applies the link faults.
     void updateFirewall() {
         for (const Port& port : m_ports) {
-            block({port.id}, port.machine == nullptr || !m_ip || m_isSuspended);
+            block({port.id}, port.machine == nullptr || !m_ip || m_isSuspended || m_isCutOff);
             for (auto& makeFault : m_linkFaults) {
                 applyFault(makeFault(port.id));
             }
@@ -363,6 +379,8 @@ private:
     std::vector<std::function<sim::Fault(sim::HostId)>> m_linkFaults;
     std::vector<sim::HostId> m_separatedHosts;
     bool m_isUdpBlocked = false;
+    LiveSettings m_settings;
+    bool m_isCutOff = false;
     bool m_isSuspended = false;
     bool m_isInEngine = false;
     std::optional<base::Instant> m_armed;

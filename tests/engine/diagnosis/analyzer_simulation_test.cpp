@@ -202,21 +202,13 @@ TEST(AnalyzerSimulation, ReportsDirectionOfOneWayLink) {
     }
 }
 
-TEST(AnalyzerSimulation, ReportsSlowMember) {
-    for (const std::uint64_t seed : seeds(5)) {
-        SCOPED_TRACE(reproductionHint(seed));
-        AnalyzedCluster analysis(convergedCluster(8, seed));
-        analysis.run(10s);
-        ASSERT_TRUE(analysis.polled.cluster.apply(sim::Slow{4, sim::Latency::constant(150ms)}));
-        EXPECT_TRUE(analysis.waitForFinding(CauseCode::SlowLink, "n-0004", 60s)) << analysis.dump();
-    }
-}
-
 TEST(AnalyzerSimulation, ReverseProbeDetectsRestart) {
     AnalyzedCluster analysis(convergedCluster(6, 3));
     analysis.run(40s);
     ASSERT_TRUE(analysis.polled.cluster.apply(sim::Restart{3, false, std::nullopt}));
-    EXPECT_TRUE(analysis.waitForFinding(CauseCode::Restarting, "", 60s)) << analysis.dump();
+    analysis.run(60s);
+    const std::vector<Change> changes = analysis.takeChanges();
+    EXPECT_EQ(std::ranges::count(changes, Change::Kind::Restarted, &Change::kind), 1);
 }
 
 TEST(AnalyzerSimulation, ReportsMemberWithDifferentTiming) {
@@ -235,7 +227,8 @@ TEST(AnalyzerSimulation, FindsDeadNodesAmongThousandMembers) {
         [](sim::Cluster&, session::LiveSettings& settings) { settings.allowAnySubnet = true; });
     analysis.run(30s);
     EXPECT_TRUE(analysis.history.empty()) << analysis.dump();
-    EXPECT_TRUE(analysis.status().headline.healthy) << analysis.status().headline.text.english();
+    EXPECT_TRUE(analysis.status().headline.isHealthy())
+        << analysis.status().headline.text.english();
     EXPECT_EQ(analysis.status().matrix.members().size(), 1000u);
     ASSERT_TRUE(analysis.polled.cluster.apply(sim::Kill{500}));
     ASSERT_TRUE(analysis.polled.cluster.apply(sim::Kill{501}));

@@ -42,7 +42,7 @@ TEST(Analyzer, ReportsHealthyCluster) {
     scenario.pollRound(memberNames("a", 7));
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
     EXPECT_EQ(scenario.status().counts.alive, 7u);
-    EXPECT_TRUE(scenario.status().headline.healthy);
+    EXPECT_TRUE(scenario.status().headline.isHealthy());
     EXPECT_EQ(scenario.status().headline.text.english(),
               "Healthy: all 7 nodes alive, views consistent");
 }
@@ -102,7 +102,7 @@ TEST(Analyzer, DeadSwimscopeNodeIsCountedAndReportedAsInfo) {
     ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
     EXPECT_EQ(scenario.findings()[0].cause, CauseCode::StaleSelfEntry);
     EXPECT_EQ(scenario.findings()[0].severity, Severity::Info);
-    EXPECT_TRUE(scenario.status().headline.healthy);
+    EXPECT_TRUE(scenario.status().headline.isHealthy());
     EXPECT_EQ(scenario.status().counts.dead, 1u);
     EXPECT_EQ(scenario.status().headline.text.english(),
               "Healthy: all 3 nodes alive, views consistent (Swimscope node watcher exited without "
@@ -330,7 +330,7 @@ TEST(Analyzer, NoResponsesMeanConnectionLostNotDeadNodes) {
     scenario.wait(5s).pollRound(all);
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
     EXPECT_EQ(scenario.status().counts.alive, 5u);
-    EXPECT_EQ(scenario.status().resolvedFindings.size(), 1u);
+    EXPECT_EQ(scenario.resolvedFindings().size(), 1u);
 }
 
 TEST(Analyzer, IgnoresNodeOnThisHostDuringNetworkOutage) {
@@ -424,7 +424,6 @@ TEST(Analyzer, FailureAfterEarlierRestartIsReportedAsDead) {
                 view.dead(all[dead]);
             }
         });
-        EXPECT_EQ(scenario.count(CauseCode::Restarting), 0u) << scenario.dump();
         EXPECT_GT(scenario.count(CauseCode::Dead), 0u) << scenario.dump();
     }
 }
@@ -482,7 +481,7 @@ TEST(Analyzer, RepeatedDowntimeIsNotPacketLoss) {
     pings(3, /*answered=*/true);
     scenario.pollRound({"a", "b", "c"});
     EXPECT_EQ(scenario.count(CauseCode::PacketLoss), 0u) << scenario.dump();
-    EXPECT_TRUE(scenario.status().headline.healthy);
+    EXPECT_TRUE(scenario.status().headline.isHealthy());
 }
 
 /// The local node joins under a name that is already in use and shuts down immediately. The
@@ -832,7 +831,7 @@ TEST(Analyzer, UnreachableNodeIsNotHealthy) {
     scenario.pollAll({"n1", "n2"}, [](ViewBuilder& view) { view.alive("n3"); });
     scenario.feedNoResponse("n3", poller::FetchError::TimedOut);
     EXPECT_EQ(scenario.count(CauseCode::Unreachable), 1u) << scenario.dump();
-    EXPECT_FALSE(scenario.status().headline.healthy);
+    EXPECT_FALSE(scenario.status().headline.isHealthy());
     EXPECT_TRUE(scenario.status().find("n3")->nodeVerdict().indirect);
 }
 
@@ -861,26 +860,6 @@ TEST(Analyzer, ListsUnidentifiedObserverByAddress) {
     scenario.feedView(view);
     EXPECT_EQ(scenario.status().matrix.observers(), std::vector<std::string>{"127.0.0.1:9000"});
     EXPECT_EQ(scenario.status().counts.alive, 2u);
-}
-
-TEST(Analyzer, KeepsResolvedFindingWithEndTime) {
-    AnalyzerFixture scenario;
-    const auto all = memberNames("a", 4);
-    scenario.pollRound(all);
-    scenario.wait(5s)
-        .feedNoResponse("a-04", poller::FetchError::Refused)
-        .pollRound(memberNames("a", 3));
-    EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
-    scenario.analyzer().takeChanges();
-    scenario.wait(5s).pollRound(all);
-    EXPECT_EQ(scenario.count(CauseCode::Dead), 0u) << scenario.dump();
-    ASSERT_EQ(scenario.status().resolvedFindings.size(), 1u);
-    EXPECT_TRUE(scenario.status().resolvedFindings[0].until);
-    std::vector<Change::Kind> kinds;
-    for (const Change& change : scenario.analyzer().takeChanges()) {
-        kinds.push_back(change.kind);
-    }
-    EXPECT_NE(std::find(kinds.begin(), kinds.end(), Change::Kind::FindingEnded), kinds.end());
 }
 
 TEST(Analyzer, GracefulLeaveIsNotAFinding) {
@@ -952,9 +931,9 @@ TEST(Analyzer, RestoresMembersFromEarlierRun) {
     AnalyzerFixture scenario;
     const auto now = std::chrono::system_clock::time_point(1000h);
     scenario.feed(WallClockSynced{now});
-    scenario.feed(MembersRestored{
-        {{"a-02", test::addressForName("a-02"), Verdict::Alive, now - 2h, now - 1h},
-         {"a-03", test::addressForName("a-03"), Verdict::Alive, now - 2h, now - 1h}}});
+    scenario.feed(
+        HistoryRestored{{{"a-02", test::addressForName("a-02"), Verdict::Alive, now - 2h},
+                         {"a-03", test::addressForName("a-03"), Verdict::Alive, now - 2h}}});
     const base::Instant begun = scenario.now();
     scenario.pollRound(memberNames("a", 2));
     EXPECT_GE(scenario.status().find("a-02")->verdictSince(), begun)
@@ -969,9 +948,9 @@ TEST(Analyzer, LocalNodeWithoutPeersMarksNoNodeDead) {
     AnalyzerFixture scenario;
     const auto now = std::chrono::system_clock::time_point(1000h);
     scenario.feed(WallClockSynced{now});
-    scenario.feed(MembersRestored{
-        {{"a-01", test::addressForName("a-01"), Verdict::Alive, now - 2h, now - 1h},
-         {"a-02", test::addressForName("a-02"), Verdict::Alive, now - 2h, now - 1h}}});
+    scenario.feed(
+        HistoryRestored{{{"a-01", test::addressForName("a-01"), Verdict::Alive, now - 2h},
+                         {"a-02", test::addressForName("a-02"), Verdict::Alive, now - 2h}}});
     scenario.feed(LocalNodeStarted{"us"});
     for (int i = 0; i < 4; ++i) {
         scenario.wait(5s).feedView(ViewBuilder("us").alive("us"));
@@ -1053,19 +1032,19 @@ TEST(Analyzer, RestoresOnsetFromEarlierRun) {
         AnalyzerFixture scenario;
         const std::chrono::system_clock::time_point now(1'700'000'000s);
         scenario.feed(WallClockSynced{now});
-        scenario.feed(MembersRestored{
-            {{"a-03", test::addressForName("a-03"), Verdict::Dead, now - 2h, now - 1h, before}}});
+        scenario.feed(HistoryRestored{
+            {{"a-03", test::addressForName("a-03"), Verdict::Dead, now - 2h, before}}});
         const base::Instant died = scenario.now() - 2h;
         scenario.pollRound(memberNames("a", 2), [](ViewBuilder& view) { view.dead("a-03"); });
         EXPECT_EQ(scenario.status().find("a-03")->verdictSince(), died);
         EXPECT_EQ(scenario.status().find("a-03")->isStartTimeEstimated(), before);
         EXPECT_EQ(scenario.status().headline.since, died);
         EXPECT_EQ(scenario.status().headline.isStartTimeEstimated, before);
-        EXPECT_EQ(scenario.analyzer().saveMembers().back().isStartTimeEstimated, before);
+        EXPECT_EQ(scenario.analyzer().saveHistory().members.back().isStartTimeEstimated, before);
     }
 }
 
-TEST(Analyzer, RollingRestartIsOneInfoFinding) {
+TEST(Analyzer, RollingRestartIsNotAFinding) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 20);
     scenario.pollRound(all);
@@ -1075,16 +1054,13 @@ TEST(Analyzer, RollingRestartIsOneInfoFinding) {
         scenario.wait(5s)
             .feedNoResponse(down, poller::FetchError::Refused)
             .pollRound(rest, [&](ViewBuilder& view) { view.suspect(down); });
-        // Two completed restarts establish the pattern. Until then, a stopped node is a symptom.
-        EXPECT_EQ(scenario.count(CauseCode::Suspected), down < "a-03" ? 1u : 0u) << scenario.dump();
-        EXPECT_EQ(scenario.findings().at(0).severity, Severity::Info);
+        EXPECT_EQ(scenario.status().headline.health, Health::Converging) << scenario.dump();
         scenario.wait(5s).pollRound(all);
-        ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
-        EXPECT_EQ(scenario.findings()[0].cause, CauseCode::Restarting);
+        EXPECT_TRUE(scenario.status().findings.empty()) << scenario.dump();
     }
 }
 
-TEST(Analyzer, GracefulRollingRestartIsOneInfoFinding) {
+TEST(Analyzer, GracefulRollingRestartIsNotAFinding) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 6);
     scenario.pollRound(all);
@@ -1106,12 +1082,9 @@ TEST(Analyzer, GracefulRollingRestartIsOneInfoFinding) {
                 view.alive(name, 1 + incarnations[name]);
             }
         });
-        ASSERT_EQ(scenario.findings().size(), 1u) << item << "\n" << scenario.dump();
-        EXPECT_EQ(scenario.findings()[0].cause, CauseCode::Restarting);
-        EXPECT_EQ(scenario.findings()[0].severity, Severity::Info);
+        EXPECT_TRUE(scenario.status().findings.empty()) << item << "\n" << scenario.dump();
+        EXPECT_EQ(scenario.analyzer().takeChanges().back().text.english(), item + " restarted");
     }
-    EXPECT_EQ(scenario.text(CauseCode::Restarting).rfind("Nodes restarted: a-01, a-02", 0), 0u)
-        << scenario.dump();
 }
 
 /// Makes the `down` nodes refuse connections for `rounds` rounds of five seconds, while their peers
@@ -1192,9 +1165,8 @@ TEST(Analyzer, NewNameAtDeadNodesAddressIsSuccessor) {
     round([&](ViewBuilder& view) {
         view.dead("z-old").address(address).alive("b-new").address(address);
     });
-    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
-    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::Replaced),
-                                  "b-new has taken the address of z-old"));
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+    EXPECT_EQ(scenario.status().successors.at("z-old"), "b-new");
 }
 
 /// One host joins and leaves repeatedly under alternating names. Only one name is running at a
@@ -1299,28 +1271,26 @@ TEST(Analyzer, FindingIsAcknowledgedOnlyWithAllItsDeadNodes) {
     }
     ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
     scenario.feed(NodeAcknowledged{"x", true});
-    EXPECT_FALSE(scenario.status().isAcknowledged(scenario.findings()[0]));
+    EXPECT_FALSE(scenario.findings()[0].isAcknowledged);
     scenario.feed(NodeAcknowledged{"y", true});
-    EXPECT_TRUE(scenario.status().isAcknowledged(scenario.findings()[0]));
+    EXPECT_TRUE(scenario.findings()[0].isAcknowledged);
 }
 
 TEST(Analyzer, UnacknowledgedFindingTakesTheHeadline) {
     AnalyzerFixture scenario;
-    const auto all = memberNames("a", 5);
-    for (int i = 0; i < 6; ++i) {
-        scenario.wait(5s).feedNoResponse("x", poller::FetchError::Refused);
-        scenario.feedNoResponse("y", poller::FetchError::Refused);
-        scenario.pollRound(all, [](ViewBuilder& view) { view.dead("x", 1).dead("y", 1); });
-        scenario.status();
-    }
-    scenario.feed(NodeAcknowledged{"x", true});
+    const auto all = memberNames("a", 7);
+    scenario.pollRound(all);
+    takeDown(scenario, all, {"a-01"}, 6);
+    takeDown(scenario, all, {"a-01", "a-02"}, 6);
+    EXPECT_EQ(scenario.status().headline.nodes, std::vector<std::string>{"a-02"});
+    scenario.feed(NodeAcknowledged{"a-02", true});
     const Headline headline = scenario.status().headline;
-    EXPECT_EQ(headline.severity, Severity::Critical);
-    EXPECT_EQ(headline.nodes, std::vector<std::string>{"y"});
+    EXPECT_EQ(headline.health, Health::Warning);
+    EXPECT_EQ(headline.nodes, std::vector<std::string>{"a-01"});
     EXPECT_NE(headline.text.english().find("1 more finding"), std::string::npos);
 }
 
-TEST(Analyzer, SlowRestartIsAWarning) {
+TEST(Analyzer, SlowRestartIsConvergingUntilItIsOverdue) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 5);
     scenario.pollRound(all);
@@ -1329,8 +1299,7 @@ TEST(Analyzer, SlowRestartIsAWarning) {
         scenario.wait(5s).pollRound(all).status();
     }
     takeDown(scenario, all, {"a-03"}, 6);
-    EXPECT_EQ(scenario.findings()[0].cause, CauseCode::Restarting) << scenario.dump();
-    EXPECT_EQ(scenario.findings()[0].severity, Severity::Warning);
+    EXPECT_EQ(scenario.status().headline.health, Health::Converging) << scenario.dump();
     takeDown(scenario, all, {"a-03"}, 8);
     EXPECT_EQ(scenario.findings()[0].cause, CauseCode::Dead) << scenario.dump();
 }
@@ -1569,7 +1538,7 @@ TEST(Analyzer, ReportsRespondingNodeThatPeersListAsLeft) {
     }
     EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::Suspected),
                                   "c is responding but is marked as left by 2 of 2 nodes"));
-    EXPECT_FALSE(scenario.status().headline.healthy);
+    EXPECT_FALSE(scenario.status().headline.isHealthy());
 }
 
 TEST(Analyzer, SelfReportedLeaveOverridesPeers) {
@@ -1617,7 +1586,7 @@ TEST(Analyzer, DetectsDuplicateNameInSinglePoll) {
     EXPECT_NE(scenario.text(CauseCode::DuplicateName).find("twin at 10.0.0.1:7946 and 10.0.0.2:"),
               std::string::npos)
         << scenario.dump();
-    EXPECT_FALSE(scenario.status().headline.healthy);
+    EXPECT_FALSE(scenario.status().headline.isHealthy());
 }
 
 TEST(Analyzer, UnreachableSeedPreventsHealthyHeadline) {
@@ -1629,7 +1598,7 @@ TEST(Analyzer, UnreachableSeedPreventsHealthyHeadline) {
     scenario.feed(silent);
     EXPECT_EQ(scenario.status().headline.text.english(),
               "3 nodes responding, cannot poll 10.9.9.9:7946");
-    EXPECT_FALSE(scenario.status().headline.healthy);
+    EXPECT_FALSE(scenario.status().headline.isHealthy());
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 

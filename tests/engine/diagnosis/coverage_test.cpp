@@ -48,19 +48,19 @@ TEST_F(Coverage, TcpOnlySessionIsHealthyAndListsUdpAsNotChecked) {
               "checked: Member views: 3 of 3 nodes, up to 1 s old");
     EXPECT_EQ(describe(Check::Kind::Udp), "not-checked: UDP not tested: TCP only");
     EXPECT_EQ(describe(Check::Kind::Raft), "");
-    EXPECT_TRUE(headline().healthy);
+    EXPECT_TRUE(headline().isHealthy());
 }
 
 TEST_F(Coverage, IsNotHealthyWhileProbesArePending) {
     m_scenario.feed(UdpProbingChanged{true}).pollRound(m_nodes);
     ack("a");
     EXPECT_EQ(describe(Check::Kind::Udp), "pending: UDP: 1 of 3 nodes acked pings");
-    EXPECT_FALSE(headline().healthy);
+    EXPECT_FALSE(headline().isHealthy());
     ack("b");
     ack("c");
     test::probeAllLinks(m_scenario, m_nodes);
     EXPECT_EQ(describe(Check::Kind::Udp), "checked: UDP: 3 of 3 nodes acked pings");
-    EXPECT_TRUE(headline().healthy) << headline().text.english();
+    EXPECT_TRUE(headline().isHealthy()) << headline().text.english();
 }
 
 TEST_F(Coverage, PendingCheckBecomesPartialAfterItsDuration) {
@@ -73,13 +73,13 @@ TEST_F(Coverage, PendingCheckBecomesPartialAfterItsDuration) {
 
 TEST_F(Coverage, SampledClusterIsHealthyAndStatesItsCoverage) {
     pollFirstNode();
-    EXPECT_FALSE(headline().healthy);
+    EXPECT_FALSE(headline().isHealthy());
     finishRound(0);
     EXPECT_EQ(describe(Check::Kind::MemberViews),
               "partial: Member views: 1 of 3 nodes, up to 1 s old");
     EXPECT_EQ(headline().text.english(), "Healthy: all 3 nodes alive, 1 member view sampled");
     m_scenario.feedNoResponse("b", poller::FetchError::TimedOut);
-    EXPECT_FALSE(headline().healthy);
+    EXPECT_FALSE(headline().isHealthy());
 }
 
 TEST_F(Coverage, SkippedNodesPreventAHealthyHeadline) {
@@ -87,15 +87,15 @@ TEST_F(Coverage, SkippedNodesPreventAHealthyHeadline) {
     finishRound(2);
     EXPECT_EQ(describe(Check::Kind::SkippedNodes),
               "not-checked: 2 nodes not polled: outside the seeds' subnets");
-    EXPECT_FALSE(headline().healthy);
+    EXPECT_FALSE(headline().isHealthy());
     EXPECT_TRUE(headline().text.english().starts_with("Partly checked: 2 of 3 nodes"));
     poller::PollProgress unfinished;
     unfinished.interval = std::chrono::seconds(5);
     m_scenario.feed(unfinished);
     EXPECT_EQ(describe(Check::Kind::SkippedNodes), "");
-    EXPECT_FALSE(headline().healthy) << "the included nodes are not polled yet";
+    EXPECT_FALSE(headline().isHealthy()) << "the included nodes are not polled yet";
     m_scenario.pollRound(m_nodes);
-    EXPECT_TRUE(headline().healthy);
+    EXPECT_TRUE(headline().isHealthy());
 }
 
 TEST_F(Coverage, HeadlineAndCheckCountTheSamePolledNodes) {

@@ -1,211 +1,269 @@
-#include "engine/diagnosis/rules/finding_tracker.h"
+// Checks the account that a session gives of faults in a simulated cluster: the number of findings,
+// their starts, ends and stages, and the status.
+#include <algorithm>
+#include <map>
 
 #include <gtest/gtest.h>
 
 #include "engine/diagnosis/limits.h"
-#include "engine/diagnosis/thresholds.h"
+#include "tests/support/analyzed_cluster.h"
+#include "tests/support/analyzer_fixture.h"
 
 namespace swimscope::diagnosis {
 namespace {
 
 using namespace std::chrono_literals;
 
-constexpr base::Instant kStart = base::Instant{} + 10s;
-
-Finding makeFinding(CauseCode kind, Severity severity, std::string subject,
-                    std::string text = "x") {
-    return FindingBuilder(kind, severity, std::move(subject))
-        .text(base::verbatim(std::move(text)))
-        .build();
-}
-
-TEST(FindingTracker, KeepsStartTimeWhileActive) {
-    FindingTracker tracker;
-    tracker.update(kStart, {makeFinding(CauseCode::Dead, Severity::Warning, "a", "one")});
-    tracker.update(kStart + 5s, {makeFinding(CauseCode::Dead, Severity::Warning, "a", "two")});
-    ASSERT_EQ(tracker.findings().size(), 1u);
-    EXPECT_EQ(tracker.findings()[0].since, kStart);
-    EXPECT_EQ(tracker.findings()[0].text.english(), "two");
-    tracker.update(kStart + 6s, {});
-    EXPECT_EQ(tracker.resolvedFindings().size(), 1u);
-}
-
-TEST(FindingTracker, CountsRecurrences) {
-    FindingTracker tracker;
-    const Finding dead = makeFinding(CauseCode::Dead, Severity::Warning, "a");
-    for (std::size_t i = 0; i < 3; ++i) {
-        const base::Instant start = kStart + static_cast<int>(i) * 1min;
-        tracker.update(start, {dead});
-        tracker.update(start + 1s, {dead});
-        EXPECT_EQ(tracker.findings().at(0).occurrences, i + 1);
-        EXPECT_EQ(tracker.findings().at(0).since, start);
-        EXPECT_TRUE(tracker.resolvedFindings().empty());
-        tracker.update(start + 2s, {});
+/// The parameter is the random seed.
+class Account : public testing::TestWithParam<std::uint64_t> {
+protected:
+    void start(
+        std::size_t nodes, const test::AnalyzedCluster::Prepare& prepare = [](auto&, auto&) {}) {
+        m_analysis.emplace(test::convergedCluster(nodes, GetParam()), prepare);
+        run(15s);
     }
-    tracker.update(kStart + 1h, {dead});
-    EXPECT_EQ(tracker.findings().at(0).occurrences, 1u);
-    EXPECT_EQ(tracker.resolvedFindings().at(0).occurrences, 3u);
-}
-
-TEST(FindingTracker, BeginAndEndChangesListCulprits) {
-    FindingTracker tracker;
-    auto slow = FindingBuilder(CauseCode::Dead, Severity::Warning, "a").culprit("a").build();
-    slow.nodes.push_back("victim");
-    tracker.update(kStart, {slow});
-    tracker.update(kStart + 1s, {});
-    const std::vector<Change> changes = tracker.takeChanges();
-    ASSERT_EQ(changes.size(), 2u);
-    EXPECT_EQ(changes[0].culprits, std::vector<std::string>{"a"});
-    EXPECT_EQ(changes[1].culprits, std::vector<std::string>{"a"});
-}
-
-Finding blameNode(CauseCode cause, Severity severity = Severity::Warning) {
-    return FindingBuilder(cause, severity, "a").culprit("a").build();
-}
-
-TEST(FindingTracker, HoldsFindingForHoldTimeOfItsRule) {
-    FindingTracker tracker;
-    tracker.update(kStart, {blameNode(CauseCode::DuplicateName)});
-    tracker.update(kStart + kIntermittentHoldTime - 1s, {});
-    EXPECT_EQ(tracker.findings().at(0).since, kStart);
-    EXPECT_EQ(tracker.heldFindings().size(), 1u);
-    tracker.update(kStart + kIntermittentHoldTime, {});
-    EXPECT_TRUE(tracker.findings().empty());
-    EXPECT_EQ(tracker.resolvedFindings().size(), 1u);
-}
-
-TEST(FindingTracker, CauseResolvesSymptomAtOnce) {
-    FindingTracker tracker;
-    tracker.update(kStart, {blameNode(CauseCode::Suspected)});
-    tracker.update(kStart + 1s, {blameNode(CauseCode::Replaced, Severity::Info)});
-    ASSERT_EQ(tracker.findings().size(), 1u);
-    EXPECT_EQ(tracker.findings()[0].cause, CauseCode::Replaced);
-}
-
-TEST(FindingTracker, HeldCauseSuppressesSymptom) {
-    FindingTracker tracker;
-    tracker.update(kStart, {blameNode(CauseCode::DuplicateName)});
-    tracker.update(kStart + 1s, {blameNode(CauseCode::Suspected)});
-    ASSERT_EQ(tracker.findings().size(), 1u);
-    EXPECT_EQ(tracker.findings()[0].cause, CauseCode::DuplicateName);
-}
-
-TEST(FindingTracker, CauseDoesNotAlternate) {
-    FindingTracker tracker;
-    const auto detect = [&tracker](base::Duration at, CauseCode cause) {
-        tracker.update(kStart + at, {blameNode(cause)});
-        EXPECT_EQ(tracker.findings().size(), 1u);
-        return tracker.findings().at(0).cause;
-    };
-    EXPECT_EQ(detect(0s, CauseCode::StaleMember), CauseCode::StaleMember);
-    EXPECT_EQ(detect(1s, CauseCode::Dead), CauseCode::Dead);
-    EXPECT_EQ(detect(2s, CauseCode::StaleMember), CauseCode::Dead);
-    EXPECT_EQ(detect(3s, CauseCode::Dead), CauseCode::Dead);
-    EXPECT_EQ(detect(4s, CauseCode::StaleMember), CauseCode::Dead);
-    EXPECT_EQ(detect(3s + kCauseReversalDelay, CauseCode::StaleMember), CauseCode::StaleMember);
-}
-
-TEST(FindingTracker, NewCauseSupersedesIntermittentFinding) {
-    FindingTracker tracker;
-    const auto of = [](CauseCode cause) {
-        return FindingBuilder(cause, Severity::Warning, "a").culprit("a").build();
-    };
-    tracker.update(kStart, {of(CauseCode::PacketLoss)});
-    tracker.update(kStart + 1s, {of(CauseCode::Dead)});
-    ASSERT_EQ(tracker.findings().size(), 1u);
-    EXPECT_EQ(tracker.findings()[0].cause, CauseCode::Dead);
-}
-
-TEST(FindingTracker, PartitionSupersedesFalseSuspicions) {
-    const auto suspecter =
-        FindingBuilder(CauseCode::FalseSuspicions, Severity::Info, "a").culprit("a").build();
-    const auto split = FindingBuilder(CauseCode::Partition, Severity::Critical, "cluster")
-                           .nodes({"a", "b"})
-                           .build();
-    FindingTracker tracker;
-    tracker.update(kStart, {suspecter});
-    tracker.update(kStart + 1s, {split});
-    ASSERT_EQ(tracker.findings().size(), 1u);
-    EXPECT_EQ(tracker.findings()[0].cause, CauseCode::Partition);
-}
-
-TEST(FindingTracker, SortsBySeverityThenAge) {
-    FindingTracker tracker;
-    tracker.update(kStart, {makeFinding(CauseCode::Dead, Severity::Warning, "old")});
-    tracker.update(kStart + 1s, {makeFinding(CauseCode::Dead, Severity::Warning, "new"),
-                                 makeFinding(CauseCode::Restarting, Severity::Info, "mild"),
-                                 makeFinding(CauseCode::Dead, Severity::Warning, "old"),
-                                 makeFinding(CauseCode::Partition, Severity::Critical, "cluster")});
-    std::vector<std::string> order;
-    for (const Finding& finding : tracker.findings()) {
-        order.push_back(finding.subject);
+    /// Also checks that the status is never healthy while a node is not.
+    void run(base::Duration duration) {
+        m_analysis->run(duration, [this] {
+            const VerdictCounts& counts = status().counts;
+            EXPECT_FALSE(status().headline.isHealthy() &&
+                         counts.suspect + counts.dead + counts.disputed > 0);
+            return false;
+        });
     }
-    EXPECT_EQ(order, (std::vector<std::string>{"cluster", "old", "new", "mild"}));
-}
-
-TEST(FindingTracker, FirstDuplicateWins) {
-    FindingTracker tracker;
-    tracker.update(kStart, {makeFinding(CauseCode::StaleMember, Severity::Warning, "a", "first"),
-                            makeFinding(CauseCode::StaleMember, Severity::Warning, "a", "second")});
-    ASSERT_EQ(tracker.findings().size(), 1u);
-    EXPECT_EQ(tracker.findings()[0].text.english(), "first");
-}
-
-TEST(FindingTracker, LimitsNumberOfFindings) {
-    FindingTracker tracker;
-    std::vector<Finding> many(kMaxFindings + 5);
-    for (std::size_t i = 0; i < many.size(); ++i) {
-        many[i] = makeFinding(CauseCode::Dead, Severity::Warning, std::to_string(i));
+    /// Applies the fault, runs for `duration`, and returns the time of the fault.
+    base::Instant inject(const sim::Fault& fault, base::Duration duration = {}) {
+        const base::Instant at = now();
+        EXPECT_TRUE(m_analysis->polled.cluster.apply(fault));
+        run(duration);
+        return at;
     }
-    tracker.update(kStart, many);
-    EXPECT_EQ(tracker.findings().size(), kMaxFindings);
-}
-
-TEST(FindingTracker, LimitsNodesPerFinding) {
-    FindingBuilder builder(CauseCode::Partition, Severity::Critical, "cluster");
-    for (std::size_t i = 0; i < 2 * kMaxFindingNodes; ++i) {
-        builder.node(std::to_string(i)).node(std::to_string(i / 2));
+    base::Instant now() const { return m_analysis->polled.cluster.now(); }
+    session::SimulatedHost& host() { return m_analysis->polled.host; }
+    const ClusterStatus& status() const { return m_analysis->status(); }
+    /// Returns the last version of every finding so far, in order of appearance.
+    std::vector<Finding> account() const {
+        std::vector<Finding> all;
+        for (const FindingEvent& event : m_analysis->findingEvents) {
+            const auto known = std::ranges::find(all, event.finding->id, &Finding::id);
+            (known == all.end() ? all.emplace_back() : *known) = *event.finding;
+        }
+        return all;
     }
-    const Finding finding = builder.build();
-    EXPECT_EQ(finding.nodes.size(), 2 * kMaxFindingNodes)
-        << "the finding must explain all of its nodes";
-    FindingTracker tracker;
-    tracker.update(kStart, {finding});
-    EXPECT_EQ(tracker.findings()[0].nodes.size(), kMaxFindingNodes);
-}
-
-TEST(FindingBuilder, LimitsEvidenceAndDeduplicatesNodes) {
-    FindingBuilder builder(CauseCode::Dead, Severity::Warning, "a");
-    for (int i = 0; i < 30; ++i) {
-        builder.evidence(base::verbatim("line")).node("same").node(std::to_string(i));
+    std::ptrdiff_t countEvents(FindingEvent::Kind kind) const {
+        return std::ranges::count(m_analysis->findingEvents, kind, &FindingEvent::kind);
     }
-    const Finding finding = builder.build();
-    ASSERT_EQ(finding.evidence.size(), kMaxEvidenceLines);
-    EXPECT_EQ(finding.evidence.back().english(), "and 19 more");
-    EXPECT_EQ(finding.nodes.size(), 31u);
+    void TearDown() override {
+        for (const Finding& finding : HasFailure() ? account() : std::vector<Finding>()) {
+            for (const FindingStage& stage : finding.stages) {
+                std::cout << finding.id << ' '
+                          << base::toSeconds(finding.since.time_since_epoch() + stage.offset)
+                          << " s: " << stage.text.english() << '\n';
+            }
+        }
+    }
+
+    std::optional<test::AnalyzedCluster> m_analysis;
+};
+
+testing::AssertionResult isNear(base::Instant actual, base::Instant expected,
+                                base::Duration tolerance = 8s) {
+    return testing::AssertionResult(std::chrono::abs(actual - expected) <= tolerance)
+           << "off by " << base::toSeconds(actual - expected) << " s";
 }
 
-TEST(FindingTracker, DistinguishesSupersededFromResolved) {
-    FindingTracker tracker;
-    tracker.update(kStart, {blameNode(CauseCode::Suspected)});
-    tracker.update(kStart + 1s, {blameNode(CauseCode::Dead, Severity::Critical)});
-    EXPECT_EQ(tracker.resolvedFindings().at(0).supersededBy, CauseCode::Dead);
-    EXPECT_EQ(tracker.takeChanges().back().kind, Change::Kind::FindingSuperseded);
-    tracker.update(kStart + 1h,
-                   {FindingBuilder(CauseCode::Dead, Severity::Critical, "b").culprit("b").build()});
-    EXPECT_EQ(tracker.resolvedFindings().at(0).supersededBy, std::nullopt);
-    EXPECT_EQ(tracker.takeChanges().back().kind, Change::Kind::FindingEnded);
+TEST_P(Account, FreezeIsOneFindingWithStages) {
+    start(7);
+    const base::Instant frozen = inject(sim::Pause{4}, 25s);
+    EXPECT_EQ(status().headline.health, Health::Warning);
+    const base::Instant resumed = inject(sim::Resume{4}, 60s);
+    ASSERT_EQ(account().size(), 1u);
+    const Finding finding = account().front();
+    EXPECT_EQ(finding.cause, CauseCode::Hung);
+    EXPECT_TRUE(isNear(finding.since, frozen));
+    ASSERT_EQ(finding.state, FindingState::Resolved);
+    EXPECT_TRUE(isNear(*finding.until, resumed, 15s));
+    EXPECT_FALSE(finding.isEndTimeEstimated);
+    EXPECT_GE(finding.stages.size(), 3u);
+    EXPECT_EQ(countEvents(FindingEvent::Kind::Began), 1);
+    EXPECT_EQ(status().headline.health, Health::Healthy);
 }
 
-TEST(FindingTracker, BriefGapDoesNotMakePartitionRecurring) {
-    FindingTracker tracker;
-    const Finding partition = makeFinding(CauseCode::Partition, Severity::Critical, "cluster");
-    tracker.update(kStart, {partition});
-    tracker.update(kStart + 1s, {});
-    tracker.update(kStart + 3s, {partition});
-    EXPECT_EQ(tracker.findings().at(0).text.english(), "x");
-    tracker.update(kStart + 4s, {});
-    EXPECT_TRUE(tracker.findings().empty());
+TEST_P(Account, OutageOfThisHostLeavesOtherFindingsAlone) {
+    start(7);
+    inject(sim::Kill{7}, 40s);
+    inject(sim::Partition{{{4, 5, 6}}}, 50s);
+    const std::vector<Finding> before = account();
+    ASSERT_EQ(before.size(), 2u);
+    EXPECT_EQ(status().findings.front().cause, CauseCode::Partition);
+    const base::Instant cut = now();
+    host().setCutOff(true);
+    run(30s);
+    host().setCutOff(false);
+    run(40s);
+    const std::vector<Finding> after = account();
+    ASSERT_EQ(after.size(), 3u);
+    for (std::size_t i = 0; i < before.size(); ++i) {
+        EXPECT_EQ(after[i].since, before[i].since);
+        EXPECT_EQ(after[i].cause, before[i].cause);
+        EXPECT_TRUE(after[i].isAlarm());
+    }
+    EXPECT_EQ(countEvents(FindingEvent::Kind::Ended), 1);
+    EXPECT_EQ(after[2].cause, CauseCode::ConnectionLost);
+    EXPECT_TRUE(isNear(after[2].since, cut));
+    EXPECT_TRUE(isNear(after[2].until.value(), cut + 30s));
+}
+
+TEST_P(Account, RestartKeepsFindingsAndEstimatesAnUnobservedEnd) {
+    start(7);
+    inject(sim::Kill{7}, 30s);
+    inject(sim::Kill{6}, 25s);
+    const std::vector<Finding> before = account();
+    ASSERT_EQ(before.size(), 2u);
+    const base::Instant stopped = inject(sim::Restart{6});
+    host().restart(5min);
+    run(40s);
+    const std::vector<Finding> after = account();
+    ASSERT_EQ(after.size(), 2u);
+    EXPECT_EQ(after[0].since, before[0].since);
+    EXPECT_EQ(after[0].stages, before[0].stages);
+    EXPECT_TRUE(after[0].isAlarm());
+    EXPECT_TRUE(after[1].isEndTimeEstimated);
+    EXPECT_TRUE(isNear(after[1].until.value(), stopped));
+}
+
+TEST_P(Account, SimultaneousFailuresAreOneFindingAndSeverityFollowsImpact) {
+    start(8);
+    inject(sim::Kill{2}, 3s);
+    inject(sim::Kill{3}, 40s);
+    ASSERT_EQ(account().size(), 1u);
+    EXPECT_EQ(status().headline.text.english(), "2 nodes down: n-0002 and n-0003");
+    EXPECT_EQ(status().headline.health, Health::Warning);
+    inject(sim::Kill{4}, 30s);
+    ASSERT_EQ(account().size(), 2u);
+    EXPECT_EQ(account()[0].severity, Severity::Warning);
+    EXPECT_EQ(account()[1].severity, Severity::Critical);
+    inject(sim::Restart{2}, 20s);
+    inject(sim::Restart{3}, 60s);
+    EXPECT_EQ(account()[0].state, FindingState::Resolved);
+    EXPECT_EQ(account()[0].text.english(), "2 nodes down: n-0002 and n-0003");
+    EXPECT_EQ(status().headline.health, Health::Warning);
+}
+
+TEST_P(Account, RelapseReopensTheFindingButAnotherFaultDoesNot) {
+    start(6);
+    for (int crash = 0; crash < 2; ++crash) {
+        inject(sim::Kill{3}, 25s);
+        inject(sim::Restart{3}, 70s);
+    }
+    ASSERT_EQ(account().size(), 1u);
+    EXPECT_EQ(account()[0].occurrences, 2u);
+    const base::Instant frozen = inject(sim::Pause{3}, 30s);
+    ASSERT_EQ(account().size(), 2u);
+    EXPECT_TRUE(isNear(account()[1].since, frozen));
+}
+
+TEST_P(Account, CrashDuringAPartitionIsItsOwnFinding) {
+    start(8);
+    inject(sim::Partition{{{6, 7, 8}}}, 50s);
+    const base::Instant killed = inject(sim::Kill{6}, 40s);
+    ASSERT_EQ(account().size(), 2u);
+    EXPECT_EQ(account()[0].cause, CauseCode::Partition);
+    EXPECT_EQ(account()[1].cause, CauseCode::Dead);
+    EXPECT_TRUE(isNear(account()[1].since, killed));
+}
+
+TEST_P(Account, HealedPartitionIsOneResolvedFinding) {
+    start(7);
+    const base::Instant split = inject(sim::Partition{{{5, 6, 7}}}, 70s);
+    inject(sim::Heal{});
+    inject(sim::JoinHosts{1, {5}}, 100s);
+    ASSERT_EQ(account().size(), 1u);
+    EXPECT_EQ(account()[0].text.english(), "Network partition: 2 groups (4 + 3 nodes)");
+    EXPECT_TRUE(isNear(account()[0].since, split));
+    EXPECT_EQ(status().headline.health, Health::Healthy);
+}
+
+TEST_P(Account, ClusterWideStallIsOneFinding) {
+    start(20);
+    for (sim::HostId node = 1; node <= 20; ++node) {
+        inject(sim::Stall{node, 1500ms + node * 100ms, 600ms});
+    }
+    run(70s);
+    ASSERT_EQ(status().findings.size(), 1u);
+    EXPECT_GE(status().findings[0].culpritCount, 10u);
+    EXPECT_LE(account().size(), 2u);
+}
+
+TEST_P(Account, SlowRollingRestartRaisesNoFindingAfterTwoSteps) {
+    start(6);
+    for (sim::HostId node = 2; node <= 5; ++node) {
+        inject(sim::Kill{node}, 45s);
+        inject(sim::Restart{node}, 20s);
+    }
+    EXPECT_EQ(account().size(), 2u);
+    const std::vector<Change> changes = m_analysis->takeChanges();
+    EXPECT_EQ(std::ranges::count(changes, Change::Kind::Restarted, &Change::kind), 4);
+}
+
+TEST_P(Account, AcknowledgedNodeIsGoneOnceItIsReaped) {
+    start(5);
+    inject(sim::Kill{5}, 3min);
+    ASSERT_TRUE(account().at(0).isAlarm());
+    host().apply(NodeAcknowledged{"n-0005"});
+    run(75s);
+    EXPECT_EQ(account().at(0).state, FindingState::Resolved);
+    EXPECT_EQ(status().headline.health, Health::Healthy);
+}
+
+TEST_P(Account, ExpectedCountReportsANodeThatNeverJoined) {
+    start(5, [](sim::Cluster&, session::LiveSettings& settings) { settings.expectedNodes = 6; });
+    EXPECT_EQ(status().headline.text.english(), "Too few nodes: 5 alive, 6 expected");
+    inject(sim::AddHost{}, 3min);
+    EXPECT_EQ(status().headline.health, Health::Healthy);
+    inject(sim::Kill{3}, 40s);
+    ASSERT_EQ(status().findings.size(), 1u);
+    EXPECT_EQ(status().findings[0].cause, CauseCode::Dead);
+    EXPECT_EQ(status().findings[0].relatedCauses, std::vector{CauseCode::TooFewNodes});
+}
+
+TEST_P(Account, GivenAddressWithoutANodeIsAWarning) {
+    start(3, [](sim::Cluster&, session::LiveSettings& settings) {
+        settings.seeds.emplace_back("10.0.0.99:7946");
+    });
+    run(90s);
+    ASSERT_EQ(account().size(), 1u);
+    EXPECT_EQ(countEvents(FindingEvent::Kind::Ended), 0);
+    EXPECT_EQ(status().headline.text.english(), "No node responds at 10.0.0.99:7946");
+}
+
+INSTANTIATE_TEST_SUITE_P(Seeds, Account, testing::Values(1, 2, 3));
+
+TEST(FindingTracker, LimitsAndRepairsFindingsFromADamagedHistory) {
+    using WallTime = std::chrono::system_clock::time_point;
+    Finding damaged;
+    damaged.id = "0badf00d";
+    damaged.state = FindingState::Resolved;
+    damaged.nodes = test::memberNames("n", 2 * kMaxFindingNodes);
+    damaged.culpritCount = SIZE_MAX;
+    for (int i = 0; i < 100; ++i) {
+        damaged.evidence.push_back(base::verbatim(std::to_string(i)));
+        damaged.stages.push_back({base::Duration::max() / (1 + i), damaged.evidence.back()});
+    }
+    test::AnalyzerFixture scenario;
+    scenario.feed(WallClockSynced{WallTime(1000h)});
+    const SavedFinding saved{damaged, WallTime::max(), WallTime::min()};
+    scenario.feed(HistoryRestored{{}, {saved, saved}});
+    ASSERT_EQ(scenario.findings().size(), 1u);
+    const Finding finding = scenario.findings().front();
+    EXPECT_EQ(finding.since, scenario.now());
+    EXPECT_EQ(finding.culpritCount, kMaxFindingNodes);
+    EXPECT_EQ(finding.evidence.size(), kMaxEvidenceLines);
+    EXPECT_EQ(finding.stages.size(), kMaxFindingStages);
+    for (int round = 0; round < 4; ++round) {
+        scenario.wait(5s).pollRound({"a", "b"}).status();
+    }
+    EXPECT_EQ(scenario.status().headline.health, Health::Healthy);
 }
 
 }  // namespace

@@ -154,7 +154,7 @@ TEST(IdentityRules, ReportsTwoNamesAtOneAddress) {
         });
     };
     round(wire::NodeState::Dead);
-    EXPECT_EQ(scenario.text(CauseCode::Replaced), "Node replaced: old");
+    EXPECT_EQ(scenario.status().successors.at("old"), "new");
     round(wire::NodeState::Left);
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
@@ -295,7 +295,7 @@ TEST(IdentityRules, UnrelatedNodesBehindLoadBalancerAreNotPartition) {
     EXPECT_EQ(scenario.text(CauseCode::LoadBalancer),
               "Load balancer for unrelated nodes: 192.0.2.50:7946");
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
-    EXPECT_EQ(scenario.status().headline.severity, Severity::Warning);
+    EXPECT_EQ(scenario.status().headline.health, Health::Warning);
 }
 
 TEST(IdentityRules, NodeThatNoLongerListsItselfIsNotBehindLoadBalancer) {

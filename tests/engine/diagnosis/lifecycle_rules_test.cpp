@@ -73,7 +73,8 @@ TEST_F(LifecycleRules, MassFailureAfterRollingRestartIsCritical) {
         runRound({});
     }
     runRound({"d", "e", "f"});
-    EXPECT_EQ(count(CauseCode::Dead), 3u) << dump();
+    EXPECT_EQ(text(CauseCode::Dead), "3 nodes down: d, e and f");
+    EXPECT_EQ(status().headline.health, Health::Critical);
 }
 
 TEST_F(LifecycleRules, RolloutAtNewAddressesIsReplacement) {
@@ -82,9 +83,8 @@ TEST_F(LifecycleRules, RolloutAtNewAddressesIsReplacement) {
     EXPECT_EQ(count(CauseCode::Dead), 1u) << "one join can be a coincidence";
     m_nodes.emplace_back("new-2");
     runRound({"e", "f"});
-    ASSERT_EQ(findings().size(), 1u) << dump();
-    EXPECT_EQ(text(CauseCode::Replaced), "Nodes replaced: e and f");
-    EXPECT_EQ(findings()[0].severity, Severity::Info);
+    EXPECT_TRUE(findings().empty()) << dump();
+    EXPECT_EQ(status().successors.size(), 2u);
 }
 
 TEST_F(LifecycleRules, ThreeCrashesAreCrashLoopOrSymptom) {

@@ -43,7 +43,7 @@ std::vector<RecordedCall> recordIncident(std::uint64_t seed) {
         }
     };
     apply(WallClockSynced{std::chrono::system_clock::time_point(1h)});
-    apply(MembersRestored{{{"retired", {}, Verdict::Dead, {}, {}}}});
+    apply(HistoryRestored{{{"retired", {}, Verdict::Dead, {}}}});
     run(10s);
     EXPECT_TRUE(cluster.apply(sim::Kill{7}));
     run(20s);

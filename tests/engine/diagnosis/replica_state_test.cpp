@@ -154,7 +154,7 @@ TEST(ReplicaState, FindingStaysActiveWhileOneOfTwoReplicasCatchesUp) {
     }
     EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
               "Replica state diverged: silences missing on am-03");
-    EXPECT_TRUE(scenario.status().resolvedFindings.empty());
+    EXPECT_TRUE(scenario.resolvedFindings().empty());
 }
 
 /// Encodes the Grafana state of one organization with one silence.

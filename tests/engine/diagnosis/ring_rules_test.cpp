@@ -69,7 +69,7 @@ TEST(RingRules, DistinguishesStoppedHeartbeatFromSlowClock) {
         ring.instance("c", "10.0.0.3:9095", kRingActive, "", now - 300);
     });
     EXPECT_EQ(slow.text(CauseCode::ClockSkew), "Clock skew: c is behind its peers");
-    EXPECT_EQ(slow.findings().size() + slow.status().resolvedFindings.size(), 1u) << slow.dump();
+    EXPECT_EQ(slow.findings().size() + slow.resolvedFindings().size(), 1u) << slow.dump();
 }
 
 TEST(RingRules, IgnoresDisabledAndSlowHeartbeats) {

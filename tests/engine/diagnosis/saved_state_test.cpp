@@ -31,7 +31,7 @@ public:
             }
         };
         apply(WallClockSynced{std::chrono::system_clock::time_point(1h)});
-        apply(MembersRestored{{{"retired", {}, Verdict::Dead, {}, {}}}});
+        apply(HistoryRestored{{{"retired", {}, Verdict::Dead, {}}}});
         restore();
     }
 
@@ -89,7 +89,7 @@ private:
             test::expectSameStatus(*restored->evaluate(cluster().now()), status);
             EXPECT_EQ(restored->takeChanges(), changes);
             EXPECT_EQ(restored->takeSuspicionChanges().size(), suspicionChanges);
-            EXPECT_EQ(restored->saveMembers(), m_original.saveMembers());
+            EXPECT_EQ(restored->saveHistory().members, m_original.saveHistory().members);
         }
     }
 

@@ -111,7 +111,8 @@ TEST(SerfState, RemovesDeadNodeOnceSerfReapsIt) {
     EXPECT_EQ(rounds(2, {}), 1u) << "the node may be listed again: " << scenario.dump();
     EXPECT_EQ(rounds(20, {}), 0u) << scenario.dump();
     EXPECT_EQ(scenario.status().find("db-3"), nullptr);
-    EXPECT_TRUE(scenario.status().headline.healthy) << scenario.status().headline.text.english();
+    EXPECT_TRUE(scenario.status().headline.isHealthy())
+        << scenario.status().headline.text.english();
 }
 
 TEST(SerfState, AcknowledgedNodeStaysDeadUntilItReturns) {
@@ -126,17 +127,17 @@ TEST(SerfState, AcknowledgedNodeStaysDeadUntilItReturns) {
         return scenario.count(CauseCode::Suspected);
     };
     ASSERT_EQ(rounds(10), 1u) << scenario.dump();
-    const auto saved = scenario.analyzer().saveMembers().size();
+    const auto saved = scenario.analyzer().saveHistory().members.size();
     scenario.feed(NodeAcknowledged{"db-3", true});
     EXPECT_EQ(rounds(10), 1u) << scenario.dump();
     EXPECT_EQ(scenario.status().find("db-3")->verdict(), Verdict::Dead);
     EXPECT_EQ(scenario.status().counts.left, 0u);
-    EXPECT_FALSE(scenario.status().headline.healthy);
+    EXPECT_FALSE(scenario.status().headline.isHealthy());
     EXPECT_TRUE(scenario.status().headline.text.english().starts_with(
         "[Acknowledged] Node reported dead: db-3"));
-    EXPECT_EQ(scenario.analyzer().saveMembers().size(), saved - 1);
+    EXPECT_EQ(scenario.analyzer().saveHistory().members.size(), saved - 1);
     scenario.feed(NodeAcknowledged{"db-3", false});
-    EXPECT_EQ(scenario.status().headline.severity, Severity::Critical);
+    EXPECT_EQ(scenario.status().headline.health, Health::Critical);
     EXPECT_FALSE(scenario.analyzer().apply(scenario.now(), NodeAcknowledged{"db-3", false}));
     scenario.feed(NodeAcknowledged{"db-3", true});
     // The node rejoins, so its next failure is reported again.
@@ -202,7 +203,7 @@ TEST(SerfState, FailedSwimscopeNodeIsInfoEvenAfterMemberlistReapsIt) {
     EXPECT_EQ(found->advice.english().find("Join the cluster as laptop and then leave gracefully"),
               0u);
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
-    EXPECT_TRUE(scenario.status().headline.healthy);
+    EXPECT_TRUE(scenario.status().headline.isHealthy());
 }
 
 }  // namespace

@@ -310,7 +310,7 @@ TEST(ServerRules, DoesNotAdviseForceLeaveWhileAnotherServerIsSuspect) {
     EXPECT_FALSE(scenario.find(CauseCode::Dead)->advisesRemoval);
 }
 
-TEST(ServerRules, LostQuorumLeadsAndSupersedesTheLostServer) {
+TEST(ServerRules, LostQuorumContinuesTheFindingOfTheDeadServers) {
     test::AnalyzerFixture scenario;
     pollWithDeadServers(scenario, {});
     pollWithDeadServers(scenario, {"s3"});
@@ -320,10 +320,8 @@ TEST(ServerRules, LostQuorumLeadsAndSupersedesTheLostServer) {
     const ClusterStatus& status = scenario.status();
     EXPECT_EQ(status.findings.at(0).cause, CauseCode::NoQuorum);
     EXPECT_TRUE(status.headline.text.english().starts_with("No quorum"));
-    const auto lost =
-        std::ranges::find(status.resolvedFindings, CauseCode::ServerLost, &Finding::cause);
-    ASSERT_NE(lost, status.resolvedFindings.end());
-    EXPECT_EQ(lost->supersededBy, CauseCode::NoQuorum);
+    EXPECT_EQ(status.findings.size(), 1u);
+    EXPECT_EQ(status.findings.at(0).relatedCauses, std::vector{CauseCode::Dead});
 }
 
 TEST(ServerRules, ReportsNoQuorumOnlyAfterContactingServersThatFailedBeforeMonitoring) {
