@@ -78,8 +78,10 @@ void Analyzer::Impl::updateFindings(const ClusterSnapshot& snapshot, const Parti
     RuleResults results = applyRules(observed, evidence, store.disabledRules);
     probeRequests = std::move(results.probeRequests);
     const bool hasBaseline = snapshot.isOneShot() || snapshot.hasCompletedRound();
+    bool hasAccessFault = false;
     for (Match& match : results.matches) {
         Finding& finding = match.finding;
+        hasAccessFault = hasAccessFault || isAccessFault(finding);
         if (finding.evidence.empty()) {
             addAddressEvidence(snapshot, finding);
         }
@@ -90,9 +92,15 @@ void Analyzer::Impl::updateFindings(const ClusterSnapshot& snapshot, const Parti
         // The remaining member views of the first round may explain the symptom.
         match.isTentative = match.isTentative || (!hasBaseline && isSymptom(finding.cause));
     }
-    const bool isObserved = hasBaseline && isConnected && store.firstResponseAt &&
-                            !evidence.cluster.has(Fact::NoNodeResponds);
-    findingTracker.update({now, store.toWallTime(now), isObserved, {snapshot, evidence}},
+    using Visibility = FindingTracker::Visibility;
+    Visibility visibility = Visibility::Partial;
+    if (evidence.cluster.has(Fact::NoNodeResponds) ? hasAccessFault
+                                                   : evidence.cluster.has(Fact::ContactFading)) {
+        visibility = Visibility::None;
+    } else if (hasBaseline && isConnected && store.firstResponseAt) {
+        visibility = Visibility::Full;
+    }
+    findingTracker.update({now, store.toWallTime(now), visibility, {snapshot, evidence}},
                           std::move(results.matches));
     recordEvidence(now, partitions, evidence);
 }

@@ -109,7 +109,7 @@ std::vector<Phrase> formatCandidates(std::span<const Candidate> candidates) {
         const Phrase& name = findRule(candidate.cause).candidate.name;
         lines.push_back(candidate.check.empty()
                             ? name
-                            : phrase("{0} (deciding check: {1})", name, candidate.check));
+                            : phrase("{0}. Deciding check: {1}", name, candidate.check));
     }
     return lines;
 }

@@ -335,6 +335,10 @@ inline constexpr base::Duration kMaxConvergenceTime = std::chrono::minutes(2);
 /// A fault that returns within this time reopens its finding. It covers the first four steps of the
 /// restart backoff of Kubernetes.
 inline constexpr base::Duration kRelapseWindow = std::chrono::minutes(2);
+/// A severity is lowered only after this time, which is the delay of the shipped alert rules.
+inline constexpr base::Duration kMinCriticalTime = std::chrono::minutes(1);
+/// Time for which lost or late pings alone are pending: three ping series, which can locate them.
+inline constexpr base::Duration kPathTestTime = std::chrono::seconds(20);
 /// Trouble is widespread if it affects a third of the nodes, or this many. More findings would not
 /// fit on one screen.
 inline constexpr std::size_t kWidespreadNodeCount = 12;

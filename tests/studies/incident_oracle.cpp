@@ -160,6 +160,7 @@ void IncidentOracle::tick() {
             host.since = now;
         }
         m_hostsByName.try_emplace(m_env.name(id), id);
+        m_hostsByName.try_emplace(cluster.addressOf(id).toString(), id);
         m_hostsByName.try_emplace(currentNodeName(cluster.truth().host(id)), id);
         if (!host.isObservable && isDiscoverable(id)) {
             host.isObservable = true;

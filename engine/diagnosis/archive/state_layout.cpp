@@ -160,8 +160,8 @@ void transfer(Archive& archive, Facts& facts) {
 }
 
 void transfer(Archive& archive, FindingTracker& tracker) {
-    auto& [findings, pending, observedSince, widespreadAt, events] = tracker;
-    archive(findings, pending, observedSince, widespreadAt, events);
+    auto& [findings, pending, observedSince, outage, widespreadAt, events] = tracker;
+    archive(findings, pending, observedSince, outage, widespreadAt, events);
     archive.require(tracker.checkInvariants());
 }
 

@@ -15,30 +15,43 @@ bool isBlockedBy(const Reachability& reach, poller::FetchError error) {
 void addOutageFacts(const Observations& observed, Evidence& evidence) {
     const auto nodes = observed.snapshot.reachability().referenceNodes();
     PathEvidence& paths = evidence.paths;
+    const base::Instant now = observed.snapshot.now();
+    base::Instant contactAt{};
     for (const ReachabilityTracker::Entry* node : nodes) {
         const Reachability& reach = node->second;
-        if (reach.hasUdpAckSinceFailure() || (reach.isHostReachable())) {
-            return;
-        }
         paths.lastResponseAt =
             std::max(paths.lastResponseAt, reach.lastResponseTime().value_or(base::Instant{}));
+        contactAt = std::max({contactAt, paths.lastResponseAt,
+                              reach.failure() ? reach.failure()->contactAt : contactAt});
     }
-    std::size_t failing = 0;
-    std::size_t failingSinceResponse = 0;
+    std::size_t unreachable = 0;
+    std::size_t newlyFailing = 0;
+    std::size_t newlySilent = 0;
     bool hasNoNetwork = false;
     for (const ReachabilityTracker::Entry* node : nodes) {
         const auto& [name, reach] = *node;
         paths.silentNodes.push_back(name);
-        failing += reach.isFetchFailing() ? 1 : 0;
-        failingSinceResponse += reach.failedSince() > paths.lastResponseAt ? 1 : 0;
+        if (reach.isHostReachable() || reach.hasUdpAckSinceFailure()) {
+            continue;
+        }
+        const bool isNewFailure = reach.failedSince() > paths.lastResponseAt;
+        unreachable += reach.isFetchFailing() ? 1 : 0;
+        newlyFailing += isNewFailure ? 1 : 0;
+        newlySilent +=
+            isNewFailure || reach.lostSince() > paths.lastResponseAt + kLostPingDelay ? 1 : 0;
         hasNoNetwork = hasNoNetwork || isBlockedBy(reach, poller::FetchError::NoNetwork) ||
                        isBlockedBy(reach, poller::FetchError::AddressUnavailable);
     }
     // In a large cluster, it takes too long to poll every node.
-    const bool hasSampleFailed = failingSinceResponse >= kOutageSampleSize &&
-                                 observed.snapshot.now() > paths.lastResponseAt + kMinOutageSilence;
+    const bool hasSampleFailed =
+        newlyFailing >= std::clamp<std::size_t>(nodes.size() / 2 + 1, 2, kOutageSampleSize) &&
+        now > contactAt + kMinOutageSilence;
     const bool isLost =
-        hasSampleFailed || (failing == nodes.size() && (failing > 1 || hasNoNetwork));
+        hasSampleFailed || (unreachable == nodes.size() && (unreachable > 1 || hasNoNetwork));
+    evidence.cluster.add(Fact::ContactFading,
+                         newlySilent > 1 && !observed.snapshot.isOneShot() &&
+                             now > paths.lastResponseAt + kMinLocalOutage &&
+                             now < paths.lastResponseAt + 2 * kMinOutageSilence);
     evidence.cluster.add(Fact::NoNodeResponds, isLost);
     evidence.cluster.add(Fact::HostOffline, isLost && hasNoNetwork);
 }

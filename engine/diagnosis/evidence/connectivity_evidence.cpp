@@ -209,6 +209,8 @@ private:
                 ++total;
             }
         }
+        const bool mayLossBeCommon =
+            !m_evidence.nodesWith({Fact::PingLoss}, {Fact::PathLossy}).empty();
         for (const auto& [name, times] : losses) {
             // One short outage affects all links at the same time.
             const auto [first, last] = std::ranges::minmax(times);
@@ -216,7 +218,8 @@ private:
                 last > first + kLinkRetestTime && !hasClusterFact(Fact::RecentlyDiverged) &&
                 isEvaluated(name) && !node(name).facts.has(Fact::PeerLinksFail)) {
                 // Suspicions mean that TCP pings fail too, as they do in repeated short outages.
-                node(name).facts.add(Fact::PeerLinksLossy, !isSuspected(name, from));
+                node(name).facts.add(Fact::PeerLinksLossy,
+                                     !isSuspected(name, from) && !mayLossBeCommon);
                 m_evidence.symptoms.push_back(
                     {Fact::LinkDown,
                      name,

@@ -84,6 +84,10 @@ enum class Fact : std::uint8_t {
 
     // This host's access to the cluster (evidence/access_evidence.cpp). All are about the cluster.
     SendsForbidden,  ///< The operating system rejects traffic to at least one node.
+    /// Several nodes have just stopped responding, and no host has responded since. This host may
+    /// be
+    /// cut off.
+    ContactFading,
     NoNodeResponds,  ///< Polls fail, and no host responds or refuses the connection.
     HostOffline,     ///< In addition, this host has no route or no address.
     NoNodeAcks,      ///< Pings to several nodes were lost since the last ack from any node.

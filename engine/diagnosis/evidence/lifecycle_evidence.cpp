@@ -67,6 +67,18 @@ bool isExitConfirmed(const ClusterSnapshot& snapshot, const NodeEvidence& node) 
            (dead > alive + suspect || (isOverdue && dead + suspect > alive));
 }
 
+/// A node can be suspected long before it fails, for example across a partition. The symptoms of
+/// the failure do not predate its last response.
+void dateFailureSymptoms(const ClusterSnapshot& snapshot, Evidence& evidence) {
+    for (Symptom& symptom : evidence.symptoms) {
+        const Reachability* reach = snapshot.reachability().find(symptom.node);
+        if (reach && reach->isUnresponsive() && !snapshot.isOneShot()) {
+            symptom.since =
+                std::max(symptom.since, reach->lastResponseTime().value_or(symptom.since));
+        }
+    }
+}
+
 /// Replaces the failed poll of a node that has just exited with Fact::PortClosed. Until the peers
 /// react, a crash is indistinguishable from a restart or a leave.
 void markClosedPorts(const ClusterSnapshot& snapshot, Evidence& evidence) {
@@ -257,6 +269,7 @@ void collectLifecycleEvidence(const Observations& observed, Evidence& evidence) 
                             (verdict != Verdict::Left && node.facts.has(Fact::ProcessExited) &&
                              isExitConfirmed(snapshot, node))));
     }
+    dateFailureSymptoms(snapshot, evidence);
     markClosedPorts(snapshot, evidence);
     addRenamedRestartSymptoms(snapshot.now(), evidence);
     addKnownSuccessors(observed, evidence);

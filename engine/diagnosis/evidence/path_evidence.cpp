@@ -341,8 +341,11 @@ private:
         const bool isDelayed = path.stallCount > 0 || m_store.paths.isLate(path.rtt);
         const bool isLossy = path.loss.isSignificant(estimateBackgroundLoss(name));
         // If every path loses packets, one series of some node is often an outlier by chance.
-        const bool isOutlier = !m_evidence.cluster.has(Fact::AllPathsLossy) ||
-                               (series.size() > 1 && path.loss.exceeds(m_evidence.paths.loss));
+        const bool isLossCommon =
+            m_evidence.cluster.has(Fact::AllPathsLossy) || path.referenceLoss.rate() > kNormalLoss;
+        const bool isOutlier =
+            !isLossCommon || (series.size() > 1 && (!m_evidence.cluster.has(Fact::AllPathsLossy) ||
+                                                    path.loss.exceeds(m_evidence.paths.loss)));
         node.facts.add(Fact::PathLossy,
                        isCompared && isOutlier && isLossy && path.loss.exceeds(path.referenceLoss));
         node.facts.add(Fact::PathSlow, isSlow);

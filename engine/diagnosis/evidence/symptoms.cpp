@@ -239,8 +239,8 @@ private:
     }
 
     void checkRefutations(const MemberStatus& status) {
-        // Recoveries are counted for longer than a separation that caused them may last.
-        const base::Instant from = m_context.store.separation.separatedAt + kSeparationEcho;
+        // Recoveries are counted for longer than a partition that caused them may last.
+        const base::Instant from = m_context.store.separation.partitionedAt + kSeparationEcho;
         if (isFlapping(status, m_snapshot.now()) &&
             countRecoveries(status, m_snapshot.now(), from) >= kFlapThreshold &&
             !m_snapshot.hasAnyPacketLoss()) {

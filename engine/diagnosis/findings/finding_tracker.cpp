@@ -36,6 +36,10 @@ base::Duration findResamplingTime(const TrackedFinding& tracked) {
     return needsRound ? kPollRoundTime : base::Duration();
 }
 
+bool isUnlocatedLoss(const Match& match) {
+    return isUnexplained(match.finding) && match.symptoms == Facts{Fact::PingLoss};
+}
+
 /// Returns true if `finding` describes the fault at least as well as the earlier `peak`.
 bool isNewPeak(const Finding& finding, const Finding& peak) {
     const bool isSameCause = finding.cause == peak.cause;
@@ -70,10 +74,8 @@ bool hasVisibleChange(const Finding& a, const Finding& b) {
 
 void FindingTracker::update(const Context& context, std::vector<Match> matches) {
     const base::Instant now = context.now;
-    if (context.isObserved) {
-        m_observedSince = m_observedSince.value_or(now);
-    } else {
-        interrupt();
+    if (!updateVisibility(context)) {
+        std::erase_if(matches, [](const Match& match) { return !isAccessFault(match.finding); });
     }
     std::erase_if(m_findings, [now](const TrackedFinding& tracked) {
         return tracked.finding.until && now > *tracked.finding.until + kRelapseWindow;
@@ -95,7 +97,9 @@ void FindingTracker::update(const Context& context, std::vector<Match> matches) 
         if (lead && canLead(context, tracked, *lead, assignment[i])) {
             tracked.revise(now, summarizeMatches(*lead, assignment[i], context.conditions));
             tracked.finding.isAcknowledged = context.conditions.isAcknowledged(tracked.finding);
-        } else if (context.isObserved && !tracked.finding.until) {
+        } else if (!tracked.finding.until &&
+                   (m_observedSince ||
+                    (isAccessFault(tracked.finding) && context.visibility == Visibility::Full))) {
             withoutLead.push_back(i);
         }
     }
@@ -108,10 +112,34 @@ void FindingTracker::update(const Context& context, std::vector<Match> matches) 
         if (tracked.matchedAt == now && isNewPeak(tracked.finding, tracked.peak)) {
             tracked.peak = tracked.finding;
         }
+        const Finding& after = tracked.finding;
+        if (before[i].isAlarm() && after.isAlarm() && before[i].severity != after.severity &&
+            before[i].stages == after.stages) {
+            tracked.addStage(now, after.severity == Severity::Critical
+                                      ? phrase("Raised to critical")
+                                      : phrase("Lowered to a warning"));
+        }
         emitEvent(context, before[i], tracked.finding);
     }
     std::erase_if(m_pending,
                   [now](const auto& entry) { return now > entry.second.matchedAt + kSettleTime; });
+}
+
+bool FindingTracker::updateVisibility(const Context& context) {
+    const base::Instant now = context.now;
+    if (context.visibility == Visibility::None) {
+        m_outage = Outage{m_outage ? m_outage->from : now, now};
+    } else if (m_outage &&
+               now > m_outage->until +
+                         std::min(kOutageRecoveryTime, 2 * (m_outage->until - m_outage->from))) {
+        m_outage.reset();
+    }
+    if (context.visibility == Visibility::Full && !m_outage) {
+        m_observedSince = m_observedSince.value_or(now);
+    } else {
+        interrupt();
+    }
+    return !m_outage;
 }
 
 FindingTracker::Assignment FindingTracker::assignMatches(const Context& context,
@@ -139,14 +167,18 @@ FindingTracker::Assignment FindingTracker::assignMatches(const Context& context,
         auto owner = findOwner(context, *match, assignment, Relation::Relapse);
         if (!owner) {
             const PendingSymptom first = addPending(context.now, *match);
-            const base::Duration age = context.now - first.since;
-            match->isTentative = match->isTentative && age < kMaxConvergenceTime;
-            // The cause decides whether the earlier fault is back, so the probes get some time.
-            owner = findOwner(context, *match, assignment, Relation::PossibleRelapse);
-            if (match->isTentative || (owner && age < kSporadicSampleTime) ||
-                m_findings.size() >= kMaxFindings) {
+            base::Duration delay{};
+            if (match->isTentative) {
+                delay = kMaxConvergenceTime;
+            } else if (isUnlocatedLoss(*match) ||
+                       findOwner(context, *match, assignment, Relation::PossibleRelapse)) {
+                // The cause decides which finding the symptom belongs to.
+                delay = kPathTestTime;
+            }
+            if (context.now < first.firstMatchedAt + delay || m_findings.size() >= kMaxFindings) {
                 continue;
             }
+            match->isTentative = false;
             owner = m_findings.size();
             addFinding(context, *match, first);
             assignment.emplace_back();
@@ -182,14 +214,14 @@ std::optional<std::size_t> FindingTracker::findOwner(const Context& context, con
 FindingTracker::PendingSymptom FindingTracker::addPending(base::Instant now, const Match& match) {
     const Finding& finding = match.finding;
     const Rule& rule = findRule(finding.cause);
-    const PendingSymptom current{std::min(finding.since, now), now, finding.text};
+    const PendingSymptom current{std::min(finding.since, now), now, now, finding.text};
     PendingSymptom first = current;
     if (rule.explains.isEmpty() || rule.kind == RuleKind::Access) {
         return first;
     }
-    for (const std::string& node : finding.nodes) {
+    for (const std::string& node : isAboutOneNode(match) ? culpritsOf(finding) : finding.nodes) {
         const auto known = m_pending.find(node);
-        if (known != m_pending.end() && known->second.since <= first.since) {
+        if (known != m_pending.end() && known->second.firstMatchedAt <= first.firstMatchedAt) {
             first = known->second;
         }
     }
@@ -198,6 +230,7 @@ FindingTracker::PendingSymptom FindingTracker::addPending(base::Instant now, con
             m_pending.try_emplace(node, current).first->second.matchedAt = now;
         }
     }
+    first.since = std::min(first.since, current.since);
     return first;
 }
 
@@ -240,9 +273,19 @@ bool FindingTracker::canLead(const Context& context, const TrackedFinding& track
     const base::Duration absence = observedTimeSince(tracked.matchedAt, context.now);
     const bool isLeadGone = absence >= std::max(kRevisionTime, findResamplingTime(tracked));
     if (!isUnexplained(next)) {
-        return isLeadGone || next.severity > current.severity || next.cause < current.cause;
+        const bool hasWorsened =
+            next.severity > current.severity || lead.symptoms.has(Fact::FetchFailed) ||
+            (next.severity == current.severity && !tracked.symptoms.hasAll(lead.symptoms));
+        return isLeadGone || hasWorsened || next.cause < current.cause;
     }
-    const bool isStillFailing = lead.symptoms.hasAny({Fact::FetchFailed, Fact::Reaped});
+    // A node that is cut off for good cannot refute, so flapping shows that the cut is
+    // intermittent.
+    if (next.cause == CauseCode::Flapping && current.cause == CauseCode::Isolated) {
+        return absence >= kPollRoundTime;
+    }
+    using enum Fact;
+    const bool isStillFailing =
+        lead.symptoms.hasAny({FetchFailed, Reaped, Restarted, Renamed, AddressMismatch});
     return absence >= (isStillFailing ? kSporadicSampleTime : kMaxConvergenceTime);
 }
 
@@ -315,7 +358,8 @@ NodeCondition FindingTracker::findWorstCondition(const Context& context,
 
 const TrackedFinding* FindingTracker::findSuccessor(const Context& context,
                                                     const TrackedFinding& tracked) const {
-    if (!tracked.finding.isAlarm() || tracked.symptoms.isEmpty()) {
+    if (!tracked.finding.isAlarm() || tracked.symptoms.isEmpty() ||
+        isAccessFault(tracked.finding)) {
         return nullptr;
     }
     for (const TrackedFinding& other : m_findings) {
@@ -336,22 +380,31 @@ base::Duration FindingTracker::observedTimeSince(base::Instant time, base::Insta
 
 void FindingTracker::applyImpact(const Context& context) {
     const NodeConditions& conditions = context.conditions;
-    if (m_findings.empty() || 3 * conditions.downCount() <= conditions.nodeCount()) {
-        return;
-    }
     const auto isDown = [&](const auto& node) {
         return conditions.of(node) == NodeCondition::Down;
     };
-    const auto newest = std::find_if(m_findings.rbegin(), m_findings.rend(), [&](auto& tracked) {
-        return tracked.finding.isAlarm() && std::ranges::any_of(tracked.culprits, isDown);
-    });
-    if (newest != m_findings.rend() && newest->finding.severity != Severity::Critical) {
-        newest->finding.severity = Severity::Critical;
-        std::vector<Phrase>& evidence = newest->finding.evidence;
-        evidence.insert(evidence.begin(),
-                        phrase("More than a third of the nodes are down: {0} of {1}",
-                               conditions.downCount(), conditions.nodeCount()));
-        evidence.resize(std::min(evidence.size(), kMaxEvidenceLines));
+    bool isOutageUnreported =
+        !m_findings.empty() && 3 * conditions.downCount() > conditions.nodeCount();
+    for (auto tracked = m_findings.rbegin(); tracked != m_findings.rend(); ++tracked) {
+        Finding& finding = tracked->finding;
+        const bool reportsOutage = isOutageUnreported && finding.isAlarm() &&
+                                   std::ranges::any_of(tracked->culprits, isDown);
+        isOutageUnreported = isOutageUnreported && !reportsOutage;
+        if (!finding.isAlarm() || tracked->matchedAt != context.now) {
+            continue;
+        }
+        if (reportsOutage) {
+            finding.evidence.insert(finding.evidence.begin(),
+                                    phrase("More than a third of the nodes are down: {0} of {1}",
+                                           conditions.downCount(), conditions.nodeCount()));
+            finding.evidence.resize(std::min(finding.evidence.size(), kMaxEvidenceLines));
+        }
+        if (reportsOutage || finding.severity == Severity::Critical) {
+            tracked->criticalAt = context.now;
+        }
+        if (tracked->criticalAt > context.now - kMinCriticalTime) {
+            finding.severity = Severity::Critical;
+        }
     }
 }
 
@@ -409,7 +462,7 @@ void FindingTracker::interrupt() {
     m_observedSince.reset();
     for (TrackedFinding& tracked : m_findings) {
         // A fault of this host's access is observed precisely while the cluster is not.
-        if (findRule(tracked.finding.cause).kind != RuleKind::Access) {
+        if (!isAccessFault(tracked.finding)) {
             tracked.isUnconfirmed = true;
         }
     }

@@ -42,14 +42,16 @@ class Archive;
 ///  1. Each match belongs to at most one finding: the one with the strongest Relation to it, and
 ///     the newest of those. Causes are assigned before symptoms, so that a symptom finding
 ///     continues with its cause.
-///  2. A more severe cause, or one with higher rule precedence, replaces the lead at once. Any
-///     other cause waits until the lead has been absent for kRevisionTime, because a fault that is
-///     ending briefly resembles smaller faults.
-///  3. Loss of observation is not a fault of the cluster. While no node responds, or Swimscope is
-///     suspended or not running, no finding recovers or ends, and no symptom replaces a cause. A
-///     finding that does not match again afterward has an estimated end.
+///  2. A cause replaces the lead at once if it has higher rule precedence or shows that the fault
+///     has worsened. Any other cause waits until the lead has been absent for kRevisionTime,
+///     because a fault that is ending briefly resembles smaller faults.
+///  3. Loss of observation is not a fault of the cluster. Without full Visibility, and while
+///     Swimscope is suspended or not running, no finding recovers or ends. A finding that does not
+///     match again afterward has an estimated end. During an outage of this host, and until the
+///     polls that failed in it have been repeated, only the matches about this host count.
 ///  4. Severity follows impact. If more than a third of the nodes are down, the newest finding
 ///     about such nodes is critical. Only the newest is raised, so that there is one new alert.
+///     A finding stays critical for kMinCriticalTime, because each change restarts an alert.
 ///  5. While trouble is widespread, the matches about single nodes count as one match.
 ///
 /// Invariants, which checkInvariants() tests:
@@ -60,13 +62,21 @@ class Archive;
 /// The results depend only on the arguments of the calls. Not thread-safe.
 class FindingTracker {
 public:
+    /// How much of the cluster this host observes.
+    enum class Visibility : std::uint8_t {
+        /// This host is or may be cut off, so its evidence about the nodes is meaningless.
+        None,
+        /// The first poll round has not ended, or no node returns its member list. A match is
+        /// valid, but the absence of one shows nothing.
+        Partial,
+        Full,
+    };
     /// The circumstances of one update.
     struct Context {
         base::Instant now;
         /// `now` on the wall clock.
         std::chrono::system_clock::time_point wallTime;
-        /// False until the first poll round has ended, and while no node responds.
-        bool isObserved;
+        Visibility visibility;
         const NodeConditions& conditions;
     };
 
@@ -93,6 +103,7 @@ private:
     /// A run of matches about one node that belong to no finding.
     struct PendingSymptom {
         base::Instant since{};
+        base::Instant firstMatchedAt{};
         base::Instant matchedAt{};
         /// The title of the first match.
         base::Phrase text;
@@ -100,6 +111,8 @@ private:
     /// The matches of each entry of m_findings in the current update.
     using Assignment = std::vector<std::vector<const Match*>>;
 
+    /// Returns false if the evidence about the nodes is distorted by an outage of this host.
+    bool updateVisibility(const Context& context);
     Assignment assignMatches(const Context& context, std::vector<Match>& matches);
     /// Returns the index of the finding to which `match` has at least the relation `weakest`.
     std::optional<std::size_t> findOwner(const Context& context, const Match& match,
@@ -127,6 +140,8 @@ private:
     std::map<std::string, PendingSymptom> m_pending;
     /// Start of the current period of observation.
     std::optional<base::Instant> m_observedSince;
+    /// The latest period without visibility.
+    std::optional<Outage> m_outage;
     /// The last update in which trouble was widespread.
     std::optional<base::Instant> m_widespreadAt;
     std::vector<FindingEvent> m_events;

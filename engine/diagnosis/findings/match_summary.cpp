@@ -81,7 +81,6 @@ Match summarizeMatches(const Match& lead, const std::vector<const Match*>& match
     if (group.size() > lead.finding.culpritCount) {
         std::sort(group.begin() + 1, group.end());
         describeNodeGroup(lead.finding, group, conditions, summary);
-        summary.evidence(lead.finding.text);
     }
     for (const std::string& node : group) {
         summary.culprit(node);
@@ -102,7 +101,9 @@ Match summarizeMatches(const Match& lead, const std::vector<const Match*>& match
         }
     }
     for (const Match* other : others) {
-        summary.evidence(other->finding.evidence);
+        if (other->finding.cause != lead.finding.cause) {
+            summary.evidence(other->finding.evidence);
+        }
     }
     return {summary.build().finding, symptoms};
 }

@@ -17,7 +17,9 @@ NodeCondition classifyNode(const MemberStatus& status, const Facts& facts) {
     if (status.verdict() == Verdict::Left || status.isSwimscopeNode() || facts.has(HasSuccessor)) {
         return NodeCondition::Gone;
     }
-    if (facts.hasAny({VerdictDead, FailureConfirmed, ProcessSilent})) {
+    // Without any member list, no peer is left to confirm a failure.
+    if (facts.hasAny({VerdictDead, FailureConfirmed, ProcessSilent}) ||
+        (facts.has(FetchFailed) && !facts.hasAny({PeersReadable, Answers}))) {
         return NodeCondition::Down;
     }
     if (status.verdict() != Verdict::Alive || status.history()->currentAbsence ||

@@ -89,6 +89,9 @@ public:
 private:
     bool sharesCulprit() const { return countIn(m_culprits, m_tracked.culprits) > 0; }
     bool beganWithin(base::Duration window) const { return m_new.since <= m_old.since + window; }
+    bool beganNear(const Finding& other) const {
+        return std::chrono::abs(m_new.since - other.since) <= kGroupingWindow;
+    }
     bool haveCommonSymptoms() const { return m_newRule.explains.hasAny(m_oldRule.explains); }
     /// Returns true if the finding's cause produces all symptoms of the match.
     bool isExplained() const {
@@ -98,7 +101,9 @@ private:
     bool isOnlyGossip() const {
         return kGossipSymptoms.hasAll(m_match.symptoms) &&
                std::ranges::all_of(m_culprits, [this](const std::string& node) {
-                   return m_conditions.of(node) <= NodeCondition::Disputed;
+                   const NodeCondition condition = m_conditions.of(node);
+                   return condition == NodeCondition::Settled ||
+                          condition == NodeCondition::Disputed;
                });
     }
 
@@ -140,14 +145,11 @@ private:
         };
         if (isUnexplained(m_new)) {
             // Symptoms of one fault appear one after another, so the window moves with them.
-            return std::ranges::all_of(m_assigned, isEqualFault) && isUnexplained(m_old) &&
-                   std::ranges::any_of(m_assigned, [this](const Match* other) {
-                       return std::chrono::abs(m_new.since - other->finding.since) <=
-                              kGroupingWindow;
-                   });
+            const auto isClose = [this](const Match* other) { return beganNear(other->finding); };
+            return isUnexplained(m_old) && std::ranges::all_of(m_assigned, isEqualFault) &&
+                   (beganNear(m_old) || std::ranges::any_of(m_assigned, isClose));
         }
-        return std::chrono::abs(m_new.since - m_old.since) <= kGroupingWindow &&
-               std::ranges::any_of(m_assigned, isEqualFault);
+        return beganNear(m_old) && std::ranges::any_of(m_assigned, isEqualFault);
     }
 
     Relation relateImpact() const {
@@ -187,6 +189,13 @@ private:
             return Relation::SameNodes;
         }
         const bool isAffected = areAllIn(m_culprits, m_tracked.nodes);
+        // Until the cause is confirmed again, its symptoms are unexplained.
+        const bool awaitsCause = m_assigned.empty() || isUnexplained(m_assigned.front()->finding);
+        const bool coversMany = !m_tracked.culprits.contains(m_old.subject);
+        if (awaitsCause && coversMany && isExplained() &&
+            countIn(m_culprits, m_tracked.nodes) > 0 && !isUnexplained(m_old)) {
+            return Relation::SideEffect;
+        }
         if (isAffected && beganWithin(kGroupingWindow) && haveCommonSymptoms()) {
             return Relation::SideEffect;
         }
@@ -194,8 +203,7 @@ private:
         const bool spreads = m_oldRule.explains.has(Fact::RepeatedRefutes) &&
                              m_conditions.of(m_old.subject) != NodeCondition::Down;
         const bool isInvolved = isAffected || countIn(m_new.nodes, m_tracked.culprits) > 0;
-        return !m_match.symptoms.isEmpty() && isOnlyGossip() && haveCommonSymptoms() &&
-                       (spreads || isInvolved)
+        return isOnlyGossip() && haveCommonSymptoms() && (spreads || isInvolved)
                    ? Relation::SideEffect
                    : Relation::None;
     }
@@ -280,11 +288,18 @@ void TrackedFinding::describe(Match summary) {
 
 void TrackedFinding::revise(base::Instant now, Match summary) {
     const Finding& next = summary.finding;
-    // The titles of symptoms change with every poll, so only a new kind of symptom is a stage.
-    const bool isNewStage = finding.state != FindingState::Active || next.cause != finding.cause ||
-                            (!isUnexplained(next) && next.text != finding.text);
-    if (isNewStage) {
+    const bool isSameCause = finding.state == FindingState::Active && next.cause == finding.cause &&
+                             isClusterWide(next) == isClusterWide(finding);
+    if (!isSameCause) {
         addStage(finding.stages.empty() ? finding.since : now, next.text);
+    } else if (next.text != finding.text && !isUnexplained(next)) {
+        // The nodes of one fault are identified one after another, which is a single stage.
+        FindingStage& last = finding.stages.back();
+        if (last.text == finding.text && now < finding.since + last.offset + kGroupingWindow) {
+            last.text = next.text;
+        } else {
+            addStage(now, next.text);
+        }
     }
     finding.occurrences += finding.state == FindingState::Resolved ? 1 : 0;
     finding.state = FindingState::Active;
@@ -326,6 +341,10 @@ void TrackedFinding::addStage(base::Instant at, base::Phrase text) {
 Relation relate(const Match& match, const TrackedFinding& tracked,
                 const std::vector<const Match*>& assigned, const NodeConditions& conditions) {
     return RelationTest(match, tracked, assigned, conditions).run();
+}
+
+bool isAccessFault(const Finding& finding) {
+    return findRule(finding.cause).kind == RuleKind::Access;
 }
 
 bool isUnexplained(const Finding& finding) {

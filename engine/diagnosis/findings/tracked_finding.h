@@ -23,6 +23,8 @@ struct TrackedFinding {
     /// The last update with a lead, and the last one with a lead or with an unsettled node.
     base::Instant matchedAt{};
     base::Instant troubleAt{};
+    /// The last update in which the impact was critical.
+    std::optional<base::Instant> criticalAt = {};
     /// True if the finding has had no lead since observation was interrupted.
     bool isUnconfirmed = false;
 
@@ -59,5 +61,7 @@ Relation relate(const Match& match, const TrackedFinding& tracked,
 
 /// Returns true if the finding only reports symptoms of single nodes, so any cause can replace it.
 bool isUnexplained(const Finding& finding);
+/// Returns true if the finding is about the access of this host to the cluster.
+bool isAccessFault(const Finding& finding);
 
 }  // namespace swimscope::diagnosis

@@ -11,6 +11,16 @@ namespace swimscope::diagnosis {
 
 namespace {
 
+/// Failed and overloaded processes are far more common than faults of the network or of limits.
+void sortByLikelihood(std::vector<Candidate>& candidates) {
+    using enum CauseCode;
+    static constexpr CauseCode kCommonCauses[] = {
+        Dead, Hung, CrashLoop, Stalls, UdpBlocked, PacketLoss, Partition, Isolated, SlowNode};
+    std::ranges::stable_sort(candidates, {}, [](const Candidate& candidate) {
+        return std::ranges::find(kCommonCauses, candidate.cause);
+    });
+}
+
 /// One pass over the registry. Tracks which symptoms are explained.
 class RuleRunner {
 public:
@@ -162,6 +172,7 @@ private:
                 addCandidates(reported.nodes[i], reported.candidates);
             }
         }
+        sortByLikelihood(reported.candidates);
         FindingBuilder finding(std::move(reported));
         for (const std::size_t i : symptoms) {
             const Symptom& symptom = m_symptoms[i];
@@ -247,10 +258,7 @@ std::vector<Candidate> listCandidates(const Facts& facts) {
             candidates.push_back({static_cast<CauseCode>(i), rule.candidate.check});
         }
     }
-    // A cause is the more likely, the more of its typical facts are present.
-    std::ranges::stable_sort(candidates, std::greater(), [&facts](const Candidate& candidate) {
-        return (facts & findRule(candidate.cause).candidate.requiresAny).count();
-    });
+    sortByLikelihood(candidates);
     return candidates;
 }
 

@@ -100,6 +100,9 @@ void Reachability::handlePollFailure(base::Instant now, const poller::FetchFaile
         m_failure->reason = base::phrase(
             "the node's IP address also belongs to this host, which refused the connection");
     }
+    if (isHostReachable()) {
+        m_failure->contactAt = now;
+    }
 }
 
 void Reachability::handlePing(base::Instant now, const poller::PingCompleted& ping) {

@@ -43,6 +43,8 @@ public:
         /// True if this host refused the last connection, because it has the node's address too.
         /// That is no evidence about the node, so `kind` is Other.
         bool isRefusedByThisHost = false;
+        /// When the host last accepted or refused a connection.
+        base::Instant contactAt{};
     };
     /// The two reverse probes between which the node's sequence numbers were reset.
     struct Restart {

@@ -88,7 +88,7 @@ TEST_F(Coverage, SkippedNodesPreventAHealthyHeadline) {
     EXPECT_EQ(describe(Check::Kind::SkippedNodes),
               "not-checked: 2 nodes not polled: outside the seeds' subnets");
     EXPECT_FALSE(headline().isHealthy());
-    EXPECT_TRUE(headline().text.english().starts_with("Partly checked: 2 of 3 nodes"));
+    EXPECT_TRUE(headline().text.english().starts_with("Incomplete: 2 of 3 nodes"));
     poller::PollProgress unfinished;
     unfinished.interval = std::chrono::seconds(5);
     m_scenario.feed(unfinished);
@@ -105,14 +105,14 @@ TEST_F(Coverage, HeadlineAndCheckCountTheSamePolledNodes) {
     m_scenario.feed(unfinished);
     pollFirstNode();
     ack("b");
-    EXPECT_EQ(headline().text.english(), "1 of 3 nodes polled, no issues found so far");
+    EXPECT_EQ(headline().text.english(), "Incomplete: 1 of 3 nodes polled, no issues found so far");
     EXPECT_EQ(describe(Check::Kind::MemberViews),
               "pending: Member views: 1 of 3 nodes, up to 1 s old");
 }
 
 TEST_F(Coverage, HeadlineStatesThatASingleNodeListsNoOtherNode) {
     m_scenario.pollRound({"a"});
-    EXPECT_EQ(headline().text.english(), "Healthy: 1 node alive, which lists no other node");
+    EXPECT_EQ(headline().health, Health::Alone);
 }
 
 }  // namespace

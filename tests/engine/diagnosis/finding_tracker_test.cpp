@@ -82,7 +82,8 @@ TEST_P(Account, FreezeIsOneFindingWithStages) {
     EXPECT_EQ(finding.cause, CauseCode::Hung);
     EXPECT_TRUE(isNear(finding.since, frozen));
     ASSERT_EQ(finding.state, FindingState::Resolved);
-    EXPECT_TRUE(isNear(*finding.until, resumed, 15s));
+    // Some peers learn of the recovery only with their next push/pull.
+    EXPECT_TRUE(isNear(*finding.until, resumed + 20s, 20s));
     EXPECT_FALSE(finding.isEndTimeEstimated);
     EXPECT_GE(finding.stages.size(), 3u);
     EXPECT_EQ(countEvents(FindingEvent::Kind::Began), 1);

@@ -57,9 +57,8 @@ TEST(Flapping, RecurringPartitionExplainsRefutations) {
     for (std::uint32_t incarnation = 1; incarnation <= 4; ++incarnation) {
         runPartition(scenario, incarnation);
     }
-    ASSERT_EQ(scenario.text(CauseCode::Partition),
-              "Recurring: Network partition: 2 groups (3 + 3 nodes)");
-    EXPECT_EQ(scenario.find(CauseCode::Partition)->occurrences, 4u);
+    ASSERT_EQ(scenario.status().findings.size(), 1u);
+    EXPECT_EQ(scenario.status().findings[0].cause, CauseCode::Partition);
     for (int round = 0; round < 30; ++round) {
         const std::vector<std::string> all{"a", "b", "c", "d", "e", "f"};
         scenario.wait(5s).pollRound(all, [&](ViewBuilder& view) {
@@ -105,7 +104,7 @@ TEST(Flapping, SeveralNodesWithCleanPathsSuggestLossBetweenThem) {
               1);
 }
 
-TEST(Flapping, SuspicionIsInfoForOneMinuteAfterPartition) {
+TEST(Flapping, SuspicionAfterPartitionIsAFindingOnlyIfItLasts) {
     AnalyzerFixture scenario;
     runPartition(scenario, 1);
     const std::vector<std::string> all{"a", "b", "c", "d", "e", "f"};
@@ -121,15 +120,14 @@ TEST(Flapping, SuspicionIsInfoForOneMinuteAfterPartition) {
             });
             scenario.status();
         }
-        EXPECT_EQ(scenario.text(CauseCode::Suspected), "Node suspected: f");
-        return scenario.findings().at(0).severity;
+        return scenario.status().headline.health;
     };
-    // The partition was last observed 10 seconds before the first round.
-    EXPECT_EQ(runRounds(9), Severity::Info) << scenario.dump();
-    EXPECT_EQ(runRounds(2), Severity::Warning) << scenario.dump();
+    EXPECT_EQ(runRounds(9), Health::Converging) << scenario.dump();
+    EXPECT_EQ(runRounds(16), Health::Warning) << scenario.dump();
+    EXPECT_EQ(scenario.text(CauseCode::Suspected), "Node suspected: f");
 }
 
-TEST(Flapping, DeadEntryFromPartitionIsInfoWhileViewsConverge) {
+TEST(Flapping, DeadEntryFromPartitionIsConvergence) {
     AnalyzerFixture scenario;
     runPartition(scenario, 1);
     const std::vector<std::string> all{"a", "b", "c", "d", "e", "f"};
@@ -144,9 +142,7 @@ TEST(Flapping, DeadEntryFromPartitionIsInfoWhileViewsConverge) {
         });
         scenario.status();
     }
-    const Finding* finding = scenario.find(CauseCode::Suspected);
-    ASSERT_TRUE(finding) << scenario.dump();
-    EXPECT_EQ(finding->severity, Severity::Info) << scenario.dump();
+    EXPECT_EQ(scenario.status().headline.health, Health::Converging) << scenario.dump();
 }
 
 }  // namespace

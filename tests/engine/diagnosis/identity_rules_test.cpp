@@ -320,7 +320,9 @@ TEST(IdentityRules, ChangedAdvertiseAddressIsNotDuplicateName) {
     EXPECT_EQ(scenario.text(CauseCode::BehindNat), "NAT or wrong advertise address: c");
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
     scenario.feed(RuleDisabled{CauseCode::BehindNat});
-    round();
+    for (int i = 0; i < 7; ++i) {
+        round();
+    }
     EXPECT_EQ(scenario.text(CauseCode::Suspected), "Unexpected advertise address: c");
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }

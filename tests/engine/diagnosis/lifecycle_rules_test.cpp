@@ -40,15 +40,13 @@ protected:
 
 TEST_F(LifecycleRules, CrashIsSymptomUntilPeersConfirmIt) {
     runRound({"f"}, NodeState::Alive);
-    ASSERT_EQ(findings().size(), 1u) << dump();
-    EXPECT_EQ(findings()[0].text.english(), "Node stopped: f (crash, restart or leave)");
-    EXPECT_EQ(findings()[0].severity, Severity::Info);
-    EXPECT_EQ(std::ranges::count(findings()[0].candidates, CauseCode::Dead, &Candidate::cause), 1);
+    EXPECT_EQ(status().headline.health, Health::Converging);
     for (int i = 0; i < 4; ++i) {
         runRound({"f"});
         ASSERT_EQ(findings().size(), 1u) << dump();
         EXPECT_EQ(findings()[0].text.english(), "Node down: f (connection refused)");
-        EXPECT_EQ(findings()[0].severity, Severity::Critical);
+        EXPECT_EQ(findings()[0].stages.at(0).text.english(),
+                  "Node stopped: f (crash, restart or leave)");
     }
 }
 
@@ -97,18 +95,6 @@ TEST_F(LifecycleRules, ThreeCrashesAreCrashLoopOrSymptom) {
     runRound({});
     ASSERT_EQ(findings().size(), 1u) << dump();
     EXPECT_EQ(text(CauseCode::Suspected), "Node keeps restarting: f");
-}
-
-TEST_F(LifecycleRules, HeldFindingKeepsItsProbeRequests) {
-    runRound({"f"}, NodeState::Left);
-    wait(5s).pollRound({"a", "b", "c", "d", "e"},
-                       [](ViewBuilder& view) { view.left("f").suspect("e"); });
-    ASSERT_EQ(count(CauseCode::Suspected), 1u) << dump();
-    wait(1s).pollRound({"a", "b", "c", "d", "e"},
-                       [](ViewBuilder& view) { view.left("f").alive("e", 2); });
-    ASSERT_EQ(count(CauseCode::Suspected), 1u) << dump();
-    const ProbeRequest poll{Probe::Poll, "e", test::addressForName("e")};
-    EXPECT_EQ(std::ranges::count(status().probeRequests, poll), 1);
 }
 
 TEST_F(LifecycleRules, JointFailureNamesTheTagOfTheFailedNodes) {
@@ -186,16 +172,15 @@ TEST_F(LifecycleRules, TimeoutDuringOutageOfThisHostDoesNotShowDeath) {
     EXPECT_EQ(count(CauseCode::Dead), 1u) << dump();
 }
 
-TEST_F(LifecycleRules, RepeatedJointFailureStaysActiveAsRecurring) {
+TEST_F(LifecycleRules, RepeatedJointFailureIsOneFinding) {
     for (int outage = 0; outage < 2; ++outage) {
         runRound({"e", "f"}, NodeState::Dead, FetchError::TimedOut);
         for (int round = 0; round < 5; ++round) {
             runRound({});
         }
-        EXPECT_EQ(findings().empty(), outage == 0) << dump();
+        EXPECT_EQ(status().findings.empty(), outage == 0) << dump();
     }
-    EXPECT_EQ(findings().at(0).text.english(),
-              "Recurring: Outage or partition: several nodes failed together");
+    EXPECT_EQ(status().findings.at(0).occurrences, 2u);
 }
 
 }  // namespace

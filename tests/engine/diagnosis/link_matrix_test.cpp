@@ -89,8 +89,7 @@ TEST(LinkMatrix, FailedBlockWithoutSuspicionsIsBlockedUdpAfterNextPoll) {
     scenario.pollRound(all);
     cutLinks(scenario, all, isAcrossGroups);
     scenario.wait(5s).pollRound(all);
-    ASSERT_FALSE(scenario.findings().empty());
-    EXPECT_TRUE(isSymptom(scenario.findings().front().cause)) << scenario.dump();
+    EXPECT_EQ(scenario.status().headline.health, Health::Converging) << scenario.dump();
     scenario.wait(6s).pollRound(all);
     EXPECT_EQ(scenario.text(CauseCode::UdpBlocked), "UDP blocked between 2 groups of nodes");
     EXPECT_EQ(scenario.count(CauseCode::Partition), 0u) << scenario.dump();

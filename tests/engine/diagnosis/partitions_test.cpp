@@ -184,7 +184,7 @@ TEST(Partitions, ResolvesWhenPartitionHeals) {
     addGroupViews(scenario, memberNames("a", 2), memberNames("b", 2), wire::NodeState::Dead);
     addGroupViews(scenario, memberNames("b", 2), memberNames("a", 2), wire::NodeState::Dead);
     EXPECT_EQ(scenario.count(CauseCode::Partition), 1u);
-    scenario.wait(5s).pollAll(concat(memberNames("a", 2), memberNames("b", 2)));
+    scenario.wait(7s).pollAll(concat(memberNames("a", 2), memberNames("b", 2)));
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 

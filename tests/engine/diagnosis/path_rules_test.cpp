@@ -188,8 +188,7 @@ TEST(PathEvidence, LossyNodeExplainsMissedRefutation) {
         });
         scenario.status();
     }
-    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
-    EXPECT_EQ(scenario.findings()[0].severity, Severity::Info) << scenario.dump();
+    EXPECT_EQ(scenario.status().headline.health, Health::Converging) << scenario.dump();
     for (const std::string& node : nodes) {
         scenario.feed(test::makeAckedSeries(scenario.now(), node, node == "e" ? 3 : 0));
     }

@@ -75,6 +75,8 @@ TEST_F(ProtocolMismatchTest, ChecksAgainWhenTheResponseChanges) {
     EXPECT_EQ(requestedChecks().size(), 1u);
     m_scenario.wait(5s).feedNoResponse("a-03", FetchError::Refused);
     EXPECT_TRUE(requestedChecks().empty());
+    m_scenario.wait(20s).feedNoResponse("a-03", FetchError::Refused);
+    m_scenario.pollRound({"a-01", "a-02"});
     EXPECT_EQ(m_scenario.count(CauseCode::Http), 0u) << m_scenario.dump();
 }
 
@@ -87,7 +89,7 @@ TEST_F(ProtocolMismatchTest, NodeWithAnotherKeyIsNotDead) {
                   test::makeSecurity({test::testKey('x')}));
     }
     expectOnlyFinding(CauseCode::KeyMismatch, {"a-03"});
-    EXPECT_EQ(m_scenario.findings()[0].severity, Severity::Critical);
+    EXPECT_EQ(m_scenario.findings()[0].severity, Severity::Warning);
 }
 
 TEST_F(ProtocolMismatchTest, KeyChangeIsNotConnectionLoss) {

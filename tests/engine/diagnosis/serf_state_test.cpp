@@ -127,7 +127,6 @@ TEST(SerfState, AcknowledgedNodeStaysDeadUntilItReturns) {
         return scenario.count(CauseCode::Suspected);
     };
     ASSERT_EQ(rounds(10), 1u) << scenario.dump();
-    const auto saved = scenario.analyzer().saveHistory().members.size();
     scenario.feed(NodeAcknowledged{"db-3", true});
     EXPECT_EQ(rounds(10), 1u) << scenario.dump();
     EXPECT_EQ(scenario.status().find("db-3")->verdict(), Verdict::Dead);
@@ -135,9 +134,9 @@ TEST(SerfState, AcknowledgedNodeStaysDeadUntilItReturns) {
     EXPECT_FALSE(scenario.status().headline.isHealthy());
     EXPECT_TRUE(scenario.status().headline.text.english().starts_with(
         "[Acknowledged] Node reported dead: db-3"));
-    EXPECT_EQ(scenario.analyzer().saveHistory().members.size(), saved - 1);
+    EXPECT_TRUE(scenario.analyzer().saveHistory().members.front().isAcknowledged);
     scenario.feed(NodeAcknowledged{"db-3", false});
-    EXPECT_EQ(scenario.status().headline.health, Health::Critical);
+    EXPECT_EQ(scenario.status().headline.health, Health::Warning);
     EXPECT_FALSE(scenario.analyzer().apply(scenario.now(), NodeAcknowledged{"db-3", false}));
     scenario.feed(NodeAcknowledged{"db-3", true});
     // The node rejoins, so its next failure is reported again.
@@ -173,18 +172,13 @@ TEST(SerfState, ReportsForceLeftMemberStillListedAsFailed) {
               "Check that db-3 is permanently gone. If it is, run force-leave for it on s-03.");
 }
 
-TEST(SerfState, ReportsForceLeftMemberUntilReaped) {
+TEST(SerfState, ForceLeftMemberIsNotAFinding) {
     AnalyzerFixture scenario;
     const auto all = memberNames("s", 3);
     scenario.pollAll(all, [](test::ViewBuilder& view) {
         view.dead("db-3", 2).state(makeSerfState(5, {"db-3"}));
     });
-    ASSERT_EQ(scenario.text(CauseCode::StaleMember),
-              "Stale entry: db-3 has left, but s-01, s-02 and s-03 list it as dead");
-    EXPECT_EQ(scenario.find(CauseCode::StaleMember)->severity, Severity::Info);
-    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
-    scenario.wait(5s).pollAll(
-        all, [](test::ViewBuilder& view) { view.state(makeSerfState(5, {"db-3"})); });
+    EXPECT_EQ(scenario.status().counts.left, 1u);
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 

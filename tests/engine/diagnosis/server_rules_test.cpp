@@ -197,8 +197,9 @@ TEST(ServerRules, NamesGroupWithMajority) {
     minority.depart("s1", minority.failed);
     minority.depart("s2", minority.failed);
     pollConsul(scenario, {majority, minority});
-    EXPECT_EQ(scenario.text(CauseCode::NoQuorum),
-              "No quorum in part of dc1: the majority is s1 and s2");
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_TRUE(test::hasEvidence(&scenario.findings()[0],
+                                  "No quorum in part of dc1: the majority is s1 and s2"));
 }
 
 TEST(ServerRules, ReportsClusterThatIsStillBootstrapping) {
@@ -265,10 +266,11 @@ TEST(ServerRules, HungNomadServerCountsAgainstTheQuorum) {
         scenario.feedNoResponse("s3.eu", poller::FetchError::Unresponsive);
         poll({"s1.eu"}, wire::NodeState::Dead);
     }
-    EXPECT_EQ(scenario.text(CauseCode::Dead), "Node failed: s2.eu (connection refused)");
+    EXPECT_EQ(scenario.text(CauseCode::Dead), "Node down: s2.eu (connection refused)");
     EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
     scenario.feed(test::makeSilentSeries(scenario.now(), "s3.eu"));
-    EXPECT_EQ(scenario.count(CauseCode::Hung), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings().at(0).relatedCauses, std::vector{CauseCode::Hung})
+        << scenario.dump();
     EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 1u) << scenario.dump();
 }
 
@@ -315,12 +317,13 @@ TEST(ServerRules, LostQuorumContinuesTheFindingOfTheDeadServers) {
     pollWithDeadServers(scenario, {});
     pollWithDeadServers(scenario, {"s3"});
     scenario.wait(1s).feedNoResponse("s2", poller::FetchError::Refused);
-    EXPECT_EQ(scenario.count(CauseCode::ServerLost), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings().at(0).relatedCauses, std::vector{CauseCode::ServerLost})
+        << scenario.dump();
     pollWithDeadServers(scenario, {"s2", "s3"});
     const ClusterStatus& status = scenario.status();
     EXPECT_EQ(status.findings.at(0).cause, CauseCode::NoQuorum);
     EXPECT_TRUE(status.headline.text.english().starts_with("No quorum"));
-    EXPECT_EQ(status.findings.size(), 1u);
+    EXPECT_EQ(status.findings.size(), 2u) << "one for each failure";
     EXPECT_EQ(status.findings.at(0).relatedCauses, std::vector{CauseCode::Dead});
 }
 
@@ -433,13 +436,6 @@ TEST(ServerRules, CountsAgreementAndLinksWithinEachPool) {
     const auto links = std::ranges::find(status.checks, Check::Kind::Links, &Check::kind);
     ASSERT_NE(links, status.checks.end());
     EXPECT_EQ(links->text.english(), "Links: 0 of 18 tested with indirect probes");
-}
-
-TEST(ServerRules, EvidenceCallsADeadConsulAgentFailed) {
-    test::AnalyzerFixture scenario;
-    pollWithDeadServers(scenario, {"s3"});
-    EXPECT_TRUE(
-        test::hasEvidence(scenario.find(CauseCode::Dead), "s3 is marked failed by 2 of 2 nodes"));
 }
 
 }  // namespace

@@ -177,7 +177,7 @@ TEST(SuspicionTracker, SuspectingDeadNodesIsNotFalse) {
     scenario.pollAll({"a-01", "a-05", "a-06", "a-07", "a-08"},
                      [](ViewBuilder& view) { view.dead("a-02").dead("a-03").dead("a-04"); });
     EXPECT_EQ(scenario.count(CauseCode::FalseSuspicions), 0u) << scenario.dump();
-    EXPECT_EQ(scenario.count(CauseCode::Dead), 3u);
+    EXPECT_EQ(scenario.count(CauseCode::Dead), 1u);
 }
 
 TEST(SuspicionTracker, SuspectingAbsentNodeIsNotFalse) {

@@ -23,8 +23,15 @@ bool hasComparableTiming(const RuleContext& context, const Pool& pool, const std
     const MemberStatus* status = member && std::ranges::any_of(pool.responders, listsNode)
                                      ? &context.snapshot.status(*member)
                                      : nullptr;
+    // A node that is overloaded or stalls sends its nacks late.
+    const PathRecord* path = context.store.paths.find(name);
+    const base::Instant recently = context.snapshot.now() - kStallWindow;
+    if (path && (path->lateAt > recently ||
+                 (!path->stalls.empty() && path->stalls.back().endedAt > recently))) {
+        return false;
+    }
     return status && status->verdict() == Verdict::Alive && !status->isSwimscopeNode() &&
-           !context.factsOf(name).hasAny({Fact::PathSlow, Fact::AcksInBursts});
+           !context.factsOf(name).hasAny({Fact::PathSlow, Fact::AcksInBursts, Fact::Unresponsive});
 }
 
 void reportProbeTimeouts(const RuleContext& context, const Pool& pool, Reporter& out) {

@@ -19,6 +19,11 @@ void reportDisjointGroups(const RuleContext& context, FindingBuilder& finding) {
                      "cluster, run \"{0}\" on a node outside group 1. Otherwise connect to each "
                      "cluster separately.",
                      command));
+    // A node that has just started lists only itself until it has joined.
+    const MemberStatus* last = findStatus(context.snapshot, groups.back().front());
+    if (groups[1].size() == 1 && last && last->joinedAt() > context.snapshot.now() - kRejoinTime) {
+        finding.markTentative();
+    }
     // Only Serf lists failed nodes for long enough to rule out an old partition.
     if (!context.partitions.areSeparateClusters()) {
         finding

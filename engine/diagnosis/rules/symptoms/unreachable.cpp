@@ -110,7 +110,9 @@ void reportUnreachableSeeds(const RuleContext& context, Reporter& out) {
             .evidence(phrase("{0}: {1}", name, reach.failure()->reason))
             .setStartTimeIfEarlier(*reach.failedSince());
     }
-    if (!snapshot.hasCompletedRound()) {
+    // Serf may still reveal that the address belongs to a failed node.
+    if (!context.evidence.nodesWith({Fact::AddressUnknown}).empty() &&
+        context.store.firstResponseAt > snapshot.now() - kCheckDuration) {
         finding.markTentative();
     }
 }
