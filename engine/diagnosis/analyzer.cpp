@@ -89,8 +89,8 @@ void Analyzer::Impl::updateFindings(const ClusterSnapshot& snapshot, const Parti
         finding.isStartTimeEstimated =
             finding.isStartTimeEstimated ||
             (finding.since >= coverageGap.from && finding.since <= coverageGap.until);
-        // The remaining member views of the first round may explain the symptom.
-        match.isTentative = match.isTentative || (!hasBaseline && isSymptom(finding.cause));
+        // The remaining member views of the first round may lead to another conclusion.
+        match.isTentative = match.isTentative || !hasBaseline;
     }
     using Visibility = FindingTracker::Visibility;
     Visibility visibility = Visibility::Partial;

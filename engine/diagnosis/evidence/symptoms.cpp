@@ -207,7 +207,10 @@ private:
                                     status.verdict() == Verdict::Alive &&
                                     reach->failure()->lastAt < status.verdictSince() &&
                                     !reach->failsWith(poller::FetchError::Closed);
-        if (reach->isFetchFailing() && !hasOutageEnded) {
+        const bool wasHostCutOff = reach->hasUdpAckSinceFailure() && !reach->isHostReachable() &&
+                                   m_snapshot.reachability().wasLocalOutage(
+                                       reach->failure()->lastAt, reach->failure()->lastAt);
+        if (reach->isFetchFailing() && !hasOutageEnded && !wasHostCutOff) {
             const bool isConfirmed =
                 m_snapshot.isOneShot() || reach->isFetchFailingPersistently(m_snapshot.now()) ||
                 reach->isConnectionRefused() || reach->failsWith(poller::FetchError::Forbidden) ||

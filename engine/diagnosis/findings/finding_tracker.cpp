@@ -276,7 +276,8 @@ bool FindingTracker::canLead(const Context& context, const TrackedFinding& track
         const bool hasWorsened =
             next.severity > current.severity || lead.symptoms.has(Fact::FetchFailed) ||
             (next.severity == current.severity && !tracked.symptoms.hasAll(lead.symptoms));
-        return isLeadGone || hasWorsened || next.cause < current.cause;
+        return isLeadGone || hasWorsened || next.cause < current.cause ||
+               std::ranges::count(current.relatedCauses, next.cause) > 0;
     }
     // A node that is cut off for good cannot refute, so flapping shows that the cut is
     // intermittent.

@@ -46,8 +46,10 @@ bool isSignOfInstability(const Match& match, const NodeConditions& conditions) {
 const Match* findLeadingMatch(const std::vector<const Match*>& matches) {
     const auto rank = [](const Match* match) {
         const Finding& finding = match->finding;
+        // A failed poll alone is the least informative symptom.
         return std::tuple(match->isTentative, isSymptom(finding.cause) && !isClusterWide(finding),
-                          -static_cast<int>(finding.severity), finding.cause,
+                          -static_cast<int>(finding.severity),
+                          finding.cause == CauseCode::Unreachable, finding.cause,
                           std::string_view(finding.subject));
     };
     const auto best = std::ranges::min_element(matches, {}, rank);
@@ -120,7 +122,7 @@ bool isTroubleWidespread(const std::vector<Match>& matches, const NodeConditions
         causes.insert(match.finding.cause);
         nodes.insert(culprits.begin(), culprits.end());
         // One faulty node can make all of its peers suspect, but it cannot delay their acks.
-        if (match.symptoms.hasAny({Fact::LateAcks, Fact::PingLoss})) {
+        if (match.symptoms.has(Fact::LateAcks) || match.finding.cause == CauseCode::Hung) {
             measuredNodes.insert(culprits.begin(), culprits.end());
         }
     }

@@ -221,6 +221,9 @@ private:
             return failsNodes && countIn(m_new.nodes, m_tracked.culprits) > 0 ? Relation::SameNodes
                                                                               : Relation::None;
         }
+        if (isLesserExplanation()) {
+            return Relation::SideEffect;
+        }
         if (!m_assigned.empty()) {
             const auto hasSameCulprits = [this](const Match* other) {
                 return std::ranges::equal(culpritsOf(other->finding), m_culprits) &&
@@ -232,18 +235,26 @@ private:
                        ? Relation::SameNodes
                        : Relation::None;
         }
-        if (explainsFinding()) {
-            return Relation::SameNodes;
+        const bool isSameNode =
+            areAllIn(m_culprits, m_tracked.culprits) && m_tracked.culprits.contains(m_old.subject);
+        return explainsFinding() || (isSameNode && isExplained()) ? Relation::SameNodes
+                                                                  : Relation::None;
+    }
+
+    /// Returns true if the match is what a part of the finding's fault looks like, such as the
+    /// broken links of a partition whose other links have not been tested or have recovered.
+    bool isLesserExplanation() const {
+        if (isUnexplained(m_old) || m_new.cause <= m_old.cause || !haveCommonSymptoms() ||
+            !m_oldRule.explains.hasAll(m_match.symptoms)) {
+            return false;
         }
-        if (isUnexplained(m_old) || !isExplained()) {
-            return Relation::None;
+        if (m_newRule.kind == RuleKind::Cause && areAllIn(m_culprits, m_tracked.culprits) &&
+            m_oldRule.explains.hasAll(m_newRule.explains)) {
+            return true;
         }
-        if (areAllIn(m_culprits, m_tracked.culprits) &&
-            m_tracked.culprits.contains(m_old.subject)) {
-            return Relation::SameNodes;
-        }
-        return isOnlyGossip() && areAllIn(m_culprits, m_tracked.nodes) ? Relation::SideEffect
-                                                                       : Relation::None;
+        const bool isCauseAbsent =
+            m_assigned.empty() || m_assigned.front()->finding.cause != m_old.cause;
+        return isCauseAbsent && isOnlyGossip() && areAllIn(m_culprits, m_tracked.nodes);
     }
 
     /// Returns true if the match is a better explanation of what the finding has reported.

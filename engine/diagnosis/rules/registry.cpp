@@ -182,7 +182,8 @@ private:
             }
             m_isExplained[i] = true;
             finding.evidence(symptom.text).node(symptom.node);
-            if (rule.kind != RuleKind::Access) {
+            // The other name may have responded at the address long before this node claimed it.
+            if (rule.kind != RuleKind::Access && symptom.kind != Fact::Renamed) {
                 finding.setStartTimeIfEarlier(symptom.since);
             }
         }

@@ -1024,6 +1024,7 @@ TEST(Analyzer, ChangeDuringConnectionLossHasUnknownOnset) {
         .pollRound(memberNames("a", 3), [](ViewBuilder& v) { v.dead("a-04"); });
     ASSERT_EQ(scenario.status().find("a-04")->verdict(), Verdict::Dead);
     EXPECT_TRUE(scenario.status().find("a-04")->isStartTimeEstimated());
+    scenario.wait(10s).pollRound(memberNames("a", 3), [](ViewBuilder& v) { v.dead("a-04"); });
     EXPECT_FALSE(scenario.findings().empty());
     EXPECT_TRUE(scenario.status().headline.isStartTimeEstimated);
 }

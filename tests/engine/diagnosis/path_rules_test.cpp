@@ -149,7 +149,7 @@ TEST(PathEvidence, NodeIsNotComparedWithSeriesFromBeforeTheLoss) {
     scenario.wait(10s).pollRound({"a", "b", "c"});
     scenario.feed(test::makeAckedSeries(scenario.now(), "c", 3));
     EXPECT_EQ(scenario.count(CauseCode::PacketLoss), 0u) << scenario.dump();
-    EXPECT_EQ(scenario.count(CauseCode::Unresponsive), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.status().headline.text.english(), "Converging: checking c");
     scenario.feed(test::makeAckedSeries(scenario.now(), "a"));
     scenario.feed(test::makeAckedSeries(scenario.now(), "b"));
     EXPECT_EQ(scenario.text(CauseCode::PacketLoss), "High UDP packet loss: c");

@@ -70,7 +70,7 @@ Rule makeLoadBalancerRule() {
     return {
         .code = "load-balancer",
         .severity = Severity::Info,
-        .explains = {Missing},
+        .explains = {Missing, Reaped},
         .cluster = {.report = reportLoadBalancers},
         .endpoint = {.requiresAll = {NameVaries},
                      .excludedBy = {SharedAddress},

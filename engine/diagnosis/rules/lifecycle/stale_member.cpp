@@ -48,9 +48,11 @@ void reportStaleAliveEntry(const RuleContext& context, const NodeEvidence& node,
     std::erase_if(stale, [&](std::size_t peer) {
         return isExcludedFromGossip(context, snapshot.responderName(peer));
     });
+    // A peer that missed the gossip soon detects the failure with its own probes.
+    const base::Duration detectionTime = snapshot.isOneShot() ? base::Duration() : kRejoinTime;
     const base::Duration timeout = sides.absent.size() > down.size()
                                        ? estimateAntiEntropyTime(snapshot.memberCount())
-                                       : snapshot.gossipPropagationTime();
+                                       : snapshot.gossipPropagationTime() + detectionTime;
     FindingBuilder* finding =
         addStaleEntry(snapshot, node, stale, concatenate(down, sides.absent), timeout, out);
     if (!finding) {
