@@ -118,47 +118,22 @@ class PollTest(Case):
         self.record(f"suspect {at - killed:.1f} s after the kill at {row['observer']}, while its "
                     f"serf members showed alive; dead {dead - killed:.1f} s")
 
-    def test_force_leave_gives_a_stale_member_finding(self):
+    def test_force_leave_resolves_the_finding(self):
         agents = self.agents(4)
-        # Start polling before the crash, because these agents reap a dead node after 15 s.
         poller = Poller("status", agents[0].address)
         agents[3].kill()
+        _, finding = poller.wait_finding("dead")
         for agent in agents[:3]:
             agent.wait_status("d", "failed")
         # Run it on each agent, because gossip may miss one until the next push/pull.
         for agent in agents[:3]:
             agent.rpc("force-leave", "d")
             agent.wait_status("d", "left")
-        _, finding = poller.wait_finding("stale-member", "as dead")
-        # Gossip of the failure may also have missed an agent, so compare with the member lists.
-        reported = poller.seen(lambda e: e == finding or
-                               (e["event"] == "member" and e["node"] == "d"))
-        member_lists = {row["observer"]: row["state"] for row in reported[:reported.index(finding)]}
-        reporters = {
-            name
-            for name in "abc" if f"Reported as dead by {name} at" in json.dumps(finding)}
-        self.assertTrue(reporters)
-        listing_dead = {name for name in "abc" if member_lists.get(name) == "dead"}
-        self.assertLessEqual(reporters, listing_dead)
-        # An agent may be missing from the finding only if it has already reaped the node.
-        for agent in agents[:3]:
-            if agent.name in listing_dead - reporters:
-                self.assertNotIn("d", CliRun("members", agent.address).member_lists()[agent.name])
-        self.record(finding["text"])
-
-    def test_single_poll_finds_the_stale_member(self):
-        agents = self.agents(4)
-        agents[3].kill()
-        for agent in agents[:3]:
-            agent.wait_status("d", "failed")
-        for agent in agents[:3]:
-            agent.rpc("force-leave", "d")
-            agent.wait_status("d", "left")
         run = CliRun("status", agents[0].address)
         rows = [(row["observer"], row["node"]) for row in run.of("member")]
         self.assertEqual(len(rows), len(set(rows)), "every row is printed once")
-        self.assertEqual(len(run.of("finding", cause="stale-member")), 1, run.objects)
-        self.record(f"{run.of('finding', cause='stale-member')[0]['text']} {run.errors.strip()}")
+        self.assertEqual((run.status, run.of("finding")), (0, []))
+        poller.wait_event("finding", id=finding["id"], state="resolved")
 
     def test_through_a_port_forward(self):
         agents = self.agents()
