@@ -776,14 +776,6 @@
             <translation>{0} 个节点宕机：{1}</translation>
         </message>
         <message>
-            <source>No nodes discovered yet</source>
-            <translation>尚未发现节点</translation>
-        </message>
-        <message>
-            <source>{0} of {1} responding, no response from {2}</source>
-            <translation>{1}中有 {0} 个响应，{2} 无响应</translation>
-        </message>
-        <message>
             <source>{0} discovered, none polled yet</source>
             <translation>已发现 {0}，均尚未轮询</translation>
         </message>
@@ -796,45 +788,13 @@
             <translation>无法轮询 {0}</translation>
         </message>
         <message>
-            <source>{0}, cannot poll {1}</source>
-            <translation>{0}，无法轮询 {1}</translation>
-        </message>
-        <message>
-            <source>Healthy: 1 node alive</source>
-            <translation>健康：1 个节点存活</translation>
-        </message>
-        <message>
-            <source>Healthy: all {0} nodes alive, views consistent</source>
-            <translation>健康：{0} 个节点全部存活，视图一致</translation>
-        </message>
-        <message>
-            <source>Healthy: all {0} nodes alive</source>
-            <translation>健康：{0} 个节点全部存活</translation>
-        </message>
-        <message>
             <source>[Acknowledged] {0}</source>
             <translation>[已确认] {0}</translation>
-        </message>
-        <message>
-            <source>Connection lost: no node is responding, showing stale data</source>
-            <translation>连接中断：所有节点均无响应，显示的数据已过时</translation>
         </message>
         <message numerus="yes">
             <source>{0} (and {1} more findings)</source>
             <translation>
                 <numerusform>{0}（另有 {1} 项诊断）</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} nodes responding</source>
-            <translation>
-                <numerusform>{0} 个节点有响应</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} (Swimscope nodes {1} exited without leaving)</source>
-            <translation>
-                <numerusform>{0}（Swimscope 节点 {1} 未离开集群即退出）</numerusform>
             </translation>
         </message>
         <message>
@@ -1010,14 +970,6 @@
         <message>
             <source>Stale entry: {0} is still listed as alive by {1}</source>
             <translation>过期条目：{0} 仍被 {1} 列为存活</translation>
-        </message>
-        <message>
-            <source>Peers never add a node that is already dead to their member lists, so this entry cannot spread</source>
-            <translation>其他节点不会把已失效的节点加入成员表，因此该条目不会扩散</translation>
-        </message>
-        <message>
-            <source>No action is needed. Reaping may be delayed by a probe round that never completes.</source>
-            <translation>无需处理。可能是某轮探测一直未完成，导致清除被推迟。</translation>
         </message>
         <message>
             <source>The node is marked dead at incarnation {0} but is still at incarnation {1}, so it never received the suspicion</source>
@@ -1230,14 +1182,6 @@
             <translation>已于 {0} 过期</translation>
         </message>
         <message>
-            <source>Do not rely on the estimated RTT between these nodes. Sorting by network distance gives wrong results for them.</source>
-            <translation>请勿依赖这两个节点之间的 RTT 估算值。按网络距离排序时会得到错误的结果。</translation>
-        </message>
-        <message>
-            <source>Check the node&apos;s load, and compare its probe timeout with this RTT. The node is either distant or overloaded.</source>
-            <translation>请检查该节点的负载，并将其探测超时与此 RTT 比较。该节点距离较远或已过载。</translation>
-        </message>
-        <message>
             <source>Missed joins and leaves: {0} (member clock is {1} behind {2})</source>
             <translation>遗漏加入和离开事件：{0}（成员时钟比 {2} 落后 {1}）</translation>
         </message>
@@ -1262,26 +1206,12 @@
             <translation>将其列为已离开的节点</translation>
         </message>
         <message>
-            <source>No node lists the entry as alive, so it cannot be revived</source>
-            <translation>没有节点将该条目列为存活，因此它不会复活</translation>
-        </message>
-        <message>
-            <source>No action is needed. Dead entries are reaped after 30 to 60 seconds.</source>
-            <translation>无需处理。失效条目会在 30 到 60 秒后被清除。</translation>
-        </message>
-        <message>
             <source>Check that {0} is permanently gone. If it is, run force-leave for it on {1}.</source>
             <translation>请确认 {0} 已永久下线。如果是，请在 {1} 上对它运行 force-leave。</translation>
         </message>
         <message>
             <source>Check that the servers have a quorum before you remove {0}.</source>
             <translation>移除 {0} 之前，请检查服务器是否达到法定人数。</translation>
-        </message>
-        <message numerus="yes">
-            <source>Stale entry: {0} has left, but {1} list it as dead</source>
-            <translation>
-                <numerusform>过期条目：{0} 已离开，但 {1} 仍将其列为失效</numerusform>
-            </translation>
         </message>
         <message numerus="yes">
             <source>Stale entry: {0} has left, but {1} still list it as failed</source>
@@ -1336,10 +1266,6 @@
             <translation>推拉同步被拒绝：{0} 的协议版本不兼容</translation>
         </message>
         <message>
-            <source>Resolved: {0}</source>
-            <translation>已解决：{0}</translation>
-        </message>
-        <message>
             <source>and {0} more</source>
             <translation>以及另外 {0} 条</translation>
         </message>
@@ -1366,10 +1292,6 @@
         <message>
             <source>{0} is responding but is not listed by any other node</source>
             <translation>{0} 有响应，但未被任何其他节点列出</translation>
-        </message>
-        <message>
-            <source>{0} failed and was reaped from all member lists</source>
-            <translation>{0} 发生故障，已从所有成员表中清除</translation>
         </message>
         <message>
             <source>{0} is no longer listed by any node</source>
@@ -1414,10 +1336,6 @@
         <message>
             <source>metadata changed from {0} to {1} bytes</source>
             <translation>元数据由 {0} 字节变为 {1} 字节</translation>
-        </message>
-        <message>
-            <source>Failed node {0} was reaped by all agents</source>
-            <translation>故障节点 {0} 已被所有 agent 清除</translation>
         </message>
         <message>
             <source>Inconsistent views: {2} of {3} nodes report {0} as {1}</source>
@@ -1490,10 +1408,6 @@
         <message>
             <source>{0} (learned from another node through push/pull)</source>
             <translation>{0}（通过推拉同步从其他节点获得）</translation>
-        </message>
-        <message>
-            <source>unrecognized state file format</source>
-            <translation>无法识别的状态文件格式</translation>
         </message>
         <message>
             <source>the host name must be 1 to 253 characters long</source>
@@ -2594,14 +2508,6 @@
         <message>
             <source>Cannot join as {0}: the cluster lists the name as failed or left, and the UDP query for its owner timed out. Set another name, or join again to use this name anyway (CLI: &quot;mode join&quot; or --reuse-name).</source>
             <translation>无法以 {0} 的名称加入：集群将该名称列为已失效或已离开，而查询其所有者的 UDP 请求已超时。请设置其他名称；如仍要使用此名称，请再次选择“加入”。</translation>
-        </message>
-        <message>
-            <source>Cannot write the state file {0}: {1}</source>
-            <translation>无法写入状态文件 {0}：{1}</translation>
-        </message>
-        <message>
-            <source>Cannot load the state file {0}: {1}. The file will not be modified, and known nodes will not be saved.</source>
-            <translation>无法加载状态文件 {0}：{1}。该文件不会被修改，已知节点也不会被保存。</translation>
         </message>
         <message>
             <source>Received an alive message for the local node at the maximum incarnation ({0}), so peers will ignore its updates. Use a different name to recover immediately.</source>
@@ -4371,10 +4277,6 @@
             <source>{0} {1} pool</source>
             <translation>{0} {1} 池</translation>
         </message>
-        <message>
-            <source>{0} (deciding check: {1})</source>
-            <translation>{0}（判别依据：{1}）</translation>
-        </message>
         <message numerus="yes">
             <source>{0}, regions {1}</source>
             <translation>
@@ -4398,22 +4300,6 @@
             <translation>
                 <numerusform>{0}，最近通告的 leader 为 {1}，已选举 {2} 次</numerusform>
             </translation>
-        </message>
-        <message>
-            <source>Partly checked: {0} of {1} not polled, no issues found in the rest</source>
-            <translation>已部分检查：{1}中有 {0} 个未轮询，其余节点未发现问题</translation>
-        </message>
-        <message>
-            <source>Checks in progress: {0} alive, no issues found so far</source>
-            <translation>正在检查：{0}存活，目前未发现问题</translation>
-        </message>
-        <message>
-            <source>Healthy: all {0} nodes alive, {1} sampled</source>
-            <translation>健康：{0} 个节点全部存活，已抽查 {1}</translation>
-        </message>
-        <message>
-            <source>Polling paused, showing earlier data</source>
-            <translation>轮询已暂停，显示的是此前的数据</translation>
         </message>
         <message numerus="yes">
             <source>{0} member views</source>
@@ -4904,10 +4790,6 @@
             <translation>主机宕机或不可达</translation>
         </message>
         <message>
-            <source>Node failed: {0} ({1})</source>
-            <translation>节点故障：{0}（{1}）</translation>
-        </message>
-        <message>
             <source>Node down: {0} ({1})</source>
             <translation>节点宕机：{0}（{1}）</translation>
         </message>
@@ -4968,46 +4850,6 @@
             <translation>请重启 {0} 使其重新加入集群，或停止其进程。</translation>
         </message>
         <message>
-            <source>Check that autoscaling or a rollout replaced these nodes. The cluster reaps the old names automatically. To avoid failed entries, stop nodes with a graceful leave.</source>
-            <translation>请检查这些节点是否因自动扩缩容或发布而被替换。集群会自动清除旧名称。为避免留下故障条目，停止节点时请让其正常离开。</translation>
-        </message>
-        <message>
-            <source>{0} has taken the address of {1}</source>
-            <translation>{0} 已接管 {1} 的地址</translation>
-        </message>
-        <message>
-            <source>{0} joined at about the time when {1} went down</source>
-            <translation>{0} 大约在 {1} 宕机时加入</translation>
-        </message>
-        <message numerus="yes">
-            <source>Nodes replaced: {0}</source>
-            <translation>
-                <numerusform>节点已被替换：{0}</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Restarted</source>
-            <translation>已重启</translation>
-        </message>
-        <message>
-            <source>Check the logs of the restarted nodes unless the restart was planned.</source>
-            <translation>如果这不是计划内的重启，请检查已重启节点的日志。</translation>
-        </message>
-        <message>
-            <source>Rolling restart: waiting for {0}</source>
-            <translation>滚动重启：正在等待 {0}</translation>
-        </message>
-        <message>
-            <source>Check the host and logs of {0} unless the restart is planned. A node is reported as dead once it has been down twice as long as the earlier restarts took.</source>
-            <translation>如果这不是计划内的重启，请检查 {0} 的主机和日志。节点停机时间达到先前重启耗时的两倍时，将被报告为失效。</translation>
-        </message>
-        <message numerus="yes">
-            <source>Nodes restarted: {0}</source>
-            <translation>
-                <numerusform>节点已重启：{0}</numerusform>
-            </translation>
-        </message>
-        <message>
             <source>Stale incarnation: {0} is running but is marked dead</source>
             <translation>incarnation 过期：{0} 正在运行，却被标记为失效</translation>
         </message>
@@ -5022,10 +4864,6 @@
         <message>
             <source>Check why gossip does not reach {0}. Removing {1} on other nodes has no lasting effect while any node lists it as alive.</source>
             <translation>请检查 {0} 为何收不到 Gossip。只要还有节点将 {1} 列为存活，在其他节点上移除它就不会持久生效。</translation>
-        </message>
-        <message>
-            <source>Stale entry: {0} was not reaped by {1}</source>
-            <translation>过期条目：{1} 尚未清除 {0}</translation>
         </message>
         <message>
             <source>Agents keep trying to reconnect to a failed node and would readmit it</source>
@@ -5280,34 +5118,6 @@
             <translation>两侧的成员表和间接探测</translation>
         </message>
         <message>
-            <source>Slow link between {0} and {1}</source>
-            <translation>{0} 与 {1} 之间链路缓慢</translation>
-        </message>
-        <message>
-            <source>Lowest recent RTT: {0}</source>
-            <translation>近期最低 RTT：{0}</translation>
-        </message>
-        <message>
-            <source>The detour is much faster through {0}</source>
-            <translation>经 {0} 绕行要快得多</translation>
-        </message>
-        <message>
-            <source>Check the path between these nodes for suboptimal routing or a saturated link.</source>
-            <translation>请检查这两个节点之间的路径是否存在绕路或链路饱和。</translation>
-        </message>
-        <message>
-            <source>Inaccurate Serf coordinates: {0} and {1}</source>
-            <translation>Serf 坐标不准确：{0} 与 {1}</translation>
-        </message>
-        <message>
-            <source>RTT {0}, estimated {1}</source>
-            <translation>RTT 为 {0}，估算为 {1}</translation>
-        </message>
-        <message>
-            <source>High latency: {0} (to all of its peers)</source>
-            <translation>延迟偏高：{0}（到所有其他节点）</translation>
-        </message>
-        <message>
             <source>Slow node: RTT to {0} exceeds the probe timeout</source>
             <translation>节点响应缓慢：到 {0} 的 RTT 超过探测超时时间</translation>
         </message>
@@ -5406,10 +5216,6 @@
         <message>
             <source>Ping series, and member lists after a failed probe</source>
             <translation>连续 ping，以及探测失败后的成员表</translation>
-        </message>
-        <message>
-            <source>Node reported failed: {0} (not verified)</source>
-            <translation>节点被报告为故障：{0}（未经验证）</translation>
         </message>
         <message>
             <source>Node reported dead: {0} (not verified)</source>
@@ -5622,14 +5428,6 @@
             <translation>{0} 与部分节点未将彼此列为存活</translation>
         </message>
         <message>
-            <source>{0} is marked failed by {1} of {2}</source>
-            <translation>{0} 被 {2}中的 {1} 个标记为故障</translation>
-        </message>
-        <message>
-            <source>Healthy: 1 node alive, which lists no other node</source>
-            <translation>健康：1 个节点存活，其成员表中没有其他节点</translation>
-        </message>
-        <message>
             <source>With the default heartbeat timeout, peers treat {0} as unhealthy although it is running</source>
             <translation>按默认的心跳超时，即使 {0} 正在运行，其他节点也会将其视为不健康</translation>
         </message>
@@ -5660,10 +5458,6 @@
         <message>
             <source>Check this host&apos;s network connection, VPN and routes, and that the address is not a broadcast address.</source>
             <translation>请检查本机的网络连接、VPN 和路由，并确认该地址不是广播地址。</translation>
-        </message>
-        <message>
-            <source>Superseded by {0}: {1}</source>
-            <translation>已被 {0} 取代：{1}</translation>
         </message>
         <message>
             <source>Check the advertise addresses. This result is expected behind NAT or a port forward. To examine the other nodes, run Swimscope in the cluster&apos;s network.</source>
@@ -5702,16 +5496,8 @@
             <translation>请使用原有数据目录重启 {0}。服务器可能已失去法定人数，请暂勿移除该节点。</translation>
         </message>
         <message>
-            <source>Further polls, to detect a restart</source>
-            <translation>后续轮询，用于检测重启</translation>
-        </message>
-        <message>
             <source>Firewall rules and routes of this host</source>
             <translation>本机的防火墙规则和路由</translation>
-        </message>
-        <message>
-            <source>RTT to the nearest peer: {0} (typical for other nodes: {1})</source>
-            <translation>到最近节点的 RTT：{0}（其他节点的典型值：{1}）</translation>
         </message>
         <message>
             <source>Arrival times of the acks in a ping series</source>
@@ -5766,14 +5552,6 @@
             <translation>请检查本机与这些节点之间的路由、VPN 和防火墙。这些节点正在运行，但结果中不包含它们的成员视图。</translation>
         </message>
         <message>
-            <source>{0} was marked failed by {1} of {2} nodes</source>
-            <translation>{0} 被 {2} 个节点中的 {1} 个标记为故障</translation>
-        </message>
-        <message>
-            <source>superseded</source>
-            <translation>已被取代</translation>
-        </message>
-        <message>
             <source>{0}, {1} skipped (no member list has both nodes alive)</source>
             <translation>{0}，{1} 个已跳过（没有任何成员表将两个节点同时列为存活）</translation>
         </message>
@@ -5826,10 +5604,6 @@
         <message>
             <source>Name conflict: {0} is listed at {1} and {2}</source>
             <translation>名称冲突：{0} 同时列在 {1} 和 {2}</translation>
-        </message>
-        <message>
-            <source>Recurring: {0}</source>
-            <translation>反复出现：{0}</translation>
         </message>
         <message>
             <source>Packet loss between 2 groups ({0} nodes)</source>
@@ -5944,10 +5718,6 @@
             <translation>{0} 至 {1}（{2}）</translation>
         </message>
         <message>
-            <source>Superseded by {0}</source>
-            <translation>已被 {0} 取代</translation>
-        </message>
-        <message>
             <source>Resolved</source>
             <translation>已解决</translation>
         </message>
@@ -5992,16 +5762,8 @@
             <translation>观察期间没有处于未解决状态的诊断。</translation>
         </message>
         <message>
-            <source>Finding</source>
-            <translation>诊断</translation>
-        </message>
-        <message>
             <source>Severity</source>
             <translation>严重程度</translation>
-        </message>
-        <message>
-            <source>Start</source>
-            <translation>开始时间</translation>
         </message>
         <message>
             <source>Duration</source>
@@ -6022,10 +5784,6 @@
         <message>
             <source>Time</source>
             <translation>时间</translation>
-        </message>
-        <message>
-            <source>Code</source>
-            <translation>代码</translation>
         </message>
         <message>
             <source>Nodes</source>
@@ -6107,12 +5865,6 @@
             <source>{0} gaps</source>
             <translation>
                 <numerusform>{0} 个空缺时段</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} superseded info findings are omitted.</source>
-            <translation>
-                <numerusform>已省略 {0} 项被取代的信息级诊断。</numerusform>
             </translation>
         </message>
         <message>
@@ -6606,6 +6358,342 @@
         <message>
             <source>The tag role={0} makes agents treat the local node as a server. They may count it as a voter and direct clients to it. Confirm the tag to set it anyway (CLI: --allow-server-tags).</source>
             <translation>标签 role={0} 会使 agent 将本地节点视为服务器，可能将其计为投票者，并将客户端请求发给它。如确有需要，请确认使用该标签。</translation>
+        </message>
+        <message>
+            <source>{0} was replaced by {1}</source>
+            <translation>{0} 已被 {1} 替换</translation>
+        </message>
+        <message>
+            <source>Serf lists {0} as failed, and its peers no longer probe it</source>
+            <translation>Serf 将 {0} 列为 failed，其他节点已不再探测它</translation>
+        </message>
+        <message>
+            <source>Last observed before a gap in monitoring</source>
+            <translation>监控中断前最后一次观察到</translation>
+        </message>
+        <message>
+            <source>No longer detected</source>
+            <translation>不再检测到</translation>
+        </message>
+        <message>
+            <source>Responding again, but not yet listed as alive by all peers</source>
+            <translation>已恢复响应，但尚未被所有节点列为存活</translation>
+        </message>
+        <message>
+            <source>Responding again</source>
+            <translation>已恢复响应</translation>
+        </message>
+        <message>
+            <source>Raised to critical</source>
+            <translation>升级为严重</translation>
+        </message>
+        <message>
+            <source>Lowered to a warning</source>
+            <translation>降级为警告</translation>
+        </message>
+        <message>
+            <source>First symptom</source>
+            <translation>首个症状</translation>
+        </message>
+        <message>
+            <source>Continued in another finding: {0}</source>
+            <translation>并入另一条诊断：{0}</translation>
+        </message>
+        <message>
+            <source>No longer a member: left, replaced or reaped</source>
+            <translation>不再是成员：已离开、被替换或被清除</translation>
+        </message>
+        <message>
+            <source>Listed as alive by all peers</source>
+            <translation>已被所有节点列为存活</translation>
+        </message>
+        <message>
+            <source>More than a third of the nodes are down: {0} of {1}</source>
+            <translation>超过三分之一的节点宕机：{1} 个中有 {0} 个</translation>
+        </message>
+        <message>
+            <source>{0} (all of {1})</source>
+            <translation>{0}（{1} 的全部节点）</translation>
+        </message>
+        <message>
+            <source>Check what {0} have in common, and start with {1}. {2}</source>
+            <translation>请检查 {0} 有何共同点，并从 {1} 入手。{2}</translation>
+        </message>
+        <message>
+            <source>Cluster unstable: many nodes respond late or are suspected</source>
+            <translation>集群不稳定：许多节点响应迟缓或被怀疑</translation>
+        </message>
+        <message>
+            <source>{0} of {1} nodes are affected: {2} down, {3} not responding, {4} suspected while responding</source>
+            <translation>{1} 个节点中有 {0} 个受影响：{2} 个宕机，{3} 个无响应，{4} 个有响应但被怀疑</translation>
+        </message>
+        <message>
+            <source>Worst nodes: {0}</source>
+            <translation>最严重的节点：{0}</translation>
+        </message>
+        <message>
+            <source>Check the CPU load, memory and network that the nodes share. No single node is at fault.</source>
+            <translation>请检查各节点共用的 CPU、内存和网络的负载。问题不在单个节点。</translation>
+        </message>
+        <message>
+            <source>Confirmed for {0}: {1}</source>
+            <translation>已在 {0}上确认：{1}</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} (and {1} more nodes)</source>
+            <translation>
+                <numerusform>{0}（另有 {1} 个节点）</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Converging</source>
+            <translation>收敛中</translation>
+        </message>
+        <message>
+            <source>Incomplete</source>
+            <translation>检查不完整</translation>
+        </message>
+        <message>
+            <source>Alone</source>
+            <translation>单节点</translation>
+        </message>
+        <message>
+            <source>Healthy</source>
+            <translation>健康</translation>
+        </message>
+        <message>
+            <source>{0}. Deciding check: {1}</source>
+            <translation>{0}。判定方法：{1}</translation>
+        </message>
+        <message>
+            <source>no node is responding, showing stale data</source>
+            <translation>没有节点响应，显示的是过期数据</translation>
+        </message>
+        <message>
+            <source>polling paused, showing earlier data</source>
+            <translation>轮询已暂停，显示的是之前的数据</translation>
+        </message>
+        <message>
+            <source>Converging: recovering from &quot;{0}&quot;</source>
+            <translation>收敛中：正在从“{0}”恢复</translation>
+        </message>
+        <message>
+            <source>no response from {0}</source>
+            <translation>{0} 无响应</translation>
+        </message>
+        <message>
+            <source>member lists disagree about {0}</source>
+            <translation>各成员表中 {0} 的状态不一致</translation>
+        </message>
+        <message>
+            <source>checking {0}</source>
+            <translation>正在检查 {0}</translation>
+        </message>
+        <message>
+            <source>no nodes discovered yet</source>
+            <translation>尚未发现节点</translation>
+        </message>
+        <message>
+            <source>{0} of {1} not polled, no issues found in the rest</source>
+            <translation>{1}中有 {0} 个未轮询，其余未发现问题</translation>
+        </message>
+        <message>
+            <source>{0} alive, checks in progress</source>
+            <translation>{0}存活，检查进行中</translation>
+        </message>
+        <message>
+            <source>1 node that lists no peer. If there are more nodes, add their addresses.</source>
+            <translation>该节点未列出其他节点。如果还有更多节点，请添加它们的地址。</translation>
+        </message>
+        <message>
+            <source>all {0} nodes alive, {1} sampled</source>
+            <translation>{0} 个节点全部存活，已抽样 {1}</translation>
+        </message>
+        <message>
+            <source>all {0} nodes alive, views consistent</source>
+            <translation>{0} 个节点全部存活，视图一致</translation>
+        </message>
+        <message>
+            <source>No server has been polled, so the servers may be running</source>
+            <translation>尚未轮询到任何服务器，因此服务器可能仍在运行</translation>
+        </message>
+        <message>
+            <source>Check the join addresses (retry_join) of {0} and the network path to the servers. To check the servers, connect to one of them.</source>
+            <translation>请检查 {0} 的加入地址（retry_join）以及到服务器的网络路径。要检查服务器，请连接其中一台。</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} clients list no live server: {1}</source>
+            <translation>
+                <numerusform>{0} 客户端未列出存活的服务器：{1}</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Too few nodes: {0} alive, {1} expected</source>
+            <translation>节点过少：{0} 个存活，预期 {1} 个</translation>
+        </message>
+        <message>
+            <source>Gossip cannot show a node that has never joined</source>
+            <translation>gossip 无法反映从未加入的节点</translation>
+        </message>
+        <message>
+            <source>Check that the missing nodes are running and have the right join addresses, key and label.</source>
+            <translation>请检查缺少的节点是否在运行，以及加入地址、密钥和集群标签是否正确。</translation>
+        </message>
+        <message>
+            <source>address used by two nodes</source>
+            <translation>两个节点使用同一地址</translation>
+        </message>
+        <message>
+            <source>Crash loop on {0} nodes: {1}</source>
+            <translation>{0} 个节点反复崩溃：{1}</translation>
+        </message>
+        <message>
+            <source>crash loop</source>
+            <translation>反复崩溃</translation>
+        </message>
+        <message>
+            <source>process or host down</source>
+            <translation>进程或主机宕机</translation>
+        </message>
+        <message>
+            <source>a peer raises false suspicions</source>
+            <translation>某个节点发出错误的怀疑</translation>
+        </message>
+        <message>
+            <source>out of file descriptors</source>
+            <translation>文件描述符耗尽</translation>
+        </message>
+        <message>
+            <source>gossip processing blocked</source>
+            <translation>gossip 处理阻塞</translation>
+        </message>
+        <message>
+            <source>{0} nodes hung: {1}</source>
+            <translation>{0} 个节点挂起：{1}</translation>
+        </message>
+        <message>
+            <source>process hung</source>
+            <translation>进程挂起</translation>
+        </message>
+        <message>
+            <source>{0} nodes isolated: {1}</source>
+            <translation>{0} 个节点被隔离：{1}</translation>
+        </message>
+        <message>
+            <source>node cut off from its peers</source>
+            <translation>节点与其他节点断开</translation>
+        </message>
+        <message>
+            <source>broken link</source>
+            <translation>链路中断</translation>
+        </message>
+        <message>
+            <source>one-way link</source>
+            <translation>单向链路</translation>
+        </message>
+        <message>
+            <source>firewall on this host</source>
+            <translation>本机防火墙</translation>
+        </message>
+        <message>
+            <source>packet loss at this host</source>
+            <translation>本机丢包</translation>
+        </message>
+        <message>
+            <source>MTU too small</source>
+            <translation>MTU 过小</translation>
+        </message>
+        <message>
+            <source>packet loss throughout the network</source>
+            <translation>整个网络丢包</translation>
+        </message>
+        <message>
+            <source>Packet loss at {0} nodes: {1}</source>
+            <translation>{0} 个节点丢包：{1}</translation>
+        </message>
+        <message>
+            <source>packet loss at the node</source>
+            <translation>节点丢包</translation>
+        </message>
+        <message>
+            <source>partial partition</source>
+            <translation>部分分区</translation>
+        </message>
+        <message>
+            <source>network partition</source>
+            <translation>网络分区</translation>
+        </message>
+        <message>
+            <source>high latency</source>
+            <translation>延迟过高</translation>
+        </message>
+        <message>
+            <source>{0} nodes pause repeatedly: {1}</source>
+            <translation>{0} 个节点反复停顿：{1}</translation>
+        </message>
+        <message>
+            <source>process stalls</source>
+            <translation>进程停顿</translation>
+        </message>
+        <message>
+            <source>TCP blocked</source>
+            <translation>TCP 被阻断</translation>
+        </message>
+        <message>
+            <source>{0} runs on this host, from which the nodes respond only over TCP</source>
+            <translation>{0} 运行在本机上，而各节点只通过 TCP 响应本机</translation>
+        </message>
+        <message>
+            <source>UDP blocked</source>
+            <translation>UDP 被阻断</translation>
+        </message>
+        <message>
+            <source>{0} nodes suspected or marked down: {1}</source>
+            <translation>{0} 个节点被怀疑或被标记为失效：{1}</translation>
+        </message>
+        <message>
+            <source>No node responds at {0}</source>
+            <translation>{0} 上没有节点响应</translation>
+        </message>
+        <message>
+            <source>Check that a node runs at each address and that the firewalls allow TCP and UDP on the gossip port. No member list has a node there.</source>
+            <translation>请检查每个地址上是否有节点在运行，以及防火墙是否放行 gossip 端口的 TCP 和 UDP。所有成员表中都没有该地址的节点。</translation>
+        </message>
+        <message>
+            <source>{0} restarted</source>
+            <translation>{0} 已重启</translation>
+        </message>
+        <message>
+            <source>Dead node {0} was reaped by all nodes</source>
+            <translation>失效节点 {0} 已被所有节点清除</translation>
+        </message>
+        <message>
+            <source>recovering</source>
+            <translation>恢复中</translation>
+        </message>
+        <message>
+            <source>at least {0}</source>
+            <translation>至少 {0}</translation>
+        </message>
+        <message>
+            <source>Recovering when last observed</source>
+            <translation>最后一次观察时正在恢复</translation>
+        </message>
+        <message>
+            <source>Finding or event</source>
+            <translation>诊断或事件</translation>
+        </message>
+        <message>
+            <source>The report lists the last {0} of {1} events.</source>
+            <translation>报告列出 {1} 个事件中的最后 {0} 个。</translation>
+        </message>
+        <message>
+            <source>Stages</source>
+            <translation>阶段</translation>
+        </message>
+        <message>
+            <source>Cannot open {0}: the file requires an older version of Swimscope</source>
+            <translation>无法打开 {0}：该文件需要旧版本的 Swimscope</translation>
         </message>
     </context>
     <context>
