@@ -88,6 +88,15 @@ QString DesktopAlerts::title() const {
 }
 
 void DesktopAlerts::evaluateAlerts() {
+    // A remote engine cannot report that the connection to it is broken.
+    diagnosis::Finding outage;
+    outage.id = "remote";
+    outage.cause = diagnosis::CauseCode::ConnectionLost;
+    outage.text = base::phrase("Remote connection lost, showing earlier data");
+    using Kind = diagnosis::FindingEvent::Kind;
+    const bool isBroken = m_status.remote().state() == RemoteStatus::State::Reconnecting;
+    handle({isBroken ? Kind::Changed : Kind::Ended, outage});
+
     updateTray();
     const bool windowActive = QApplication::activeWindow() != nullptr;
     const auto alert = m_policy.evaluate(m_clock.elapsed(), windowActive);

@@ -96,6 +96,7 @@ class RemoteSessionTest : public QObject {
         diagnosis::ClusterStatus paused = *m_fixture->bridge->findings().status();
         paused.isPaused = true;
         paused.connectionLostSince = paused.at;
+        paused.headline.health = diagnosis::Health::Warning;
         m_events.add(events::StatusUpdated{std::make_shared<diagnosis::ClusterStatus>(paused)});
         addState(mode, Kind::Reconnecting, "Broken pipe");
         deliver();
@@ -181,7 +182,7 @@ private Q_SLOTS:
         QVERIFY(isShown("connectionBanner"));
         QCOMPARE(m_fixture->bannerMessage().title, "Connection lost");
         QVERIFY(text("statusLocalNode").startsWith("Connection lost"));
-        QVERIFY(m_fixture->window->windowTitle().startsWith("Incomplete"));
+        QVERIFY(m_fixture->window->windowTitle().startsWith("Warning"));
         QVERIFY(m_fixture->bridge->nodes().connectionLostSince());
         QVERIFY(!isShown("statusHealth"));
         QVERIFY(!m_fixture->find<QWidget>("headlineAcknowledge").isEnabled());

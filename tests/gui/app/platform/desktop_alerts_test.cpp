@@ -150,6 +150,15 @@ private Q_SLOTS:
         QCOMPARE(m_service.notifications.first().body, QStringLiteral("Node new is down"));
     }
 
+    void notifiesWhenTheRemoteConnectionBreaks() {
+        startSession();
+        events::ConnectionState state;
+        state.kind = events::ConnectionState::Kind::Reconnecting;
+        m_status.apply(m_events.add(state).take());
+        QTRY_COMPARE_WITH_TIMEOUT(m_service.notifications.size(), 1, kNotifyTimeoutMs);
+        QVERIFY(m_service.notifications.first().body.startsWith("Remote connection lost"));
+    }
+
     void persistsMutesPerCluster() {
         startSession();
         m_alerts->setMuted(QStringLiteral("dead db-3"), /*muted=*/true);
