@@ -70,7 +70,7 @@ class ManualTest(unittest.TestCase):
         self.assertCountEqual(self.bash("swimscope-node", "status", "--ra"),
                               ["--rate", "--rate-limit"])
         self.assertEqual(self.bash("swimscope-node", "--ra"), ["--rate-limit"])
-        self.assertEqual(self.bash("swimscope-node", "replay", "--a"), ["--at"])
+        self.assertEqual(self.bash("swimscope-node", "replay", "--a"), ["--at", "--all"])
         self.assertEqual(self.bash("swimscope-node", "study", "l"), ["lifeguard"])
         self.assertEqual(self.bash("swimscope", "--timing", "l"), ["lan", "local"])
 
