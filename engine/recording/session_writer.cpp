@@ -61,7 +61,8 @@ void SessionWriter::interrupt() {
 }
 
 void SessionWriter::add(Entry entry) {
-    followClock(std::chrono::floor<std::chrono::milliseconds>(entry.wallTime));
+    const WallTime time = std::chrono::floor<std::chrono::milliseconds>(entry.wallTime);
+    followClock(time);
     entry.wallTime = m_now;
     const auto* event = std::get_if<events::SessionEvent>(&entry.content);
     if (auto* keyframe = std::get_if<Keyframe>(&entry.content); keyframe && m_store) {
@@ -71,7 +72,8 @@ void SessionWriter::add(Entry entry) {
         encode(entry);
     }
     if (event) {
-        const events::EventRecord record{0, entry.at, entry.wallTime, *event};
+        // Both times of a late event advance together, so that its start times stay in place.
+        const events::EventRecord record{0, entry.at + (m_now - time), entry.wallTime, *event};
         if (const auto* updated = std::get_if<events::StatusUpdated>(event)) {
             handleStatus(*updated->status);
         }

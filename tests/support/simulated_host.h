@@ -54,6 +54,9 @@ public:
         run([&] { m_engine->execute(now(), ++m_lastId, std::move(command)); });
         return m_lastId;
     }
+    void restore(const diagnosis::HistoryRestored& history) {
+        run([&] { m_engine->restore(now(), history); });
+    }
     void finish() {
         run([this] { m_engine->finish(now()); });
     }

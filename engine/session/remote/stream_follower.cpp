@@ -18,6 +18,7 @@ StreamFollower::StreamFollower(const std::optional<recording::RecordingSettings>
 
 diagnosis::HistoryRestored StreamFollower::beginConnection(WallClock now) {
     m_hasKeyframe = false;
+    m_awaitsRestore = false;
     if (m_isAttached) {
         m_decoder.emplace(base::Instant());
         return {};
@@ -76,7 +77,7 @@ base::Status StreamFollower::applyBlock(base::BytesView block, WallClock now,
                 m_localNodeAddress = started->address.toString();
             }
             m_outbox.report(std::move(*event));
-        } else {
+        } else if (!m_awaitsRestore) {
             m_analyzer->evaluate(entry.at);
         }
     }
@@ -105,6 +106,10 @@ base::Status StreamFollower::applyKeyframe(const recording::Entry& entry, WallCl
 void StreamFollower::applyInput(base::Instant at, const diagnosis::Input& input) {
     // The engine has received this history from this analyzer.
     if (std::holds_alternative<diagnosis::HistoryRestored>(input) && !m_isAttached) {
+        m_awaitsRestore = false;
+        return;
+    }
+    if (m_awaitsRestore && std::holds_alternative<poller::PollProgress>(input)) {
         return;
     }
     if (std::holds_alternative<diagnosis::LocalNodeStopped>(input)) {
@@ -120,6 +125,7 @@ void StreamFollower::applyInput(base::Instant at, const diagnosis::Input& input)
         m_analyzer->apply(at, diagnosis::WallClockSynced{clocksAt(at).wall});
         m_analyzer->apply(at, *history);
         m_analyzer->apply(at, diagnosis::WallClockSynced{clocksAt(at).wall + m_clockLead});
+        m_awaitsRestore = !history->members.empty();
         m_lateHistory = std::move(history);
     }
     if (const auto* round = std::get_if<poller::PollProgress>(&input); round && round->done) {

@@ -73,6 +73,9 @@ private:
     EventOutbox m_outbox{*this};
     std::optional<LiveAnalyzer> m_analyzer;
     std::optional<recording::SegmentDecoder> m_decoder;
+    /// True until the engine has restored `m_lateHistory`. Its rounds omit the restored nodes until
+    /// then, so an evaluation would report those nodes as down.
+    bool m_awaitsRestore = false;
     bool m_hasKeyframe = false;
     /// Advertised address of the remote engine's local node, while it runs one.
     std::string m_localNodeAddress;

@@ -1,5 +1,7 @@
 #include "engine/session/remote/stream_follower.h"
 
+#include <filesystem>
+#include <random>
 #include <tuple>
 
 #include <gtest/gtest.h>
@@ -68,6 +70,49 @@ TEST(StreamFollower, ReportsTheFindingsOfTheEngine) {
     EXPECT_EQ(std::get<1>(attached[0]), diagnosis::FindingEvent::Kind::Restored);
     EXPECT_EQ(std::get<2>(attached[0]).id, std::get<2>(expected[0]).id);
     EXPECT_TRUE(std::equal(attached.rbegin(), attached.rend() - 1, expected.rbegin()));
+}
+
+TEST(StreamFollower, WaitsUntilTheEnginePollsTheRestoredNodes) {
+    const recording::RecordingSettings history{.folder = testing::TempDir() + "swimscope-late-" +
+                                                         std::to_string(std::random_device()())};
+    test::RecordedCluster earlier(5);
+    earlier.connect(history);
+    earlier.run(20s);
+    ASSERT_TRUE(earlier.cluster.apply(sim::Partition{{{1, 2, 3}, {4, 5}}}));
+    earlier.run(2min);
+    earlier.kill();
+
+    EntryFeed feed;
+    const auto subscription = feed.subscribe();
+    SimulatedHost host(earlier.cluster);
+    host.setAddress(base::IpAddress::v4(10, 9, 0, 2));
+    host.entrySink = &feed;
+    LiveSettings settings = host.makeSettings(AccessMode::Observe);
+    settings.seeds = {earlier.cluster.addressOf(1).toString()};
+    settings.allowAnySubnet = true;
+    ASSERT_TRUE(host.start(settings));
+    StreamFollower follower(history, /*isAttached=*/false, nullptr, host.bootTime);
+    follower.beginConnection(host.bootTime);
+    recording::SegmentEncoder encoder(true, recording::SegmentEncoder::Purpose::Stream);
+    for (int batch = 0; batch < 100; ++batch) {
+        earlier.cluster.runFor(kBatchInterval);
+        const auto entries = feed.take(*subscription);
+        base::Bytes block;
+        for (const recording::Entry& entry : *entries) {
+            encoder.encode(entry, block);
+        }
+        EXPECT_TRUE(follower.applyBlock(block, earlier.now()));
+        if (const auto restored = follower.takeLateHistory()) {
+            host.restore(*restored);
+        }
+    }
+    std::filesystem::remove_all(history.folder);
+    const auto reported = listFindingEvents(follower.takeEvents());
+    EXPECT_FALSE(reported.empty());
+    for (const auto& [at, kind, finding] : reported) {
+        EXPECT_EQ(finding.id, earlier.hosts[0]->status().findings.at(0).id);
+        EXPECT_TRUE(finding.isAlarm());
+    }
 }
 
 }  // namespace
