@@ -27,7 +27,7 @@ void PollSchedule::addRestoredSeeds(const diagnosis::HistoryRestored& history,
         const bool isGone = member.verdict == diagnosis::Verdict::Left || !member.successor.empty();
         if (m_restoredSeeds.size() < kMaxRestoredSeeds && !isGone && !member.address.ip.empty() &&
             !(view && view->find(member.name))) {
-            m_restoredSeeds.push_back(member.address.toString());
+            m_restoredSeeds.emplace(member.name, member.address);
         }
     }
     if (!m_restoredSeeds.empty()) {
@@ -56,7 +56,11 @@ poller::PollCluster PollSchedule::complete(poller::PollCluster command) {
         }
     }
     command.anySubnet = command.anySubnet || m_settings.allowAnySubnet;
-    command.seeds.insert(command.seeds.end(), m_restoredSeeds.begin(), m_restoredSeeds.end());
+    for (const auto& [name, address] : m_restoredSeeds) {
+        // Without the name, a failed poll would be no evidence about the node.
+        const bool canPrefix = !name.empty() && name.find('/') == std::string::npos;
+        command.seeds.push_back((canPrefix ? name + "/" : "") + address.toString());
+    }
     return command;
 }
 
@@ -105,6 +109,15 @@ void PollSchedule::handleProgress(const poller::PollProgress& progress) {
 }
 
 void PollSchedule::tick(base::Instant now, const diagnosis::ClusterStatus& status) {
+    const auto isGone = [&status](const auto& seed) {
+        const diagnosis::MemberStatus* member = status.find(seed.first);
+        return member &&
+               (member->verdict() == diagnosis::Verdict::Left || member->address() != seed.second ||
+                status.successors.contains(seed.first));
+    };
+    if (m_progress.done && std::erase_if(m_restoredSeeds, isGone) > 0) {
+        restart();
+    }
     decltype(m_findings) findings;
     std::vector<std::string> culprits;
     for (const diagnosis::Finding& finding : status.findings) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -60,7 +61,7 @@ private:
     bool m_isStarted = false;
     bool m_isPaused = false;
     bool m_hasRoundRequest = false;
-    std::vector<std::string> m_restoredSeeds;
+    std::map<std::string, base::Endpoint> m_restoredSeeds;
     std::optional<base::Endpoint> m_localNode;
     /// The last progress of any round, and the seeds that the last complete round did not resolve.
     poller::PollProgress m_progress;
