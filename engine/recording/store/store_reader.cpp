@@ -112,13 +112,6 @@ base::Result<Summary> StoreReader::readOutline(TimeRange range) {
     });
 }
 
-base::Result<std::vector<SummaryEvent>> StoreReader::readEvents(TimeRange range,
-                                                                std::size_t limit) {
-    return m_impl->read([&](storage::Database& database) {
-        return storage::queryEvents(database, range, std::min(limit, storage::kMaxEvents));
-    });
-}
-
 base::Result<std::optional<WallTime>> StoreReader::findAdjacentEvent(WallTime time, bool forward) {
     return m_impl->read([&](storage::Database& database) {
         std::optional<WallTime> found;

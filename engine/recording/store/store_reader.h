@@ -46,8 +46,6 @@ public:
     base::Result<Summary> readSummary(TimeRange range);
     /// Like readSummary(), but fills only `range`, `observed` and `findings`.
     base::Result<Summary> readOutline(TimeRange range);
-    /// Returns the last `limit` events in `range`, oldest first.
-    base::Result<std::vector<SummaryEvent>> readEvents(TimeRange range, std::size_t limit);
     /// Returns the time of the first event after `time`, or of the last one before it. The
     /// detection and the end of a finding count as events.
     base::Result<std::optional<WallTime>> findAdjacentEvent(WallTime time, bool forward);

@@ -160,7 +160,7 @@ TEST_F(SummaryTables, StoresEventsAndAMassJoinAsOne) {
     commit(4s);
     const auto reader = openReader();
     EXPECT_EQ(readAll().events.at(0).text.english(), "300 nodes joined");
-    const auto last = valueOf(reader->readEvents(kAllTime, 2));
+    const auto last = valueOf(reader->readSummary(between(2s, 3s))).events;
     ASSERT_EQ(last.size(), 2U);
     EXPECT_EQ(last[0].text, makeDeath("a").text);
     EXPECT_EQ(last[1].node, "b");
