@@ -213,7 +213,6 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     addProbeRequests(snapshot, next->findings, probeRequests);
     next->probeRequests = std::move(probeRequests);
     next->pools = std::move(pools);
-    next->unreachableAddresses = store.unreachableAddresses(now);
     next->undecidedUntil = snapshot.recheckTime();
     store.matrix.computeSummaries();
     next->matrix = store.matrix;

@@ -167,8 +167,6 @@ struct ClusterStatus {
     /// Number of alive members whose last poll failed.
     std::size_t failedPollCount = 0;
     Headline headline;
-    /// Polled addresses that do not respond and belong to no known member.
-    std::vector<base::Endpoint> unreachableAddresses;
     /// Set if member lists disagree about a change that gossip may still be spreading. Poll again
     /// after this time to find out whether the disagreement persists.
     std::optional<base::Instant> undecidedUntil;

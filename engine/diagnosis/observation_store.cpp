@@ -318,9 +318,21 @@ base::Instant ObservationStore::freshnessCutoff(base::Instant now) const {
 
 /// A sampled view stays current until the poller observes a change, which requires a connection.
 base::Instant ObservationStore::viewCutoff(base::Instant now) const {
-    return cadence.staleBefore() && !connectionLostSince(now)
-               ? std::max(*cadence.staleBefore(), cadence.lastResumeTime())
-               : freshnessCutoff(now);
+    if (!cadence.staleBefore() || connectionLostSince(now)) {
+        return freshnessCutoff(now);
+    }
+    // The newest view counts until it has a successor. Otherwise, one change would leave a large
+    // cluster without any verdicts until the next response.
+    base::Instant newest{};
+    for (const std::string& observer : matrix.observers()) {
+        const Reachability* reach = reachability.find(observer);
+        if (reach && reach->pollState() == Reachability::PollState::Succeeding &&
+            !reach->isUnresponsive()) {
+            newest = std::max(newest, *reach->fetchedAt());
+        }
+    }
+    const base::Instant replacedBefore = std::max(newest, freshnessCutoff(now));
+    return std::max(std::min(*cadence.staleBefore(), replacedBefore), cadence.lastResumeTime());
 }
 
 void ObservationStore::updateResponders(base::Instant now) {

@@ -34,7 +34,7 @@ struct ObservationStore {
     void pruneStaleState(base::Instant now);
     /// Returns the time of the last response if no node responds any longer, and otherwise nullopt.
     std::optional<base::Instant> connectionLostSince(base::Instant now) const;
-    /// See ClusterStatus::unreachableAddresses.
+    /// Returns the polled addresses that do not respond and whose node is unknown.
     std::vector<base::Endpoint> unreachableAddresses(base::Instant now) const;
     /// Returns true if no current or former node has had the address.
     bool isUnknownAddress(const base::Endpoint& address) const;

@@ -12718,12 +12718,12 @@ Samples: %4 (latest %5 ago)</source>
             <translation>已从所有成员表中清除（时间：%1）。</translation>
         </message>
         <message>
-            <source>Reaped from all member lists as of %1, but the agents still report the node as %2.</source>
-            <translation>已从所有成员表中清除（时间：%1），但 agent 仍将该节点报告为 %2。</translation>
-        </message>
-        <message>
             <source>Replaced by %1.</source>
             <translation>已被 %1 替换。</translation>
+        </message>
+        <message>
+            <source>No longer probed by its peers as of %1. The agents list the node as %2.</source>
+            <translation>自 %1 起，其他节点不再探测该节点。各 agent 将其列为 %2。</translation>
         </message>
     </context>
     <context>

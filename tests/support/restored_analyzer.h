@@ -52,7 +52,6 @@ inline void expectSameStatus(const diagnosis::ClusterStatus& a, const diagnosis:
     EXPECT_EQ(a.skippedNodeCount, b.skippedNodeCount);
     EXPECT_EQ(a.failedPollCount, b.failedPollCount);
     EXPECT_EQ(a.headline, b.headline);
-    EXPECT_EQ(a.unreachableAddresses, b.unreachableAddresses);
     EXPECT_EQ(a.undecidedUntil, b.undecidedUntil);
     expectSameMatrix(a.matrix, b.matrix);
     ASSERT_EQ(a.members.size(), b.members.size());

@@ -323,8 +323,11 @@ void FindingTracker::recover(const Context& context, TrackedFinding& tracked,
         tracked.beginRecovery(tracked.isUnconfirmed ? tracked.matchedAt : now - resamplingTime,
                               describeRecovery(tracked, worst));
     }
-    // A fault that has returned before is likely to return again.
-    const base::Duration settleTime = finding.occurrences > 1 ? kSporadicSampleTime : kSettleTime;
+    // A fault that has returned before, or whose cause is unknown, may be intermittent.
+    base::Duration settleTime = isUnexplained(finding) ? kRevisionTime : kSettleTime;
+    if (finding.occurrences > 1) {
+        settleTime = kSporadicSampleTime;
+    }
     if (!hasSymptoms && worst <= NodeCondition::Settled &&
         observedTimeSince(tracked.troubleAt, now) >= settleTime) {
         const bool hadEffects = tracked.troubleAt > finding.since + finding.stages.back().offset &&

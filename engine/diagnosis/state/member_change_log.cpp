@@ -59,7 +59,9 @@ void MemberChangeLog::addChanges(base::Instant at, const MemberStatus& before,
     if (lastKnown && lastKnown->verdict() != now.verdict()) {
         addVerdictChange(lastKnown->verdict(), now);
     }
-    if (now.nodeVerdict().disputed && !before.nodeVerdict().disputed) {
+    // A dispute that is found when monitoring begins is not a change.
+    if (now.nodeVerdict().disputed && !before.nodeVerdict().disputed &&
+        !now.isStartTimeEstimated()) {
         add(Change::Kind::Disputed, Severity::Warning, at, now.name(),
             phrase("Inconsistent views: {2} of {3} nodes report {0} as {1}", now.name(),
                    formatVerdict(now.verdict()), now.agreeingObserverCount(), now.observerCount()));

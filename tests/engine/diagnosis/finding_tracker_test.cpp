@@ -238,6 +238,30 @@ TEST_P(Account, GivenAddressWithoutANodeIsAWarning) {
     EXPECT_EQ(status().headline.text.english(), "No node responds at 10.0.0.99:7946");
 }
 
+TEST_P(Account, ClusterThatStoppedDuringARestartIsCritical) {
+    start(5);
+    for (sim::HostId node = 1; node <= 5; ++node) {
+        inject(sim::Kill{node});
+    }
+    host().restart(1min);
+    run(30s);
+    ASSERT_EQ(account().size(), 1u);
+    EXPECT_EQ(account()[0].nodes.size(), 5u);
+    EXPECT_EQ(status().headline.health, Health::Critical);
+}
+
+TEST_P(Account, CrashInASampledClusterLeavesTheOtherVerdictsKnown) {
+    start(100);
+    run(40s);
+    std::size_t unknown = 0;
+    host().onRecord = [&](const events::EventRecord&) {
+        unknown = std::max(unknown, status().counts.unknown);
+    };
+    inject(sim::Kill{50}, 30s);
+    EXPECT_EQ(status().counts.dead, 1u);
+    EXPECT_EQ(unknown, 0u);
+}
+
 INSTANTIATE_TEST_SUITE_P(Seeds, Account, testing::Values(1, 2, 3));
 
 TEST(FindingTracker, LimitsAndRepairsFindingsFromADamagedHistory) {
