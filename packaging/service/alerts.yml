@@ -25,6 +25,14 @@ groups:
                 unless on (cluster, id) swimscope_finding_active
                 unless on (cluster) swimscope_cluster_up == 1
             )
+            or
+            # A restart of the service does not reset a pending alert.
+            ALERTS{alertname="SwimscopeFinding", alertstate="pending"} and on (cluster, id) (
+              last_over_time(swimscope_finding_active[2m]) == 1
+                unless on (cluster, id) swimscope_finding_active
+                unless on (cluster) swimscope_cluster_up == 1
+                and on (instance) (up == 0 or swimscope_cluster_up == 0)
+            )
           )
         for: 1m
         # Bridges a relapse, and the `for` time after a change of the severity.

@@ -34,6 +34,21 @@ tests:
         exp_samples:
           - {labels: '{id="a", severity="warning"}', value: 40}
 
+  - name: a restart of the service does not delay a pending alert
+    interval: 15s
+    input_series:
+      - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="a", severity="critical"}
+        values: 1 1 1 stale 1x56
+      - series: swimscope_cluster_up{instance="host:9946", cluster="prod"}
+        values: 1 1 1 stale 1x56
+      - series: up{instance="host:9946", job="swimscope"}
+        values: 1 1 1 0 1x56
+    promql_expr_test:
+      - expr: *firing_samples
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{id="a", severity="critical"}', value: 57}
+
   - name: a second finding has its own alert, and info has none
     interval: 15s
     input_series:
