@@ -161,6 +161,27 @@ RttRollup mergeRollups(std::vector<RttRollup> parts) {
     return merged;
 }
 
+/// Returns a bucket length that divides the observed part of `range` into at most kMaxRttBuckets.
+/// Charts compress the gaps, so a long gap must not coarsen the rest.
+WallTime::duration chooseBucketLength(Database& database, TimeRange range) {
+    const auto divide = [](WallTime::duration time, std::int64_t buckets) -> WallTime::duration {
+        return kClusterRttBucket * (1 + time / (kClusterRttBucket * buckets));
+    };
+    Summary outline;
+    queryPeriods(database, range, outline);
+    WallTime::duration observed{};
+    for (const TimeRange& period : outline.observed) {
+        observed += std::min(period.until, range.until) - std::max(period.from, range.from);
+    }
+    const WallTime::duration evenLength = divide(range.length(), kMaxRttBuckets - 1);
+    // Each period can begin and end with a partial bucket.
+    const std::int64_t wholeBuckets = kMaxRttBuckets - 2 * std::ssize(outline.observed);
+    if (wholeBuckets <= 0 || observed <= WallTime::duration()) {
+        return evenLength;
+    }
+    return std::min(evenLength, divide(observed, wholeBuckets));
+}
+
 /// Merges the rows of `select` into at most kMaxRttBuckets. Bucket boundaries are multiples of the
 /// bucket length, so that they stay in place while a live range moves.
 std::vector<RttRollup> queryRollups(Database& database, const std::string& select, TimeRange range,
@@ -170,8 +191,7 @@ std::vector<RttRollup> queryRollups(Database& database, const std::string& selec
     if (range.until < range.from) {
         return {};
     }
-    const auto length =
-        kClusterRttBucket * (1 + range.length() / (kClusterRttBucket * (kMaxRttBuckets - 1)));
+    const WallTime::duration length = chooseBucketLength(database, range);
     const auto findBucket = [&](const RttRollup& rollup) {
         return std::max(rollup.time.from, range.from).time_since_epoch() / length;
     };
@@ -185,7 +205,8 @@ std::vector<RttRollup> queryRollups(Database& database, const std::string& selec
                          (!parts.empty() && rollup.time.from < parts.back().time.from)) {
                          database.failAsDamaged();
                      }
-                     if (!parts.empty() && findBucket(rollup) != findBucket(parts.back())) {
+                     if (!parts.empty() && findBucket(rollup) != findBucket(parts.back()) &&
+                         std::cmp_less(merged.size() + 1, kMaxRttBuckets)) {
                          merged.push_back(mergeRollups(std::exchange(parts, {})));
                      }
                      parts.push_back(std::move(rollup));

@@ -245,6 +245,18 @@ TEST_F(SummaryTables, MergedRttBucketsKeepPeaksAndCounts) {
     EXPECT_EQ(valueOf(openReader()->readSummary(between(1h, 1h + 299s))).rtt.size(), 60U);
 }
 
+TEST_F(SummaryTables, LongGapDoesNotCoarsenRttBuckets) {
+    recordSample();
+    const std::size_t before = readAll().rtt.size();
+    startSession(10h);
+    emit(10h, makeStatus({makeMember("a")}));
+    for (Offset at = 10h; at < 10h + 1min; at += 5s) {
+        emit(at, makePing("a", 1ms));
+    }
+    commit(10h + 1min);
+    EXPECT_EQ(readAll().rtt.size(), before + 12);
+}
+
 TEST_F(SummaryTables, AreReadableWithPlainSql) {
     recordSample();
     EXPECT_EQ(runSql(path, "SELECT node, state, until_ms - from_ms FROM node_states"),
