@@ -86,9 +86,14 @@ void Analyzer::Impl::updateFindings(const ClusterSnapshot& snapshot, const Parti
             addAddressEvidence(snapshot, finding);
         }
         finding.since = finding.since == base::Instant{} ? now : finding.since;
+        // The first probes follow the first poll round, so their symptoms appear later.
+        const bool needsProbes =
+            !match.symptoms.has(Fact::FetchFailed) &&
+            match.symptoms.hasAny({Fact::NoAck, Fact::PingLoss, Fact::LateAcks, Fact::LinkDown});
+        const base::Instant coveredFrom = coverageGap.until + (needsProbes ? kCheckDuration : 0s);
         finding.isStartTimeEstimated =
             finding.isStartTimeEstimated ||
-            (finding.since >= coverageGap.from && finding.since <= coverageGap.until);
+            (finding.since >= coverageGap.from && finding.since <= coveredFrom);
         // The remaining member views of the first round may lead to another conclusion.
         match.isTentative = match.isTentative || !hasBaseline;
     }

@@ -1342,10 +1342,6 @@
             <translation>视图不一致：{3} 个节点中有 {2} 个报告 {0} 为{1}</translation>
         </message>
         <message>
-            <source>Views consistent again: all nodes report {0} as {1}</source>
-            <translation>视图恢复一致：所有节点均报告 {0} 为{1}</translation>
-        </message>
-        <message>
             <source>{0} recovered (was {1})</source>
             <translation>{0} 已恢复（此前为{1}）</translation>
         </message>
@@ -6695,6 +6691,22 @@
             <source>Cannot open {0}: the file requires an older version of Swimscope</source>
             <translation>无法打开 {0}：该文件需要旧版本的 Swimscope</translation>
         </message>
+        <message>
+            <source>wrong advertise address</source>
+            <translation>通告地址错误</translation>
+        </message>
+        <message>
+            <source>{0} cannot reach its peers (only one member view)</source>
+            <translation>{0} 无法访问其他节点（只有一份成员视图）</translation>
+        </message>
+        <message>
+            <source>Check the network of {0}, which may be isolated. To check the other nodes, connect from a host that reaches them.</source>
+            <translation>请检查 {0} 的网络，该节点可能已被隔离。要检查其他节点，请从能访问它们的主机连接。</translation>
+        </message>
+        <message>
+            <source>No longer disputed: {2} of {3} nodes report {0} as {1}</source>
+            <translation>不再有争议：{3} 个节点中有 {2} 个报告 {0} 为{1}</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -7972,7 +7984,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
         <message>
             <source>%1 h %2 min</source>
-            <translation>%1 时 %2 分</translation>
+            <translation>%1 小时 %2 分</translation>
         </message>
         <message>
             <source>%1 d %2:%3</source>
@@ -12722,7 +12734,7 @@ Samples: %4 (latest %5 ago)</source>
             <translation>已被 %1 替换。</translation>
         </message>
         <message>
-            <source>No longer probed by its peers as of %1. The agents list the node as %2.</source>
+            <source>No longer probed by its peers since %1. The agents list the node as %2.</source>
             <translation>自 %1 起，其他节点不再探测该节点。各 agent 将其列为 %2。</translation>
         </message>
     </context>

@@ -28,11 +28,14 @@ base::Duration findResamplingTime(const TrackedFinding& tracked) {
     }
     // After an interruption, one poll round shows only the faults that change the member lists.
     if (rule.isSporadic || isClusterWide(tracked.finding) ||
-        (tracked.isUnconfirmed && !rule.explains.has(Fact::Reaped))) {
+        (tracked.isUnconfirmed && rule.kind != RuleKind::Symptom &&
+         !rule.explains.has(Fact::Reaped))) {
         return kSporadicSampleTime;
     }
-    const bool needsRound = rule.kind == RuleKind::Symptom ||
-                            std::ranges::count(rule.probes, Probe::IndirectProbes) > 0;
+    // Indirect probes are repeated once per round, but member lists show a merge at once.
+    const bool dependsOnProbes = std::ranges::count(rule.probes, Probe::IndirectProbes) > 0 &&
+                                 (tracked.isUnconfirmed || !tracked.symptoms.has(Fact::Missing));
+    const bool needsRound = rule.kind == RuleKind::Symptom || dependsOnProbes;
     return needsRound ? kPollRoundTime : base::Duration();
 }
 
@@ -276,8 +279,11 @@ bool FindingTracker::canLead(const Context& context, const TrackedFinding& track
         const bool hasWorsened =
             next.severity > current.severity || lead.symptoms.has(Fact::FetchFailed) ||
             (next.severity == current.severity && !tracked.symptoms.hasAll(lead.symptoms));
-        return isLeadGone || hasWorsened || next.cause < current.cause ||
-               std::ranges::count(current.relatedCauses, next.cause) > 0;
+        const bool isKnown =
+            std::ranges::count(current.relatedCauses, next.cause) > 0 ||
+            (next.severity == current.severity &&
+             std::ranges::count(current.stages, next.text, &FindingStage::text) > 0);
+        return isLeadGone || hasWorsened || isKnown || next.cause < current.cause;
     }
     // A node that is cut off for good cannot refute, so flapping shows that the cut is
     // intermittent.
@@ -392,6 +398,7 @@ void FindingTracker::applyImpact(const Context& context) {
     for (auto tracked = m_findings.rbegin(); tracked != m_findings.rend(); ++tracked) {
         Finding& finding = tracked->finding;
         const bool reportsOutage = isOutageUnreported && finding.isAlarm() &&
+                                   !isAccessFault(finding) &&
                                    std::ranges::any_of(tracked->culprits, isDown);
         isOutageUnreported = isOutageUnreported && !reportsOutage;
         if (!finding.isAlarm() || tracked->matchedAt != context.now) {

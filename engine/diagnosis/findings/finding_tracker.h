@@ -42,9 +42,9 @@ class Archive;
 ///  1. Each match belongs to at most one finding: the one with the strongest Relation to it, and
 ///     the newest of those. Causes are assigned before symptoms, so that a symptom finding
 ///     continues with its cause.
-///  2. A cause replaces the lead at once if it has higher rule precedence or shows that the fault
-///     has worsened. Any other cause waits until the lead has been absent for kRevisionTime,
-///     because a fault that is ending briefly resembles smaller faults.
+///  2. A cause replaces the lead at once if it has higher rule precedence, shows that the fault has
+///     worsened, or was stated before. Any other cause waits until the lead has been absent for
+///     kRevisionTime, because a fault that is ending briefly resembles smaller faults.
 ///  3. Loss of observation is not a fault of the cluster. Without full Visibility, and while
 ///     Swimscope is suspended or not running, no finding recovers or ends. A finding that does not
 ///     match again afterward has an estimated end. During an outage of this host, and until the

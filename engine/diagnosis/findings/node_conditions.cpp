@@ -77,9 +77,17 @@ std::size_t NodeConditions::nodeCount() const {
 }
 
 std::size_t NodeConditions::downCount() const {
-    return static_cast<std::size_t>(std::ranges::count_if(m_evidence.nodes, [](const auto& entry) {
-        return classifyNode(entry.second.status, entry.second.facts) == NodeCondition::Down;
-    }));
+    std::size_t count = 0;
+    for (const auto& [member, node] : m_evidence.nodes) {
+        // An isolated node lists all of its peers as dead, so its view alone shows no outage.
+        const bool hasOneSource = m_snapshot.responderCount() == 1 &&
+                                  !node.status.lastResponseTime() &&
+                                  !node.facts.hasAny({Fact::ProcessExited, Fact::ProcessSilent});
+        if (!hasOneSource && classifyNode(node.status, node.facts) == NodeCondition::Down) {
+            ++count;
+        }
+    }
+    return count;
 }
 
 bool NodeConditions::isAcknowledged(const Finding& finding) const {

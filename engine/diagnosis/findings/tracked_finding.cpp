@@ -312,6 +312,10 @@ void TrackedFinding::revise(base::Instant now, Match summary) {
             addStage(now, next.text);
         }
     }
+    // The impact of a symptom is an estimate, which its cause corrects without delay.
+    if (isUnexplained(finding) && !isUnexplained(next)) {
+        criticalAt.reset();
+    }
     finding.occurrences += finding.state == FindingState::Resolved ? 1 : 0;
     finding.state = FindingState::Active;
     finding.until.reset();

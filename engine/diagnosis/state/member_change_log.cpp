@@ -68,8 +68,8 @@ void MemberChangeLog::addChanges(base::Instant at, const MemberStatus& before,
     } else if (before.nodeVerdict().disputed && !now.nodeVerdict().disputed &&
                before.verdict() == now.verdict()) {
         add(Change::Kind::Returned, Severity::Info, at, now.name(),
-            phrase("Views consistent again: all nodes report {0} as {1}", now.name(),
-                   formatVerdict(now.verdict())));
+            phrase("No longer disputed: {2} of {3} nodes report {0} as {1}", now.name(),
+                   formatVerdict(now.verdict()), now.agreeingObserverCount(), now.observerCount()));
     }
     const std::vector<Absence>& absences = now.history()->absences;
     if (absences != before.history()->absences && !absences.empty() && absences.back().refused) {

@@ -121,7 +121,8 @@ FindingBands layOutFindings(const recording::Summary& summary, const WallTimeSca
     std::vector<FindingBand> unlabeled;
     for (std::size_t i = 0; i < bands.size(); ++i) {
         const bool isCritical = bands[i].span->finding.severity == diagnosis::Severity::Critical;
-        const auto limit = static_cast<std::size_t>(isCritical ? 2 * maxRows : maxRows);
+        const auto limit =
+            static_cast<std::size_t>(isCritical || bands[i].isActive ? 2 * maxRows : maxRows);
         if (i >= kMaxLabeledBands ||
             !placeBand(rows, proposeLabels(bands[i], scale, labelWidth), limit)) {
             unlabeled.push_back(bands[i]);

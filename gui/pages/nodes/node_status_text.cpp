@@ -122,7 +122,7 @@ QString nodeStatusText(const NodeRecord& record, qint64 now) {
         reaped = NodeStatusText::tr("Reaped from all member lists as of %1.").arg(since());
     } else {
         reaped = NodeStatusText::tr(
-                     "No longer probed by its peers as of %1. The agents list the node as %2.")
+                     "No longer probed by its peers since %1. The agents list the node as %2.")
                      .arg(since(), record.serfStatus.toHtmlEscaped());
     }
     return text.isEmpty() ? reaped : text.trimmed() + QLatin1Char(' ') + reaped;

@@ -232,8 +232,16 @@ TEST(AnalyzerSimulation, FindsDeadNodesAmongThousandMembers) {
     EXPECT_EQ(analysis.status().matrix.members().size(), 1000u);
     ASSERT_TRUE(analysis.polled.cluster.apply(sim::Kill{500}));
     ASSERT_TRUE(analysis.polled.cluster.apply(sim::Kill{501}));
-    EXPECT_TRUE(analysis.waitForFinding(CauseCode::Dead, "n-0500", 120s)) << analysis.dump();
-    EXPECT_TRUE(analysis.waitForFinding(CauseCode::Dead, "n-0501", 120s)) << analysis.dump();
+    EXPECT_FALSE(analysis.run(120s, [&] {
+        EXPECT_EQ(analysis.status().counts.unknown, 0u);
+        const auto isNamed = [&](const char* node) {
+            return std::ranges::any_of(analysis.status().findings, [node](const Finding& finding) {
+                return finding.cause == CauseCode::Dead &&
+                       std::ranges::count(finding.nodes, node) > 0;
+            });
+        };
+        return isNamed("n-0500") && isNamed("n-0501") && analysis.status().counts.dead == 2;
+    })) << analysis.dump();
     EXPECT_EQ(analysis.find(CauseCode::Partition), nullptr) << analysis.dump();
 }
 

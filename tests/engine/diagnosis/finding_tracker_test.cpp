@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/rules/registry.h"
 #include "tests/support/analyzed_cluster.h"
 #include "tests/support/analyzer_fixture.h"
 
@@ -86,6 +87,7 @@ TEST_P(Account, FreezeIsOneFindingWithStages) {
     EXPECT_TRUE(isNear(*finding.until, resumed + 20s, 20s));
     EXPECT_FALSE(finding.isEndTimeEstimated);
     EXPECT_GE(finding.stages.size(), 3u);
+    EXPECT_TRUE(m_analysis->findingEvents.front().trace.at(0).starts_with("Facts about n-0004: "));
     EXPECT_EQ(countEvents(FindingEvent::Kind::Began), 1);
     EXPECT_EQ(status().headline.health, Health::Healthy);
 }
@@ -111,6 +113,7 @@ TEST_P(Account, OutageOfThisHostLeavesOtherFindingsAlone) {
     }
     EXPECT_EQ(countEvents(FindingEvent::Kind::Ended), 1);
     EXPECT_EQ(after[2].cause, CauseCode::ConnectionLost);
+    EXPECT_FALSE(test::evidenceContains(&after[2], "nodes are down"));
     EXPECT_TRUE(isNear(after[2].since, cut));
     EXPECT_TRUE(isNear(after[2].until.value(), cut + 30s));
 }
@@ -250,19 +253,26 @@ TEST_P(Account, ClusterThatStoppedDuringARestartIsCritical) {
     EXPECT_EQ(status().headline.health, Health::Critical);
 }
 
-TEST_P(Account, CrashInASampledClusterLeavesTheOtherVerdictsKnown) {
-    start(100);
-    run(40s);
-    std::size_t unknown = 0;
-    host().onRecord = [&](const events::EventRecord&) {
-        unknown = std::max(unknown, status().counts.unknown);
-    };
-    inject(sim::Kill{50}, 30s);
-    EXPECT_EQ(status().counts.dead, 1u);
-    EXPECT_EQ(unknown, 0u);
+INSTANTIATE_TEST_SUITE_P(Seeds, Account, testing::Values(1, 2, 3));
+
+TEST(FindingTracker, OneMemberViewDoesNotShowAnOutage) {
+    test::AnalyzerFixture scenario;
+    for (int round = 0; round < 4; ++round) {
+        scenario.wait(5s).feedNoResponse("b", poller::FetchError::TimedOut);
+        scenario.feedNoResponse("c", poller::FetchError::TimedOut);
+        scenario.pollRound({"a"}, [](test::ViewBuilder& view) { view.dead("b").dead("c"); })
+            .status();
+    }
+    EXPECT_EQ(scenario.status().headline.text.english(),
+              "a cannot reach its peers (only one member view)");
+    EXPECT_EQ(scenario.status().headline.health, Health::Warning);
 }
 
-INSTANTIATE_TEST_SUITE_P(Seeds, Account, testing::Values(1, 2, 3));
+TEST(FindingTracker, EveryPossibleCauseHasAName) {
+    for (const Rule& rule : allRules()) {
+        EXPECT_EQ(rule.candidate.name.empty(), rule.candidate.requiresAny.isEmpty()) << rule.code;
+    }
+}
 
 TEST(FindingTracker, LimitsAndRepairsFindingsFromADamagedHistory) {
     using WallTime = std::chrono::system_clock::time_point;

@@ -126,8 +126,8 @@ TEST(ServerRules, AdvisesNoRemovalWithoutQuorum) {
         pollConsul(scenario.feedNoResponse("s2", poller::FetchError::Refused), {pool});
     }
     scenario.feedNoResponse("s2", poller::FetchError::Refused);
-    ASSERT_TRUE(scenario.find(CauseCode::Dead)) << scenario.dump();
-    EXPECT_FALSE(scenario.find(CauseCode::Dead)->advisesRemoval);
+    ASSERT_TRUE(scenario.find(CauseCode::NoQuorum)) << scenario.dump();
+    EXPECT_TRUE(std::ranges::none_of(scenario.findings(), &Finding::advisesRemoval));
 }
 
 TEST(ServerRules, AdvisesNoRemovalIfNoLeaderWasAnnounced) {

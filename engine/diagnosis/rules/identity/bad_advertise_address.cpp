@@ -69,7 +69,8 @@ Rule makeBadAdvertiseAddressRule() {
                      .excludedBy = {Forwarded, UnexpectedName},
                      .report = describeBadAdvertiseAddress},
         .candidate =
-            {.requiresAny = {NeverResponded, RespondsElsewhere},
+            {.name = phrase("wrong advertise address"),
+             .requiresAny = {NeverResponded, RespondsElsewhere},
              .excludedBy = {ProcessExited, RespondsOtherwise, Unresponsive},
              .check = phrase(
                  "A comparison of the advertise address with the addresses of the node's host")},

@@ -17,6 +17,12 @@ void reportPartialPartition(const RuleContext& context, Reporter& out) {
                                        formatList(bridges, 2)))
         .advice(phrase("Check routing and firewalls between the groups. Do not remove any node."))
         .since(connectivity.links.since);
+    // While a partition recurs, an apparent bridge is usually a link that was not retested yet.
+    const base::Instant now = context.snapshot.now();
+    if (context.store.separation.partitionedAt > now - kSeparationEcho &&
+        !context.snapshot.isOneShot() && now < connectivity.links.since + kLinkOnsetWindow) {
+        finding.markTentative();
+    }
     addGroups(context, finding);
     if (!bridges.empty()) {
         finding.evidence(phrase("Nodes that reach several groups: {0}", formatList(bridges, 12)));

@@ -134,7 +134,20 @@ void reportJointFailure(const RuleContext& context, SymptomsByNode& byNode, Repo
     // Nodes that were already down at the first observation may have failed hours apart.
     const auto dated = std::ranges::count_if(
         nodes, [](const NodeEvidence* node) { return !node->status.isStartTimeEstimated(); });
-    if (!tag.empty()) {
+    finding.advice(
+        phrase("Check whether these hosts are up. If they are, check routing and firewalls "
+               "between them and the rest of the cluster."));
+    const auto hasResponded = [](const NodeEvidence* node) {
+        return node->status.lastResponseTime().has_value();
+    };
+    if (context.snapshot.responderCount() == 1 && std::ranges::none_of(nodes, hasResponded)) {
+        const std::string& source = context.snapshot.responderName(0);
+        finding.text(phrase("{0} cannot reach its peers (only one member view)", source))
+            .advice(
+                phrase("Check the network of {0}, which may be isolated. To check the other nodes, "
+                       "connect from a host that reaches them.",
+                       source));
+    } else if (!tag.empty()) {
         finding.text(phrase("Outage or partition: all nodes with {0}", tag));
     } else if (dated >= 2) {
         finding.text(phrase("Outage or partition: several nodes failed together"));
@@ -142,9 +155,7 @@ void reportJointFailure(const RuleContext& context, SymptomsByNode& byNode, Repo
         finding.text(phrase("Several nodes reported down (not verified)"));
     }
     finding.evidence(phrase("Affected nodes: {0}", formatList(listNames(nodes), 12)))
-        .evidence(phrase("Swimscope has not reached their hosts, so they may still be running"))
-        .advice(phrase("Check whether these hosts are up. If they are, check routing and firewalls "
-                       "between them and the rest of the cluster."));
+        .evidence(phrase("Swimscope has not reached their hosts, so they may still be running"));
     const NodeEvidence* first = std::ranges::min(
         nodes, {}, [](const NodeEvidence* node) { return node->status.verdictSince(); });
     finding.since(first->status.verdictSince(), first->status.isStartTimeEstimated());
