@@ -39,6 +39,13 @@ base::Duration findResamplingTime(const TrackedFinding& tracked) {
     return needsRound ? kPollRoundTime : base::Duration();
 }
 
+/// Returns true if the finding's cause makes nodes fail or results from failed nodes.
+bool canReportOutage(const Finding& finding) {
+    const Rule& rule = findRule(finding.cause);
+    return rule.kind == RuleKind::Impact ||
+           (rule.kind != RuleKind::Access && rule.explains.has(Fact::FetchFailed));
+}
+
 bool isUnlocatedLoss(const Match& match) {
     return isUnexplained(match.finding) && match.symptoms == Facts{Fact::PingLoss};
 }
@@ -269,11 +276,22 @@ bool FindingTracker::canLead(const Context& context, const TrackedFinding& track
         return match->finding.cause == current.cause &&
                isClusterWide(match->finding) == isClusterWide(current);
     };
+    const base::Duration absence = observedTimeSince(tracked.matchedAt, context.now);
+    // A flapping node is isolated for seconds at a time, so only a lasting state replaces the
+    // other.
+    const auto isChange = [&](CauseCode from, CauseCode to) {
+        return !current.until && current.cause == from && next.cause == to;
+    };
+    if (isChange(CauseCode::Flapping, CauseCode::Isolated) && current.culpritCount == 1) {
+        return absence >= kRevisionTime;
+    }
+    if (isChange(CauseCode::Isolated, CauseCode::Flapping)) {
+        return absence >= kPollRoundTime;
+    }
     if (current.until || isUnexplained(current) || isClusterWide(next) ||
         std::ranges::any_of(matches, hasCurrentCause)) {
         return true;
     }
-    const base::Duration absence = observedTimeSince(tracked.matchedAt, context.now);
     const bool isLeadGone = absence >= std::max(kRevisionTime, findResamplingTime(tracked));
     if (!isUnexplained(next)) {
         const bool hasWorsened =
@@ -284,11 +302,6 @@ bool FindingTracker::canLead(const Context& context, const TrackedFinding& track
             (next.severity == current.severity &&
              std::ranges::count(current.stages, next.text, &FindingStage::text) > 0);
         return isLeadGone || hasWorsened || isKnown || next.cause < current.cause;
-    }
-    // A node that is cut off for good cannot refute, so flapping shows that the cut is
-    // intermittent.
-    if (next.cause == CauseCode::Flapping && current.cause == CauseCode::Isolated) {
-        return absence >= kPollRoundTime;
     }
     using enum Fact;
     const bool isStillFailing =
@@ -398,7 +411,7 @@ void FindingTracker::applyImpact(const Context& context) {
     for (auto tracked = m_findings.rbegin(); tracked != m_findings.rend(); ++tracked) {
         Finding& finding = tracked->finding;
         const bool reportsOutage = isOutageUnreported && finding.isAlarm() &&
-                                   !isAccessFault(finding) &&
+                                   canReportOutage(finding) &&
                                    std::ranges::any_of(tracked->culprits, isDown);
         isOutageUnreported = isOutageUnreported && !reportsOutage;
         if (!finding.isAlarm() || tracked->matchedAt != context.now) {
