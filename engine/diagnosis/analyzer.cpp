@@ -213,7 +213,7 @@ void Analyzer::Impl::evaluate(base::Instant now) {
         }
     }
     next->findings = findingTracker.findings();
-    next->pendingNodes = findingTracker.pendingNodes();
+    next->pendingNodes = findingTracker.pendingNodes(now);
     next->successors = store.successors;
     addProbeRequests(snapshot, next->findings, probeRequests);
     next->probeRequests = std::move(probeRequests);

@@ -131,8 +131,9 @@ void FindingTracker::update(const Context& context, std::vector<Match> matches) 
         }
         emitEvent(context, before[i], tracked.finding);
     }
-    std::erase_if(m_pending,
-                  [now](const auto& entry) { return now > entry.second.matchedAt + kSettleTime; });
+    std::erase_if(m_pending, [now](const auto& entry) {
+        return now > entry.second.matchedAt + kRevisionTime;
+    });
 }
 
 bool FindingTracker::updateVisibility(const Context& context) {
@@ -505,10 +506,12 @@ std::vector<Finding> FindingTracker::findings() const {
     return open;
 }
 
-std::vector<std::string> FindingTracker::pendingNodes() const {
+std::vector<std::string> FindingTracker::pendingNodes(base::Instant now) const {
     std::vector<std::string> nodes;
     for (const auto& [node, symptom] : m_pending) {
-        nodes.push_back(node);
+        if (now <= symptom.matchedAt + kSettleTime) {
+            nodes.push_back(node);
+        }
     }
     return nodes;
 }

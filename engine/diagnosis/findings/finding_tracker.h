@@ -91,7 +91,7 @@ public:
     /// See ClusterStatus::findings.
     std::vector<Finding> findings() const;
     /// See ClusterStatus::pendingNodes.
-    std::vector<std::string> pendingNodes() const;
+    std::vector<std::string> pendingNodes(base::Instant now) const;
     /// Returns the events since the last call, oldest first.
     std::vector<FindingEvent> takeEvents() { return std::exchange(m_events, {}); }
 

@@ -128,7 +128,7 @@ private:
             m_newRule.kind == RuleKind::Access || m_oldRule.kind == RuleKind::Access) {
             return Relation::None;
         }
-        if (isUnexplained(m_new)) {
+        if (isUnexplained(m_new) && !(m_new.since <= m_old.until && sharesCulprit())) {
             return areAllIn(m_culprits, m_tracked.nodes) ? Relation::PossibleRelapse
                                                          : Relation::None;
         }
@@ -269,7 +269,11 @@ private:
         const bool coversAll = covered > 0 && covered == m_tracked.culprits.size();
         if (isUnexplained(m_old)) {
             const bool isInvolved = covered > 0 || countIn(m_culprits, m_tracked.nodes) > 0;
-            return coversAll || (isInvolved && beganWithin(kJointFailureWindow));
+            // The first suspicions of a network fault can concern any node.
+            const bool isOnset = beganNear(m_old) && isOnlyGossip() &&
+                                 kGossipSymptoms.hasAll(m_tracked.symptoms) &&
+                                 !m_tracked.symptoms.has(Fact::Reaped);
+            return coversAll || isOnset || (isInvolved && beganWithin(kJointFailureWindow));
         }
         const bool isSameNode = isAboutOneNode(m_match) && m_new.subject == m_old.subject;
         return coversAll && beganWithin(kMaxConvergenceTime) &&

@@ -88,8 +88,12 @@ VerdictInputs collectVerdictInputs(const EvaluationInputs& inputs, RowUpdate& up
             votes.previous = update.lastKnown->verdict();
         }
         const poller::ViewRow* newest = inputs.matrix.newestEntry(row);
-        votes.hasLeft = update.lastKnown->verdict() == Verdict::Left &&
-                        (!newest || newest->incarnation <= update.lastKnown->incarnation);
+        // The history has no incarnations, so the member lists decide about a restored member.
+        const bool isRestored = update.lastKnown->incarnation == 0;
+        const bool hasRejoined =
+            isRestored ? 2 * votes.tally.alive > votes.tally.total()
+                       : newest && newest->incarnation > update.lastKnown->incarnation;
+        votes.hasLeft = update.lastKnown->verdict() == Verdict::Left && !hasRejoined;
     }
     if (!name.empty() && name == inputs.self) {
         // This member is the running local node. Any leave recorded under its name belongs to an

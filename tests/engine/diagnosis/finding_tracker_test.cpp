@@ -268,6 +268,18 @@ TEST(FindingTracker, OneMemberViewDoesNotShowAnOutage) {
     EXPECT_EQ(scenario.status().headline.health, Health::Warning);
 }
 
+TEST(FindingTracker, NodeThatLeftBeforeARestartIsNotDead) {
+    const std::chrono::system_clock::time_point now(1000h);
+    test::AnalyzerFixture scenario;
+    scenario.feed(WallClockSynced{now});
+    scenario.feed(HistoryRestored{{{"c", test::addressForName("c"), Verdict::Left, now - 10s}}});
+    for (int round = 0; round < 3; ++round) {
+        scenario.wait(5s).feedNoResponse("c", poller::FetchError::Refused);
+        scenario.pollRound({"a", "b"}, [](test::ViewBuilder& view) { view.dead("c", 3); });
+        EXPECT_EQ(scenario.status().headline.health, Health::Healthy) << scenario.dump();
+    }
+}
+
 TEST(FindingTracker, EveryPossibleCauseHasAName) {
     for (const Rule& rule : allRules()) {
         EXPECT_EQ(rule.candidate.name.empty(), rule.candidate.requiresAny.isEmpty()) << rule.code;
