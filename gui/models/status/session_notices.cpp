@@ -56,6 +56,10 @@ bool SessionNotices::apply(const events::EventRecord& report) {
     } else if (const auto* fetched = eventAs<poller::FetchSucceeded>(report)) {
         m_failures.erase(fetched->view->address);
         m_failures.erase(base::Endpoint{});
+        // While other nodes respond, a finding reports a failed seed. A join still needs its seeds.
+        if (m_mode != events::AccessMode::Join) {
+            m_failures.clear();
+        }
         clearWarning();
     } else if (const auto* diagnosed = eventAs<events::EndpointDiagnosed>(report);
                diagnosed != nullptr && !diagnosed->finding->isHealthy()) {

@@ -83,6 +83,14 @@ private Q_SLOTS:
         status.apply(events.take());
         QCOMPARE(status.phase(), Phase::Observing);
         QVERIFY(status.notices().failure() == nullptr);
+        auto deadSeed = reason;
+        deadSeed.address.port = 1;
+        events::ConnectionState observing;
+        observing.mode = AccessMode::Observe;
+        events.add(observing).add(swimscope::events::EndpointDiagnosed{2, deadSeed});
+        addPollRound(events, {MemberViewBuilder("b").add("a")});
+        status.apply(events.take());
+        QVERIFY2(status.notices().failure() == nullptr, "another node responds");
         addPollRound(events.after(500),
                      {MemberViewBuilder("a").add("a"), MemberViewBuilder("b").add("a")});
         status.apply(events.take());
