@@ -223,7 +223,10 @@ struct InputVisitor {
             // now.
             const bool wasAlive = member.verdict == Verdict::Alive;
             saved.since = wasAlive ? now : store.toPastInstant(member.since, now);
-            saved.isStartTimeEstimated = wasAlive || member.isStartTimeEstimated;
+            // The history does not show whether a node left gracefully or failed before its
+            // removal.
+            saved.isStartTimeEstimated =
+                wasAlive || member.verdict == Verdict::Left || member.isStartTimeEstimated;
             store.tracker.restore(
                 {wire::Identity::create(member.name, member.address, member.meta, {}),
                  std::move(saved)});

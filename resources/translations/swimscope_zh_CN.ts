@@ -5258,10 +5258,6 @@
             <translation>{0} 与其他节点之间的探测失败</translation>
         </message>
         <message>
-            <source>Node marked down by some peers: {0}</source>
-            <translation>节点被部分节点标记为宕机：{0}</translation>
-        </message>
-        <message>
             <source>Node suspected: {0}</source>
             <translation>节点被怀疑：{0}</translation>
         </message>
@@ -6706,6 +6702,10 @@
         <message>
             <source>No longer disputed: {2} of {3} nodes report {0} as {1}</source>
             <translation>不再有争议：{3} 个节点中有 {2} 个报告 {0} 为{1}</translation>
+        </message>
+        <message>
+            <source>Node marked down by peers: {0}</source>
+            <translation>节点被其他节点标记为失效：{0}</translation>
         </message>
     </context>
     <context>

@@ -289,6 +289,11 @@ bool FindingTracker::canLead(const Context& context, const TrackedFinding& track
     if (isChange(CauseCode::Isolated, CauseCode::Flapping)) {
         return absence >= kPollRoundTime;
     }
+    // A node that returns is cut off until its peers reconnect, which Serf tries every 30 seconds.
+    if (isChange(CauseCode::Dead, CauseCode::Isolated) ||
+        isChange(CauseCode::Hung, CauseCode::Isolated)) {
+        return absence >= kSeparationEcho;
+    }
     if (current.until || isUnexplained(current) || isClusterWide(next) ||
         std::ranges::any_of(matches, hasCurrentCause)) {
         return true;

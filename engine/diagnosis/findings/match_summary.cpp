@@ -46,8 +46,9 @@ bool isSignOfInstability(const Match& match, const NodeConditions& conditions) {
 const Match* findLeadingMatch(const std::vector<const Match*>& matches) {
     const auto rank = [](const Match* match) {
         const Finding& finding = match->finding;
-        // A failed poll alone is the least informative symptom.
-        return std::tuple(match->isTentative, isSymptom(finding.cause) && !isClusterWide(finding),
+        // A count of nodes and a failed poll are the least informative matches.
+        return std::tuple(match->isTentative, finding.cause == CauseCode::TooFewNodes,
+                          isSymptom(finding.cause) && !isClusterWide(finding),
                           -static_cast<int>(finding.severity),
                           finding.cause == CauseCode::Unreachable, finding.cause,
                           std::string_view(finding.subject));

@@ -181,11 +181,12 @@ private:
                                    !m_match.symptoms.hasAny(kGossipSymptoms);
             return isRemnant ? Relation::SideEffect : Relation::None;
         }
-        if (isUnexplained(m_old)
-                ? sharesCulprit()
-                : areAllIn(m_culprits, m_tracked.culprits) &&
-                      (isImpact || isExplained() || m_oldRule.explains.has(Fact::FetchFailed) ||
-                       beganWithin(kGroupingWindow))) {
+        const bool fitsCause = isImpact || m_oldRule.explains.has(Fact::FetchFailed) ||
+                               beganWithin(kGroupingWindow) ||
+                               (haveCommonSymptoms() &&
+                                (m_oldRule.explains | kGossipSymptoms).hasAll(m_match.symptoms));
+        if (isUnexplained(m_old) ? sharesCulprit()
+                                 : fitsCause && areAllIn(m_culprits, m_tracked.culprits)) {
             return Relation::SameNodes;
         }
         const bool isAffected = areAllIn(m_culprits, m_tracked.nodes);

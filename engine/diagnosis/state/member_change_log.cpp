@@ -66,7 +66,8 @@ void MemberChangeLog::addChanges(base::Instant at, const MemberStatus& before,
             phrase("Inconsistent views: {2} of {3} nodes report {0} as {1}", now.name(),
                    formatVerdict(now.verdict()), now.agreeingObserverCount(), now.observerCount()));
     } else if (before.nodeVerdict().disputed && !now.nodeVerdict().disputed &&
-               before.verdict() == now.verdict()) {
+               before.verdict() == now.verdict() &&
+               2 * now.agreeingObserverCount() > now.observerCount()) {
         add(Change::Kind::Returned, Severity::Info, at, now.name(),
             phrase("No longer disputed: {2} of {3} nodes report {0} as {1}", now.name(),
                    formatVerdict(now.verdict()), now.agreeingObserverCount(), now.observerCount()));

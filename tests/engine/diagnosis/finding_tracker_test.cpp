@@ -167,6 +167,17 @@ TEST_P(Account, RelapseReopensTheFindingButAnotherFaultDoesNot) {
     EXPECT_TRUE(isNear(account()[1].since, frozen));
 }
 
+TEST_P(Account, ReturnOfAReapedNodeIsRecoveryUntilItRejoins) {
+    start(6);
+    inject(sim::Pause{4}, 30s);
+    inject(sim::Partition{{{4}}}, 60s);
+    inject(sim::Resume{4}, 45s);
+    EXPECT_EQ(status().headline.health, Health::Converging);
+    run(60s);
+    ASSERT_EQ(account().size(), 1u);
+    EXPECT_EQ(account()[0].cause, CauseCode::Isolated);
+}
+
 TEST_P(Account, CrashDuringAPartitionIsItsOwnFinding) {
     start(8);
     inject(sim::Partition{{{6, 7, 8}}}, 50s);
@@ -257,6 +268,7 @@ INSTANTIATE_TEST_SUITE_P(Seeds, Account, testing::Values(1, 2, 3));
 
 TEST(FindingTracker, OneMemberViewDoesNotShowAnOutage) {
     test::AnalyzerFixture scenario;
+    scenario.feed(NodeCountExpected{3});
     for (int round = 0; round < 4; ++round) {
         scenario.wait(5s).feedNoResponse("b", poller::FetchError::TimedOut);
         scenario.feedNoResponse("c", poller::FetchError::TimedOut);

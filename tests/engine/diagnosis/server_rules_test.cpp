@@ -189,6 +189,19 @@ TEST(ServerRules, QuorumIsUncertainIfServersLeftBeforeMonitoring) {
     EXPECT_EQ(scenario.find(CauseCode::ServerLost)->severity, Severity::Critical);
 }
 
+TEST(ServerRules, RemovedServerIsOneLostServerAfterARestart) {
+    test::AnalyzerFixture before;
+    ConsulPool pool = makeConsulServers(3);
+    pollConsul(before, {pool});
+    pool.depart("s3", pool.left);
+    pollConsul(before, {pool});
+    before.status();
+    test::AnalyzerFixture after;
+    after.feed(HistoryRestored{before.analyzer().saveHistory().members}).feed(NodeCountExpected{3});
+    pollConsul(after.pollRound({}), {pool});
+    EXPECT_EQ(after.status().headline.text.english(), "Consul server lost in dc1: s3");
+}
+
 TEST(ServerRules, NamesGroupWithMajority) {
     test::AnalyzerFixture scenario;
     ConsulPool majority = makeConsulServers(3);

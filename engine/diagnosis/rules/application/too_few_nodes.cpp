@@ -14,10 +14,12 @@ void reportTooFewNodes(const RuleContext& context, Reporter& out) {
     std::vector<std::string> dead;
     for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
         const MemberStatus& status = snapshot.status(member);
-        if (status.isSwimscopeNode() || status.verdict() == Verdict::Left) {
+        // A server that has left has a finding of its own.
+        const bool hasLeft = status.verdict() == Verdict::Left;
+        if (status.isSwimscopeNode() || (hasLeft && !status.role()->isServer())) {
             continue;
         }
-        if (status.verdict() == Verdict::Dead) {
+        if (hasLeft || status.verdict() == Verdict::Dead) {
             dead.emplace_back(status.name());
         } else {
             ++alive;

@@ -57,7 +57,7 @@ void describeSymptom(const Symptom& symptom, bool isRunning, FindingBuilder& fin
             if (symptom.kind == Fact::LinkDown) {
                 finding.text(phrase("Probes between {0} and its peers fail", name));
             } else if (symptom.kind == Fact::ReportedDead) {
-                finding.text(phrase("Node marked down by some peers: {0}", name));
+                finding.text(phrase("Node marked down by peers: {0}", name));
             } else {
                 finding.text(phrase("Node suspected: {0}", name));
             }
