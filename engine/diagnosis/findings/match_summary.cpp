@@ -127,7 +127,9 @@ bool isTroubleWidespread(const std::vector<Match>& matches, const NodeConditions
             measuredNodes.insert(culprits.begin(), culprits.end());
         }
     }
-    return causes.size() > 1 && measuredNodes.size() > kMaxSeparateSymptoms &&
+    // Stalls are detected by chance, so they would not form one group by their start times.
+    return (causes.size() > 1 || causes.contains(CauseCode::Stalls)) &&
+           measuredNodes.size() > kMaxSeparateSymptoms &&
            nodes.size() >= std::min(conditions.nodeCount() / 3, kWidespreadNodeCount);
 }
 

@@ -16,6 +16,13 @@ std::string_view classifyTiming(base::Duration probeTimeout) {
     return probeTimeout < kMaxLanProbeTimeout ? "LAN" : "WAN";
 }
 
+/// Returns true if the node is overloaded or stalls, which also delays its nacks.
+bool hasRecentDelays(const PathRecord& path, base::Instant now) {
+    const base::Instant recently = now - kStallWindow;
+    return path.lateAt > recently ||
+           (!path.stalls.empty() && path.stalls.back().endedAt > recently);
+}
+
 /// Returns true if the node belongs to `pool` and its measurements reflect its settings.
 bool hasComparableTiming(const RuleContext& context, const Pool& pool, const std::string& name) {
     const auto member = context.snapshot.matrix().findMember(name);
@@ -23,11 +30,8 @@ bool hasComparableTiming(const RuleContext& context, const Pool& pool, const std
     const MemberStatus* status = member && std::ranges::any_of(pool.responders, listsNode)
                                      ? &context.snapshot.status(*member)
                                      : nullptr;
-    // A node that is overloaded or stalls sends its nacks late.
     const PathRecord* path = context.store.paths.find(name);
-    const base::Instant recently = context.snapshot.now() - kStallWindow;
-    if (path && (path->lateAt > recently ||
-                 (!path->stalls.empty() && path->stalls.back().endedAt > recently))) {
+    if (path && hasRecentDelays(*path, context.snapshot.now())) {
         return false;
     }
     return status && status->verdict() == Verdict::Alive && !status->isSwimscopeNode() &&
@@ -90,6 +94,13 @@ void reportProbeRates(const RuleContext& context, const Pool& pool, Reporter& ou
 }
 
 void reportTimingSettings(const RuleContext& context, Reporter& out) {
+    // If many nodes are delayed, the others probably have delays that no ping has shown yet.
+    const auto delayed = std::ranges::count_if(context.store.paths.all(), [&](const auto& entry) {
+        return hasRecentDelays(entry.second, context.snapshot.now());
+    });
+    if (static_cast<std::size_t>(delayed) > kMaxSeparateSymptoms) {
+        return;
+    }
     // Pools have their own timing, as Consul's LAN and WAN pools do.
     for (const Pool& pool : context.evidence.pools) {
         const std::size_t earlier = out.findings().size();
