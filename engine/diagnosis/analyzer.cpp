@@ -95,7 +95,9 @@ void Analyzer::Impl::updateFindings(const ClusterSnapshot& snapshot, const Parti
             finding.isStartTimeEstimated ||
             (finding.since >= coverageGap.from && finding.since <= coveredFrom);
         // The remaining member views of the first round may lead to another conclusion.
-        match.isTentative = match.isTentative || !hasBaseline;
+        match.isTentative =
+            match.isTentative ||
+            (!hasBaseline && now < store.firstResponseAt.value_or(now) + kCheckDuration);
     }
     using Visibility = FindingTracker::Visibility;
     Visibility visibility = Visibility::Partial;

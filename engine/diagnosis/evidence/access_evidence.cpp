@@ -37,8 +37,11 @@ void addOutageFacts(const Observations& observed, Evidence& evidence) {
         const bool isNewFailure = reach.failedSince() > paths.lastResponseAt;
         unreachable += reach.isFetchFailing() ? 1 : 0;
         newlyFailing += isNewFailure ? 1 : 0;
-        newlySilent +=
-            isNewFailure || reach.lostSince() > paths.lastResponseAt + kLostPingDelay ? 1 : 0;
+        // Behind a port forward, most nodes never respond, which is no loss of contact.
+        if (reach.lastResponseTime() &&
+            (isNewFailure || reach.lostSince() > paths.lastResponseAt + kLostPingDelay)) {
+            ++newlySilent;
+        }
         hasNoNetwork = hasNoNetwork || isBlockedBy(reach, poller::FetchError::NoNetwork) ||
                        isBlockedBy(reach, poller::FetchError::AddressUnavailable);
     }
