@@ -1182,22 +1182,6 @@
             <translation>已于 {0} 过期</translation>
         </message>
         <message>
-            <source>Missed joins and leaves: {0} (member clock is {1} behind {2})</source>
-            <translation>遗漏加入和离开事件：{0}（成员时钟比 {2} 落后 {1}）</translation>
-        </message>
-        <message>
-            <source>Missed user events: {0} (event clock is {1} behind {2})</source>
-            <translation>遗漏用户事件：{0}（事件时钟比 {2} 落后 {1}）</translation>
-        </message>
-        <message>
-            <source>Missed queries: {0} (query clock is {1} behind {2})</source>
-            <translation>遗漏查询：{0}（查询时钟比 {2} 落后 {1}）</translation>
-        </message>
-        <message>
-            <source>The agent&apos;s Lamport clock is at {0} and was behind in the last two polls</source>
-            <translation>该 agent 的 Lamport 时钟为 {0}，在最近两次轮询中均落后</translation>
-        </message>
-        <message>
             <source>Check that {0} is receiving gossip. Without gossip, the agent is updated only by occasional push/pull syncs.</source>
             <translation>请检查 {0} 能否收到 Gossip。没有 Gossip 时，该 agent 只能靠偶尔的推拉同步更新。</translation>
         </message>
@@ -6706,6 +6690,30 @@
         <message>
             <source>Node marked down by peers: {0}</source>
             <translation>节点被其他节点标记为失效：{0}</translation>
+        </message>
+        <message>
+            <source>Missed joins and leaves: {0}</source>
+            <translation>遗漏了加入和离开：{0}</translation>
+        </message>
+        <message>
+            <source>Missed user events: {0}</source>
+            <translation>遗漏了用户事件：{0}</translation>
+        </message>
+        <message>
+            <source>Missed queries: {0}</source>
+            <translation>遗漏了查询：{0}</translation>
+        </message>
+        <message>
+            <source>The member clock of {0} is {1} behind {2}</source>
+            <translation>{0} 的成员时钟比 {2} 落后 {1}</translation>
+        </message>
+        <message>
+            <source>The event clock of {0} is {1} behind {2}</source>
+            <translation>{0} 的事件时钟比 {2} 落后 {1}</translation>
+        </message>
+        <message>
+            <source>The query clock of {0} is {1} behind {2}</source>
+            <translation>{0} 的查询时钟比 {2} 落后 {1}</translation>
         </message>
     </context>
     <context>

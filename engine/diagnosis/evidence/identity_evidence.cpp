@@ -174,7 +174,10 @@ void addReachabilityFacts(const ClusterSnapshot& snapshot,
         }
     } else if (!verified.empty()) {
         const base::Cidr* network = findHostLocalNetwork(address.ip);
-        const auto isInNetwork = [network](const auto& ip) { return network->contains(ip); };
+        // A responding neighbor shows that the network is routed, and so not local to one host.
+        const auto isInNetwork = [&](const auto& ip) {
+            return network->contains(ip) || base::Cidr{address.ip, 24}.contains(ip);
+        };
         // Any other address of this host qualifies only if the node is known to be running.
         node.facts.add(
             Fact::AddressHostLocal,

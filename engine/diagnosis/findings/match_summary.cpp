@@ -12,6 +12,8 @@ namespace swimscope::diagnosis {
 namespace {
 
 constexpr std::string_view kClusterWideSubject = "whole cluster";
+/// More nodes than one faulty node can keep suspected at one probe per second.
+constexpr std::size_t kMassSuspicionCount = 60;
 
 /// Sets the title and advice of several nodes with the same condition as that of `lead`.
 void describeNodeGroup(const Finding& lead, const std::vector<std::string>& nodes,
@@ -126,6 +128,10 @@ bool isTroubleWidespread(const std::vector<Match>& matches, const NodeConditions
         if (match.symptoms.has(Fact::LateAcks) || match.finding.cause == CauseCode::Hung) {
             measuredNodes.insert(culprits.begin(), culprits.end());
         }
+    }
+    // The ping budget covers only a few nodes of a large cluster, so one sample must suffice.
+    if (!measuredNodes.empty() && nodes.size() >= kMassSuspicionCount) {
+        return true;
     }
     // Stalls are detected by chance, so they would not form one group by their start times.
     return (causes.size() > 1 || causes.contains(CauseCode::Stalls)) &&

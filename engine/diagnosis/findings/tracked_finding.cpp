@@ -249,7 +249,7 @@ private:
             !m_oldRule.explains.hasAll(m_match.symptoms)) {
             return false;
         }
-        if (m_newRule.kind == RuleKind::Cause && areAllIn(m_culprits, m_tracked.culprits) &&
+        if (areAllIn(m_culprits, m_tracked.culprits) &&
             m_oldRule.explains.hasAll(m_newRule.explains)) {
             return true;
         }

@@ -266,6 +266,21 @@ TEST_P(Account, ClusterThatStoppedDuringARestartIsCritical) {
 
 INSTANTIATE_TEST_SUITE_P(Seeds, Account, testing::Values(1, 2, 3));
 
+using LargeAccount = Account;
+
+TEST_P(LargeAccount, ClusterWideStallIsOneFinding) {
+    constexpr sim::HostId kNodes = 200;
+    start(kNodes, [](auto&, session::LiveSettings& settings) { settings.allowAnySubnet = true; });
+    for (sim::HostId node = 1; node <= kNodes; ++node) {
+        inject(sim::Stall{node, 4s, 6s}, node % (kNodes / 10) == 0 ? 1s : 0s);
+    }
+    run(40s);
+    ASSERT_EQ(status().findings.size(), 1u);
+    EXPECT_TRUE(status().headline.text.english().starts_with("Cluster unstable"));
+}
+
+INSTANTIATE_TEST_SUITE_P(Seeds, LargeAccount, testing::Values(1));
+
 TEST(FindingTracker, OneMemberViewDoesNotShowAnOutage) {
     test::AnalyzerFixture scenario;
     scenario.feed(NodeCountExpected{3});

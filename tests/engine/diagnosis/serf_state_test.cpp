@@ -32,8 +32,8 @@ TEST(SerfState, ReportsLaggingClock) {
     pollWithUserState(scenario, memberNames("s", 3), 4, [](const std::string& observer) {
         return makeSerfState(observer == "s-02" ? 40 : 100);
     });
-    EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
-              "Missed user events: s-02 (event clock is 60 behind s-01)");
+    EXPECT_EQ(scenario.text(CauseCode::StateDiverged), "Missed user events: s-02");
+    EXPECT_TRUE(test::evidenceContains(&scenario.findings().at(0), "s-02 is 60 behind s-01"));
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 

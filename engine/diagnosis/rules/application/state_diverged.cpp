@@ -8,11 +8,19 @@ namespace swimscope::diagnosis {
 
 namespace {
 
+/// All agents and clocks form one finding, because an agent that misses gossip misses every kind,
+/// and passes the gap on to the agents that join through it.
 void reportLaggingClocks(const RuleContext& context, Reporter& out) {
-    constexpr base::Template<3> kTitles[] = {
-        base::Template<3>("Missed joins and leaves: {0} (member clock is {1} behind {2})"),
-        base::Template<3>("Missed user events: {0} (event clock is {1} behind {2})"),
-        base::Template<3>("Missed queries: {0} (query clock is {1} behind {2})")};
+    constexpr base::Template<1> kTitles[] = {base::Template<1>("Missed joins and leaves: {0}"),
+                                             base::Template<1>("Missed user events: {0}"),
+                                             base::Template<1>("Missed queries: {0}")};
+    constexpr base::Template<3> kLags[] = {
+        base::Template<3>("The member clock of {0} is {1} behind {2}"),
+        base::Template<3>("The event clock of {0} is {1} behind {2}"),
+        base::Template<3>("The query clock of {0} is {1} behind {2}")};
+    std::vector<std::string> agents;
+    std::vector<Phrase> evidence;
+    std::size_t firstClock = std::size(kTitles);
     const ClusterSnapshot& snapshot = context.snapshot;
     const SerfStatusTracker& serf = context.store.appStates.serf();
     for (const auto& [name, agent] : serf.agents()) {
@@ -28,18 +36,26 @@ void reportLaggingClocks(const RuleContext& context, Reporter& out) {
             if (out.awaitPoll(snapshot, name, agent.polledAt,
                               lag->since + snapshot.gossipPropagationTime()) &&
                 isPeerCurrent) {
-                out.add(name + "|" + std::to_string(i))
-                    .culprit(name)
-                    .text(phrase(kTitles[i], name, lag->target - agent.clocks[i], lag->peer))
-                    .evidence(phrase(
-                        "The agent's Lamport clock is at {0} and was behind in the last two polls",
-                        agent.clocks[i]))
-                    .advice(
-                        phrase("Check that {0} is receiving gossip. Without gossip, the agent is "
-                               "updated only by occasional push/pull syncs.",
-                               name));
+                if (agents.empty() || agents.back() != name) {
+                    agents.push_back(name);
+                }
+                evidence.push_back(
+                    phrase(kLags[i], name, lag->target - agent.clocks[i], lag->peer));
+                firstClock = std::min(firstClock, i);
             }
         }
+    }
+    if (agents.empty()) {
+        return;
+    }
+    FindingBuilder& finding = out.add("clocks");
+    finding.text(phrase(kTitles[firstClock], formatList(agents)))
+        .evidence(evidence)
+        .advice(phrase("Check that {0} is receiving gossip. Without gossip, the agent is "
+                       "updated only by occasional push/pull syncs.",
+                       agents.front()));
+    for (const std::string& name : agents) {
+        finding.culprit(name);
     }
 }
 

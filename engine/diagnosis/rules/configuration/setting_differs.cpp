@@ -52,7 +52,7 @@ void reportProbeTimeouts(const RuleContext& context, const Pool& pool, Reporter&
             continue;
         }
         for (const std::string& name : names) {
-            out.add("timing|" + name)
+            out.add(name)
                 .text(phrase("Timing mismatch: {0} uses {1} timing, most nodes use {2}", name,
                              profile, majority->first))
                 .evidence(phrase("Probe timeout of {0}: {1}", name,
@@ -81,7 +81,7 @@ void reportProbeRates(const RuleContext& context, const Pool& pool, Reporter& ou
         // A node without peers sends no probes, regardless of its settings.
         if (median <= kMaxProbeRate && expected >= kMinExpectedProbes && count.probes >= 1 &&
             count.probes < kLowProbeRateRatio * expected) {
-            out.add("rate|" + std::string(name))
+            out.add(name)
                 .text(phrase("Low probe rate: {0}", name))
                 .evidence(phrase("Probes in {0}: {1} (cluster median: {2})",
                                  formatDuration(count.period), std::lround(count.probes),
@@ -105,8 +105,10 @@ void reportTimingSettings(const RuleContext& context, Reporter& out) {
     for (const Pool& pool : context.evidence.pools) {
         const std::size_t earlier = out.findings().size();
         reportProbeTimeouts(context, pool, out);
-        // A different preset also has a different probe interval.
-        if (out.findings().size() == earlier) {
+        // A different preset changes the probe rate too, and so does a partition, because failed
+        // probes raise the health score.
+        if (out.findings().size() == earlier &&
+            !context.evidence.cluster.hasAny({Fact::GroupsCutOff, Fact::GroupsDisjoint})) {
             reportProbeRates(context, pool, out);
         }
     }

@@ -22,9 +22,13 @@ void reportCrashLoops(const RuleContext& context, Reporter& out) {
             continue;
         }
         const std::string address = endpoint.toString();
+        // The latest name has no successor yet, and the exits of the earliest were not observed.
+        std::vector<const NodeEvidence*> users = context.evidence.nodesWith({});
+        const base::Endpoint shared = endpoint;
+        std::erase_if(users, [&](const auto* node) { return node->status.address() != shared; });
         out.add(address)
             .culprit(first.successor)
-            .nodes(listNames(nodes))
+            .nodes(listNames(users))
             .text(phrase("Crash loop: process at {0} (new name on each restart)", address))
             .advice(phrase("Check the logs of the process at {0}, and set a stable node name.",
                            address));

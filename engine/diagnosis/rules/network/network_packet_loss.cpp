@@ -25,7 +25,7 @@ Rule makeNetworkPacketLossRule() {
         .code = "network-packet-loss",
         .severity = Severity::Warning,
         .kind = RuleKind::IndependentCause,
-        .explains = {ReportedDead, ReportedSuspect, FetchFailed, NoAck, PingLoss, LinkDown,
+        .explains = {ReportedDead, ReportedSuspect, Missing, FetchFailed, NoAck, PingLoss, LinkDown,
                      RepeatedRefutes},
         .cluster = {.requiresAll = {AllPathsLossy, PeerPathsLossy}, .report = reportNetworkLoss},
         .candidate = {.name = phrase("packet loss throughout the network"),
