@@ -131,6 +131,7 @@ Json scoreJson(const DiagnosisScore& score) {
             {"noisy", score.fractionOfIncidents(score.withFalseFindings)},
             {"harmfulAdvice", score.harmfulAdvice},
             {"missed", score.missed},
+            {"contradictsVerdicts", score.contradictsVerdicts},
             {"verdictAccuracy", score.verdictAccuracy()},
             {"affectedNodeAccuracy", score.affectedNodeAccuracy()}};
 }

@@ -26,7 +26,7 @@ FIXED = 5
 RANDOM = 3
 # Measured shares of the incidents of all modes together, rounded up.
 FAILURE_RATES = {"not ranked first": 0.06, "wrong cause": 0.05, "reported as healthy": 0.03,
-                 "wrong account": 0.07}
+                 "wrong account": 0.05}
 # Probability that one of these checks fails although its rate is unchanged.
 SIGNIFICANCE = 0.0003
 FOLDER = "tests/studies"
@@ -104,8 +104,9 @@ def random_problems(program):
         result = study(program, "--mode", mode, "--seed", seed + index * RANDOM,
                        "--per-cause", RANDOM)
         scores += result["byCause"].values()
-        if result["harmfulAdvice"] > 0:
-            yield f"harmful advice in one of these; add it to {FOLDER}/diagnosis_incidents.txt:"
+        if result["harmfulAdvice"] > 0 or result["contradictsVerdicts"] > 0:
+            yield "harmful advice, or a healthy status beside a failing node, in one of these;"
+            yield f"add it to {FOLDER}/diagnosis_incidents.txt:"
             yield from result["criticalFailures"]
 
     def count(share):

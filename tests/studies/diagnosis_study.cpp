@@ -126,6 +126,7 @@ void DiagnosisScore::add(const IncidentResult& result) {
     withFalseFindings += result.falseFindings > 0 ? 1 : 0;
     harmfulAdvice += result.harmfulAdvice;
     missed += result.missed ? 1 : 0;
+    contradictsVerdicts += result.contradictsVerdicts ? 1 : 0;
     singleFaults += result.hasCorrectAccount.has_value() ? 1 : 0;
     correctAccounts += result.hasCorrectAccount == true ? 1 : 0;
     seconds += result.seconds;

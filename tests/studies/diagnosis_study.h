@@ -32,6 +32,7 @@ struct DiagnosisScore {
     std::size_t withFalseFindings = 0;
     std::size_t harmfulAdvice = 0;
     std::size_t missed = 0;
+    std::size_t contradictsVerdicts = 0;
     /// See IncidentResult::hasCorrectAccount.
     std::size_t singleFaults = 0;
     std::size_t correctAccounts = 0;

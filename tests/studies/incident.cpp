@@ -474,8 +474,9 @@ void IncidentRunner::checkStatus(const diagnosis::ClusterStatus& status) {
         }
         const bool isFailing = member.verdict() == Verdict::Suspect ||
                                member.verdict() == Verdict::Dead || member.nodeVerdict().disputed;
-        if (isFailing && status.headline.isHealthy() && !std::exchange(m_result.missed, true)) {
-            logLine("MISSED:     healthy, but " + std::string(member.name()) + " is " +
+        if (isFailing && status.headline.isHealthy() &&
+            !std::exchange(m_result.contradictsVerdicts, true)) {
+            logLine("STATUS:     healthy, but " + std::string(member.name()) + " is " +
                     formatVerdict(member));
         }
         const bool hasSymptom = isFailing || member.history()->currentAbsence ||
@@ -530,7 +531,7 @@ void IncidentRunner::scoreAccount() {
     if (m_account.size() != 1) {
         error = std::to_string(m_account.size()) + " findings";
     } else if (const base::Instant start = m_account.begin()->second.since;
-               start < m_env.conditions().front().from - tolerance ||
+               start < std::min(m_env.conditions().front().from, *m_firstSymptom) - tolerance ||
                start > *m_firstSymptom + tolerance) {
         error = "wrong start, the first symptom was at" + formatTimestamp(*m_firstSymptom);
     }

@@ -56,9 +56,10 @@ struct IncidentResult {
     /// For a single fault, true if exactly one finding reported it, across a restart
     /// or an outage of the observer, with a start within one poll interval of the first symptom.
     std::optional<bool> hasCorrectAccount;
-    /// True if the status was healthy during the incident, or at any time while a node was suspect,
-    /// dead or disputed.
+    /// True if the status was healthy during the incident.
     bool missed = false;
+    /// True if the status was healthy at any time while a node was suspect, dead or disputed.
+    bool contradictsVerdicts = false;
     /// Number of distinct false findings above info severity.
     std::size_t falseFindings = 0;
     /// Number of findings with harmful advice; see IncidentOracle::isAdviceHarmful().
@@ -74,7 +75,7 @@ struct IncidentResult {
     /// The wrong finding that was ranked first for the longest time.
     std::string rankedFirstInstead;
 
-    bool isCriticalFailure() const { return harmfulAdvice > 0 || missed; }
+    bool isCriticalFailure() const { return harmfulAdvice > 0 || missed || contradictsVerdicts; }
     /// Returns true if the diagnosis made any error that needs investigation.
     bool failed() const {
         return falseFindings > 0 || !wrongCause.empty() || isCriticalFailure() ||
