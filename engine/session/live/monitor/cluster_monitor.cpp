@@ -185,9 +185,12 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
             return;
         }
         m_lastDiagnosis = {checked->id, diagnosis::diagnoseEndpoint(*checked->result)};
-        return checked->id >= kInternalIds && m_config.settings.mode == AccessMode::Join
-                   ? void(output.inputs.emplace_back(*m_lastDiagnosis.finding))
-                   : m_outbox.report(m_lastDiagnosis);
+        if (checked->id >= kInternalIds && m_config.settings.mode == AccessMode::Join) {
+            output.inputs.emplace_back(*m_lastDiagnosis.finding);
+        } else if (checked->id < kInternalIds || m_seedChecker.isOutage()) {
+            m_outbox.report(m_lastDiagnosis);
+        }
+        return;
     }
     const auto* gossip = std::get_if<poller::GossipReceived>(&event);
     const bool isUserMessage = gossip && gossip->kind == poller::GossipKind::User;
@@ -208,7 +211,7 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
         }
     }
     if (m_config.settings.autoStart && (fetched || !hasLocalNode())) {
-        m_seedChecker.handleEvent(event);
+        m_seedChecker.handleEvent(event, m_hasView && !status().connectionLostSince);
     }
     if (fetched) {
         handleView(now, fetched->view);

@@ -315,6 +315,23 @@ TEST(SimulatedSession, RetriesADeadSeedAndReportsItOnce) {
     EXPECT_TRUE(laptop.hasReported("Joined through"));
 }
 
+TEST(SimulatedSession, DiagnosesSeedsOnlyIfNoNodeResponds) {
+    Laptop laptop;
+    laptop.settings.mode = AccessMode::Observe;
+    laptop.settings.seeds.emplace_back("10.8.0.1");
+    laptop.start();
+    laptop.cluster.runFor(30s);
+    ASSERT_TRUE(laptop.cluster.apply(sim::Kill{1}));
+    laptop.cluster.runFor(60s);
+    EXPECT_EQ(laptop.all<events::StatusUpdated>().back().status->findings.size(), 2u);
+    EXPECT_TRUE(laptop.all<events::EndpointDiagnosed>().empty());
+    for (const sim::Kill& kill : {sim::Kill{2}, sim::Kill{3}, sim::Kill{4}}) {
+        ASSERT_TRUE(laptop.cluster.apply(kill));
+    }
+    laptop.cluster.runFor(90s);
+    EXPECT_EQ(laptop.all<events::EndpointDiagnosed>().size(), 2u);
+}
+
 TEST(SimulatedSession, SuppressesSeedDiagnosisOncePeerHasJoined) {
     Laptop laptop;
     laptop.settings.seeds = {"10.8.0.1"};

@@ -184,19 +184,6 @@ TEST(ObserveSession, RejectsInvalidSetting) {
     EXPECT_NE(refused.error.find("klingon"), std::string::npos);
 }
 
-TEST(ObserveSession, DiagnosesUnresponsiveSeedAmongLiveOnes) {
-    TwoNodes two;
-    SessionHarness stopped(memberSettings("gone"));
-    const std::string closedAddress = addressOf(stopped);
-    stopped.end();
-    LiveSettings settings = observerSettings(addressOf(two.a));
-    settings.seeds.push_back(closedAddress);
-    SessionHarness observing(settings);
-    const auto* event = observing.awaitEvent<events::EndpointDiagnosed>();
-    ASSERT_TRUE(event);
-    EXPECT_EQ(event->finding->address.toString(), closedAddress);
-}
-
 TEST(ObserveSession, PollsAndPingsOverIpv6) {
     LiveSettings six = memberSettings("six");
     six.bind = "[::1]:0";
