@@ -7,7 +7,6 @@
 #include "engine/cli/commands/subcommands.h"
 #include "engine/cli/output/event_json.h"
 #include "engine/cli/output/event_text.h"
-#include "engine/cli/output/poll_text.h"
 #include "engine/session/settings.h"
 
 namespace swimscope::cli {
@@ -191,10 +190,7 @@ void PollCommand::reportSkippedNodes(std::size_t count) {
 
 void PollCommand::onDiagnosis(const events::EndpointDiagnosed& diagnosed) {
     m_progress.finish();
-    writeText(m_stdio.errors, diagnosisText(*diagnosed.finding));
-    if (diagnosed.finding->cause) {
-        m_printer.markExplained(*diagnosed.finding->cause);
-    }
+    writeText(m_stdio.errors, m_printer.reportDiagnosis(*diagnosed.finding));
     finishIfUnreachable();
 }
 

@@ -118,6 +118,16 @@ bool PollPrinter::isRepeatedResult(const poller::PollerEvent& event) const {
     return failure && known != m_results.failures.end() && known->second.error == failure->error;
 }
 
+std::string PollPrinter::reportDiagnosis(const diagnosis::EndpointDiagnosis& result) {
+    if (m_options.subcommand == PollSubcommand::Status && m_results.hasResponded) {
+        return {};
+    }
+    if (result.cause) {
+        m_explainedCauses.insert(*result.cause);
+    }
+    return diagnosisText(result);
+}
+
 std::string PollPrinter::finishRound() {
     m_complete = isResultComplete();
     std::string text;

@@ -26,9 +26,10 @@ public:
     /// Returns the final output: a report if there was none, and the traffic totals where
     /// applicable.
     std::string finish();
-    /// Records that a diagnosis with this cause has been printed. If no node is known, a text
-    /// report omits the finding with the same cause, which would repeat the diagnosis.
-    void markExplained(diagnosis::CauseCode cause) { m_explainedCauses.insert(cause); }
+    /// Returns the text of a seed's diagnosis. For `status`, the text is empty once a node has
+    /// responded, because findings then report the failure. If no node is known, a text report
+    /// omits the finding with the same cause, which would repeat the diagnosis.
+    std::string reportDiagnosis(const diagnosis::EndpointDiagnosis& result);
 
     const PollResults& results() const { return m_results; }
     bool hasReported() const { return m_hasReported; }

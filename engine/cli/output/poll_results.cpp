@@ -11,6 +11,7 @@ void PollResults::add(const events::SessionEvent& event) {
     } else if (const auto* metrics = std::get_if<events::PollerMetrics>(&event)) {
         traffic = *metrics;
     } else if (const auto* fetched = std::get_if<poller::FetchSucceeded>(polled)) {
+        hasResponded = true;
         views[fetched->view->address] = fetched->view;
         failures.erase(fetched->view->address);
         diagnosed.erase(fetched->view->address);

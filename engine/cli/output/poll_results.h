@@ -16,6 +16,8 @@ struct PollResults {
     /// Responses and failures since the last report, by polled address.
     std::map<base::Endpoint, poller::MemberViewRef> views;
     std::map<base::Endpoint, poller::FetchFailed> failures;
+    /// True if a node has responded at any time during the run.
+    bool hasResponded = false;
     /// Addresses that an endpoint check has diagnosed.
     std::set<base::Endpoint> diagnosed;
     LinkMap links;

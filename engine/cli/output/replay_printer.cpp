@@ -5,7 +5,6 @@
 #include "engine/cli/output/event_json.h"
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/json_line.h"
-#include "engine/cli/output/poll_text.h"
 #include "engine/recording/local_time.h"
 
 namespace swimscope::cli {
@@ -67,7 +66,7 @@ std::string ReplayPrinter::formatEvent(const events::EventRecord& record) {
             text += m_session->finishRound();
         }
     } else if (const auto* diagnosed = std::get_if<events::EndpointDiagnosed>(&record.event)) {
-        text += m_json ? eventJson(record, {}) : diagnosisText(*diagnosed->finding);
+        text += m_json ? eventJson(record, {}) : m_session->reportDiagnosis(*diagnosed->finding);
     } else if (std::holds_alternative<events::SessionNotice>(record.event)) {
         text += m_json ? eventJson(record, {}) : eventText(record);
     }

@@ -190,6 +190,16 @@ TEST(PollProgram, WatchEndsWhenTheReaderExits) {
     reader.join();
 }
 
+TEST(PollProgram, StatusReportsADeadSeedOnlyAsAFinding) {
+    SingleNode member;
+    const std::string closed = test::closedAddress(2);
+    const PollOutput result = run(parseStatus(member.address, {closed}));
+    EXPECT_EQ(result.code, 1);
+    EXPECT_NE(result.output.find("No node responds at " + closed), std::string::npos)
+        << result.output;
+    EXPECT_EQ(result.errors, "");
+}
+
 TEST(PollProgram, StatusReportsASeedThatDoesNotResolve) {
     SingleNode member;
     // The resolver rejects a label of more than 63 characters without sending a query.

@@ -59,6 +59,17 @@ std::string endRound(PollPrinter& printer) {
     return printer.finishRound();
 }
 
+TEST(PollPrinter, StatusOmitsSeedAdviceOnceANodeHasResponded) {
+    for (const PollSubcommand subcommand : {PollSubcommand::Status, PollSubcommand::Members}) {
+        PollPrinter printer(printerOptions(subcommand, false, false));
+        diagnosis::EndpointDiagnosis result;
+        result.text = base::verbatim("Connection refused");
+        EXPECT_TRUE(printer.reportDiagnosis(result).starts_with("Connection refused"));
+        printer.handle(viewRecord(wire::NodeState::Alive));
+        EXPECT_EQ(printer.reportDiagnosis(result).empty(), subcommand == PollSubcommand::Status);
+    }
+}
+
 TEST(PollPrinter, PrintsTableAtEndOfRound) {
     PollPrinter printer(printerOptions(PollSubcommand::Members, false, false));
     EXPECT_EQ(printer.handle(viewRecord(wire::NodeState::Alive)), "");
