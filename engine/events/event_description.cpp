@@ -3,6 +3,7 @@
 #include <cstdio>
 
 #include "engine/apps/app_protocol.h"
+#include "engine/diagnosis/displayed_culprits.h"
 #include "engine/swim/membership/transition.h"
 
 namespace swimscope::events {
@@ -59,7 +60,7 @@ EventDescription peerEvent(Phrase kind, Severity severity, const base::Endpoint&
 EventDescription sessionEvent(Phrase kind, Severity severity, Phrase summary, Phrase message = {}) {
     return {.kind = std::move(kind),
             .severity = severity,
-            .source = phrase("session"),
+            .source = base::verbatim("Swimscope"),
             .summary = std::move(summary),
             .message = std::move(message)};
 }
@@ -308,7 +309,7 @@ Description describe(const poller::InputRejected& event, const Context&) {
 EventDescription describeGossipContent(const poller::GossipReceived& event) {
     switch (event.kind) {
         case poller::GossipKind::Alive:
-            return nodeEvent(phrase("join"), Severity::Info, event.node,
+            return nodeEvent(phrase("alive"), Severity::Info, event.node,
                              phrase("Alive at {0} (incarnation {1})", event.address.toString(),
                                     event.incarnation));
         case poller::GossipKind::Suspect:
@@ -337,7 +338,8 @@ Description describe(const poller::GossipReceived& event, const Context&) {
     }
     EventDescription result = describeGossipContent(event);
     result.category = result.payload ? Category::Messages : Category::Members;
-    result.source = phrase("gossip from {0}", event.sender);
+    result.source = phrase("gossip from {0}",
+                           event.sender.empty() ? event.senderAddress.toString() : event.sender);
     if (event.kind != poller::GossipKind::Alive && event.incarnation == swim::kMaxIncarnation) {
         result.summary = phrase("{0}; cannot be refuted", result.summary);
     }
@@ -409,7 +411,7 @@ Description describe(const diagnosis::FindingEvent& event, const Context&) {
     } else {
         result.severity = toEventSeverity(finding.severity);
     }
-    if (finding.culpritCount == 1 && !finding.nodes.empty()) {
+    if (diagnosis::displayedCulprits(finding).size() == 1) {
         result.node = finding.nodes.front();
     }
     return result;
@@ -439,7 +441,7 @@ Description describe(const SessionStarted& event, const Context&) {
         event.encrypted
             ? phrase("Started; listening on {0} (application {1}, encrypted)", address, event.app)
             : phrase("Started; listening on {0} (application {1})", address, event.app),
-        phrase("session"));
+        base::verbatim("Swimscope"));
 }
 
 Description describe(const ConnectionState& event, const Context&) {
@@ -477,7 +479,7 @@ Description describe(const ViewpointChanged& event, const Context& context) {
     return nodeEvent(phrase("lab"), Severity::Info, event.name,
                      event.name.empty() ? phrase("Now showing events from all nodes")
                                         : phrase("Now showing events as seen by {0}", event.name),
-                     phrase("session"));
+                     base::verbatim("Swimscope"));
 }
 
 Description describe(const SessionEnded& event, const Context&) {

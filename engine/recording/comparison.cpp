@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/apps/app_protocol.h"
+#include "engine/diagnosis/displayed_culprits.h"
 #include "engine/diagnosis/formatting.h"
 
 namespace swimscope::recording {
@@ -66,7 +67,7 @@ void addUnmatchedFindings(Kind kind, const diagnosis::ClusterStatus& status,
                           const diagnosis::ClusterStatus& other, Differences& result) {
     for (const diagnosis::Finding& finding : status.findings) {
         if (std::ranges::count(other.findings, finding.id, &diagnosis::Finding::id) == 0) {
-            const bool hasOneCulprit = finding.culpritCount == 1 && !finding.nodes.empty();
+            const bool hasOneCulprit = diagnosis::displayedCulprits(finding).size() == 1;
             Difference& difference = result.emplace_back(Difference{
                 kind, hasOneCulprit ? finding.nodes.front() : "", {}, {}, finding.severity});
             (kind == Kind::FindingBegan ? difference.after : difference.before) = finding.text;

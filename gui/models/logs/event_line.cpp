@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 
+#include "engine/diagnosis/displayed_culprits.h"
 #include "engine/events/event_description.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/event_access.h"
@@ -37,6 +38,8 @@ bool isOmittedFromLog(const events::SessionEvent& event) {
     const auto* finding = std::get_if<diagnosis::FindingEvent>(&event);
     // The Messages page lists the replies to a query, of which there can be thousands.
     return std::holds_alternative<events::ConnectionState>(event) ||
+           std::holds_alternative<events::SessionStarted>(event) ||
+           std::holds_alternative<events::SessionEnded>(event) ||
            std::get_if<apps::QueryResponse>(std::get_if<apps::AppEvent>(&event)) != nullptr ||
            std::get_if<poller::InputRejected>(pollerEvent) != nullptr ||
            (finding != nullptr && finding->kind == diagnosis::FindingEvent::Kind::Restored) ||
@@ -103,8 +106,10 @@ std::optional<EventLine> makeEventLine(const events::EventRecord& report, const 
         line.instant = change->at;
         line.at = WallClock::fromEvent(report).toWallTime(change->at);
     } else if (const auto* update = eventAs<diagnosis::FindingEvent>(report)) {
-        line.nodeNames = TextFormat::nodeNames(update->finding->nodes)
-                             .mid(0, static_cast<qsizetype>(update->finding->culpritCount));
+        line.nodeNames =
+            TextFormat::nodeNames(update->finding->nodes)
+                .mid(0,
+                     static_cast<qsizetype>(diagnosis::displayedCulprits(*update->finding).size()));
     }
     line.node = line.nodeNames.join(QStringLiteral(", "));
     return line;

@@ -95,6 +95,12 @@ private Q_SLOTS:
         QCOMPARE(describe(gossip),
                  QStringLiteral(
                      "suspect / web-1 / Suspected by db-1 (incarnation 3) / gossip from db-2 / 2"));
+        gossip.kind = poller::GossipKind::Alive;
+        gossip.sender.clear();
+        gossip.address = gossip.senderAddress = {base::IpAddress::v4(10, 0, 0, 9), 7946};
+        QCOMPARE(describe(gossip),
+                 QStringLiteral("alive / web-1 / Alive at 10.0.0.9:7946 (incarnation 3) / gossip "
+                                "from 10.0.0.9:7946 / 0"));
         gossip.isFirst = false;
         EventBuilder again;
         again.add(poller::PollerEvent(gossip));
@@ -112,6 +118,16 @@ private Q_SLOTS:
                    "10.0.0.1:7946", swimscope::diagnosis::CauseCode::Label, "label mismatch")});
         const QString text = line(examined);
         QVERIFY2(text.startsWith("diagnosis /  / label mismatch"), qPrintable(text));
+    }
+
+    void namesNoNodeForALostConnection() {
+        swimscope::diagnosis::Finding lost;
+        lost.cause = swimscope::diagnosis::CauseCode::ConnectionLost;
+        lost.text = base::verbatim("Connection lost");
+        lost.nodes = {"a", "b"};
+        lost.culpritCount = 1;
+        QCOMPARE(line(EventBuilder().add(swimscope::diagnosis::FindingEvent{.finding = lost})),
+                 QStringLiteral("finding /  / Connection lost / diagnosis / 2"));
     }
 
     void setsStateOnlyForStateChanges() {

@@ -109,7 +109,7 @@ private Q_SLOTS:
     void attributesLocalProbes() {
         EventBuilder events;
         applyEvents(events.started("me").suspected("a", "me"));
-        QCOMPARE(rows(*m_model, {EventLogModel::Source}), (QStringList{"session", "local probe"}));
+        QCOMPARE(rows(*m_model, {EventLogModel::Source}), (QStringList{"local probe"}));
     }
 
     void filtersAllColumnsIgnoringCase() {
