@@ -138,9 +138,10 @@ bool SessionStatus::applyEvent(const events::EventRecord& report) {
             isObserving() || TextFormat::nodeName(fetched->view->observer) != m_name;
     } else if (const auto* update = eventAs<events::StatusUpdated>(report)) {
         const int skipped = static_cast<int>(update->status->skippedNodeCount);
-        const bool isSame =
-            m_cluster.pools == update->status->pools && m_cluster.skippedNodeCount == skipped;
-        m_cluster.pools = update->status->pools;
+        // A status has no pools while no node responds, so the last pools identify the product.
+        const auto& pools = update->status->pools.empty() ? m_cluster.pools : update->status->pools;
+        const bool isSame = m_cluster.pools == pools && m_cluster.skippedNodeCount == skipped;
+        m_cluster.pools = pools;
         m_cluster.skippedNodeCount = skipped;
         return !isSame;
     } else if (const auto* metrics = eventAs<events::NodeMetrics>(report)) {

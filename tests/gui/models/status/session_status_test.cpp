@@ -98,6 +98,18 @@ private Q_SLOTS:
         QVERIFY(status.metrics().lastPollTime() >= swimscope::gui::test::kStart + 1000);
     }
 
+    void keepsTheProductWhileNoNodeResponds() {
+        SessionStatus status;
+        const auto connected = std::make_shared<diagnosis::ClusterStatus>();
+        connected->pools.emplace_back().application = "Consul";
+        for (const auto& update : {connected, std::make_shared<diagnosis::ClusterStatus>()}) {
+            status.apply(EventBuilder().add(events::StatusUpdated{update}).take());
+            QVERIFY(status.cluster().pools == connected->pools);
+        }
+        status.setStarting(swimscope::gui::test::sessionSettings({}, AccessMode::Observe));
+        QVERIFY(status.cluster().pools.empty());
+    }
+
     void keepsAPersistentWarningAfterTheJoin() {
         SessionStatus status;
         status.setStarting(swimscope::gui::test::sessionSettings({}, AccessMode::Join));
