@@ -9,6 +9,7 @@
 #include <string_view>
 #include <utility>
 
+#include "engine/diagnosis/displayed_culprits.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_order.h"
 #include "gui/models/overview/wall_time_scale.h"
@@ -34,7 +35,8 @@ std::size_t laneUrgency(LaneState state) {
 
 struct NodeInRange {
     LaneRow row;
-    /// The highest laneUrgency() in the range, or 0 for a healthy node.
+    /// The highest laneUrgency() in the range, or 0 for a healthy node. The culprit of a
+    /// finding that lasts until the end of the range ranks above all other nodes.
     std::size_t urgency = 0;
 };
 
@@ -45,22 +47,25 @@ struct LaneGroup {
     int problemCount = 0;
 };
 
-std::set<std::string_view> findCulprits(const recording::Summary& summary,
-                                        const recording::TimeRange& range) {
-    std::set<std::string_view> culprits;
+/// The value is true if a finding about the node lasts until the end of the range.
+using LaneCulprits = std::map<std::string_view, bool>;
+
+LaneCulprits findCulprits(const recording::Summary& summary, const recording::TimeRange& range) {
+    LaneCulprits culprits;
     for (const recording::FindingSpan& span : summary.findings) {
         const diagnosis::Finding& finding = span.finding;
         if (overlaps(span.time, range) && finding.severity != diagnosis::Severity::Info) {
-            const std::span blamed(finding.nodes.data(),
-                                   std::min(finding.culpritCount, finding.nodes.size()));
-            culprits.insert(blamed.begin(), blamed.end());
+            for (const std::string& node : diagnosis::displayedCulprits(finding)) {
+                culprits[node] |= !span.isResolved || span.time.until > range.until;
+            }
         }
     }
     return culprits;
 }
 
 NodeInRange clipLane(const recording::NodeLane& lane, const recording::TimeRange& range,
-                     bool isCulprit) {
+                     const LaneCulprits& culprits) {
+    const bool isCulprit = culprits.contains(lane.name);
     const QString name = TextFormat::nodeName(lane.name);
     NodeInRange node{{.key = QLatin1String("node ") + name, .name = name},
                      isCulprit ? laneUrgency(LaneState::Suspect) : 0};
@@ -72,6 +77,9 @@ NodeInRange clipLane(const recording::NodeLane& lane, const recording::TimeRange
                 node.urgency = std::max(node.urgency, laneUrgency(interval.state));
             }
         }
+    }
+    if (isCulprit && culprits.at(lane.name)) {
+        node.urgency += kLaneStatesByUrgency.size();
     }
     node.row.problemCount = node.urgency > 0 ? 1 : 0;
     return node;
@@ -92,10 +100,10 @@ std::vector<LaneGroup> collectLaneGroups(const recording::Summary& summary,
             marks[event.node].push_back(&event);
         }
     }
-    const std::set<std::string_view> culprits = findCulprits(summary, options.range);
+    const LaneCulprits culprits = findCulprits(summary, options.range);
     std::map<std::optional<std::string_view>, LaneGroup> byValue;
     for (const recording::NodeLane& lane : summary.nodes) {
-        NodeInRange node = clipLane(lane, options.range, culprits.contains(lane.name));
+        NodeInRange node = clipLane(lane, options.range, culprits);
         if (node.row.intervals.empty()) {
             continue;
         }

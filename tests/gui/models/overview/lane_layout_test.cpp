@@ -41,6 +41,19 @@ private Q_SLOTS:
         QCOMPARE(labels(builder), "n1, n2, n3, n4, n5, n10");
     }
 
+    void sortsActiveFindingsBeforePastProblems() {
+        using swimscope::diagnosis::CauseCode;
+        using swimscope::diagnosis::Severity;
+        SummaryBuilder builder;
+        builder.nodes("n", 5).state("n3", State::Dead, 10, 20);
+        builder.finding(CauseCode::ConnectionLost, "n1", Severity::Critical, 30, 40);
+        builder.finding(CauseCode::UdpBlocked, "n2", Severity::Warning, 50, 60);
+        builder.finding(CauseCode::UdpBlocked, "n4", Severity::Warning, 50, 600);
+        builder.state("n5", State::Dead, 50, 600);
+        builder.finding(CauseCode::Dead, "n5", Severity::Warning, 50, 600);
+        QCOMPARE(labels(builder), "n5, n4, n3, n2, n1");
+    }
+
     void groupsByTag() {
         m_options.groupTag = "zone";
         QCOMPARE(labels(twoZones(2).node("x").state("b2", State::Dead, 50, 600)),
