@@ -104,6 +104,27 @@ TEST(ServerRules, FailedServerStaysLostAfterAutopilotRemovesIt) {
     EXPECT_EQ(scenario.count(CauseCode::ServerLost), 0u) << scenario.dump();
 }
 
+TEST(ServerRules, RemovedServerCountsAsDownOnlyIfItCrashed) {
+    for (const bool hasCrashed : {true, false}) {
+        test::AnalyzerFixture scenario;
+        ConsulPool pool = makeConsulServers(3);
+        pool.running["c1"] = pool.running["c2"] = {{"role", "node"}, {"dc", "dc1"}};
+        pollConsul(scenario, {pool});
+        if (hasCrashed) {
+            pool.depart("s3", pool.failed);
+            pollConsul(scenario, {pool});
+        }
+        pool.depart("s3", pool.left);
+        pollConsul(scenario, {pool});
+        EXPECT_EQ(scenario.status().headline.health, Health::Warning) << scenario.dump();
+        pool.depart("c1", pool.failed);
+        pollConsul(scenario, {pool});
+        EXPECT_EQ(scenario.status().headline.health,
+                  hasCrashed ? Health::Critical : Health::Warning)
+            << scenario.dump();
+    }
+}
+
 TEST(ServerRules, ForceLeaveDoesNotRestoreQuorum) {
     test::AnalyzerFixture scenario;
     ConsulPool pool = makeConsulServers(3);
