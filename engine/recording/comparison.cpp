@@ -57,8 +57,10 @@ void compareMember(const diagnosis::MemberStatus& before, const diagnosis::Membe
     }
     add(Kind::Address, base::verbatim(before.address().toString()),
         base::verbatim(after.address().toString()));
-    add(Kind::Incarnation, base::phrase("{0}", before.incarnation()),
-        base::phrase("{0}", after.incarnation()));
+    if (before.incarnation() > 0 && after.incarnation() > 0) {
+        add(Kind::Incarnation, base::phrase("{0}", before.incarnation()),
+            base::phrase("{0}", after.incarnation()));
+    }
     compareTags(node, readAllTags(before), readAllTags(after), result);
 }
 

@@ -361,6 +361,13 @@ void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
     const bool early =
         inputs.isPolling && !inputs.hasCompletedRound && !votes.responds && !update.reach;
     now.nodeVerdict = early ? NodeVerdict() : computeVerdict(votes);
+    // A restored member stays down during the first round, unless a member list contradicts that.
+    const bool wasDown =
+        before && (before->verdict() == Verdict::Dead || before->verdict() == Verdict::Left);
+    if (wasDown && now.verdict() == Verdict::Unknown && !inputs.hasCompletedRound &&
+        (early || before->incarnation == 0) && votes.tally.liveCount() == 0) {
+        now.nodeVerdict = before->nodeVerdict;
+    }
     // The user's acknowledgment applies only to the current outage of the member. Keep it while the
     // verdict is unknown, which happens when the connection to the cluster is lost.
     tracking.acknowledged = tracking.acknowledged &&

@@ -314,7 +314,11 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
      .isNumber = true,
      .changeFlag = NodeStore::Incarnation,
      .hiddenIn = NodeColumn::Observe | NodeColumn::ObserveTcp,
-     .text = [](const Node& node, qint64) { return TextFormat::number(node.incarnation); },
+     .text =
+         [](const Node& node, qint64) {
+             // The incarnation is unknown until a member list has the node.
+             return node.incarnation == 0 ? QString() : TextFormat::number(node.incarnation);
+         },
      .number = [](const Node& node, qint64) { return std::optional<double>(node.incarnation); },
      .field = "inc",
      .filter = [](const Node& node,

@@ -79,7 +79,7 @@ void NodeReportView::showNode(const NodeTableModel& model, const NodeRecord& rec
     m_name->setToolTip(TextFormat::toolTip(record.name));
     QStringList summary{record.address.isEmpty() ? tr("address unknown") : record.address,
                         stateText(record)};
-    if (!record.isListedOnlyByApp()) {
+    if (record.incarnation > 0) {
         summary << tr("incarnation %1").arg(record.incarnation);
     }
     if (record.isLocal) {

@@ -74,7 +74,7 @@ void StateHistoryBar::setRecording(const NodeHistory& history) {
 
 QString StateHistoryBar::describeInterval(std::size_t i) const {
     const recording::StateInterval& interval = m_history.intervals[i];
-    if (m_isRecording) {
+    if (m_isRecording || m_incarnations[i] == 0) {
         return OverviewText::describeInterval(interval);
     }
     return tr("%1 for %3 starting at %2, incarnation %4")

@@ -945,6 +945,31 @@ TEST(Analyzer, RestoresMembersFromEarlierRun) {
     EXPECT_EQ(scenario.count(CauseCode::Suspected), 1u) << scenario.dump();
 }
 
+TEST(Analyzer, RestoredDeadNodeIsNeverUnknown) {
+    const auto now = std::chrono::system_clock::time_point(1000h);
+    AnalyzerFixture before;
+    before.feed(WallClockSynced{now}).pollRound(memberNames("a", 4)).status();
+    for (int round = 0; round < 6; ++round) {
+        before.wait(5s).feedNoResponse("a-04", poller::FetchError::Refused);
+        before.pollRound(memberNames("a", 3)).status();
+    }
+    ASSERT_EQ(before.count(CauseCode::Dead), 1u) << before.dump();
+    AnalyzerFixture after;
+    const auto expectUnchanged = [&] {
+        EXPECT_EQ(after.status().find("a-04")->verdict(), Verdict::Dead);
+        ASSERT_EQ(after.findings().size(), 1u) << after.dump();
+        EXPECT_EQ(after.findings().front().id, before.findings().front().id);
+        EXPECT_EQ(after.text(CauseCode::Dead), before.text(CauseCode::Dead));
+    };
+    after.feed(WallClockSynced{now + 1min}).feed(before.analyzer().saveHistory());
+    expectUnchanged();
+    after.feed(poller::PollProgress{.interval = 5s});
+    after.feedView(ViewBuilder("a-01").alive("a-01").alive("a-02").alive("a-03"));
+    expectUnchanged();
+    after.feedNoResponse("a-04", poller::FetchError::Refused).pollRound(memberNames("a", 3));
+    expectUnchanged();
+}
+
 TEST(Analyzer, LocalNodeWithoutPeersMarksNoNodeDead) {
     AnalyzerFixture scenario;
     const auto now = std::chrono::system_clock::time_point(1000h);

@@ -141,6 +141,12 @@ private Q_SLOTS:
         QVERIFY(accessibleSummary(record, 9000).contains("2 of 5 nodes agree"));
     }
 
+    void omitsAnUnknownIncarnation() {
+        auto record = makeWebNode();
+        record.incarnation = 0;
+        QCOMPARE(cellText(record, NodeTableModel::Incarnation), QString());
+    }
+
     void alignsNumbersRight() {
         for (int column = 0; column <= NodeTableModel::Tags; ++column) {
             const bool number = column >= NodeTableModel::Rtt &&
