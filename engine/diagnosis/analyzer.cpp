@@ -42,16 +42,16 @@ struct Analyzer::Impl {
     } coverageGap;
     ClusterStatusRef status;
     std::vector<ProbeRequest> probeRequests;
-    std::vector<PoolSummary> pools;
     /// Number of directed links between the live nodes of each pool.
     std::size_t linkCount = 0;
     std::vector<Change> changes;
 
     void updateCoverageGap(base::Instant now, bool isConnected);
-    void updateRingRows();
+    void recordReplacement(base::Instant now, const NodeEvidence& node);
     void updateFindings(const ClusterSnapshot& snapshot, const Partitions& partitions,
-                        bool isConnected);
-    void recordEvidence(base::Instant now, const Partitions& partitions, const Evidence& evidence);
+                        bool isConnected, ClusterStatus& next);
+    void recordEvidence(base::Instant now, const Partitions& partitions, const Evidence& evidence,
+                        ClusterStatus& next);
     /// Applies the inputs that concern the findings or the time between two evaluations.
     void applyToHistory(base::Instant now, const Input& input);
     static void addAddressEvidence(const ClusterSnapshot& snapshot, Finding& finding);
@@ -70,7 +70,7 @@ void Analyzer::Impl::updateCoverageGap(base::Instant now, bool isConnected) {
 }
 
 void Analyzer::Impl::updateFindings(const ClusterSnapshot& snapshot, const Partitions& partitions,
-                                    bool isConnected) {
+                                    bool isConnected, ClusterStatus& next) {
     const base::Instant now = snapshot.now();
     store.suspicions.updateMutualSuspicions(snapshot, store.separation.separatedAt + kRefuteTime);
     const Observations observed{snapshot, partitions, store};
@@ -109,33 +109,52 @@ void Analyzer::Impl::updateFindings(const ClusterSnapshot& snapshot, const Parti
     }
     findingTracker.update({now, store.toWallTime(now), visibility, {snapshot, evidence}},
                           std::move(results.matches));
-    recordEvidence(now, partitions, evidence);
+    recordEvidence(now, partitions, evidence, next);
 }
 
 /// Stores what later evaluations and the status need of the current evidence.
 void Analyzer::Impl::recordEvidence(base::Instant now, const Partitions& partitions,
-                                    const Evidence& evidence) {
+                                    const Evidence& evidence, ClusterStatus& next) {
     store.separation.record(now, partitions.isPartitioned(), evidence.connectivity.isSeparated,
                             evidence.cluster.has(Fact::GroupsCutOff));
     if (!evidence.symptoms.empty()) {
         store.timings.handleFault(now);
     }
-    pools.clear();
     linkCount = 0;
     for (const Pool& pool : evidence.pools) {
-        pools.push_back(pool.summary);
+        next.pools.push_back(pool.summary);
         linkCount += pool.liveCount < 2 ? 0 : pool.liveCount * (pool.liveCount - 1);
     }
     decltype(store.successors) successors;
     for (const NodeEvidence* node : evidence.nodesWith({Fact::HasSuccessor})) {
         successors.emplace(node->name(), node->successor);
         if (!store.successors.contains(node->name())) {
-            changes.push_back(
-                {Change::Kind::Replaced, now, std::string(node->name()), Severity::Info,
-                 base::phrase("{0} was replaced by {1}", node->name(), node->successor)});
+            recordReplacement(now, *node);
         }
     }
     store.successors = std::move(successors);
+    // An update that a fault delayed shows nothing about the node's handlers.
+    for (const Symptom& symptom : evidence.symptoms) {
+        store.gossipLags.lags.erase(symptom.node);
+    }
+    next.rings = evidence.rings;
+    next.isForwarded = evidence.cluster.has(Fact::Forwarded);
+}
+
+void Analyzer::Impl::recordReplacement(base::Instant now, const NodeEvidence& node) {
+    const std::string name(node.name());
+    const std::string successor(node.successor);
+    changes.push_back({Change::Kind::Replaced, now, name, Severity::Info,
+                       base::phrase("{0} was replaced by {1}", name, successor)});
+    if (!store.appStates.rings().rings().empty() &&
+        stripRandomSuffix(name) == stripRandomSuffix(successor) &&
+        node.status.verdict() != Verdict::Left && store.earlierCrashes.size() < kMaxTracked) {
+        std::vector<base::Instant>& exits = store.earlierCrashes[successor];
+        if (auto earlier = store.earlierCrashes.extract(name)) {
+            exits.insert(exits.end(), earlier.mapped().begin(), earlier.mapped().end());
+        }
+        exits.push_back(node.status.lastResponseTime().value_or(now));
+    }
 }
 
 /// Adds the node addresses as evidence to a finding that has none.
@@ -149,21 +168,6 @@ void Analyzer::Impl::addAddressEvidence(const ClusterSnapshot& snapshot, Finding
     }
 }
 
-/// Gives each unhealthy ring instance a row, even if gossip has reaped its node, until the instance
-/// is removed from the ring.
-void Analyzer::Impl::updateRingRows() {
-    for (const std::string& node : store.appStates.takeForgottenRingNodes()) {
-        store.matrix.removeMembers({node});
-        if (!store.matrix.findMember(node)) {
-            store.reachability.remove(node);
-            store.tracker.remove(node);
-        }
-    }
-    for (const std::string& node : store.appStates.ringHealth().orphans()) {
-        store.matrix.addMember(node);
-    }
-}
-
 void Analyzer::Impl::evaluate(base::Instant now) {
     store.updateResponders(now);
     const SerfStatusTracker::StatusCounts serfCounts =
@@ -174,7 +178,7 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     for (const auto& entry : serfCounts) {
         store.matrix.addMember(entry.first);
     }
-    updateRingRows();
+    store.updateRings(now);
     const base::Instant responseCutoff =
         std::min(store.freshnessCutoff(now), store.viewCutoff(now));
     const bool isSampled = store.cadence.staleBefore() && store.cadence.hasCompletedRound();
@@ -201,9 +205,9 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     const Partitions& partitions = *groups;
     const std::optional<base::Instant> connectionLostSince = store.connectionLostSince(now);
     updateCoverageGap(now, !connectionLostSince);
-    updateFindings(snapshot, partitions, !connectionLostSince);
-
     auto next = std::make_shared<ClusterStatus>();
+    updateFindings(snapshot, partitions, !connectionLostSince, *next);
+
     next->at = now;
     next->connectionLostSince = connectionLostSince;
     next->isPaused = store.isPaused;
@@ -219,7 +223,6 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     next->successors = store.successors;
     addProbeRequests(snapshot, next->findings, probeRequests);
     next->probeRequests = std::move(probeRequests);
-    next->pools = std::move(pools);
     next->undecidedUntil = snapshot.recheckTime();
     store.matrix.computeSummaries();
     next->matrix = store.matrix;

@@ -8,6 +8,10 @@ const char* checkName(Check::Kind kind) {
             return "member-views";
         case Check::Kind::SkippedNodes:
             return "skipped-nodes";
+        case Check::Kind::RingSettings:
+            return "ring-settings";
+        case Check::Kind::UserState:
+            return "user-state";
         case Check::Kind::Udp:
             return "udp";
         case Check::Kind::Links:

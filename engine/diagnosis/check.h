@@ -17,6 +17,8 @@ struct Check {
         SerfStatuses,
         Servers,
         Ring,
+        RingSettings,
+        UserState,
         Raft
     };
     enum class State : std::uint8_t {

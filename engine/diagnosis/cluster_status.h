@@ -16,6 +16,7 @@
 #include "engine/diagnosis/finding.h"
 #include "engine/diagnosis/member_status.h"
 #include "engine/diagnosis/probe_request.h"
+#include "engine/diagnosis/ring_status.h"
 #include "engine/diagnosis/state/verdict.h"
 #include "engine/diagnosis/state/view_matrix.h"
 
@@ -159,6 +160,10 @@ struct ClusterStatus {
     std::vector<ProbeRequest> probeRequests;
     /// The gossip pools that the members belong to, largest first.
     std::vector<PoolSummary> pools;
+    /// The hash rings of Loki, Mimir or Tempo, the ingester ring first.
+    std::vector<RingStatus> rings;
+    /// True if a port forward leads to one node, and this host reaches no other.
+    bool isForwarded = false;
     /// What was and was not examined. Empty in a lab and while no member is known.
     std::vector<Check> checks;
     /// Number of nodes that are not polled because they are outside the seeds' subnets. See

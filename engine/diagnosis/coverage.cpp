@@ -9,6 +9,8 @@ namespace swimscope::diagnosis {
 
 namespace {
 
+constexpr std::size_t kMaxSummarizedRings = 12;
+
 /// Counts the alive members, other than the local node, whose Reachability satisfies `predicate`.
 template <typename Predicate>
 std::size_t countAliveNodes(const ClusterStatus& status, const ObservationStore& store,
@@ -34,7 +36,11 @@ public:
 
     std::vector<Check> list(const LinkCoverage& links) {
         addMemberViews();
-        if (const std::size_t skipped = m_status.skippedNodeCount; skipped > 0) {
+        if (m_status.isForwarded) {
+            add(Kind::SkippedNodes, State::NotChecked,
+                phrase("Other nodes not polled: a port forward reaches only one node. To poll all "
+                       "nodes, connect through a host or pod of the cluster (CLI: --via)."));
+        } else if (const std::size_t skipped = m_status.skippedNodeCount; skipped > 0) {
             add(Kind::SkippedNodes, State::NotChecked,
                 counted(skipped, "{0} node not polled: outside the seeds' subnets",
                         "{0} nodes not polled: outside the seeds' subnets"));
@@ -105,7 +111,7 @@ private:
                        phrase("Links not tested: indirect probes need UDP, which the cluster does "
                               "not use"));
         }
-        if (!m_store.probingSince) {
+        if (!m_store.probingSince || m_status.isForwarded) {
             add(Kind::Udp, State::NotChecked, phrase("UDP not tested: TCP only"));
             if (m_store.appStates.serf().hasData()) {
                 add(Kind::SerfStatuses, State::NotChecked,
@@ -150,9 +156,32 @@ private:
     }
 
     void addRing() {
-        if (!m_store.appStates.rings().empty()) {
-            add(Kind::Ring, State::Checked, phrase("Ring: instance states and heartbeats"));
+        if (m_status.rings.empty()) {
+            return;
         }
+        std::vector<std::string> healthy;
+        Phrase text = m_status.rings.front().summary();
+        for (const RingStatus& ring :
+             std::span(m_status.rings)
+                 .subspan(1, std::min(m_status.rings.size() - 1, kMaxSummarizedRings))) {
+            if (ring.healthyCount() < ring.rows.size()) {
+                text = phrase("{0}; {1}", text, ring.summary());
+            } else if (!ring.rows.empty()) {
+                healthy.emplace_back(ring.name());
+            }
+        }
+        if (!healthy.empty()) {
+            text = phrase("{0}; all healthy: {1}", text, formatList(healthy, kMaxSummarizedRings));
+        }
+        const std::vector<std::string> undecoded = m_store.appStates.undecodedRings();
+        if (!undecoded.empty()) {
+            text = phrase("{0}; not decoded: {1}", text, formatList(undecoded));
+        }
+        add(Kind::Ring, undecoded.empty() ? State::Checked : State::Partial,
+            phrase("Rings: {0}", text));
+        add(Kind::RingSettings, State::NotChecked,
+            phrase("Writes not tested: gossip does not show the replication factor, the heartbeat "
+                   "timeout or the state of the gRPC ports"));
     }
 
     const ClusterStatus& m_status;
@@ -170,6 +199,9 @@ std::vector<Check> listChecks(const ClusterStatus& status, const ObservationStor
 }
 
 std::size_t countFailedPolls(const ClusterStatus& status, const ObservationStore& store) {
+    if (status.isForwarded) {
+        return 0;
+    }
     return countAliveNodes(status, store,
                            [](const Reachability& reach) { return reach.isFetchFailing(); });
 }

@@ -82,13 +82,24 @@ std::optional<Headline> describeConvergence(const ClusterStatus& status) {
         headline.text = phrase("Converging: recovering from \"{0}\"", recovering->text);
         return headline;
     }
+    for (const RingStatus& ring : status.rings) {
+        const auto row = std::ranges::find(ring.rows, false, &RingRow::isHealthy);
+        if (row != ring.rows.end()) {
+            const Phrase reason = row->state == "ACTIVE"
+                                      ? phrase("no response from {0}", row->entry.id)
+                                      : phrase("{0} is {1}", row->entry.id, row->state);
+            return describeStatus(Health::Converging, phrase("{0} ({1})", reason, ring.summary()),
+                                  Headline::Page::Nodes, {row->node});
+        }
+    }
     std::vector<std::string> silent;
     std::vector<std::string> disputed;
     for (const MemberStatus& member : status.members) {
         if (!isExpectedToRespond(status, member) || member.verdict() == Verdict::Unknown) {
             continue;
         }
-        if (member.verdict() != Verdict::Alive || member.history()->currentAbsence) {
+        if (member.verdict() != Verdict::Alive ||
+            (member.history()->currentAbsence && !status.isForwarded)) {
             silent.emplace_back(member.name());
         } else if (member.nodeVerdict().disputed ||
                    member.agreeingObserverCount() < member.observerCount()) {
@@ -124,6 +135,10 @@ std::optional<Headline> describeMissingCoverage(const ClusterStatus& status) {
         detail = phrase("no nodes discovered yet");
     } else if (responding == 0) {
         detail = phrase("{0} discovered, none polled yet", nodes);
+    } else if (status.isForwarded) {
+        const Phrase result =
+            status.rings.empty() ? phrase("{0} alive", nodes) : status.rings.front().summary();
+        detail = phrase("{0}, according to one node behind a port forward", result);
     } else if (status.skippedNodeCount > 0) {
         detail = phrase("{0} of {1} not polled, no issues found in the rest",
                         status.skippedNodeCount, nodes);
@@ -145,6 +160,12 @@ Headline describeNormalOperation(const ClusterStatus& status) {
         return describeStatus(
             Health::Alone,
             phrase("1 node that lists no peer. If there are more nodes, add their addresses."),
+            Headline::Page::Checks);
+    }
+    if (!status.rings.empty()) {
+        return describeStatus(
+            Health::Healthy,
+            phrase("all {0} nodes alive, {1}", count, status.rings.front().summary()),
             Headline::Page::Checks);
     }
     return describeStatus(Health::Healthy,

@@ -89,7 +89,7 @@ struct NodeEvaluation {
     /// The status in Serf's member list: "alive", "leaving", "left" or "failed". Empty if there is
     /// none.
     std::string_view serfStatus;
-    /// The member's entries in the hash rings of Loki, Mimir, Tempo or Cortex. See RingMembership.
+    /// The member's entries in the hash rings of Loki, Mimir, Tempo or Cortex. See RingTracker.
     base::Shared<apps::Tags> ringTags;
     /// Parts of the member's application state that Swimscope cannot decode.
     std::vector<apps::UndecodedPart> undecodedParts;

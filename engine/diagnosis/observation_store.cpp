@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::diagnosis {
 
@@ -39,7 +40,10 @@ struct InputVisitor {
         const std::uint64_t revision = store.matrix.revision();
         if (store.matrix.updateView(event.view)) {
             store.suspicions.handleView(store.matrix, view);
-            store.appStates.handleView(view, store.findWallTime(view.receivedAt));
+            store.appStates.handleView(view);
+            if (isResponse) {
+                store.gossipLags.handleView(store.matrix, view);
+            }
         }
         return isResponse || store.matrix.revision() != revision;
     }
@@ -377,16 +381,65 @@ void ObservationStore::pruneStaleState(base::Instant now) {
             old.push_back(matrix.observers()[i]);
         }
     }
-    const std::vector<std::string> expired = tracker.takeExpiredMembers();
-    old.insert(old.end(), expired.begin(), expired.end());
     for (const std::string& name : old) {
-        matrix.removeObserver(name);
-        appStates.remove(name);
+        removeView(name);
     }
-    if (!expired.empty()) {
-        matrix.removeMembers(expired);
-        for (const std::string& name : expired) {
-            // Keep the expired node's data if its matrix row was not removed. The row stays while
+    std::vector<std::string> expired = tracker.takeExpiredMembers();
+    std::erase_if(expired,
+                  [this](const auto& name) { return !appStates.rings().nodeTags(name).empty(); });
+    removeNodes(expired);
+    for (auto& [node, exits] : earlierCrashes) {
+        std::erase_if(exits, [now](base::Instant at) { return now > at + kRestartWindow; });
+    }
+    std::erase_if(earlierCrashes, [](const auto& entry) { return entry.second.empty(); });
+}
+
+void ObservationStore::removeView(const std::string& name) {
+    matrix.removeObserver(name);
+    appStates.remove(name);
+    gossipLags.lags.erase(name);
+}
+
+void ObservationStore::updateRings(base::Instant now) {
+    RingTracker& rings = appStates.rings();
+    if (rings.rings().empty() || matrix.responderCount() == 0) {
+        return;
+    }
+    rings.evaluate(RingNodes(matrix, reachability), findWallTime(rings.updatedAt()));
+    const std::set<std::string> released = rings.takeReleasedNodes();
+    std::vector<std::string> gone;
+    for (const MemberStatus& member : tracker.members()) {
+        const std::string name(member.name());
+        const auto successor = successors.find(name);
+        const bool hasRestarted = successor != successors.end() &&
+                                  stripRandomSuffix(successor->second) == stripRandomSuffix(name);
+        const auto row = matrix.findMember(name);
+        const bool isDown = member.verdict() == Verdict::Dead || member.verdict() == Verdict::Left;
+        if ((hasRestarted || released.contains(name)) && isDown && row &&
+            matrix.tally(*row).listedCount() == 0) {
+            gone.push_back(name);
+        }
+    }
+    removeNodes(gone);
+    for (const auto& [key, ring] : rings.rings()) {
+        for (const auto& [id, instance] : ring.instances) {
+            // The process may be running, so the result of the poll at its address is awaited.
+            if (instance.isOrphan() &&
+                (reachability.find(instance.node) || now >= instance.knownSince + kPollRoundTime)) {
+                matrix.addMember(instance.node);
+            }
+        }
+    }
+}
+
+void ObservationStore::removeNodes(const std::vector<std::string>& nodes) {
+    for (const std::string& name : nodes) {
+        removeView(name);
+    }
+    if (!nodes.empty()) {
+        matrix.removeMembers(nodes);
+        for (const std::string& name : nodes) {
+            // Keep the node's data if its matrix row was not removed. The row stays while
             // any stored member list still includes the node.
             if (!matrix.findMember(name)) {
                 reachability.remove(name);

@@ -9,6 +9,7 @@
 
 #include "engine/diagnosis/input.h"
 #include "engine/diagnosis/state/address_history.h"
+#include "engine/diagnosis/state/gossip_lag_tracker.h"
 #include "engine/diagnosis/state/link_tracker.h"
 #include "engine/diagnosis/state/member_tracker.h"
 #include "engine/diagnosis/state/path_tracker.h"
@@ -32,6 +33,13 @@ struct ObservationStore {
     void updateResponders(base::Instant now);
     /// Removes the member lists of nodes that have long stopped responding, and expired members.
     void pruneStaleState(base::Instant now);
+    /// Rates the rings and keeps one row per process: an instance has a row for as long as it is in
+    /// a ring, and the row of its previous process is removed once no member list has it.
+    void updateRings(base::Instant now);
+    /// Removes the member list and application state that the node has returned.
+    void removeView(const std::string& name);
+    /// Removes all data about the nodes, except for those that a stored member list includes.
+    void removeNodes(const std::vector<std::string>& nodes);
     /// Returns the time of the last response if no node responds any longer, and otherwise nullopt.
     std::optional<base::Instant> connectionLostSince(base::Instant now) const;
     /// Returns the polled addresses that do not respond and whose node is unknown.
@@ -52,6 +60,9 @@ struct ObservationStore {
     ProbeTimingTracker timings;
     PathTracker paths;
     AppStateTracker appStates;
+    GossipLagTracker gossipLags;
+    /// When the earlier processes of a dskit node failed, by the name of its current process.
+    std::map<std::string, std::vector<base::Instant>> earlierCrashes;
     SuspicionTracker suspicions;
     AddressHistory names;
     LinkTracker links;

@@ -10,6 +10,7 @@ namespace swimscope::diagnosis {
 /// A test that separates possible causes of a symptom.
 enum class Probe : std::uint8_t {
     Poll,            ///< Fetches the node's member list ahead of its turn.
+    AddressPoll,     ///< Polls a ring instance that is in no member list.
     PingSeries,      ///< Separates loss from delay and stalls, and the node from this host's link.
     PaddedPings,     ///< Finds the largest packet that reaches the node.
     IndirectProbes,  ///< Probes the links between the node and its peers.

@@ -287,8 +287,14 @@ inline constexpr base::Duration kElectionTime = std::chrono::seconds(20);
 inline constexpr base::Duration kServerReplacementWindow = std::chrono::minutes(10);
 /// Time for which a changed node ID is reported.
 inline constexpr base::Duration kNodeIdChangeRetention = std::chrono::minutes(10);
-/// Minimum time between two decodings of the hash rings, which are large and equal on all nodes.
-inline constexpr base::Duration kRingRefreshInterval = std::chrono::seconds(1);
+/// Time after which a node must have received an update by gossip: ten rounds with WAN timing.
+inline constexpr base::Duration kLateUpdateTime = std::chrono::seconds(5);
+/// A node handles no gossip if this many updates reached it late within the window. Gossip misses
+/// a healthy node only rarely.
+inline constexpr std::size_t kMinLateUpdates = 3;
+inline constexpr base::Duration kLateUpdateWindow = std::chrono::minutes(5);
+/// Lag of a ring copy that is reported: half of the default heartbeat timeout.
+inline constexpr base::Duration kMinRingLag = std::chrono::seconds(30);
 /// Heartbeat age at which dskit stops using an instance (default of `ring.heartbeat-timeout`).
 inline constexpr base::Duration kRingHeartbeatTimeout = std::chrono::seconds(60);
 /// Heartbeat age that suffices if gossip does not list the instance's node as live either: twice

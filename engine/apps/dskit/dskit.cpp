@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <utility>
 
 #include "dskit.pb.h"
@@ -14,6 +15,8 @@ namespace {
 
 /// Protobuf tag of an entry in the ring's instance map.
 constexpr std::uint8_t kRingEntryTag = 0x0a;
+/// 2,048 Mimir ingesters with 512 tokens each. A larger ring has no ownership.
+constexpr std::size_t kMaxSortedTokens = 1 << 20;
 constexpr std::array<const char*, 5> kRingStates = {"ACTIVE", "LEAVING", "PENDING", "JOINING",
                                                     "LEFT"};
 
@@ -41,6 +44,23 @@ std::string stateName(int state) {
     return state >= 0 && state < static_cast<int>(kRingStates.size())
                ? kRingStates[static_cast<std::size_t>(state)]
                : "?";
+}
+
+/// The tokens of one zone, each with the index of its instance.
+using ZoneTokens = std::vector<std::pair<std::uint32_t, std::uint32_t>>;
+
+/// A token owns the range from the preceding token of its zone up to itself.
+void assignOwnership(ZoneTokens& tokens, std::vector<RingInstance>& instances) {
+    constexpr std::int64_t kTokenSpace = std::int64_t{1} << 32;
+    std::ranges::sort(tokens);
+    std::map<std::uint32_t, std::int64_t> owned;
+    std::int64_t previous = tokens.back().first - kTokenSpace;
+    for (const auto& [token, index] : tokens) {
+        owned[index] += token - std::exchange(previous, token);
+    }
+    for (const auto& [index, size] : owned) {
+        instances[index].ownership = static_cast<std::uint32_t>(size * 1'000'000 / kTokenSpace);
+    }
 }
 
 }  // namespace
@@ -75,6 +95,8 @@ std::optional<std::vector<RingInstance>> decodeRing(base::BytesView value, std::
         return std::nullopt;
     }
     std::vector<RingInstance> instances;
+    std::map<std::string, ZoneTokens> zones;
+    std::size_t tokenCount = 0;
     for (base::BytesView rest = *inflated; !rest.empty() && instances.size() < limit;) {
         dskit::EntryPb pb;
         if (!takeField(rest, kRingEntryTag, pb)) {
@@ -85,12 +107,37 @@ std::optional<std::vector<RingInstance>> decodeRing(base::BytesView value, std::
             kMaxIdentifierBytes) {
             return std::nullopt;
         }
+        // Zero is the filler of encodeRing(). The limit bounds the time and memory for sorting.
+        for (const std::uint32_t token : from.tokens()) {
+            if (token != 0 && ++tokenCount <= kMaxSortedTokens) {
+                zones[from.zone()].emplace_back(token,
+                                                static_cast<std::uint32_t>(instances.size()));
+            }
+        }
         instances.push_back({pb.id(), from.address(), stateName(from.state()), from.zone(),
                              from.read_only(), clampTimestamp(from.timestamp()),
                              static_cast<std::size_t>(from.tokens_size()),
-                             clampTimestamp(from.registered_timestamp())});
+                             clampTimestamp(from.registered_timestamp()), from.ownership()});
+    }
+    for (auto& [zone, tokens] : zones) {
+        if (tokenCount <= kMaxSortedTokens) {
+            assignOwnership(tokens, instances);
+        }
     }
     return instances;
+}
+
+std::string_view findRingProduct(std::string_view key) {
+    constexpr std::pair<std::string_view, std::string_view> kProducts[] = {
+        {"/scheduler", "Loki"},           {"/index-gateway", "Loki"},
+        {"/pattern-ring", "Loki"},        {"/store-gateway", "Mimir"},
+        {"/overrides-exporter", "Mimir"}, {"/metrics-generator", "Tempo"}};
+    for (const auto& [suffix, product] : kProducts) {
+        if (key.ends_with(suffix)) {
+            return product;
+        }
+    }
+    return {};
 }
 
 void appendDskitPair(const DskitPair& pair, base::Bytes& state) {
@@ -121,6 +168,7 @@ base::Bytes encodeRing(const std::vector<RingInstance>& instances) {
         to.set_timestamp(instance.heartbeat);
         to.mutable_tokens()->Resize(static_cast<int>(instance.tokenCount), 0);
         to.set_registered_timestamp(instance.registered);
+        to.set_ownership(instance.ownership);
         ring.push_back(kRingEntryTag);
         appendDelimited(pb, ring);
     }

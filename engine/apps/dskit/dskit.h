@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "engine/apps/protobuf_limits.h"
@@ -40,6 +41,9 @@ struct RingInstance {
     std::size_t tokenCount = 0;
     /// Time of the registration in the ring, in the same form as `heartbeat`.
     std::uint32_t registered = 0;
+    /// Share of the token space of the instance's zone, in millionths (dskit, ring/ring.go,
+    /// CountTokens).
+    std::uint32_t ownership = 0;
 };
 
 /// Decodes a user message. Returns nullopt if it is malformed or lacks the key or the codec.
@@ -51,6 +55,10 @@ std::vector<DskitPair> decodeDskitState(base::BytesView bytes);
 
 /// Decodes the first `limit` instances of a ring. Returns nullopt if the value is malformed.
 std::optional<std::vector<RingInstance>> decodeRing(base::BytesView value, std::size_t limit);
+
+/// Returns "Loki", "Mimir" or "Tempo" if only that product has a ring with this key, or else "".
+/// Cortex counts as Mimir.
+std::string_view findRingProduct(std::string_view key);
 
 /// Appends a pair to a push/pull user state.
 void appendDskitPair(const DskitPair& pair, base::Bytes& state);

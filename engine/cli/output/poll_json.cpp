@@ -7,7 +7,6 @@
 #include "engine/cli/output/json_line.h"
 #include "engine/cli/output/status_json.h"
 #include "engine/cli/output/wall_time.h"
-#include "engine/diagnosis/state/ring_membership.h"
 
 namespace swimscope::cli {
 
@@ -16,7 +15,7 @@ namespace {
 using WallTime = std::chrono::system_clock::time_point;
 
 std::string memberJson(const poller::MemberView& view, const poller::ViewRow& row,
-                       const apps::Tags& ring, base::Duration age, WallTime wall) {
+                       base::Duration age, WallTime wall) {
     JsonLine json = beginLine("member", wall);
     json.add("observer", view.observer)
         .add("node", row.name())
@@ -26,9 +25,6 @@ std::string memberJson(const poller::MemberView& view, const poller::ViewRow& ro
         .addBytes(apps::displayableMeta(row.identity->meta()), "meta", "metaHex")
         .add("tags", apps::readTags(row.identity->meta()))
         .add("ageMs", base::toMilliseconds(age));
-    if (!ring.empty()) {
-        json.add("ring", ring);
-    }
     return json.finish();
 }
 
@@ -282,7 +278,6 @@ std::string memberViewJson(const poller::MemberView& view, const diagnosis::View
     }
     std::string lines = answer.finish();
     const apps::UserState state = apps::decodeUserState(view.userState, app);
-    const diagnosis::RingMembership rings(view, state);
     const auto observer = views.findObserver(diagnosis::observerKey(view));
     for (const poller::ViewRow& row : view.rows) {
         const auto member = observer ? views.findMember(row.name()) : std::nullopt;
@@ -291,8 +286,7 @@ std::string memberViewJson(const poller::MemberView& view, const diagnosis::View
         const bool same =
             before.listed && before.state == row.state && before.incarnation == row.incarnation;
         const base::Instant since = same ? before.since : view.receivedAt;
-        lines += memberJson(view, row, rings.memberTags(row.name()),
-                            std::max(now - since, base::Duration{}), wall);
+        lines += memberJson(view, row, std::max(now - since, base::Duration{}), wall);
     }
     return lines + std::visit(AppStateJsonWriter{view, wall}, state);
 }

@@ -8,7 +8,6 @@
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/number_text.h"
 #include "engine/cli/output/status_text.h"
-#include "engine/diagnosis/state/ring_membership.h"
 
 namespace swimscope::cli {
 
@@ -175,7 +174,6 @@ std::string viewText(const poller::MemberView& view, std::string_view app, const
         text += "Incomplete response: " + printable(view.reason) + "\n";
     }
     const apps::UserState state = apps::decodeUserState(view.userState, app);
-    const diagnosis::RingMembership rings(view, state);
     std::vector<TableRow> rows{
         {"NODE", "ADDRESS", "STATE", "TYPE", "VERSION", "DC", "INCARNATION", "TAGS"}};
     for (const poller::ViewRow& row : view.rows) {
@@ -183,8 +181,7 @@ std::string viewText(const poller::MemberView& view, std::string_view app, const
         rows.push_back({printableName(row.name()), row.identity->address().toString(),
                         TableCell(wire::stateName(row.state), stateColor(row.state)),
                         printable(role.role), printable(role.version), printable(role.datacenter),
-                        std::to_string(row.incarnation),
-                        metadataText(row.identity->meta(), rings.memberTags(row.name()))});
+                        std::to_string(row.incarnation), metadataText(row.identity->meta(), {})});
     }
     return text + formatTable(rows, style, {"TAGS", "INCARNATION", "VERSION", "DC", "TYPE"}) +
            std::visit(AppStateTextWriter{view}, state);

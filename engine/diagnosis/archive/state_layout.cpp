@@ -82,14 +82,9 @@ void transfer(Archive& archive, SerfStatusTracker& tracker) {
     }
 }
 
-void transfer(Archive& archive, RingMembership& membership) {
-    auto& [tags] = membership;
-    archive(tags);
-}
-
 void transfer(Archive& archive, RingTracker& tracker) {
-    auto& [rings, instanceCount, membership, updatedAt, orphans, forgotten] = tracker;
-    archive(rings, membership, updatedAt, orphans, forgotten);
+    auto& [rings, instanceCount, copies, tags, updatedAt, released] = tracker;
+    archive(rings, copies, tags, updatedAt, released);
     if (archive.hasLoaded()) {
         for (const auto& [key, ring] : rings) {
             instanceCount += ring.instances.size();
@@ -99,8 +94,8 @@ void transfer(Archive& archive, RingTracker& tracker) {
 }
 
 void transfer(Archive& archive, AppStateTracker& tracker) {
-    auto& [serf, rings, undecodedRingParts, replicas, infos] = tracker;
-    archive(serf, rings, undecodedRingParts, replicas, infos);
+    auto& [serf, rings, replicas, infos] = tracker;
+    archive(serf, rings, replicas, infos);
 }
 
 void transfer(Archive& archive, SuspicionTracker& tracker) {
@@ -186,14 +181,14 @@ void transfer(Archive& archive, ClusterStatus& status) {
 
 void transfer(Archive& archive, ObservationStore& store) {
     archive.transferNumber(0, kStateRevision);
-    auto& [matrix, reachability, protocolChecks, timings, paths, appStates, suspicions, names,
-           links, separation, cadence, tracker, disabledRules, self, nameConflict,
-           inboundUdpBlocked, firstResponseAt, probingSince, isPaused, wallInstant, wallTime,
-           expectedNodeCount, successors, formerAddresses] = store;
-    archive(matrix, reachability, protocolChecks, timings, paths, appStates, suspicions, names,
-            links, separation, cadence, disabledRules, self, nameConflict, inboundUdpBlocked,
-            firstResponseAt, probingSince, isPaused, wallInstant, wallTime, expectedNodeCount,
-            successors, formerAddresses);
+    auto& [matrix, reachability, protocolChecks, timings, paths, appStates, gossipLags,
+           earlierCrashes, suspicions, names, links, separation, cadence, tracker, disabledRules,
+           self, nameConflict, inboundUdpBlocked, firstResponseAt, probingSince, isPaused,
+           wallInstant, wallTime, expectedNodeCount, successors, formerAddresses] = store;
+    archive(matrix, reachability, protocolChecks, timings, paths, appStates, gossipLags,
+            earlierCrashes, suspicions, names, links, separation, cadence, disabledRules, self,
+            nameConflict, inboundUdpBlocked, firstResponseAt, probingSince, isPaused, wallInstant,
+            wallTime, expectedNodeCount, successors, formerAddresses);
     transfer(archive, tracker, matrix);
     // Differences of instants are added to the wall-clock time.
     using WallTime = std::chrono::system_clock::time_point;

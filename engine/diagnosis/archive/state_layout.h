@@ -14,7 +14,7 @@ namespace swimscope::diagnosis {
 
 /// Part of the layout hash. Increment it if saved fields change their meaning, or if fields of the
 /// same type change places. The hash detects all other changes.
-inline constexpr std::uint64_t kStateRevision = 1;
+inline constexpr std::uint64_t kStateRevision = 2;
 
 void transfer(Archive& archive, base::IpAddress& ip);
 void transfer(Archive& archive, base::Phrase& phrase);
@@ -29,6 +29,7 @@ void transfer(Archive& archive, MemberStatus& status);
 void transfer(Archive& archive, Finding& finding);
 void transfer(Archive& archive, LinkResults& results);
 void transfer(Archive& archive, RingTracker::Ring& ring);
+void transfer(Archive& archive, RingRow& row);
 void transfer(Archive& archive, ViewMatrix& matrix);
 void transfer(Archive& archive, ClusterStatus& status);
 void transfer(Archive& archive, ObservationStore& store);

@@ -139,11 +139,20 @@ void transfer(Archive& archive, LinkResults& results) {
     archive.require(results.failures == 0 || results.lastFailure != base::Instant::min());
 }
 
-void transfer(Archive& archive, RingTracker::Ring& ring) {
-    // These durations derive from the 32-bit Unix times of peers, so they can span 136 years.
+/// Transfers durations that derive from the 32-bit Unix times of peers, and so can span 136 years.
+template <typename Value>
+static void transferPeerDurations(Archive& archive, Value& value) {
     archive.durationLimit = std::chrono::seconds(UINT32_MAX) + Archive::kMaxInstant;
-    archive.transferFields(ring);
+    archive.transferFields(value);
     archive.durationLimit = Archive::kMaxDuration;
+}
+
+void transfer(Archive& archive, RingTracker::Ring& ring) {
+    transferPeerDurations(archive, ring);
+}
+
+void transfer(Archive& archive, RingRow& row) {
+    transferPeerDurations(archive, row);
 }
 
 }  // namespace swimscope::diagnosis

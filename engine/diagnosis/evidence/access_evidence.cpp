@@ -85,6 +85,19 @@ void addUdpFacts(const Observations& observed, Evidence& evidence) {
                              (isSilent && isConfirmed && evidence.paths.tcpOnlyNodes.size() > 1));
 }
 
+/// Returns true if the only response comes through a loopback port of this host from a node with a
+/// routable address, and no advertised address has ever responded.
+bool isBehindPortForward(const ClusterSnapshot& snapshot) {
+    if (snapshot.responderCount() != 1 || !snapshot.view(0).address.ip.isLoopback()) {
+        return false;
+    }
+    const MemberStatus* sender = findStatus(snapshot, snapshot.responderName(0));
+    return sender && !sender->address().ip.isLoopback() &&
+           std::ranges::none_of(snapshot.reachability().all(), [](const auto& entry) {
+               return entry.second.respondsAsAdvertised();
+           });
+}
+
 }  // namespace
 
 void collectAccessEvidence(const Observations& observed, Evidence& evidence) {
@@ -95,7 +108,14 @@ void collectAccessEvidence(const Observations& observed, Evidence& evidence) {
         }
     }
     addOutageFacts(observed, evidence);
-    addUdpFacts(observed, evidence);
+    if (!isBehindPortForward(observed.snapshot)) {
+        return addUdpFacts(observed, evidence);
+    }
+    // Failed polls and pings are expected, so they show nothing about the nodes.
+    evidence.cluster.add(Fact::Forwarded);
+    std::erase_if(evidence.symptoms, [](const Symptom& symptom) {
+        return Facts{Fact::FetchFailed, Fact::NoAck, Fact::PingLoss}.has(symptom.kind);
+    });
 }
 
 }  // namespace swimscope::diagnosis

@@ -58,6 +58,7 @@ Evidence collectEvidence(const Observations& observed) {
     collectPathEvidence(observed, evidence);
     collectConnectivityEvidence(observed, evidence);
     collectLifecycleEvidence(observed, evidence);
+    collectRingEvidence(observed, evidence);
     collectApplicationEvidence(observed, evidence);
     // The collectors may have added symptoms.
     addSymptomFacts();

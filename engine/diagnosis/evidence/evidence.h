@@ -82,6 +82,8 @@ struct Evidence {
     Facts cluster;
     /// The gossip pools, largest first.
     std::vector<Pool> pools;
+    /// See ClusterStatus::rings.
+    std::vector<RingStatus> rings;
     std::vector<ForeignAgent> foreignAgents;
     ConnectivityEvidence connectivity;
     /// One entry for each of ClusterSnapshot::nontrivialRows(), by row.
@@ -113,6 +115,7 @@ void collectAccessEvidence(const Observations& observed, Evidence& evidence);
 void collectPathEvidence(const Observations& observed, Evidence& evidence);
 void collectConnectivityEvidence(const Observations& observed, Evidence& evidence);
 void collectLifecycleEvidence(const Observations& observed, Evidence& evidence);
+void collectRingEvidence(const Observations& observed, Evidence& evidence);
 void collectApplicationEvidence(const Observations& observed, Evidence& evidence);
 
 /// Returns the symptoms of the members in member order. Nodes that are run by a Swimscope instance

@@ -189,6 +189,10 @@ public:
         const auto bit = static_cast<unsigned>(fact);
         m_words[bit / 64] |= std::uint64_t{isPresent} << bit % 64;
     }
+    constexpr void remove(Fact fact) {
+        const auto bit = static_cast<unsigned>(fact);
+        m_words[bit / 64] &= ~(std::uint64_t{1} << bit % 64);
+    }
     constexpr bool has(Fact fact) const {
         const auto bit = static_cast<unsigned>(fact);
         return (m_words[bit / 64] >> bit % 64 & 1) != 0;

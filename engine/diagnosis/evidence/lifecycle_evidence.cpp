@@ -271,7 +271,10 @@ void collectLifecycleEvidence(const Observations& observed, Evidence& evidence) 
     }
     dateFailureSymptoms(snapshot, evidence);
     markClosedPorts(snapshot, evidence);
-    addRenamedRestartSymptoms(snapshot.now(), evidence);
+    // collectRingEvidence() counts the exits by instance ID, which survives a new address.
+    if (observed.store.appStates.rings().rings().empty()) {
+        addRenamedRestartSymptoms(snapshot.now(), evidence);
+    }
     addKnownSuccessors(observed, evidence);
     addSuccessorFacts(snapshot, evidence);
     addRestartFacts(snapshot.now(), evidence);

@@ -45,18 +45,10 @@ std::string detectApplication(const Observations& observed, const MemberStatus& 
     if (!sample.role()->product.empty()) {
         return sample.role()->product;
     }
-    // The dskit products differ only in the keys of their optional rings.
-    constexpr std::pair<std::string_view, const char*> kRingProducts[] = {
-        {"/scheduler", "Loki"},
-        {"/index-gateway", "Loki"},
-        {"/metrics-generator", "Tempo"},
-        {"/overrides-exporter", "Mimir"}};
-    const auto& rings = observed.store.appStates.ringHealth().rings();
-    for (const auto& entry : rings) {
-        for (const auto& [suffix, product] : kRingProducts) {
-            if (entry.first.ends_with(suffix)) {
-                return product;
-            }
+    const auto& rings = observed.store.appStates.rings().rings();
+    for (const auto& [key, ring] : rings) {
+        if (const std::string_view product = apps::findRingProduct(key); !product.empty()) {
+            return std::string(product);
         }
     }
     if (observed.store.appStates.serf().findAgent(sample.name())) {
@@ -175,6 +167,18 @@ std::size_t countUnremovedVoters(MemberList failed, std::size_t aliveCount) {
     return remaining;
 }
 
+/// Returns true if half of the original servers are marked failed. Without a leader, Raft cannot
+/// add their replacements. With a leader, autopilot would remove the failed servers.
+bool hasFailedMajority(const MemberList& failed, const MemberList& servers, std::size_t expect) {
+    const auto count = std::ranges::count(failed, Verdict::Dead, &MemberStatus::verdict);
+    const bool wasObserved = std::ranges::none_of(failed, &MemberStatus::isStartTimeEstimated);
+    const auto survivors = std::ranges::count_if(servers, [](const MemberStatus* server) {
+        return isRunningServer(*server) && !server->joinedAt();
+    });
+    return expect > 1 && 2 * static_cast<std::size_t>(count) >= expect &&
+           !(wasObserved && survivors > count);
+}
+
 /// Sorts the servers into `alive` and `lost`, and counts the voters. `untagged` contains the failed
 /// and left nodes whose role is unknown.
 void countServers(const MemberList& servers, const MemberList& untagged,
@@ -194,19 +198,22 @@ void countServers(const MemberList& servers, const MemberList& untagged,
     readBootstrapTags(servers, set);
     MemberList failed;
     MemberList left;
-    for (const MemberStatus* server : servers) {
+    MemberList absent = servers;
+    std::erase_if(absent, [&](const MemberStatus* server) {
         const std::string& id = server->role()->nodeId;
+        return isRunning(*server) || (!id.empty() && runningIds.contains(id));
+    });
+    set.hasFailedMajority = hasFailedMajority(absent, servers, set.expect);
+    for (const MemberStatus* server : absent) {
         const auto& failedAt = server->history()->failedAt;
-        if (isRunning(*server) || (!id.empty() && runningIds.contains(id))) {
-            continue;
-        }
         if (server->verdict() == Verdict::Left && !failedAt) {
             left.push_back(server);
             continue;
         }
         const auto replacement = joinTimes.upper_bound(failedAt.value_or(server->verdictSince()) -
                                                        kServerReplacementWindow);
-        if (replacement != joinTimes.end() && set.alive.size() >= set.expect) {
+        if (replacement != joinTimes.end() && set.alive.size() >= set.expect &&
+            !set.hasFailedMajority) {
             joinTimes.erase(replacement);
         } else if (failed.size() < kMaxFindingNodes) {
             failed.push_back(server);
@@ -288,7 +295,9 @@ ServerSet::Quorum inferQuorum(const ClusterSnapshot& snapshot, const Pool& pool,
     };
     const bool isLeftUnexplained = std::ranges::any_of(set.untagged, hasLeftUnobserved) ||
                                    std::ranges::any_of(set.lost, hasLeftUnobserved);
-    return 2 * set.alive.size() <= set.expect && isLeftUnexplained ? Uncertain : Present;
+    return set.hasFailedMajority || (2 * set.alive.size() <= set.expect && isLeftUnexplained)
+               ? Uncertain
+               : Present;
 }
 
 /// Returns the servers of the pool by site, and adds its untagged nodes to `untagged`.

@@ -49,6 +49,8 @@ struct ServerSet {
     std::vector<std::string> bootstrapping;
     /// True if several live servers have the `bootstrap` tag or their `expect` tags differ.
     bool hasBootstrapConflict = false;
+    /// True if half of the original servers have failed, so that newer ones may not be voters.
+    bool hasFailedMajority = false;
     Quorum quorum = Quorum::Present;
 
     std::size_t majority() const { return voterCount / 2 + 1; }

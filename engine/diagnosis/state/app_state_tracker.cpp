@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "engine/diagnosis/limits.h"
-#include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::diagnosis {
 
@@ -14,14 +13,13 @@ constexpr std::size_t kMaxReplicaRecords = 16 * kMaxStateRecords;
 
 }  // namespace
 
-void AppStateTracker::handleView(const poller::MemberView& view,
-                                 std::optional<apps::WallTime> wallTime) {
+void AppStateTracker::handleView(const poller::MemberView& view) {
     if (view.partial && view.userState.empty()) {
         // Data decoded from an earlier state must not outlive its share of the memory budget.
         remove(view.observer);
         return;
     }
-    AppStateInfo info = decodeState(view, wallTime);
+    AppStateInfo info = decodeState(view);
     if (view.partial || (info.undecoded.empty() && info.product.empty())) {
         m_infos.erase(view.observer);
     } else {
@@ -29,21 +27,15 @@ void AppStateTracker::handleView(const poller::MemberView& view,
     }
 }
 
-AppStateInfo AppStateTracker::decodeState(const poller::MemberView& view,
-                                          std::optional<apps::WallTime> wallTime) {
+AppStateInfo AppStateTracker::decodeState(const poller::MemberView& view) {
     if (const auto serf = apps::summarizeSerfPushPull(view.userState)) {
         m_serf.handleView(view, *serf);
         return {};
     }
-    if (view.tcpOnly && !m_rings.rings().empty() &&
-        view.receivedAt < m_rings.updatedAt() + kRingRefreshInterval) {
-        return {{}, m_undecodedRingParts};
-    }
     const apps::UserState state = apps::decodeUserState(view.userState);
     AppStateInfo info{{}, apps::undecodedParts(state, view.userState)};
     if (const auto* rings = std::get_if<apps::RingState>(&state)) {
-        m_rings.handleView(view, *rings, wallTime);
-        m_undecodedRingParts = info.undecoded;
+        m_rings.handleView(view, *rings);
     } else if (const auto* replica = std::get_if<apps::AlertmanagerState>(&state)) {
         info.product = replica->product;
         if (!view.partial && !view.observer.empty() &&
@@ -60,6 +52,19 @@ AppStateInfo AppStateTracker::decodeState(const poller::MemberView& view,
         }
     }
     return info;
+}
+
+std::vector<std::string> AppStateTracker::undecodedRings() const {
+    std::set<std::string> keys;
+    for (const auto& [observer, info] : m_infos) {
+        for (const apps::UndecodedPart& part : info.undecoded) {
+            // The products gossip the ID for their usage reports in the same store.
+            if (!part.name.empty() && !part.name.ends_with("usagestats_token")) {
+                keys.insert(part.name);
+            }
+        }
+    }
+    return {keys.begin(), keys.end()};
 }
 
 void AppStateTracker::remove(const std::string& observer) {

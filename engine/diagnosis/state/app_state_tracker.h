@@ -26,20 +26,18 @@ using AppStateMap = std::map<std::string, AppStateInfo, std::less<>>;
 /// Stores the application state that arrives with member lists.
 class AppStateTracker {
 public:
-    /// Decodes and stores the application state of `view`. `wallTime` is the time of the response
-    /// by this host's clock, if it is known.
-    void handleView(const poller::MemberView& view, std::optional<apps::WallTime> wallTime);
+    /// Decodes and stores the application state of `view`.
+    void handleView(const poller::MemberView& view);
     void handleLookup(base::Instant now, const apps::SerfMemberAddress& member) {
         m_serf.handleLookup(now, member);
     }
     void remove(const std::string& observer);
 
     const SerfStatusTracker& serf() const { return m_serf; }
-    /// Returns each member's entries in the hash rings of Loki and similar products.
-    const RingMembership& rings() const { return m_rings.membership(); }
-    const RingTracker& ringHealth() const { return m_rings; }
-    /// See RingTracker::takeForgottenNodes().
-    std::set<std::string> takeForgottenRingNodes() { return m_rings.takeForgottenNodes(); }
+    const RingTracker& rings() const { return m_rings; }
+    RingTracker& rings() { return m_rings; }
+    /// Returns the keys of the dskit values that could not be decoded as rings, sorted.
+    std::vector<std::string> undecodedRings() const;
     /// Returns the Alertmanager replicas by name. At most kMaxTracked.
     const std::map<std::string, Replica>& replicas() const { return m_replicas; }
     const AppStateMap& infos() const { return m_infos; }
@@ -47,12 +45,10 @@ public:
 private:
     friend void transfer(Archive&, AppStateTracker&);
 
-    AppStateInfo decodeState(const poller::MemberView& view,
-                             std::optional<apps::WallTime> wallTime);
+    AppStateInfo decodeState(const poller::MemberView& view);
 
     SerfStatusTracker m_serf;
     RingTracker m_rings;
-    std::vector<apps::UndecodedPart> m_undecodedRingParts;
     std::map<std::string, Replica> m_replicas;
     AppStateMap m_infos;
 };

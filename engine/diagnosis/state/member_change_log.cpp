@@ -44,7 +44,8 @@ Phrase formatTagChanges(base::BytesView before, base::BytesView now) {
 }  // namespace
 
 void MemberChangeLog::addJoin(base::Instant at, const MemberStatus& now) {
-    if (now.verdict() == Verdict::Left || now.verdict() == Verdict::Unknown) {
+    const bool isOnlyInRing = !now.wasEverListed() && !now.ringTags()->empty();
+    if (now.verdict() == Verdict::Left || now.verdict() == Verdict::Unknown || isOnlyInRing) {
         return;
     }
     if (m_changes.empty() || m_changes.back().kind != Change::Kind::Joined) {

@@ -311,6 +311,22 @@ void updateLinkFailureCutoff(RowUpdate& update) {
     }
 }
 
+/// Names the node's rings as its role, and its zone as its datacenter.
+void applyRingTags(const apps::Tags& tags, apps::MemberRole& role) {
+    role.role.clear();
+    for (const auto& [key, value] : tags) {
+        const RingStatus ring{key, {}};
+        const std::string separator = role.role.empty() ? "" : ", ";
+        if (key == "zone") {
+            role.datacenter = value;
+        } else if (ring.isIngesterRing()) {
+            role.role.insert(0, std::string(ring.name()) + separator);
+        } else {
+            role.role.append(separator).append(ring.name());
+        }
+    }
+}
+
 /// Tracks how long a dead member has been missing from all lists, and returns true once it is gone.
 /// Serf keeps failed nodes for a day, so their removal is final. memberlist reaps them within a
 /// minute, which leaves an operator no time to notice the failure.
@@ -323,7 +339,7 @@ bool updateReapState(const EvaluationInputs& inputs, bool unlisted, RowUpdate& u
                              !update.reach->isConnectionRefused();
     if (!unlisted || now.verdict() != Verdict::Dead || !inputs.hasCompletedRound ||
         (isListening && !now.isAcknowledged) ||
-        inputs.apps.ringHealth().orphans().contains(std::string(update.name))) {
+        !inputs.apps.rings().nodeTags(update.name).empty()) {
         tracking.unlistedSince.reset();
         return false;
     }
@@ -345,7 +361,7 @@ void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
         now.role = *role;
         now.isSwimscopeNode = role->product == "Swimscope";
     }
-    if (const apps::Tags& ring = inputs.apps.rings().memberTags(update.name); !ring.empty()) {
+    if (const apps::Tags& ring = inputs.apps.rings().nodeTags(update.name); !ring.empty()) {
         now.ringTags = ring;
         now.role.modify([&ring](apps::MemberRole& role) { applyRingTags(ring, role); });
     }

@@ -37,7 +37,7 @@ void MemberTracker::evaluate(const EvaluationInputs& inputs) {
     m_nontrivialRows.clear();
     const bool sameViews =
         std::exchange(m_matrixRevision, inputs.matrix.revision()) == inputs.matrix.revision();
-    if (sameMode && sameViews && inputs.apps.rings().empty() &&
+    if (sameMode && sameViews && inputs.apps.rings().rings().empty() &&
         kIncrementalRatio * rows.size() <= m_members.size()) {
         for (const std::size_t row : rows) {
             evaluate(inputs, row);
@@ -280,8 +280,7 @@ bool MemberTracker::isStillTriviallyAlive(const EvaluationInputs& inputs, std::s
            newest->incarnation == status.incarnation() && tally.alive > 0 &&
            tally.alive == tally.total() && tally.total() == status.observerCount() &&
            !m_hasOtherEvidence[row] && !inputs.matrix.selfColumn(row) &&
-           status.ringTags()->empty() &&
-           (inputs.apps.rings().empty() || inputs.apps.rings().memberTags(status.name()).empty());
+           status.ringTags()->empty() && inputs.apps.rings().nodeTags(status.name()).empty();
 }
 
 std::string MemberTracker::findUniqueMemberByAddress(const base::Endpoint& address) const {

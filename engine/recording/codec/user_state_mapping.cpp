@@ -92,6 +92,7 @@ void map(Mapper& mapper, pb::RingInstance& pb, apps::RingInstance& value) {
     PB_FIELD(read_only, readOnly);
     PB_FIELD(token_count, tokenCount);
     PB_FIELD(registered, registered);
+    PB_FIELD(ownership, ownership);
     mapper.charge(value.tokenCount, sizeof(std::uint32_t));
 }
 

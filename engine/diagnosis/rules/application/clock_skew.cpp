@@ -1,3 +1,5 @@
+#include <set>
+
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
@@ -5,9 +7,11 @@ namespace swimscope::diagnosis {
 namespace {
 
 void reportSkewedClocks(const RuleContext& context, Reporter& out) {
-    for (const auto& [key, ring] : context.store.appStates.ringHealth().rings()) {
+    std::set<std::string_view> reported;
+    for (const auto& [key, ring] : context.store.appStates.rings().rings()) {
         for (const auto& [id, instance] : ring.instances) {
-            if (instance.heartbeat != RingTracker::Heartbeat::Skewed) {
+            if (instance.heartbeat != RingTracker::Heartbeat::Skewed ||
+                !reported.insert(instance.node).second) {
                 continue;
             }
             // Rounding keeps the text stable, because each estimate differs by a few seconds.

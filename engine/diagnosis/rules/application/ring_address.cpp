@@ -7,46 +7,65 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-void reportRingAddresses(const std::string& key, const RingTracker::Ring& ring, Reporter& out) {
+void reportRingAddress(const std::string& key, const std::string& address, const Phrase& title,
+                       const std::vector<std::string>& nodes, Reporter& out) {
+    FindingBuilder& finding = out.add(address);
+    for (const std::string& node : nodes) {
+        finding.culprit(node);
+    }
+    finding.text(title)
+        .evidence(phrase("Requests for these instances in {0} are sent to {1}, which is not the "
+                         "address that identifies them in gossip",
+                         key, address))
+        .advice(phrase("Set instance_addr or instance_interface_names so that each instance "
+                       "registers a unique address that its peers can reach."));
+}
+
+/// `reported` contains the addresses that have a finding, which covers all rings.
+void reportRingAddresses(const std::string& key, const RingTracker::Ring& ring,
+                         std::set<std::string>& reported, Reporter& out) {
     std::map<std::string, std::vector<std::string>> byAddress;
+    std::set<std::string> gossipAddresses;
     std::set<base::IpAddress> hosts;
     for (const auto& [id, instance] : ring.instances) {
-        // A dead instance keeps its address, which another instance may have reused.
-        if (instance.liveAddress && instance.entry.state != "LEFT" &&
-            instance.heartbeat != RingTracker::Heartbeat::Stopped) {
-            byAddress[instance.entry.address].push_back(instance.node);
-            // All loopback addresses belong to one host.
-            hosts.insert(instance.liveAddress->ip.isLoopback() ? base::IpAddress()
-                                                               : instance.liveAddress->ip);
+        // An entry keeps the address of a dead process until its successor sends a heartbeat.
+        if (!instance.liveAddress || instance.hasLeft() || instance.entry.state == "LEAVING" ||
+            instance.heartbeat == RingTracker::Heartbeat::Stopped ||
+            instance.heartbeatSince <= instance.nodeSince) {
+            continue;
+        }
+        const base::IpAddress& ip = instance.liveAddress->ip;
+        byAddress[instance.entry.address].push_back(instance.node);
+        // All loopback addresses belong to one host.
+        hosts.insert(ip.isLoopback() ? base::IpAddress() : ip);
+        if (const auto own = base::Endpoint::parse(instance.entry.address); own && own->ip == ip) {
+            gossipAddresses.insert(instance.entry.address);
         }
     }
     for (const auto& [address, nodes] : byAddress) {
         const auto endpoint = base::Endpoint::parse(address);
-        const bool isLocal =
-            address.starts_with("localhost:") ||
-            (endpoint && (endpoint->ip.isLoopback() || endpoint->ip.isUnspecified()));
-        if (hosts.size() < 2 || (!isLocal && nodes.size() < 2)) {
-            continue;
+        const Phrase names = formatList(nodes, 3);
+        Phrase title;
+        if (address.starts_with("localhost:") ||
+            (endpoint && (endpoint->ip.isLoopback() || endpoint->ip.isUnspecified()))) {
+            title = phrase("Unroutable ring address: {0} ({1})", names, address);
+        } else if (nodes.size() > 1) {
+            title = phrase("Shared ring address: {0} ({1})", names, address);
+        } else if (endpoint && !gossipAddresses.empty() && !gossipAddresses.contains(address)) {
+            // If no instance uses its gossip address, the cluster has a second network.
+            title = phrase("Unexpected ring address: {0} ({1})", names, address);
         }
-        FindingBuilder& finding = out.add(key + "|" + address);
-        for (const std::string& node : nodes) {
-            finding.culprit(node);
+        if (hosts.size() > 1 && !title.empty() && reported.insert(address).second) {
+            reportRingAddress(key, address, title, nodes, out);
         }
-        finding
-            .text(isLocal
-                      ? phrase("Unroutable ring address: {0} ({1})", formatList(nodes, 3), address)
-                      : phrase("Shared ring address: {0} ({1})", formatList(nodes, 3), address))
-            .evidence(phrase("Requests for these instances in {0} are sent to {1}, which does not "
-                             "identify their hosts",
-                             key, address))
-            .advice(phrase("Set instance_addr or instance_interface_names so that each instance "
-                           "registers a unique address that its peers can reach."));
     }
 }
 
 void reportAllRingAddresses(const RuleContext& context, Reporter& out) {
-    for (const auto& [key, ring] : context.store.appStates.ringHealth().rings()) {
-        reportRingAddresses(key, ring, out);
+    std::set<std::string> reported;
+    for (const RingStatus& ring : context.evidence.rings) {
+        reportRingAddresses(ring.key, context.store.appStates.rings().rings().at(ring.key),
+                            reported, out);
     }
 }
 

@@ -1,89 +1,190 @@
+#include <algorithm>
+#include <map>
+
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
 
 namespace {
 
-void reportStoppedHeartbeat(const std::string& key, const RingTracker::Instance& instance,
-                            FindingBuilder& finding) {
+/// Why an instance serves no requests.
+enum class RingFault : std::uint8_t { None, Down, HeartbeatStopped, NotActive };
+
+/// An instance and the ring that it is in.
+struct RingEntry {
+    const RingStatus& ring;
+    const RingRow& row;
+    const RingTracker::Instance& instance;
+    RingFault fault;
+};
+
+/// A write needs a majority of its replicas, so writes fail if at most half the ingesters work.
+bool hasLostWriteQuorum(const RingStatus& ring) {
+    return ring.isIngesterRing() && 2 * ring.healthyCount() <= ring.rows.size();
+}
+
+/// Returns the time that the instance has spent in its state. If the start of JOINING or PENDING
+/// was not observed, it is the registration.
+base::Duration measureTimeInState(const RingTracker::Instance& instance, base::Instant now) {
     const apps::RingInstance& entry = instance.entry;
-    finding.text(phrase("Unhealthy ring instance: {0} (heartbeat stopped)", entry.id))
-        .evidence(plural(entry.tokenCount, "The instance is {0} in {1} and owns {2} token",
-                         "The instance is {0} in {1} and owns {2} tokens", entry.state, key,
-                         entry.tokenCount))
-        .evidence(phrase("Last heartbeat: {0}",
-                         formatUtcTime(apps::WallTime(std::chrono::seconds(entry.heartbeat)))));
-    if (instance.liveAddress) {
-        finding.evidence(phrase("The node is alive in gossip, and other heartbeats advance"))
-            .advice(phrase("Check the log and the clock of {0}. Requests for its tokens can fail.",
+    if (instance.stateSince == instance.knownSince && entry.state != "LEAVING" &&
+        entry.registered > 0) {
+        return std::chrono::seconds(std::int64_t{entry.heartbeat} - entry.registered);
+    }
+    return now - instance.stateSince;
+}
+
+RingFault findRingFault(const RuleContext& context, const RingStatus& ring,
+                        const RingTracker::Instance& instance) {
+    using enum Fact;
+    const Facts facts = context.factsOf(instance.node);
+    const bool hasStopped = instance.heartbeat == RingTracker::Heartbeat::Stopped;
+    if (!findStatus(context.snapshot, instance.node)) {
+        return RingFault::None;  // The address in the ring entry is being polled.
+    }
+    if (instance.liveAddress || facts.hasAny({Answers, Unresponsive})) {
+        if (hasStopped) {
+            return RingFault::HeartbeatStopped;
+        }
+    } else if (hasStopped || hasLostWriteQuorum(ring) ||
+               (facts.has(FailureConfirmed) && !facts.has(ReturnExpected))) {
+        return RingFault::Down;
+    }
+    const base::Duration limit =
+        hasLostWriteQuorum(ring) ? kRingPropagationTime : kRingTransitionTimeout;
+    const bool isStuck = instance.entry.state != "ACTIVE" &&
+                         measureTimeInState(instance, context.snapshot.now()) >= limit;
+    return isStuck ? RingFault::NotActive : RingFault::None;
+}
+
+void describeDownInstance(const RuleContext& context, const RingEntry& entry,
+                          FindingBuilder& finding) {
+    const std::string& id = entry.row.entry.id;
+    const Facts facts = context.factsOf(entry.row.node);
+    finding.text(phrase("Instance down: {0} ({1})", id, entry.ring.summary()));
+    if (entry.row.entry.state == "LEAVING") {
+        finding.evidence(phrase("The instance was stopped but did not unregister"));
+    }
+    if (facts.has(Fact::Forwarded)) {
+        finding.text(phrase("Instance lost: {0} ({1})", id, entry.ring.summary()))
+            .advice(phrase("Check whether {0} is running, which a port forward cannot show. If it "
+                           "runs, restart it so that it rejoins the cluster.",
+                           id));
+        return;
+    }
+    finding.advice(
+        phrase("Check the process and the host of {0}, and restart it. If it is "
+               "permanently gone, select Forget on the page of each ring.",
+               id));
+}
+
+/// `entries` are those of one process, the ingester ring first.
+void reportProcess(const RuleContext& context, const std::vector<RingEntry>& entries,
+                   Reporter& out) {
+    const RingEntry& first = entries.front();
+    const apps::RingInstance& entry = first.row.entry;
+    FindingBuilder& finding = out.add(first.row.node).culprit(first.row.node);
+    if (first.fault == RingFault::Down) {
+        describeDownInstance(context, first, finding);
+    } else if (first.fault == RingFault::HeartbeatStopped) {
+        finding.text(phrase("Heartbeat stopped: {0} ({1})", entry.id, first.ring.summary()))
+            .advice(phrase("Check the log, the load and the clock of {0}. Do not forget the "
+                           "instance, because its process is running.",
                            entry.id));
     } else {
-        finding.evidence(phrase("Gossip does not list the node as alive"))
-            .advice(phrase("Check whether {0} is still running. If it is permanently gone, select "
-                           "Forget on the ring page. Until then, requests for its tokens can fail.",
-                           entry.id));
+        finding
+            .text(phrase("Instance stuck in {0}: {1} ({2})", entry.state, entry.id,
+                         first.ring.summary()))
+            .advice(phrase("Check the log of {0} for a startup or shutdown that does not finish.",
+                           entry.id))
+            .since(first.instance.stateSince);
+    }
+    if (hasLostWriteQuorum(first.ring)) {
+        finding.severity(Severity::Critical)
+            .evidence(phrase("Writes fail, because at most half of the ingesters are healthy"));
+    } else if (first.ring.isIngesterRing()) {
+        finding.evidence(
+            phrase("With a replication factor of 3, writes survive one unhealthy "
+                   "ingester or zone. Gossip does not show the factor."));
+    } else {
+        finding.evidence(phrase("The ingester ring, which receives the writes, is not affected"));
+    }
+    for (const RingEntry& each : entries) {
+        finding.evidence(
+            phrase("{0} in {1}: {2}", each.row.state, each.ring.key, each.ring.summary()));
+    }
+    if (first.fault != RingFault::NotActive) {
+        finding.evidence(
+            phrase("Last heartbeat: {0}",
+                   formatUtcTime(apps::WallTime(std::chrono::seconds(entry.heartbeat)))));
     }
 }
 
-/// Writes need a majority of the replicas, so they fail if at most half the ingesters are healthy.
-Severity rateRing(const std::string& key, const RingTracker::Ring& ring) {
-    std::size_t total = 0;
-    std::size_t healthy = 0;
-    for (const auto& [id, instance] : ring.instances) {
-        const bool isStopped = instance.heartbeat == RingTracker::Heartbeat::Stopped;
-        total += instance.entry.state == "LEFT" ? 0 : 1;
-        healthy += instance.entry.state == "ACTIVE" && !isStopped ? 1 : 0;
-    }
-    // Loki, Mimir and Tempo store the ingester ring under the key "ring", after a prefix.
-    const bool isIngesterRing = key == "ring" || key.ends_with("/ring");
-    return isIngesterRing && 2 * healthy <= total ? Severity::Critical : Severity::Warning;
+/// Returns true if writes go through Kafka, whose partition ring can replace the ingester ring.
+bool hasPartitionRing(const RuleContext& context) {
+    return std::ranges::any_of(
+        context.store.appStates.undecodedRings(),
+        [](const std::string& key) { return key.find("partition") != std::string::npos; });
 }
 
-void reportUnhealthyInstances(const RuleContext& context, Reporter& out) {
-    const RingTracker& tracker = context.store.appStates.ringHealth();
-    for (const auto& [key, ring] : tracker.rings()) {
-        const Severity severity = rateRing(key, ring);
-        for (const auto& [id, instance] : ring.instances) {
-            const std::string& state = instance.entry.state;
-            // The latest response may be from a node that is cut off from a running instance.
-            const bool isCutOff =
-                !instance.liveAddress && isRunningPeer(context.snapshot, instance.node);
-            if (instance.heartbeat == RingTracker::Heartbeat::Stopped && !isCutOff) {
-                reportStoppedHeartbeat(
-                    key, instance,
-                    out.add(key + "|" + id).culprit(instance.node).severity(severity));
-            } else if (state == "LEAVING" || state == "JOINING" || state == "PENDING") {
-                const bool isStuck =
-                    tracker.updatedAt() >= instance.stateSince + kRingTransitionTimeout;
-                out.add(key + "|" + id)
-                    .culprit(instance.node)
-                    .severity(isStuck ? severity : Severity::Info)
-                    .text(isStuck ? phrase("Unhealthy ring instance: {0} (stuck in {1})", id, state)
-                                  : phrase("Ring instance not active: {0} ({1})", id, state))
-                    .evidence(
-                        phrase("The instance is {0} in {1} and receives no writes", state, key))
-                    .advice(phrase(
-                        "Check the log of {0} for a startup or shutdown that does not finish.",
-                        id));
-            }
-            if (instance.heartbeat == RingTracker::Heartbeat::Undecided) {
+void reportMissingIngesters(const RuleContext& context, Reporter& out) {
+    const std::vector<RingStatus>& rings = context.evidence.rings;
+    const RingStatus* ingesters = rings.front().isIngesterRing() ? &rings.front() : nullptr;
+    if (ingesters && ingesters->rows.size() == 1 && ingesters->leftCount > 0) {
+        out.add("ingesters")
+            .text(phrase("Only one ingester remains: {0}", ingesters->rows.front().entry.id))
+            .evidence(phrase("With a replication factor above 1, writes need two ingesters. Gossip "
+                             "does not show the factor."))
+            .advice(phrase("Restart the other ingesters, unless the replication factor is 1."));
+        return;
+    }
+    const bool hasDistributors = std::ranges::count(rings, "distributor", &RingStatus::name) > 0;
+    if (ingesters ? !ingesters->rows.empty() : !hasDistributors || hasPartitionRing(context)) {
+        return;
+    }
+    const bool isCertain = ingesters || context.snapshot.memberCount() == 1;
+    out.add("ingesters")
+        .severity(isCertain ? Severity::Critical : Severity::Warning)
+        .text(phrase("No ingester in the ring"))
+        .evidence(phrase("Writes fail, unless the ingester ring is stored in Consul or etcd"))
+        .advice(phrase("Check that the ingesters are running, and that all components have the "
+                       "same join addresses (memberlist.join_members) and cluster label."));
+}
+
+void reportUnhealthyRings(const RuleContext& context, Reporter& out) {
+    if (context.evidence.rings.empty() || context.snapshot.responderCount() == 0) {
+        return;
+    }
+    const RingTracker& tracker = context.store.appStates.rings();
+    std::map<std::string_view, std::vector<RingEntry>> byNode;
+    for (const RingStatus& ring : context.evidence.rings) {
+        for (const RingRow& row : ring.rows) {
+            const auto& instance = tracker.rings().at(ring.key).instances.at(row.entry.id);
+            if (const RingFault fault = findRingFault(context, ring, instance);
+                fault != RingFault::None) {
+                byNode[row.node].push_back({ring, row, instance, fault});
+            } else if (instance.heartbeat == RingTracker::Heartbeat::Undecided) {
                 context.snapshot.requestRecheck(tracker.updatedAt() + kHeartbeatSlack);
-                out.request(Probe::Poll, instance.node);
+                out.request(Probe::Poll, row.node);
             }
         }
     }
+    for (const auto& [node, entries] : byNode) {
+        reportProcess(context, entries, out);
+    }
+    reportMissingIngesters(context, out);
 }
 
 }  // namespace
 
 Rule makeRingUnhealthyRule() {
-    using enum Fact;
     return {
         .code = "ring-unhealthy",
         .severity = Severity::Warning,
         .kind = RuleKind::Impact,
-        .explains = {Reaped},
-        .cluster = {.report = reportUnhealthyInstances},
+        .explains = kNoContactSymptoms | Facts{Fact::Renamed},
+        .cluster = {.report = reportUnhealthyRings},
+        .probes = {Probe::Poll},
     };
 }
 

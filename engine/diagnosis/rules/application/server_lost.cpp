@@ -33,7 +33,12 @@ void reportLostServer(const Pool& pool, const ServerSet& set, FindingBuilder& fi
     for (Phrase& line : describeServers(pool, set)) {
         finding.evidence(std::move(line));
     }
-    if (set.quorum == ServerSet::Quorum::Uncertain) {
+    if (set.hasFailedMajority && !set.alive.empty()) {
+        finding.severity(Severity::Critical)
+            .text(phrase("Quorum may be lost in {0}: {1} failed", set.site, formatList(names, 3)))
+            .evidence(phrase("Only a leader can add a voter, so servers that joined after the "
+                             "failures do not restore the quorum"));
+    } else if (set.quorum == ServerSet::Quorum::Uncertain) {
         finding.severity(Severity::Critical)
             .evidence(set.alive.empty()
                           ? phrase("The servers may still be running behind a failed link")

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/rules/rule.h"
@@ -186,9 +187,42 @@ void reportDivergedReplicas(const RuleContext& context, Reporter& out) {
     }
 }
 
+void reportOutdatedRings(const RuleContext& context, Reporter& out) {
+    const RingTracker& tracker = context.store.appStates.rings();
+    for (const std::string& node : tracker.listUndecidedCopies()) {
+        context.snapshot.requestRecheck(tracker.updatedAt() + kHeartbeatSlack);
+        out.request(Probe::Poll, node);
+    }
+    std::map<std::string, std::set<std::string>> instancesByCopy;
+    for (const RingStatus& ring : context.evidence.rings) {
+        for (const RingRow& row : ring.rows) {
+            for (const std::string& node : row.outdatedCopies) {
+                instancesByCopy[node].insert(row.entry.id);
+            }
+        }
+    }
+    if (instancesByCopy.empty()) {
+        return;
+    }
+    FindingBuilder& finding = out.add("rings");
+    std::vector<std::string> nodes;
+    for (const auto& [node, ids] : instancesByCopy) {
+        finding.culprit(nodes.emplace_back(node))
+            .evidence(phrase("{0} lacks the recent heartbeats of {1}", node,
+                             formatList(std::vector(ids.begin(), ids.end()))));
+    }
+    finding.text(phrase("Outdated copy of the ring: {0}", formatList(nodes, 2)))
+        .advice(phrase("Check the logs of these nodes for dropped gossip, and the gossip port "
+                       "between them and the instances. Do not forget the instances, because their "
+                       "heartbeats are current."));
+}
+
 void reportDivergedState(const RuleContext& context, Reporter& out) {
     if (!context.evidence.cluster.has(Fact::PoolPartitioned)) {
         reportLaggingClocks(context, out);
+    }
+    if (!context.partitions.isPartitioned()) {
+        reportOutdatedRings(context, out);
     }
     reportDivergedReplicas(context, out);
 }

@@ -52,7 +52,8 @@ void reportPrimaryKeys(const RuleContext& context, Reporter& out) {
                          "Key mismatch: {0} cannot decrypt messages from their peers",
                          formatList(cutOff)))
             .advice(phrase("Install the same keys on {0} and the other nodes. Do not remove a node "
-                           "that is still running.",
+                           "that is still running. An agent ignores its configured key once it has "
+                           "a keyring file, such as serf/local.keyring in Consul's data directory.",
                            formatList(cutOff)));
     }
     for (const std::string& name : cutOff.empty() ? minority : cutOff) {

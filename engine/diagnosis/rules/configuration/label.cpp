@@ -24,7 +24,8 @@ EndpointMessage describeLabelMismatch(const poller::EndpointCheckResult& check) 
                      "correct the node. Otherwise set that label in the connection settings (CLI: "
                      "--label).")
             : phrase("Check the node's label. If its peers have another label, correct the node. "
-                     "Otherwise set that label in the connection settings (CLI: --label)."),
+                     "Otherwise set that label in the connection settings (CLI: --label). "
+                     "prometheus-operator sets the label of Alertmanager to NAMESPACE/NAME."),
         &check.first()};
 }
 

@@ -5,6 +5,11 @@ namespace swimscope::diagnosis {
 namespace {
 
 EndpointMessage describeWrongKey(const poller::EndpointCheckResult& check) {
+    const Phrase advice = phrase(
+        "Set the current gossip key in the connection settings (CLI: --key-file). 'serf keys "
+        "-list' or "
+        "'consul keyring -list' shows the key. An agent ignores its configured key once it has a "
+        "keyring file, such as serf/local.keyring in Consul's data directory.");
     return {check.keys > 1
                 ? phrase("None of the {1} configured gossip keys matches the cluster at {0}.",
                          check.address.toString(), check.keys)
@@ -12,13 +17,11 @@ EndpointMessage describeWrongKey(const poller::EndpointCheckResult& check) {
                          check.address.toString()),
             // The label is authenticated with each message, but a node reveals a label mismatch
             // before decryption unless it skips the label check.
-            check.label.empty()
-                ? phrase("Set the current gossip key in the connection settings (CLI: --key-file). "
-                         "'serf keys -list' or 'consul keyring -list' shows the key. If the key is "
-                         "right, set the label (CLI: --label). A node that has a label and skips "
-                         "the inbound label check fails in the same way.")
-                : phrase("Set the current gossip key in the connection settings (CLI: --key-file). "
-                         "'serf keys -list' or 'consul keyring -list' shows the key."),
+            check.label.empty() ? phrase("{0} If the key is right, set the label (CLI: --label). A "
+                                         "node that has a label and skips "
+                                         "the inbound label check fails in the same way.",
+                                         advice)
+                                : advice,
             &check.first()};
 }
 

@@ -36,6 +36,30 @@ void reportMixedProducts(const ClusterSnapshot& snapshot, Reporter& out) {
     }
 }
 
+void reportMixedRings(const RuleContext& context, Reporter& out) {
+    std::map<std::string, const RingStatus*> byProduct;
+    for (const RingStatus& ring : context.evidence.rings) {
+        if (const auto product = apps::findRingProduct(ring.key);
+            !product.empty() && ring.healthyCount() > 0) {
+            byProduct.emplace(product, &ring);
+        }
+    }
+    if (byProduct.size() < 2) {
+        return;
+    }
+    FindingBuilder& finding = out.add("rings");
+    std::vector<std::string> products;
+    for (const auto& [product, ring] : byProduct) {
+        products.push_back(product);
+        finding.evidence(phrase("The ring {0} belongs to {1}", ring->key, product));
+    }
+    finding.text(phrase("Clusters merged: {0} share one gossip pool", formatList(products)))
+        .evidence(phrase("With the default ring prefix, each product sends writes to the ingesters "
+                         "of the others"))
+        .advice(phrase(
+            "Set a separate memberlist.cluster_label for each product, and restart all nodes."));
+}
+
 /// Reports Alertmanager replicas that gossip with each other but have no organization in common.
 void reportDisjointReplicas(const RuleContext& context, Reporter& out) {
     struct Group {
@@ -160,10 +184,11 @@ void reportMerges(const RuleContext& context, Reporter& out) {
         reportMixedProducts(snapshot, out);
     }
     reportDisjointReplicas(context, out);
-    if (!snapshot.memberIndex().hasNewMembers) {
+    reportMixedRings(context, out);
+    if (!snapshot.memberIndex().hasNewMembers || !out.findings().empty()) {
         return;
     }
-    const auto fromOtherRings = findNodesFromOtherRings(context.store.appStates.ringHealth());
+    const auto fromOtherRings = findNodesFromOtherRings(context.store.appStates.rings());
     if (fromOtherRings.empty() && context.store.names.reverseProbes().empty() &&
         context.evidence.nodesWith({Fact::HasSuccessor}).empty()) {
         return;

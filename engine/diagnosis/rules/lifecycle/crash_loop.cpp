@@ -14,11 +14,13 @@ void reportCrashLoops(const RuleContext& context, Reporter& out) {
     for (const auto& [endpoint, nodes] : byAddress) {
         const NodeEvidence& first = *nodes.front();
         if (nodes.size() == 1) {
-            out.add(first.name())
+            const std::string_view process =
+                context.evidence.rings.empty() ? first.name() : stripRandomSuffix(first.name());
+            out.add(process)
                 .culprit(first.name())
-                .text(phrase("Crash loop: {0}", first.name()))
-                .advice(phrase("Check the logs of {0} for errors that preceded each exit.",
-                               first.name()));
+                .text(phrase("Crash loop: {0}", process))
+                .advice(
+                    phrase("Check the logs of {0} for errors that preceded each exit.", process));
             continue;
         }
         const std::string address = endpoint.toString();

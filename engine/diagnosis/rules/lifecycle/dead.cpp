@@ -43,6 +43,11 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
             phrase("Restart {0} with its data directory. Do not remove it yet, because the "
                    "servers may have lost their quorum.",
                    name));
+    } else if (product.empty() && context.evidence.rings.empty()) {
+        finding.advice(
+            phrase("Restart {0}. If the exit was planned, make the program call Leave "
+                   "before Shutdown, because peers treat any other exit as a failure.",
+                   name));
     } else if (command.empty()) {
         finding.advice(
             phrase("Restart {0}. If it is permanently gone, no action is needed because "

@@ -1,3 +1,5 @@
+#include <algorithm>
+
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
@@ -11,6 +13,34 @@ void reportStalledGossip(const RuleContext&, const NodeEvidence& node, FindingBu
         .advice(phrase("Check the logs and a thread dump of {0} for a blocked event handler or "
                        "delegate. A restart is needed only if the handler stays blocked.",
                        node.name()));
+}
+
+/// memberlist passes user messages and membership gossip through one goroutine (net.go,
+/// packetHandler). If NotifyMsg blocks, pings and push/pull still work.
+void reportLateUpdates(const RuleContext& context, Reporter& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    const auto& lags = context.store.gossipLags.lags;
+    const auto lateNodes = std::ranges::count_if(
+        lags, [](const auto& entry) { return entry.second.lateUpdates.size() > 1; });
+    // If many nodes are late, the network or the rate of updates is the cause.
+    if (3 * static_cast<std::size_t>(lateNodes) >
+        std::max<std::size_t>(snapshot.responderCount(), 3)) {
+        return;
+    }
+    for (const auto& [name, lag] : lags) {
+        if (lag.lateUpdates.size() >= kMinLateUpdates && isRunningPeer(snapshot, name)) {
+            out.add(name)
+                .culprit(name)
+                .since(lag.lateUpdates.front())
+                .text(phrase("Gossip stalled: {0} (learns updates only by push/pull)", name))
+                .evidence(phrase("The node responds, but received {0} membership updates more than "
+                                 "{1} after its peers",
+                                 lag.lateUpdates.size(), formatDuration(kLateUpdateTime)))
+                .advice(phrase("Check a goroutine dump of {0} for a NotifyMsg call that does not "
+                               "return, and its log for \"handler queue full\".",
+                               name));
+        }
+    }
 }
 
 }  // namespace
@@ -29,6 +59,8 @@ Rule makeGossipStalledRule() {
                  .excludedBy = {PathLossy, PathSlow, AcksInBursts, LargePingsLost, AllPathsLossy,
                                 AllPathsLimited},
                  .report = reportStalledGossip},
+        .cluster = {.excludedBy = {RecentlyDiverged, GroupsDiverged, AllPathsLossy},
+                    .report = reportLateUpdates},
         .candidate = {.name = phrase("gossip processing blocked"),
                       .requiresAny = {TcpPingsAcked},
                       .check = phrase("Thread dump of the process")},

@@ -124,6 +124,12 @@ void addAffectedNodes(const RuleContext& context, FindingBuilder& finding) {
 }
 
 Phrase formatMergeAdvice(const RuleContext& context) {
+    if (!context.evidence.rings.empty()) {
+        return phrase(
+            "Once the network works, restart the separated pods, which rejoin by "
+            "themselves only if memberlist.rejoin_interval is set. Do not forget their "
+            "ring entries.");
+    }
     return context.evidence.cluster.has(Fact::RunsSerf)
                ? phrase(
                      "The agents retry failed nodes and merge by themselves once the network "

@@ -20,8 +20,8 @@ void reportIsolatedNode(const RuleContext& context, const NodeEvidence& node,
         .advice(isAlone ? phrase("Check the join addresses of {0} and the network between the node "
                                  "and its peers. Do not remove the node. {1}",
                                  node.name(), formatMergeAdvice(context))
-                        : phrase("Check the network between {0} and its peers, for both TCP and "
-                                 "UDP. Do not remove the node. {1}",
+                        : phrase("Check the network between {0} and its peers on the gossip port. "
+                                 "Do not remove the node. {1}",
                                  node.name(), formatMergeAdvice(context)));
     addAffectedNodes(context, finding);
 }

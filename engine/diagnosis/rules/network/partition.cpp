@@ -1,3 +1,5 @@
+#include <algorithm>
+
 #include "engine/diagnosis/rules/network/group_text.h"
 
 namespace swimscope::diagnosis {
@@ -39,11 +41,40 @@ void reportDisjointGroups(const RuleContext& context, FindingBuilder& finding) {
         .text(phrase("Separate clusters: {0} groups with no nodes in common", groups.size()));
 }
 
+/// Adds the ingesters that each group can use. Returns true if the groups have copies of the same
+/// ring entry, which proves that they were one cluster.
+bool addRingEvidence(const RuleContext& context, FindingBuilder& finding) {
+    if (context.evidence.rings.empty() || !context.evidence.rings.front().isIngesterRing()) {
+        return false;
+    }
+    const RingStatus& ring = context.evidence.rings.front();
+    const auto& instances = context.store.appStates.rings().rings().at(ring.key).instances;
+    bool wereJoined = false;
+    for (const std::vector<std::string>& group : context.evidence.connectivity.groups) {
+        const auto isInGroup = [&group](const std::string& node) {
+            return std::ranges::count(group, node) > 0;
+        };
+        std::size_t usable = 0;
+        for (const RingRow& row : ring.rows) {
+            if (row.isHealthy && isInGroup(row.node)) {
+                ++usable;
+                for (const auto& [node, heartbeat] : instances.at(row.entry.id).copies) {
+                    wereJoined = wereJoined || !isInGroup(node);
+                }
+            }
+        }
+        finding.evidence(phrase("The group of {0} has {1} of {2} ingesters", formatList(group, 2),
+                                usable, ring.rows.size()));
+    }
+    return wereJoined;
+}
+
 void reportPartition(const RuleContext& context, Reporter& out) {
     const ConnectivityEvidence& connectivity = context.evidence.connectivity;
     FindingBuilder& finding = out.add("cluster");
     addGroups(context, finding);
-    if (context.evidence.cluster.has(Fact::GroupsDisjoint)) {
+    const bool wereJoined = addRingEvidence(context, finding);
+    if (context.evidence.cluster.has(Fact::GroupsDisjoint) && !wereJoined) {
         return reportDisjointGroups(context, finding);
     }
     const std::string tags = findGroupTags(context);

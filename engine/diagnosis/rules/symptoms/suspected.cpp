@@ -62,7 +62,7 @@ void describeSymptom(const Symptom& symptom, bool isRunning, FindingBuilder& fin
                 finding.text(phrase("Node suspected: {0}", name));
             }
             finding.advice(isRunning
-                               ? phrase("Check the load on {0} and the UDP path to its peers. "
+                               ? phrase("Check the load on {0} and the network path to its peers. "
                                         "The node is running and responds to Swimscope.",
                                         name)
                                : phrase("Check that {0} is running and not overloaded.", name));

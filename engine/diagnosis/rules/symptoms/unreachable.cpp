@@ -102,8 +102,8 @@ void reportUnreachableSeeds(const RuleContext& context, Reporter& out) {
     }
     FindingBuilder& finding = out.add("seeds");
     finding.text(phrase("No node responds at {0}", formatList(names, 2)))
-        .advice(phrase("Check that a node runs at each address and that the firewalls allow TCP "
-                       "and UDP on the gossip port. No member list has a node there."));
+        .advice(phrase("Check that a node runs at each address and that the firewalls allow the "
+                       "gossip port. No member list has a node there."));
     for (const std::string& name : names) {
         const Reachability& reach = *snapshot.reachability().find(name);
         finding.culprit(name)

@@ -24,6 +24,7 @@ struct ProbePolicy {
 ProbePolicy findProbePolicy(Probe probe) {
     switch (probe) {
         case Probe::Poll:
+        case Probe::AddressPoll:
             return {3s, 30s, 16, false};
 
         case Probe::PingSeries:
@@ -89,6 +90,10 @@ void ProbeDispatcher::send(const diagnosis::ProbeRequest& request,
     switch (request.probe) {
         case Probe::Poll:
             m_poller.submitInternal(poller::PollMembers{{request.node}});
+            break;
+
+        case Probe::AddressPoll:
+            m_poller.submitInternal(poller::AddFormerMember{request.node, request.address});
             break;
 
         case Probe::PingSeries:

@@ -1,0 +1,83 @@
+#include <algorithm>
+#include <set>
+
+#include "engine/diagnosis/evidence/evidence.h"
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/thresholds.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+/// Only a process with the same instance ID replaces a node that is in a ring. It does so at any
+/// address.
+void correctSuccessors(const Observations& observed, Evidence& evidence) {
+    const ClusterSnapshot& snapshot = observed.snapshot;
+    const RingNodes nodes(snapshot.matrix(), snapshot.reachability());
+    for (auto& [member, node] : evidence.nodes) {
+        const RingNodes::Node* current =
+            nodes.findInstance(stripRandomSuffix(node.name()), node.name());
+        if (current && current->name != node.name() && current->isRunning()) {
+            // Processes on one host can share the name prefix, but those run at the same time.
+            const auto lastResponse = node.status.lastResponseTime();
+            const bool isNewer = !lastResponse || findStatus(snapshot, current->name)->joinedAt() >
+                                                      *lastResponse - kHeartbeatSlack;
+            const bool hasStopped = node.status.verdict() != Verdict::Alive ||
+                                    (node.reach && node.reach->isFetchFailing());
+            if (isNewer && hasStopped) {
+                node.facts.add(Fact::HasSuccessor);
+                node.successor = current->name;
+            }
+        } else if (!node.status.ringTags()->empty()) {
+            node.facts.remove(Fact::HasSuccessor);
+        }
+    }
+}
+
+/// The rows of the earlier processes are removed, so their exits count for the current one.
+void addCrashSymptoms(const Observations& observed, Evidence& evidence) {
+    for (const auto& [node, exits] : observed.store.earlierCrashes) {
+        for (std::size_t i = 0; exits.size() >= kCrashLoopExits && i < exits.size(); ++i) {
+            evidence.symptoms.push_back(
+                {Fact::Restarted,
+                 node,
+                 {},
+                 phrase("{0} exited without leaving at {1}", stripRandomSuffix(node),
+                        formatUtcTime(observed.store.toWallTime(exits[i]))),
+                 exits[i]});
+        }
+    }
+}
+
+/// An instance that gossip has lost may still run, so its host is polled at the gossip port.
+void requestOrphanPolls(const Observations& observed, Evidence& evidence) {
+    const ClusterSnapshot& snapshot = observed.snapshot;
+    if (snapshot.responderCount() == 0) {
+        return;
+    }
+    const MemberStatus* sample = findStatus(snapshot, snapshot.responderName(0));
+    const std::uint16_t port = (sample ? sample->address() : snapshot.view(0).address).port;
+    for (const auto& [key, ring] : observed.store.appStates.rings().rings()) {
+        for (const auto& [id, instance] : ring.instances) {
+            const auto address = base::Endpoint::parse(instance.entry.address);
+            if (address && !instance.hasLeft() && !instance.liveAddress &&
+                !findStatus(snapshot, instance.node)) {
+                evidence.probeRequests.push_back({Probe::AddressPoll, id, {address->ip, port}});
+            }
+        }
+    }
+}
+
+}  // namespace
+
+void collectRingEvidence(const Observations& observed, Evidence& evidence) {
+    evidence.rings = observed.store.appStates.rings().listRings();
+    if (evidence.rings.empty()) {
+        return;
+    }
+    correctSuccessors(observed, evidence);
+    addCrashSymptoms(observed, evidence);
+    requestOrphanPolls(observed, evidence);
+}
+
+}  // namespace swimscope::diagnosis
