@@ -4134,10 +4134,6 @@
             <translation>未检查 Raft：Gossip 不反映 Raft 的状态</translation>
         </message>
         <message>
-            <source>Ring: instance states and heartbeats</source>
-            <translation>哈希环：实例状态和心跳</translation>
-        </message>
-        <message>
             <source>protocol</source>
             <translation>协议</translation>
         </message>
@@ -4440,58 +4436,16 @@
             <translation>哈希环地址重复：{0}（{1}）</translation>
         </message>
         <message>
-            <source>Requests for these instances in {0} are sent to {1}, which does not identify their hosts</source>
-            <translation>对 {0} 中这些实例的请求会发往 {1}，而该地址无法标识它们所在的主机</translation>
-        </message>
-        <message>
             <source>Set instance_addr or instance_interface_names so that each instance registers a unique address that its peers can reach.</source>
             <translation>请设置 instance_addr 或 instance_interface_names，使每个实例注册唯一且其他实例可访问的地址。</translation>
-        </message>
-        <message>
-            <source>Unhealthy ring instance: {0} (heartbeat stopped)</source>
-            <translation>哈希环实例不健康：{0}（心跳已停止）</translation>
         </message>
         <message>
             <source>Last heartbeat: {0}</source>
             <translation>最近一次心跳：{0}</translation>
         </message>
         <message>
-            <source>The node is alive in gossip, and other heartbeats advance</source>
-            <translation>该节点在 Gossip 中为存活状态，且其他实例的心跳仍在更新</translation>
-        </message>
-        <message>
-            <source>Check the log and the clock of {0}. Requests for its tokens can fail.</source>
-            <translation>请检查 {0} 的日志和时钟。落在其 token 上的请求可能失败。</translation>
-        </message>
-        <message>
-            <source>Gossip does not list the node as alive</source>
-            <translation>Gossip 未将该节点列为存活</translation>
-        </message>
-        <message>
-            <source>Check whether {0} is still running. If it is permanently gone, select Forget on the ring page. Until then, requests for its tokens can fail.</source>
-            <translation>请检查 {0} 是否仍在运行。如果它已永久下线，请在哈希环（ring）页面上选择“Forget”。在此之前，落在其 token 上的请求可能失败。</translation>
-        </message>
-        <message>
-            <source>Unhealthy ring instance: {0} (stuck in {1})</source>
-            <translation>哈希环实例不健康：{0}（卡在 {1} 状态）</translation>
-        </message>
-        <message>
-            <source>Ring instance not active: {0} ({1})</source>
-            <translation>哈希环实例未处于活动状态：{0}（{1}）</translation>
-        </message>
-        <message>
-            <source>The instance is {0} in {1} and receives no writes</source>
-            <translation>该实例在 {1} 中处于 {0} 状态，不接收写入</translation>
-        </message>
-        <message>
             <source>Check the log of {0} for a startup or shutdown that does not finish.</source>
             <translation>请检查 {0} 的日志，确认启动或关闭过程是否一直未完成。</translation>
-        </message>
-        <message numerus="yes">
-            <source>The instance is {0} in {1} and owns {2} tokens</source>
-            <translation>
-                <numerusform>该实例在 {1} 中处于 {0} 状态，拥有 {2} 个 token</numerusform>
-            </translation>
         </message>
         <message>
             <source>Fewer {0} servers than expected in {1}</source>
@@ -4538,10 +4492,6 @@
             <translation>如果正在轮换密钥，请完成轮换。请勿移除仍有节点在使用的密钥。</translation>
         </message>
         <message>
-            <source>Install the same keys on {0} and the other nodes. Do not remove a node that is still running.</source>
-            <translation>请在 {0} 和其他节点上安装相同的密钥。请勿移除仍在运行的节点。</translation>
-        </message>
-        <message>
             <source>The node at {0} is running, but it encrypts with a key that is not configured. The configured keys work for other nodes.</source>
             <translation>{0} 上的节点正在运行，但其加密所用的密钥未在 Swimscope 中配置。已配置的密钥可用于其他节点。</translation>
         </message>
@@ -4556,10 +4506,6 @@
         <message>
             <source>Check the node&apos;s -memberlist.cluster-label. If its peers have another label, correct the node. Otherwise set that label in the connection settings (CLI: --label).</source>
             <translation>请检查该节点的 -memberlist.cluster-label。如果其对等节点使用其他标签（label），请更正该节点；否则请在连接设置中填写该标签。</translation>
-        </message>
-        <message>
-            <source>Check the node&apos;s label. If its peers have another label, correct the node. Otherwise set that label in the connection settings (CLI: --label).</source>
-            <translation>请检查该节点的标签（label）。如果其对等节点使用其他标签，请更正该节点；否则请在连接设置中填写该标签。</translation>
         </message>
         <message>
             <source>Label mismatch: cannot poll {0}</source>
@@ -4624,14 +4570,6 @@
         <message>
             <source>Push/pull rejected: incompatible protocol versions</source>
             <translation>推拉同步被拒绝：协议版本不兼容</translation>
-        </message>
-        <message>
-            <source>Set the current gossip key in the connection settings (CLI: --key-file). &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; shows the key. If the key is right, set the label (CLI: --label). A node that has a label and skips the inbound label check fails in the same way.</source>
-            <translation>请在连接设置中填写当前的 Gossip 密钥，可通过“serf keys -list”或“consul keyring -list”查看。如果密钥正确，请设置标签。节点设有标签（label）且跳过入站标签检查时，也会出现同样的错误。</translation>
-        </message>
-        <message>
-            <source>Set the current gossip key in the connection settings (CLI: --key-file). &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; shows the key.</source>
-            <translation>请在连接设置中填写当前的 Gossip 密钥，可通过“serf keys -list”或“consul keyring -list”查看。</translation>
         </message>
         <message>
             <source>Wrong gossip key: cannot poll {0}</source>
@@ -4868,10 +4806,6 @@
         <message>
             <source>Check the join addresses of {0} and the network between the node and its peers. Do not remove the node. {1}</source>
             <translation>请检查 {0} 的加入地址，以及该节点与其他节点之间的网络。请勿移除该节点。{1}</translation>
-        </message>
-        <message>
-            <source>Check the network between {0} and its peers, for both TCP and UDP. Do not remove the node. {1}</source>
-            <translation>请检查 {0} 与其他节点之间的网络，TCP 和 UDP 均需检查。请勿移除该节点。{1}</translation>
         </message>
         <message>
             <source>The node at {0} lists no other node as alive.</source>
@@ -5496,20 +5430,12 @@
             <translation>多个节点状态抖动（反复出现怀疑与反驳）</translation>
         </message>
         <message>
-            <source>Check the load on {0} and UDP between that node and its peers. Probes are lost, or their acks arrive after the probe timeout.</source>
-            <translation>请检查 {0} 的负载，以及该节点与其他节点之间的 UDP 通信。探测包丢失，或其应答在探测超时后才到达。</translation>
-        </message>
-        <message>
             <source>Unexpected advertise address: {0}</source>
             <translation>通告地址与预期不符：{0}</translation>
         </message>
         <message>
             <source>Check the advertise address of {0}.</source>
             <translation>请检查 {0} 的通告地址。</translation>
-        </message>
-        <message>
-            <source>Check the load on {0} and the UDP path to its peers. The node is running and responds to Swimscope.</source>
-            <translation>请检查 {0} 的负载，以及它到其他节点的 UDP 路径。该节点正在运行，并能响应 Swimscope。</translation>
         </message>
         <message>
             <source>Outage or partition: all nodes with {0}</source>
@@ -6632,10 +6558,6 @@
             <translation>{0} 上没有节点响应</translation>
         </message>
         <message>
-            <source>Check that a node runs at each address and that the firewalls allow TCP and UDP on the gossip port. No member list has a node there.</source>
-            <translation>请检查每个地址上是否有节点在运行，以及防火墙是否放行 gossip 端口的 TCP 和 UDP。所有成员表中都没有该地址的节点。</translation>
-        </message>
-        <message>
             <source>{0} restarted</source>
             <translation>{0} 已重启</translation>
         </message>
@@ -6714,6 +6636,232 @@
         <message>
             <source>The query clock of {0} is {1} behind {2}</source>
             <translation>{0} 的查询时钟比 {2} 落后 {1}</translation>
+        </message>
+        <message>
+            <source>Other nodes not polled: a port forward reaches only one node. To poll all nodes, connect through a host or pod of the cluster (CLI: --via).</source>
+            <translation>未轮询其他节点：端口转发只能到达一个节点。要轮询所有节点，请通过集群中的主机或 Pod 连接（CLI：--via）。</translation>
+        </message>
+        <message>
+            <source>{0}; all healthy: {1}</source>
+            <translation>{0}；全部健康：{1}</translation>
+        </message>
+        <message>
+            <source>{0}; not decoded: {1}</source>
+            <translation>{0}；未解码：{1}</translation>
+        </message>
+        <message>
+            <source>Rings: {0}</source>
+            <translation>哈希环：{0}</translation>
+        </message>
+        <message>
+            <source>Writes not tested: gossip does not show the replication factor, the heartbeat timeout or the state of the gRPC ports</source>
+            <translation>未测试写入：gossip 不包含副本因子、心跳超时和 gRPC 端口的状态</translation>
+        </message>
+        <message>
+            <source>{0} exited without leaving at {1}</source>
+            <translation>{0} 于 {1} 退出，未正常离开</translation>
+        </message>
+        <message>
+            <source>{0} is {1}</source>
+            <translation>{0} 处于 {1} 状态</translation>
+        </message>
+        <message>
+            <source>{0} alive</source>
+            <translation>{0}存活</translation>
+        </message>
+        <message>
+            <source>{0}, according to one node behind a port forward</source>
+            <translation>{0}（依据端口转发后的一个节点）</translation>
+        </message>
+        <message>
+            <source>all {0} nodes alive, {1}</source>
+            <translation>全部 {0} 个节点存活，{1}</translation>
+        </message>
+        <message>
+            <source>{0} of {1} ingesters healthy</source>
+            <translation>{1} 个 ingester 中有 {0} 个健康</translation>
+        </message>
+        <message>
+            <source>{0} of {1} {2} instances healthy</source>
+            <translation>{1} 个 {2} 实例中有 {0} 个健康</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0}, in {1} zones</source>
+            <translation>
+                <numerusform>{0}，分布在 {1} 个可用区</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Requests for these instances in {0} are sent to {1}, which is not the address that identifies them in gossip</source>
+            <translation>{0} 中发往这些实例的请求会发送到 {1}，而该地址不是它们在 gossip 中的地址</translation>
+        </message>
+        <message>
+            <source>Unexpected ring address: {0} ({1})</source>
+            <translation>哈希环地址异常：{0}（{1}）</translation>
+        </message>
+        <message>
+            <source>Instance down: {0} ({1})</source>
+            <translation>实例宕机：{0}（{1}）</translation>
+        </message>
+        <message>
+            <source>The instance was stopped but did not unregister</source>
+            <translation>该实例已停止，但未注销</translation>
+        </message>
+        <message>
+            <source>Instance lost: {0} ({1})</source>
+            <translation>实例失联：{0}（{1}）</translation>
+        </message>
+        <message>
+            <source>Check whether {0} is running, which a port forward cannot show. If it runs, restart it so that it rejoins the cluster.</source>
+            <translation>请检查 {0} 是否在运行，通过端口转发无法判断。如果仍在运行，请重启它，使其重新加入集群。</translation>
+        </message>
+        <message>
+            <source>Check the process and the host of {0}, and restart it. If it is permanently gone, select Forget on the page of each ring.</source>
+            <translation>请检查 {0} 的进程和主机并重启它。如果它已永久下线，请在每个哈希环的页面上选择 Forget。</translation>
+        </message>
+        <message>
+            <source>Heartbeat stopped: {0} ({1})</source>
+            <translation>心跳停止：{0}（{1}）</translation>
+        </message>
+        <message>
+            <source>Instance stuck in {0}: {1} ({2})</source>
+            <translation>实例卡在 {0} 状态：{1}（{2}）</translation>
+        </message>
+        <message>
+            <source>Writes fail, because at most half of the ingesters are healthy</source>
+            <translation>健康的 ingester 不超过半数，因此写入失败</translation>
+        </message>
+        <message>
+            <source>With a replication factor of 3, writes survive one unhealthy ingester or zone. Gossip does not show the factor.</source>
+            <translation>副本因子为 3 时，写入可容忍一个不健康的 ingester 或可用区。gossip 不包含副本因子。</translation>
+        </message>
+        <message>
+            <source>The ingester ring, which receives the writes, is not affected</source>
+            <translation>接收写入的 ingester 哈希环不受影响</translation>
+        </message>
+        <message>
+            <source>{0} in {1}: {2}</source>
+            <translation>在 {1} 中为 {0}：{2}</translation>
+        </message>
+        <message>
+            <source>Only one ingester remains: {0}</source>
+            <translation>仅剩一个 ingester：{0}</translation>
+        </message>
+        <message>
+            <source>With a replication factor above 1, writes need two ingesters. Gossip does not show the factor.</source>
+            <translation>副本因子大于 1 时，写入需要两个 ingester。gossip 不包含副本因子。</translation>
+        </message>
+        <message>
+            <source>Restart the other ingesters, unless the replication factor is 1.</source>
+            <translation>除非副本因子为 1，否则请重启其他 ingester。</translation>
+        </message>
+        <message>
+            <source>No ingester in the ring</source>
+            <translation>哈希环中没有 ingester</translation>
+        </message>
+        <message>
+            <source>Writes fail, unless the ingester ring is stored in Consul or etcd</source>
+            <translation>除非 ingester 哈希环存储在 Consul 或 etcd 中，否则写入会失败</translation>
+        </message>
+        <message>
+            <source>Check that the ingesters are running, and that all components have the same join addresses (memberlist.join_members) and cluster label.</source>
+            <translation>请检查 ingester 是否在运行，以及所有组件的加入地址（memberlist.join_members）和集群标签是否相同。</translation>
+        </message>
+        <message>
+            <source>Quorum may be lost in {0}: {1} failed</source>
+            <translation>{0} 可能已失去法定人数：{1} 故障</translation>
+        </message>
+        <message>
+            <source>Only a leader can add a voter, so servers that joined after the failures do not restore the quorum</source>
+            <translation>只有领导者才能添加投票者，因此故障后加入的服务器无法恢复法定人数</translation>
+        </message>
+        <message>
+            <source>{0} lacks the recent heartbeats of {1}</source>
+            <translation>{0} 缺少 {1} 最近的心跳</translation>
+        </message>
+        <message>
+            <source>Outdated copy of the ring: {0}</source>
+            <translation>哈希环副本过时：{0}</translation>
+        </message>
+        <message>
+            <source>Install the same keys on {0} and the other nodes. Do not remove a node that is still running. An agent ignores its configured key once it has a keyring file, such as serf/local.keyring in Consul&apos;s data directory.</source>
+            <translation>请在 {0} 和其他节点上安装相同的密钥。请勿移除仍在运行的节点。agent 一旦有了密钥环文件（例如 Consul 数据目录中的 serf/local.keyring），就会忽略配置的密钥。</translation>
+        </message>
+        <message>
+            <source>Check the node&apos;s label. If its peers have another label, correct the node. Otherwise set that label in the connection settings (CLI: --label). prometheus-operator sets the label of Alertmanager to NAMESPACE/NAME.</source>
+            <translation>请检查该节点的集群标签。如果对等节点使用其他标签，请更正该节点；否则请在连接设置中设置该标签（CLI：--label）。prometheus-operator 会将 Alertmanager 的标签设为 NAMESPACE/NAME。</translation>
+        </message>
+        <message>
+            <source>Set the current gossip key in the connection settings (CLI: --key-file). &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; shows the key. An agent ignores its configured key once it has a keyring file, such as serf/local.keyring in Consul&apos;s data directory.</source>
+            <translation>请在连接设置中设置当前的 gossip 密钥（CLI：--key-file）。“serf keys -list”或“consul keyring -list”可显示密钥。agent 一旦有了密钥环文件（例如 Consul 数据目录中的 serf/local.keyring），就会忽略配置的密钥。</translation>
+        </message>
+        <message>
+            <source>{0} If the key is right, set the label (CLI: --label). A node that has a label and skips the inbound label check fails in the same way.</source>
+            <translation>{0}如果密钥正确，请设置集群标签（CLI：--label）。设有标签但跳过入站标签检查的节点也会出现同样的错误。</translation>
+        </message>
+        <message>
+            <source>The ring {0} belongs to {1}</source>
+            <translation>哈希环 {0} 属于 {1}</translation>
+        </message>
+        <message>
+            <source>Clusters merged: {0} share one gossip pool</source>
+            <translation>集群已合并：{0} 共用一个 gossip 池</translation>
+        </message>
+        <message>
+            <source>With the default ring prefix, each product sends writes to the ingesters of the others</source>
+            <translation>使用默认的哈希环前缀时，各产品会把写入发送到其他产品的 ingester</translation>
+        </message>
+        <message>
+            <source>Set a separate memberlist.cluster_label for each product, and restart all nodes.</source>
+            <translation>请为每个产品设置不同的 memberlist.cluster_label，并重启所有节点。</translation>
+        </message>
+        <message>
+            <source>Restart {0}. If the exit was planned, make the program call Leave before Shutdown, because peers treat any other exit as a failure.</source>
+            <translation>请重启 {0}。如果是计划内退出，请让程序在 Shutdown 之前调用 Leave，否则对等节点会将退出视为故障。</translation>
+        </message>
+        <message>
+            <source>Gossip stalled: {0} (learns updates only by push/pull)</source>
+            <translation>gossip 停滞：{0}（仅通过 push/pull 获得更新）</translation>
+        </message>
+        <message>
+            <source>The node responds, but received {0} membership updates more than {1} after its peers</source>
+            <translation>该节点有响应，但有 {0} 次成员更新比对等节点晚到 {1}以上</translation>
+        </message>
+        <message>
+            <source>Check a goroutine dump of {0} for a NotifyMsg call that does not return, and its log for &quot;handler queue full&quot;.</source>
+            <translation>请检查 {0} 的 goroutine 转储中是否有未返回的 NotifyMsg 调用，以及日志中是否有“handler queue full”。</translation>
+        </message>
+        <message>
+            <source>Check the network between {0} and its peers on the gossip port. Do not remove the node. {1}</source>
+            <translation>请检查 {0} 与对等节点之间 gossip 端口的网络。请勿移除该节点。{1}</translation>
+        </message>
+        <message>
+            <source>The group of {0} has {1} of {2} ingesters</source>
+            <translation>{0} 所在的组拥有 {2} 个 ingester 中的 {1} 个</translation>
+        </message>
+        <message>
+            <source>Check the load on {0} and the network between that node and its peers. Probes are lost, or their acks arrive after the probe timeout.</source>
+            <translation>请检查 {0} 的负载及其与对等节点之间的网络。探测丢失，或 ack 在探测超时后才到达。</translation>
+        </message>
+        <message>
+            <source>Check the load on {0} and the network path to its peers. The node is running and responds to Swimscope.</source>
+            <translation>请检查 {0} 的负载及其到对等节点的网络路径。该节点正在运行，并能响应 Swimscope。</translation>
+        </message>
+        <message>
+            <source>Check that a node runs at each address and that the firewalls allow the gossip port. No member list has a node there.</source>
+            <translation>请检查每个地址上是否有节点在运行，以及防火墙是否放行 gossip 端口。所有成员列表中都没有位于该地址的节点。</translation>
+        </message>
+        <message>
+            <source>Check the log, the load and the clock of {0}. Do not remove the instance from the ring, because its process is running.</source>
+            <translation>请检查 {0} 的日志、负载和时钟。其进程仍在运行，请勿从哈希环中移除该实例。</translation>
+        </message>
+        <message>
+            <source>Check the logs of these nodes for dropped gossip, and the gossip port between them and the instances. Do not remove the instances, because their heartbeats are current.</source>
+            <translation>请检查这些节点的日志中是否有被丢弃的 gossip，并检查它们与实例之间的 gossip 端口。实例的心跳正常，请勿移除。</translation>
+        </message>
+        <message>
+            <source>Once the network works, restart the separated pods, which rejoin by themselves only if memberlist.rejoin_interval is set. Do not remove their ring entries.</source>
+            <translation>网络恢复后，请重启被隔开的 Pod；只有设置了 memberlist.rejoin_interval，它们才会自动重新加入。请勿移除它们的哈希环条目。</translation>
         </message>
     </context>
     <context>

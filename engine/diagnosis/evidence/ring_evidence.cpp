@@ -55,13 +55,17 @@ void requestOrphanPolls(const Observations& observed, Evidence& evidence) {
     if (snapshot.responderCount() == 0) {
         return;
     }
+    // Peers supply the addresses, so a ring must not be able to start a network scan.
+    constexpr std::size_t kMaxPolls = 64;
+    std::set<std::string_view> polled;
     const MemberStatus* sample = findStatus(snapshot, snapshot.responderName(0));
     const std::uint16_t port = (sample ? sample->address() : snapshot.view(0).address).port;
     for (const auto& [key, ring] : observed.store.appStates.rings().rings()) {
         for (const auto& [id, instance] : ring.instances) {
             const auto address = base::Endpoint::parse(instance.entry.address);
             if (address && !instance.hasLeft() && !instance.liveAddress &&
-                !findStatus(snapshot, instance.node)) {
+                !findStatus(snapshot, instance.node) && polled.size() < kMaxPolls &&
+                polled.insert(id).second) {
                 evidence.probeRequests.push_back({Probe::AddressPoll, id, {address->ip, port}});
             }
         }

@@ -25,7 +25,7 @@ TEST(ReplicaState, ReportsAStateAsUndecodedOnceAllReplicasExceedTheLimit) {
     AppStateTracker tracker;
     for (const std::string& observer : memberNames("am", 27)) {
         view.observer = observer;
-        tracker.handleView(view, kWall);
+        tracker.handleView(view);
     }
     EXPECT_EQ(tracker.replicas().size(), 26u);
     EXPECT_FALSE(tracker.infos().at(view.observer).undecoded.empty());

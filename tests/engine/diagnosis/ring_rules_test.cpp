@@ -40,8 +40,12 @@ TEST(RingRules, ReapedInstanceHasRowUntilItIsForgotten) {
     pollRing(scenario, 1, [](auto& ring, auto) {
         ring.instance("gone", "10.0.0.2:9095", kRingActive, "", kRingStart);
     });
+    EXPECT_EQ(scenario.status().find("gone"), nullptr) << "the process may be running";
+    const ProbeRequest poll{Probe::AddressPoll, "gone", *base::Endpoint::parse("10.0.0.2:7946")};
+    EXPECT_EQ(scenario.status().probeRequests, std::vector{poll});
+    scenario.feedNoResponse("gone", poller::FetchError::Refused);
     EXPECT_EQ(scenario.text(CauseCode::RingUnhealthy),
-              "Unhealthy ring instance: gone (heartbeat stopped)");
+              "Instance down: gone (2 of 3 ingesters healthy)");
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
     EXPECT_NE(scenario.status().find("gone"), nullptr);
     EXPECT_EQ(scenario.status().pools.at(0).application, "dskit");
@@ -61,7 +65,7 @@ TEST(RingRules, DistinguishesStoppedHeartbeatFromSlowClock) {
         ring.instance("c", "10.0.0.3:9095", kRingActive, "", kRingStart);
     });
     EXPECT_EQ(stopped.text(CauseCode::RingUnhealthy),
-              "Unhealthy ring instance: c (heartbeat stopped)");
+              "Heartbeat stopped: c (2 of 3 ingesters healthy)");
     EXPECT_EQ(stopped.findings().size(), 1u) << stopped.dump();
 
     test::AnalyzerFixture slow;
@@ -94,10 +98,11 @@ TEST(RingRules, ReportsInstanceStuckInLeaving) {
         ring.instance("c", "10.0.0.3:9095", kRingLeaving, "", now);
     };
     pollRing(scenario, 2, leaving);
-    EXPECT_EQ(scenario.text(CauseCode::RingUnhealthy), "Ring instance not active: c (LEAVING)");
+    EXPECT_EQ(scenario.status().headline.text.english(),
+              "Converging: c is LEAVING (2 of 3 ingesters healthy)");
     pollRing(scenario, 25, leaving);
     EXPECT_EQ(scenario.text(CauseCode::RingUnhealthy),
-              "Unhealthy ring instance: c (stuck in LEAVING)");
+              "Instance stuck in LEAVING: c (2 of 3 ingesters healthy)");
 }
 
 TEST(RingRules, ReportsSharedAndLoopbackAddresses) {
@@ -136,6 +141,87 @@ TEST(RingRules, JointJoinIsMergeOnlyIfInstancesRegisteredInAnotherRing) {
     EXPECT_EQ(countMerges(5, 5s, false), 0u) << "scale-up";
     EXPECT_EQ(countMerges(60, 90s, false), 0u) << "scale-up while polling was paused";
     EXPECT_EQ(countMerges(60, 5s, true), 0u) << "a restart keeps the registration";
+}
+
+/// Returns a ring with one ACTIVE instance for each of `nodes`.
+base::Bytes makeRing(const std::string& key, const std::vector<std::string>& nodes,
+                     base::Instant heartbeat) {
+    test::RingBuilder ring(key);
+    for (const std::string& node : nodes) {
+        ring.instance(node.substr(0, node.find('-')),
+                      test::addressForName(node).ip.toString() + ":9095", kRingActive, "",
+                      kRingStart + static_cast<std::uint64_t>(heartbeat.time_since_epoch() / 1s));
+    }
+    return ring.build();
+}
+
+TEST(RingRules, RescheduledPodKeepsOneRowAndRepeatedCrashesAreALoop) {
+    test::AnalyzerFixture scenario;
+    std::vector<std::string> nodes{"a", "b", "c-00000000"};
+    const auto poll = [&] {
+        for (int round = 0; round < 4; ++round) {
+            const base::Bytes state = makeRing("ring", nodes, scenario.wait(5s).now());
+            scenario.pollRound(nodes, [&](auto& view) { view.state(state); }).status();
+        }
+    };
+    const auto restart = [&] {
+        scenario.feedNoResponse(nodes[2], poller::FetchError::Refused);
+        ++nodes[2].back();
+        poll();
+    };
+    poll();
+    restart();
+    EXPECT_EQ(scenario.status().members.size(), 3u);
+    EXPECT_EQ(scenario.status().headline.text.english(),
+              "Healthy: all 3 nodes alive, 3 of 3 ingesters healthy");
+    restart();
+    restart();
+    restart();
+    EXPECT_EQ(scenario.status().headline.text.english(), "Crash loop: c") << scenario.dump();
+}
+
+TEST(RingRules, NodeWithAnOldCopyIsTheFinding) {
+    test::AnalyzerFixture scenario;
+    const std::vector<std::string> nodes{"a", "b", "querier"};
+    const base::Bytes old = makeRing("ring", {"a", "b"}, scenario.now());
+    for (int round = 0; round < 20; ++round) {
+        const base::Bytes state = makeRing("ring", {"a", "b"}, scenario.wait(5s).now());
+        scenario
+            .pollRound(
+                nodes,
+                [&](auto& view) { view.state(view.build()->observer == "querier" ? old : state); })
+            .status();
+    }
+    EXPECT_EQ(scenario.status().headline.text.english(), "Outdated copy of the ring: querier");
+}
+
+TEST(RingRules, ReportsMissingIngestersAndMixedProducts) {
+    const auto diagnose = [](const std::vector<std::string>& keys) {
+        test::AnalyzerFixture scenario;
+        base::Bytes state;
+        for (const std::string& key : keys) {
+            std::ranges::copy(makeRing(key, {"a"}, scenario.now()), std::back_inserter(state));
+        }
+        scenario.pollRound({"a"}, [&](auto& view) { view.state(state); });
+        return scenario.status().headline.text.english();
+    };
+    EXPECT_EQ(diagnose({"collectors/distributor", "rulers/ring"}), "No ingester in the ring");
+    EXPECT_EQ(diagnose({"collectors/ring", "collectors/index-gateway", "collectors/store-gateway"}),
+              "Clusters merged: Loki and Mimir share one gossip pool");
+}
+
+TEST(RingRules, PortForwardReportsTheOneResponse) {
+    test::AnalyzerFixture scenario;
+    for (int round = 0; round < 6; ++round) {
+        const base::Bytes state = makeRing("ring", {"a", "b"}, scenario.wait(5s).now());
+        scenario.pollRound({"a"}, [&](auto& view) {
+            view.alive("b").polledAddress("127.0.0.1:7946").state(state);
+        });
+        EXPECT_EQ(
+            scenario.status().headline.text.english(),
+            "Incomplete: 2 of 2 ingesters healthy, according to one node behind a port forward");
+        scenario.feedNoResponse("b", poller::FetchError::TimedOut);
+    }
 }
 
 }  // namespace

@@ -70,6 +70,21 @@ void pollConsul(test::AnalyzerFixture& scenario, const std::vector<ConsulPool>& 
     }
 }
 
+TEST(ServerRules, ReplacementsDoNotRestoreALostQuorum) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pollConsul(scenario, {pool});
+    pool.depart("s2", pool.failed);
+    pool.depart("s3", pool.failed);
+    pollConsul(scenario, {pool});
+    for (const char* name : {"s4", "s5"}) {
+        pool.running[name] = makeConsulServers(5).running[name];
+    }
+    pollConsul(scenario, {pool});
+    EXPECT_EQ(scenario.text(CauseCode::ServerLost), "Quorum may be lost in dc1: s2 and s3 failed")
+        << scenario.dump();
+}
+
 TEST(ServerRules, SummarizesLanAndWanPools) {
     test::AnalyzerFixture scenario;
     ConsulPool lan = makeConsulServers(3);

@@ -88,8 +88,8 @@ void reportProcess(const RuleContext& context, const std::vector<RingEntry>& ent
         describeDownInstance(context, first, finding);
     } else if (first.fault == RingFault::HeartbeatStopped) {
         finding.text(phrase("Heartbeat stopped: {0} ({1})", entry.id, first.ring.summary()))
-            .advice(phrase("Check the log, the load and the clock of {0}. Do not forget the "
-                           "instance, because its process is running.",
+            .advice(phrase("Check the log, the load and the clock of {0}. Do not remove the "
+                           "instance from the ring, because its process is running.",
                            entry.id));
     } else {
         finding

@@ -213,7 +213,7 @@ void reportOutdatedRings(const RuleContext& context, Reporter& out) {
     }
     finding.text(phrase("Outdated copy of the ring: {0}", formatList(nodes, 2)))
         .advice(phrase("Check the logs of these nodes for dropped gossip, and the gossip port "
-                       "between them and the instances. Do not forget the instances, because their "
+                       "between them and the instances. Do not remove the instances, because their "
                        "heartbeats are current."));
 }
 

@@ -127,7 +127,7 @@ Phrase formatMergeAdvice(const RuleContext& context) {
     if (!context.evidence.rings.empty()) {
         return phrase(
             "Once the network works, restart the separated pods, which rejoin by "
-            "themselves only if memberlist.rejoin_interval is set. Do not forget their "
+            "themselves only if memberlist.rejoin_interval is set. Do not remove their "
             "ring entries.");
     }
     return context.evidence.cluster.has(Fact::RunsSerf)

@@ -275,10 +275,20 @@ void ClusterMonitor::handleResult(base::Instant now, const poller::PollerResult&
 }
 
 /// Returns true if the user fetched this member list from a node outside the monitored cluster,
-/// that is, from a non-seed that lists no known member. Such a list is displayed but not analyzed.
+/// that is, from a non-seed that lists no known member and runs no known ring instance. Such a list
+/// is displayed but not analyzed.
 bool ClusterMonitor::isForeignCluster(const poller::MemberView& view) const {
     const auto isSeed = [&view](const auto& seed) { return seed.first == view.address; };
     const auto isKnown = [this](const poller::ViewRow& row) { return status().find(row.name()); };
+    for (const diagnosis::RingStatus& ring : status().rings) {
+        for (const diagnosis::RingRow& row : ring.rows) {
+            const auto address = base::Endpoint::parse(row.entry.address);
+            if (address && address->ip == view.address.ip &&
+                view.observer.starts_with(row.entry.id)) {
+                return false;
+            }
+        }
+    }
     return m_config.settings.autoStart && !status().members.empty() && m_config.seedNames.empty() &&
            std::ranges::none_of(m_config.seedAddresses, isSeed) &&
            std::none_of(view.rows.begin(), view.rows.end(), isKnown);
