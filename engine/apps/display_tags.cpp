@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -11,6 +12,7 @@
 #include "engine/apps/limits.h"
 #include "engine/apps/msgpack_json.h"
 #include "engine/apps/tags.h"
+#include "engine/wire/checksum.h"
 
 namespace swimscope::apps {
 
@@ -25,7 +27,36 @@ void appendUtf8(std::string& text, std::uint32_t code) {
     }
 }
 
-/// Flattens a JSON object (RFC 8259) into fields.
+constexpr std::size_t kMaxCanonicalDepth = 32;
+
+std::string quoteJson(std::string_view text) {
+    std::string out = "\"";
+    for (const char letter : text) {
+        if (static_cast<std::uint8_t>(letter) < ' ') {
+            out += "\\u00" + base::toHex(base::asBytes({&letter, 1}));
+        } else {
+            out.append(letter == '"' || letter == '\\' ? "\\" : "").push_back(letter);
+        }
+    }
+    return out + '"';
+}
+
+/// Gives "1.0" and "1e0" the form "1". A number that a double might round stays unchanged.
+std::string normalizeLiteral(std::string_view word) {
+    constexpr std::size_t kExactDigits = 15;
+    const char* end = word.data() + word.size();
+    double number = 0;
+    const auto parsed = std::from_chars(word.data(), end, number);
+    if (word.size() > kExactDigits || parsed.ec != std::errc() || parsed.ptr != end) {
+        return std::string(word);
+    }
+    char text[32];
+    return {
+        text,
+        std::to_chars(text, std::end(text), number, std::chars_format::general, kExactDigits).ptr};
+}
+
+/// Flattens a JSON object (RFC 8259) into fields, or converts a document to its canonical form.
 class JsonFieldReader {
 public:
     explicit JsonFieldReader(std::string_view json) : m_rest(json) {}
@@ -36,8 +67,62 @@ public:
     }
     /// Returns true if the whole input is one object, with any number of fields.
     bool isObject() { return readDocument(std::nullopt); }
+    std::optional<std::string> readCanonical() {
+        skipWhitespace();
+        std::string out;
+        const bool ok = (m_rest.starts_with('{') || m_rest.starts_with('[')) && appendValue(out, 0);
+        skipWhitespace();
+        return ok && m_rest.empty() ? std::optional(std::move(out)) : std::nullopt;
+    }
 
 private:
+    bool appendValue(std::string& out, std::size_t depth) {
+        if (accept('{')) {
+            return depth < kMaxCanonicalDepth && appendObject(out, depth + 1);
+        }
+        if (accept('[')) {
+            return depth < kMaxCanonicalDepth && appendArray(out, depth + 1);
+        }
+        if (std::string text; accept('"')) {
+            const bool ok = readString(text);
+            out += quoteJson(text);
+            return ok;
+        }
+        const std::string_view start = m_rest;
+        const bool ok = readLiteral();
+        out += normalizeLiteral(start.substr(0, start.size() - m_rest.size()));
+        return ok;
+    }
+
+    bool appendArray(std::string& out, std::size_t depth) {
+        out += '[';
+        for (bool isFirst = true; !accept(']'); isFirst = false) {
+            out += isFirst ? "" : ",";
+            if ((!isFirst && !accept(',')) || !appendValue(out, depth)) {
+                return false;
+            }
+        }
+        out += ']';
+        return true;
+    }
+
+    bool appendObject(std::string& out, std::size_t depth) {
+        std::multimap<std::string, std::string> members;
+        while (!accept('}')) {
+            std::string key;
+            if ((!members.empty() && !accept(',')) || !accept('"') || !readString(key) ||
+                !accept(':') || !appendValue(members.emplace(key, "")->second, depth)) {
+                return false;
+            }
+        }
+        out += '{';
+        for (const auto& [key, value] : members) {
+            out += (out.back() == '{' ? "" : ",") + quoteJson(key) + ':' + value;
+        }
+        out += '}';
+        return true;
+    }
+
     bool readDocument(const std::optional<std::string>& prefix) {
         const bool ok = accept('{') && readObject(prefix, 1);
         skipWhitespace();
@@ -186,6 +271,20 @@ PayloadFormat detectPayloadFormat(base::BytesView payload) {
         return PayloadFormat::Msgpack;
     }
     return decodeTagText(payload).empty() ? PayloadFormat::Unknown : PayloadFormat::TagText;
+}
+
+std::optional<std::string> toCanonicalJson(base::BytesView bytes) {
+    if (bytes.size() > kMaxDecodedBytes) {
+        return std::nullopt;
+    }
+    const std::optional<std::string> converted = msgpackToJson(bytes);
+    return JsonFieldReader(converted ? std::string_view(*converted) : base::asText(bytes))
+        .readCanonical();
+}
+
+std::uint32_t digestByValue(base::BytesView bytes) {
+    const std::optional<std::string> json = toCanonicalJson(bytes);
+    return wire::crc32(json ? base::asBytes(*json) : bytes);
 }
 
 Tags readDisplayTags(base::BytesView meta) {

@@ -2,6 +2,8 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
+#include <string>
 
 #include "engine/apps/event.h"
 #include "engine/base/bytes.h"
@@ -30,5 +32,12 @@ PayloadFormat detectPayloadFormat(base::BytesView payload);
 ///
 /// The diagnosis uses readTags(), because a field such as `role` has no meaning to Serf or Consul.
 Tags readDisplayTags(base::BytesView meta);
+
+/// Converts a JSON or msgpack container to compact JSON with sorted keys, so that equal values have
+/// equal text. Returns nullopt for other input and above kMaxDecodedBytes. Callable from any
+/// thread.
+std::optional<std::string> toCanonicalJson(base::BytesView bytes);
+/// Returns the CRC-32 of toCanonicalJson(), or else of the bytes. Go encodes maps in random order.
+std::uint32_t digestByValue(base::BytesView bytes);
 
 }  // namespace swimscope::apps

@@ -226,6 +226,7 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     next->undecidedUntil = snapshot.recheckTime();
     store.matrix.computeSummaries();
     next->matrix = store.matrix;
+    next->stateVersions = store.appStates.versions();
     next->skippedNodeCount = store.cadence.skippedCount();
     next->failedPollCount = countFailedPolls(*next, store);
     next->checks = listChecks(*next, store, store.links.coverage(linkCount));

@@ -99,6 +99,17 @@ bool ClusterStatus::hasUndecidedCause() const {
                                [](const Finding& finding) { return !finding.candidates.empty(); });
 }
 
+std::vector<poller::MemberViewRef> ClusterStatus::applicationViews() const {
+    std::vector<poller::MemberViewRef> views;
+    for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
+        const MemberStatus* member = find(matrix.observers()[i]);
+        if (matrix.isResponding(i) && !(member && member->isSwimscopeNode())) {
+            views.push_back(matrix.view(i));
+        }
+    }
+    return views;
+}
+
 bool ClusterStatus::hasPendingCheck() const {
     return std::ranges::find(checks, Check::State::Pending, &Check::state) != checks.end();
 }

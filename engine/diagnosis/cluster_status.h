@@ -132,6 +132,19 @@ struct PoolSummary {
     bool operator==(const PoolSummary&) const = default;
 };
 
+/// Identifies the content of one node's state, for an application that Swimscope cannot decode.
+struct StateVersion {
+    std::size_t size = 0;
+    /// See apps::digestByValue().
+    std::uint32_t digest = 0;
+    /// When a poll first returned this content.
+    base::Instant since{};
+    /// False if the node's first poll already returned this content.
+    bool hasChanged = false;
+};
+/// By observer. A node whose state has always been empty has no entry.
+using StateVersions = std::map<std::string, StateVersion>;
+
 /// An immutable snapshot of the cluster that threads can share. Successive snapshots share their
 /// unchanged data, so copying one is cheap even for a large cluster.
 struct ClusterStatus {
@@ -162,6 +175,7 @@ struct ClusterStatus {
     std::vector<PoolSummary> pools;
     /// The hash rings of Loki, Mimir or Tempo, the ingester ring first.
     std::vector<RingStatus> rings;
+    StateVersions stateVersions;
     /// True if a port forward leads to one node, and this host reaches no other.
     bool isForwarded = false;
     /// What was and was not examined. Empty in a lab and while no member is known.
@@ -177,6 +191,9 @@ struct ClusterStatus {
     std::optional<base::Instant> undecidedUntil;
 
     const MemberStatus* find(std::string_view name) const;
+    /// Returns the views of the responding nodes, except for Swimscope nodes, which replicate no
+    /// application state.
+    std::vector<poller::MemberViewRef> applicationViews() const;
     bool hasPendingCheck() const;
     /// Returns true if a finding reports a symptom and lists candidates for its cause.
     bool hasUndecidedCause() const;

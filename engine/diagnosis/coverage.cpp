@@ -1,6 +1,7 @@
 #include "engine/diagnosis/coverage.h"
 
 #include <algorithm>
+#include <set>
 
 #include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/thresholds.h"
@@ -10,6 +11,9 @@ namespace swimscope::diagnosis {
 namespace {
 
 constexpr std::size_t kMaxSummarizedRings = 12;
+/// The push/pull interval of memberlist's LAN preset, after which a lost update is usually
+/// repaired.
+constexpr std::chrono::seconds kLastingStateDifference{30};
 
 /// Counts the alive members, other than the local node, whose Reachability satisfies `predicate`.
 template <typename Predicate>
@@ -48,6 +52,7 @@ public:
         addUdpChecks(links);
         addServerChecks();
         addRing();
+        addUserState();
         std::ranges::stable_sort(m_checks, {}, &Check::kind);
         return std::move(m_checks);
     }
@@ -182,6 +187,50 @@ private:
         add(Kind::RingSettings, State::NotChecked,
             phrase("Writes not tested: gossip does not show the replication factor, the heartbeat "
                    "timeout or the state of the gRPC ports"));
+    }
+
+    /// Compares the state of an unknown application. A difference is not a finding, because nodes
+    /// may differ on purpose.
+    void addUserState() {
+        const AppStateTracker& states = m_store.appStates;
+        if (states.versions().empty() || states.serf().hasData() || !states.replicas().empty() ||
+            !m_status.rings.empty()) {
+            return;
+        }
+        const std::vector<poller::MemberViewRef> views = m_status.applicationViews();
+        std::set<std::uint32_t> digests;
+        std::size_t nodes = 0;
+        base::Instant lastChange = m_store.firstResponseAt.value_or(m_status.at);
+        base::Instant oldestPoll = m_status.at;
+        for (const poller::MemberViewRef& view : views) {
+            if (const auto known = states.versions().find(observerKey(*view));
+                known != states.versions().end()) {
+                digests.insert(known->second.digest);
+                lastChange = std::max(lastChange, known->second.since);
+            } else if (view->partial) {
+                continue;
+            } else {
+                digests.insert(StateVersion().digest);
+            }
+            oldestPoll = std::min(oldestPoll, view->receivedAt);
+            ++nodes;
+        }
+        if (nodes < 2) {
+            return;
+        }
+        const State state = nodes == views.size() ? State::Checked : State::Partial;
+        if (digests.size() == 1) {
+            add(Kind::UserState, state, phrase("Application state: equal on {0} nodes", nodes));
+        } else if (oldestPoll - lastChange >= kLastingStateDifference) {
+            add(Kind::UserState, state,
+                phrase("Application state differs: {0} versions on {1} nodes, unchanged for {2}",
+                       digests.size(), nodes, formatDuration(oldestPoll - lastChange)));
+        } else {
+            add(Kind::UserState, state,
+                phrase("Application state: {0} versions on {1} nodes; an update may still be "
+                       "spreading",
+                       digests.size(), nodes));
+        }
     }
 
     const ClusterStatus& m_status;

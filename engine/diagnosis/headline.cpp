@@ -172,7 +172,7 @@ Headline describeNormalOperation(const ClusterStatus& status) {
                           views < count
                               ? phrase("all {0} nodes alive, {1} sampled", count,
                                        counted(views, "{0} member view", "{0} member views"))
-                              : phrase("all {0} nodes alive, views consistent", count),
+                              : phrase("all {0} nodes alive, member views consistent", count),
                           Headline::Page::Checks);
 }
 

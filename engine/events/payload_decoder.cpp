@@ -21,11 +21,7 @@ std::string formatRecordTime(std::optional<apps::WallTime> time) {
 }
 
 void packRecord(Packer& packer, const apps::AlertmanagerSilence& silence) {
-    std::vector<std::string> matchers;
-    for (const apps::AlertmanagerMatcher& matcher : silence.matchers) {
-        matchers.push_back(matcher.name + matcher.relation + matcher.pattern);
-    }
-    packer.writeFields(Field{"id", silence.id}, Field{"matchers", matchers},
+    packer.writeFields(Field{"id", silence.id}, Field{"matchers", apps::formatMatchers(silence)},
                        Field{"startsAt", formatRecordTime(silence.startsAt)},
                        Field{"endsAt", formatRecordTime(silence.endsAt)},
                        Field{"createdBy", silence.createdBy}, Field{"comment", silence.comment});
@@ -98,6 +94,22 @@ std::optional<DecodedPayload> decodeAs(std::string format, base::BytesView msgpa
 }
 
 }  // namespace
+
+base::Phrase summarizeSilences(base::BytesView bytes) {
+    constexpr std::size_t kMaxSummarized = 4;
+    const auto part = apps::decodePart(bytes);
+    if (!part || apps::parsePartKey(part->key)->kind != apps::AlertmanagerKey::Kind::Silences) {
+        return {};
+    }
+    std::vector<base::Phrase> texts;
+    if (const auto silences = apps::decodeSilences(part->data, kMaxSummarized)) {
+        for (const apps::AlertmanagerSilence& silence : *silences) {
+            texts.push_back(base::phrase("{0} until {1}, by {2}", apps::formatMatchers(silence),
+                                         formatRecordTime(silence.endsAt), silence.createdBy));
+        }
+    }
+    return base::formatList(std::move(texts));
+}
 
 std::optional<DecodedPayload> decodePayload(base::BytesView bytes) {
     if (bytes.size() > apps::kMaxDecodedBytes || apps::containsKeys(bytes)) {

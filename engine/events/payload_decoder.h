@@ -4,6 +4,7 @@
 #include <string>
 
 #include "engine/base/bytes.h"
+#include "engine/base/phrase.h"
 
 namespace swimscope::events {
 
@@ -18,5 +19,9 @@ struct DecodedPayload {
 /// nullopt for other input, for input above apps::kMaxDecodedBytes and for a message that contains
 /// gossip keys. Lists at most apps::kMaxDecodedRecords records. Callable from any thread.
 std::optional<DecodedPayload> decodePayload(base::BytesView bytes);
+
+/// Returns the matchers, end time and author of the first silences in an Alertmanager message, or
+/// an empty phrase for any other payload.
+base::Phrase summarizeSilences(base::BytesView bytes);
 
 }  // namespace swimscope::events

@@ -56,6 +56,18 @@ private:
     base::Ref<std::vector<ViewRow>> m_rows = base::Ref<std::vector<ViewRow>>::make();
 };
 
+/// Describes what MemberView::userState lacks, compared with the node's response.
+struct StateOmission {
+    /// Size and digest of a state that exceeded the memory budget or was not recorded. `userState`
+    /// is then empty. See apps::digestByValue().
+    std::size_t size = 0;
+    std::uint32_t digest = 0;
+    /// True if the payloads of user events are filler, and silences lack their authors.
+    bool isRedacted = false;
+    /// True if the view comes from a saved analyzer, which stores no state.
+    bool isRestored = false;
+};
+
 /// One node's member list, complete or partial. Immutable and shared between threads.
 struct MemberView {
     /// Name of the node that sent this member list. Empty if it could not be identified, or if
@@ -94,6 +106,7 @@ struct MemberView {
     base::LocalizedText reason;
     /// This view's share of the poller's ViewBudget. Empty for a view from another source.
     std::shared_ptr<const void> lease = {};
+    StateOmission omitted = {};
 
     /// Returns the row for `name`, or null if the node is not listed.
     const ViewRow* find(std::string_view name) const;

@@ -1318,10 +1318,6 @@
             <translation>移除 {0}={1}</translation>
         </message>
         <message>
-            <source>metadata changed from {0} to {1} bytes</source>
-            <translation>元数据由 {0} 字节变为 {1} 字节</translation>
-        </message>
-        <message>
             <source>Inconsistent views: {2} of {3} nodes report {0} as {1}</source>
             <translation>视图不一致：{3} 个节点中有 {2} 个报告 {0} 为{1}</translation>
         </message>
@@ -6412,10 +6408,6 @@
             <translation>{0} 个节点全部存活，已抽样 {1}</translation>
         </message>
         <message>
-            <source>all {0} nodes alive, views consistent</source>
-            <translation>{0} 个节点全部存活，视图一致</translation>
-        </message>
-        <message>
             <source>No server has been polled, so the servers may be running</source>
             <translation>尚未轮询到任何服务器，因此服务器可能仍在运行</translation>
         </message>
@@ -6862,6 +6854,252 @@
         <message>
             <source>Once the network works, restart the separated pods, which rejoin by themselves only if memberlist.rejoin_interval is set. Do not remove their ring entries.</source>
             <translation>网络恢复后，请重启被隔开的 Pod；只有设置了 memberlist.rejoin_interval，它们才会自动重新加入。请勿移除它们的哈希环条目。</translation>
+        </message>
+        <message>
+            <source>Application state: equal on {0} nodes</source>
+            <translation>应用状态：{0} 个节点一致</translation>
+        </message>
+        <message>
+            <source>Application state differs: {0} versions on {1} nodes, unchanged for {2}</source>
+            <translation>应用状态不一致：{1} 个节点上有 {0} 个版本，已持续 {2}未变</translation>
+        </message>
+        <message>
+            <source>Application state: {0} versions on {1} nodes; an update may still be spreading</source>
+            <translation>应用状态：{1} 个节点上有 {0} 个版本；更新可能仍在传播</translation>
+        </message>
+        <message>
+            <source>all {0} nodes alive, member views consistent</source>
+            <translation>全部 {0} 个节点存活，成员视图一致</translation>
+        </message>
+        <message>
+            <source>metadata changed from {0} to {1}</source>
+            <translation>元数据从 {0} 变为 {1}</translation>
+        </message>
+        <message>
+            <source>{0} until {1}, by {2}</source>
+            <translation>{0}，截至 {1}，由 {2} 创建</translation>
+        </message>
+        <message>
+            <source>Ring {0}: {1}</source>
+            <translation>哈希环 {0}：{1}</translation>
+        </message>
+        <message>
+            <source>Instance</source>
+            <translation>实例</translation>
+        </message>
+        <message>
+            <source>Zone</source>
+            <translation>可用区</translation>
+        </message>
+        <message>
+            <source>State</source>
+            <translation>状态</translation>
+        </message>
+        <message>
+            <source>Read-only</source>
+            <translation>只读</translation>
+        </message>
+        <message>
+            <source>Registered</source>
+            <translation>注册时间</translation>
+        </message>
+        <message>
+            <source>Heartbeat age</source>
+            <translation>距上次心跳</translation>
+        </message>
+        <message>
+            <source>Tokens</source>
+            <translation>令牌数</translation>
+        </message>
+        <message>
+            <source>Ownership</source>
+            <translation>占比</translation>
+        </message>
+        <message>
+            <source>Outdated on</source>
+            <translation>副本过时的节点</translation>
+        </message>
+        <message>
+            <source>expired</source>
+            <translation>已过期</translation>
+        </message>
+        <message>
+            <source>pending</source>
+            <translation>待生效</translation>
+        </message>
+        <message>
+            <source>active</source>
+            <translation>生效中</translation>
+        </message>
+        <message>
+            <source>The state exceeds the memory limit for polls.</source>
+            <translation>该状态超出了轮询的内存上限。</translation>
+        </message>
+        <message>
+            <source>The content was not stored. Only its size and checksum are known.</source>
+            <translation>内容未保存，仅知道其大小和校验和。</translation>
+        </message>
+        <message>
+            <source>The payload was not stored.</source>
+            <translation>载荷未保存。</translation>
+        </message>
+        <message>
+            <source>Lamport clocks: some nodes were behind at their last poll</source>
+            <translation>Lamport 时钟：部分节点在上次轮询时落后</translation>
+        </message>
+        <message>
+            <source>Clocks</source>
+            <translation>时钟</translation>
+        </message>
+        <message>
+            <source>Member clock</source>
+            <translation>成员时钟</translation>
+        </message>
+        <message>
+            <source>Event clock</source>
+            <translation>事件时钟</translation>
+        </message>
+        <message>
+            <source>Query clock</source>
+            <translation>查询时钟</translation>
+        </message>
+        <message>
+            <source>Marked as left</source>
+            <translation>标记为已离开</translation>
+        </message>
+        <message>
+            <source>User events</source>
+            <translation>用户事件</translation>
+        </message>
+        <message>
+            <source>Name</source>
+            <translation>名称</translation>
+        </message>
+        <message>
+            <source>Lamport time</source>
+            <translation>Lamport 时间</translation>
+        </message>
+        <message>
+            <source>Size</source>
+            <translation>大小</translation>
+        </message>
+        <message>
+            <source>Silences</source>
+            <translation>静默</translation>
+        </message>
+        <message>
+            <source>Matchers</source>
+            <translation>匹配器</translation>
+        </message>
+        <message>
+            <source>Author</source>
+            <translation>创建者</translation>
+        </message>
+        <message>
+            <source>End time</source>
+            <translation>结束时间</translation>
+        </message>
+        <message>
+            <source>Missing on</source>
+            <translation>缺少此项的副本</translation>
+        </message>
+        <message>
+            <source>Organization</source>
+            <translation>组织</translation>
+        </message>
+        <message>
+            <source>Comment</source>
+            <translation>备注</translation>
+        </message>
+        <message>
+            <source>ID</source>
+            <translation>ID</translation>
+        </message>
+        <message>
+            <source>Silences on all replicas: {0} of {1}</source>
+            <translation>所有副本都有的静默：{0} 条，共 {1} 条</translation>
+        </message>
+        <message>
+            <source>Replicas</source>
+            <translation>副本</translation>
+        </message>
+        <message>
+            <source>Notifications</source>
+            <translation>通知</translation>
+        </message>
+        <message>
+            <source>Organizations</source>
+            <translation>组织</translation>
+        </message>
+        <message>
+            <source>Application state</source>
+            <translation>应用状态</translation>
+        </message>
+        <message>
+            <source>Last change</source>
+            <translation>上次变化</translation>
+        </message>
+        <message>
+            <source>Application state: {0} versions on {1} nodes</source>
+            <translation>应用状态：{1} 个节点上有 {0} 个版本</translation>
+        </message>
+        <message>
+            <source>Not decoded</source>
+            <translation>未解码</translation>
+        </message>
+        <message>
+            <source>Parts of the state that Swimscope cannot decode</source>
+            <translation>状态中 Swimscope 无法解码的部分</translation>
+        </message>
+        <message>
+            <source>The state of {0} was not stored for this time. It appears after the next poll.</source>
+            <translation>未保存 {0} 在此时刻的状态。该状态将在下次轮询后显示。</translation>
+        </message>
+        <message>
+            <source>The state of {0} is incomplete and was not compared.</source>
+            <translation>{0} 的状态不完整，未参与比较。</translation>
+        </message>
+        <message>
+            <source>Nodes are polled in turn, so a recent update can appear as a difference. The oldest copy is {0} old.</source>
+            <translation>各节点依次轮询，因此最近的更新可能显示为差异。最旧的副本获取于 {0}前。</translation>
+        </message>
+        <message>
+            <source>Authors and the ends of long comments were not stored.</source>
+            <translation>创建者和较长备注的末尾未保存。</translation>
+        </message>
+        <message>
+            <source>A table lists at most {0} rows.</source>
+            <translation>每个表格最多列出 {0} 行。</translation>
+        </message>
+        <message numerus="yes">
+            <source>Lamport clocks: equal on {0} nodes</source>
+            <translation>
+                <numerusform>Lamport 时钟：{0} 个节点一致</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} recent user events</source>
+            <translation>
+                <numerusform>{0} 个最近的用户事件</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} silences</source>
+            <translation>
+                <numerusform>{0} 条静默</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} replicas</source>
+            <translation>
+                <numerusform>{0} 个副本</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Application state: equal on all {0} nodes</source>
+            <translation>
+                <numerusform>应用状态：全部 {0} 个节点一致</numerusform>
+            </translation>
         </message>
     </context>
     <context>
@@ -8281,6 +8519,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Overview</source>
             <translation>概览</translation>
+        </message>
+        <message>
+            <source>State</source>
+            <translation>状态</translation>
         </message>
     </context>
     <context>
@@ -12800,6 +13042,14 @@ Samples: %4 (latest %5 ago)</source>
             <source>Versions</source>
             <translation>版本</translation>
         </message>
+        <message>
+            <source>Serf network coordinate</source>
+            <translation>Serf 网络坐标</translation>
+        </message>
+        <message>
+            <source>Ack payload (%1)</source>
+            <translation>应答载荷（%1）</translation>
+        </message>
     </context>
     <context>
         <name>NodeStatusText</name>
@@ -13767,24 +14017,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>消息详情</translation>
         </message>
         <message>
-            <source>Text</source>
-            <translation>文本</translation>
-        </message>
-        <message>
-            <source>Hex</source>
-            <translation>十六进制</translation>
-        </message>
-        <message>
-            <source>Copy</source>
-            <translation>复制</translation>
-        </message>
-        <message>
             <source>Edit as new</source>
             <translation>编辑为新消息</translation>
-        </message>
-        <message>
-            <source>Payload of the selected message</source>
-            <translation>所选消息的载荷</translation>
         </message>
         <message>
             <source>Result per node</source>
@@ -13817,10 +14051,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Swimscope envelope</source>
             <translation>Swimscope 信封</translation>
-        </message>
-        <message>
-            <source>Click Copy to get the rest of the payload.</source>
-            <translation>点击“复制”可获取载荷的其余部分。</translation>
         </message>
         <message>
             <source>The payload is empty.</source>
@@ -13857,10 +14087,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>The complete payload is not available</source>
             <translation>无法获取完整的载荷</translation>
-        </message>
-        <message>
-            <source>The payload is not in a known format</source>
-            <translation>载荷格式未知</translation>
         </message>
     </context>
     <context>
@@ -14892,10 +15118,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>消息(&amp;M)</translation>
         </message>
         <message>
-            <source>L&amp;ab</source>
-            <translation>实验室(&amp;A)</translation>
-        </message>
-        <message>
             <source>&amp;Find</source>
             <translation>查找(&amp;F)</translation>
         </message>
@@ -14910,6 +15132,14 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>This page has no filter</source>
             <translation>此页面没有过滤框</translation>
+        </message>
+        <message>
+            <source>St&amp;ate</source>
+            <translation>状态(&amp;A)</translation>
+        </message>
+        <message>
+            <source>La&amp;b</source>
+            <translation>实验室(&amp;B)</translation>
         </message>
     </context>
     <context>
@@ -15171,6 +15401,120 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Apply</source>
             <translation>应用</translation>
+        </message>
+    </context>
+    <context>
+        <name>PayloadView</name>
+        <message>
+            <source>Text</source>
+            <translation>文本</translation>
+        </message>
+        <message>
+            <source>Hex</source>
+            <translation>十六进制</translation>
+        </message>
+        <message>
+            <source>Copy</source>
+            <translation>复制</translation>
+        </message>
+        <message>
+            <source>Payload</source>
+            <translation>载荷</translation>
+        </message>
+        <message>
+            <source>The payload is not in a known format</source>
+            <translation>载荷不是已知格式</translation>
+        </message>
+        <message>
+            <source>Only the first differences are shown.</source>
+            <translation>仅显示最前面的差异。</translation>
+        </message>
+        <message>
+            <source>Click Copy to get the rest of the payload.</source>
+            <translation>点击“复制”以获取其余载荷。</translation>
+        </message>
+    </context>
+    <context>
+        <name>StatePage</name>
+        <message>
+            <source>Application state</source>
+            <translation>应用状态</translation>
+        </message>
+        <message>
+            <source>Parts of the state</source>
+            <translation>状态的各部分</translation>
+        </message>
+        <message>
+            <source>Filter</source>
+            <translation>筛选</translation>
+        </message>
+        <message>
+            <source>Node to compare with</source>
+            <translation>要比较的节点</translation>
+        </message>
+        <message>
+            <source>Fetch</source>
+            <translation>获取</translation>
+        </message>
+        <message>
+            <source>Save…</source>
+            <translation>保存…</translation>
+        </message>
+        <message>
+            <source>No node has returned a current state.</source>
+            <translation>尚无节点返回当前状态。</translation>
+        </message>
+        <message>
+            <source>The nodes return no application state. A memberlist program supplies its state in Delegate.LocalState.</source>
+            <translation>节点未返回应用状态。memberlist 程序通过 Delegate.LocalState 提供其状态。</translation>
+        </message>
+        <message>
+            <source>%1 of %2</source>
+            <translation>%1 / %2</translation>
+        </message>
+        <message>
+            <source>No comparison</source>
+            <translation>不比较</translation>
+        </message>
+        <message>
+            <source>Compare with %1</source>
+            <translation>与 %1 比较</translation>
+        </message>
+        <message>
+            <source>The content is not available</source>
+            <translation>内容不可用</translation>
+        </message>
+        <message>
+            <source>The payload is empty.</source>
+            <translation>载荷为空。</translation>
+        </message>
+        <message>
+            <source>+ only on %1</source>
+            <translation>+ 仅在 %1 上</translation>
+        </message>
+        <message>
+            <source>− only on %1</source>
+            <translation>− 仅在 %1 上</translation>
+        </message>
+        <message>
+            <source>equal to the state of %1</source>
+            <translation>与 %1 的状态一致</translation>
+        </message>
+        <message>
+            <source>Save state</source>
+            <translation>保存状态</translation>
+        </message>
+        <message>
+            <source>JSON files (*.json)</source>
+            <translation>JSON 文件 (*.json)</translation>
+        </message>
+        <message>
+            <source>Binary files (*.bin)</source>
+            <translation>二进制文件 (*.bin)</translation>
+        </message>
+        <message>
+            <source>Cannot write %1: %2</source>
+            <translation>无法写入 %1：%2</translation>
         </message>
     </context>
 </TS>

@@ -38,10 +38,11 @@ class DskitTest(Case):
         self.assertEqual(run.status, 0, run.errors)
         self.assertTrue(run.of("memberList")[0]["tcpOnly"])
         self.assertEqual(run.of("memberList")[0]["observer"], "ingester-0")
-        self.assertEqual({m["node"]: m["ring"] for m in run.of("member")},
-                         {"ingester-0": {"collectors/ring": "ACTIVE", "zone": "eu-a"},
-                          "ingester-1": {"collectors/ring": "LEAVING", "zone": "eu-b"},
-                          "ingester-2": {"collectors/ring": "ACTIVE", "zone": "eu-b"}})
+        self.assertEqual({i["node"]: (i["ring"], i["state"], i["zone"])
+                          for i in run.of("ringInstance")},
+                         {"ingester-0": ("collectors/ring", "ACTIVE", "eu-a"),
+                          "ingester-1": ("collectors/ring", "LEAVING", "eu-b"),
+                          "ingester-2": ("collectors/ring", "ACTIVE", "eu-b")})
         self.assertIn("uses only TCP", run.errors)
 
     def test_polling_without_udp_reports_no_finding(self):

@@ -1,6 +1,8 @@
 #include "engine/apps/alertmanager/alertmanager.h"
 
 #include <algorithm>
+#include <iomanip>
+#include <sstream>
 #include <utility>
 
 #include "alertmanager.pb.h"
@@ -67,12 +69,22 @@ AlertmanagerSilence toSilence(const alertmanager::MeshSilencePb& pb) {
     const auto& from = pb.silence();
     AlertmanagerSilence silence;
     silence.id = truncateIdentifier(from.id());
-    for (const auto& matcher : from.matchers()) {
-        if (silence.matchers.size() == kMaxMatchers) {
-            break;
+    const auto addSet = [&silence](const auto& matchers) {
+        bool startsAlternative = !silence.matchers.empty();
+        for (const auto& matcher : matchers) {
+            if (silence.matchers.size() == kMaxMatchers) {
+                break;
+            }
+            silence.matchers.push_back({matcher.name(), matcherOperator(matcher.kind()),
+                                        matcher.pattern(),
+                                        std::exchange(startsAlternative, false)});
         }
-        silence.matchers.push_back(
-            {matcher.name(), matcherOperator(matcher.kind()), matcher.pattern()});
+    };
+    for (const auto& set : from.matcher_sets()) {
+        addSet(set.matchers());
+    }
+    if (silence.matchers.empty()) {
+        addSet(from.matchers());
     }
     silence.startsAt = toWallTime(from.has_starts_at(), from.starts_at());
     silence.endsAt = toWallTime(from.has_ends_at(), from.ends_at());
@@ -100,6 +112,17 @@ AlertmanagerPart toPart(const alertmanager::PartPb& pb) {
 }
 
 }  // namespace
+
+std::string formatMatchers(const AlertmanagerSilence& silence) {
+    std::ostringstream text;
+    for (const AlertmanagerMatcher& matcher : silence.matchers) {
+        if (&matcher != &silence.matchers.front()) {
+            text << (matcher.startsAlternative ? " or " : ", ");
+        }
+        text << matcher.name << matcher.relation << std::quoted(matcher.pattern);
+    }
+    return text.str();
+}
 
 std::optional<AlertmanagerKey> parsePartKey(std::string_view key) {
     using Kind = AlertmanagerKey::Kind;
@@ -170,7 +193,10 @@ void appendRecord(const AlertmanagerSilence& silence, base::Bytes& data) {
     alertmanager::SilencePb& to = *pb.mutable_silence();
     to.set_id(silence.id);
     for (const AlertmanagerMatcher& matcher : silence.matchers) {
-        alertmanager::MatcherPb& added = *to.add_matchers();
+        if (to.matcher_sets().empty() || matcher.startsAlternative) {
+            to.add_matcher_sets();
+        }
+        alertmanager::MatcherPb& added = *to.mutable_matcher_sets()->rbegin()->add_matchers();
         added.set_name(matcher.name);
         added.set_pattern(matcher.pattern);
         while (added.kind() < 4 && matcher.relation != matcherOperator(added.kind())) {

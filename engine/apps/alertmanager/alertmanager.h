@@ -38,6 +38,9 @@ struct AlertmanagerMatcher {
     /// "=", "=~", "!=", "!~", or "?" for an unknown matcher type.
     std::string relation;
     std::string pattern;
+    /// True for the first matcher of each set after the first. A silence applies if any set
+    /// matches.
+    bool startsAlternative = false;
 };
 
 using WallTime = std::chrono::system_clock::time_point;
@@ -53,6 +56,9 @@ struct AlertmanagerSilence {
     /// Grafana organization ID from the part's key. Not set by decodeSilences().
     std::string organization;
 };
+
+/// Formats all matcher sets, for example `alertname="A", env!~"dev" or team="db"`.
+std::string formatMatchers(const AlertmanagerSilence& silence);
 
 struct AlertmanagerNotification {
     std::string groupKey;

@@ -78,8 +78,8 @@ private:
 
 const PollCommandDefinition kMembersCommand{
     "Fetch the member lists of these nodes",
-    "Prints each node's member list and application state, such as Serf's Lamport clocks and\n"
-    "recent events or Alertmanager's silences. Works through a port forward.\n",
+    "Prints each node's member list, and compares the application state of the nodes: a\n"
+    "program's own data, hash rings, silences or Lamport clocks. Works through a port forward.\n",
     [](CLI::App&, PollProgramOptions&) {},
     [](const CLI::App&, PollProgramOptions& options) { options.settings.autoStart = false; },
     runPollCommand<MembersCommand>};

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "engine/apps/app_protocol.h"
-#include "engine/apps/user_state.h"
 #include "engine/cli/output/json_line.h"
 #include "engine/cli/output/status_json.h"
 #include "engine/cli/output/wall_time.h"
@@ -27,110 +26,6 @@ std::string memberJson(const poller::MemberView& view, const poller::ViewRow& ro
         .add("ageMs", base::toMilliseconds(age));
     return json.finish();
 }
-
-/// Visitor that formats an application state as one "appState" line plus one line per item.
-struct AppStateJsonWriter {
-    const poller::MemberView& view;
-    WallTime wall;
-
-    std::string operator()(const std::monostate&) const {
-        return view.userState.empty() ? ""
-                                      : beginLine("appState")
-                                            .add("app", "")
-                                            .add("bytes", std::uint64_t{view.userState.size()})
-                                            .finish();
-    }
-    std::string operator()(const apps::RingState& state) const {
-        std::string lines = beginLine("appState").add("app", "dskit").finish();
-        for (const apps::RingState::Ring& ring : state.rings) {
-            for (const apps::RingInstance& instance : ring.instances) {
-                lines += beginLine("ringInstance")
-                             .add("ring", ring.key)
-                             .add("id", instance.id)
-                             .add("address", instance.address)
-                             .add("state", instance.state)
-                             .add("zone", instance.zone)
-                             .add("readOnly", instance.readOnly)
-                             .add("heartbeat", std::uint64_t{instance.heartbeat})
-                             .add("tokens", std::uint64_t{instance.tokenCount})
-                             .finish();
-            }
-        }
-        return lines + undecodedJson(state.undecoded);
-    }
-    std::string operator()(const apps::SerfPushPull& state) const {
-        std::string lines = beginLine("appState")
-                                .add("app", "serf")
-                                .add("memberClock", state.ltime)
-                                .add("eventClock", state.eventLTime)
-                                .add("queryClock", state.queryLTime)
-                                .add("left", state.leftMembers)
-                                .finish();
-        for (const apps::SerfEventSlot& slot : apps::recentUserEvents(state)) {
-            for (const apps::SerfSlotEvent& event : slot.events) {
-                lines += beginLine("userEvent")
-                             .add("name", event.name)
-                             .add("lamport", slot.ltime)
-                             .addBytes(event.payload)
-                             .finish();
-            }
-        }
-        return lines;
-    }
-    std::string operator()(const apps::AlertmanagerState& state) const {
-        std::string lines = beginLine("appState")
-                                .add("app", "alertmanager")
-                                .add("product", state.product)
-                                .add("organizations", state.organizations)
-                                .add("silences", std::uint64_t{state.silences.size()})
-                                .add("notifications", std::uint64_t{state.notifications.size()})
-                                .finish();
-        for (const apps::AlertmanagerSilence& silence : state.silences) {
-            lines += silenceJson(silence);
-        }
-        return lines + undecodedJson(state.undecoded);
-    }
-
-    /// Starts a line that names the node whose state is being formatted.
-    JsonLine beginLine(const char* event) const {
-        JsonLine line = cli::beginLine(event, wall);
-        line.add("observer", view.observer);
-        return line;
-    }
-
-    std::string undecodedJson(const std::vector<apps::UndecodedPart>& parts) const {
-        std::string lines;
-        for (const apps::UndecodedPart& part : parts) {
-            lines += beginLine("undecodedPart")
-                         .add("name", part.name)
-                         .add("bytes", std::uint64_t{part.size})
-                         .finish();
-        }
-        return lines;
-    }
-
-    std::string silenceJson(const apps::AlertmanagerSilence& silence) const {
-        std::vector<std::string> matchers;
-        for (const apps::AlertmanagerMatcher& m : silence.matchers) {
-            matchers.push_back(m.name + m.relation + m.pattern);
-        }
-        JsonLine json = beginLine("silence");
-        json.add("id", silence.id)
-            .add("matchers", matchers)
-            .add("createdBy", silence.createdBy)
-            .add("comment", silence.comment);
-        if (!silence.organization.empty()) {
-            json.add("organization", silence.organization);
-        }
-        if (silence.startsAt) {
-            json.add("startsAt", isoTime(*silence.startsAt));
-        }
-        if (silence.endsAt) {
-            json.add("endsAt", isoTime(*silence.endsAt));
-        }
-        return json.finish();
-    }
-};
 
 const char* gossipKindName(poller::GossipKind kind) {
     switch (kind) {
@@ -259,7 +154,7 @@ struct PollerEventJsonWriter {
 }  // namespace
 
 std::string memberViewJson(const poller::MemberView& view, const diagnosis::ViewMatrix& views,
-                           base::Instant now, std::string_view app, WallTime wall) {
+                           base::Instant now, WallTime wall) {
     JsonLine answer = beginLine("memberList", wall);
     answer.add("observer", view.observer)
         .add("address", view.address.toString())
@@ -277,7 +172,6 @@ std::string memberViewJson(const poller::MemberView& view, const diagnosis::View
         answer.add("reason", view.reason);
     }
     std::string lines = answer.finish();
-    const apps::UserState state = apps::decodeUserState(view.userState, app);
     const auto observer = views.findObserver(diagnosis::observerKey(view));
     for (const poller::ViewRow& row : view.rows) {
         const auto member = observer ? views.findMember(row.name()) : std::nullopt;
@@ -288,7 +182,7 @@ std::string memberViewJson(const poller::MemberView& view, const diagnosis::View
         const base::Instant since = same ? before.since : view.receivedAt;
         lines += memberJson(view, row, std::max(now - since, base::Duration{}), wall);
     }
-    return lines + std::visit(AppStateJsonWriter{view, wall}, state);
+    return lines;
 }
 
 std::string diagnosisJson(const diagnosis::EndpointDiagnosis& finding, WallTime wall) {

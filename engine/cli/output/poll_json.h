@@ -11,12 +11,10 @@
 /// Functions that format poller output as JSON lines. Every line has at least "event" and "at".
 namespace swimscope::cli {
 
-/// Returns a "memberList" line, a "member" line per row, and "appState" lines if `app` can decode
-/// the application state. The age of each reported state is computed from `views`, which must not
-/// include this view yet.
+/// Returns a "memberList" line and a "member" line per row. The age of each reported state is
+/// computed from `views`, which must not include this view yet.
 std::string memberViewJson(const poller::MemberView& view, const diagnosis::ViewMatrix& views,
-                           base::Instant now, std::string_view app,
-                           std::chrono::system_clock::time_point wall);
+                           base::Instant now, std::chrono::system_clock::time_point wall);
 
 std::string diagnosisJson(const diagnosis::EndpointDiagnosis& finding,
                           std::chrono::system_clock::time_point wall);

@@ -4,7 +4,9 @@
 
 #include "engine/cli/output/poll_json.h"
 #include "engine/cli/output/poll_text.h"
+#include "engine/cli/output/state_output.h"
 #include "engine/cli/output/status_json.h"
+#include "engine/diagnosis/state/ring_tracker.h"
 
 namespace swimscope::cli {
 
@@ -15,6 +17,16 @@ namespace {
 constexpr std::size_t kMaxReportLines = 90;
 /// Maximum number of pools, and of failed addresses, that are listed without --all.
 constexpr std::size_t kMaxReportItems = 3;
+
+events::StateReport describeFetchedState(const PollResults& results, const std::string& app,
+                                         apps::WallTime now) {
+    events::StateSources sources{.views = {}, .wallTime = now, .app = app};
+    for (const auto& entry : results.views) {
+        sources.views.push_back(entry.second);
+    }
+    sources.rings = diagnosis::mergeRings(sources.views, now);
+    return events::describeState(sources);
+}
 
 }  // namespace
 
@@ -94,7 +106,7 @@ std::string PollPrinter::pollerJson(const poller::PollerEvent& event) const {
     const auto* fetched = std::get_if<poller::FetchSucceeded>(&event);
     return fetched == nullptr ? pollerEventJson(event, m_now.wall)
                               : memberViewJson(*fetched->view, m_results.status->matrix,
-                                               m_now.instant, m_options.settings.app, m_now.wall);
+                                               m_now.instant, m_now.wall);
 }
 
 /// Returns true if a one-shot command polled an address again with the same result.
@@ -147,6 +159,10 @@ std::string PollPrinter::finishRound() {
 
 std::string PollPrinter::reportJson() const {
     std::string text = verdictsJson(*m_results.status, m_now);
+    if (m_options.subcommand == PollSubcommand::Members) {
+        text += stateReportJson(describeFetchedState(m_results, m_options.settings.app, m_now.wall),
+                                m_now.wall);
+    }
     if (!m_options.interval) {
         for (const diagnosis::Finding& finding : m_results.status->findings) {
             text += findingJson(finding, m_now);
@@ -189,8 +205,10 @@ std::string PollPrinter::tableText() const {
     std::string text;
     if (subcommand == PollSubcommand::Members) {
         for (const auto& [address, view] : m_results.views) {
-            text += (text.empty() ? "" : "\n") + viewText(*view, m_options.settings.app, m_style);
+            text += (text.empty() ? "" : "\n") + viewText(*view, m_style);
         }
+        text += stateReportText(describeFetchedState(m_results, m_options.settings.app, m_now.wall),
+                                m_style);
     } else if (subcommand == PollSubcommand::Status && !m_results.status->members.empty()) {
         const PingResults* pings = m_options.sendsPings() ? &m_results.pings : nullptr;
         text = membersText(*m_results.status, m_now, pings, m_style, m_options.showAll);

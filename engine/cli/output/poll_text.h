@@ -13,10 +13,8 @@
 /// Functions that format poller output as human-readable text. All text from peers is escaped.
 namespace swimscope::cli {
 
-/// Formats the responding node, its member list sorted by name, and as much of its application
-/// state as `app` can decode.
-std::string viewText(const poller::MemberView& view, std::string_view app,
-                     const TextStyle& style = {});
+/// Formats the responding node and its member list sorted by name.
+std::string viewText(const poller::MemberView& view, const TextStyle& style = {});
 std::string diagnosisText(const diagnosis::EndpointDiagnosis& finding);
 std::string trafficText(const events::PollerMetrics& cost);
 

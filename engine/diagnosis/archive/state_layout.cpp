@@ -94,8 +94,8 @@ void transfer(Archive& archive, RingTracker& tracker) {
 }
 
 void transfer(Archive& archive, AppStateTracker& tracker) {
-    auto& [serf, rings, replicas, infos] = tracker;
-    archive(serf, rings, replicas, infos);
+    auto& [serf, rings, replicas, infos, versions] = tracker;
+    archive(serf, rings, replicas, infos, versions);
 }
 
 void transfer(Archive& archive, SuspicionTracker& tracker) {

@@ -96,10 +96,13 @@ void transfer(Archive& archive, std::string_view& serfStatus) {
 void transfer(Archive& archive, poller::MemberView& view) {
     auto& [observer, address, expectedName, nameBefore, nameAfter, rows, userState, requestedAt,
            receivedAt, wireBytes, encrypted, keyIndex, expectsEncryption, compressed, tcpOnly,
-           partial, reason, lease] = view;
+           partial, reason, lease, omitted] = view;
     archive(observer, address, expectedName, nameBefore, nameAfter, requestedAt, receivedAt,
             wireBytes, encrypted, keyIndex, expectsEncryption, compressed, tcpOnly, partial,
             reason);
+    if (archive.isLoading()) {
+        omitted.isRestored = true;
+    }
 }
 
 void transfer(Archive& archive, NodeEvaluation& evaluation) {

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "engine/apps/display_tags.h"
+#include "engine/apps/limits.h"
 #include "engine/diagnosis/limits.h"
 
 namespace swimscope::diagnosis {
@@ -13,10 +15,41 @@ constexpr std::size_t kMaxReplicaRecords = 16 * kMaxStateRecords;
 
 }  // namespace
 
+std::optional<StateVersion> identifyState(const poller::MemberView& view) {
+    // The poller digests the bytes of a dropped state, but a smaller state is compared by value.
+    if (view.omitted.isRestored || (view.partial && view.omitted.size <= apps::kMaxDecodedBytes)) {
+        return std::nullopt;
+    }
+    if (view.omitted.size > 0) {
+        return StateVersion{view.omitted.size, view.omitted.digest, view.receivedAt};
+    }
+    return StateVersion{view.userState.size(), apps::digestByValue(view.userState),
+                        view.receivedAt};
+}
+
+void AppStateTracker::updateVersion(const poller::MemberView& view) {
+    std::optional<StateVersion> version = identifyState(view);
+    const std::string observer = observerKey(view);
+    const auto known = m_versions.find(observer);
+    if (!version) {
+        m_versions.erase(observer);
+    } else if (known == m_versions.end()) {
+        if (version->size > 0 && m_versions.size() < kMaxTracked) {
+            m_versions.emplace(observer, *version);
+        }
+    } else if (known->second.digest != version->digest) {
+        version->hasChanged = true;
+        known->second = *version;
+    }
+}
+
 void AppStateTracker::handleView(const poller::MemberView& view) {
     if (view.partial && view.userState.empty()) {
         // Data decoded from an earlier state must not outlive its share of the memory budget.
-        remove(view.observer);
+        m_serf.remove(view.observer);
+        m_replicas.erase(view.observer);
+        m_infos.erase(view.observer);
+        updateVersion(view);
         return;
     }
     AppStateInfo info = decodeState(view);
@@ -34,7 +67,12 @@ AppStateInfo AppStateTracker::decodeState(const poller::MemberView& view) {
     }
     const apps::UserState state = apps::decodeUserState(view.userState);
     AppStateInfo info{{}, apps::undecodedParts(state, view.userState)};
-    if (const auto* rings = std::get_if<apps::RingState>(&state)) {
+    if (view.omitted.size > 0) {
+        info.undecoded = {{"", view.omitted.size}};
+    }
+    if (std::holds_alternative<std::monostate>(state)) {
+        updateVersion(view);
+    } else if (const auto* rings = std::get_if<apps::RingState>(&state)) {
         m_rings.handleView(view, *rings);
     } else if (const auto* replica = std::get_if<apps::AlertmanagerState>(&state)) {
         info.product = replica->product;
@@ -71,6 +109,7 @@ void AppStateTracker::remove(const std::string& observer) {
     m_serf.remove(observer);
     m_replicas.erase(observer);
     m_infos.erase(observer);
+    m_versions.erase(observer);
 }
 
 }  // namespace swimscope::diagnosis

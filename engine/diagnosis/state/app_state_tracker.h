@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/state/replica.h"
 #include "engine/diagnosis/state/ring_tracker.h"
 #include "engine/diagnosis/state/serf_status_tracker.h"
@@ -22,6 +23,9 @@ struct AppStateInfo {
 };
 /// Application state information by observer name. Observers without any are omitted.
 using AppStateMap = std::map<std::string, AppStateInfo, std::less<>>;
+
+/// Returns the size and digest of the state in `view`, or nullopt if the state cannot be compared.
+std::optional<StateVersion> identifyState(const poller::MemberView& view);
 
 /// Stores the application state that arrives with member lists.
 class AppStateTracker {
@@ -41,16 +45,19 @@ public:
     /// Returns the Alertmanager replicas by name. At most kMaxTracked.
     const std::map<std::string, Replica>& replicas() const { return m_replicas; }
     const AppStateMap& infos() const { return m_infos; }
+    const StateVersions& versions() const { return m_versions; }
 
 private:
     friend void transfer(Archive&, AppStateTracker&);
 
     AppStateInfo decodeState(const poller::MemberView& view);
+    void updateVersion(const poller::MemberView& view);
 
     SerfStatusTracker m_serf;
     RingTracker m_rings;
     std::map<std::string, Replica> m_replicas;
     AppStateMap m_infos;
+    StateVersions m_versions;
 };
 
 }  // namespace swimscope::diagnosis

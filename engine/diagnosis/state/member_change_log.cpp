@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "engine/apps/app_protocol.h"
+#include "engine/apps/display_tags.h"
 #include "engine/diagnosis/formatting.h"
 
 namespace swimscope::diagnosis {
@@ -16,10 +17,15 @@ std::string formatTagValue(const std::string& value) {
     return value.empty() ? "\"\"" : base::truncateText(value, 80);
 }
 
+std::string formatRawMetadata(base::BytesView meta) {
+    return formatTagValue(base::isPrintableUtf8(meta) ? std::string(base::asText(meta))
+                                                      : base::toHex(meta));
+}
+
 /// Formats the added, changed and removed tags with their old and new values.
 Phrase formatTagChanges(base::BytesView before, base::BytesView now) {
-    const apps::Tags old = apps::readTags(before);
-    const apps::Tags added = apps::readTags(now);
+    const apps::Tags old = apps::readDisplayTags(before);
+    const apps::Tags added = apps::readDisplayTags(now);
     std::vector<Phrase> parts;
     for (const auto& [key, value] : added) {
         const auto was = old.find(key);
@@ -36,7 +42,8 @@ Phrase formatTagChanges(base::BytesView before, base::BytesView now) {
         }
     }
     if (parts.empty()) {
-        return phrase("metadata changed from {0} to {1} bytes", before.size(), now.size());
+        return phrase("metadata changed from {0} to {1}", formatRawMetadata(before),
+                      formatRawMetadata(now));
     }
     return formatList(std::move(parts));
 }

@@ -9,10 +9,7 @@ namespace swimscope::diagnosis {
 namespace {
 
 base::Phrase formatSilence(const apps::AlertmanagerSilence& silence) {
-    std::string text;
-    for (const apps::AlertmanagerMatcher& matcher : silence.matchers) {
-        text += (text.empty() ? "" : ", ") + matcher.name + matcher.relation + matcher.pattern;
-    }
+    std::string text = apps::formatMatchers(silence);
     if (!silence.comment.empty()) {
         text += (text.empty() ? "" : ": ") + silence.comment;
     }

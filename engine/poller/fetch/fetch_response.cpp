@@ -91,7 +91,7 @@ std::string formatChecksum(base::BytesView bytes) {
 }  // namespace
 
 FetchResponse parseFetchResponse(base::BytesView body, IdentityCache& identities,
-                                 ViewBudget& budget, std::uint16_t port) {
+                                 ViewBudget& budget, std::uint16_t port, bool isOnDemand) {
     FetchResponse response;
     wire::PushPullReader reader(body);
     const std::size_t rowBytes =
@@ -101,9 +101,12 @@ FetchResponse parseFetchResponse(base::BytesView body, IdentityCache& identities
     if (!reader.isUserStateComplete()) {
         markPartial(response, base::phrase("the application state is truncated"));
     }
-    if (budget.canKeepState(state.size())) {
+    if (budget.canKeepState(state.size(), isOnDemand)) {
         response.userState = base::toBytes(state.first(std::min(state.size(), kMaxUserStateBytes)));
     } else {
+        if (reader.isUserStateComplete()) {
+            response.omitted = {state.size(), wire::crc32(state)};
+        }
         markPartial(
             response,
             base::phrase("the application state ({0} bytes, CRC-32 {1}) exceeds the memory limit",

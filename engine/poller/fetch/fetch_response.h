@@ -16,6 +16,7 @@ struct FetchResponse {
     /// Sorted by name, without duplicates.
     std::vector<ViewRow> rows;
     base::Bytes userState;
+    StateOmission omitted;
     /// True if some of the announced data is missing. `reason` describes what is missing.
     bool partial = false;
     base::LocalizedText reason;
@@ -26,6 +27,6 @@ struct FetchResponse {
 /// kMaxRows rows and kMaxUserStateBytes bytes of user state, and drops what exceeds `budget`.
 /// `port` is the default for rows without a port.
 FetchResponse parseFetchResponse(base::BytesView body, IdentityCache& identities,
-                                 ViewBudget& budget, std::uint16_t port);
+                                 ViewBudget& budget, std::uint16_t port, bool isOnDemand = false);
 
 }  // namespace swimscope::poller

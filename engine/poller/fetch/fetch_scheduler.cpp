@@ -271,6 +271,7 @@ void FetchScheduler::start(base::Instant now, Request request) {
     if (task.responder.name.empty()) {
         task.responder.name = request.target.name;
     }
+    task.isOnDemand = request.commandId.has_value();
     m_throttle.acquire(now);
     ++m_context.fetches;
     ActiveFetch running;

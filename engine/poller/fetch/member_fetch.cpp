@@ -64,7 +64,8 @@ void restrictToKnownMembers(MemberView& view, const KnownMembers& known) {
         row.identity = member.identity;
         row.incarnation = std::min(row.incarnation, member.incarnation);
     }
-    if (removed > 0 || !view.userState.empty()) {
+    if (removed > 0 || !view.userState.empty() || view.omitted.size > 0) {
+        view.omitted = {};
         view.userState = {};
         view.partial = true;
         view.reason = base::phrase("new nodes and application state are ignored in plaintext");
@@ -109,7 +110,7 @@ void MemberFetch::dial(base::Instant now) {
         m_ping = std::make_unique<StreamPing>(now, m_context, m_task.address, name, left);
     } else {
         m_request = std::make_unique<PushPullRequest>(now, m_context, m_identities, m_task.address,
-                                                      name, left);
+                                                      name, left, m_task.isOnDemand);
     }
 }
 

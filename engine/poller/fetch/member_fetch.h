@@ -32,6 +32,8 @@ public:
         /// True if every fetched member list shows the node as dead or no longer lists it. No
         /// response is expected, so shorter timeouts apply.
         bool presumedDown = false;
+        /// True for a FetchMembers command. See ViewBudget::canKeepState().
+        bool isOnDemand = false;
     };
     struct FailureInfo {
         FetchError kind = FetchError::Other;

@@ -48,9 +48,10 @@ std::string formatTimeout(base::Duration waited) {
 
 PushPullRequest::PushPullRequest(base::Instant now, PollerContext& context,
                                  IdentityCache& identities, const base::Endpoint& address,
-                                 std::string_view expected, base::Duration timeout)
+                                 std::string_view expected, base::Duration timeout, bool isOnDemand)
     : TcpRequest(context, address, expected, timeout),
       m_identities(identities),
+      m_isOnDemand(isOnDemand),
       m_timeout(timeout),
       m_requestedAt(now),
       // The I/O layer enforces the connect timeout and reports an error. This longer deadline
@@ -137,7 +138,7 @@ void PushPullRequest::finishResponse(base::Instant now, FetchError errorKind,
                                      const base::LocalizedText& truncationReason) {
     FetchResponse response =
         parseFetchResponse(m_decoder->partialPushPull(), m_identities, context().viewBudget,
-                           context().options.defaultPort);
+                           context().options.defaultPort, m_isOnDemand);
     if (response.rows.empty()) {
         if (!truncationReason.empty()) {
             return fail(errorKind, truncationReason);
@@ -150,6 +151,7 @@ void PushPullRequest::finishResponse(base::Instant now, FetchError errorKind,
     result.address = address();
     result.rows = std::move(response.rows);
     result.userState = std::move(response.userState);
+    result.omitted = response.omitted;
     result.lease = std::move(response.lease);
     result.requestedAt = m_requestedAt;
     result.receivedAt = now;

@@ -22,7 +22,7 @@ class PushPullRequest final : public TcpRequest {
 public:
     PushPullRequest(base::Instant now, PollerContext& context, IdentityCache& identities,
                     const base::Endpoint& address, std::string_view expected,
-                    base::Duration timeout);
+                    base::Duration timeout, bool isOnDemand = false);
 
     void handleStreamEnded(base::Instant now) override;
     void expire(base::Instant now) override;
@@ -57,6 +57,7 @@ private:
     FetchError decodeErrorKind() const;
 
     IdentityCache& m_identities;
+    bool m_isOnDemand;
     base::Duration m_timeout;
     base::Instant m_requestedAt;
     base::Instant m_deadline;

@@ -26,7 +26,10 @@ public:
     }
     /// Returns true if an application state of `bytes` may be kept. One state may take only a
     /// fraction of the available bytes, so that large states leave room for rows and small states.
-    bool canKeepState(std::size_t bytes) const { return bytes <= availableBytes() / 16; }
+    /// A fetch on demand may use part of that room.
+    bool canKeepState(std::size_t bytes, bool isOnDemand = false) const {
+        return bytes <= availableBytes() / (isOnDemand ? 2 : 16);
+    }
 
     /// Takes `bytes` from the budget, even if fewer are available.
     Lease lease(std::size_t bytes) {

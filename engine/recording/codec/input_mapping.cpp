@@ -59,7 +59,7 @@ void map(Mapper& mapper, pb::FetchSucceeded& pb, poller::MemberView& value) {
     PB_FIELD(tcp_only, tcpOnly);
     PB_FIELD(partial, partial);
     PB_FIELD(reason, reason);
-    PB_MESSAGE(user_state, userState);
+    map(mapper, *pb.mutable_user_state(), value);
     mapper.require(value.requestedAt <= value.receivedAt);
 }
 

@@ -48,7 +48,7 @@ void map(Mapper& mapper, pb::SavedMember& pb, diagnosis::SavedMember& value);
 void map(Mapper& mapper, pb::HistoryRestored& pb, diagnosis::HistoryRestored& value);
 void map(Mapper& mapper, pb::List& pb, poller::ViewRows& value);
 /// Maps a push/pull user state. The decoded bytes are equivalent to the original, not identical.
-void map(Mapper& mapper, pb::UserState& pb, base::Bytes& value);
+void map(Mapper& mapper, pb::UserState& pb, poller::MemberView& value);
 /// Return false if the type of the alternative is unknown or not on the allow-list.
 bool map(Mapper& mapper, pb::Input& pb, diagnosis::Input& value);
 bool map(Mapper& mapper, pb::SessionEvent& pb, events::SessionEvent& value);

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "engine/apps/display_tags.h"
 #include "engine/apps/message_kind.h"
 #include "engine/apps/serf/serf_state_codec.h"
 #include "engine/apps/user_state.h"
@@ -53,6 +54,7 @@ void map(Mapper& mapper, pb::Matcher& pb, apps::AlertmanagerMatcher& value) {
     PB_FIELD(name, name);
     PB_FIELD(relation, relation);
     PB_FIELD(pattern, pattern);
+    PB_FIELD(starts_alternative, startsAlternative);
 }
 
 void map(Mapper& mapper, pb::Silence& pb, apps::AlertmanagerSilence& value) {
@@ -172,26 +174,33 @@ bool map(Mapper& mapper, pb::UserState& pb, apps::UserState& value) {
 
 }  // namespace
 
-void map(Mapper& mapper, pb::UserState& pb, base::Bytes& value) {
-    apps::UserState state = apps::decodeUserState(value);
+void map(Mapper& mapper, pb::UserState& pb, poller::MemberView& value) {
+    base::Bytes& bytes = value.userState;
+    apps::UserState state = apps::decodeUserState(bytes);
     const bool isRecognized = map(mapper, pb, state);
-    if (mapper.isEncoding()) {
-        if (isRecognized) {
-            return;
+    if (mapper.isDecoding()) {
+        value.omitted = {pb.omitted(), pb.omitted_digest(), pb.is_redacted()};
+        if (isRecognized && mapper.isValid()) {
+            bytes = apps::encodeUserState(state);
+            mapper.charge(bytes.size());
+        } else if (pb.has_bytes()) {
+            convert(mapper, pb.bytes(), bytes);
+        } else {
+            // Older recordings have a size without a digest, which cannot be compared.
+            value.omitted.isRestored = pb.omitted() > 0 && pb.omitted_digest() == 0;
         }
-        if (const std::size_t omitted = mapper.redact(value); omitted > 0) {
-            pb.set_omitted(omitted);
-        } else if (!value.empty()) {
-            pb.set_bytes(convert(mapper, 0, value));
-        }
-    } else if (isRecognized && mapper.isValid()) {
-        value = apps::encodeUserState(state);
-        mapper.charge(value.size());
-    } else if (pb.has_bytes()) {
-        convert(mapper, pb.bytes(), value);
-    } else if (mapper.charge(pb.omitted())) {
-        // No supported application has a state that starts with zeros.
-        value.assign(pb.omitted(), 0);
+    } else if (isRecognized) {
+        pb.set_is_redacted(value.omitted.isRedacted || mapper.omitsPayloads());
+    } else if (value.omitted.size > 0) {
+        pb.set_omitted(value.omitted.size);
+        pb.set_omitted_digest(value.omitted.digest);
+    } else if (bytes.empty()) {
+        return;
+    } else if (!mapper.omitsPayloads() && !apps::containsKeys(bytes)) {
+        pb.set_bytes(convert(mapper, 0, bytes));
+    } else if (!value.partial) {
+        pb.set_omitted(bytes.size());
+        pb.set_omitted_digest(apps::digestByValue(bytes));
     }
 }
 

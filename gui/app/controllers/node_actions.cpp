@@ -22,6 +22,7 @@
 #include "gui/pages/nodes/metadata_dialog.h"
 #include "gui/pages/nodes/node_details_view.h"
 #include "gui/pages/row_menu.h"
+#include "gui/pages/state/state_page.h"
 #include "gui/pages/table_page.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -87,6 +88,10 @@ NodeActions::NodeActions(SessionBridge& bridge, WindowMenus& menus, const Window
     m_editMetadata->setIconText(tr("Edit tags…"));
     widgets.details->setActions({m_ping, m_message, m_kill, m_restart}, *m_editMetadata);
 
+    connect(&m_widgets.pages->state(), &StatePage::fetchRequested, this,
+            [this](const QString& address) {
+                m_fetchCommand = m_bridge.submit(poller::FetchMembers{address.toStdString()});
+            });
     connect(&widgets.pages->rowMenu(), &RowMenu::aboutToShow, this, &NodeActions::fillRowMenu);
     connect(&navigator, &PageNavigator::nodeSelected, this, &NodeActions::updateActions);
     connect(&bridge.status(), &SessionStatus::changed, this, &NodeActions::updateActions);

@@ -56,10 +56,11 @@ void PageNavigator::addActions(WindowMenus& menus) {
     addPage(SideBar::Nodes, tr("&Nodes"), "nodes");
     addPage(SideBar::MemberViews, tr("Member &views"), "member-views");
     addPage(SideBar::Connectivity, tr("Connectivit&y"), "connectivity");
+    addPage(SideBar::State, tr("St&ate"), "state");
     addPage(SideBar::Findings, tr("Find&ings"), "findings");
     addPage(SideBar::Events, tr("&Events"), "events");
     addPage(SideBar::Messages, tr("&Messages"), "messages");
-    addPage(SideBar::Lab, tr("L&ab"), "lab");
+    addPage(SideBar::Lab, tr("La&b"), "lab");
     const auto filterBar = [this] { return m_widgets.pages->currentPage().traits().filterBar; };
     menus.add(
         Section::Find, {"actionFind", tr("&Find"), "Ctrl+F", "search"},

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/events/payload_decoder.h"
+#include "gui/models/common/engine_text.h"
 #include "gui/models/common/event_access.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/common/wall_clock.h"
@@ -15,6 +17,9 @@ constexpr int kPreviewChars = 200;
 constexpr std::size_t kSendResultBytes = 512;
 
 QString previewPayload(base::BytesView stored, qsizetype size) {
+    if (const base::Phrase silences = events::summarizeSilences(stored); !silences.empty()) {
+        return translatePhrase(silences);
+    }
     return stored.empty() && size > 0 ? LoggedMessage::tr("(payload not recorded)")
                                       : TextFormat::preview(stored, kPreviewChars);
 }

@@ -1,7 +1,9 @@
 #include "gui/models/logs/payload_text.h"
 
+#include <QHash>
 #include <QJsonDocument>
 #include <algorithm>
+#include <span>
 
 #include "engine/events/payload_decoder.h"
 #include "gui/models/common/text_format.h"
@@ -45,6 +47,36 @@ QString indentJson(std::string_view json) {
     return TextFormat::escapeForDisplay(out);
 }
 
+using DiffLines = std::span<const QString>;
+
+/// Ignores a trailing comma, which a JSON value gains when another value is appended.
+QStringView diffKey(QStringView line) {
+    return line.startsWith(u' ') && line.endsWith(u',') ? line.chopped(1) : line;
+}
+
+/// Returns the number of lines on each side before the nearest common line.
+std::pair<std::size_t, std::size_t> findCommonLine(DiffLines before, DiffLines after) {
+    QHash<QStringView, std::size_t> inBefore;
+    QHash<QStringView, std::size_t> inAfter;
+    for (std::size_t i = 0; i < std::max(before.size(), after.size()); ++i) {
+        if (i < before.size()) {
+            const QStringView line = diffKey(before[i]);
+            if (inAfter.contains(line)) {
+                return {i, inAfter[line]};
+            }
+            inBefore.insert(line, inBefore.value(line, i));
+        }
+        if (i < after.size()) {
+            const QStringView line = diffKey(after[i]);
+            if (inBefore.contains(line)) {
+                return {inBefore[line], i};
+            }
+            inAfter.insert(line, inAfter.value(line, i));
+        }
+    }
+    return {before.size(), after.size()};
+}
+
 }  // namespace
 
 std::optional<PayloadJson> formatPayloadAsJson(const QByteArray& payload) {
@@ -58,18 +90,50 @@ std::optional<PayloadJson> formatPayloadAsJson(const QByteArray& payload) {
     return PayloadJson{QString::fromStdString(decoded->format), indentJson(decoded->json)};
 }
 
-QString formatHexDump(const QByteArray& payload, int bytesPerLine) {
-    const int offsetDigits = payload.size() > 0x10000 ? 6 : 4;
+QString formatHexDump(const QByteArray& payload, int bytesPerLine, qsizetype start) {
+    const int offsetDigits = start + payload.size() > 0x10000 ? 6 : 4;
     QByteArrayList lines;
     for (qsizetype offset = 0; offset < payload.size(); offset += bytesPerLine) {
         QByteArray bytes = payload.mid(offset, bytesPerLine);
         const QByteArray hex = bytes.toHex(' ').leftJustified(3 * bytesPerLine + 1);
         std::ranges::replace_if(
             bytes, [](char letter) { return letter < ' ' || letter > '~'; }, '.');
-        lines << QByteArray::number(offset, 16).rightJustified(offsetDigits, '0') + "  " + hex +
-                     bytes;
+        lines << QByteArray::number(start + offset, 16).rightJustified(offsetDigits, '0') + "  " +
+                     hex + bytes;
     }
     return QString::fromLatin1(lines.join('\n'));
+}
+
+QString formatLineDiff(const QString& before, const QString& after) {
+    constexpr std::size_t kDiffContext = 4;
+    const QStringList oldLines = before.split(u'\n');
+    const QStringList newLines = after.split(u'\n');
+    DiffLines left(oldLines.data(), static_cast<std::size_t>(oldLines.size()));
+    DiffLines right(newLines.data(), static_cast<std::size_t>(newLines.size()));
+    QStringList out;
+    const auto append = [&out](const char* prefix, DiffLines lines) {
+        for (const QString& line : lines) {
+            out << QLatin1String(prefix) + line;
+        }
+    };
+    while (!left.empty() || !right.empty()) {
+        const auto ends = std::ranges::mismatch(left, right, {}, diffKey, diffKey);
+        DiffLines common(right.begin(), ends.in2);
+        left = left.subspan(common.size());
+        right = right.subspan(common.size());
+        if (common.size() > 2 * kDiffContext + 1) {
+            append("  ", common.first(kDiffContext));
+            out << QStringLiteral("…");
+            common = common.last(kDiffContext);
+        }
+        append("  ", common);
+        const auto [removed, added] = findCommonLine(left, right);
+        append("- ", left.first(removed));
+        append("+ ", right.first(added));
+        left = left.subspan(removed);
+        right = right.subspan(added);
+    }
+    return out.join(u'\n');
 }
 
 }  // namespace swimscope::gui

@@ -17,7 +17,12 @@ struct PayloadJson {
 /// nullopt for other payloads.
 std::optional<PayloadJson> formatPayloadAsJson(const QByteArray& payload);
 
-/// Formats lines such as "0000  68 69 0a  hi." with `bytesPerLine` bytes each.
-QString formatHexDump(const QByteArray& payload, int bytesPerLine);
+/// Formats lines such as "0000  68 69 0a  hi." with `bytesPerLine` bytes each. `start` is the first
+/// offset.
+QString formatHexDump(const QByteArray& payload, int bytesPerLine, qsizetype start = 0);
+
+/// Returns the lines that differ, prefixed with "- " for `before` and "+ " for `after`, with a few
+/// lines of context. The cost is linear, so the result is not always the shortest.
+QString formatLineDiff(const QString& before, const QString& after);
 
 }  // namespace swimscope::gui

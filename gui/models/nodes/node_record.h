@@ -77,6 +77,8 @@ struct NodeRecord {
     /// Tags or fields of `meta` (see apps::readDisplayTags()). For products such as Loki, the tags
     /// also describe the node's membership in the product's hash rings.
     apps::Tags tags;
+    /// Payload of the latest UDP ack. Empty if there is none or it was not stored.
+    base::Bytes ackPayload;
     swim::Versions versions;
     /// Nodes that suspect this node or declared it dead, most reliable source first. At most
     /// kMaxSuspecters are stored.

@@ -94,7 +94,7 @@ void NodeStore::apply(const events::EventRecord& report) {
             markTouched(index);
         }
     } else if (const auto* pinged = eventAs<poller::PingCompleted>(report)) {
-        addSample(pinged->node, pinged->rtt);
+        addSample(pinged->node, pinged->rtt, pinged->viaTcp ? nullptr : &pinged->payload);
     } else if (std::holds_alternative<swim::Event>(report.event)) {
         applyNodeEvent(report);
     }
@@ -171,7 +171,7 @@ void NodeStore::applyNodeEvent(const events::EventRecord& report) {
     };
     if (const auto* answered = eventAs<swim::ProbeAnswered>(report)) {
         if (answered->rtt) {
-            addSample(answered->node, answered->rtt);
+            addSample(answered->node, answered->rtt, &answered->payload);
         } else if (NodeRecord* record = findForUpdate(answered->node)) {
             updateLastSeen(*record, m_clock.wall);
         }
@@ -390,7 +390,8 @@ void NodeStore::updateSuspecters(NodeRecord& record) {
 
 /// Does not mark the record as touched. An idle cluster produces several samples per second, so the
 /// table shows them on its next tick instead of repainting a row for each one.
-void NodeStore::addSample(const std::string& node, std::optional<base::Duration> rtt) {
+void NodeStore::addSample(const std::string& node, std::optional<base::Duration> rtt,
+                          const base::Bytes* ackPayload) {
     const int index = find(TextFormat::nodeName(node));
     if (index < 0) {
         return;
@@ -398,6 +399,9 @@ void NodeStore::addSample(const std::string& node, std::optional<base::Duration>
     NodeRecord& record = m_records[static_cast<std::size_t>(index)];
     if (rtt) {
         updateLastSeen(record, m_clock.wall);
+    }
+    if (rtt && ackPayload) {
+        record.ackPayload = *ackPayload;
     }
     record.addSample({m_clock.wall, rtt ? base::toMilliseconds(*rtt) : -1});
     m_changes.rttsChanged = true;

@@ -94,7 +94,8 @@ private:
     bool isLocalNode(const NodeRecord& record) const;
     void updateSuspecters(NodeRecord& record);
     /// Records the result of a ping. `rtt` is unset if the ping timed out.
-    void addSample(const std::string& node, std::optional<base::Duration> rtt);
+    void addSample(const std::string& node, std::optional<base::Duration> rtt,
+                   const base::Bytes* ackPayload = nullptr);
     void setVerdict(NodeRecord& record, const diagnosis::NodeVerdict& verdict, qint64 at);
 
     /// Returns the index of the member's record, which is created if necessary.

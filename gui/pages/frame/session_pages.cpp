@@ -21,6 +21,7 @@
 #include "gui/pages/nodes/selection_summary.h"
 #include "gui/pages/overview/overview_page.h"
 #include "gui/pages/row_menu.h"
+#include "gui/pages/state/state_page.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
@@ -39,6 +40,7 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_nodes = new NodesPage(models.nodes, m_stack);
     m_memberViews = new MemberViewsPage(models.memberViews, m_stack);
     m_connectivity = new ConnectivityPage(models.connectivity, m_stack);
+    m_state = new StatePage(models.findings, models.status.clock(), m_stack);
     m_findings = new FindingsPage(models.findings, m_stack);
     m_events = new EventsPage(models.events, m_stack);
     m_messages = new MessagesPage(models.messages, m_stack);
@@ -46,6 +48,7 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_rowMenu->attach(m_nodes->table(), *m_nodes);
     m_rowMenu->attach(m_memberViews->matrix(), *m_memberViews);
     m_rowMenu->attach(m_connectivity->matrix(), *m_connectivity);
+    m_rowMenu->attach(m_state->table(), *m_state);
     m_rowMenu->attach(m_findings->list(), *m_findings);
     m_rowMenu->attach(m_events->table(), *m_events);
     m_rowMenu->attach(m_messages->table(), *m_messages);
@@ -54,6 +57,7 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_stack->addWidget(m_nodes);
     m_stack->addWidget(m_memberViews);
     m_stack->addWidget(m_connectivity);
+    m_stack->addWidget(m_state);
     m_stack->addWidget(m_findings);
     m_stack->addWidget(m_events);
     m_stack->addWidget(m_messages);

@@ -24,6 +24,7 @@ class Page;
 class RowMenu;
 class SelectionSummary;
 class SessionStatus;
+class StatePage;
 class TablePage;
 
 /// The models that the pages display. All of them must outlive the pages.
@@ -50,6 +51,7 @@ public:
     NodesPage& nodes() { return *m_nodes; }
     MemberViewsPage& memberViews() { return *m_memberViews; }
     ConnectivityPage& connectivity() { return *m_connectivity; }
+    StatePage& state() { return *m_state; }
     FindingsPage& findings() { return *m_findings; }
     EventsPage& events() { return *m_events; }
     MessagesPage& messages() { return *m_messages; }
@@ -75,6 +77,7 @@ private:
     NodesPage* m_nodes;
     MemberViewsPage* m_memberViews;
     ConnectivityPage* m_connectivity;
+    StatePage* m_state;
     FindingsPage* m_findings;
     EventsPage* m_events;
     MessagesPage* m_messages;

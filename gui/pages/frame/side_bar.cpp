@@ -138,6 +138,7 @@ SideBar::SideBar(QWidget* parent) : QFrame(parent) {
                                this)
             << new SideBarItem(QStringLiteral("sideBarConnectivity"),
                                QStringLiteral("connectivity"), this)
+            << new SideBarItem(QStringLiteral("sideBarState"), QStringLiteral("state"), this)
             << new SideBarItem(QStringLiteral("sideBarFindings"), QStringLiteral("findings"), this)
             << new SideBarItem(QStringLiteral("sideBarEvents"), QStringLiteral("events"), this)
             << new SideBarItem(QStringLiteral("sideBarMessages"), QStringLiteral("messages"), this)
@@ -145,8 +146,8 @@ SideBar::SideBar(QWidget* parent) : QFrame(parent) {
     makeColumnLayout(
         this,
         {m_clusterTitle, m_items[Overview], m_items[Nodes], m_items[MemberViews],
-         m_items[Connectivity], m_items[Findings], Spacing{8}, m_activityTitle, m_items[Events],
-         m_items[Messages], Spacing{8}, m_learnTitle, m_items[Lab], Stretch{}},
+         m_items[Connectivity], m_items[State], m_items[Findings], Spacing{8}, m_activityTitle,
+         m_items[Events], m_items[Messages], Spacing{8}, m_learnTitle, m_items[Lab], Stretch{}},
         {.margins = {0, 8, 0, 8}, .spacing = 1});
     connect(&Zoom::instance(), &Zoom::changed, this, [this] { setCompact(m_compact); });
     for (int i = 0; i < m_items.size(); ++i) {
@@ -156,8 +157,9 @@ SideBar::SideBar(QWidget* parent) : QFrame(parent) {
     setCompact(false);
     setAvailablePages(/*hasLab=*/false, /*isPolling=*/true);
     setAccessibleName(tr("Pages"));
-    const QStringList names{tr("Overview"), tr("Nodes"),  tr("Member views"), tr("Connectivity"),
-                            tr("Findings"), tr("Events"), tr("Messages"),     tr("Lab")};
+    const QStringList names{tr("Overview"),     tr("Nodes"),    tr("Member views"),
+                            tr("Connectivity"), tr("State"),    tr("Findings"),
+                            tr("Events"),       tr("Messages"), tr("Lab")};
     for (int i = 0; i < m_items.size(); ++i) {
         m_items[i]->setText(names[i]);
         m_items[i]->setAccessibleName(names[i]);
@@ -175,7 +177,8 @@ void SideBar::setAvailablePages(bool hasLab, bool isPolling) {
 }
 
 bool SideBar::isAvailable(int view) const {
-    const bool needsPolling = view == Overview || view == Connectivity || view == Findings;
+    const bool needsPolling =
+        view == Overview || view == Connectivity || view == State || view == Findings;
     return view == Lab ? m_hasLab : m_isPolling || !needsPolling;
 }
 

@@ -47,6 +47,7 @@ public:
         Nodes,
         MemberViews,
         Connectivity,
+        State,
         Findings,
         Events,
         Messages,

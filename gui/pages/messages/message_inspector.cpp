@@ -1,19 +1,17 @@
 #include "gui/pages/messages/message_inspector.h"
 
-#include <QClipboard>
-#include <QGuiApplication>
 #include <QHeaderView>
 #include <QLabel>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QTableView>
-#include <QToolButton>
 #include <algorithm>
 
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/keyed_model.h"
 #include "gui/models/common/text_format.h"
 #include "gui/pages/messages/message_composer.h"
+#include "gui/pages/payload_view.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/cell_paint.h"
@@ -23,10 +21,6 @@
 namespace swimscope::gui {
 namespace {
 
-/// Laying out more text would block the GUI noticeably.
-constexpr qsizetype kMaxShownChars = 100'000;
-/// Characters in a line of a hex dump with 16 bytes, plus a margin for the scroll bar.
-constexpr int kWideHexDumpChars = 75;
 /// Range of the number of results that are visible without scrolling the table.
 constexpr int kMinResultRows = 3;
 constexpr int kMaxResultRows = 20;
@@ -141,25 +135,13 @@ MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
     m_nodeTable->setItemDelegate(new SendResultDelegate(m_nodeTable));
     m_nodeTable->setSelectionMode(QAbstractItemView::SingleSelection);
     new ColumnFitter(*m_nodeTable, [](int column) { return column != SendResultModel::Elapsed; });
-    m_toolBar = makeWidget<QWidget>(this, QStringLiteral("inspectorToolBar"));
-    m_formats = makeSegmentButtons(m_toolBar, QStringLiteral("payloadView"), 3);
-    m_copy = makeButton(m_toolBar, QStringLiteral("copyPayloadButton"));
-    m_copy->setText(tr("Copy"));
-    m_send = makeButton(m_toolBar, QStringLiteral("replyButton"));
-    makeRowLayout(m_toolBar, {m_formats[Json], m_formats[Text], m_formats[Hex], Stretch{},
-                              Spacing{8}, m_copy, Spacing{8}, m_send});
-    m_payload = makeWidget<QPlainTextEdit>(this, QStringLiteral("inspectorPayload"));
-    m_payload->setReadOnly(true);
-    m_payload->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-    m_payload->setTabChangesFocus(true);
-    m_payload->setFont(fontForRole(FontRole::Mono));
-    m_payload->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
-    m_payload->setMinimumHeight(kRowHeight + 4);
-    m_payload->setAccessibleName(tr("Payload of the selected message"));
+    m_send = makeButton(this, QStringLiteral("replyButton"));
+    m_payload = new PayloadView(this, m_send);
     m_nodeTable->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     // Next to wrapped labels, only a nested layout reserves the minimum heights of these widgets.
-    QLayout* content =
-        makeColumnLayout(nullptr, {{m_nodeTable, 30}, m_toolBar, {m_payload, 10}}, {.spacing = 6});
+    QLayout* content = makeColumnLayout(
+        nullptr, {{m_nodeTable, 30}, m_payload->toolBar(), {m_payload->editor(), 10}},
+        {.spacing = 6});
     makeColumnLayout(this,
                      {makeRowLayout(nullptr, {{m_title, 1}, m_edit}),
                       m_details,
@@ -167,13 +149,9 @@ MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
                       {content, 40},
                       Stretch{}},
                      {.margins = {16, 10, 16, 6}, .spacing = 6});
-    for (QToolButton* format : std::as_const(m_formats)) {
-        connect(format, &QToolButton::clicked, this, &MessageInspector::showPayload);
-    }
     connect(m_nodeTable->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
             &MessageInspector::refresh);
     connect(&Zoom::instance(), &Zoom::changed, this, &MessageInspector::refresh);
-    connect(m_copy, &QPushButton::clicked, this, &MessageInspector::copyPayload);
     connect(m_edit, &QPushButton::clicked, this, [this] {
         m_composer.setMessage(m_message->content);
         m_composer.payloadEdit().setFocus();
@@ -189,30 +167,17 @@ MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
     connect(&composer, &MessageComposer::conditionsChanged, this,
             &MessageInspector::refreshButtons);
     setAccessibleName(tr("Message details"));
-    m_formats[Json]->setText(QStringLiteral("JSON"));
-    m_formats[Text]->setText(tr("Text"));
-    m_formats[Hex]->setText(tr("Hex"));
     refresh();
-    showPayload();
 }
 
 void MessageInspector::setMessage(const LoggedMessage* message, const QString& time) {
-    const bool isSamePayload = message && m_message && message->size == m_message->size &&
-                               message->content.payload == m_message->content.payload;
     m_message = message ? std::optional(*message) : std::nullopt;
     m_time = time;
-    if (message != nullptr && !isSamePayload) {
-        m_json = formatPayloadAsJson(message->content.payload);
-        if (m_json) {
-            m_formats[Json]->setChecked(true);
-        } else {
-            m_formats[message->content.isText ? Text : Hex]->setChecked(true);
-        }
-    }
+    m_payload->setPayload(message ? message->content.payload : QByteArray(),
+                          message && message->size > 0
+                              ? tr("The payload was not recorded. Only its size is known.")
+                              : tr("The payload is empty."));
     refresh();
-    if (!isSamePayload) {
-        showPayload();
-    }
 }
 
 QString MessageInspector::replyError() const {
@@ -247,57 +212,18 @@ QString MessageInspector::describeOrigin() const {
         parts << tr("truncated to %1 B").arg(TextFormat::number(message.content.payload.size()));
     }
     parts << (message.content.envelope ? tr("Swimscope envelope") : QString())
-          << (m_json ? m_json->format : message.kind);
+          << (m_payload->formatName().isEmpty() ? message.kind : m_payload->formatName());
     parts.removeAll(QString());
     return parts.join(QStringLiteral(" · "));
 }
 
-void MessageInspector::showPayload() {
-    if (!m_message) {
-        return m_payload->clear();
-    }
-    const QByteArray& bytes = m_message->content.payload;
-    const bool isWide =
-        m_payload->width() >= kWideHexDumpChars * m_payload->fontMetrics().horizontalAdvance(u'0');
-    const bool isHex = m_formats[Hex]->isChecked();
-    QString text;
-    if (isHex) {
-        text = formatHexDump(bytes, isWide ? 16 : 8);
-    } else if (m_json && m_formats[Json]->isChecked()) {
-        text = m_json->text;
-    } else {
-        text = TextFormat::escapeForDisplay(bytes.toStdString());
-    }
-    if (text.size() > kMaxShownChars) {
-        text =
-            text.first(kMaxShownChars) + u'\n' + tr("Click Copy to get the rest of the payload.");
-    }
-    m_payload->setLineWrapMode(isHex ? QPlainTextEdit::NoWrap : QPlainTextEdit::WidgetWidth);
-    m_payload->setPlaceholderText(
-        m_message->size == 0 ? tr("The payload is empty.")
-                             : tr("The payload was not recorded. Only its size is known."));
-    m_payload->setPlainText(text);
-}
-
-void MessageInspector::copyPayload() {
-    const QByteArray& bytes = m_message->content.payload;
-    QClipboard* clipboard = QGuiApplication::clipboard();
-    if (m_formats[Hex]->isChecked()) {
-        clipboard->setText(QString::fromLatin1(bytes.toHex(' ')));
-    } else if (m_json && m_formats[Json]->isChecked()) {
-        clipboard->setText(m_json->text);
-    } else {
-        clipboard->setText(QString::fromUtf8(bytes));
-    }
-}
-
 void MessageInspector::refresh() {
     m_title->setVisible(m_message.has_value());
-    m_toolBar->setVisible(m_message.has_value());
+    m_payload->toolBar()->setVisible(m_message.has_value());
     const bool isQuery = m_message && m_message->content.delivery == events::Delivery::Query;
     const bool hasNodeResults = m_message && m_message->nodeResults.size() > (isQuery ? 0 : 1);
     m_nodeTable->setVisible(hasNodeResults);
-    m_payload->setVisible(m_message && (m_message->size > 0 || !hasNodeResults));
+    m_payload->editor()->setVisible(m_message && (m_message->size > 0 || !hasNodeResults));
     refreshButtons();
     if (!m_message) {
         m_result->hide();
@@ -359,9 +285,6 @@ void MessageInspector::refreshButtons() {
     } else {
         setDisabledReason(*m_send, m_composer.checkMessage(content));
     }
-    setDisabledReason(*m_formats[Json],
-                      m_json ? QString() : tr("The payload is not in a known format"));
-    m_copy->setEnabled(!content.payload.isEmpty());
 }
 
 }  // namespace swimscope::gui

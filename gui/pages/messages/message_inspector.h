@@ -4,17 +4,15 @@
 #include <optional>
 
 #include "gui/models/logs/logged_message.h"
-#include "gui/models/logs/payload_text.h"
 
 class QLabel;
-class QPlainTextEdit;
 class QPushButton;
 class QTableView;
-class QToolButton;
 
 namespace swimscope::gui {
 
 class MessageComposer;
+class PayloadView;
 struct TextRun;
 
 /// Returns the result text in the color of `status`.
@@ -35,12 +33,8 @@ public:
     void reply();
 
 private:
-    enum Format { Json, Text, Hex };
-
     QString replyError() const;
     QString describeOrigin() const;
-    void showPayload();
-    void copyPayload();
     void refresh();
     void refreshButtons();
 
@@ -48,16 +42,12 @@ private:
     QLabel* m_title;
     QLabel* m_details;
     QLabel* m_result;
-    QWidget* m_toolBar;
-    QList<QToolButton*> m_formats;
-    QPushButton* m_copy;
     QPushButton* m_edit;
     /// Replies to a received message or resends a sent one.
     QPushButton* m_send;
-    QPlainTextEdit* m_payload;
+    PayloadView* m_payload;
     QTableView* m_nodeTable;
     std::optional<LoggedMessage> m_message;
-    std::optional<PayloadJson> m_json;
     QString m_time;
 };
 

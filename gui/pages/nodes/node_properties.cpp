@@ -2,6 +2,8 @@
 
 #include <QLabel>
 
+#include "engine/apps/msgpack_json.h"
+#include "engine/apps/serf/coordinate.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_text.h"
 #include "gui/widgets/widget_kit.h"
@@ -40,6 +42,16 @@ QString undecodedStateText(const NodeRecord& record) {
     return lines.join(QLatin1Char('\n'));
 }
 
+QString ackPayloadText(base::BytesView payload) {
+    constexpr int kMaxChars = 512;
+    if (apps::decodeAckPayload(payload)) {
+        return NodeProperties::tr("Serf network coordinate");
+    }
+    const std::optional<std::string> json = apps::msgpackToJson(payload);
+    return payload.empty() ? QString()
+                           : TextFormat::preview(json ? base::asBytes(*json) : payload, kMaxChars);
+}
+
 QString versionText(const NodeRecord& record) {
     // A reaped node that was restored from the history has no versions.
     if (record.isListedOnlyByApp() || (record.reapedAt && record.versions.pMax == 0)) {
@@ -63,9 +75,10 @@ NodeProperties::NodeProperties(QWidget* parent) : QWidget(parent) {
     m_suspectedBy = makeSection(QStringLiteral("suspectedBy"));
     m_meta = makeSection(QStringLiteral("meta"));
     m_meta.value->setTextFormat(Qt::RichText);
+    m_ack = makeSection(QStringLiteral("ackPayload"));
     m_undecoded = makeSection(QStringLiteral("undecoded"));
     m_versions = makeSection(QStringLiteral("versions"));
-    for (const Section& section : {m_suspectedBy, m_meta, m_undecoded, m_versions}) {
+    for (const Section& section : {m_suspectedBy, m_meta, m_ack, m_undecoded, m_versions}) {
         section.value->setAccessibleName(tr("Node details"));
     }
     m_suspectedBy.title->setText(tr("Suspected by"));
@@ -82,7 +95,8 @@ NodeProperties::Section NodeProperties::makeSection(const QString& name) {
     auto& column = static_cast<QVBoxLayout&>(*layout());
     column.addWidget(section.title);
     column.addWidget(section.value);
-    column.addSpacing(10);
+    // A margin disappears with a hidden section, unlike a spacer.
+    section.value->setContentsMargins(0, 0, 0, 10);
     return section;
 }
 
@@ -99,12 +113,17 @@ void NodeProperties::showRecord(const NodeRecord& record) {
     m_suspectedBy.value->setVisible(!suspecters.isEmpty() && showSuspecters);
     m_suspectedBy.title->setVisible(!m_suspectedBy.value->isHidden());
     showMetadata(record);
+    setTextOrHide(*m_ack.value, breakLongWords(ackPayloadText(record.ackPayload),
+                                               m_ack.value->font(), kMetadataLineWidth));
+    m_ack.title->setText(
+        tr("Ack payload (%1)").arg(TextFormat::byteSize(std::ssize(record.ackPayload))));
+    m_ack.title->setVisible(!m_ack.value->isHidden());
     setTextOrHide(*m_undecoded.value, undecodedStateText(record));
     m_undecoded.title->setVisible(!m_undecoded.value->isHidden());
     m_versions.value->setText(versionText(record));
     // Screen readers read a label's accessible name instead of its text, so set the name to the
     // text.
-    for (QLabel* label : {m_suspectedBy.value, m_undecoded.value, m_versions.value}) {
+    for (QLabel* label : {m_suspectedBy.value, m_ack.value, m_undecoded.value, m_versions.value}) {
         label->setAccessibleName(label->text().isEmpty() ? tr("Node details") : label->text());
     }
 }

@@ -27,6 +27,7 @@ private:
 
     Section m_suspectedBy;
     Section m_meta;
+    Section m_ack;
     Section m_undecoded;
     Section m_versions;
 };

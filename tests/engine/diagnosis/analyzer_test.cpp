@@ -44,7 +44,7 @@ TEST(Analyzer, ReportsHealthyCluster) {
     EXPECT_EQ(scenario.status().counts.alive, 7u);
     EXPECT_TRUE(scenario.status().headline.isHealthy());
     EXPECT_EQ(scenario.status().headline.text.english(),
-              "Healthy: all 7 nodes alive, views consistent");
+              "Healthy: all 7 nodes alive, member views consistent");
 }
 
 TEST(Analyzer, StableMemberBecomesSuspectImmediately) {
@@ -105,7 +105,7 @@ TEST(Analyzer, DeadSwimscopeNodeIsCountedAndReportedAsInfo) {
     EXPECT_TRUE(scenario.status().headline.isHealthy());
     EXPECT_EQ(scenario.status().counts.dead, 1u);
     EXPECT_EQ(scenario.status().headline.text.english(),
-              "Healthy: all 3 nodes alive, views consistent");
+              "Healthy: all 3 nodes alive, member views consistent");
 }
 
 TEST(Analyzer, UnreachableSwimscopeNodeIsNotAdvisedForRemoval) {

@@ -49,7 +49,7 @@ TEST(ReplicaState, ReportsSilenceMissingOnOneReplica) {
     EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
               "Replica state diverged: silences missing on am-02");
     EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged),
-                                  "silence 84c3e97f (job=web: maintenance)"));
+                                  "silence 84c3e97f (job=\"web\": maintenance)"));
     EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged), "am-02: missing"));
     EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged),
                                   "am-01 and am-03: active until 2025-11-24 00:00:00 UTC"));
@@ -191,7 +191,7 @@ TEST(ReplicaState, ReportsMissingSilenceWithinOrganization) {
     EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
               "Replica state diverged: silences missing on gf-02");
     EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged),
-                                  "silence one in organization 1 (job=web: m)"));
+                                  "silence one in organization 1 (job=\"web\": m)"));
     EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged), "gf-02: missing"));
     EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged),
                                   "gf-01: active until 2025-11-24 00:00:00 UTC"));

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/apps/display_tags.h"
 #include "engine/apps/serf/coordinate.h"
 #include "engine/apps/serf/serf_codec.h"
 #include "engine/apps/serf/serf_state_codec.h"
@@ -305,7 +306,11 @@ TEST(SegmentCodec, KeepsOnlyTheSizeOfPayloadsByDefault) {
     EXPECT_EQ(getAppEvent<apps::AppMessage>(decoded[0]).omitted, kSecret.size());
     EXPECT_EQ(getAppEvent<apps::UserEvent>(decoded[1]).omitted, kSecret.size());
     EXPECT_EQ(getInput<poller::GossipReceived>(decoded[2]).omitted, kSecret.size());
-    EXPECT_EQ(getInput<poller::FetchSucceeded>(decoded[5]).view->userState.size(), kSecret.size());
+    const poller::MemberView& view = *getInput<poller::FetchSucceeded>(decoded[5]).view;
+    EXPECT_TRUE(view.userState.empty());
+    EXPECT_EQ(view.omitted.size, kSecret.size());
+    EXPECT_EQ(view.omitted.digest, apps::digestByValue(base::asBytes(kSecret)));
+    EXPECT_TRUE(getInput<poller::FetchSucceeded>(decoded[6]).view->omitted.isRedacted);
 }
 
 TEST(SegmentCodec, KeepsWhatTheAnalyzerReadsWithoutPayloads) {

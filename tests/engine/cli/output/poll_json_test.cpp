@@ -32,8 +32,7 @@ TEST(PollJson, ViewYieldsOneLinePerRow) {
     const auto view = makeView("a", wire::NodeState::Suspect);
     diagnosis::ViewMatrix before;
     before.updateView(view);
-    const auto output =
-        parseLines(memberViewJson(*view, before, base::Instant(5s), "auto", kWallTime));
+    const auto output = parseLines(memberViewJson(*view, before, base::Instant(5s), kWallTime));
     ASSERT_EQ(output.size(), 3u);
     EXPECT_EQ(output[0]["event"], "memberList");
     EXPECT_EQ(output[0]["bytes"], 99);
@@ -51,8 +50,7 @@ TEST(PollJson, ChangedStateHasZeroAge) {
     diagnosis::ViewMatrix before;
     before.updateView(makeView("a", wire::NodeState::Alive));
     const auto view = makeView("a", wire::NodeState::Suspect);
-    const auto output =
-        parseLines(memberViewJson(*view, before, view->receivedAt, "auto", kWallTime));
+    const auto output = parseLines(memberViewJson(*view, before, view->receivedAt, kWallTime));
     EXPECT_EQ(output[2]["ageMs"], 0.0);
 }
 

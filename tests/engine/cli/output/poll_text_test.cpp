@@ -14,7 +14,7 @@ bool mentions(const std::string& text, std::string_view part) {
 }
 
 TEST(PollText, TableIsAlignedAndEscaped) {
-    const std::string text = viewText(*makeView("a", wire::NodeState::Suspect), "auto");
+    const std::string text = viewText(*makeView("a", wire::NodeState::Suspect));
     EXPECT_TRUE(mentions(text, "a at 10.0.0.1:7946 lists 2 nodes (99 bytes)")) << text;
     EXPECT_TRUE(mentions(text, "NODE      ADDRESS        STATE    INCARNATION  TAGS")) << text;
     EXPECT_TRUE(mentions(text, "b\\x1b[2J  10.0.0.2:7946  suspect  3            role=db")) << text;
@@ -25,7 +25,7 @@ TEST(PollText, MarksPartialResponse) {
     poller::MemberView view = *makeView("a", wire::NodeState::Alive);
     view.partial = true;
     view.reason = base::verbatim("connection closed");
-    EXPECT_TRUE(mentions(viewText(view, "auto"), "Incomplete response: connection closed"));
+    EXPECT_TRUE(mentions(viewText(view), "Incomplete response: connection closed"));
 }
 
 TEST(PollText, DiagnosisHasSummaryEvidenceAndAdvice) {

@@ -120,6 +120,10 @@ TEST(FetchResponse, ReportsSizeAndChecksumOfAStateOverTheBudget) {
     EXPECT_TRUE(response.partial);
     EXPECT_EQ(response.reason.text(),
               "the application state (9 bytes, CRC-32 cbf43926) exceeds the memory limit");
+    EXPECT_EQ(response.omitted.digest, 0xcbf43926);
+    EXPECT_FALSE(parseFetchResponse(body({node("a", 0)}, 1, "123456789", 9), identities, budget,
+                                    7946, /*isOnDemand=*/true)
+                     .partial);
 }
 
 TEST(FetchResponse, LargeStatesLeaveRoomForSmallOnesAndReturnTheirMemory) {

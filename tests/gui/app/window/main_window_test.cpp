@@ -87,9 +87,9 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->startDemo(1), QString());
         press(Qt::Key_3, Qt::ControlModifier);
         QCOMPARE(view(), int(SideBar::MemberViews));
-        press(Qt::Key_6, Qt::ControlModifier);
-        QCOMPARE(view(), int(SideBar::Events));
         press(Qt::Key_7, Qt::ControlModifier);
+        QCOMPARE(view(), int(SideBar::Events));
+        press(Qt::Key_8, Qt::ControlModifier);
         QCOMPARE(view(), int(SideBar::Messages));
         QCOMPARE(m_fixture->find<SideBar>("sideBar").view(), int(SideBar::Messages));
         press(Qt::Key_1, Qt::ControlModifier);

@@ -44,7 +44,7 @@ private Q_SLOTS:
         m_sideBar->setView(SideBar::Messages);
         QVERIFY(!item("sideBarNodes").isChecked());
         QVERIFY(item("sideBarMessages").isChecked());
-        QVERIFY(item("sideBarMessages").toolTip().contains("Ctrl+7"));
+        QVERIFY(item("sideBarMessages").toolTip().contains("Ctrl+8"));
     }
 
     void showsBadges() {

@@ -84,6 +84,15 @@ private Q_SLOTS:
         QVERIFY(!m_view->findChild<QLabel*>("undecodedTitle")->isHidden());
     }
 
+    void showsAckPayload() {
+        m_model->clear();
+        applyEvents(addPollRound(m_builder, {MemberViewBuilder("n1").add("n1")}));
+        applyEvents(m_builder.add(swimscope::poller::PollerEvent(swimscope::poller::PingCompleted{
+            "n1", {}, std::chrono::milliseconds(1), {0x81, 0xa1, 'k', 7}})));
+        m_view->setNode("n1");
+        QCOMPARE(text("ackPayloadValue"), QStringLiteral("{\"k\":7}"));
+    }
+
     void showsRingMembership() {
         m_model->clear();
         applyEvents(addPollRound(m_builder, {MemberViewBuilder("loki-1").add("loki-1")}));

@@ -1,0 +1,118 @@
+#include "engine/cli/output/state_output.h"
+
+#include <algorithm>
+#include <cctype>
+
+#include "engine/apps/display_tags.h"
+#include "engine/cli/output/json_line.h"
+#include "engine/cli/output/text_table.h"
+#include "engine/cli/output/wall_time.h"
+
+namespace swimscope::cli {
+
+namespace {
+
+using Payloads = events::StateTable::Payloads;
+
+constexpr std::size_t kMaxPrintedStateRows = 200;
+constexpr std::size_t kMaxPrintedStateBytes = 2000;
+constexpr std::size_t kMaxPrintedEventBytes = 80;
+
+std::string formatStatePayload(const events::StateRow& row, std::size_t limit) {
+    if (!row.payload) {
+        return row.missingReason.english();
+    }
+    const base::BytesView bytes = *row.payload;
+    std::optional<std::string> text = apps::toCanonicalJson(bytes);
+    if (!text) {
+        text = base::isPrintableUtf8(bytes) ? std::string(base::asText(bytes)) : base::toHex(bytes);
+    }
+    return base::printable(base::truncateText(*text, limit));
+}
+
+std::string formatStateTable(const events::StateTable& table, const TextStyle& style) {
+    const std::size_t count = std::min(table.rows.size(), kMaxPrintedStateRows);
+    std::vector<TableRow> rows(count + 1);
+    for (std::size_t column = 0; column < table.columns.size(); ++column) {
+        if (!table.isDisplayed(column)) {
+            continue;
+        }
+        std::string title = table.columns[column].title.english();
+        std::ranges::transform(title, title.begin(),
+                               [](char letter) { return static_cast<char>(std::toupper(letter)); });
+        rows[0].emplace_back(title);
+        for (std::size_t i = 0; i < count; ++i) {
+            const events::StateCell& cell = table.rows[i].cells[column];
+            rows[i + 1].emplace_back(events::formatStateValue(cell.value).english(),
+                                     cell.isMarked ? Color::Yellow : Color::Default);
+        }
+    }
+    std::string footer;
+    if (table.payloads == Payloads::Events) {
+        rows[0].emplace_back("PAYLOAD");
+    }
+    for (std::size_t i = 0; i < count; ++i) {
+        const events::StateRow& row = table.rows[i];
+        if (table.payloads == Payloads::Events) {
+            rows[i + 1].emplace_back(formatStatePayload(row, kMaxPrintedEventBytes));
+        } else if (table.payloads == Payloads::States) {
+            footer += "\nState of " + base::formatList(row.nodes).english() + ":\n    " +
+                      formatStatePayload(row, kMaxPrintedStateBytes) + "\n";
+        }
+    }
+    if (count < table.rows.size()) {
+        footer += "Use --json for all " + std::to_string(table.rows.size()) + " rows.\n";
+    }
+    return formatTable(rows, style, {"ID", "REGISTERED", "COMMENT"}) + footer;
+}
+
+struct StateValueWriter {
+    JsonLine& line;
+    const char* key;
+
+    void operator()(const auto& value) const { line.add(key, value); }
+    void operator()(std::monostate) const {}
+    void operator()(const base::Phrase& text) const { line.add(key, text.english()); }
+    void operator()(events::ByteCount size) const { line.add(key, size.bytes); }
+    void operator()(apps::WallTime time) const { line.add(key, isoTime(time)); }
+    void operator()(base::Duration age) const { line.addMilliseconds(key, age); }
+};
+
+}  // namespace
+
+std::string stateReportText(const events::StateReport& report, const TextStyle& style) {
+    std::string text;
+    for (const events::StateTable& table : report.tables) {
+        text += "\n" + table.summary.english() + "\n" +
+                (table.rows.empty() ? "" : formatStateTable(table, style));
+    }
+    for (const base::Phrase& note : report.notes) {
+        text += "\n" + note.english() + "\n";
+    }
+    return text;
+}
+
+std::string stateReportJson(const events::StateReport& report, apps::WallTime wall) {
+    std::string lines;
+    for (const events::StateTable& table : report.tables) {
+        for (const events::StateRow& row : table.rows) {
+            JsonLine line = beginLine(table.event, wall);
+            for (std::size_t i = 0; i < row.cells.size(); ++i) {
+                std::visit(StateValueWriter{line, table.columns[i].key}, row.cells[i].value);
+            }
+            if (row.payload) {
+                line.addBytes(*row.payload);
+                if (const auto json = apps::toCanonicalJson(*row.payload)) {
+                    line.add("json", *json);
+                }
+            }
+            lines += line.finish();
+        }
+    }
+    for (const base::Phrase& note : report.notes) {
+        lines += beginLine("stateNote", wall).add("text", note.english()).finish();
+    }
+    return lines;
+}
+
+}  // namespace swimscope::cli

@@ -1,0 +1,15 @@
+#pragma once
+
+#include <string>
+
+#include "engine/cli/output/text_style.h"
+#include "engine/events/state_report.h"
+
+namespace swimscope::cli {
+
+/// Formats each table below a blank line and its summary. Long tables and payloads are truncated.
+std::string stateReportText(const events::StateReport& report, const TextStyle& style);
+/// Returns one line per row, with its complete payload.
+std::string stateReportJson(const events::StateReport& report, apps::WallTime wall);
+
+}  // namespace swimscope::cli

@@ -1,0 +1,41 @@
+#pragma once
+
+#include <QAbstractTableModel>
+
+#include "engine/events/state_report.h"
+#include "gui/models/common/keyed_model.h"
+#include "gui/models/export/export_table.h"
+#include "gui/models/filter/filter.h"
+
+namespace swimscope::gui {
+
+/// The displayed columns of one events::StateTable, and its rows that match a filter.
+class StateTableModel final : public KeyedModel<QAbstractTableModel> {
+public:
+    /// bool: see events::StateCell::isMarked.
+    static constexpr int kMarkedRole = Qt::UserRole;
+    using KeyedModel::KeyedModel;
+
+    /// Keeps the selection if `table` is an update of the current table.
+    void setTable(events::StateTable table, const Filter& filter);
+    const events::StateTable& table() const { return m_table; }
+    /// Returns null if `row` is out of range. Valid until the next setTable().
+    const events::StateRow* rowAt(int row) const;
+    bool isFreeText(int column) const;
+    ExportTable exportRows(const QList<int>& rows) const;
+    /// Returns the fields by which `table` can be filtered.
+    static FilterFields filterFields(const events::StateTable& table);
+
+    int rowCount(const QModelIndex& parent = {}) const override;
+    int columnCount(const QModelIndex& parent = {}) const override;
+    QVariant data(const QModelIndex& index, int role) const override;
+    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
+
+private:
+    events::StateTable m_table;
+    /// Indexes into the rows and columns of `m_table`.
+    QList<std::size_t> m_rows;
+    QList<std::size_t> m_columns;
+};
+
+}  // namespace swimscope::gui

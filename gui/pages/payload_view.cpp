@@ -1,0 +1,162 @@
+#include "gui/pages/payload_view.h"
+
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QScrollBar>
+#include <QSyntaxHighlighter>
+#include <QToolButton>
+#include <algorithm>
+#include <utility>
+
+#include "engine/apps/display_tags.h"
+#include "engine/apps/limits.h"
+#include "gui/models/common/text_format.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/tables/cell_paint.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+/// Laying out more text would block the GUI noticeably.
+constexpr qsizetype kMaxShownChars = 100'000;
+/// Characters in a line of a hex dump with 16 bytes, plus a margin for the scroll bar.
+constexpr int kWideHexDumpChars = 77;
+
+/// Colors added and removed lines while `base` is set.
+class DiffHighlighter final : public QSyntaxHighlighter {
+public:
+    DiffHighlighter(QTextDocument* text, const std::optional<QByteArray>& base)
+        : QSyntaxHighlighter(text), m_base(base) {}
+
+private:
+    void highlightBlock(const QString& line) override {
+        if (m_base && (line.startsWith(u'+') || line.startsWith(u'-'))) {
+            setFormat(0, static_cast<int>(line.size()),
+                      line[0] == u'+' ? theme().ok : theme().error);
+        }
+    }
+
+    const std::optional<QByteArray>& m_base;
+};
+
+}  // namespace
+
+PayloadView::PayloadView(QWidget* parent, QPushButton* action, const QString& prefix)
+    : QObject(parent) {
+    m_toolBar = makeWidget<QWidget>(parent, prefix + QStringLiteral("inspectorToolBar"));
+    m_formats = makeSegmentButtons(m_toolBar, prefix + QStringLiteral("payloadView"), 3);
+    m_formats[Json]->setText(QStringLiteral("JSON"));
+    m_formats[Text]->setText(tr("Text"));
+    m_formats[Hex]->setText(tr("Hex"));
+    m_copy = makeButton(m_toolBar, prefix + QStringLiteral("copyPayloadButton"));
+    m_copy->setText(tr("Copy"));
+    makeRowLayout(m_toolBar, {m_formats[Json], m_formats[Text], m_formats[Hex], Stretch{},
+                              Spacing{8}, m_copy, Spacing{8}, action});
+    m_editor = makeWidget<QPlainTextEdit>(parent, prefix + QStringLiteral("inspectorPayload"));
+    m_editor->setReadOnly(true);
+    m_editor->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    m_editor->setTabChangesFocus(true);
+    m_editor->setFont(fontForRole(FontRole::Mono));
+    m_editor->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    m_editor->setMinimumHeight(kRowHeight + 4);
+    m_editor->setAccessibleName(tr("Payload"));
+    auto* highlighter = new DiffHighlighter(m_editor->document(), m_base);
+    onWidgetEvents(*m_editor, {QEvent::PaletteChange},
+                   [highlighter] { highlighter->rehighlight(); });
+    for (QToolButton* button : std::as_const(m_formats)) {
+        connect(button, &QToolButton::clicked, this, &PayloadView::showPayload);
+    }
+    connect(m_copy, &QPushButton::clicked, this, &PayloadView::copyPayload);
+}
+
+void PayloadView::setPayload(const QByteArray& payload, const QString& placeholder,
+                             const std::optional<QByteArray>& base) {
+    m_editor->setPlaceholderText(placeholder);
+    if (m_defaultFormat && payload == m_payload && base == m_base) {
+        return;
+    }
+    m_payload = payload;
+    m_base = base;
+    m_json = std::cmp_greater(payload.size(), apps::kMaxDecodedBytes)
+                 ? std::nullopt
+                 : formatPayloadAsJson(payload);
+    Format best = Json;
+    if (!m_json) {
+        best = base::isPrintableUtf8(toBytesView(payload)) ? Text : Hex;
+    }
+    if (std::exchange(m_defaultFormat, best) != best) {
+        m_formats[best]->setChecked(true);
+    }
+    setDisabledReason(*m_formats[Json],
+                      reasonIf(!m_json, tr("The payload is not in a known format")));
+    m_copy->setEnabled(!payload.isEmpty());
+    showPayload();
+}
+
+/// Formats all of a JSON payload, or else the bytes from `start` that can be displayed.
+QString PayloadView::format(const QByteArray& bytes, qsizetype start) const {
+    const QByteArray part = bytes.mid(start, kMaxShownChars + 1);
+    if (m_formats[Hex]->isChecked()) {
+        const bool isWide = m_editor->width() >=
+                            kWideHexDumpChars * m_editor->fontMetrics().horizontalAdvance(u'0');
+        return formatHexDump(part, isWide ? 16 : 8, start);
+    }
+    if (m_formats[Json]->isChecked()) {
+        const auto sorted = m_base ? apps::toCanonicalJson(toBytesView(bytes)) : std::nullopt;
+        if (const auto json =
+                formatPayloadAsJson(sorted ? QByteArray::fromStdString(*sorted) : bytes)) {
+            return json->text;
+        }
+    }
+    return TextFormat::escapeForDisplay(part.toStdString());
+}
+
+void PayloadView::showPayload() {
+    QString text;
+    bool isPartial = false;
+    if (m_base) {
+        // Large payloads are compared from shortly before their first difference.
+        constexpr qsizetype kBlock = 4096;
+        isPartial = !m_formats[Json]->isChecked() &&
+                    std::max(m_payload.size(), m_base->size()) > kMaxShownChars;
+        const qsizetype equal =
+            std::ranges::mismatch(std::as_const(m_payload), std::as_const(*m_base)).in1 -
+            m_payload.cbegin();
+        const qsizetype start = isPartial ? equal / kBlock * kBlock : 0;
+        text = formatLineDiff(format(*m_base, start), format(m_payload, start));
+    } else {
+        text = format(m_payload, 0);
+    }
+    if (isPartial || text.size() > kMaxShownChars) {
+        text = text.left(kMaxShownChars) + u'\n' +
+               (m_base ? tr("Only the first differences are shown.")
+                       : tr("Click Copy to get the rest of the payload."));
+    }
+    m_editor->setLineWrapMode(m_formats[Hex]->isChecked() ? QPlainTextEdit::NoWrap
+                                                          : QPlainTextEdit::WidgetWidth);
+    // A state can change with every poll while the user reads it.
+    const int position =
+        m_editor->underMouse() || m_editor->hasFocus() ? m_editor->verticalScrollBar()->value() : 0;
+    m_editor->setPlainText(text);
+    m_editor->verticalScrollBar()->setValue(position);
+}
+
+void PayloadView::copyPayload() {
+    QClipboard* clipboard = QGuiApplication::clipboard();
+    if (m_base) {
+        clipboard->setText(m_editor->toPlainText());
+    } else if (m_formats[Hex]->isChecked()) {
+        clipboard->setText(QString::fromLatin1(m_payload.toHex(' ')));
+    } else if (m_json && m_formats[Json]->isChecked()) {
+        clipboard->setText(m_json->text);
+    } else {
+        clipboard->setText(QString::fromUtf8(m_payload));
+    }
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_payload_view.cpp"

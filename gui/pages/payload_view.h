@@ -1,0 +1,51 @@
+#pragma once
+
+#include <QObject>
+#include <optional>
+
+#include "gui/models/logs/payload_text.h"
+
+class QPlainTextEdit;
+class QPushButton;
+class QToolButton;
+class QWidget;
+
+namespace swimscope::gui {
+
+/// Shows a payload as JSON, text or hex, or its differences from another payload. The owner places
+/// toolBar() and editor() in its layout.
+class PayloadView final : public QObject {
+    Q_OBJECT
+
+public:
+    /// `action` is placed next to Copy. `prefix` starts the object names of the widgets.
+    PayloadView(QWidget* parent, QPushButton* action, const QString& prefix = {});
+
+    QWidget* toolBar() const { return m_toolBar; }
+    QPlainTextEdit* editor() const { return m_editor; }
+    /// Shows `payload`, or `placeholder` if it is empty. With `base`, shows the changes from `base`
+    /// to `payload`. Keeps the chosen format while the payloads are of the same kind.
+    void setPayload(const QByteArray& payload, const QString& placeholder,
+                    const std::optional<QByteArray>& base = {});
+    const QByteArray& payload() const { return m_payload; }
+    /// Returns a name such as "msgpack", or an empty string if the format is not known.
+    QString formatName() const { return m_json ? m_json->format : QString(); }
+
+private:
+    enum Format { Json, Text, Hex };
+
+    QString format(const QByteArray& bytes, qsizetype start) const;
+    void showPayload();
+    void copyPayload();
+
+    QWidget* m_toolBar;
+    QList<QToolButton*> m_formats;
+    QPushButton* m_copy;
+    QPlainTextEdit* m_editor;
+    QByteArray m_payload;
+    std::optional<QByteArray> m_base;
+    std::optional<PayloadJson> m_json;
+    std::optional<Format> m_defaultFormat;
+};
+
+}  // namespace swimscope::gui

@@ -1,0 +1,81 @@
+#pragma once
+
+#include <QThreadPool>
+#include <QTimer>
+
+#include "gui/models/state/state_table_model.h"
+#include "gui/pages/table_page.h"
+
+class QComboBox;
+class QLabel;
+class QPushButton;
+class QTabBar;
+class QTableView;
+
+namespace swimscope::gui {
+
+class FindingsModel;
+class PayloadView;
+class SessionClock;
+
+/// Shows the application state of the nodes, with one tab per events::StateTable. The states are
+/// decoded on a worker thread, and only while the page is visible.
+class StatePage final : public TablePage {
+    Q_OBJECT
+
+public:
+    /// `findings` supplies the cluster status of the displayed instant.
+    StatePage(const FindingsModel& findings, const SessionClock& clock, QWidget* parent = nullptr);
+
+    QTableView& table() { return *m_table; }
+    ExportTable exportRows(RowScope which) const override;
+    RowContext rowContext() const override;
+
+Q_SIGNALS:
+    void fetchRequested(const QString& address);
+
+private:
+    QWidget* makeInspector(QWidget* parent);
+    void startUpdate();
+    void setReport(events::StateReport report);
+    void keepFetchedPayload(events::StateRow& row);
+    void showTable();
+    void updateComparedNodes();
+    void showSelection();
+    const events::StateRow* selectedRow() const;
+    const events::StateRow* comparedRow() const;
+    /// Returns the selected or the compared row if it lacks its payload, or else null.
+    const events::StateRow* incompleteRow() const;
+    void fetch();
+    void save();
+
+    const FindingsModel& m_findings;
+    const SessionClock& m_clock;
+    events::StateReport m_report;
+    /// The last two rows that the user has fetched. The next poll drops their payloads again.
+    QList<events::StateRow> m_fetched;
+    StateTableModel* m_model;
+    QLabel* m_empty;
+    QWidget* m_content;
+    QTabBar* m_tabs;
+    QLabel* m_summary;
+    QLabel* m_notes;
+    FilterBar* m_filter;
+    QTableView* m_table;
+    QWidget* m_inspector;
+    QLabel* m_title;
+    QLabel* m_details;
+    QComboBox* m_compare;
+    QStringList m_comparedNames;
+    QPushButton* m_fetch;
+    QPushButton* m_save;
+    PayloadView* m_payload;
+    bool m_isOutdated = true;
+    bool m_isUpdating = false;
+    /// Incremented when the status is cleared, which makes a running update obsolete.
+    int m_generation = 0;
+    /// Declared last, so that its destructor waits for the worker first.
+    QThreadPool m_worker;
+};
+
+}  // namespace swimscope::gui

@@ -1,0 +1,141 @@
+#include "engine/events/state_report.h"
+
+#include <gtest/gtest.h>
+
+#include "engine/apps/display_tags.h"
+#include "engine/apps/serf/serf_state_codec.h"
+#include "engine/events/payload_decoder.h"
+#include "engine/poller/fetch/fetch_response.h"
+#include "engine/wire/stream_codec.h"
+#include "tests/support/alertmanager_state.h"
+#include "tests/support/analyzer_fixture.h"
+#include "tests/support/vectors.h"
+
+namespace swimscope::events {
+namespace {
+
+poller::MemberViewRef makeStateView(const std::string& node, std::string_view state,
+                                    poller::StateOmission omitted = {}) {
+    poller::MemberView view = *test::ViewBuilder(node).state(base::toBytes(state)).build();
+    view.omitted = omitted;
+    return std::make_shared<poller::MemberView>(view);
+}
+
+/// Returns the cells of a column, each followed by "!" if it is marked and otherwise by ";".
+std::string joinColumn(const StateTable& table, std::string_view key) {
+    const auto column =
+        std::ranges::find(table.columns, key, &StateColumn::key) - table.columns.begin();
+    std::string text;
+    for (const StateRow& row : table.rows) {
+        const StateCell& cell = row.cells.at(static_cast<std::size_t>(column));
+        text += formatStateValue(cell.value).english() + (cell.isMarked ? "!" : ";");
+    }
+    return text;
+}
+
+base::Bytes loadAlertmanagerState(const std::string& name) {
+    std::ifstream file(std::string(SWIMSCOPE_VECTORS) + "/alertmanager/" + name, std::ios::binary);
+    const base::Bytes bytes(std::istreambuf_iterator<char>(file), {});
+    const wire::Security security;
+    wire::StreamDecoder decoder(security, wire::StreamDecoder::Role::Dialer);
+    EXPECT_EQ(decoder.feed(bytes), wire::StreamDecoder::Progress::Done);
+    poller::IdentityCache identities;
+    poller::ViewBudget budget;
+    return poller::parseFetchResponse(decoder.partialPushPull(), identities, budget, 9094)
+        .userState;
+}
+
+TEST(StateReport, GroupsJsonAndMsgpackByValue) {
+    const StateReport report =
+        describeState({{makeStateView("a", R"({"x":1,"y":[2,3]})"),
+                        makeStateView("b", R"( {"y": [2.0, 3], "\u0078": 1})"),
+                        makeStateView("c", "\x82\xa1y\x92\x02\x03\xa1x\x01"),
+                        makeStateView("d", R"({"x":"1","y":[2,3]})"),
+                        makeStateView("e", R"({"x":1,"y":[3,2]})"), makeStateView("f", "")}});
+    EXPECT_EQ(joinColumn(report.tables.at(0), "nodes"), "a, b and c;d;e;f;");
+    EXPECT_TRUE(describeState({{makeStateView("a", "")}}).tables.empty());
+}
+
+TEST(StateReport, ComparesLargeNumbersExactlyAndMalformedJsonAsBytes) {
+    EXPECT_EQ(apps::toCanonicalJson(base::asBytes("[9007199254740993]")), "[9007199254740993]");
+    for (const std::string& text :
+         std::vector<std::string>{"[1,]", "{\"a\"", "[1 2]", "{}x", std::string(100'000, '[')}) {
+        EXPECT_FALSE(apps::toCanonicalJson(base::asBytes(text)));
+    }
+}
+
+TEST(StateReport, ComparesOmittedStatesWithoutShowingContent) {
+    const StateReport report =
+        describeState({{makeStateView("a", "", {9, 1}), makeStateView("b", "", {9, 2}),
+                        makeStateView("c", "", {.isRestored = true})}});
+    EXPECT_EQ(joinColumn(report.tables.at(0), "nodes"), "a;b;");
+    EXPECT_FALSE(report.tables[0].rows.at(0).payload);
+    EXPECT_TRUE(report.notes.at(0).english().starts_with("The state of c was not stored"));
+}
+
+TEST(StateReport, MarksSerfClocksAndHidesFiller) {
+    apps::SerfPushPull state;
+    const base::Bytes behind = apps::encode(state);
+    state.eventLTime = 5;
+    state.events = {apps::SerfEventSlot{4, {{"deploy", base::Bytes(3)}}}};
+    const StateReport report = describeState(
+        {{makeStateView("a", base::asText(behind)),
+          makeStateView("b", base::asText(apps::encode(state)), {.isRedacted = true})}});
+    EXPECT_EQ(joinColumn(report.tables.at(0), "eventClock"), "0!5;");
+    EXPECT_EQ(joinColumn(report.tables.at(1), "bytes"), "3 bytes;");
+    EXPECT_FALSE(report.tables[1].rows.at(0).payload);
+}
+
+TEST(StateReport, ListsTheReplicasThatLackEachSilence) {
+    const StateReport report = describeState(
+        {{makeStateView("a", base::asText(loadAlertmanagerState("am034-silences.bin"))),
+          makeStateView("b", base::asText(apps::encodeUserState(apps::AlertmanagerState())))}});
+    EXPECT_EQ(joinColumn(report.tables.at(0), "missingOn"), "b!b!");
+    EXPECT_NE(joinColumn(report.tables[0], "matchers").find(R"(env!~"dev|test")"),
+              std::string::npos);
+    EXPECT_EQ(joinColumn(report.tables.at(1), "notifications"), "1;0;");
+}
+
+TEST(StateReport, ShowsAllMatcherSets) {
+    const base::Bytes original = loadAlertmanagerState("am034-two-matcher-sets.bin");
+    for (const base::Bytes& state :
+         {original, apps::encodeUserState(apps::decodeUserState(original))}) {
+        EXPECT_EQ(
+            joinColumn(describeState({{makeStateView("a", base::asText(state))}}).tables.at(0),
+                       "matchers"),
+            R"(alertname="A" or team="db";)");
+    }
+    EXPECT_TRUE(summarizeSilences(test::encodePart(apps::decodeFullState(original)->back()))
+                    .english()
+                    .starts_with(R"(alertname="A" or team="db" until 2026-)"));
+}
+
+TEST(StateReport, ALastingDifferenceIsACheckAndNotAFinding) {
+    test::AnalyzerFixture scenario;
+    const auto poll = [&](int rounds, std::string_view stateOfB) {
+        test::pollWithUserState(scenario, {"a", "b"}, rounds, [&](const std::string& node) {
+            return base::toBytes(node == "b" ? stateOfB : "red");
+        });
+        const auto& checks = scenario.status().checks;
+        const auto check =
+            std::ranges::find(checks, diagnosis::Check::Kind::UserState, &diagnosis::Check::kind);
+        return check == checks.end() ? "" : check->text.english();
+    };
+    EXPECT_EQ(poll(1, "red"), "Application state: equal on 2 nodes");
+    EXPECT_TRUE(poll(2, "tan").ends_with("may still be spreading"));
+    EXPECT_TRUE(poll(9, "tan").starts_with("Application state differs: 2 versions on 2 nodes"));
+    EXPECT_TRUE(scenario.findings().empty());
+}
+
+TEST(StateReport, AMetadataChangeNamesItsFields) {
+    test::AnalyzerFixture scenario;
+    scenario.feedView(test::ViewBuilder("a").alive("a").meta(R"({"app":{"v":1},"x":0})")).status();
+    scenario.feedView(test::ViewBuilder("a").alive("a", 2).meta(R"({"app":{"v":2},"x":0})"))
+        .status();
+    const auto changes = scenario.analyzer().takeChanges();
+    ASSERT_FALSE(changes.empty());
+    EXPECT_TRUE(changes.back().text.english().ends_with("changed app.v from 1 to 2"));
+}
+
+}  // namespace
+}  // namespace swimscope::events

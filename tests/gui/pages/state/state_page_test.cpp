@@ -1,0 +1,85 @@
+#include "gui/pages/state/state_page.h"
+
+#include <QComboBox>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QTableView>
+
+#include "engine/apps/display_tags.h"
+#include "engine/diagnosis/analyzer.h"
+#include "gui/models/status/findings_model.h"
+#include "gui/models/status/session_clock.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/support/view_builder.h"
+
+namespace swimscope::gui {
+
+class StatePageTest : public QObject {
+    Q_OBJECT
+
+    FindingsModel m_findings;
+    SessionClock m_clock;
+
+    static poller::MemberView makeView(const std::string& node, std::string_view state) {
+        return *swimscope::test::ViewBuilder(node).alive(node).state(base::toBytes(state)).build();
+    }
+    void poll(const std::vector<poller::MemberView>& views) {
+        diagnosis::Analyzer analyzer;
+        for (const poller::MemberView& view : views) {
+            analyzer.apply(view.receivedAt,
+                           poller::FetchSucceeded{std::make_shared<poller::MemberView>(view)});
+        }
+        events::EventRecord record;
+        record.event = events::StatusUpdated{analyzer.evaluate(views.back().receivedAt)};
+        m_findings.apply({record});
+    }
+    static QString content(const StatePage& page) {
+        return page.findChild<QPlainTextEdit*>()->toPlainText();
+    }
+
+private Q_SLOTS:
+    void init() { m_findings.clear(); }
+
+    void comparesTwoNodesAndFollowsTheSelectedOne() {
+        StatePage page(m_findings, m_clock);
+        page.show();
+        poll({makeView("a", R"({"k":1,"v":2})"), makeView("b", R"({"v":3,"k":1})")});
+        QTRY_COMPARE(page.table().model()->rowCount(), 2);
+        page.table().selectRow(1);
+        page.findChild<QComboBox*>()->setCurrentText("Compare with a");
+        QCOMPARE(content(page), "  {\n    \"k\": 1,\n-   \"v\": 2\n+   \"v\": 3\n  }");
+        poll({makeView("a", "one"), makeView("b", "two")});
+        QTRY_COMPARE(content(page), "- one\n+ two");
+        m_findings.clear();
+        QVERIFY(!page.table().isVisible());
+    }
+
+    void keepsAFetchedStateAfterTheNextPoll() {
+        StatePage page(m_findings, m_clock);
+        page.show();
+        const poller::MemberView complete = makeView("a", std::string(2'000'000, '\n'));
+        poller::MemberView dropped = makeView("a", "");
+        dropped.partial = true;
+        dropped.omitted = {complete.userState.size(), apps::digestByValue(complete.userState)};
+        poll({dropped});
+        auto* fetch = page.findChild<QPushButton*>("fetchStateButton");
+        auto* save = page.findChild<QPushButton*>("saveStateButton");
+        QTRY_VERIFY(fetch->isVisible());
+        QVERIFY(!save->isEnabled());
+        const QSignalSpy requests(&page, &StatePage::fetchRequested);
+        fetch->click();
+        QCOMPARE(requests.size(), 1);
+        poll({complete});
+        QTRY_VERIFY(save->isEnabled());
+        poll({dropped, makeView("b", "small")});
+        QTRY_COMPARE(page.table().model()->rowCount(), 2);
+        QVERIFY(save->isEnabled() && !fetch->isVisible());
+    }
+};
+
+}  // namespace swimscope::gui
+
+using swimscope::gui::StatePageTest;
+SWIMSCOPE_GUI_TEST(StatePageTest)
+#include "state_page_test.moc"
