@@ -159,7 +159,7 @@ private:
                 StateRow& row = m_events[{slot.ltime, key}];
                 row = {key, {{event.name}, {slot.ltime}, {ByteCount{event.payload.size()}}}};
                 const bool isFiller = m_view->omitted.isRedacted && !event.payload.empty() &&
-                                      event.name != apps::kConsulLeaderEvent;
+                                      std::ranges::max(event.payload) == 0;
                 if (isFiller || apps::containsKeys(event.payload)) {
                     row.missingReason = phrase("The payload was not stored.");
                 } else {
@@ -184,6 +184,7 @@ private:
         }
         m_replicas.push_back({m_node,
                               {{m_node},
+                               {m_view->address.toString()},
                                {std::uint64_t{state.silences.size()}},
                                {std::uint64_t{state.notifications.size()}},
                                {state.organizations},
@@ -262,7 +263,8 @@ private:
                           {"missingOn", phrase("Missing on"), true},
                           {"organization", phrase("Organization"), true},
                           {"comment", phrase("Comment")},
-                          {"id", phrase("ID")},
+                          {"shortId", phrase("ID")},
+                          {"id"},
                           {"startsAt"}}};
         std::multimap<std::optional<apps::WallTime>, const Silence*, std::greater<>> byEnd;
         for (const auto& entry : m_silences) {
@@ -287,6 +289,7 @@ private:
                                    {missing, !missing.empty()},
                                    {silence.organization},
                                    {silence.comment},
+                                   {silence.id.substr(0, 8)},
                                    {silence.id},
                                    {toStateTime(silence.startsAt)}},
                                   missing});
@@ -301,6 +304,7 @@ private:
                                    phrase("Replicas"),
                                    summary,
                                    {{"node", phrase("Node")},
+                                    {"address", phrase("Address")},
                                     {"silences", phrase("Silences")},
                                     {"notifications", phrase("Notifications")},
                                     {"organizations", phrase("Organizations"), true},

@@ -13050,6 +13050,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>Ack payload (%1)</source>
             <translation>应答载荷（%1）</translation>
         </message>
+        <message>
+            <source>Application state</source>
+            <translation>应用状态</translation>
+        </message>
     </context>
     <context>
         <name>NodeStatusText</name>
@@ -15473,16 +15477,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>%1 / %2</translation>
         </message>
         <message>
-            <source>No comparison</source>
-            <translation>不比较</translation>
-        </message>
-        <message>
             <source>Compare with %1</source>
             <translation>与 %1 比较</translation>
-        </message>
-        <message>
-            <source>The content is not available</source>
-            <translation>内容不可用</translation>
         </message>
         <message>
             <source>The payload is empty.</source>
@@ -15515,6 +15511,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Cannot write %1: %2</source>
             <translation>无法写入 %1：%2</translation>
+        </message>
+        <message>
+            <source>Compare with…</source>
+            <translation>比较对象…</translation>
         </message>
     </context>
 </TS>

@@ -145,6 +145,16 @@ private:
             repair(value);
         }
     }
+    /// A view has either its state or the size and digest of that state.
+    void fill(poller::MemberView& view) {
+        fill<poller::MemberView>(view);
+        if (make<bool>()) {
+            view.omitted = {};
+        } else {
+            view.omitted = {view.omitted.size, view.omitted.digest};
+            view.userState.clear();
+        }
+    }
     void fill(std::string& text) { text = "text-" + std::to_string(++m_textNumber); }
     void fill(base::Bytes& bytes) { bytes = base::toBytes(make<std::string>()); }
     void fill(apps::Tags& tags) { tags = {{make<std::string>(), make<std::string>()}}; }

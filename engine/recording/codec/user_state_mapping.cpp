@@ -6,6 +6,7 @@
 #include "engine/apps/user_state.h"
 #include "engine/recording/codec/list_mapping.h"
 #include "engine/recording/codec/mapping.h"
+#include "engine/wire/limits.h"
 
 namespace swimscope::recording::codec {
 
@@ -172,13 +173,24 @@ bool map(Mapper& mapper, pb::UserState& pb, apps::UserState& value) {
     return false;
 }
 
+bool hasEventWithKeys(const apps::UserState& state) {
+    const auto* serf = std::get_if<apps::SerfPushPull>(&state);
+    return serf && std::ranges::any_of(serf->events, [](const auto& slot) {
+               return slot && std::ranges::any_of(slot->events, apps::containsKeys,
+                                                  &apps::SerfSlotEvent::payload);
+           });
+}
+
 }  // namespace
 
 void map(Mapper& mapper, pb::UserState& pb, poller::MemberView& value) {
     base::Bytes& bytes = value.userState;
     apps::UserState state = apps::decodeUserState(bytes);
+    const bool isRedacted =
+        value.omitted.isRedacted || mapper.omitsPayloads() || hasEventWithKeys(state);
     const bool isRecognized = map(mapper, pb, state);
     if (mapper.isDecoding()) {
+        mapper.require(pb.omitted() <= wire::kMaxStream);
         value.omitted = {pb.omitted(), pb.omitted_digest(), pb.is_redacted()};
         if (isRecognized && mapper.isValid()) {
             bytes = apps::encodeUserState(state);
@@ -190,7 +202,7 @@ void map(Mapper& mapper, pb::UserState& pb, poller::MemberView& value) {
             value.omitted.isRestored = pb.omitted() > 0 && pb.omitted_digest() == 0;
         }
     } else if (isRecognized) {
-        pb.set_is_redacted(value.omitted.isRedacted || mapper.omitsPayloads());
+        pb.set_is_redacted(isRedacted);
     } else if (value.omitted.size > 0) {
         pb.set_omitted(value.omitted.size);
         pb.set_omitted_digest(value.omitted.digest);

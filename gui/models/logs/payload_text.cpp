@@ -121,7 +121,7 @@ QString formatLineDiff(const QString& before, const QString& after) {
         DiffLines common(right.begin(), ends.in2);
         left = left.subspan(common.size());
         right = right.subspan(common.size());
-        if (common.size() > 2 * kDiffContext + 1) {
+        if (common.size() > 5 * kDiffContext) {
             append("  ", common.first(kDiffContext));
             out << QStringLiteral("…");
             common = common.last(kDiffContext);

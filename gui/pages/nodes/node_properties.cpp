@@ -82,7 +82,6 @@ NodeProperties::NodeProperties(QWidget* parent) : QWidget(parent) {
         section.value->setAccessibleName(tr("Node details"));
     }
     m_suspectedBy.title->setText(tr("Suspected by"));
-    m_undecoded.title->setText(tr("Undecoded application state"));
     m_versions.title->setText(tr("Versions"));
 }
 
@@ -119,6 +118,11 @@ void NodeProperties::showRecord(const NodeRecord& record) {
         tr("Ack payload (%1)").arg(TextFormat::byteSize(std::ssize(record.ackPayload))));
     m_ack.title->setVisible(!m_ack.value->isHidden());
     setTextOrHide(*m_undecoded.value, undecodedStateText(record));
+    // The State page shows the content of an unknown application's state, which has no named parts.
+    const bool hasParts = !m_undecoded.value->isHidden() &&
+                          !record.memberStatus->evaluation()->undecodedParts.front().name.empty();
+    m_undecoded.title->setText(hasParts ? tr("Undecoded application state")
+                                        : tr("Application state"));
     m_undecoded.title->setVisible(!m_undecoded.value->isHidden());
     m_versions.value->setText(versionText(record));
     // Screen readers read a label's accessible name instead of its text, so set the name to the

@@ -251,7 +251,7 @@ void StatePage::updateComparedNodes() {
     const QSignalBlocker blocker(m_compare);
     const QVariant current = m_compare->currentData();
     m_compare->clear();
-    m_compare->addItem(tr("No comparison"));
+    m_compare->addItem(tr("Compare with…"));
     for (const QString& name : std::as_const(names)) {
         m_compare->addItem(tr("Compare with %1").arg(name), name);
     }
@@ -288,14 +288,19 @@ void StatePage::showSelection() {
     m_title->setText(row ? stateRowName(*row) : QString());
     m_fetch->setVisible(incomplete && !incomplete->fetchAddress.empty());
     setDisabledReason(*m_fetch, m_clock.replayReason());
-    setDisabledReason(*m_save, reasonIf(!row || incomplete, tr("The content is not available")));
+    m_payload->toolBar()->setVisible(row && !incomplete);
     if (!row || incomplete) {
+        m_shownKeys = {};
         m_payload->setPayload({}, {});
         m_details->setText(incomplete ? translatePhrase(incomplete->missingReason) : QString());
         return;
     }
-    m_payload->setPayload(toByteArray(*row->payload), tr("The payload is empty."),
-                          other ? std::optional(toByteArray(*other->payload)) : std::nullopt);
+    // An equal state can arrive with its keys in another order, which must not move the text.
+    const std::pair keys(row->key, other ? other->key : std::string());
+    if (std::exchange(m_shownKeys, keys) != keys) {
+        m_payload->setPayload(toByteArray(*row->payload), tr("The payload is empty."),
+                              other ? std::optional(toByteArray(*other->payload)) : std::nullopt);
+    }
     QStringList details{TextFormat::byteSize(m_payload->payload().size()), m_payload->formatName()};
     if (const QString node = m_compare->currentData().toString(); other) {
         details << tr("+ only on %1").arg(stateRowName(*row)) << tr("− only on %1").arg(node);

@@ -70,6 +70,8 @@ private:
     QPushButton* m_fetch;
     QPushButton* m_save;
     PayloadView* m_payload;
+    /// The keys of the rows whose payloads are displayed.
+    std::pair<std::string, std::string> m_shownKeys;
     bool m_isOutdated = true;
     bool m_isUpdating = false;
     /// Incremented when the status is cleared, which makes a running update obsolete.

@@ -17,7 +17,8 @@ protected:
     /// Adds a poll with 1 MB of state, of which the recording has only the size.
     void addPoll(int observer) {
         const std::string name = "n" + std::to_string(observer);
-        const auto view = test::ViewBuilder(name).alive(name).state(base::Bytes(1'000'000));
+        const apps::RingState state{{}, {{"key", 1'000'000}}};
+        const auto view = test::ViewBuilder(name).alive(name).state(apps::encodeUserState(state));
         writer.add({{}, {}, diagnosis::Input(view.buildEvent())});
         writer.add({{}, {}, Evaluation{}});
     }

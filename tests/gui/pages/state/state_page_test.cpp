@@ -66,15 +66,15 @@ private Q_SLOTS:
         auto* fetch = page.findChild<QPushButton*>("fetchStateButton");
         auto* save = page.findChild<QPushButton*>("saveStateButton");
         QTRY_VERIFY(fetch->isVisible());
-        QVERIFY(!save->isEnabled());
+        QVERIFY(!save->isVisible());
         const QSignalSpy requests(&page, &StatePage::fetchRequested);
         fetch->click();
         QCOMPARE(requests.size(), 1);
         poll({complete});
-        QTRY_VERIFY(save->isEnabled());
+        QTRY_VERIFY(save->isVisible());
         poll({dropped, makeView("b", "small")});
         QTRY_COMPARE(page.table().model()->rowCount(), 2);
-        QVERIFY(save->isEnabled() && !fetch->isVisible());
+        QVERIFY(save->isVisible() && !fetch->isVisible());
     }
 };
 
