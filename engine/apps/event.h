@@ -66,14 +66,18 @@ struct UserEvent {
     std::shared_ptr<const ConsulEventFields> consul{};
 };
 
-/// A Serf query received by the local node. Encryption keys are masked.
+/// A Serf query received by the local node. The payload of a key query is withheld.
 struct QueryReceived {
     std::string name;
     std::string from;
-    std::string summary;
+    base::Bytes payload;
     /// Address of another node that claims the local node's name. Set only if the query is a vote
     /// on that name conflict.
     std::optional<base::Endpoint> conflictsWith = std::nullopt;
+    /// True if the query selects the local node and requests an ack, which has been sent.
+    bool isAcked = false;
+    /// Number of payload bytes that were truncated or withheld.
+    std::size_t omitted = 0;
 };
 
 /// A member's Serf status changed to alive, leaving, left or failed.

@@ -147,7 +147,7 @@ UserState decodeUserState(base::BytesView state, std::string_view protocol) {
             return std::move(*decoded);
         }
     }
-    if (any) {
+    if (any || protocol == "dskit") {
         if (auto decoded = readRings(state)) {
             return *std::move(decoded);
         }

@@ -48,7 +48,7 @@ struct RingState {
 /// A decoded user state. std::monostate if the state is empty or not recognized.
 using UserState = std::variant<std::monostate, SerfPushPull, AlertmanagerState, RingState>;
 
-/// Decodes a user state. `protocol` is "serf", "alertmanager", or "auto" or empty for detection.
+/// Decodes a user state. `protocol` is a userStateName(), or "auto" or empty for detection.
 /// Any other value disables decoding.
 UserState decodeUserState(base::BytesView state, std::string_view protocol = "auto");
 /// Returns bytes for which decodeUserState() returns `state`, except for the order of records.

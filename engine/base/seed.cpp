@@ -66,6 +66,15 @@ Result<Seed> parseSeed(std::string_view text, std::uint16_t defaultPort) {
     Seed seed;
     seed.port = defaultPort;
     std::string_view host = trimWhitespace(text);
+    // dskit's join_members marks the lookup type with a prefix. "dns+" is an ordinary A/AAAA
+    // lookup.
+    if (host.starts_with("dns+")) {
+        host.remove_prefix(4);
+    } else if (host.starts_with("dnssrv+") || host.starts_with("dnssrvnoa+")) {
+        return Error{
+            base::phrase("SRV lookups are not supported (enter the host name of the service and "
+                         "its gossip port)")};
+    }
     const auto slash = host.find('/');
     if (slash == 0) {
         return Error{base::phrase("missing node name before \"/\"")};

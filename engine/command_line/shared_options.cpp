@@ -62,8 +62,9 @@ void addCommonOptions(CLI::App& app, Settings& settings, EnvironmentKeys environ
     app.add_option("--label", settings.label, "Set the cluster label (default: none)")
         ->type_name("TEXT");
     app.add_option("--app", settings.app,
-                   "Set the application; use serf for Consul and Nomad (default: auto)")
-        ->type_name("auto|plain|serf|alertmanager");
+                   "Set the application; use serf for Consul and Nomad, and dskit for Loki, Mimir "
+                   "and Tempo (default: auto)")
+        ->type_name("auto|plain|serf|alertmanager|dskit");
     app.add_option("--bind", settings.bind,
                    "Listen on this address; repeatable for a node, which sends from the first "
                    "(default: 0.0.0.0:7946 for a node, otherwise any address and port)")
@@ -71,13 +72,14 @@ void addCommonOptions(CLI::App& app, Settings& settings, EnvironmentKeys environ
         ->join(' ');
 }
 
-void addTiming(CLI::App& app, swim::Timing& timing) {
+template <typename Target>
+void addTiming(CLI::App& app, Target& timing, const std::string& defaultText) {
     static constexpr swim::Timing kPresets[] = {swim::Timing::Lan, swim::Timing::Wan,
                                                 swim::Timing::Local};
     addChoice(
         app, "--timing", {"lan", "wan", "local"},
         [&timing](std::size_t index) { timing = kPresets[index]; },
-        "Set the timing preset, which should match the cluster's (default: lan)");
+        "Set the timing preset, which should match the cluster's (default: " + defaultText + ")");
 }
 
 }  // namespace
@@ -171,7 +173,7 @@ void addLabOptions(CLI::App& app, session::LabSettings& settings, EnvironmentKey
             "Run a live lab on this address; any host that can reach it can join "
             "(default: 127.0.0.1)")
         ->type_name("IP");
-    addTiming(app, settings.timing);
+    addTiming(app, settings.timing, "lan");
     addLive(app, settings.live);
 }
 
@@ -184,7 +186,7 @@ void addJoinOptions(CLI::App& app, session::LiveSettings& settings) {
                  "Join even if the seeds belong to separate clusters, which merges them");
     app.add_option("--name", settings.name, "Set the local node's name (default: swimscope-HOST)")
         ->type_name("NODE");
-    addTiming(app, settings.timing);
+    addTiming(app, settings.timing, "as measured in Observe mode, otherwise lan");
     addPairs(app, "--tag", settings.tags,
              "Add a tag; repeatable. The tag swimscope=VERSION is always added");
     app.add_option_function<std::string>(

@@ -333,6 +333,10 @@ bool Analyzer::isUdpUnavailable() const {
     return m_impl->store.reachability.isUdpUnavailable();
 }
 
+base::Duration Analyzer::probeTimeout() const {
+    return m_impl->store.paths.probeTimeout();
+}
+
 base::Bytes Analyzer::saveState() const {
     return Archive::save(*m_impl);
 }

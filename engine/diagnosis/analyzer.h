@@ -51,6 +51,8 @@ public:
     HistoryRestored saveHistory() const;
     /// Returns true if nodes respond over TCP but none acks this host's UDP pings.
     bool isUdpUnavailable() const;
+    /// Returns the median of the measured probe timeouts, or that of the LAN preset.
+    base::Duration probeTimeout() const;
 
     /// Serializes the complete state. It contains no keys or message payloads. The format is
     /// specific to this version of the analyzer.

@@ -266,7 +266,7 @@ Description describe(const apps::QueryReceived& event, const Context&) {
     EventDescription result = nodeEvent(phrase("query"), Severity::Info, event.from,
                                         phrase("{0}", event.name), phrase("gossip"));
     result.category = Category::Messages;
-    result.content = base::printable(event.summary);
+    result.payload = event.payload;
     return result;
 }
 

@@ -68,6 +68,9 @@ Payload findPayload(EventRecord& record) {
     if (auto* response = std::get_if<apps::QueryResponse>(event)) {
         return {&response->payload, &response->omitted};
     }
+    if (auto* query = std::get_if<apps::QueryReceived>(event)) {
+        return {&query->payload, &query->omitted};
+    }
     auto* user = std::get_if<apps::UserEvent>(event);
     return user == nullptr ? Payload{} : Payload{&user->payload, &user->omitted};
 }

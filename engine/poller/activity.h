@@ -43,6 +43,7 @@ struct PollerContext {
           knownMembers(options.defaultPort, [this](const base::Endpoint& address) {
               return contacts->canContact(address) && !keyBackoff.contains(address);
           }) {
+        knownMembers.setAllTcpOnly(options.tcpOnly);
         allowOwnAddresses();
     }
     PollerContext(const PollerContext&) = delete;

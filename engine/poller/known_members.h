@@ -81,7 +81,10 @@ public:
     /// Returns true if the address uses dskit's TCP-only transport (Loki, Mimir, Tempo, Cortex),
     /// which accepts no UDP and starts each stream with a type byte. All nodes listed by such a
     /// node are assumed to be TCP-only as well.
-    bool isTcpOnly(const base::Endpoint& address) const { return m_tcpOnly.contains(address); }
+    bool isTcpOnly(const base::Endpoint& address) const {
+        return m_areAllTcpOnly || m_tcpOnly.contains(address);
+    }
+    void setAllTcpOnly(bool only) { m_areAllTcpOnly = only; }
     void setTcpOnly(const base::Endpoint& address, bool only);
     /// Returns true if the member may be pinged over UDP.
     bool canPing(const KnownMember& member) const {
@@ -141,6 +144,7 @@ private:
     bool m_hasUnlisted = false;
     std::uint64_t m_version = 0;
     std::set<base::Endpoint> m_tcpOnly;
+    bool m_areAllTcpOnly = false;
     std::vector<base::Cidr> m_networks;
     std::size_t m_outsideCount = 0;
     std::size_t m_liveOutsideCount = 0;

@@ -17,6 +17,8 @@ namespace swimscope::poller {
 /// bounds.
 struct PollerOptions {
     std::uint16_t defaultPort = 7946;
+    /// True if all nodes are known to use dskit's transport, so that polls never try another.
+    bool tcpOnly = false;
     /// Address at which members can ping this host. If unset, commands that ask members to do so
     /// (reverse probes) fail.
     std::optional<base::Endpoint> self;

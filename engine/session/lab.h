@@ -54,6 +54,10 @@ struct LabSettings {
     /// Makes the nodes of a live lab return messages and broadcasts to the external node that sent
     /// them, with the prefix "echo: ".
     bool echo = false;
+    /// Returns the ID of the broadcast with this payload, or zero for a direct message. memberlist
+    /// does not distinguish the two, so this replaces the message header of a real application.
+    /// Optional. Called on the lab's thread if `echo` is set.
+    std::function<std::uint64_t(base::BytesView)> findBroadcastId;
 };
 
 using sim::ApplyAction;

@@ -180,6 +180,8 @@ inline constexpr std::size_t kDefaultLiveNodes = 10;
 inline constexpr base::Duration kLabFormTimeout = std::chrono::seconds(5);
 /// Maximum number of messages that a live lab echoes per frame. Further messages get no echo.
 inline constexpr std::size_t kMaxQueuedEchoes = 256;
+/// Number of recent broadcasts that the nodes of the demo relay and deduplicate.
+inline constexpr std::size_t kMaxDemoBroadcasts = 256;
 /// First port that a live lab tries on loopback. It avoids memberlist's default port and the
 /// ephemeral range. A lab that is open to a network starts at memberlist's default port instead,
 /// because joining nodes use that port when none is given.

@@ -71,9 +71,9 @@ struct LiveSettings {
     bool skipInboundLabelCheck = false;
     /// memberlist protocol version, 1 to 5.
     std::uint8_t protocolVersion = 2;
-    /// Application protocol: "auto", "plain", "serf" (also Consul and Nomad) or "alertmanager". The
-    /// local node supports plain and serf. With "auto" it uses the protocol detected in the first
-    /// response.
+    /// Application protocol: "auto", "plain", "serf" (also Consul and Nomad), "alertmanager" or
+    /// "dskit". The local node supports plain and serf. With "auto" it uses the protocol detected
+    /// in the first response.
     std::string app = "auto";
     /// Resolver configuration file for seed host names. If empty, the system's file is used.
     std::string dnsConfig;
@@ -119,7 +119,8 @@ struct LiveSettings {
     bool allowNameReuse = false;
     /// Allows the join even if the seeds belong to different clusters, which merges them.
     bool allowMerge = false;
-    swim::Timing timing = swim::Timing::Lan;
+    /// If unset, the preset that was measured before the join applies, or else the LAN preset.
+    std::optional<swim::Timing> timing;
     /// `verifyIncoming` rejects unencrypted incoming messages, and `verifyOutgoing` encrypts
     /// outgoing messages. Both apply only if keys are set. Disabling both is the first step in
     /// enabling encryption in a running cluster.

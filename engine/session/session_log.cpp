@@ -232,7 +232,7 @@ std::string describeSettings(const LiveSettings& settings) {
     out << " bind=" << redactKey(settings.bind) << " advertise=" << redactKey(settings.advertise)
         << " name=" << redactKey(settings.name) << " app=" << redactKey(settings.app)
         << " label=" << redactKey(settings.label) << " protocol=" << int{settings.protocolVersion}
-        << " timing=" << timingName(settings.timing)
+        << " timing=" << (settings.timing ? timingName(*settings.timing) : "auto")
         << " interval=" << base::toSeconds(settings.pollInterval) << "s"
         << " keys=" << settings.keys.size() << " verifyIncoming=" << settings.verifyIncoming
         << " verifyOutgoing=" << settings.verifyOutgoing << " tags=" << settings.tags.size()

@@ -32,16 +32,16 @@ base::Status checkName(const std::string& name) {
     return {};
 }
 
-constexpr std::array<std::string_view, 4> kApps{"auto", "plain", "serf", "alertmanager"};
+constexpr std::array<std::string_view, 5> kApps{"auto", "plain", "serf", "alertmanager", "dskit"};
 
 /// Consul and Nomad agents treat a node with one of these roles as a server.
 constexpr std::array<std::string_view, 2> kServerRoles{"consul", "nomad"};
 
 base::Status checkMetadata(const LiveSettings& settings) {
     if (std::find(kApps.begin(), kApps.end(), settings.app) == kApps.end()) {
-        return base::Error{
-            base::phrase("Invalid application \"{0}\": expected auto, plain, serf or alertmanager",
-                         base::truncateText(settings.app, kMaxQuotedLength))};
+        return base::Error{base::phrase(
+            "Invalid application \"{0}\": expected auto, plain, serf, alertmanager or dskit",
+            base::truncateText(settings.app, kMaxQuotedLength))};
     }
     if (settings.meta && settings.meta->size() > wire::kMaxMeta) {
         return base::Error{
@@ -251,7 +251,7 @@ std::string effectiveApp(const LiveSettings& settings, const std::string& detect
 }
 
 base::Result<swim::Options> makeOptions(const LiveSettings& settings) {
-    swim::Options options = swim::Options::preset(settings.timing);
+    swim::Options options = swim::Options::preset(settings.timing.value_or(swim::Timing::Lan));
     options.name = settings.name;
     auto allowed = base::AllowList::parse(settings.allow);
     if (!allowed) {
@@ -269,7 +269,8 @@ base::Bytes announcedVersions(const LiveSettings& settings) {
     if (settings.app == "auto") {
         return {};
     }
-    swim::Versions versions = swim::Options::preset(settings.timing).versions;
+    swim::Versions versions =
+        swim::Options::preset(settings.timing.value_or(swim::Timing::Lan)).versions;
     versions.pCur = settings.protocolVersion;
     versions.dCur = apps::makeAppProtocol(effectiveApp(settings), {})->delegateVersion();
     const auto bytes = versions.bytes();

@@ -53,8 +53,8 @@ struct SendReliable {
 };
 /// Gossips a user message until the retransmit limit is reached. memberlist does not relay user
 /// messages, so in a large cluster the message reaches only a few members unless the application
-/// relays it. The command emits a progress result when the message is queued, and at most one more
-/// for each transmission. The final result contains the number of recipients.
+/// relays it. The command emits a progress result when the message is queued. The final result
+/// contains the number of direct recipients.
 struct Broadcast {
     enum class RelayedBy : std::uint8_t { None, Swimscope, All };
     base::Bytes bytes;

@@ -74,7 +74,7 @@ std::vector<base::Bytes> collectKeys(const ConnectionSettings& settings) {
 /// Maps all settings except those of a remote engine.
 base::Result<session::LiveSettings> mapClusterSettings(const ConnectionSettings& settings) {
     const auto timing = parseTiming(settings.timing);
-    if (!timing) {
+    if (!timing && settings.timing != QLatin1String("auto")) {
         return unknownTimingError(settings.timing);
     }
     session::LiveSettings mapped;
@@ -83,7 +83,7 @@ base::Result<session::LiveSettings> mapClusterSettings(const ConnectionSettings&
     mapped.bind = toTrimmedString(settings.bind);
     mapped.advertise = toTrimmedString(settings.advertise);
     mapped.label = settings.label.toStdString();
-    mapped.timing = *timing;
+    mapped.timing = timing;
     mapped.app = settings.app.toStdString();
     if (!settings.meta.isEmpty()) {
         mapped.meta = base::toBytes(toBytesView(settings.meta.toUtf8()));

@@ -2526,10 +2526,6 @@
             <translation>节点名称无效：应为单行可打印文本</translation>
         </message>
         <message>
-            <source>Invalid application &quot;{0}&quot;: expected auto, plain, serf or alertmanager</source>
-            <translation>应用“{0}”无效：应为 auto、plain、serf 或 alertmanager</translation>
-        </message>
-        <message>
             <source>Cannot set both tags and metadata: tags are stored in the metadata</source>
             <translation>不能同时设置标签和元数据：标签存储在元数据中</translation>
         </message>
@@ -3242,26 +3238,6 @@
             <translation>没有可接收的节点</translation>
         </message>
         <message>
-            <source>Sent to {0} of {1} peers</source>
-            <translation>已发送至 {1} 个节点中的 {0} 个</translation>
-        </message>
-        <message>
-            <source>{0} (not relayed by memberlist)</source>
-            <translation>{0}（memberlist 不会转发）</translation>
-        </message>
-        <message>
-            <source>{0} (relayed only by Swimscope nodes)</source>
-            <translation>{0}（仅由 Swimscope 节点转发）</translation>
-        </message>
-        <message>
-            <source>{0} (relayed by the recipients)</source>
-            <translation>{0}（由接收节点继续转发）</translation>
-        </message>
-        <message>
-            <source>Dropped because the broadcast queue is full. {0}</source>
-            <translation>广播队列已满，消息被丢弃。{0}</translation>
-        </message>
-        <message>
             <source>Left the cluster and notified peers</source>
             <translation>已离开集群并通知其他节点</translation>
         </message>
@@ -3276,12 +3252,6 @@
         <message>
             <source>Metadata updated, but the broadcast timed out before all peers were notified</source>
             <translation>元数据已更新，但广播在通知到所有节点之前超时</translation>
-        </message>
-        <message numerus="yes">
-            <source>Sent to all {0} peers</source>
-            <translation>
-                <numerusform>已发送至全部 {0} 个节点</numerusform>
-            </translation>
         </message>
         <message>
             <source>alive message for &quot;{0}&quot; has invalid protocol versions ({1})</source>
@@ -7101,6 +7071,58 @@
                 <numerusform>应用状态：全部 {0} 个节点一致</numerusform>
             </translation>
         </message>
+        <message>
+            <source>SRV lookups are not supported (enter the host name of the service and its gossip port)</source>
+            <translation>不支持 SRV 查询（请输入服务的主机名及其 gossip 端口）</translation>
+        </message>
+        <message>
+            <source>Joining with the {0} timing preset, which matches the measured probe timeout of the nodes.</source>
+            <translation>正在以 {0} 时间参数预设加入，该预设与测得的节点探测超时相符。</translation>
+        </message>
+        <message>
+            <source>The node at {0} does not use the dskit transport.</source>
+            <translation>位于 {0} 的节点未使用 dskit 传输。</translation>
+        </message>
+        <message>
+            <source>Set the application to auto-detect (CLI: --app auto).</source>
+            <translation>请将应用设为自动检测 (CLI: --app auto)。</translation>
+        </message>
+        <message>
+            <source>Invalid application &quot;{0}&quot;: expected auto, plain, serf, alertmanager or dskit</source>
+            <translation>应用“{0}”无效：应为 auto、plain、serf、alertmanager 或 dskit</translation>
+        </message>
+        <message>
+            <source>Broadcast (relayed by the recipients, unacknowledged)</source>
+            <translation>已广播（由接收方转发，无确认）</translation>
+        </message>
+        <message>
+            <source>Broadcast (unacknowledged, may arrive more than once)</source>
+            <translation>已广播（无确认，可能重复到达）</translation>
+        </message>
+        <message>
+            <source>{0}. The envelope is relayed only by Swimscope nodes.</source>
+            <translation>{0}。信封仅由 Swimscope 节点转发。</translation>
+        </message>
+        <message>
+            <source>{0}. Reaching {1} of the {2} peers depends on relaying by the application.</source>
+            <translation>{0}。{2} 个对端中有 {1} 个需要应用转发才能收到。</translation>
+        </message>
+        <message>
+            <source>Dropped because the broadcast queue is full</source>
+            <translation>广播队列已满，已丢弃</translation>
+        </message>
+        <message>
+            <source>Ack sent</source>
+            <translation>已发送应答</translation>
+        </message>
+        <message>
+            <source>Broadcast</source>
+            <translation>已广播</translation>
+        </message>
+        <message>
+            <source>Copy of the sent broadcast</source>
+            <translation>已发送广播的副本</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -7716,14 +7738,6 @@
             <translation>仅由 Swimscope 节点转发，可能无法到达所有节点。</translation>
         </message>
         <message>
-            <source>Uses gossip. Not relayed by other nodes.</source>
-            <translation>使用 gossip。接收方不会转发此消息。</translation>
-        </message>
-        <message>
-            <source>Send user event…</source>
-            <translation>发送用户事件…</translation>
-        </message>
-        <message>
             <source>Send to all nodes</source>
             <translation>发送到所有节点</translation>
         </message>
@@ -7793,16 +7807,20 @@
             <source>Uses gossip. Agents send acks and responses over UDP.</source>
             <translation>使用 gossip。agent 通过 UDP 发送应答和响应。</translation>
         </message>
+        <message>
+            <source>memberlist guarantees neither delivery nor uniqueness: a broadcast can miss a node or arrive several times.</source>
+            <translation>memberlist 既不保证送达，也不保证不重复：广播可能漏掉节点，也可能多次到达。</translation>
+        </message>
+        <message>
+            <source>Uses gossip. Relayed only if the application re-queues the message.</source>
+            <translation>使用 gossip。仅当应用将消息重新入队时才会转发。</translation>
+        </message>
     </context>
     <context>
         <name>MessageLogModel</name>
         <message>
             <source>Time</source>
             <translation>时间</translation>
-        </message>
-        <message>
-            <source>Delivery</source>
-            <translation>方式</translation>
         </message>
         <message>
             <source>Bytes</source>
@@ -7831,6 +7849,10 @@
         <message>
             <source>Payload</source>
             <translation>载荷</translation>
+        </message>
+        <message>
+            <source>Kind</source>
+            <translation>类型</translation>
         </message>
     </context>
     <context>
@@ -9504,6 +9526,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Disconnect from the cluster?</source>
             <translation>断开与集群的连接？</translation>
         </message>
+        <message>
+            <source>Like any additional member, Swimscope affects a plain memberlist program. The local node appears in Members() and in join and leave events. Its metadata and empty state reach the delegates. It also uses up retransmissions, because Swimscope never relays the program&apos;s broadcasts.</source>
+            <translation>与任何新增成员一样，Swimscope 会影响普通 memberlist 程序。本地节点会出现在 Members() 以及加入和离开事件中，其元数据和空状态会传给 delegate。Swimscope 从不转发该程序的广播，因此还会消耗重传次数。</translation>
+        </message>
     </context>
     <context>
         <name>ConfirmDialog</name>
@@ -9550,10 +9576,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>加入</translation>
         </message>
         <message>
-            <source>Joins the cluster as a node that can send messages. Swimscope appears in member lists, and other nodes probe it.</source>
-            <translation>作为节点加入集群，可以发送消息。Swimscope 会出现在成员表中，并被其他节点探测。</translation>
-        </message>
-        <message>
             <source>TCP only</source>
             <translation>仅 TCP</translation>
         </message>
@@ -9568,6 +9590,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Shows the status and history from a running Swimscope service. Sends no traffic to the cluster.</source>
             <translation>显示运行中的 Swimscope 服务的状态和历史记录。不向集群发送任何流量。</translation>
+        </message>
+        <message>
+            <source>Joins as a node that can send messages. Swimscope appears in member lists and delegate calls, and uses up retransmissions.</source>
+            <translation>作为可发送消息的节点加入。Swimscope 会出现在成员表和 delegate 调用中，并消耗重传次数。</translation>
         </message>
     </context>
     <context>
@@ -12430,6 +12456,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Message sending is locked. Click to unlock it for this session.</source>
             <translation>消息发送已锁定。点击可在本次会话中解锁。</translation>
         </message>
+        <message>
+            <source>Swimscope cannot send messages to a dskit cluster.</source>
+            <translation>Swimscope 无法向 dskit 集群发送消息。</translation>
+        </message>
     </context>
     <context>
         <name>WindowWidgets</name>
@@ -12871,10 +12901,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>时间参数</translation>
         </message>
         <message>
-            <source>LAN (default)</source>
-            <translation>LAN（默认）</translation>
-        </message>
-        <message>
             <source>WAN (longer intervals and timeouts)</source>
             <translation>WAN（间隔和超时较长）</translation>
         </message>
@@ -12993,6 +13019,18 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Warn if fewer are alive (optional)</source>
             <translation>存活节点少于此数时警告（可选）</translation>
+        </message>
+        <message>
+            <source>dskit (Loki, Mimir, Tempo)</source>
+            <translation>dskit（Loki、Mimir、Tempo）</translation>
+        </message>
+        <message>
+            <source>Automatic (as measured, otherwise LAN)</source>
+            <translation>自动（按测量结果，否则为 LAN）</translation>
+        </message>
+        <message>
+            <source>LAN</source>
+            <translation>LAN</translation>
         </message>
     </context>
     <context>
@@ -13974,6 +14012,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>%1: %2</source>
             <translation>%1：%2</translation>
         </message>
+        <message>
+            <source>Packet</source>
+            <translation>数据包</translation>
+        </message>
     </context>
     <context>
         <name>MainToolBar</name>
@@ -14091,6 +14133,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>The complete payload is not available</source>
             <translation>无法获取完整的载荷</translation>
+        </message>
+        <message>
+            <source>Sent by gossip</source>
+            <translation>通过 gossip 发送</translation>
         </message>
     </context>
     <context>
@@ -15081,6 +15127,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>%1: %2</source>
             <comment>time, result of a ping</comment>
             <translation>%1：%2</translation>
+        </message>
+        <message>
+            <source>Swimscope cannot send messages to a dskit cluster.</source>
+            <translation>Swimscope 无法向 dskit 集群发送消息。</translation>
         </message>
     </context>
     <context>

@@ -3,7 +3,7 @@
 
 from support.cli_runs import CliRun, Poller
 from support.harness import Case, wait_until
-from support.peers import DskitPeer, SwimscopeNode
+from support.peers import DskitPeer, SerfAgent, SwimscopeNode
 
 
 def unexpected_findings(poller):
@@ -69,6 +69,21 @@ class DskitTest(Case):
         for progress in poller.events("poll"):
             self.assertEqual((progress["known"], progress["responded"]), (3, 3))
         self.assertFalse(unexpected_findings(poller))
+
+    def test_app_dskit_causes_no_error_in_the_log(self):
+        peer = DskitPeer("ingester-0", self.network.address())
+        for subcommand in ("members", "status"):
+            run = CliRun(subcommand, "dns+" + peer.address, more=["--app", "dskit"])
+            self.assertIn("ingester-0", str(run.objects))
+            self.assertFalse(run.of("pollFailed"))
+        peer.kill()
+        peer.wait_exit()
+        self.assertFalse(peer.seen(lambda entry: "level=error" in entry.get("line", "")))
+
+    def test_app_dskit_on_another_application_is_diagnosed(self):
+        agent = SerfAgent("agent", self.network.address())
+        run = CliRun("members", agent.address, more=["--app", "dskit"])
+        self.assertIn("--app auto", run.of("diagnosis")[0]["advice"])
 
     def test_doctor_exits_0_for_a_node_that_it_can_read(self):
         run = CliRun("doctor", DskitPeer("ingester-0", self.network.address()).address)

@@ -1,4 +1,4 @@
-"""Queries from Swimscope to Serf agents: acks, responses, filters and timeouts."""
+"""Queries between Swimscope and Serf agents: acks, responses, filters and timeouts."""
 # runs: loopback new
 
 import signal
@@ -47,6 +47,13 @@ class SerfQueryTest(Case):
         plain.signal(signal.SIGCONT)
         self.assertFalse(result["ok"])
         self.assertEqual(summary["noReply"], ["plain"])
+
+    def test_an_incoming_query_is_listed_and_acknowledged(self):
+        plain, local = self.cluster()
+        self.assertIn("Ack from 'local'", plain.rpc("query", "-timeout=3s", "uptime", "now"))
+        local.wait_event("query", name="uptime", text="now", acked=True)
+        plain.rpc("query", "-timeout=1s", "-node=echo", "load")
+        local.wait_event("query", name="load", acked=False)
 
     def test_internal_queries_are_refused(self):
         _, local = self.cluster()

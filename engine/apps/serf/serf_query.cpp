@@ -11,10 +11,6 @@ namespace swimscope::apps {
 
 namespace {
 
-constexpr std::string_view kPingQuery = "_serf_ping";
-
-constexpr std::size_t kMaxDisplayedPayload = 200;
-
 bool matchesNodeFilter(base::BytesView names, std::string_view node) {
     Unpacker reader(names);
     bool selected = false;
@@ -94,19 +90,6 @@ bool matchesFilters(const SerfQuery& query, std::string_view node, const Tags& t
     return true;
 }
 
-std::string summarizeQuery(const SerfQuery& query) {
-    if (isKeyQuery(query.name)) {
-        return "key operation (key redacted)";
-    }
-    if (query.payload.empty()) {
-        return "no payload";
-    }
-    if (query.payload.size() > kMaxDisplayedPayload || !base::isPrintableUtf8(query.payload)) {
-        return std::to_string(query.payload.size()) + " bytes";
-    }
-    return std::string(base::asText(query.payload));
-}
-
 bool SerfQueries::recordQuery(const SerfQuery& query) {
     m_clock.witness(query.ltime);
     const std::string id = std::to_string(query.id);
@@ -124,25 +107,26 @@ bool SerfQueries::handleQuery(base::BytesView bytes, const Tags& tags) {
     if ((query->flags & kSerfFlagNoBroadcast) == 0) {
         m_broadcasts.queue(RebroadcastQueue::Kind::Queries, base::toBytes(bytes));
     }
+    const bool isSelected = matchesFilters(*query, m_nodeName, tags);
+    const bool isAcked = isSelected && (query->flags & kSerfFlagAck) != 0;
+    const bool hasKey = isKeyQuery(query->name);
     m_output.events.emplace_back(
-        QueryReceived{base::truncateText(query->name, kMaxDisplayedText),
-                      base::truncateText(query->sourceNode, kMaxDisplayedText),
-                      base::truncateText(summarizeQuery(*query), kMaxDisplayedText),
-                      conflictingNodeAddress(*query, m_nodeName)});
-    if (matchesFilters(*query, m_nodeName, tags)) {
-        answerQuery(*query);
+        QueryReceived{.name = base::truncateText(query->name, kMaxDisplayedText),
+                      .from = base::truncateText(query->sourceNode, kMaxDisplayedText),
+                      .payload = hasKey ? base::Bytes() : query->payload,
+                      .conflictsWith = conflictingNodeAddress(*query, m_nodeName),
+                      .isAcked = isAcked,
+                      .omitted = hasKey ? query->payload.size() : 0});
+    if (isAcked) {
+        respond(*query, kSerfFlagAck, {});
+    }
+    if (isSelected && hasKey) {
+        respondToKeyQuery(*query);
     }
     return true;
 }
 
-void SerfQueries::answerQuery(const SerfQuery& query) {
-    const bool key = isKeyQuery(query.name);
-    if ((query.flags & kSerfFlagAck) != 0 && (key || query.name == kPingQuery)) {
-        respond(query, kSerfFlagAck, {});
-    }
-    if (!key) {
-        return;
-    }
+void SerfQueries::respondToKeyQuery(const SerfQuery& query) {
     KeyQueryResult result = answerKeyQuery(query.name, query.payload, m_ring);
     if (result.command) {
         m_output.commands.push_back(*std::move(result.command));

@@ -16,11 +16,8 @@ namespace swimscope::apps {
 /// a regex engine on untrusted input. Other expressions never match.
 bool matchesFilters(const SerfQuery& query, std::string_view node, const Tags& tags);
 
-/// Returns a displayable summary of the query's payload. The payload of key queries is hidden.
-std::string summarizeQuery(const SerfQuery& query);
-
-/// Reports and rebroadcasts Serf queries, answers key queries and reachability pings, and relays
-/// the responses of other members.
+/// Reports, acknowledges and rebroadcasts Serf queries, responds to key queries, and relays the
+/// responses of other members.
 class SerfQueries {
 public:
     /// Messages to send are added to `broadcasts` and `output`, which must outlive this object.
@@ -38,7 +35,7 @@ public:
     void mergeLamportTime(std::uint64_t peerTime) { m_clock.advanceTo(peerTime); }
 
 private:
-    void answerQuery(const SerfQuery& query);
+    void respondToKeyQuery(const SerfQuery& query);
     void respond(const SerfQuery& query, std::uint32_t flags, base::Bytes payload);
 
     std::string m_nodeName;

@@ -306,7 +306,7 @@ ParsedNodeOptions parseNodeOptions(command_line::Arguments arguments,
         if (!app.remaining().empty()) {
             rejectUnknownArgument(app.remaining().front());
         }
-        if (options.settings.app == "alertmanager") {
+        if (options.settings.app == "alertmanager" || options.settings.app == "dskit") {
             command_line::reject("Invalid application for a node: expected auto, plain or serf");
         }
         if (const auto checked = session::checkSettings(options.settings); !checked) {

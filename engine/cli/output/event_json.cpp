@@ -188,11 +188,9 @@ public:
         return finishWithPayload(line, e.payload, e.omitted);
     }
     std::string operator()(const apps::QueryReceived& e) {
-        return beginLine("query")
-            .add("name", e.name)
-            .add("from", e.from)
-            .add("text", e.summary)
-            .finish();
+        JsonLine line = beginLine("query");
+        line.add("name", e.name).add("from", e.from).add("acked", e.isAcked);
+        return finishWithPayload(line, e.payload, e.omitted);
     }
     std::string operator()(const apps::QueryResponse& e) {
         JsonLine line = beginLine(e.isAck ? "queryAck" : "queryResponse");

@@ -246,6 +246,9 @@ void MemberFetch::handleFetchDone(base::Instant now) {
 /// either memberlist's standard one or that of dskit (Loki, Mimir). Retries once with that framing,
 /// unless an earlier fetch found that the peer rejects both.
 bool MemberFetch::tryOtherTransport(base::Instant now, const PushPullRequest& request) {
+    if (m_context.options.tcpOnly) {
+        return false;
+    }
     const bool closed = request.isConnectionAccepted() && request.errorKind() == FetchError::Closed;
     if (!m_firstFailure && (!closed || m_task.responder.closesOnBothTransports)) {
         return false;

@@ -165,15 +165,12 @@ void map(Mapper& mapper, pb::UserEvent& pb, apps::UserEvent& value) {
 }
 
 void map(Mapper& mapper, pb::QueryReceived& pb, apps::QueryReceived& value) {
-    // The summary quotes the payload.
-    if (mapper.omitsPayloads()) {
-        value.summary.clear();
-    } else if (!mapper.isStream()) {
-        value.summary = base::maskKeys(value.summary);
-    }
+    value.omitted += mapper.redact(value.payload);
     PB_FIELD(name, name);
     PB_FIELD(from, from);
-    PB_FIELD(summary, summary);
+    PB_FIELD(payload, payload);
+    PB_FIELD(acked, isAcked);
+    PB_FIELD(omitted, omitted);
     PB_OPTIONAL(conflicts_with, conflictsWith);
 }
 

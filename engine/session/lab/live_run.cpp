@@ -88,7 +88,10 @@ void LiveRun::onNodeEvent(sim::HostId host, apps::AppNode::AnyEvent event) {
     }
     const auto* message = std::get_if<apps::AppMessage>(std::get_if<apps::AppEvent>(&event));
     if (message != nullptr && m_config.settings.echo) {
-        m_echo.queueEcho(host, *message);
+        const auto& findId = m_config.settings.findBroadcastId;
+        const bool isRawPacket =
+            !message->hasEnvelope && message->via == swim::MessageTransport::Packet;
+        m_echo.queueEcho(host, *message, findId && isRawPacket ? findId(message->bytes) : 0);
     }
     // Skip raw user messages, because the application protocol reports them in decoded form.
     if (swimEvent == nullptr || !std::holds_alternative<swim::MessageReceived>(*swimEvent)) {

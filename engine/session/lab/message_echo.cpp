@@ -14,16 +14,28 @@ constexpr std::string_view kEchoPrefix = "echo: ";
 
 }  // namespace
 
-void MessageEcho::queueEcho(sim::HostId receiver, const apps::AppMessage& message) {
+void MessageEcho::queueEcho(sim::HostId receiver, const apps::AppMessage& message,
+                            std::uint64_t broadcastId) {
     // An external node may echo messages too, which must not start an endless exchange.
     const bool isEcho = base::asText(message.bytes).starts_with(kEchoPrefix);
-    const sim::HostId sender = findExternalSender(receiver, message);
+    sim::HostId sender = findExternalSender(receiver, message);
+    if (broadcastId != 0) {
+        if (m_broadcasts.size() > kMaxDemoBroadcasts) {
+            m_broadcasts.erase(m_broadcasts.begin());
+        }
+        SeenBroadcast& seen = m_broadcasts[broadcastId];
+        if (seen.origin == sim::kNoHost) {
+            seen.origin = sender;
+        }
+        sender = seen.origin;
+        if (sender == sim::kNoHost || !seen.receivers.insert(receiver).second) {
+            return;
+        }
+    }
     if (isEcho || sender == sim::kNoHost || m_queue.size() >= kMaxQueuedEchoes) {
         return;
     }
-    base::Bytes bytes = base::toBytes(kEchoPrefix);
-    bytes.insert(bytes.end(), message.bytes.begin(), message.bytes.end());
-    m_queue.push_back({receiver, sender, std::move(bytes), message.hasEnvelope});
+    m_queue.push_back({receiver, sender, message.bytes, message.hasEnvelope, broadcastId != 0});
 }
 
 void MessageEcho::sendQueuedEchoes() {
@@ -32,10 +44,20 @@ void MessageEcho::sendQueuedEchoes() {
         if (!host.isRunning()) {
             continue;
         }
-        auto bytes = echo.hasEnvelope
-                         ? host.appNode().protocol().wrapMessage(echo.bytes, "text/plain",
-                                                                 std::chrono::system_clock::now())
-                         : base::Result<base::Bytes>(std::move(echo.bytes));
+        if (echo.isBroadcast) {
+            host.submitCommand(sim::kInternalCommandId, swim::Broadcast{echo.bytes});
+        }
+        echo.bytes.insert(echo.bytes.begin(), kEchoPrefix.begin(), kEchoPrefix.end());
+        // The source port of a packet identifies the node. Over TCP, only an envelope does.
+        if (!echo.hasEnvelope &&
+            echo.bytes.size() <= host.appNode().node().payloadLimits().bestEffort) {
+            host.submitCommand(
+                sim::kInternalCommandId,
+                swim::SendToAddress{m_cluster.addressOf(echo.to), std::move(echo.bytes)});
+            continue;
+        }
+        auto bytes = host.appNode().protocol().wrapMessage(echo.bytes, "text/plain",
+                                                           std::chrono::system_clock::now());
         if (bytes) {
             // A message can arrive before the gossip that adds its sender to the member list.
             const std::string& name = m_cluster.truth().host(echo.to).name;

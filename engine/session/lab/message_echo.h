@@ -1,5 +1,7 @@
 #pragma once
 
+#include <map>
+#include <set>
 #include <vector>
 
 #include "engine/apps/event.h"
@@ -8,14 +10,17 @@
 namespace swimscope::session {
 
 /// Makes the nodes of a live lab return each user message or broadcast from an external node to its
-/// sender. The echo is a reliable message with the prefix "echo: ". Runs on the loop thread.
+/// sender. The echo has the prefix "echo: ". Like a real application, each node re-queues the first
+/// copy of a broadcast and drops further copies. Runs on the loop thread.
 class MessageEcho {
 public:
     explicit MessageEcho(LiveCluster& cluster) : m_cluster(cluster) {}
 
     /// Queues the echo of a message that `receiver` has received. A node must not be given a
-    /// command from within its own event callback.
-    void queueEcho(sim::HostId receiver, const apps::AppMessage& message);
+    /// command from within its own event callback. `broadcastId` is zero unless the message is a
+    /// raw broadcast.
+    void queueEcho(sim::HostId receiver, const apps::AppMessage& message,
+                   std::uint64_t broadcastId);
     void sendQueuedEchoes();
 
 private:
@@ -24,6 +29,11 @@ private:
         sim::HostId to = sim::kNoHost;
         base::Bytes bytes;
         bool hasEnvelope = false;
+        bool isBroadcast = false;
+    };
+    struct SeenBroadcast {
+        sim::HostId origin = sim::kNoHost;
+        std::set<sim::HostId> receivers;
     };
 
     /// Returns the sender if it is an external node, and kNoHost otherwise.
@@ -31,6 +41,7 @@ private:
 
     LiveCluster& m_cluster;
     std::vector<Echo> m_queue;
+    std::map<std::uint64_t, SeenBroadcast> m_broadcasts;
 };
 
 }  // namespace swimscope::session

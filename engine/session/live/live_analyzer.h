@@ -40,6 +40,7 @@ public:
     /// Passes an input to the analyzer and schedules an evaluation if one is required.
     void apply(base::Instant now, const diagnosis::Input& input);
     bool isUdpUnavailable() const { return m_analyzer->isUdpUnavailable(); }
+    base::Duration probeTimeout() const { return m_analyzer->probeTimeout(); }
     /// Applies diagnosis::NodeAcknowledged and reports the new status at once. Returns false if the
     /// node is not dead or, when clearing, not acknowledged.
     bool acknowledge(base::Instant now, const std::string& member, bool acknowledged);

@@ -6,6 +6,7 @@
 
 #include "engine/apps/member_role.h"
 #include "engine/diagnosis/member_conversion.h"
+#include "engine/diagnosis/thresholds.h"
 #include "engine/session/limits.h"
 
 namespace swimscope::session {
@@ -23,6 +24,13 @@ std::optional<base::Endpoint> findNameOwner(const std::string& name,
                           !member->nodeVerdict().indirect && member->wasEverListed() &&
                           !apps::isSwimscope(member->identity()->meta());
     return responds ? std::optional(member->address()) : std::nullopt;
+}
+
+swim::Timing findClosestPreset(base::Duration probeTimeout) {
+    if (probeTimeout < diagnosis::kMaxLocalProbeTimeout) {
+        return swim::Timing::Local;
+    }
+    return probeTimeout < diagnosis::kMaxLanProbeTimeout ? swim::Timing::Lan : swim::Timing::Wan;
 }
 
 }  // namespace
@@ -233,6 +241,14 @@ base::Status ModeMachine::enterJoinMode(base::Instant now,
     if (settings.mode != AccessMode::Join && m_config.bind.port != 0) {
         // The poller has bound the configured port, so the local node takes an ephemeral port.
         m_config.listen.front().port = 0;
+    }
+    const swim::Timing measured = findClosestPreset(m_monitor.analyzer().probeTimeout());
+    if (!settings.timing && measured != swim::Timing::Lan) {
+        settings.timing = measured;
+        m_outbox.notify(SessionNotice::Severity::Info,
+                        base::phrase("Joining with the {0} timing preset, which matches the "
+                                     "measured probe timeout of the nodes.",
+                                     base::verbatim(timingName(measured))));
     }
     base::Status status = owner ? pickFreeName(*owner) : base::Status();
     status = status ? createNode(options) : status;

@@ -24,43 +24,25 @@ BroadcastCoverage computeCoverage(const MemberTable& table, Slot self,
     return coverage;
 }
 
-base::Phrase describeCoverage(const BroadcastCoverage& coverage) {
+/// Returns the result text of a broadcast. The number of direct recipients matters only if the
+/// application might not relay the broadcast.
+base::Phrase describeBroadcast(const BroadcastCoverage& coverage, RelayedBy relayedBy) {
     if (coverage.peers == 0) {
         return base::phrase("No peers to send to");
     }
-    return coverage.sentTo == coverage.peers
-               ? base::counted(coverage.peers, "Sent to {0} peer", "Sent to all {0} peers")
-               : base::phrase("Sent to {0} of {1} peers", coverage.sentTo, coverage.peers);
-}
-
-/// Appends a clause to the result text `sent` that states whether the recipients will relay the
-/// broadcast to the remaining members.
-base::Phrase describeRelaying(const base::Phrase& sent, RelayedBy relayedBy) {
-    switch (relayedBy) {
-        case RelayedBy::None:
-            return base::phrase("{0} (not relayed by memberlist)", sent);
-        case RelayedBy::Swimscope:
-            return base::phrase("{0} (relayed only by Swimscope nodes)", sent);
-        case RelayedBy::All:
-            return base::phrase("{0} (relayed by the recipients)", sent);
+    if (relayedBy == RelayedBy::All) {
+        return base::phrase("Broadcast (relayed by the recipients, unacknowledged)");
     }
-    return sent;
-}
-
-/// Builds the progress or final result of a Broadcast command.
-CommandResult makeResult(const BroadcastQueue::TicketUpdate& update,
-                         const BroadcastCoverage& coverage, RelayedBy relayedBy) {
-    const bool reachedAll = coverage.sentTo == coverage.peers;
-    CommandResult result{
-        0, update.finished, /*ok=*/true, describeCoverage(coverage), std::nullopt, coverage};
-    if (update.replaced) {
-        result.ok = false;
-        result.text = base::phrase("Dropped because the broadcast queue is full. {0}", result.text);
-    } else if (update.finished && !reachedAll) {
-        result.ok = relayedBy != RelayedBy::None;
-        result.text = describeRelaying(describeCoverage(coverage), relayedBy);
+    const base::Phrase sent = base::phrase("Broadcast (unacknowledged, may arrive more than once)");
+    if (coverage.sentTo == coverage.peers) {
+        return sent;
     }
-    return result;
+    if (relayedBy == RelayedBy::Swimscope) {
+        return base::phrase("{0}. The envelope is relayed only by Swimscope nodes.", sent);
+    }
+    return base::phrase(
+        "{0}. Reaching {1} of the {2} peers depends on relaying by the application.", sent,
+        coverage.peers - coverage.sentTo, coverage.peers);
 }
 
 }  // namespace
@@ -93,17 +75,17 @@ void BroadcastTickets::handleUpdate(const BroadcastQueue::TicketUpdate& update,
     if (to != nullptr && !update.replaced) {
         found->second.sentTo.insert(*to);
     }
-    const PendingCommand pending = found->second;
-    if (pending.purpose == Purpose::Broadcast) {
-        CommandResult result = makeResult(
-            update, computeCoverage(m_core.table, m_core.self, pending.sentTo), pending.relayedBy);
-        result.id = pending.command;
-        result.elapsed =
-            update.finished ? std::optional(m_core.now - pending.startedAt) : std::nullopt;
-        m_core.emit(std::move(result));
-    }
     if (!update.finished) {
         return;
+    }
+    const PendingCommand pending = found->second;
+    if (pending.purpose == Purpose::Broadcast) {
+        const auto coverage = computeCoverage(m_core.table, m_core.self, pending.sentTo);
+        m_core.emit(CommandResult{pending.command, /*final=*/true, /*ok=*/!update.replaced,
+                                  update.replaced
+                                      ? base::phrase("Dropped because the broadcast queue is full")
+                                      : describeBroadcast(coverage, pending.relayedBy),
+                                  m_core.now - pending.startedAt, coverage});
     }
     m_pending.erase(found);
     m_core.timers.cancel({TimerKind::Ticket, update.ticket});

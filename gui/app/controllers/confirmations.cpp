@@ -21,6 +21,7 @@ ConfirmationContext::ConfirmationContext(const ClusterProfile& cluster, int live
     : name(profileDisplayName(cluster)),
       production(cluster.production),
       livePeers(livePeerCount),
+      application(cluster.settings.app),
       warning(joinWarning(cluster.settings)),
       command(cluster.settings.via.displayText()) {
     if (name.isEmpty()) {
@@ -50,7 +51,17 @@ bool confirmJoin(const ConfirmationContext& cluster, QWidget* window) {
     const QString dataNote = cluster.livePeers > 0
                                  ? Confirmations::tr("The data collected so far will be kept.")
                                  : QString();
-    QStringList paragraphs{cluster.refusal, cluster.warning, effect, dataNote};
+    const bool isKnownProduct =
+        QStringList{"serf", "alertmanager", "dskit"}.contains(cluster.application);
+    const QString plainEffects =
+        isKnownProduct
+            ? QString()
+            : Confirmations::tr(
+                  "Like any additional member, Swimscope affects a plain memberlist program. The "
+                  "local node appears in Members() and in join and leave events. Its metadata and "
+                  "empty state reach the delegates. It also uses up retransmissions, because "
+                  "Swimscope never relays the program's broadcasts.");
+    QStringList paragraphs{cluster.refusal, cluster.warning, effect, plainEffects, dataNote};
     paragraphs.removeAll(QString());
     return ConfirmDialog::confirm(
         {Confirmations::tr("Join cluster"),
@@ -140,7 +151,7 @@ bool confirmBroadcast(const ConfirmationContext& cluster, QWidget* window) {
         {Confirmations::tr("Broadcast message"),
          Confirmations::tr("Send this message to %n node(s) in %1?", nullptr, cluster.livePeers)
              .arg(cluster.name),
-         cluster.serf
+         cluster.application == QLatin1String("serf")
              ? Confirmations::tr("Agents will gossip the message to the entire cluster. The "
                                  "message cannot be recalled.")
              : Confirmations::tr("The message may not reach all nodes because memberlist does not "

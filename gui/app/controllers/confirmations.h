@@ -19,8 +19,8 @@ struct ConfirmationContext {
     bool production = false;
     /// Number of live nodes other than the local node.
     int livePeers = 0;
-    /// True in a Serf cluster, whose agents relay broadcasts.
-    bool serf = false;
+    /// The detected or configured application; see ConnectionSettings::app.
+    QString application;
     /// Reason why the last join was refused. Empty if it was not.
     QString refusal = {};
     /// Warning about a side effect of joining with the configured tags. Empty if there is no side

@@ -314,6 +314,7 @@ ConfirmationContext ConnectionController::confirmationContext() const {
         nodes.countByVerdict(MemberState::Alive) + nodes.countByVerdict(MemberState::Suspect);
     const bool localNodeIsLive = isLive(nodes.record(m_bridge.status().nodeName()));
     ConfirmationContext context(m_cluster, liveCount - (localNodeIsLive ? 1 : 0));
+    context.application = m_bridge.status().cluster().application;
     const events::ConnectionState& state = m_bridge.status().connectionState();
     if (state.kind == events::ConnectionState::Kind::Refused) {
         context.refusal = translatePhrase(state.text);

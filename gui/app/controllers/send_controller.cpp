@@ -110,6 +110,8 @@ void SendController::refresh() {
         composer.setSendingAllowed(false, tr("Sending is off while viewing the past."));
     } else if (m_bridge.isRunning() && !status.commandBlockReason().isEmpty()) {
         composer.setSendingAllowed(false, status.commandBlockReason());
+    } else if (status.isObserving() && status.cluster().isTcpOnly) {
+        composer.setSendingAllowed(false, tr("Swimscope cannot send messages to a dskit cluster."));
     } else if (status.isObserving()) {
         composer.setSendingAllowed(false, tr("Join the cluster to send messages."),
                                    needsJoinToSend() ? tr("Join…") : tr("Connect…"));
@@ -192,12 +194,10 @@ void SendController::promptToEnableSending() {
 }
 
 bool SendController::confirmRecipients(qsizetype count) {
-    const SessionStatus& status = m_bridge.status();
-    if (count == 1 || status.hasLab() || !m_bridge.isRunning()) {
+    if (count == 1 || !isProduction() || !m_bridge.isRunning()) {
         return true;
     }
-    ConfirmationContext cluster = m_connections.confirmationContext();
-    cluster.serf = status.rawPayloadLimits().broadcastIsUserEvent;
+    const ConfirmationContext cluster = m_connections.confirmationContext();
     return count == 0 ? confirmBroadcast(cluster, &m_window)
                       : confirmSendToNodes(cluster, static_cast<int>(count), &m_window);
 }

@@ -44,7 +44,7 @@ private:
     /// Returns true if the command may be submitted, and records a confirmation in it.
     bool approveConsoleCommand(session::SessionCommand& command);
     /// Returns true if a message may be sent to `count` nodes, where 0 means all nodes. Asks for
-    /// confirmation unless there is one recipient or the cluster is a lab.
+    /// confirmation only for several recipients in a production cluster.
     bool confirmRecipients(qsizetype count);
 
     SessionBridge& m_bridge;

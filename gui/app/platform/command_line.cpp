@@ -164,8 +164,8 @@ ConnectionSettings readCluster(const CLI::App& app, const ConnectionArguments& g
         live.mode = AccessMode::Observe;
     }
     live.seeds.insert(live.seeds.end(), given.observe.begin(), given.observe.end());
-    if (live.mode == AccessMode::Join && live.app == "alertmanager") {
-        reject("--app alertmanager requires --observe");
+    if (live.mode == AccessMode::Join && (live.app == "alertmanager" || live.app == "dskit")) {
+        reject("--app " + live.app + " requires --observe");
     }
     // The connection dialog asks for confirmation of a server tag.
     live.allowServerTags = true;

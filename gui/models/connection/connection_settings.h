@@ -34,10 +34,10 @@ struct ConnectionSettings {
     QByteArray keyFile;
     /// True if the cluster uses encryption keys. This flag is saved instead of the keys.
     bool encrypted = false;
-    /// Timing preset: "lan", "wan" or "local".
-    QString timing = QStringLiteral("lan");
-    /// Application protocol: "auto", "plain", "serf" or "alertmanager". Join mode supports only
-    /// "plain" and "serf", and treats "auto" as "plain".
+    /// Timing preset: "lan", "wan", "local", or "auto" for the measured preset.
+    QString timing = QStringLiteral("auto");
+    /// Application protocol: "auto", "plain", "serf", "alertmanager" or "dskit". Join mode supports
+    /// only "plain" and "serf", and treats "auto" as "plain".
     QString app = QStringLiteral("auto");
     QMap<QString, QString> tags;
     /// True if the user confirmed that the local node may advertise tags that identify it to peers

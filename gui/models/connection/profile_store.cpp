@@ -249,10 +249,11 @@ ClusterProfile profileFromJson(const QByteArray& text, QString& error) {
     s.advertise = read.readString("advertise");
     s.label = read.readString("label");
     s.encrypted = read.readBool("encrypted");
-    s.timing = read.readChoice(
-        "timing", {QStringLiteral("lan"), QStringLiteral("wan"), QStringLiteral("local")});
-    s.app = read.readChoice("app", {QStringLiteral("auto"), QStringLiteral("plain"),
-                                    QStringLiteral("serf"), QStringLiteral("alertmanager")});
+    s.timing = read.readChoice("timing", {QStringLiteral("auto"), QStringLiteral("lan"),
+                                          QStringLiteral("wan"), QStringLiteral("local")});
+    s.app = read.readChoice(
+        "app", {QStringLiteral("auto"), QStringLiteral("plain"), QStringLiteral("serf"),
+                QStringLiteral("alertmanager"), QStringLiteral("dskit")});
     s.expectedNodes = read.readCount("expectedNodes");
     s.tags = read.readMap("tags");
     s.meta = read.readString("metadata");

@@ -118,9 +118,21 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
         } else {
             row.result.text = base::phrase("Consul event ({0})", filters);
         }
+    } else if (const auto* query = std::get_if<apps::QueryReceived>(appEvent);
+               query != nullptr && !query->name.starts_with("_serf_")) {
+        // Serf's internal queries are protocol traffic, so only the event log lists them.
+        row.content = {.delivery = Delivery::Query, .name = QString::fromStdString(query->name)};
+        if (!query->from.empty()) {
+            row.content.nodes << TextFormat::nodeName(query->from);
+        }
+        row.setPayload(query->payload, query->omitted);
+        if (query->isAcked) {
+            row.result.text = base::phrase("Ack sent");
+        }
     } else if (const auto* reply = std::get_if<apps::QueryResponse>(appEvent);
                reply != nullptr && !reply->isAck) {
         row.content = {.nodes = {TextFormat::nodeName(reply->node)}, .delivery = Delivery::Query};
+        row.isResponse = true;
         row.setPayload(reply->payload, reply->omitted);
         row.result.text =
             base::phrase("Response after {0}", base::formatMilliseconds(reply->elapsed));
@@ -225,7 +237,8 @@ QString LoggedMessage::deliveryText() const {
         case events::Delivery::Reliable:
             return tr("Reliable");
         case events::Delivery::BestEffort:
-            return tr("Best effort");
+            // A received packet can be a direct message or a broadcast.
+            return outgoing ? tr("Best effort") : tr("Packet");
         case events::Delivery::Broadcast:
             return tr("Broadcast");
         case events::Delivery::UserEvent:
@@ -233,7 +246,7 @@ QString LoggedMessage::deliveryText() const {
         case events::Delivery::Query:
             break;
     }
-    return outgoing ? tr("Query") : tr("Response");
+    return isResponse ? tr("Response") : tr("Query");
 }
 
 QString LoggedMessage::payloadPreview() const {
@@ -244,6 +257,11 @@ QString LoggedMessage::payloadPreview() const {
 }
 
 base::Phrase LoggedMessage::summarizeResult() const {
+    const bool isGossip = content.delivery == events::Delivery::Broadcast ||
+                          content.delivery == events::Delivery::UserEvent;
+    if (outgoing && isGossip && status() == SendStatus::Done) {
+        return base::phrase("Broadcast");
+    }
     if (!isDirectDelivery(content.delivery) || nodeResults.size() != 1 ||
         status() != SendStatus::Done) {
         return describeResult();

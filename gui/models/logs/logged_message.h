@@ -12,7 +12,7 @@ namespace swimscope::gui {
 /// Progress of a sent message, ordered from the worst result to the best.
 enum class SendStatus {
     Failed,
-    /// A broadcast did not reach every node, or a node sent only an ack for a query.
+    /// A broadcast was dropped after some transmissions, or a node sent only an ack for a query.
     Partial,
     /// The session ended before the result.
     Unknown,
@@ -72,8 +72,10 @@ public:
     qint64 at = 0;
     base::Instant instant{};
     bool outgoing = false;
+    /// True for a response to a query of the local node.
+    bool isResponse = false;
     /// The fields needed to send the message again. For a received message, `nodes` contains the
-    /// sender if its name is known, and the delivery method Query denotes a response.
+    /// sender if its name is known.
     OutgoingMessage content;
     /// Full length of the payload in bytes, of which `content` may have only a part or nothing.
     qsizetype size = 0;

@@ -111,7 +111,7 @@ QVariant MessageLogModel::headerData(int section, Qt::Orientation orientation, i
         return QVariant::fromValue(static_cast<int>(
             (section == Bytes ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter));
     }
-    const QStringList titles{tr("Time"),  tr("Direction"), tr("Node"),  tr("Delivery"),
+    const QStringList titles{tr("Time"),  tr("Direction"), tr("Node"),  tr("Kind"),
                              tr("Bytes"), tr("Payload"),   tr("Result")};
     // The Direction column is only as wide as an arrow.
     if (role == Qt::DisplayRole && section == Direction) {
@@ -159,6 +159,10 @@ void MessageLogModel::handleEvent(const events::EventRecord& record) {
         if (record.observer != 0 && m_observerNameResolver) {
             received->receiver = m_observerNameResolver(record.observer);
         }
+        if (received->content.delivery == events::Delivery::BestEffort &&
+            !m_lastBroadcast.isEmpty() && received->content.payload == m_lastBroadcast) {
+            received->result.text = base::phrase("Copy of the sent broadcast");
+        }
         m_added.push_back(*std::move(received));
     }
 }
@@ -174,6 +178,9 @@ void MessageLogModel::handleSent(const events::EventRecord& record,
     m_lastGroup = {sent.group, m_log.nextLineNumber(m_added.size())};
     m_pending.insert(sent.id, {m_lastGroup.second, node});
     m_added.push_back(*LoggedMessage::fromEvent(record));
+    if (sent.delivery == events::Delivery::Broadcast) {
+        m_lastBroadcast = m_added.back().content.payload;
+    }
 }
 
 void MessageLogModel::handleViewpointChange(const events::ViewpointChanged& change) {
@@ -232,6 +239,7 @@ void MessageLogModel::clear() {
     m_simulated = false;
     m_pending.clear();
     m_lastGroup = {};
+    m_lastBroadcast.clear();
     endResetModel();
     markRead();
 }

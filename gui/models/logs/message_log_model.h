@@ -87,6 +87,8 @@ private:
     QHash<swim::CommandId, PendingSend> m_pending;
     /// Group and line number of the latest sent message. The commands of a group are consecutive.
     std::pair<swim::CommandId, std::uint64_t> m_lastGroup;
+    /// Payload of the latest sent broadcast. Peers that relay it also send it to the local node.
+    QByteArray m_lastBroadcast;
     int m_unread = 0;
     ObserverNameResolver m_observerNameResolver;
     bool m_inLab = false;

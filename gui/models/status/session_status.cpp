@@ -23,6 +23,7 @@ void updateFromStart(ClusterProperties& cluster, const events::SessionStarted& e
     }
     cluster.label = TextFormat::escapeForDisplay(event.label);
     cluster.isEncrypted = event.encrypted;
+    cluster.isTcpOnly = cluster.isTcpOnly || event.app == "dskit";
 }
 
 void updateFromView(ClusterProperties& cluster, const poller::MemberView& view,

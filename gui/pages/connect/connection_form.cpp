@@ -69,7 +69,7 @@ QString describeCommand(const RemoteCommand& via) {
 }
 
 bool hasAdvancedSettings(const ConnectionSettings& settings) {
-    return settings.expectedNodes > 0 || settings.timing != QLatin1String("lan") ||
+    return settings.expectedNodes > 0 || settings.timing != QLatin1String("auto") ||
            !settings.bind.isEmpty() || !settings.advertise.isEmpty() || !settings.tags.isEmpty() ||
            !settings.meta.isEmpty();
 }
@@ -207,8 +207,9 @@ void ConnectionForm::addAdvancedSection() {
     m_advanced = makeButton(this, QStringLiteral("advancedButton"), "link");
     m_form->addWidget(m_advanced, m_form->rowCount(), 1, Qt::AlignLeft);
     addField(Field::ExpectedNodes, QStringLiteral("expectedNodes"));
-    m_timing = addChoice(QStringLiteral("timing"),
-                         {QStringLiteral("lan"), QStringLiteral("wan"), QStringLiteral("local")});
+    m_timing =
+        addChoice(QStringLiteral("timing"), {QStringLiteral("auto"), QStringLiteral("lan"),
+                                             QStringLiteral("wan"), QStringLiteral("local")});
     addField(Field::Bind, QStringLiteral("bind"));
     addField(Field::Advertise, QStringLiteral("advertise"));
     addField(Field::Tags, QStringLiteral("tags"));
@@ -451,8 +452,8 @@ void ConnectionForm::fillAppChoices() {
     QStringList texts{tr("Auto-detect"), tr("Plain memberlist"),
                       tr("Serf (including Consul and Nomad)")};
     if (m_modeSelector->mode() != AccessMode::Join) {
-        values << QStringLiteral("alertmanager");
-        texts << tr("Alertmanager");
+        values << QStringLiteral("alertmanager") << QStringLiteral("dskit");
+        texts << tr("Alertmanager") << tr("dskit (Loki, Mimir, Tempo)");
     }
     const QSignalBlocker blocker(m_app.box);
     m_app.box->clear();
@@ -486,9 +487,10 @@ void ConnectionForm::labelFields() {
     setTexts(Field::History, tr("History (hours)"), formatHours(session::AttachSettings().history));
     m_app.label->setText(tr("Application"));
     m_timing.label->setText(tr("Timing"));
-    m_timing.box->setItemText(0, tr("LAN (default)"));
-    m_timing.box->setItemText(1, tr("WAN (longer intervals and timeouts)"));
-    m_timing.box->setItemText(2, tr("Local (short timeouts, single host)"));
+    m_timing.box->setItemText(0, tr("Automatic (as measured, otherwise LAN)"));
+    m_timing.box->setItemText(1, tr("LAN"));
+    m_timing.box->setItemText(2, tr("WAN (longer intervals and timeouts)"));
+    m_timing.box->setItemText(3, tr("Local (short timeouts, single host)"));
     m_app.box->setAccessibleName(m_app.label->text());
     m_timing.box->setAccessibleName(m_timing.label->text());
     labelProfileFields();

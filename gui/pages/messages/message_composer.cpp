@@ -7,6 +7,7 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QToolButton>
+#include <algorithm>
 #include <utility>
 
 #include "gui/pages/messages/payload_editor.h"
@@ -28,6 +29,13 @@ constexpr int kShortPageHeight = 480;
 constexpr int kWidePageWidth = 1240;
 /// Index in the footer at which the options are inserted, after the size label.
 constexpr int kFooterOptionsIndex = 1;
+
+/// Serf agents parse every user message as a Serf message.
+bool acceptsDirectMessages(apps::Application application) {
+    using enum apps::Application;
+    return application != Serf && application != Consul && application != ConsulWan &&
+           application != Nomad;
+}
 
 }  // namespace
 
@@ -95,20 +103,14 @@ QLayout* MessageComposer::makeFooter() {
     m_unlock = makeButton(this, QStringLiteral("unlockButton"));
     m_send = makeButton(this, QStringLiteral("sendButton"), "primary", QStringLiteral("send"));
     connect(m_send, &QPushButton::clicked, this, &MessageComposer::sendDraft);
-    connect(m_unlock, &QPushButton::clicked, this, [this] {
-        if (m_sendLock) {
-            Q_EMIT unlockRequested();
-            return;
-        }
-        setDelivery(events::Delivery::UserEvent);
-        m_serfFields->focusName();
-    });
+    connect(m_unlock, &QPushButton::clicked, this, &MessageComposer::unlockRequested);
     return makeRowLayout(nullptr, {{m_size, 1}, m_unlock, shortcut, m_send}, {.spacing = 12});
 }
 
 void MessageComposer::setNodes(const QStringList& names, const NodeApplicationMap& applications) {
     m_applications = applications;
     m_recipients->setKnownNodes(names);
+    selectOfferedDelivery(/*isReset=*/false);
     refresh();
     Q_EMIT conditionsChanged();
 }
@@ -118,7 +120,9 @@ void MessageComposer::setNodeMatcher(NodeMatcher matcher) {
 }
 
 void MessageComposer::setTarget(const QString& node) {
-    if (m_deliveryButtons[kGossipButton]->isChecked()) {
+    if (!acceptsDirectMessages(m_applications.value(node))) {
+        setDelivery(events::Delivery::Query);
+    } else if (m_deliveryButtons[kGossipButton]->isChecked()) {
         setDelivery(events::Delivery::Reliable);
     }
     m_recipients->setRecipients({node});
@@ -146,11 +150,10 @@ void MessageComposer::setPayloadLimits(const MessageSizeLimits& raw,
     if (raw == m_rawLimits && envelope == m_envelopeLimits) {
         return;
     }
+    const bool isOtherApplication = raw.broadcastIsUserEvent != m_rawLimits.broadcastIsUserEvent;
     m_rawLimits = raw;
     m_envelopeLimits = envelope;
-    if (!raw.broadcastIsUserEvent && delivery() == events::Delivery::Query) {
-        setDelivery(events::Delivery::Reliable);
-    }
+    selectOfferedDelivery(isOtherApplication);
     refresh();
     Q_EMIT conditionsChanged();
 }
@@ -208,7 +211,40 @@ void MessageComposer::setDelivery(events::Delivery method) {
     } else if (method == Delivery::Query) {
         button = kQueryButton;
     }
-    m_deliveryButtons[button]->setChecked(true);
+    if (isOffered(button)) {
+        m_deliveryButtons[button]->setChecked(true);
+    }
+}
+
+bool MessageComposer::isOffered(int button) const {
+    if (!m_rawLimits.broadcastIsUserEvent) {
+        return button != kQueryButton;
+    }
+    if (button == kGossipButton) {
+        return std::all_of(m_applications.begin(), m_applications.end(),
+                           [](apps::Application peer) { return bool(apps::checkUserEvent(peer)); });
+    }
+    return button == kQueryButton ||
+           std::any_of(m_applications.begin(), m_applications.end(), acceptsDirectMessages);
+}
+
+bool MessageComposer::canUseEnvelope() const {
+    return std::any_of(m_applications.begin(), m_applications.end(), [](apps::Application peer) {
+        return peer == apps::Application::Swimscope || peer == apps::Application::SwimscopeOnSerf;
+    });
+}
+
+void MessageComposer::selectOfferedDelivery(bool isReset) {
+    const auto selected = std::ranges::find_if(m_deliveryButtons, &QToolButton::isChecked);
+    if (!isReset && isOffered(static_cast<int>(selected - m_deliveryButtons.begin()))) {
+        return;
+    }
+    if (!m_rawLimits.broadcastIsUserEvent) {
+        setDelivery(events::Delivery::Reliable);
+    } else {
+        setDelivery(isOffered(kGossipButton) ? events::Delivery::UserEvent
+                                             : events::Delivery::Query);
+    }
 }
 
 MessageDraft MessageComposer::toDraft(const OutgoingMessage& message) const {
@@ -222,7 +258,7 @@ MessageDraft MessageComposer::draft() const {
     if (isQuery || message.delivery == events::Delivery::UserEvent) {
         m_serfFields->store(message);
     } else {
-        message.envelope = m_envelope->isChecked();
+        message.envelope = m_envelope->isChecked() && canUseEnvelope();
     }
     if (isQuery || isDirectDelivery(message.delivery)) {
         const RecipientField::Recipients recipients = m_recipients->recipients();
@@ -270,19 +306,24 @@ void MessageComposer::refresh() {
     m_serfFields->refresh(current, !m_isNarrow);
     m_serfFields->setVisible(hasName);
     static_cast<QGridLayout*>(layout())->itemAtPosition(kNameRow, 0)->widget()->setVisible(hasName);
-    m_envelope->setEnabled(!hasName);
+    m_envelope->setVisible(!hasName && canUseEnvelope());
     m_envelope->setText(m_isNarrow ? tr("Envelope") : tr("Wrap in Swimscope envelope"));
     const bool refused = !current.recipientError().isEmpty();
-    m_unlock->setText(m_sendLock ? m_sendLock->unlockLabel : tr("Send user event…"));
+    m_unlock->setText(m_sendLock ? m_sendLock->unlockLabel : QString());
     m_unlock->setAccessibleDescription(error);
-    m_unlock->setVisible(m_sendLock ? !m_sendLock->unlockLabel.isEmpty()
-                                    : refused && !isGossip && m_rawLimits.broadcastIsUserEvent);
+    m_unlock->setVisible(!m_unlock->text().isEmpty());
     // Do not style the text as an error if the user has not entered a payload yet or sending is
     // locked.
     const bool isInputError =
         !m_sendLock && !error.isEmpty() &&
         (refused || !message.payload.isEmpty() || !current.payloadError.isEmpty());
-    m_editor->setError(error, isInputError);
+    const bool showsGuarantees =
+        message.delivery == events::Delivery::Broadcast && !m_sendLock && !isInputError;
+    m_editor->setError(showsGuarantees
+                           ? tr("memberlist guarantees neither delivery nor uniqueness: a "
+                                "broadcast can miss a node or arrive several times.")
+                           : error,
+                       isInputError);
     m_size->setText(current.sizeText());
     setStyleProperty(*m_size, "tone",
                      QLatin1String(isInputError && current.isTooLong() ? "error" : "secondary"));
@@ -316,12 +357,24 @@ void MessageComposer::refreshDeliveryButtons() {
         label(kGossipButton, tr("Broadcast (gossip)"),
               m_envelope->isChecked()
                   ? tr("Relayed only by Swimscope nodes. May not reach all nodes.")
-                  : tr("Uses gossip. Not relayed by other nodes."));
+                  : tr("Uses gossip. Relayed only if the application re-queues the message."));
     }
     label(kQueryButton, tr("Query"), tr("Uses gossip. Agents send acks and responses over UDP."));
-    m_deliveryButtons[kQueryButton]->setVisible(isSerf);
-    setStyleProperty(*m_deliveryButtons[kGossipButton], "segment",
-                     QLatin1String(isSerf ? "middle" : "last"));
+    QList<QToolButton*> offered;
+    for (int button = 0; button < m_deliveryButtons.size(); ++button) {
+        m_deliveryButtons[button]->setVisible(isOffered(button));
+        if (isOffered(button)) {
+            offered << m_deliveryButtons[button];
+        }
+    }
+    for (QToolButton* button : std::as_const(offered)) {
+        const bool isLast = button == offered.constLast();
+        const char* position = isLast ? "last" : "middle";
+        if (button == offered.constFirst()) {
+            position = isLast ? "only" : "first";
+        }
+        setStyleProperty(*button, "segment", QLatin1String(position));
+    }
 }
 
 /// Sends the message when Ctrl+Enter is pressed in any field.

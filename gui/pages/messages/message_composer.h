@@ -19,8 +19,8 @@ class PayloadEditor;
 class SerfFields;
 
 /// Form for composing a message: recipients, delivery method and payload. If the message cannot be
-/// sent, the form shows the reason before the user tries. In a Serf cluster, user events and
-/// queries replace broadcasts.
+/// sent, the form shows the reason before the user tries. The form offers only the delivery methods
+/// that a peer accepts. In a Serf cluster, user events and queries replace broadcasts.
 class MessageComposer final : public QFrame {
     Q_OBJECT
 
@@ -72,6 +72,11 @@ private:
     QLayout* makeFooter();
     events::Delivery delivery() const;
     void setDelivery(events::Delivery method);
+    bool isOffered(int button) const;
+    bool canUseEnvelope() const;
+    /// Selects the application's usual delivery method if `isReset` is set or the selected method
+    /// is not offered.
+    void selectOfferedDelivery(bool isReset);
     MessageDraft toDraft(const OutgoingMessage& message) const;
     MessageDraft draft() const;
     void sendDraft();

@@ -230,7 +230,9 @@ void MessageInspector::refresh() {
         return m_details->setText(tr("Select a message to inspect its payload."));
     }
     const bool hasSender = !m_message->content.nodes.isEmpty() || !m_message->address.isEmpty();
-    if (m_message->outgoing) {
+    if (m_message->outgoing && m_message->content.nodes.isEmpty() && !isQuery) {
+        m_title->setText(tr("Sent by gossip"));
+    } else if (m_message->outgoing) {
         m_title->setText(tr("Sent to %1").arg(m_message->nodeText()));
     } else if (hasSender) {
         m_title->setText(tr("Received from %1").arg(m_message->nodeText()));

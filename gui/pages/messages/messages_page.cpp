@@ -23,7 +23,7 @@
 namespace swimscope::gui {
 namespace {
 
-/// Widths in pixels at 100% zoom. A narrower table hides the Delivery and Bytes columns, which the
+/// Widths in pixels at 100% zoom. A narrower table hides the Bytes column, which the
 /// inspector repeats.
 constexpr int kFullMessageTableWidth = 720;
 constexpr int kMinInspectorWidth = 384;
@@ -121,9 +121,8 @@ MessagesPage::MessagesPage(MessageLogModel& model, QWidget* parent)
     connect(&model, &MessageLogModel::unreadChanged, this, markRead);
     onWidgetEvents(*this, {QEvent::Show}, markRead);
     onWidgetEvents(*m_table, {QEvent::Resize}, [this] {
-        for (const int column : {MessageLogModel::Delivery, MessageLogModel::Bytes}) {
-            m_table->setColumnHidden(column, m_table->width() < scaled(kFullMessageTableWidth));
-        }
+        m_table->setColumnHidden(MessageLogModel::Bytes,
+                                 m_table->width() < scaled(kFullMessageTableWidth));
     });
     setAccessibleName(tr("Messages"));
     m_scopes[0]->setText(tr("All"));

@@ -21,6 +21,22 @@ constexpr int kMaxRecipientChips = 3;
 constexpr int kRecipientChipChars = 30;
 constexpr QLatin1String kAllNodesKeyword("all");
 
+/// Applies a click outside the completion popup to the widget under the pointer. Qt would only
+/// close the popup.
+void forwardOutsideClick(QWidget& popup, QWidget& window, const QPoint& globalPosition) {
+    QWidget* target = window.childAt(window.mapFromGlobal(globalPosition));
+    if (target == nullptr || popup.geometry().contains(globalPosition)) {
+        return;
+    }
+    popup.setAttribute(Qt::WA_NoMouseReplay);
+    popup.hide();
+    if (auto* button = qobject_cast<QAbstractButton*>(target)) {
+        button->animateClick();
+    } else if (target->focusProxy() != nullptr || (target->focusPolicy() & Qt::ClickFocus) != 0) {
+        target->setFocus(Qt::MouseFocusReason);
+    }
+}
+
 }  // namespace
 
 RecipientField::RecipientField(QWidget* parent) : QFrame(parent) {
@@ -47,6 +63,7 @@ RecipientField::RecipientField(QWidget* parent) : QFrame(parent) {
     completer->setFilterMode(Qt::MatchContains);
     m_text->setCompleter(completer);
     m_text->installEventFilter(this);
+    completer->popup()->installEventFilter(this);
     // Queued, because the line edit inserts the completion after this signal.
     connect(completer, qOverload<const QString&>(&QCompleter::activated), this,
             &RecipientField::commitText, Qt::QueuedConnection);
@@ -186,6 +203,16 @@ void RecipientField::updateChips() {
 }
 
 bool RecipientField::eventFilter(QObject* watched, QEvent* event) {
+    if (watched != m_text) {
+        if (event->type() == QEvent::MouseButtonPress) {
+            const auto* press = static_cast<QMouseEvent*>(event);
+            if (press->button() == Qt::LeftButton) {
+                forwardOutsideClick(*m_text->completer()->popup(), *window(),
+                                    press->globalPosition().toPoint());
+            }
+        }
+        return false;
+    }
     const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
     if (event->type() == QEvent::FocusIn || event->type() == QEvent::FocusOut) {
         setStyleProperty(*this, "focused", event->type() == QEvent::FocusIn);

@@ -197,7 +197,7 @@ TEST(AppNode, AppliesKeyQuery) {
         network.runUntil([&] { return b.appNode->node().security().keyring.keys().size() == 2; }));
     const auto received = b.eventsOfType<QueryReceived>();
     ASSERT_EQ(received.size(), 1u);
-    EXPECT_EQ(received[0].summary, "key operation (key redacted)");
+    EXPECT_TRUE(received[0].payload.empty());
 }
 
 }  // namespace

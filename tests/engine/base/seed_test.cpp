@@ -13,6 +13,11 @@ struct Form {
     bool literal;
 };
 
+TEST(Seed, RejectsSrvLookups) {
+    EXPECT_FALSE(parseSeed("dnssrv+_gossip._tcp.loki", 7946));
+    EXPECT_FALSE(parseSeed("dnssrvnoa+loki:7946", 7946));
+}
+
 TEST(Seed, ParsesAllAddressForms) {
     const Form forms[] = {
         {"10.0.0.1", "", "10.0.0.1", 7946, true},
@@ -20,6 +25,7 @@ TEST(Seed, ParsesAllAddressForms) {
         {"web/10.0.0.1:99", "web", "10.0.0.1", 99, true},
         {"host", "", "host", 7946, false},
         {"host.example:8301", "", "host.example", 8301, false},
+        {"dns+loki.example:99", "", "loki.example", 99, false},
         {"n1/host.example", "n1", "host.example", 7946, false},
         {"::1", "", "::1", 7946, true},
         {"fd00::1:2", "", "fd00::1:2", 7946, true},

@@ -298,7 +298,8 @@ Entries makePayloadEntries(const base::Bytes& payload) {
 
 TEST(SegmentCodec, KeepsOnlyTheSizeOfPayloadsByDefault) {
     Entries entries = makePayloadEntries(base::toBytes(kSecret));
-    entries.push_back(makeEntry(SessionEvent(apps::QueryReceived{"q", "a", std::string(kSecret)})));
+    entries.push_back(
+        makeEntry(SessionEvent(apps::QueryReceived{"q", "a", base::toBytes(kSecret)})));
     const base::Bytes bytes = encodeAll(entries, false);
     EXPECT_FALSE(containsText(bytes, kSecret));
     const Entries decoded = decodeAll(bytes);

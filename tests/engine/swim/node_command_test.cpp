@@ -144,9 +144,9 @@ TEST(Broadcasting, ReportsProgress) {
             texts.push_back(one.text);
         }
     }
-    ASSERT_EQ(texts.size(), 3u);
+    ASSERT_EQ(texts.size(), 2u);
     EXPECT_EQ(texts[0], "Queued");
-    EXPECT_EQ(texts[1], "Sent to 1 of 2 peers");
+    EXPECT_TRUE(texts[1].starts_with("Broadcast"));
     group.network.run(1s);
     EXPECT_TRUE(group.b().hasEvent<MessageReceived>() || group.c().hasEvent<MessageReceived>());
 }
@@ -161,7 +161,7 @@ std::size_t countReceivers(TestCluster& group) {
 TEST(Broadcasting, ResultReportsRecipientCount) {
     using RelayedBy = Broadcast::RelayedBy;
     const std::pair<RelayedBy, const char*> cases[]{
-        {RelayedBy::None, "not relayed by memberlist"},
+        {RelayedBy::None, "depends on relaying by the application"},
         {RelayedBy::Swimscope, "relayed only by Swimscope nodes"},
         {RelayedBy::All, "relayed by the recipients"},
     };
@@ -175,8 +175,7 @@ TEST(Broadcasting, ResultReportsRecipientCount) {
         EXPECT_EQ(result->coverage->sentTo, countReceivers(group));
         EXPECT_LT(result->coverage->sentTo, 19u) << "the limit allows fewer packets";
         EXPECT_TRUE(mentions(result, expectedText)) << result->text;
-        EXPECT_EQ(result->ok, relayedBy != RelayedBy::None)
-            << "without relaying, some peers never receive the broadcast";
+        EXPECT_TRUE(result->ok);
     }
 }
 
@@ -187,7 +186,7 @@ TEST(Broadcasting, ReachesOnlyPeerCompletely) {
     ASSERT_TRUE(result && result->coverage);
     EXPECT_TRUE(result->ok);
     EXPECT_EQ(*result->coverage, (BroadcastCoverage{1, 1}));
-    EXPECT_EQ(result->text, "Sent to 1 peer");
+    EXPECT_EQ(result->text, "Broadcast (unacknowledged, may arrive more than once)");
 }
 
 TEST(Broadcasting, RejectsOversizedPayloadWithLimit) {

@@ -8,6 +8,24 @@
 
 namespace swimscope::session {
 
+namespace {
+
+/// The check tries the standard transport, so it can succeed where polls for dskit fail.
+diagnosis::EndpointDiagnosis diagnoseForApp(const poller::EndpointCheckResult& check,
+                                            std::string_view app) {
+    diagnosis::EndpointDiagnosis result = diagnosis::diagnoseEndpoint(check);
+    const poller::CheckResponse* standard = check.find(poller::CheckKind::AsConfigured);
+    if (app == "dskit" && standard && standard->reply == poller::CheckReply::MemberList) {
+        result.cause = diagnosis::CauseCode::OtherTransport;
+        result.text = base::phrase("The node at {0} does not use the dskit transport.",
+                                   check.address.toString());
+        result.advice = base::phrase("Set the application to auto-detect (CLI: --app auto).");
+    }
+    return result;
+}
+
+}  // namespace
+
 ClusterMonitor::ClusterMonitor(base::Instant now, SessionConfig config, Environment& environment,
                                EventOutbox& outbox)
     : m_config(std::move(config)),
@@ -184,7 +202,7 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
         if (checked->result->scope == poller::CheckScope::Protocol) {
             return;
         }
-        m_lastDiagnosis = {checked->id, diagnosis::diagnoseEndpoint(*checked->result)};
+        m_lastDiagnosis = {checked->id, diagnoseForApp(*checked->result, m_config.settings.app)};
         if (checked->id >= kInternalIds && m_config.settings.mode == AccessMode::Join) {
             output.inputs.emplace_back(*m_lastDiagnosis.finding);
         } else if (checked->id < kInternalIds || m_seedChecker.isOutage()) {

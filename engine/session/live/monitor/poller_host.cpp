@@ -22,6 +22,7 @@ base::Status PollerHost::bind() {
     }
     poller::PollerOptions options;
     options.contacts = m_contacts;
+    options.tcpOnly = m_config.settings.app == "dskit";
     options.self = m_address;
     options.bytesPerSecond = static_cast<double>(m_config.settings.rateLimit);
     options.otherSelf = selectSecondaryAddress();

@@ -228,11 +228,12 @@ TEST(SerfProtocol, AcksReachabilityPings) {
     EXPECT_EQ(ack.ltime, 4u);
 }
 
-TEST(SerfProtocol, EmitsAndRebroadcastsUserQueryWithoutReply) {
+TEST(SerfProtocol, EmitsAcksAndRebroadcastsUserQuery) {
     TestAgent agent;
     const base::Bytes bytes = encode(query("uptime", kSerfFlagAck));
     const AppOutput out = agent.receive(bytes);
-    EXPECT_TRUE(out.commands.empty());
+    ASSERT_EQ(out.commands.size(), 1u);
+    EXPECT_EQ(decodeSentResponse(out.commands[0]).flags, kSerfFlagAck);
     ASSERT_EQ(filterEvents<QueryReceived>(out).size(), 1u);
     EXPECT_EQ(filterEvents<QueryReceived>(out)[0].from, "x");
     EXPECT_EQ(agent.gossip(), std::vector<base::Bytes>{bytes});
@@ -249,6 +250,12 @@ TEST(SerfProtocol, ReportsOnlyAConflictVoteOnItsOwnName) {
     EXPECT_FALSE(claimant("_serf_conflict", 0, "x"));
     EXPECT_FALSE(claimant("_serf_conflict", kSerfFlagNoBroadcast, "us"));
     EXPECT_FALSE(claimant("uptime", 0, "us"));
+}
+
+TEST(SerfProtocol, WithholdsThePayloadOfKeyQueries) {
+    const base::Bytes request = encode(SerfKeyRequest{base::Bytes(16, 2)});
+    const AppOutput out = TestAgent().receive(encode(query("_serf_install-key", 0, request)));
+    EXPECT_TRUE(filterEvents<QueryReceived>(out).at(0).payload.empty());
 }
 
 TEST(SerfProtocol, HonorsNoBroadcastFlag) {

@@ -56,18 +56,5 @@ TEST(SerfQuery, InvalidFiltersNeverMatch) {
     EXPECT_FALSE(matchesFilters(queryWithFilters({{0, 0x92, 0xa2, 'u', 's'}}), "us", {}));
 }
 
-TEST(SerfQuery, SummaryShowsTextAndHidesKeys) {
-    SerfQuery query;
-    query.name = "deploy";
-    EXPECT_EQ(summarizeQuery(query), "no payload");
-    query.payload = base::toBytes(std::string_view("now"));
-    EXPECT_EQ(summarizeQuery(query), "now");
-    query.payload = {0, 1, 2};
-    EXPECT_EQ(summarizeQuery(query), "3 bytes");
-    query.name = "_serf_install-key";
-    query.payload = encode(SerfKeyRequest{base::toBytes(std::string_view("0123456789abcdef"))});
-    EXPECT_EQ(summarizeQuery(query), "key operation (key redacted)");
-}
-
 }  // namespace
 }  // namespace swimscope::apps

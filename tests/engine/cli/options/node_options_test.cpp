@@ -73,7 +73,7 @@ TEST(NodeOptions, AppliesDefaults) {
     EXPECT_TRUE(parseSettings({}).verifyOutgoing);
 
     const session::LiveSettings settings = parseSettings({});
-    EXPECT_EQ(settings.timing, swim::Timing::Lan);
+    EXPECT_FALSE(settings.timing);
     EXPECT_EQ(settings.app, "auto");
     EXPECT_EQ(settings.mode, session::AccessMode::Join);
     EXPECT_TRUE(settings.keys.empty());

@@ -46,7 +46,7 @@ inline std::vector<events::EventRecord> sampleRecords() {
              apps::AppMessage{peer, swim::MessageTransport::Packet, true, "id1", "n2",
                               std::chrono::system_clock::time_point(ms), "text/plain", bytes,
                               "text"},
-             apps::UserEvent{"deploy", bytes, 7, true}, apps::QueryReceived{"load", "n2", "none"},
+             apps::UserEvent{"deploy", bytes, 7, true}, apps::QueryReceived{"load", "n2", bytes},
              apps::StatusChanged{"n1", "leaving"}}) {
         reports.push_back(makeRecord(std::move(event)));
     }

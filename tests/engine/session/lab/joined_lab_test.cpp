@@ -64,16 +64,23 @@ TEST(JoinedLab, EchoesMessagesAndBroadcasts) {
     ASSERT_TRUE(session.awaitEvent<events::ConnectionState>([](const events::ConnectionState& now) {
         return now.kind == events::ConnectionState::Kind::Joined;
     }));
-    const auto awaitEcho = [&session](std::string_view text, std::string_view sender = {}) {
+    const auto awaitEcho = [&session](std::string_view text, std::string_view sender) {
         return session.awaitEvent<apps::AppMessage>([&](const apps::AppMessage& message) {
             return base::asText(message.bytes) == text && message.sender == sender;
         });
     };
     const auto bytes = [](std::string_view text) { return base::toBytes(text); };
     session.submit(SendCommand{"n-0001", bytes("raw")});
-    EXPECT_TRUE(awaitEcho("echo: raw"));
-    session.submit(BroadcastCommand{bytes("raw to all")});
-    EXPECT_TRUE(awaitEcho("echo: raw to all"));
+    EXPECT_TRUE(awaitEcho("echo: raw", "n-0001"));
+    for (int round = 0; round < 2; ++round) {
+        session.clearEvents();
+        session.submit(BroadcastCommand{bytes("raw to all")});
+        EXPECT_TRUE(awaitEcho("echo: raw to all", "n-0001"));
+        EXPECT_TRUE(awaitEcho("echo: raw to all", "n-0002"));
+    }
+    const std::string large(5000, 'x');
+    session.submit(SendCommand{"n-0002", bytes(large)});
+    EXPECT_TRUE(awaitEcho("echo: " + large, "n-0002"));
     session.submit(BroadcastCommand{bytes("all"), "text/plain", /*envelope=*/true});
     EXPECT_TRUE(awaitEcho("echo: all", "n-0001"));
     EXPECT_TRUE(awaitEcho("echo: all", "n-0002"));

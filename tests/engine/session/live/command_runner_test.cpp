@@ -119,9 +119,9 @@ TEST_F(SerfCommands, RejectsMessageThatAgentWouldDiscard) {
 
 TEST_F(SerfCommands, QueryListsNodesWithoutReplyAfterTimeout) {
     const swim::CommandResult result = session.execute(QueryCommand{
-        {.name = "load", .nodes = {"agent"}, .timeout = std::chrono::milliseconds(50)}});
+        {.name = "load", .nodes = {"gone"}, .timeout = std::chrono::milliseconds(50)}});
     EXPECT_FALSE(result.ok);
-    EXPECT_EQ(result.text, "0 of 1 node responded; no response from agent");
+    EXPECT_EQ(result.text, "0 of 1 node responded; no response from gone");
     EXPECT_EQ(session.awaitEvent<apps::QueryFinished>()->id, result.id);
     EXPECT_EQ(agent.awaitEvent<apps::QueryReceived>()->name, "load");
 }

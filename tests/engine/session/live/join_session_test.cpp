@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <atomic>
 
 #include <gtest/gtest.h>
 
@@ -164,6 +165,24 @@ TEST(JoinSession, DeliversOneMegabyteOverTcp) {
     ASSERT_TRUE(pair.a.execute(SendCommand{"two", payload}).ok);
     EXPECT_TRUE(pair.b.awaitEvent<apps::AppMessage>(
         [&](const auto& m) { return m.bytes.size() == payload.size(); }));
+}
+
+TEST(JoinSession, UsesTheMeasuredTimingUnlessOneIsSet) {
+    for (const std::optional<swim::Timing> chosen :
+         {std::optional<swim::Timing>(), std::optional(swim::Timing::Wan)}) {
+        Pair pair;
+        LiveSettings settings = observerSettings(addressOf(pair.a));
+        settings.mode = AccessMode::Observe;
+        settings.timing = chosen;
+        std::atomic<base::Duration> probeTimeout{};
+        settings.tuneNode = [&](swim::Options& node) { probeTimeout = node.probeTimeout; };
+        SessionHarness observer(settings);
+        ASSERT_TRUE(observer.awaitEvent<poller::ReverseProbeReceived>(
+            [](const auto& probe) { return probe.probeTimeout.has_value(); }));
+        ASSERT_TRUE(observer.execute(SetModeCommand{AccessMode::Join}).ok);
+        EXPECT_EQ(probeTimeout.load(),
+                  swim::Options::preset(chosen.value_or(swim::Timing::Local)).probeTimeout);
+    }
 }
 
 TEST(JoinSession, AddsTheEnvelopeOnRequest) {

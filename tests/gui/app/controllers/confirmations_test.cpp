@@ -63,10 +63,24 @@ private Q_SLOTS:
         QVERIFY(!confirmBroadcast(cluster("lab", false, 240), nullptr));
         QVERIFY2(detail.contains("does not relay user messages"), qPrintable(detail));
         ConfirmationContext serf = cluster("lab", false, 240);
-        serf.serf = true;
+        serf.application = "serf";
         onNextDialog(answer);
         QVERIFY(!confirmBroadcast(serf, nullptr));
         QVERIFY2(detail.contains("gossip the message to the entire cluster"), qPrintable(detail));
+    }
+
+    void joinStatesTheEffectsOnAPlainProgram() {
+        for (const QString application : {"auto", "plain", "serf"}) {
+            QString detail;
+            onNextDialog([&detail](QWidget& dialog) {
+                detail = dialog.findChild<QLabel*>("confirmDetail")->text();
+                press(dialog, "confirmCancel");
+            });
+            ConfirmationContext context = cluster("kv", false, 3);
+            context.application = application;
+            QVERIFY(!confirmJoin(context, nullptr));
+            QCOMPARE(detail.contains("retransmissions"), application != "serf");
+        }
     }
 
     void measurementShowsPacketAndNodeCounts() {

@@ -292,13 +292,9 @@ private Q_SLOTS:
         }
     }
 
-    void consoleBroadcastRequiresOnlyItsConfirmation() {
+    void broadcastOutsideProductionNeedsNoConfirmation() {
         startWithPeer(false);
         QVERIFY(!m_fixture->find<QToolButton>("sendingPill").isVisible());
-        onNextDialog([](QWidget& dialog) { press(dialog, "confirmCancel"); });
-        type("broadcast hello");
-        QCOMPARE(m_fixture->bridge->messages().rowCount(), 0);
-        onNextDialog([](QWidget& dialog) { press(dialog, "confirmDo"); });
         type("broadcast hello");
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->messages().rowCount() > 0, kTimeoutMs);
     }

@@ -87,7 +87,7 @@ private Q_SLOTS:
         QCOMPARE(changed.count(), 1);
         applyEvents(events.commandResult(41, true, "transmitted 8 of 8 times")
                         .commandResult(41, false, "too late"));
-        QCOMPARE(result(0), QStringLiteral("transmitted 8 of 8 times"));
+        QCOMPARE(result(0), QStringLiteral("Broadcast"));
         QCOMPARE(m_model->message(0).status(), SendStatus::Done);
     }
 
@@ -120,9 +120,24 @@ private Q_SLOTS:
                         .addAppEvent(silence));
         QCOMPARE(
             rows(*m_model, {Log::Direction, Log::Peer, Log::Delivery, Log::Result, Log::Preview}),
-            (QStringList{"in web-1 Best effort – hi", "in 10.0.0.7:7946 Reliable – raw",
+            (QStringList{"in web-1 Packet – hi", "in 10.0.0.7:7946 Reliable – raw",
                          "in – User event – deploy: v42",
-                         "in ?:0 Best effort – Alertmanager silence: 0a ff"}));
+                         "in ?:0 Packet – Alertmanager silence: 0a ff"}));
+    }
+
+    void showsIncomingQueriesExceptInternalOnes() {
+        using swimscope::apps::QueryReceived;
+        applyEvents(EventBuilder()
+                        .addAppEvent(QueryReceived{"load", "db-1", {'5'}, {}, /*isAcked=*/true})
+                        .addAppEvent(QueryReceived{"_serf_ping", "db-1", {}}));
+        QCOMPARE(rows(*m_model, {Log::Peer, Log::Delivery, Log::Preview, Log::Result}),
+                 QStringList{"db-1 Query load: 5 Ack sent"});
+    }
+
+    void marksRelayedCopiesOfTheSentBroadcast() {
+        addSent(1, "", "hi", Delivery::Broadcast);
+        applyEvents(EventBuilder().message("web-1", "hi", swim::MessageTransport::Packet));
+        QCOMPARE(result(1), QStringLiteral("Copy of the sent broadcast"));
     }
 
     void escapesMarkupInToolTips() {

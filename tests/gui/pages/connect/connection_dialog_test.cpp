@@ -108,7 +108,7 @@ private Q_SLOTS:
         edit("tagsEdit").setText("role=scope");
         auto& app = *m_dialog->findChild<QComboBox*>("appChoice");
         app.setCurrentIndex(app.findData("serf"));
-        m_dialog->findChild<QComboBox*>("timingChoice")->setCurrentIndex(2);
+        m_dialog->findChild<QComboBox*>("timingChoice")->setCurrentIndex(3);
         QVERIFY(connectButton().isEnabled());
         connectButton().click();
         QCOMPARE(m_dialog->result(), int(QDialog::Accepted));

@@ -1,6 +1,8 @@
 #include "gui/pages/messages/message_composer.h"
 
+#include <QAbstractItemView>
 #include <QCheckBox>
+#include <QCompleter>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
@@ -41,6 +43,17 @@ class MessageComposerTest : public QObject {
         limits.broadcastIsUserEvent = true;
         m_composer->setPayloadLimits(limits, limits);
     }
+    /// Returns the visible delivery buttons, with the selected one in brackets.
+    QStringList offeredKinds() {
+        QStringList kinds;
+        for (const char* name : {"how0", "how1", "how2", "how3"}) {
+            if (const auto* button = m_composer->findChild<QToolButton*>(name);
+                button->isVisible()) {
+                kinds << QString(button->isChecked() ? "[%1]" : "%1").arg(button->text());
+            }
+        }
+        return kinds;
+    }
     void pressCtrlEnter() { QTest::keyClick(&editor(), Qt::Key_Return, Qt::ControlModifier); }
 
 private Q_SLOTS:
@@ -79,6 +92,9 @@ private Q_SLOTS:
     }
 
     void addsTheEnvelopeOnlyWhenChecked() {
+        QVERIFY(m_composer->findChild<QCheckBox*>("envelope")->isHidden());
+        m_composer->setNodes({"db-1"}, {{"db-1", Application::Swimscope}});
+        QVERIFY(m_composer->findChild<QCheckBox*>("envelope")->isVisible());
         m_composer->setPayloadLimits({100, 100, 100}, {60, 60, 60});
         QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
         editor().setPlainText(QString(100, 'x'));
@@ -111,7 +127,7 @@ private Q_SLOTS:
         editor().setPlainText("v1");
         QCOMPARE(m_composer->validationError(), QString());
         m_composer->setNodes({"agent"}, {{"agent", Application::Nomad}});
-        QVERIFY(m_composer->validationError().contains("ignore user events"));
+        QCOMPARE(offeredKinds(), QStringList{"[Query]"});
     }
 
     void broadcastsByGossipOnly() {
@@ -121,7 +137,7 @@ private Q_SLOTS:
         sendButton().click();
         QCOMPARE(first(sent).nodes, QStringList());
         QCOMPARE(first(sent).delivery, Delivery::Broadcast);
-        QVERIFY(m_composer->findChild<QToolButton*>("how2")->toolTip().contains("Not relayed"));
+        QVERIFY(text("payloadVerdict").contains("neither delivery nor uniqueness"));
         QVERIFY(!recipients().isEnabled());
     }
 
@@ -197,23 +213,27 @@ private Q_SLOTS:
                  qPrintable(m_composer->validationError()));
     }
 
-    void suggestsUserEventForSerfAgent() {
+    void offersOnlyWhatSerfPeersAccept() {
         useSerfLimits();
-        m_composer->setNodes({"agent", "ours"}, {{"agent", Application::Serf}});
-        editor().setPlainText("hello");
-        m_composer->setTarget("ours");
-        QCOMPARE(m_composer->validationError(), QString());
+        m_composer->setNodes({"agent"}, {{"agent", Application::Serf}});
+        QCOMPARE(offeredKinds(), (QStringList{"[User event]", "Query"}));
         m_composer->setTarget("agent");
-        QVERIFY(!sendButton().isEnabled());
-        QVERIFY2(text("payloadVerdict").contains("user event"), qPrintable(text("payloadVerdict")));
-        auto* unlockButton = m_composer->findChild<QPushButton*>("unlockButton");
-        QVERIFY(!unlockButton->isHidden());
-        QSignalSpy unlocked(m_composer.get(), &MessageComposer::unlockRequested);
-        unlockButton->click();
-        QCOMPARE(unlocked.count(), 0);
-        QVERIFY(!fields().isHidden());
-        QVERIFY(unlockButton->isHidden());
-        QCOMPARE(editor().toPlainText(), QStringLiteral("hello"));
+        QCOMPARE(offeredKinds(), (QStringList{"User event", "[Query]"}));
+        m_composer->setNodes({"agent", "scope"}, {{"agent", Application::Serf},
+                                                  {"scope", Application::SwimscopeOnSerf}});
+        QCOMPARE(offeredKinds().size(), 4);
+    }
+
+    void clickOnPayloadClosesCompletionsAndMovesFocus() {
+        m_composer->resize(900, 300);
+        recipients().setFocus();
+        QTest::keyClicks(&recipients(), "web-1");
+        QWidget* popup = recipients().completer()->popup();
+        QVERIFY(popup->isVisible());
+        const QPoint target = editor().mapToGlobal(editor().rect().bottomRight() - QPoint(30, 5));
+        QTest::mousePress(popup, Qt::LeftButton, {}, popup->mapFromGlobal(target));
+        QVERIFY(!popup->isVisible());
+        QCOMPARE(m_composer->focusWidget(), &editor());
     }
 
     void targetEndsBroadcast() {
