@@ -86,3 +86,17 @@ class ApplicationIncidentTest(IncidentCase):
         poller = self.watch(first.address)
         self.assert_cause_stays(poller, "ring-unhealthy", "n3")
         self.assert_only_causes(poller, "ring-unhealthy", "dead", may_restart=True)
+
+    def test_ingester_that_only_the_ring_lists_is_polled(self):
+        first = DskitPeer("n1", self.network.address())
+        peers = [DskitPeer(name, self.network.address(), first.address) for name in ("n2", "n3")]
+        for peer in peers:
+            wait_until(lambda p=peer: len(CliRun("members", p.address).of("ringInstance")) == 3,
+                       "the ring has formed")
+        self.cut([first, peers[0]], peers[1:])
+        self.wait_reaped(first, "n3")
+        self.wait_reaped(peers[0], "n3")
+        self.wait_reaped(peers[1], "n1", "n2")
+        poller = self.watch(first.address)
+        self.assert_cause_stays(poller, "partition")
+        self.assert_only_causes(poller, "partition", may_restart=True)
