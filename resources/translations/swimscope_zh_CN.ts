@@ -7085,7 +7085,7 @@
         </message>
         <message>
             <source>Set the application to auto-detect (CLI: --app auto).</source>
-            <translation>请将应用设为自动检测 (CLI: --app auto)。</translation>
+            <translation>请将应用设为自动检测。</translation>
         </message>
         <message>
             <source>Invalid application &quot;{0}&quot;: expected auto, plain, serf, alertmanager or dskit</source>
