@@ -216,7 +216,7 @@ private Q_SLOTS:
                  QStringList{"out all nodes User event deploy: v42"});
         EventBuilder events;
         applyEvents(events.commandResult(1, true, "event deploy is queued for gossip"));
-        QCOMPARE(result(0), QStringLiteral("event deploy is queued for gossip"));
+        QCOMPARE(result(0), QStringLiteral("Broadcast"));
     }
 
     void truncatesLargePayload() {
