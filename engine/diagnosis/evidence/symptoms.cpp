@@ -131,7 +131,8 @@ private:
                 phrase("{0} is responding but is not listed by any other node", status.name()),
                 *status.history()->disputedSince);
         }
-        if (status.verdict() != Verdict::Dead) {
+        // Before the first response, a verdict comes from the history and is no observation.
+        if (status.verdict() != Verdict::Dead || m_snapshot.responderCount() == 0) {
             return;
         }
         addSymptom(Fact::Reaped,
