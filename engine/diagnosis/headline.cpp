@@ -147,6 +147,9 @@ std::optional<Headline> describeMissingCoverage(const ClusterStatus& status) {
                         nodes);
     } else if (status.hasPendingCheck()) {
         detail = phrase("{0} alive, checks in progress", nodes);
+    } else if (expected > 1 && !status.rings.empty() && status.rings.front().isIngesterRing() &&
+               status.rings.front().rows.size() == 1) {
+        detail = phrase("only one ingester, so writes fail unless the replication factor is 1");
     } else {
         return std::nullopt;
     }

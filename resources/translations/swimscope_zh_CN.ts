@@ -6690,16 +6690,8 @@
             <translation>实例卡在 {0} 状态：{1}（{2}）</translation>
         </message>
         <message>
-            <source>Writes fail, because at most half of the ingesters are healthy</source>
-            <translation>健康的 ingester 不超过半数，因此写入失败</translation>
-        </message>
-        <message>
             <source>With a replication factor of 3, writes survive one unhealthy ingester or zone. Gossip does not show the factor.</source>
             <translation>副本因子为 3 时，写入可容忍一个不健康的 ingester 或可用区。gossip 不包含副本因子。</translation>
-        </message>
-        <message>
-            <source>The ingester ring, which receives the writes, is not affected</source>
-            <translation>接收写入的 ingester 哈希环不受影响</translation>
         </message>
         <message>
             <source>{0} in {1}: {2}</source>
@@ -7122,6 +7114,30 @@
         <message>
             <source>Copy of the sent broadcast</source>
             <translation>已发送广播的副本</translation>
+        </message>
+        <message>
+            <source>only one ingester, so writes fail unless the replication factor is 1</source>
+            <translation>只有一个 ingester，除非副本因子为 1，否则写入会失败</translation>
+        </message>
+        <message>
+            <source>With the default replication factor of 3, some or all writes fail</source>
+            <translation>使用默认的副本因子 3 时，部分或全部写入会失败</translation>
+        </message>
+        <message>
+            <source>The fault is outside the ingester ring, which receives the writes</source>
+            <translation>该故障不在接收写入的 ingester 哈希环中</translation>
+        </message>
+        <message>
+            <source>{0} unhealthy ring instances: {1}</source>
+            <translation>{0} 个哈希环实例不健康：{1}</translation>
+        </message>
+        <message>
+            <source>Requests through {0} fail once the heartbeats in its copy of the ring time out</source>
+            <translation>一旦 {0} 的哈希环副本中的心跳超时，经过它的请求就会失败</translation>
+        </message>
+        <message>
+            <source>The logs and metrics of the node and its peers</source>
+            <translation>该节点及其对等节点的日志和指标</translation>
         </message>
     </context>
     <context>

@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <array>
 #include <map>
 #include <tuple>
 
@@ -13,21 +12,6 @@
 namespace swimscope::diagnosis {
 
 namespace {
-
-/// Returns the network that contains `ip` if every host has its own copy of that network by
-/// default, and otherwise null.
-const base::Cidr* findHostLocalNetwork(const base::IpAddress& ip) {
-    static const std::array<base::Cidr, 5> kNetworks{{
-        {base::IpAddress::v4(172, 17, 0, 0), 16},     // Docker
-        {base::IpAddress::v4(10, 88, 0, 0), 16},      // Podman
-        {base::IpAddress::v4(192, 168, 122, 0), 24},  // libvirt
-        {base::IpAddress::v4(10, 0, 2, 15), 32},      // VirtualBox and QEMU NAT
-        {base::IpAddress::v4(169, 254, 0, 0), 16},    // link-local
-    }};
-    const auto found = std::ranges::find_if(
-        kNetworks, [&ip](const base::Cidr& network) { return network.contains(ip); });
-    return found == kNetworks.end() ? nullptr : &*found;
-}
 
 bool isComparable(const MemberStatus& status) {
     return !status.isSwimscopeNode() && status.verdict() != Verdict::Left &&

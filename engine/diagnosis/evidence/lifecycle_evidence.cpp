@@ -203,7 +203,8 @@ void addKnownSuccessors(const Observations& observed, Evidence& evidence) {
 
 /// Pairs nodes that went down with nodes of the same role that joined at other addresses at about
 /// the same time.
-void addSuccessorFacts(const ClusterSnapshot& snapshot, Evidence& evidence) {
+void addSuccessorFacts(const Observations& observed, Evidence& evidence) {
+    const ClusterSnapshot& snapshot = observed.snapshot;
     std::multimap<base::Instant, NodeEvidence*> departed;
     std::set<std::string_view> successors;
     for (auto& [member, node] : evidence.nodes) {
@@ -245,7 +246,10 @@ void addSuccessorFacts(const ClusterSnapshot& snapshot, Evidence& evidence) {
         const MemberStatus* status = findStatus(snapshot, name);
         return status && status->joinedAt() > snapshot.now() - kRestartWindow;
     });
-    const bool isRollout = pairs.size() + static_cast<std::size_t>(earlier) >= kMinReplacements;
+    // The pods of a dskit product get a new name at each start, so one pair suffices.
+    const bool hasRings = !observed.store.appStates.rings().rings().empty();
+    const bool isRollout =
+        hasRings || pairs.size() + static_cast<std::size_t>(earlier) >= kMinReplacements;
     for (std::size_t i = 0; isRollout && i < pairs.size(); ++i) {
         pairs[i].first->facts.add(Fact::HasSuccessor);
         pairs[i].first->successor = pairs[i].second;
@@ -276,7 +280,7 @@ void collectLifecycleEvidence(const Observations& observed, Evidence& evidence) 
         addRenamedRestartSymptoms(snapshot.now(), evidence);
     }
     addKnownSuccessors(observed, evidence);
-    addSuccessorFacts(snapshot, evidence);
+    addSuccessorFacts(observed, evidence);
     addRestartFacts(snapshot.now(), evidence);
 }
 

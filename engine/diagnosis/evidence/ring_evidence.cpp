@@ -19,14 +19,14 @@ void correctSuccessors(const Observations& observed, Evidence& evidence) {
             nodes.findInstance(stripRandomSuffix(node.name()), node.name());
         if (current && current->name != node.name() && current->isRunning()) {
             // Processes on one host can share the name prefix, but those run at the same time.
+            const MemberStatus& next = *findStatus(snapshot, current->name);
             const auto lastResponse = node.status.lastResponseTime();
-            const bool isNewer = !lastResponse || findStatus(snapshot, current->name)->joinedAt() >
-                                                      *lastResponse - kHeartbeatSlack;
-            const bool hasStopped = node.status.verdict() != Verdict::Alive ||
+            const bool isNewer = !lastResponse || next.joinedAt() > *lastResponse - kHeartbeatSlack;
+            const bool hasStopped = !nodes.find(node.name())->isRunning() ||
                                     (node.reach && node.reach->isFetchFailing());
             if (isNewer && hasStopped) {
                 node.facts.add(Fact::HasSuccessor);
-                node.successor = current->name;
+                node.successor = next.name();
             }
         } else if (!node.status.ringTags()->empty()) {
             node.facts.remove(Fact::HasSuccessor);
@@ -46,6 +46,29 @@ void addCrashSymptoms(const Observations& observed, Evidence& evidence) {
                         formatUtcTime(observed.store.toWallTime(exits[i]))),
                  exits[i]});
         }
+    }
+}
+
+/// dskit probes so slowly that an isolated node lists its peers as alive for minutes. Its copy of
+/// the rings shows the isolation sooner, because no other heartbeat advances in it.
+void addIsolationFacts(Evidence& evidence) {
+    using enum Fact;
+    for (auto& [member, node] : evidence.nodes) {
+        if (!node.facts.has(Answers) ||
+            !node.facts.hasAny({ReportedSuspect, ReportedDead, Missing})) {
+            continue;
+        }
+        std::size_t peers = 0;
+        std::size_t outdated = 0;
+        for (const RingRow& row : evidence.rings.front().rows) {
+            if (row.isHealthy && row.node != node.name()) {
+                ++peers;
+                outdated += std::ranges::count(row.outdatedCopies, node.name()) > 0 ? 1 : 0;
+            }
+        }
+        node.facts.add(CutOffFromPeers,
+                       peers > 1 && outdated == peers &&
+                           !evidence.cluster.hasAny({GroupsCutOff, GroupsDisjoint}));
     }
 }
 
@@ -81,6 +104,7 @@ void collectRingEvidence(const Observations& observed, Evidence& evidence) {
     }
     correctSuccessors(observed, evidence);
     addCrashSymptoms(observed, evidence);
+    addIsolationFacts(evidence);
     requestOrphanPolls(observed, evidence);
 }
 

@@ -95,6 +95,10 @@ std::size_t NodeConditions::nodeCount() const {
 }
 
 std::size_t NodeConditions::downCount() const {
+    // The ingester ring decides the impact, because dead pods stay listed beside their successors.
+    if (!m_evidence.rings.empty() && m_snapshot.responderCount() > 0) {
+        return 0;
+    }
     std::size_t count = 0;
     for (const auto& [member, node] : m_evidence.nodes) {
         // An isolated node lists all of its peers as dead, so its view alone shows no outage.

@@ -197,6 +197,14 @@ private:
             if (m_disabled.contains(candidate.cause)) {
                 continue;
             }
+            const auto needsUdp = [](Probe probe) {
+                return probe == Probe::PingSeries || probe == Probe::PaddedPings ||
+                       probe == Probe::IndirectProbes;
+            };
+            if (!m_context.evidence.rings.empty() &&
+                std::ranges::any_of(findRule(candidate.cause).probes, needsUdp)) {
+                candidate.check = phrase("The logs and metrics of the node and its peers");
+            }
             requestProbes(findRule(candidate.cause), node);
             if (std::ranges::count(candidates, candidate.cause, &Candidate::cause) == 0) {
                 candidates.push_back(std::move(candidate));

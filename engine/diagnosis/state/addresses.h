@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/base/allow_list.h"
 #include "engine/diagnosis/state/address_history.h"
 #include "engine/diagnosis/state/cluster_snapshot.h"
 
@@ -14,5 +15,9 @@ base::Endpoint ownAddress(const ClusterSnapshot& snapshot, std::size_t member);
 /// address are ambiguous.
 bool hasSharedAddress(const ClusterSnapshot& snapshot, const AddressHistory& names,
                       std::size_t member);
+
+/// Returns the network that contains `ip` if every host has its own copy of that network by
+/// default, and otherwise null.
+const base::Cidr* findHostLocalNetwork(const base::IpAddress& ip);
 
 }  // namespace swimscope::diagnosis

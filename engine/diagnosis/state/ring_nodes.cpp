@@ -13,6 +13,15 @@ std::string_view stripRandomSuffix(std::string_view name) {
 }
 
 RingNodes::RingNodes(const ViewMatrix& matrix, const ReachabilityTracker& reachability) {
+    // A process has exited once another name responds at its address.
+    std::map<base::Endpoint, const poller::MemberView*> lastViews;
+    for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
+        const poller::MemberView& view = *matrix.view(i);
+        const poller::MemberView*& last = lastViews[view.address];
+        if (!view.observer.empty() && (!last || view.receivedAt > last->receivedAt)) {
+            last = &view;
+        }
+    }
     for (std::size_t member = 0; member < matrix.members().size(); ++member) {
         const std::string name(matrix.members()[member]);
         const std::string_view id = stripRandomSuffix(name);
@@ -22,7 +31,11 @@ RingNodes::RingNodes(const ViewMatrix& matrix, const ReachabilityTracker& reacha
         const bool hasExited =
             reach && reach->isConnectionRefused() && reach->respondsAsAdvertised();
         Node node{name, entry ? entry->identity->address() : base::Endpoint()};
-        if (column && matrix.isResponding(*column)) {
+        const poller::MemberView* lastView = lastViews[node.address];
+        if (lastView && lastView->observer != name &&
+            matrix.isResponding(*matrix.findObserver(lastView->observer))) {
+            node.liveness = Liveness::Down;
+        } else if (column && matrix.isResponding(*column)) {
             node.liveness = Liveness::Responding;
         } else if (matrix.tally(member).liveCount() > 0 && !hasExited) {
             node.liveness = Liveness::Listed;

@@ -81,9 +81,15 @@ void RingTracker::handleView(const poller::MemberView& view, const apps::RingSta
                m_updatedAt > entry.second.listedAt + kHeartbeatWatchTime;
     };
     for (auto& [key, ring] : m_rings) {
-        m_instanceCount -= std::erase_if(ring.instances, isUnlisted);
+        // dskit drops a tombstone after minutes, but the loss of the instance still matters.
+        m_instanceCount -= std::erase_if(ring.instances, [&](const auto& entry) {
+            return isUnlisted(entry) && (!entry.second.hasLeft() ||
+                                         m_updatedAt > entry.second.listedAt + kDeadRetention);
+        });
     }
-    std::erase_if(m_rings, isUnlisted);
+    std::erase_if(m_rings, [&](const auto& entry) {
+        return entry.second.instances.empty() && isUnlisted(entry);
+    });
 }
 
 void RingTracker::merge(const std::string& sender, const apps::RingState::Ring& reported,

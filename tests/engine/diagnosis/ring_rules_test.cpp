@@ -195,6 +195,75 @@ TEST(RingRules, NodeWithAnOldCopyIsTheFinding) {
     EXPECT_EQ(scenario.status().headline.text.english(), "Outdated copy of the ring: querier");
 }
 
+TEST(RingRules, OldCopyOfANodeThatPeersMarkDeadShowsIsolation) {
+    test::AnalyzerFixture scenario;
+    const std::vector<std::string> nodes{"a", "b", "c", "d", "e"};
+    const base::Bytes old = makeRing("ring", nodes, scenario.now());
+    for (int round = 0; round < 12; ++round) {
+        const base::Bytes state = makeRing("ring", nodes, scenario.wait(5s).now());
+        scenario
+            .pollRound(nodes,
+                       [&](test::ViewBuilder& view) {
+                           if (view.build()->observer == "e") {
+                               view.state(old);
+                           } else {
+                               view.dead("e").state(state);
+                           }
+                       })
+            .status();
+    }
+    EXPECT_EQ(scenario.status().headline.text.english(),
+              "Node isolated: e (running, but cut off from its peers)")
+        << scenario.dump();
+}
+
+TEST(RingRules, TwoIngestersAreDownOnlyAfterAPollAndThenStopWrites) {
+    test::AnalyzerFixture scenario;
+    const base::Bytes state = makeRing("ring", {"a", "b", "c", "d", "e"}, scenario.now());
+    scenario.pollRound({"a", "b", "c"}, [&](auto& view) { view.dead("d").dead("e").state(state); });
+    EXPECT_EQ(scenario.count(CauseCode::RingUnhealthy), 0u);
+    EXPECT_TRUE(scenario.status().undecidedUntil) << "a single run must wait for the polls";
+    scenario.feedNoResponse("d", poller::FetchError::Refused)
+        .feedNoResponse("e", poller::FetchError::Refused);
+    EXPECT_EQ(scenario.status().headline.text.english(), "2 unhealthy ring instances: d and e");
+    EXPECT_EQ(scenario.status().headline.health, Health::Critical);
+}
+
+TEST(RingRules, RestartAtTheSameAddressRaisesNoFinding) {
+    test::AnalyzerFixture scenario;
+    const std::string address = test::addressForName("c-00000000").toString();
+    for (int round = 0; round < 5; ++round) {
+        const std::string name = round < 2 ? "c-00000000" : "c-00000001";
+        const base::Bytes state =
+            makeRing("ring", {"a", "b", "c-00000000"}, scenario.wait(5s).now());
+        scenario.pollRound({"a", "b", name}, [&](test::ViewBuilder& view) {
+            view.alive("c-00000000").alive(name).address(address).state(state);
+            if (view.build()->observer == name) {
+                view.polledAddress(address);
+            }
+        });
+        EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+    }
+    EXPECT_EQ(scenario.status().successors.at("c-00000000"), "c-00000001");
+}
+
+TEST(RingRules, LastIngesterIsNeverHealthy) {
+    for (const bool hasSeenTombstone : {true, false}) {
+        test::AnalyzerFixture scenario;
+        for (std::uint64_t round = 0; round < 12; ++round) {
+            test::RingBuilder ring("ring");
+            ring.instance("a", "10.0.0.1:9095", kRingActive, "", kRingStart + 5 * round);
+            if (hasSeenTombstone && round == 0) {
+                ring.instance("b", "10.0.0.2:9095", kRingLeft, "", kRingStart);
+            }
+            const base::Bytes state = ring.build();
+            scenario.wait(5s).pollRound({"a", "querier"}, [&](auto& view) { view.state(state); });
+            EXPECT_EQ(scenario.status().headline.health,
+                      hasSeenTombstone ? Health::Warning : Health::Incomplete);
+        }
+    }
+}
+
 TEST(RingRules, ReportsMissingIngestersAndMixedProducts) {
     const auto diagnose = [](const std::vector<std::string>& keys) {
         test::AnalyzerFixture scenario;

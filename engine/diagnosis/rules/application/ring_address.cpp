@@ -2,6 +2,7 @@
 #include <set>
 
 #include "engine/diagnosis/rules/rule.h"
+#include "engine/diagnosis/state/addresses.h"
 
 namespace swimscope::diagnosis {
 
@@ -9,7 +10,7 @@ namespace {
 
 void reportRingAddress(const std::string& key, const std::string& address, const Phrase& title,
                        const std::vector<std::string>& nodes, Reporter& out) {
-    FindingBuilder& finding = out.add(address);
+    FindingBuilder& finding = out.add(nodes.size() == 1 ? nodes.front() : address);
     for (const std::string& node : nodes) {
         finding.culprit(node);
     }
@@ -21,7 +22,7 @@ void reportRingAddress(const std::string& key, const std::string& address, const
                        "registers a unique address that its peers can reach."));
 }
 
-/// `reported` contains the addresses that have a finding, which covers all rings.
+/// `reported` contains the nodes that have a finding, which covers all rings.
 void reportRingAddresses(const std::string& key, const RingTracker::Ring& ring,
                          std::set<std::string>& reported, Reporter& out) {
     std::map<std::string, std::vector<std::string>> byAddress;
@@ -51,11 +52,12 @@ void reportRingAddresses(const std::string& key, const RingTracker::Ring& ring,
             title = phrase("Unroutable ring address: {0} ({1})", names, address);
         } else if (nodes.size() > 1) {
             title = phrase("Shared ring address: {0} ({1})", names, address);
-        } else if (endpoint && !gossipAddresses.empty() && !gossipAddresses.contains(address)) {
-            // If no instance uses its gossip address, the cluster has a second network.
+        } else if (endpoint && !gossipAddresses.contains(address) &&
+                   (!gossipAddresses.empty() || findHostLocalNetwork(endpoint->ip))) {
+            // If no instance uses its gossip address, the cluster may have a second network.
             title = phrase("Unexpected ring address: {0} ({1})", names, address);
         }
-        if (hosts.size() > 1 && !title.empty() && reported.insert(address).second) {
+        if (hosts.size() > 1 && !title.empty() && reported.insert(nodes.front()).second) {
             reportRingAddress(key, address, title, nodes, out);
         }
     }

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "engine/diagnosis/rules/rule.h"
 
@@ -16,11 +17,20 @@ struct RingEntry {
     const RingRow& row;
     const RingTracker::Instance& instance;
     RingFault fault;
+    bool doWritesFail;
 };
 
-/// A write needs a majority of its replicas, so writes fail if at most half the ingesters work.
+/// Returns true if writes fail with the default replication factor of 3. A write needs two of its
+/// replicas, which are on different ingesters and, if there are zones, in different zones.
 bool hasLostWriteQuorum(const RingStatus& ring) {
-    return ring.isIngesterRing() && 2 * ring.healthyCount() <= ring.rows.size();
+    std::set<std::string_view> failed;
+    for (const RingRow& row : ring.rows) {
+        if (!row.isHealthy) {
+            failed.insert(row.entry.zone.empty() ? row.entry.id : row.entry.zone);
+        }
+    }
+    return ring.isIngesterRing() &&
+           (failed.size() > 1 || 2 * ring.healthyCount() <= ring.rows.size());
 }
 
 /// Returns the time that the instance has spent in its state. If the start of JOINING or PENDING
@@ -34,24 +44,30 @@ base::Duration measureTimeInState(const RingTracker::Instance& instance, base::I
     return now - instance.stateSince;
 }
 
-RingFault findRingFault(const RuleContext& context, const RingStatus& ring,
+RingFault findRingFault(const RuleContext& context, bool doWritesFail,
                         const RingTracker::Instance& instance) {
     using enum Fact;
     const Facts facts = context.factsOf(instance.node);
     const bool hasStopped = instance.heartbeat == RingTracker::Heartbeat::Stopped;
+    // Gossip may have lost a running process, so its address is polled before it counts as down.
+    const base::Instant pollDue = instance.knownSince + kPollRoundTime;
+    if (!instance.liveAddress && context.snapshot.now() < pollDue &&
+        !facts.hasAny({Refused, Forwarded})) {
+        context.snapshot.requestRecheck(pollDue);
+        return RingFault::None;
+    }
     if (!findStatus(context.snapshot, instance.node)) {
-        return RingFault::None;  // The address in the ring entry is being polled.
+        return RingFault::None;
     }
     if (instance.liveAddress || facts.hasAny({Answers, Unresponsive})) {
         if (hasStopped) {
             return RingFault::HeartbeatStopped;
         }
-    } else if (hasStopped || hasLostWriteQuorum(ring) ||
+    } else if (hasStopped || doWritesFail ||
                (facts.has(FailureConfirmed) && !facts.has(ReturnExpected))) {
         return RingFault::Down;
     }
-    const base::Duration limit =
-        hasLostWriteQuorum(ring) ? kRingPropagationTime : kRingTransitionTimeout;
+    const base::Duration limit = doWritesFail ? kRingPropagationTime : kRingTransitionTimeout;
     const bool isStuck = instance.entry.state != "ACTIVE" &&
                          measureTimeInState(instance, context.snapshot.now()) >= limit;
     return isStuck ? RingFault::NotActive : RingFault::None;
@@ -99,15 +115,16 @@ void reportProcess(const RuleContext& context, const std::vector<RingEntry>& ent
                            entry.id))
             .since(first.instance.stateSince);
     }
-    if (hasLostWriteQuorum(first.ring)) {
+    if (first.doWritesFail) {
         finding.severity(Severity::Critical)
-            .evidence(phrase("Writes fail, because at most half of the ingesters are healthy"));
+            .evidence(phrase("With the default replication factor of 3, some or all writes fail"));
     } else if (first.ring.isIngesterRing()) {
         finding.evidence(
             phrase("With a replication factor of 3, writes survive one unhealthy "
                    "ingester or zone. Gossip does not show the factor."));
     } else {
-        finding.evidence(phrase("The ingester ring, which receives the writes, is not affected"));
+        finding.evidence(
+            phrase("The fault is outside the ingester ring, which receives the writes"));
     }
     for (const RingEntry& each : entries) {
         finding.evidence(
@@ -158,11 +175,12 @@ void reportUnhealthyRings(const RuleContext& context, Reporter& out) {
     const RingTracker& tracker = context.store.appStates.rings();
     std::map<std::string_view, std::vector<RingEntry>> byNode;
     for (const RingStatus& ring : context.evidence.rings) {
+        const bool doWritesFail = hasLostWriteQuorum(ring);
         for (const RingRow& row : ring.rows) {
             const auto& instance = tracker.rings().at(ring.key).instances.at(row.entry.id);
-            if (const RingFault fault = findRingFault(context, ring, instance);
+            if (const RingFault fault = findRingFault(context, doWritesFail, instance);
                 fault != RingFault::None) {
-                byNode[row.node].push_back({ring, row, instance, fault});
+                byNode[row.node].push_back({ring, row, instance, fault, doWritesFail});
             } else if (instance.heartbeat == RingTracker::Heartbeat::Undecided) {
                 context.snapshot.requestRecheck(tracker.updatedAt() + kHeartbeatSlack);
                 out.request(Probe::Poll, row.node);
@@ -184,6 +202,7 @@ Rule makeRingUnhealthyRule() {
         .kind = RuleKind::Impact,
         .explains = kNoContactSymptoms | Facts{Fact::Renamed},
         .cluster = {.report = reportUnhealthyRings},
+        .groupTitle = base::Template<2>("{0} unhealthy ring instances: {1}"),
         .probes = {Probe::Poll},
     };
 }

@@ -221,7 +221,8 @@ void reportDivergedState(const RuleContext& context, Reporter& out) {
     if (!context.evidence.cluster.has(Fact::PoolPartitioned)) {
         reportLaggingClocks(context, out);
     }
-    if (!context.partitions.isPartitioned()) {
+    if (!context.partitions.isPartitioned() &&
+        context.evidence.nodesWith({Fact::CutOffFromPeers}).empty()) {
         reportOutdatedRings(context, out);
     }
     reportDivergedReplicas(context, out);

@@ -23,6 +23,11 @@ void reportIsolatedNode(const RuleContext& context, const NodeEvidence& node,
                         : phrase("Check the network between {0} and its peers on the gossip port. "
                                  "Do not remove the node. {1}",
                                  node.name(), formatMergeAdvice(context)));
+    if (!context.evidence.rings.empty()) {
+        finding.evidence(
+            phrase("Requests through {0} fail once the heartbeats in its copy of the ring time out",
+                   node.name()));
+    }
     addAffectedNodes(context, finding);
 }
 
