@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/apps/app_protocol.h"
+#include "engine/apps/json_marker.h"
 
 namespace swimscope::apps {
 
@@ -107,6 +108,9 @@ MemberRole describeMember(base::BytesView meta) {
 }
 
 bool isSwimscope(base::BytesView meta) {
+    if (base::asText(meta).starts_with(kSwimscopeJsonPrefix)) {
+        return true;
+    }
     if (base::asText(meta).find(kSwimscopeTag) == std::string_view::npos) {
         return false;
     }

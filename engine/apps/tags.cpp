@@ -1,6 +1,7 @@
 #include "engine/apps/tags.h"
 
 #include "engine/apps/app_protocol.h"
+#include "engine/apps/json_marker.h"
 #include "engine/apps/limits.h"
 #include "engine/apps/member_role.h"
 #include "engine/apps/msgpack_json.h"
@@ -112,15 +113,21 @@ base::Result<base::Bytes> encodeTags(const Tags& tags, PayloadFormat format) {
     if (format != PayloadFormat::Json && format != PayloadFormat::Msgpack) {
         return encodeTagText(tags);
     }
-    base::Bytes map = encodeTagMap(tags);
+    Tags fields = tags;
+    const auto version = format == PayloadFormat::Json ? fields.extract(std::string(kSwimscopeTag))
+                                                       : Tags::node_type();
+    base::Bytes map = encodeTagMap(fields);
     map.erase(map.begin());
     if (format == PayloadFormat::Msgpack) {
         return map;
     }
-    const std::optional<std::string> json = msgpackToJson(map);
+    std::optional<std::string> json = msgpackToJson(map);
     if (!json) {
         return base::Error{
             base::phrase("Tags too large: {0} bytes (maximum {1})", map.size(), kMaxMetaBytes)};
+    }
+    if (version && !version.mapped().empty()) {
+        json->replace(0, 1, kSwimscopeJsonPrefix);
     }
     return base::toBytes(std::string_view(*json));
 }

@@ -27,7 +27,7 @@ std::optional<diagnosis::HistoryRestored> HistoryLoader::load(const poller::Memb
             m_settings->profileId, m_settings->label, {}, m_settings->seeds, m_settings->via};
         for (const poller::ViewRow& row : view->rows) {
             // A Swimscope node can have the same name in several clusters.
-            if (!apps::readTags(row.identity->meta()).contains(std::string(apps::kSwimscopeTag))) {
+            if (!apps::isSwimscope(row.identity->meta())) {
                 cluster.nodes.emplace(row.name(), row.identity->address().toString());
             }
         }

@@ -401,7 +401,7 @@ std::string swimscopeVersion() {
 TEST(JoinChecks, SendsMetadataAndAckPayloadInTheFormatOfThePeers) {
     const std::string version = swimscopeVersion();
     const std::string text = "swimscope=" + version;
-    const std::string json = R"({"swimscope":")" + version + R"("})";
+    const std::string json = "{       }";
     const std::string msgpack =
         "\x81\xa9swimscope" + std::string(1, char(0xa0 + version.size())) + version;
     const std::string peerJson = R"({"zone": 1})";
@@ -456,9 +456,9 @@ TEST(JoinChecks, EveryWayOfJoiningUsesTheFormatOfThePeers) {
         laptop.cluster.runFor(20s);
         EXPECT_EQ(laptop.state().kind, StateKind::Joined) << laptop.transcript();
         ASSERT_EQ(program.receivedMeta.size(), 1u);
-        EXPECT_TRUE(program.receivedMeta.begin()->starts_with(R"({"a":"b","swimscope":")"));
+        EXPECT_EQ(*program.receivedMeta.begin(), R"({       "a":"b"})");
         ASSERT_EQ(program.receivedAcks.size(), 1u);
-        EXPECT_TRUE(program.receivedAcks.begin()->starts_with(R"({"swimscope":")"));
+        EXPECT_EQ(*program.receivedAcks.begin(), "{       }");
     }
 }
 
