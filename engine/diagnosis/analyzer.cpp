@@ -55,6 +55,7 @@ struct Analyzer::Impl {
     /// Applies the inputs that concern the findings or the time between two evaluations.
     void applyToHistory(base::Instant now, const Input& input);
     static void addAddressEvidence(const ClusterSnapshot& snapshot, Finding& finding);
+    void compareStates(ClusterStatus& next);
     void evaluate(base::Instant now);
     void collectChanges(base::Instant now, const ClusterStatus& next);
 };
@@ -168,6 +169,24 @@ void Analyzer::Impl::addAddressEvidence(const ClusterSnapshot& snapshot, Finding
     }
 }
 
+/// Nodes that are polled in turn always differ if the program writes often, so a difference is
+/// checked by polling them together.
+void Analyzer::Impl::compareStates(ClusterStatus& next) {
+    constexpr std::size_t kMaxJointPolls = 16;
+    const auto views = store.appStates.versions().empty() ? std::vector<poller::MemberViewRef>()
+                                                          : next.applicationViews();
+    store.appStates.compareVersions(next.at, views);
+    if (!store.appStates.differsSince() || views.size() > kMaxJointPolls) {
+        return;
+    }
+    for (const poller::MemberViewRef& view : views) {
+        const ProbeRequest request{Probe::Poll, view->observer, view->address};
+        if (std::ranges::count(next.probeRequests, request) == 0) {
+            next.probeRequests.push_back(request);
+        }
+    }
+}
+
 void Analyzer::Impl::evaluate(base::Instant now) {
     store.updateResponders(now);
     const SerfStatusTracker::StatusCounts serfCounts =
@@ -227,6 +246,7 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     store.matrix.computeSummaries();
     next->matrix = store.matrix;
     next->stateVersions = store.appStates.versions();
+    compareStates(*next);
     next->skippedNodeCount = store.cadence.skippedCount();
     next->failedPollCount = countFailedPolls(*next, store);
     next->checks = listChecks(*next, store, store.links.coverage(linkCount));

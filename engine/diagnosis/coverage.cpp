@@ -222,9 +222,17 @@ private:
         if (digests.size() == 1) {
             add(Kind::UserState, state, phrase("Application state: equal on {0} nodes", nodes));
         } else if (oldestPoll - lastChange >= kLastingStateDifference) {
-            add(Kind::UserState, state,
+            add(Kind::UserState, State::Partial,
                 phrase("Application state differs: {0} versions on {1} nodes, unchanged for {2}",
                        digests.size(), nodes, formatDuration(oldestPoll - lastChange)));
+        } else if (const base::Duration duration =
+                       m_status.at - states.differsSince().value_or(m_status.at);
+                   duration >= kMaxConvergenceTime) {
+            add(Kind::UserState, State::Partial,
+                phrase(
+                    "Application state differs and keeps changing: no poll in {0} found it equal "
+                    "on all nodes. If the program is idle, its merge does not converge.",
+                    formatDuration(duration)));
         } else {
             add(Kind::UserState, state,
                 phrase("Application state: {0} versions on {1} nodes; an update may still be "

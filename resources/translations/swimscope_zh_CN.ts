@@ -7139,6 +7139,10 @@
             <source>The logs and metrics of the node and its peers</source>
             <translation>该节点及其对等节点的日志和指标</translation>
         </message>
+        <message>
+            <source>Application state differs and keeps changing: no poll in {0} found it equal on all nodes. If the program is idle, its merge does not converge.</source>
+            <translation>应用状态不一致且持续变化：{0}内没有任何一次轮询发现所有节点一致。如果程序处于空闲状态，说明其合并逻辑不收敛。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -9543,8 +9547,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>断开与集群的连接？</translation>
         </message>
         <message>
-            <source>Like any additional member, Swimscope affects a plain memberlist program. The local node appears in Members() and in join and leave events. Its metadata and empty state reach the delegates. It also uses up retransmissions, because Swimscope never relays the program&apos;s broadcasts.</source>
-            <translation>与任何新增成员一样，Swimscope 会影响普通 memberlist 程序。本地节点会出现在 Members() 以及加入和离开事件中，其元数据和空状态会传给 delegate。Swimscope 从不转发该程序的广播，因此还会消耗重传次数。</translation>
+            <source>Like any additional member, Swimscope affects a plain memberlist program. The local node appears in Members() and in join and leave events. Its metadata and ack payloads reach the delegates. It also uses up retransmissions, because Swimscope never relays the program&apos;s broadcasts.</source>
+            <translation>与任何新增成员一样，Swimscope 会影响普通的 memberlist 程序。本地节点会出现在 Members() 以及加入和离开事件中，其元数据和应答载荷会传给 delegate。Swimscope 从不转发程序的广播，因此还会消耗重传次数。</translation>
         </message>
     </context>
     <context>

@@ -175,7 +175,11 @@ std::string PollPrinter::reportJson() const {
 std::string PollPrinter::reportText() const {
     const diagnosis::ClusterStatus& status = *m_results.status;
     // If no member is known, the diagnosis of the seed addresses explains the failure.
-    std::string text = status.members.empty() ? "" : headlineText(status.headline, m_style);
+    // `members` runs no checks, so an incomplete status is no information.
+    const bool isUnchecked = m_options.subcommand == PollSubcommand::Members &&
+                             status.headline.health == diagnosis::Health::Incomplete;
+    std::string text =
+        status.members.empty() || isUnchecked ? "" : headlineText(status.headline, m_style);
     const bool isStatus = m_options.subcommand == PollSubcommand::Status;
     const std::string pools =
         limitLines(poolsText(status.pools), isAbridged() ? kMaxReportItems : kNoLineLimit);

@@ -94,8 +94,8 @@ void transfer(Archive& archive, RingTracker& tracker) {
 }
 
 void transfer(Archive& archive, AppStateTracker& tracker) {
-    auto& [serf, rings, replicas, infos, versions] = tracker;
-    archive(serf, rings, replicas, infos, versions);
+    auto& [serf, rings, replicas, infos, versions, differsSince] = tracker;
+    archive(serf, rings, replicas, infos, versions, differsSince);
 }
 
 void transfer(Archive& archive, SuspicionTracker& tracker) {

@@ -43,6 +43,20 @@ void AppStateTracker::updateVersion(const poller::MemberView& view) {
     }
 }
 
+void AppStateTracker::compareVersions(base::Instant now,
+                                      const std::vector<poller::MemberViewRef>& views) {
+    std::set<std::uint32_t> digests;
+    for (const poller::MemberViewRef& view : views) {
+        if (const auto known = m_versions.find(observerKey(*view)); known != m_versions.end()) {
+            digests.insert(known->second.digest);
+        } else if (!view->partial) {
+            digests.insert(StateVersion().digest);
+        }
+    }
+    m_differsSince =
+        digests.size() > 1 ? std::optional(m_differsSince.value_or(now)) : std::nullopt;
+}
+
 void AppStateTracker::handleView(const poller::MemberView& view) {
     if (view.partial && view.userState.empty()) {
         // Data decoded from an earlier state must not outlive its share of the memory budget.

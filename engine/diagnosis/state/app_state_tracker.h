@@ -46,6 +46,10 @@ public:
     const std::map<std::string, Replica>& replicas() const { return m_replicas; }
     const AppStateMap& infos() const { return m_infos; }
     const StateVersions& versions() const { return m_versions; }
+    /// Compares the states of an unknown application in the current `views`.
+    void compareVersions(base::Instant now, const std::vector<poller::MemberViewRef>& views);
+    /// Returns the time since which every comparison has found a difference.
+    std::optional<base::Instant> differsSince() const { return m_differsSince; }
 
 private:
     friend void transfer(Archive&, AppStateTracker&);
@@ -58,6 +62,7 @@ private:
     std::map<std::string, Replica> m_replicas;
     AppStateMap m_infos;
     StateVersions m_versions;
+    std::optional<base::Instant> m_differsSince;
 };
 
 }  // namespace swimscope::diagnosis

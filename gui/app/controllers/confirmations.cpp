@@ -59,7 +59,7 @@ bool confirmJoin(const ConfirmationContext& cluster, QWidget* window) {
             : Confirmations::tr(
                   "Like any additional member, Swimscope affects a plain memberlist program. The "
                   "local node appears in Members() and in join and leave events. Its metadata and "
-                  "empty state reach the delegates. It also uses up retransmissions, because "
+                  "ack payloads reach the delegates. It also uses up retransmissions, because "
                   "Swimscope never relays the program's broadcasts.");
     QStringList paragraphs{cluster.refusal, cluster.warning, effect, plainEffects, dataNote};
     paragraphs.removeAll(QString());

@@ -124,6 +124,10 @@ TEST(StateReport, ALastingDifferenceIsACheckAndNotAFinding) {
     EXPECT_EQ(poll(1, "red"), "Application state: equal on 2 nodes");
     EXPECT_TRUE(poll(2, "tan").ends_with("may still be spreading"));
     EXPECT_TRUE(poll(9, "tan").starts_with("Application state differs: 2 versions on 2 nodes"));
+    for (int round = 0; round < 30; ++round) {
+        poll(1, round % 2 == 0 ? "blue" : "tan");
+    }
+    EXPECT_TRUE(poll(1, "blue").starts_with("Application state differs and keeps changing"));
     EXPECT_TRUE(scenario.findings().empty());
 }
 
