@@ -219,20 +219,20 @@ private:
             return;
         }
         const State state = nodes == views.size() ? State::Checked : State::Partial;
-        if (digests.size() == 1) {
+        const bool isLasting =
+            m_status.at >= states.differsSince().value_or(m_status.at) + kMaxConvergenceTime;
+        if (digests.size() == 1 && !isLasting) {
             add(Kind::UserState, state, phrase("Application state: equal on {0} nodes", nodes));
         } else if (oldestPoll - lastChange >= kLastingStateDifference) {
             add(Kind::UserState, State::Partial,
                 phrase("Application state differs: {0} versions on {1} nodes, unchanged for {2}",
                        digests.size(), nodes, formatDuration(oldestPoll - lastChange)));
-        } else if (const base::Duration duration =
-                       m_status.at - states.differsSince().value_or(m_status.at);
-                   duration >= kMaxConvergenceTime) {
+        } else if (isLasting) {
             add(Kind::UserState, State::Partial,
                 phrase(
                     "Application state differs and keeps changing: no poll in {0} found it equal "
                     "on all nodes. If the program is idle, its merge does not converge.",
-                    formatDuration(duration)));
+                    formatDuration(m_status.at - *states.differsSince())));
         } else {
             add(Kind::UserState, state,
                 phrase("Application state: {0} versions on {1} nodes; an update may still be "

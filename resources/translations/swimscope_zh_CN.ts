@@ -7143,6 +7143,10 @@
             <source>Application state differs and keeps changing: no poll in {0} found it equal on all nodes. If the program is idle, its merge does not converge.</source>
             <translation>应用状态不一致且持续变化：{0}内没有任何一次轮询发现所有节点一致。如果程序处于空闲状态，说明其合并逻辑不收敛。</translation>
         </message>
+        <message>
+            <source>all {0} nodes alive, but their application state may differ</source>
+            <translation>全部 {0} 个节点存活，但它们的应用状态可能不一致</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

@@ -294,7 +294,9 @@ ParsedNodeOptions parseNodeOptions(command_line::Arguments arguments,
     command_line::addAdvancedOptions(app, options.settings);
     command_line::addRemoteOptions(app, options.settings.remote);
     addNodeOptions(app, options.settings);
-    app.get_option("--app")->type_name("auto|plain|serf");
+    app.get_option("--app")
+        ->description("Set the application; use serf for Consul and Nomad (default: auto)")
+        ->type_name("auto|plain|serf");
     command_line::addJson(app, options.json);
     app.formatter(std::make_shared<NodeHelpFormatter>());
     app.footer(std::string(command_line::kKeyPrivacyNote) +

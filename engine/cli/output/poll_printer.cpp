@@ -83,7 +83,13 @@ std::string PollPrinter::formatStatusChange(const diagnosis::ClusterStatus& stat
     }
     const std::string time = timeOfDay(m_now.wall) + " ";
     std::string text;
-    if (headline.isHealthy() && headline.health != before.headline.health) {
+    const auto stateDiffers = [](const diagnosis::Check& check) {
+        return check.kind == diagnosis::Check::Kind::UserState &&
+               check.state == diagnosis::Check::State::Partial;
+    };
+    if (headline.isHealthy() && (headline.health != before.headline.health ||
+                                 std::ranges::any_of(status.checks, stateDiffers) !=
+                                     std::ranges::any_of(before.checks, stateDiffers))) {
         text = time + headlineText(headline, m_style);
     }
     for (const diagnosis::PoolSummary& pool : status.pools) {

@@ -1,5 +1,6 @@
 #include "engine/diagnosis/state/app_state_tracker.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "engine/apps/display_tags.h"
@@ -46,15 +47,24 @@ void AppStateTracker::updateVersion(const poller::MemberView& view) {
 void AppStateTracker::compareVersions(base::Instant now,
                                       const std::vector<poller::MemberViewRef>& views) {
     std::set<std::uint32_t> digests;
+    base::Instant oldestPoll = now;
+    base::Instant lastChange{};
     for (const poller::MemberViewRef& view : views) {
+        oldestPoll = std::min(oldestPoll, view->receivedAt);
         if (const auto known = m_versions.find(observerKey(*view)); known != m_versions.end()) {
             digests.insert(known->second.digest);
+            lastChange = std::max(lastChange, known->second.since);
         } else if (!view->partial) {
             digests.insert(StateVersion().digest);
         }
     }
-    m_differsSince =
-        digests.size() > 1 ? std::optional(m_differsSince.value_or(now)) : std::nullopt;
+    // A value that moves from node to node can evade polls in turn, so only simultaneous copies
+    // prove equality.
+    if (digests.size() > 1) {
+        m_differsSince = m_differsSince.value_or(now);
+    } else if (lastChange <= oldestPoll + std::chrono::seconds(1)) {
+        m_differsSince.reset();
+    }
 }
 
 void AppStateTracker::handleView(const poller::MemberView& view) {

@@ -28,8 +28,8 @@ RingNodes::RingNodes(const ViewMatrix& matrix, const ReachabilityTracker& reacha
         const poller::ViewRow* entry = matrix.newestEntry(member);
         const Reachability* reach = reachability.find(name);
         const auto column = matrix.findObserver(name);
-        const bool hasExited =
-            reach && reach->isConnectionRefused() && reach->respondsAsAdvertised();
+        const bool hasExited = reach && reach->isConnectionRefused() &&
+                               (reach->respondsAsAdvertised() || matrix.tally(member).suspect > 0);
         Node node{name, entry ? entry->identity->address() : base::Endpoint()};
         const poller::MemberView* lastView = lastViews[node.address];
         if (lastView && lastView->observer != name &&

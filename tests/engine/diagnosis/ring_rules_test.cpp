@@ -229,6 +229,24 @@ TEST(RingRules, TwoIngestersAreDownOnlyAfterAPollAndThenStopWrites) {
     EXPECT_EQ(scenario.status().headline.health, Health::Critical);
 }
 
+TEST(RingRules, LossOfOneZoneIsAWarningEvenBeforeItsNodesAreDead) {
+    test::AnalyzerFixture scenario;
+    test::RingBuilder ring("ring");
+    for (const std::string node : {"a", "b", "c1", "c2"}) {
+        ring.instance(node, test::addressForName(node).toString(), kRingActive, node.substr(0, 1),
+                      kRingStart - (node[0] == 'c' ? 100 : 0));
+    }
+    const base::Bytes state = ring.build();
+    scenario.pollRound({"a", "b"},
+                       [&](auto& view) { view.suspect("c1").suspect("c2").state(state); });
+    scenario.feedNoResponse("c1", poller::FetchError::Refused)
+        .feedNoResponse("c2", poller::FetchError::Refused);
+    EXPECT_EQ(scenario.status().rings.at(0).summary().english(),
+              "2 of 4 ingesters healthy, in 2 zones");
+    EXPECT_EQ(scenario.count(CauseCode::RingUnhealthy), 1u);
+    EXPECT_EQ(scenario.status().headline.health, Health::Warning);
+}
+
 TEST(RingRules, RestartAtTheSameAddressRaisesNoFinding) {
     test::AnalyzerFixture scenario;
     const std::string address = test::addressForName("c-00000000").toString();

@@ -24,13 +24,15 @@ struct RingEntry {
 /// replicas, which are on different ingesters and, if there are zones, in different zones.
 bool hasLostWriteQuorum(const RingStatus& ring) {
     std::set<std::string_view> failed;
+    std::set<std::string_view> zones;
     for (const RingRow& row : ring.rows) {
+        zones.insert(row.entry.zone);
         if (!row.isHealthy) {
             failed.insert(row.entry.zone.empty() ? row.entry.id : row.entry.zone);
         }
     }
     return ring.isIngesterRing() &&
-           (failed.size() > 1 || 2 * ring.healthyCount() <= ring.rows.size());
+           (failed.size() > 1 || (zones.size() < 3 && 2 * ring.healthyCount() <= ring.rows.size()));
 }
 
 /// Returns the time that the instance has spent in its state. If the start of JOINING or PENDING
@@ -60,6 +62,13 @@ RingFault findRingFault(const RuleContext& context, bool doWritesFail,
         return RingFault::None;
     }
     if (instance.liveAddress || facts.hasAny({Answers, Unresponsive})) {
+        // A new process sends its first heartbeat only after it has replayed its WAL.
+        const bool isStarting =
+            instance.nodeSince > instance.heartbeatSince &&
+            context.snapshot.now() < instance.nodeSince + kRingTransitionTimeout;
+        if (isStarting) {
+            return RingFault::None;
+        }
         if (hasStopped) {
             return RingFault::HeartbeatStopped;
         }

@@ -24,9 +24,10 @@ void reportIsolatedNode(const RuleContext& context, const NodeEvidence& node,
                                  "Do not remove the node. {1}",
                                  node.name(), formatMergeAdvice(context)));
     if (!context.evidence.rings.empty()) {
-        finding.evidence(
-            phrase("Requests through {0} fail once the heartbeats in its copy of the ring time out",
-                   node.name()));
+        finding.severity(Severity::Critical)
+            .evidence(phrase(
+                "Requests through {0} fail once the heartbeats in its copy of the ring time out",
+                node.name()));
     }
     addAffectedNodes(context, finding);
 }
