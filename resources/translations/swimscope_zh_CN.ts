@@ -6601,7 +6601,7 @@
         </message>
         <message>
             <source>Other nodes not polled: a port forward reaches only one node. To poll all nodes, connect through a host or pod of the cluster (CLI: --via).</source>
-            <translation>未轮询其他节点：端口转发只能到达一个节点。要轮询所有节点，请通过集群中的主机或 Pod 连接（命令行：--via）。</translation>
+            <translation>未轮询其他节点：端口转发只能到达一个节点。要轮询所有节点，请通过集群中的主机或 Pod 连接。</translation>
         </message>
         <message>
             <source>{0}; all healthy: {1}</source>
@@ -6743,15 +6743,15 @@
         </message>
         <message>
             <source>Check the node&apos;s label. If its peers have another label, correct the node. Otherwise set that label in the connection settings (CLI: --label). prometheus-operator sets the label of Alertmanager to NAMESPACE/NAME.</source>
-            <translation>请检查该节点的集群标签。如果对等节点使用其他标签，请更正该节点；否则请在连接设置中设置该标签（命令行：--label）。prometheus-operator 会将 Alertmanager 的标签设为 NAMESPACE/NAME。</translation>
+            <translation>请检查该节点的集群标签。如果对等节点使用其他标签，请更正该节点；否则请在连接设置中设置该标签。prometheus-operator 会将 Alertmanager 的标签设为 NAMESPACE/NAME。</translation>
         </message>
         <message>
             <source>Set the current gossip key in the connection settings (CLI: --key-file). &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; shows the key. An agent ignores its configured key once it has a keyring file, such as serf/local.keyring in Consul&apos;s data directory.</source>
-            <translation>请在连接设置中设置当前的 gossip 密钥（命令行：--key-file）。“serf keys -list”或“consul keyring -list”可显示密钥。agent 一旦有了密钥环文件（例如 Consul 数据目录中的 serf/local.keyring），就会忽略配置的密钥。</translation>
+            <translation>请在连接设置中设置当前的 gossip 密钥。“serf keys -list”或“consul keyring -list”可显示密钥。agent 一旦有了密钥环文件（例如 Consul 数据目录中的 serf/local.keyring），就会忽略配置的密钥。</translation>
         </message>
         <message>
             <source>{0} If the key is right, set the label (CLI: --label). A node that has a label and skips the inbound label check fails in the same way.</source>
-            <translation>{0}如果密钥正确，请设置集群标签（命令行：--label）。设有标签但跳过入站标签检查的节点也会出现同样的错误。</translation>
+            <translation>{0}如果密钥正确，请设置集群标签。设有标签但跳过入站标签检查的节点也会出现同样的错误。</translation>
         </message>
         <message>
             <source>The ring {0} belongs to {1}</source>
