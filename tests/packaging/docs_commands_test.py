@@ -132,12 +132,12 @@ class SectionTest(unittest.TestCase):
 
     def test_user_guide_alertmanager(self):
         self.require("prometheus-alertmanager", "amtool")
-        self.run_section({"swimscope-node members": r"silence \S+ by ops: maintenance",
+        self.run_section({"swimscope-node members": r"DiskFull.* ops .* maintenance",
                           "swimscope --observe": "states +1 alive"})
 
     def test_user_guide_loki_and_mimir(self):
         self.require(str(PEERS / "dskitpeer"))
-        self.run_section({"swimscope-node members": "collectors/ring=ACTIVE",
+        self.run_section({"swimscope-node members": r"ingester-1 .*ACTIVE",
                           "swimscope --observe": r"ingester-1\S* +\S+ +alive"})
 
     def test_user_guide_go_programs(self):

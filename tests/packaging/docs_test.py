@@ -78,6 +78,9 @@ class JsonTest(unittest.TestCase):
         calls = re.findall(r'\b(?:beginLine|memberLine)\(([^()]*)\)', self.sources)
         emitted = set(re.findall(r'"(\w+)"', " ".join(calls)))
         emitted.update(re.findall(r'"event",\s*"(\w+)"', self.sources))
+        # Each table of the state report starts with the event name of its rows.
+        emitted.update(re.findall(r'(?:StateTable table|tables.push_back\()\{"(\w+)"',
+                                  read("engine/events/state_report.cpp")))
         tables = re.findall(r"^\| Event \|.*\n(?:\|.*\n)+", self.page, re.MULTILINE)
         self.assertEqual(row_names("".join(tables)), emitted)
 

@@ -43,7 +43,7 @@ private Q_SLOTS:
     void mapsDefaults() {
         const auto mapped = toLiveSettings({});
         QVERIFY(bool(mapped));
-        QCOMPARE(mapped->timing, swim::Timing::Lan);
+        QVERIFY(!mapped->timing);
         QCOMPARE(mapped->app, std::string("auto"));
         QVERIFY(mapped->seeds.empty() && mapped->keys.empty() && !mapped->meta);
     }

@@ -126,7 +126,7 @@ private Q_SLOTS:
         QCOMPARE(error.error, QJsonParseError::NoError);
     }
 
-    void composerRefusesADirectMessageAfterSerfIsDetected() {
+    void composerOffersNoDirectMessageAfterSerfIsDetected() {
         ConnectionSettings settings;
         settings.mode = AccessMode::Join;
         settings.name = "scope";
@@ -135,10 +135,9 @@ private Q_SLOTS:
         settings.seeds = QStringList{ownHost(1)};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 4, kTimeoutMs);
-        m_fixture->find<QLineEdit>("recipientText").setText("all");
-        QTRY_VERIFY_WITH_TIMEOUT(
-            m_fixture->find<QPushButton>("sendButton").toolTip().contains("as a Serf message"),
-            kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->find<QWidget>("how0").isHidden(), kTimeoutMs);
+        QVERIFY(m_fixture->find<QWidget>("how1").isHidden());
+        QVERIFY(m_fixture->find<QAbstractButton>("how2").isChecked());
     }
 
     void confirmsMeasurementOncePerSession() {
