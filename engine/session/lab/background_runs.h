@@ -22,6 +22,8 @@ public:
     base::Status startComparison(const sim::SavedRun& run, const sim::OptionMap& options,
                                  const sim::Timeline& timeline);
     void stopComparison();
+    /// Returns the latest result of the comparison, or null if none is running.
+    const sim::LabComparison* comparison() const { return m_comparisonSnapshot.get(); }
     void startDisseminationRun(const sim::TimelineMark& mark, const sim::Timeline& timeline);
     /// Starts or updates the background simulation that records the messages about one host within
     /// a time window. The host named by `window` must exist.

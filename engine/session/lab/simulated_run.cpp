@@ -140,6 +140,23 @@ void SimulatedRun::finishTask() {
     if (task.id != 0) {
         m_listener.reply(task.id, true, task.resultText);
     }
+    if (task.hash) {
+        presentSavedRun();
+    }
+}
+
+/// Rewinds a saved run after its verification, so that it can be played, and restores its
+/// comparison.
+void SimulatedRun::presentSavedRun() {
+    if (!m_config.run.comparison.empty()) {
+        if (auto status =
+                m_background.startComparison(m_config.run, m_config.run.comparison, *m_timeline);
+            !status) {
+            m_listener.reportEvent(
+                events::SessionNotice{events::SessionNotice::Severity::Error, status.error()});
+        }
+    }
+    seekTo(0, 1, sim::RunGoal{base::Instant()}, {});
 }
 
 void SimulatedRun::cancelTask() {
@@ -328,10 +345,13 @@ void SimulatedRun::execute(swim::CommandId id, const RedoAction&) {
 
 void SimulatedRun::execute(swim::CommandId id, const SaveRun& save) {
     cancelTask();
-    const std::string text = sim::writeRun(sim::makeSavedRun(
-        m_timeline->run(), m_timeline->branch().name, m_config.run.script, m_config.run.overrides));
+    sim::SavedRun run = sim::makeSavedRun(m_timeline->run(), m_timeline->branch().name,
+                                          m_config.run.script, m_config.run.overrides);
+    if (const sim::LabComparison* comparison = m_background.comparison()) {
+        run.comparison = {comparison->options.begin(), comparison->options.end()};
+    }
     if (save.done) {
-        save.done(text);
+        save.done(sim::writeRun(run));
     }
     m_listener.reply(id, true, base::phrase("run saved up to {0}", formatInstant(now())));
 }

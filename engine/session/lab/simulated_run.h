@@ -96,6 +96,7 @@ private:
     void cancelTask();
     void advance();
     void finishTask();
+    void presentSavedRun();
     void finishSeek(const Task& task);
     void measureSpeed();
     /// Discards the cached timeline markers and branch list. Call this when the playback position,

@@ -92,6 +92,9 @@ private:
             }
         } else if (reader.tryConsume("seed")) {
             m_run.overrides.seed = reader.readNumber(base::phrase("a random seed"));
+        } else if (reader.tryConsume("compare")) {
+            const std::string option(reader.readToken(base::phrase("an option name")));
+            m_run.comparison[option] = reader.readRest();
         } else if (reader.tryConsume("end")) {
             m_run.end = readPosition(reader);
             m_hasEnd = true;
@@ -164,6 +167,9 @@ std::string writeRun(const SavedRun& run) {
     }
     if (run.overrides.seed) {
         text += "seed " + std::to_string(*run.overrides.seed) + "\n";
+    }
+    for (const auto& [option, value] : run.comparison) {
+        text += "compare " + option + " " + value + "\n";
     }
     for (const RecordedAction& action : run.actions) {
         text +=

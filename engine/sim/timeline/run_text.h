@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -25,6 +26,8 @@ struct SavedRun {
     std::vector<RecordedAction> actions;
     RunPosition end;
     std::uint64_t hash = 0;
+    /// The options of the compared run, by name. Empty if there is no comparison.
+    std::map<std::string, std::string> comparison = {};
 };
 
 /// Serializes a run as readable text:
@@ -32,6 +35,7 @@ struct SavedRun {
 ///     swimscope run 1
 ///     name kill n-0003 at 12.500 s
 ///     seed 7
+///     compare indirectChecks 0
 ///     action 5123 12.5s kill n-0003
 ///     end 9871 60s
 ///     hash 0123456789abcdef

@@ -72,6 +72,7 @@ TEST(LabSession, SavedRunReplaysIdentically) {
     ASSERT_TRUE(lab.control(ApplyAction{sim::Fault(sim::Kill{3})}).ok);
     ASSERT_TRUE(lab.control(SeekTime{atSecond(15)}).ok);
     ASSERT_TRUE(lab.control(RenameBranch{1, "kill third node"}).ok);
+    ASSERT_TRUE(lab.control(sim::StartComparison{{{"indirectChecks", "0"}}}).ok);
     std::string text;
     ASSERT_TRUE(lab.control(SaveRun{[&text](std::string saved) { text = std::move(saved); }}).ok);
     const auto hash = lab.awaitFrameAt(atSecond(15))->hash;
@@ -84,6 +85,10 @@ TEST(LabSession, SavedRunReplaysIdentically) {
         const auto* notice = std::get_if<events::SessionNotice>(&report.event);
         return notice && notice->text.text().starts_with("The replay matches the saved run");
     }));
+    ASSERT_TRUE(opened.awaitFrame([](const sim::LabFrame& frame) {
+        return frame.comparison && !frame.seekProgress && frame.now == atSecond(0);
+    }));
+    ASSERT_TRUE(opened.control(SeekTime{atSecond(15)}).ok);
     const auto settled = opened.awaitFrameAt(atSecond(15));
     EXPECT_EQ(settled->hash, hash);
     ASSERT_EQ(settled->branches->size(), 1u);
