@@ -119,6 +119,14 @@ void MapFlights::addFlight(const sim::LabMessage& message, double wallMs, bool l
     } else {
         flight.durationMs = 0;
     }
+    // A stretched request is still on screen when its reply is sent, so the reply waits for it.
+    for (const Flight& cause : m_flights) {
+        if (cause.message.to == message.from && cause.message.arrival == message.sent &&
+            cause.durationMs > 0) {
+            flight.startMs = std::max(flight.startMs, cause.startMs + cause.durationMs);
+            flight.durationMs = std::max(flight.durationMs, natural);
+        }
+    }
     flight.lost = lost;
     flight.stopsAt = lost ? kLostAt : 1;
     const std::size_t capacity = involvesPreferredHost(message) ? kMaxVisible : m_capacity;
@@ -138,7 +146,9 @@ void MapFlights::advanceTo(double wallMs) {
     m_omitted = m_skipped.size() + m_omittedFromFrame;
     m_visible.clear();
     for (const Flight& flight : m_flights) {
-        m_visible.push_back(toVisibleFlight(flight, wallMs));
+        if (wallMs >= flight.startMs) {
+            m_visible.push_back(toVisibleFlight(flight, wallMs));
+        }
     }
 }
 

@@ -50,6 +50,19 @@ private Q_SLOTS:
         QCOMPARE(flights.visible()[0].progress, 0.25);
     }
 
+    void replyStartsAfterItsRequestHasArrived() {
+        sim::LabMessage ack = makeMessage(2, 102, 103);
+        std::swap(ack.from, ack.to);
+        MapFlights flights;
+        flights.update(*frameAt(100, true), 0, false);
+        flights.update(*frameAt(116, true, {makeMessage(1, 101, 102), ack}), 0, false);
+        for (const int serial : {1, 2}) {
+            flights.advanceTo((serial - 0.5) * MapFlights::kMinFlightMs);
+            QCOMPARE(flights.visible().size(), std::size_t(1));
+            QCOMPARE(flights.visible()[0].message.serial, std::uint64_t(serial));
+        }
+    }
+
     void fastMessageHasMinimumDuration() {
         MapFlights flights;
         flights.update(*frameAt(100, true), 0, false);
