@@ -29,10 +29,10 @@ Lesson readLesson(const QFileInfo& info) {
         lesson.script = file.read(std::min<qint64>(file.size(), kMaxLessonBytes));
     }
     if (const auto script = sim::readScript(lesson.script.toStdString())) {
-        lesson.title = script->title;
+        lesson.parsed = *script;
     }
-    if (lesson.title.empty()) {
-        lesson.title[""] = info.completeBaseName().toStdString();
+    if (lesson.parsed.title.empty()) {
+        lesson.parsed.title[""] = info.completeBaseName().toStdString();
     }
     return lesson;
 }

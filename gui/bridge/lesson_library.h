@@ -11,9 +11,8 @@
 namespace swimscope::gui {
 
 struct Lesson {
-    /// The title in each language. Falls back to the file name if the script has no title or cannot
-    /// be parsed.
-    sim::Translations title;
+    /// The parsed script. If it is invalid or has no title, the file name is its title.
+    sim::Script parsed;
     /// The raw script. Invalid scripts are listed too and report their errors when opened.
     QByteArray script;
     /// True if the lesson comes from the user's folder.

@@ -3,14 +3,13 @@
 #include <QComboBox>
 #include <QFrame>
 #include <QLabel>
-#include <QScrollArea>
 #include <QSignalBlocker>
 #include <QStackedWidget>
 #include <QToolButton>
 #include <array>
 
-#include "gui/lab/lessons/lesson_card.h"
-#include "gui/lab/lessons/lesson_cues.h"
+#include "gui/lab/lessons/exercise_bar.h"
+#include "gui/lab/lessons/lesson_view.h"
 #include "gui/lab/map/lab_map.h"
 #include "gui/lab/map/map_view.h"
 #include "gui/lab/panels/invitation_button.h"
@@ -32,9 +31,6 @@ constexpr int kPageHeaderHeight = 40;
 constexpr int kSideWidth = 320;
 /// Minimum page width at which the side panel is always visible.
 constexpr int kMinWidthForSide = 930;
-/// Minimum page height at which the lesson card (the panel with the tutorial text) fits below the
-/// lab's views.
-constexpr int kMinHeightForLesson = 560;
 
 }  // namespace
 
@@ -54,12 +50,18 @@ LabPage::LabPage(LabModel& model, QWidget* parent) : Page(parent), m_model(model
     m_stack->addWidget(new SpaceTimeView(model, m_stack));
     m_stack->addWidget(new CompareView(model, m_stack));
     m_stack->addWidget(new DisseminationView(model, m_stack));
-    m_lesson = new LessonCard(model, this);
-    m_middle = makeColumnLayout(nullptr,
-                                {makeHeader(), m_endedLabel, m_errorLabel, {m_stack, 1}, m_lesson});
+    auto* middle =
+        makeColumnLayout(nullptr, {makeHeader(), m_endedLabel, m_errorLabel, {m_stack, 1}});
     makeSidePanel();
-    auto* upper = makeRowLayout(nullptr, {{m_middle, 1}, m_side});
-    makeColumnLayout(this, {{upper, 1}, new TimeBar(model, this)});
+    m_exercise = new ExerciseBar(model, this);
+    m_lab = new QWidget(this);
+    auto* upper = makeRowLayout(nullptr, {{middle, 1}, m_side});
+    makeColumnLayout(m_lab, {{upper, 1}, m_exercise, new TimeBar(model, this)});
+    m_lesson = new LessonView(model, this);
+    m_lesson->hide();
+    makeColumnLayout(this, {m_lab, m_lesson});
+    connect(m_lesson, &LessonView::activeChanged, this, &LabPage::setLessonActive);
+    connect(m_exercise, &ExerciseBar::backRequested, m_lesson, &LessonView::reopen);
     connect(&model, &LabModel::nodesChanged, this, &LabPage::populateViewpoints);
     connect(&model, &LabModel::frameChanged, this, &LabPage::onFrame);
     connect(&model, &LabModel::requestFailed, this, &LabPage::showError);
@@ -80,12 +82,10 @@ LabPage::LabPage(LabModel& model, QWidget* parent) : Page(parent), m_model(model
 void LabPage::makeSidePanel() {
     m_side = makePanel(this, QStringLiteral("labSide"), "side");
     m_side->setFixedWidth(scaled(kSideWidth));
-    m_lessonSide = makeScrollArea(m_side, QStringLiteral("labLessonSide"));
-    enableKeyboardScrolling(*m_lessonSide);
     m_node = new NodePanel(m_model, m_side);
     auto* message = new MessagePanel(m_model, m_side);
     auto* column = makeColumnLayout(m_side, {}, {.margins = {1, 0, 0, 0}});
-    for (QWidget* part : std::initializer_list<QWidget*>{m_lessonSide, m_node, message}) {
+    for (QWidget* part : std::initializer_list<QWidget*>{m_node, message}) {
         column->addWidget(part, 1);
     }
     // Clicking a message opens the side panel, even if it was collapsed.
@@ -94,55 +94,27 @@ void LabPage::makeSidePanel() {
         m_sideButton->setChecked(open || m_sideButton->isChecked());
         updateLayout();
     });
-    connect(&m_model, &LabModel::selectionChanged, this, &LabPage::onSelectionChanged);
-    // On a short page, the lesson text and the selected node's details share the side panel. When
-    // the lesson advances, show the lesson again.
-    connect(m_lesson, &LessonCard::stepChanged, this, [this] {
-        m_nodePanelReplacesLesson = false;
-        updateLayout();
-    });
-    connect(&m_lesson->cues(), &LessonCues::viewRequested, this,
-            [this](sim::ShowViewCue::View view) {
-                // A lesson script can request any view. The comparison of member lists is a
-                // separate page of the window, so this page ignores that request.
-                if (view != sim::ShowViewCue::View::MemberViews) {
-                    setView(static_cast<View>(view));
-                }
-            });
 }
 
-void LabPage::onSelectionChanged() {
-    m_nodePanelReplacesLesson = m_model.currentHost() != sim::kNoHost;
-    updateLayout();
+void LabPage::setLessonActive(bool isActive) {
+    if (m_lesson->isHidden() != isActive) {
+        return;
+    }
+    // Hide first, because both together would enlarge the window.
+    (isActive ? m_lab : m_lesson)->hide();
+    (isActive ? m_lesson : m_lab)->show();
+    setView(Map);
+    QWidget* main = isActive ? static_cast<QWidget*>(m_lesson) : &m_map->map();
+    setTraits({.mainView = main, .canReplay = false});
+    main->setFocus();
 }
 
 void LabPage::updateLayout() {
     const bool hasSide = view() != SpaceTime;
     const bool isWide = width() >= scaled(kMinWidthForSide);
-    const bool lessonAtSide =
-        hasSide && m_lesson->hasLesson() && height() < scaled(kMinHeightForLesson);
-    setLessonAtSide(lessonAtSide);
-    m_sideButton->setVisible(hasSide && !isWide && !lessonAtSide);
-    m_side->setVisible(hasSide && (isWide || lessonAtSide || m_sideButton->isChecked()));
-    const bool lesson = lessonAtSide && !m_nodePanelReplacesLesson;
-    m_lessonSide->setVisible(lesson && !m_messageOpen);
-    m_node->setVisible(!lesson && !m_messageOpen);
-}
-
-void LabPage::setLessonAtSide(bool toSide) {
-    if (toSide == (m_lessonSide->widget() != nullptr)) {
-        return;
-    }
-    runPreservingFonts([this, toSide] {
-        m_lesson->setNarrow(toSide);
-        if (toSide) {
-            m_middle->removeWidget(m_lesson);
-            m_lessonSide->setWidget(m_lesson);
-        } else {
-            m_middle->addWidget(m_lessonSide->takeWidget());
-        }
-        m_lesson->setVisible(m_lesson->hasLesson());
-    });
+    m_sideButton->setVisible(hasSide && !isWide);
+    m_side->setVisible(hasSide && (isWide || m_sideButton->isChecked()));
+    m_node->setVisible(!m_messageOpen);
 }
 
 void LabPage::setPresentationMode(bool enabled) {
@@ -197,7 +169,7 @@ LabPage::View LabPage::view() const {
 }
 
 QWidget& LabPage::currentView() {
-    return *m_stack->currentWidget();
+    return m_lesson->isHidden() ? *m_stack->currentWidget() : *m_lesson;
 }
 
 void LabPage::populateViewpoints() {

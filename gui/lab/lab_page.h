@@ -6,19 +6,18 @@
 
 class QComboBox;
 class QLabel;
-class QScrollArea;
 class QStackedWidget;
 class QToolButton;
-class QVBoxLayout;
 
 namespace swimscope::gui {
 
+class ExerciseBar;
 class LabModel;
-class LessonCard;
+class LessonView;
 class MapView;
 class NodePanel;
 
-/// The Lab page. It shows the current lab view, with the lesson card below it, a details panel
+/// The Lab page. It shows the current lab view, or the steps of a lesson, with a details panel
 /// beside it and the playback bar at the bottom. Each child widget reads the model directly.
 class LabPage final : public Page {
     Q_OBJECT
@@ -31,7 +30,7 @@ public:
     View view() const;
     /// Returns the widget of the visible view.
     QWidget& currentView() override;
-    LessonCard& lesson() const { return *m_lesson; }
+    ExerciseBar& exercise() const { return *m_exercise; }
     /// Hides the map's editing tools, for use on a projector.
     void setPresentationMode(bool enabled);
 
@@ -41,12 +40,9 @@ protected:
 private:
     QWidget* makeHeader();
     void makeSidePanel();
-    /// Adapts the layout to the page size. On a narrow page, a button toggles the side panel. On a
-    /// short page, the lesson card moves into the side panel, where it shares its space with the
-    /// details of the selected node.
     void updateLayout();
-    void setLessonAtSide(bool toSide);
-    void onSelectionChanged();
+    /// Shows the steps of a lesson instead of the lab.
+    void setLessonActive(bool isActive);
     void populateViewpoints();
     void chooseViewpoint(int row);
     void onFrame();
@@ -62,12 +58,11 @@ private:
     /// Side panel with details of the selected node or message.
     QWidget* m_side;
     QToolButton* m_sideButton;
-    QVBoxLayout* m_middle;
     MapView* m_map;
     NodePanel* m_node;
-    LessonCard* m_lesson;
-    QScrollArea* m_lessonSide;
-    bool m_nodePanelReplacesLesson = false;
+    QWidget* m_lab;
+    LessonView* m_lesson;
+    ExerciseBar* m_exercise;
     bool m_messageOpen = false;
 };
 

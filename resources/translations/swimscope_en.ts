@@ -219,16 +219,6 @@
         </message>
     </context>
     <context>
-        <name>LessonCard</name>
-        <message numerus="yes">
-            <source>and %n more</source>
-            <translation>
-                <numerusform>and %n more</numerusform>
-                <numerusform>and %n more</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
         <name>MemberViewsText</name>
         <message numerus="yes">
             <source>Live · %n observer(s)</source>

@@ -1217,7 +1217,7 @@
         </message>
         <message>
             <source>Check the node&apos;s load and timing settings. Either its probe interval differs, or a poor health score is slowing its probes.</source>
-            <translation>请检查该节点的负载和时间参数。可能是其探测间隔不同，也可能是健康分较差导致探测变慢。</translation>
+            <translation>请检查该节点的负载和时间参数。可能是其探测间隔不同，也可能是健康扣分较差导致探测变慢。</translation>
         </message>
         <message>
             <source>Plaintext</source>
@@ -1933,7 +1933,7 @@
         </message>
         <message>
             <source>health score {0}</source>
-            <translation>健康分 {0}</translation>
+            <translation>健康扣分 {0}</translation>
         </message>
         <message>
             <source>this command requires a single node as the viewpoint</source>
@@ -2233,11 +2233,11 @@
         </message>
         <message>
             <source>Health score: 0 (healthy)</source>
-            <translation>健康分：0（健康）</translation>
+            <translation>健康扣分：0（健康）</translation>
         </message>
         <message>
             <source>Health score: {0} of {1} (degraded: the local node is missing acks and has increased its timeouts)</source>
-            <translation>健康分：{0}/{1}（降级：本地节点漏收应答，已延长超时时间）</translation>
+            <translation>健康扣分：{0}/{1}（降级：本地节点漏收应答，已延长超时时间）</translation>
         </message>
         <message>
             <source>No keys installed. Traffic is not encrypted.</source>
@@ -2639,7 +2639,7 @@
         </message>
         <message>
             <source>the health score of {0} is {1}</source>
-            <translation>{0} 的健康分是 {1}</translation>
+            <translation>{0} 的健康扣分是 {1}</translation>
         </message>
         <message>
             <source>{0} did not receive &quot;{1}&quot;</source>
@@ -2672,22 +2672,6 @@
         <message>
             <source>expected &quot;at-most&quot; or &quot;at-least&quot; after &quot;false-deaths&quot;</source>
             <translation>“false-deaths”之后应为“at-most”或“at-least”</translation>
-        </message>
-        <message>
-            <source>invalid view: expected map, space-time, compare, dissemination or member-views</source>
-            <translation>视图无效：应为 map、space-time、compare、dissemination 或 member-views</translation>
-        </message>
-        <message>
-            <source>a speed</source>
-            <translation>速度</translation>
-        </message>
-        <message>
-            <source>invalid speed: expected a number from 0.1 to 100</source>
-            <translation>速度无效：应为 0.1 到 100 之间的数字</translation>
-        </message>
-        <message>
-            <source>invalid trigger: expected a node followed by alive, suspect, dead or left</source>
-            <translation>触发条件无效：应为节点名称后跟 alive、suspect、dead 或 left</translation>
         </message>
         <message>
             <source>a name</source>
@@ -2758,40 +2742,12 @@
             <translation>未知关键字“{0}”</translation>
         </message>
         <message>
-            <source>&quot;when&quot; supports only display cues, such as &quot;select&quot; or &quot;pause&quot;; use &quot;at&quot; for actions</source>
-            <translation>“when”仅支持“select”、“pause”等显示指令；操作请使用“at”</translation>
-        </message>
-        <message>
-            <source>expected &quot;caption at TIME TEXT&quot; or &quot;caption when NODE STATE TEXT&quot;</source>
-            <translation>应为“caption at TIME TEXT”或“caption when NODE STATE TEXT”</translation>
-        </message>
-        <message>
             <source>this statement must follow a &quot;task&quot; statement</source>
             <translation>此语句必须位于“task”语句之后</translation>
         </message>
         <message>
             <source>expected &quot;solve at TIME ACTION&quot;, such as &quot;solve at 5s kill n-0003&quot;</source>
             <translation>应为“solve at TIME ACTION”，如“solve at 5s kill n-0003”</translation>
-        </message>
-        <message>
-            <source>expected &quot;question at TIME TEXT&quot;</source>
-            <translation>应为“question at TIME TEXT”</translation>
-        </message>
-        <message>
-            <source>a choice must follow a &quot;question&quot; statement</source>
-            <translation>选项必须位于“question”语句之后</translation>
-        </message>
-        <message>
-            <source>this statement must follow a &quot;choice&quot; or &quot;correct&quot; statement</source>
-            <translation>此语句必须位于“choice”或“correct”语句之后</translation>
-        </message>
-        <message>
-            <source>expected &quot;answer at TIME&quot; after a &quot;question&quot; statement</source>
-            <translation>应在“question”语句之后写“answer at TIME”</translation>
-        </message>
-        <message>
-            <source>the answer time must not be earlier than the question time</source>
-            <translation>答案的时间不能早于问题的时间</translation>
         </message>
         <message>
             <source>an option name</source>
@@ -2876,10 +2832,6 @@
         <message>
             <source>expected &quot;yes&quot; or &quot;no&quot;</source>
             <translation>应为“yes”或“no”</translation>
-        </message>
-        <message>
-            <source>the prediction is true, but its choice is not marked &quot;correct&quot;</source>
-            <translation>预测成立，但该选项未标记为“correct”</translation>
         </message>
         <message>
             <source>option names and values cannot contain whitespace or &quot;#&quot;</source>
@@ -3095,7 +3047,7 @@
         </message>
         <message>
             <source>The health score of {0} changed to {1}. Its probe interval is now {2}.</source>
-            <translation>{0} 的健康分变为 {1}，探测间隔现为 {2}。</translation>
+            <translation>{0} 的健康扣分变为 {1}，探测间隔现为 {2}。</translation>
         </message>
         <message numerus="yes">
             <source>Without a refutation, the suspect will be declared dead in {0}, or in {1} if the suspicion gets {2} confirmations.</source>
@@ -3891,11 +3843,11 @@
         </message>
         <message>
             <source>Local health score is 0 (healthy)</source>
-            <translation>本地健康分为 0（健康）</translation>
+            <translation>本地健康扣分为 0（健康）</translation>
         </message>
         <message>
             <source>Local health score is {0} (degraded); probing is less frequent</source>
-            <translation>本地健康分为 {0}（已降级）；探测已放缓</translation>
+            <translation>本地健康扣分为 {0}（已降级）；探测已放缓</translation>
         </message>
         <message>
             <source>Join push/pull with {0} completed ({1} received)</source>
@@ -7144,6 +7096,26 @@
             <translation>应用状态不一致且持续变化：{0}内没有任何一次轮询发现所有节点一致。如果程序处于空闲状态，说明其合并逻辑不收敛。</translation>
         </message>
         <message>
+            <source>this statement must follow a caption or a question</source>
+            <translation>此语句必须跟在说明文字或问题之后</translation>
+        </message>
+        <message>
+            <source>expected a colon before the text, as in &quot;caption at 5s : TEXT&quot;</source>
+            <translation>文本前应有冒号，例如“caption at 5s : TEXT”</translation>
+        </message>
+        <message>
+            <source>a lesson supports at most {0} nodes, {1} steps and {2} simulation events</source>
+            <translation>一节课最多支持 {0} 个节点、{1} 个步骤和 {2} 个模拟事件</translation>
+        </message>
+        <message>
+            <source>this moment does not occur between the previous step and the end of the run</source>
+            <translation>在上一步与运行结束之间没有出现这一时刻</translation>
+        </message>
+        <message>
+            <source>{0} received no ack from {1} before the probe ended. With this timing, the nacks of the helpers usually arrive too late to count.</source>
+            <translation>{0} 在探测结束前未收到 {1} 的应答。在这组时间参数下，协助节点的否定应答通常到达得太晚，不会被计入。</translation>
+        </message>
+        <message>
             <source>all {0} nodes alive, but their application state may differ</source>
             <translation>全部 {0} 个节点存活，但它们的应用状态可能不一致</translation>
         </message>
@@ -8373,7 +8345,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
         <message>
             <source>Local health degraded (score %1)</source>
-            <translation>本地健康状况下降（健康分 %1）</translation>
+            <translation>本地健康状况下降（健康扣分 %1）</translation>
         </message>
         <message>
             <source>Listed by %1 of %2 nodes</source>
@@ -8385,7 +8357,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
         <message>
             <source>The health score of the local node rises above 0 when its probes are acknowledged late or not at all.</source>
-            <translation>本地节点的探测应答迟到或缺失时，其健康分会升至 0 以上。</translation>
+            <translation>本地节点的探测应答迟到或缺失时，其健康扣分会升至 0 以上。</translation>
         </message>
         <message>
             <source>Number of nodes whose member list is current, and time since the latest poll</source>
@@ -8610,10 +8582,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>%1，%2</translation>
         </message>
         <message>
-            <source>Lessons</source>
-            <translation>课程</translation>
-        </message>
-        <message>
             <source>Lesson %1: %2</source>
             <translation>第 %1 课：%2</translation>
         </message>
@@ -8692,6 +8660,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Open file…</source>
             <translation>打开文件…</translation>
+        </message>
+        <message>
+            <source>Lessons: %1</source>
+            <translation>课程：%1</translation>
         </message>
     </context>
     <context>
@@ -9834,6 +9806,18 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Exporting to %1…</source>
             <translation>正在导出到 %1…</translation>
         </message>
+        <message>
+            <source>Export handout</source>
+            <translation>导出讲义</translation>
+        </message>
+        <message>
+            <source>HTML files (*.html)</source>
+            <translation>HTML 文件 (*.html)</translation>
+        </message>
+        <message>
+            <source>Handout saved to %1</source>
+            <translation>讲义已保存到 %1</translation>
+        </message>
     </context>
     <context>
         <name>FaultMenu</name>
@@ -10545,10 +10529,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>Gossip</translation>
         </message>
         <message>
-            <source>push/pull</source>
-            <translation>推拉同步</translation>
-        </message>
-        <message>
             <source>encrypted</source>
             <translation>加密</translation>
         </message>
@@ -10589,12 +10569,16 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>复合消息</translation>
         </message>
         <message>
-            <source>TCP segment (push/pull)</source>
-            <translation>TCP 报文段（推拉同步）</translation>
-        </message>
-        <message>
             <source>Encrypted or compressed</source>
             <translation>已加密或压缩</translation>
+        </message>
+        <message>
+            <source>TCP</source>
+            <translation>TCP</translation>
+        </message>
+        <message>
+            <source>TCP segment (push/pull or ping)</source>
+            <translation>TCP 报文段（推拉同步或 ping）</translation>
         </message>
     </context>
     <context>
@@ -10821,7 +10805,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
         <message>
             <source>Mean health score (0 is healthy)</source>
-            <translation>平均健康分（0 为健康）</translation>
+            <translation>平均健康扣分（0 为健康）</translation>
         </message>
         <message numerus="yes">
             <source>%n false positive(s) vs. %1 in the other run</source>
@@ -10859,7 +10843,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
         <message>
             <source>Mean health score</source>
-            <translation>平均健康分</translation>
+            <translation>平均健康扣分</translation>
         </message>
     </context>
     <context>
@@ -11107,6 +11091,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Predicted</source>
             <translation>理论值</translation>
         </message>
+        <message>
+            <source>%1 per suspecting node</source>
+            <translation>每个发起怀疑的节点 %1</translation>
+        </message>
     </context>
     <context>
         <name>NewLabDialog</name>
@@ -11341,11 +11329,11 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
         <message>
             <source>%1 is running (health score %2) but is not in the member list of the node chosen in “View from”.</source>
-            <translation>%1 正在运行，健康分为 %2，但不在视角节点的成员表中。</translation>
+            <translation>%1 正在运行，健康扣分为 %2，但不在视角节点的成员表中。</translation>
         </message>
         <message>
             <source>%1 has incarnation %2 and health score %3.</source>
-            <translation>%1 的 incarnation 为 %2，健康分为 %3。</translation>
+            <translation>%1 的 incarnation 为 %2，健康扣分为 %3。</translation>
         </message>
         <message>
             <source> Probe target: %1.</source>
@@ -11456,83 +11444,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
     </context>
     <context>
-        <name>LessonCard</name>
-        <message>
-            <source>Expand lesson</source>
-            <translation>展开课程</translation>
-        </message>
-        <message>
-            <source>Collapse lesson</source>
-            <translation>折叠课程</translation>
-        </message>
-        <message>
-            <source>Lesson complete</source>
-            <translation>本课已完成</translation>
-        </message>
-        <message>
-            <source>Step %1 of %2</source>
-            <translation>第 %1 步，共 %2 步</translation>
-        </message>
-        <message>
-            <source>Run the simulation to start the lesson.</source>
-            <translation>运行模拟以开始本课。</translation>
-        </message>
-        <message numerus="yes">
-            <source>and %n more</source>
-            <translation>
-                <numerusform>以及另外 %n 项</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Lesson transcript</source>
-            <translation>课程文稿</translation>
-        </message>
-        <message>
-            <source>Lesson</source>
-            <translation>课程</translation>
-        </message>
-        <message>
-            <source>Show transcript</source>
-            <translation>显示文稿</translation>
-        </message>
-        <message>
-            <source>Auto-play</source>
-            <translation>自动播放</translation>
-        </message>
-        <message>
-            <source>Play the lesson without pausing at each caption</source>
-            <translation>播放课程时不在每条讲解处暂停</translation>
-        </message>
-        <message>
-            <source>Continue</source>
-            <translation>继续</translation>
-        </message>
-    </context>
-    <context>
         <name>LessonText</name>
         <message>
-            <source>When %1 becomes %2</source>
-            <translation>当 %1 变为“%2”时</translation>
-        </message>
-        <message>
-            <source>%1  %2</source>
-            <translation>%1  %2</translation>
-        </message>
-        <message>
-            <source>%1  Question: %2</source>
-            <translation>%1  问题：%2</translation>
-        </message>
-        <message>
-            <source>    - %1</source>
-            <translation>    - %1</translation>
-        </message>
-        <message>
-            <source>      %1</source>
-            <translation>      %1</translation>
-        </message>
-        <message>
-            <source>Exercise: %1</source>
-            <translation>练习：%1</translation>
+            <source>%1 (%2 min)</source>
+            <translation>%1（%2 分钟）</translation>
         </message>
     </context>
     <context>
@@ -12692,45 +12607,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Click a step to jump to it</source>
             <translation>点击步骤即可跳转</translation>
-        </message>
-    </context>
-    <context>
-        <name>PredictionPanel</name>
-        <message>
-            <source>Exercise: %1</source>
-            <translation>练习：%1</translation>
-        </message>
-        <message>
-            <source>Exercise complete.</source>
-            <translation>练习已完成。</translation>
-        </message>
-        <message>
-            <source>Follow the exercise instructions, then resume the simulation.</source>
-            <translation>请按练习要求操作，然后继续运行模拟。</translation>
-        </message>
-        <message>
-            <source>Answer: %1</source>
-            <translation>答案：%1</translation>
-        </message>
-        <message>
-            <source>Correct.</source>
-            <translation>回答正确。</translation>
-        </message>
-        <message>
-            <source>Incorrect. Answer: %1</source>
-            <translation>回答错误。答案：%1</translation>
-        </message>
-        <message>
-            <source>The answer will be revealed when the simulation reaches %1.</source>
-            <translation>模拟运行到 %1 时将揭晓答案。</translation>
-        </message>
-        <message>
-            <source>Continue</source>
-            <translation>继续</translation>
-        </message>
-        <message>
-            <source>Next lesson</source>
-            <translation>下一课</translation>
         </message>
     </context>
     <context>
@@ -15009,6 +14885,14 @@ Samples: %4 (latest %5 ago)</source>
             <source>Run si&amp;mulation</source>
             <translation>运行模拟(&amp;M)</translation>
         </message>
+        <message>
+            <source>Export &amp;handout…</source>
+            <translation>导出讲义(&amp;H)…</translation>
+        </message>
+        <message>
+            <source>Custom</source>
+            <translation>自定义</translation>
+        </message>
     </context>
     <context>
         <name>NodeActions</name>
@@ -15589,6 +15473,218 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Compare with…</source>
             <translation>比较对象…</translation>
+        </message>
+    </context>
+    <context>
+        <name>ExerciseBar</name>
+        <message>
+            <source>Solved</source>
+            <translation>已完成</translation>
+        </message>
+        <message>
+            <source>Show hint</source>
+            <translation>显示提示</translation>
+        </message>
+        <message>
+            <source>Play solution</source>
+            <translation>播放解答</translation>
+        </message>
+        <message>
+            <source>Next lesson</source>
+            <translation>下一课</translation>
+        </message>
+        <message>
+            <source>The lesson is complete. You can experiment with its cluster here.</source>
+            <translation>本课已结束。你可以在这里用它的集群做实验。</translation>
+        </message>
+        <message>
+            <source>Exercise: %1</source>
+            <translation>练习：%1</translation>
+        </message>
+        <message>
+            <source>Hint: %1</source>
+            <translation>提示：%1</translation>
+        </message>
+        <message>
+            <source>Back</source>
+            <translation>上一步</translation>
+        </message>
+    </context>
+    <context>
+        <name>LessonHandout</name>
+        <message>
+            <source>Show answer</source>
+            <translation>显示答案</translation>
+        </message>
+    </context>
+    <context>
+        <name>LessonLabels</name>
+        <message>
+            <source>%1: %2</source>
+            <translation>%1：%2</translation>
+        </message>
+        <message>
+            <source>incarnation %1</source>
+            <translation>incarnation %1</translation>
+        </message>
+        <message>
+            <source>timer: %1 s</source>
+            <translation>计时器：%1 秒</translation>
+        </message>
+        <message>
+            <source>%1: not listed</source>
+            <translation>%1：未列出</translation>
+        </message>
+        <message>
+            <source>health score %1</source>
+            <translation>健康扣分 %1</translation>
+        </message>
+        <message>
+            <source>key %1 (primary)</source>
+            <translation>密钥 %1（主密钥）</translation>
+        </message>
+        <message>
+            <source>key %1</source>
+            <translation>密钥 %1</translation>
+        </message>
+        <message>
+            <source>transmissions left: %1</source>
+            <translation>剩余发送次数：%1</translation>
+        </message>
+        <message>
+            <source>queue empty</source>
+            <translation>队列已空</translation>
+        </message>
+        <message>
+            <source>no data</source>
+            <translation>无数据</translation>
+        </message>
+        <message>
+            <source>ping</source>
+            <translation>ping</translation>
+        </message>
+        <message>
+            <source>ping-req for %1</source>
+            <translation>ping-req（目标 %1）</translation>
+        </message>
+        <message>
+            <source>ack</source>
+            <translation>应答 ack</translation>
+        </message>
+        <message>
+            <source>nack</source>
+            <translation>否定应答 nack</translation>
+        </message>
+        <message>
+            <source>gossip</source>
+            <translation>gossip</translation>
+        </message>
+        <message>
+            <source>message</source>
+            <translation>消息</translation>
+        </message>
+        <message>
+            <source>message (UDP)</source>
+            <translation>消息（UDP）</translation>
+        </message>
+        <message>
+            <source>push/pull</source>
+            <translation>推拉同步</translation>
+        </message>
+        <message>
+            <source>%1 (TCP)</source>
+            <translation>%1（TCP）</translation>
+        </message>
+        <message>
+            <source>%1 (lost)</source>
+            <translation>%1（丢失）</translation>
+        </message>
+        <message>
+            <source>member list</source>
+            <translation>成员表</translation>
+        </message>
+        <message>
+            <source>crashed</source>
+            <translation>已崩溃</translation>
+        </message>
+        <message>
+            <source>stopped</source>
+            <translation>已停止</translation>
+        </message>
+        <message>
+            <source>suspended</source>
+            <translation>已挂起</translation>
+        </message>
+        <message>
+            <source>slow</source>
+            <translation>缓慢</translation>
+        </message>
+        <message>
+            <source>named %1</source>
+            <translation>名称为 %1</translation>
+        </message>
+        <message>
+            <source>Time: %1 s</source>
+            <translation>时间：%1 秒</translation>
+        </message>
+        <message>
+            <source>%1 of %2 nodes list %3</source>
+            <translation>%2 个节点中 %1 个列出 %3</translation>
+        </message>
+        <message>
+            <source>Heartbeats per second: %1</source>
+            <translation>每秒心跳数：%1</translation>
+        </message>
+        <message>
+            <source>Probes per second: %1</source>
+            <translation>每秒探测数：%1</translation>
+        </message>
+        <message>
+            <source>Arrows: failed probes</source>
+            <translation>箭头：失败的探测</translation>
+        </message>
+        <message>
+            <source>Packet loss: %1%</source>
+            <translation>丢包率：%1%</translation>
+        </message>
+        <message>
+            <source>From %1 to %2</source>
+            <translation>从 %1 到 %2</translation>
+        </message>
+        <message>
+            <source>unknown to %1</source>
+            <translation>%1 没有此密钥</translation>
+        </message>
+    </context>
+    <context>
+        <name>LessonView</name>
+        <message>
+            <source>Lesson</source>
+            <translation>课程</translation>
+        </message>
+        <message>
+            <source>Back</source>
+            <translation>上一步</translation>
+        </message>
+        <message>
+            <source>Continue</source>
+            <translation>继续</translation>
+        </message>
+        <message>
+            <source>Step %1 of %2</source>
+            <translation>第 %1 步，共 %2 步</translation>
+        </message>
+        <message>
+            <source>Answer: %1</source>
+            <translation>答案：%1</translation>
+        </message>
+        <message>
+            <source>Correct: %1</source>
+            <translation>回答正确：%1</translation>
+        </message>
+        <message>
+            <source>Incorrect. Answer: %1</source>
+            <translation>回答错误。答案：%1</translation>
         </message>
     </context>
 </TS>

@@ -8,9 +8,9 @@ from source_tree import Violation
 GLOSSARY = "resources/translations/README.md"
 CHINESE = "resources/translations/swimscope_zh_CN.ts"
 ROW = re.compile(r"^\| ([^|]+) \| ([^|]+) \|$", re.MULTILINE)
-# "caption at 5s TEXT", and its translation "caption[zh_CN] at 5s TEXT" below it.
+# "caption at 5s : TEXT", and its translation "caption[zh_CN] TEXT" below it.
 LESSON_LINE = re.compile(
-    r"^(caption|question|choice|correct|explanation|task|title)(\[zh_CN\])? (.*)$")
+    r"^(caption|question|choice|correct|explanation|task|hint|title)(\[zh_CN\])? (?:.*? : )?(.*)$")
 
 
 def chinese_terms(tree):

@@ -11,6 +11,7 @@
 #include "engine/command_line/shared_options.h"
 #include "engine/platform/resource_usage.h"
 #include "engine/session/limits.h"
+#include "engine/sim/lesson/lesson_stage.h"
 #include "engine/sim/limits.h"
 #include "engine/sim/script/script.h"
 #include "engine/sim/script/script_player.h"
@@ -102,6 +103,9 @@ int runScript(const SimulateOptions& options, int output, int errors) {
     result.cpuSeconds = platform::cpuSeconds() - cpuBefore;
     result.peakBytes = platform::peakMemoryBytes();
     result.problems = base::english(player.failures());
+    if (const auto staged = sim::stageLesson(*script); !staged && result.problems.empty()) {
+        result.problems.push_back(staged.error().phrase().english());
+    }
     return exitCodeAfterWrite(
         writeText(output, options.json ? resultJson(result) : resultText(result)), errors,
         result.problems.empty() ? 0 : 1);

@@ -99,10 +99,6 @@ std::string studyText(const sim::StudyResult& result) {
     for (const sim::StudyTable& table : result.tables) {
         text += "\n" + alignedTable(table);
     }
-    text += "\n";
-    for (const auto& [name, value] : result.metrics) {
-        text += name + ": " + formatCompactNumber(value) + "\n";
-    }
     return text;
 }
 

@@ -4,6 +4,7 @@
 #include "engine/session/lab/lab_config.h"
 #include "engine/session/limits.h"
 #include "engine/session/settings.h"
+#include "engine/sim/lesson/lesson_stage.h"
 #include "engine/sim/script/fault_text.h"
 
 namespace swimscope::session {
@@ -77,7 +78,7 @@ base::Status validateLiveLabSettings(const LabSettings& settings) {
 }
 
 base::Status validateLiveLabSettings(const sim::Script& script) {
-    if (!script.entries.empty() || !script.finalAssertions.empty()) {
+    if (!script.entries.empty() || !script.steps.empty() || !script.finalAssertions.empty()) {
         return base::Error{
             base::phrase("a live lab script can contain only setup statements; timed statements "
                          "and assertions require a simulation")};
@@ -133,6 +134,16 @@ base::Result<LabConfig> parseLabConfig(LabSettings settings) {
         auto real = std::make_shared<sim::Script>(**script);
         removeDefaultLatency(*real);
         script = std::shared_ptr<const sim::Script>(std::move(real));
+    } else if (!(*script)->steps.empty()) {
+        auto lesson = std::make_shared<sim::Script>(**script);
+        // A saved run opens in the lab, because the user's actions are not part of the lesson.
+        if (!settings.savedRun.empty()) {
+            lesson->steps.clear();
+        }
+        if (auto status = sim::stageLesson(*lesson); !status) {
+            return base::Error{status.error()};
+        }
+        script = std::shared_ptr<const sim::Script>(std::move(lesson));
     }
     checked.script = *std::move(script);
     checked.settings = std::move(settings);

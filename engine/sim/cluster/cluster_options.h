@@ -38,7 +38,14 @@ struct ClusterOptions {
     bool simulateSerf = false;
     /// Returns the initial metadata of each host. If unset, hosts have no metadata.
     std::function<base::Bytes(HostId)> meta;
+    /// If true, the nodes run a KeyValueStore, and a broadcast writes to it.
+    bool hasKeyValueStore = false;
+    /// If true, the hosts are named "n1" instead of "n-0001".
+    bool hasShortNames = false;
 
+    std::string hostName(HostId id) const {
+        return hasShortNames ? "n" + std::to_string(id) : defaultHostName(id);
+    }
     const swim::Options& optionsFor(HostId host) const {
         const auto special = nodeOverrides.find(host);
         return special == nodeOverrides.end() ? node : special->second;

@@ -390,6 +390,9 @@ base::Status FaultApplier::operator()(const BroadcastText& fault) {
     if (auto status = requireUnpausedHost(fault.host); !status) {
         return status;
     }
+    if (m_hosts.writeToStore(fault)) {
+        return {};
+    }
     auto broadcast = m_hosts.encodeBroadcast(fault);
     if (!broadcast) {
         return base::Error{broadcast.error()};

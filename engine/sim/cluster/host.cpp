@@ -102,6 +102,34 @@ wire::Security SecurityConfig::toWireSecurity() const {
     return security;
 }
 
+void SimulatedApplication::broadcasts(std::size_t overhead, std::size_t limit,
+                                      std::vector<base::Bytes>& out) {
+    if (store) {
+        store->takeBroadcasts(overhead, limit, out);
+    }
+}
+
+base::Bytes SimulatedApplication::localState(bool) {
+    if (store) {
+        return store->encodeState();
+    }
+    return agent ? agent->encode() : base::Bytes();
+}
+
+void SimulatedApplication::mergeRemoteState(base::BytesView state, bool) {
+    if (store) {
+        store->mergeState(base::asText(state));
+    }
+}
+
+std::optional<base::Bytes> SimulatedApplication::ackPayload() {
+    if (!store) {
+        return std::nullopt;
+    }
+    const std::string text = "entries=" + std::to_string(store->listPairs().size());
+    return base::Bytes(text.begin(), text.end());
+}
+
 Host::Host(HostId id, HostConfig config, base::Endpoint address)
     : m_id(id), m_config(std::move(config)), m_address(address) {
     m_application->meta = m_config.meta;
@@ -109,6 +137,7 @@ Host::Host(HostId id, HostConfig config, base::Endpoint address)
 
 void Host::boot(std::uint64_t seed, std::shared_ptr<swim::SharedPools> pools) {
     ++m_generation;
+    m_application->store = m_config.store;
     m_application->agent.reset();
     if (m_config.agent) {
         m_application->agent.emplace();

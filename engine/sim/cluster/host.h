@@ -12,6 +12,7 @@
 #include "engine/base/random.h"
 #include "engine/sim/cluster/agent_state.h"
 #include "engine/sim/cluster/fault.h"
+#include "engine/sim/cluster/key_value_store.h"
 #include "engine/sim/cluster/scheduler.h"
 #include "engine/sim/ids.h"
 #include "engine/sim/network/latency.h"
@@ -20,19 +21,21 @@
 
 namespace swimscope::sim {
 
-/// Delegate of a simulated application. Provides the metadata and, for a Serf agent, the push/pull
-/// state.
+/// Delegate of a simulated application. Provides the metadata and the data of a Serf agent or a
+/// key-value store.
 class SimulatedApplication : public swim::Delegate {
 public:
     base::Bytes meta;
     std::optional<AgentState> agent;
+    std::optional<KeyValueStore> store;
 
     base::Bytes nodeMeta(std::size_t) override { return meta; }
-    void broadcasts(std::size_t, std::size_t, std::vector<base::Bytes>&) override {}
-    bool hasBroadcasts() const override { return false; }
-    base::Bytes localState(bool) override { return agent ? agent->encode() : base::Bytes(); }
-    void mergeRemoteState(base::BytesView, bool) override {}
-    std::optional<base::Bytes> ackPayload() override { return std::nullopt; }
+    void broadcasts(std::size_t overhead, std::size_t limit,
+                    std::vector<base::Bytes>& out) override;
+    bool hasBroadcasts() const override { return store && store->hasBroadcasts(); }
+    base::Bytes localState(bool) override;
+    void mergeRemoteState(base::BytesView state, bool) override;
+    std::optional<base::Bytes> ackPayload() override;
     std::optional<std::string> vetoMerge(std::span<const swim::PeerInfo>) override {
         return std::nullopt;
     }
@@ -102,6 +105,8 @@ struct HostConfig {
     bool agent = false;
     /// Address to advertise instead of the host's real address.
     std::optional<base::Endpoint> advertised = std::nullopt;
+    /// The store with which each process starts, if the application is a key-value store.
+    std::optional<KeyValueStore> store = std::nullopt;
 };
 
 /// A simulated host that runs one real node. It also stores the host's fault state: paused, slow to

@@ -55,6 +55,8 @@ public:
     /// receiving application would discard or misinterpret the payload.
     virtual base::Result<base::Bytes> encodeMessage(const SendText& send) { return send.bytes; }
     virtual base::Result<swim::Broadcast> encodeBroadcast(const BroadcastText& broadcast) = 0;
+    /// Returns true if the host runs a KeyValueStore, which has queued the broadcast itself.
+    virtual bool writeToStore(const BroadcastText&) { return false; }
 
     /// Drops or delays a packet in flight.
     virtual base::Status dropMessage(std::uint64_t serial) = 0;

@@ -99,11 +99,14 @@ base::Result<HostId> HostManager::addHost(const std::string& name, const std::st
     }
     const auto id = static_cast<HostId>(m_hosts.size() + 1);
     HostConfig plan;
-    plan.name = name.empty() ? defaultHostName(id) : name;
+    plan.name = name.empty() ? m_options.hostName(id) : name;
     plan.nodeName = nodeName;
     plan.options = m_options.optionsFor(id);
     plan.security = m_options.security;
     plan.agent = m_options.simulateSerf;
+    if (m_options.hasKeyValueStore) {
+        plan.store.emplace(swim::retransmitLimit(plan.options.retransmitMult, m_options.nodes));
+    }
     if (m_options.meta) {
         plan.meta = m_options.meta(id);
     }
@@ -228,6 +231,18 @@ base::Status HostManager::setMeta(HostId id, const base::Bytes& meta) {
     return {};
 }
 
+bool HostManager::writeToStore(const BroadcastText& broadcast) {
+    Host& host = at(broadcast.host);
+    auto& store = host.application().store;
+    if (store) {
+        // An idle node skips its gossip ticks, and would otherwise send at once for a past tick.
+        m_runner.runExpiredTimers(host);
+        store->write(base::asText(broadcast.bytes));
+        m_runner.drainOutput(host);
+    }
+    return store.has_value();
+}
+
 base::Result<swim::Broadcast> HostManager::encodeBroadcast(const BroadcastText& broadcast) {
     m_broadcastRelays[broadcast.bytes] = {broadcast.host};
     return swim::Broadcast{broadcast.bytes};
@@ -268,7 +283,9 @@ void HostManager::onNodeEvent(Host& host, swim::Event& event) {
     }
     m_monitor.recordEvent(m_clock.now(), host.id(), event);
     if (const auto* message = std::get_if<swim::MessageReceived>(&event);
-        message != nullptr && !m_broadcastRelays.empty()) {
+        message != nullptr && host.application().store) {
+        host.application().store->handleMessage(base::asText(message->bytes));
+    } else if (message != nullptr && !m_broadcastRelays.empty()) {
         relayBroadcast(host.id(), *message);
     }
     if (const auto* result = std::get_if<swim::CommandResult>(&event);

@@ -9,8 +9,8 @@ namespace swimscope::sim {
 
 namespace {
 
-/// A host is isolated if it has two-way connectivity with fewer than half of its peers. In a large
-/// cluster, only a sample of the peers is checked.
+/// A host is isolated if it and the peers that it can exchange packets with are a minority. In a
+/// large cluster, only a sample of the peers is checked.
 bool isIsolated(const LabWorld& world, HostId host) {
     constexpr std::size_t kMaxSamples = 128;
     const Network& network = world.network();
@@ -29,7 +29,7 @@ bool isIsolated(const LabWorld& world, HostId host) {
         ++sampled;
         reachable += network.canReach(host, other) && network.canReach(other, host) ? 1 : 0;
     }
-    return 2 * reachable < sampled;
+    return 2 * (reachable + 1) < sampled + 1 || (reachable == 0 && sampled > 0);
 }
 
 }  // namespace

@@ -4,9 +4,9 @@
 #include <functional>
 #include <utility>
 
+#include "engine/sim/lesson/lesson_reader.h"
 #include "engine/sim/limits.h"
 #include "engine/sim/script/assertion_text.h"
-#include "engine/sim/script/cue_text.h"
 #include "engine/sim/script/fault_text.h"
 #include "engine/sim/script/script_line.h"
 #include "engine/sim/script/script_options.h"
@@ -55,6 +55,9 @@ public:
         m_script.cluster.nodes = m_overrides.nodes.value_or(m_script.cluster.nodes);
         m_script.cluster.seed = m_overrides.seed.value_or(m_script.cluster.seed);
         m_names = HostNames(m_script.cluster.nodes);
+        for (HostId id = 1; m_script.cluster.hasShortNames && id <= m_names.count(); ++id) {
+            m_names.add(m_script.cluster.hostName(id), id);
+        }
         if (!runPass(&ScriptParser::readAddedHosts)) {
             return base::Error{m_error};
         }
@@ -133,6 +136,10 @@ private:
             if (!m_script.cluster.converged && !reader.tryConsume("cold")) {
                 reader.fail(base::phrase("expected \"cold\" or \"converged\" after \"start\""));
             }
+        } else if (first.word == "short-names") {
+            m_script.cluster.hasShortNames = true;
+        } else if (first.word == "key-value-store") {
+            m_script.cluster.hasKeyValueStore = true;
         } else if (first.word == "run") {
             m_script.duration = reader.readDuration();
         } else {
@@ -173,21 +180,25 @@ private:
         auto id = static_cast<HostId>(m_script.cluster.nodes);
         for (const auto& [at, name] : m_addedHosts) {
             ++id;
-            m_names.add(name.empty() ? defaultHostName(id) : name, id);
+            m_names.add(name.empty() ? m_script.cluster.hostName(id) : name, id);
         }
     }
 
     void readBody(const SourceLine& line, TokenReader& reader) {
         const TaggedKeyword first = splitLanguageTag(reader.readToken(base::phrase("a keyword")));
-        static constexpr std::string_view kHeaderKeywords[] = {"nodes", "seed",  "timing",
-                                                               "title", "start", "run"};
+        static constexpr std::string_view kHeaderKeywords[] = {
+            "nodes", "seed", "timing", "title", "start", "run", "short-names", "key-value-store"};
         if (std::ranges::count(kHeaderKeywords, first.word) > 0) {
             return;
         }
         if (first.word == "at") {
             readTimedEntry(line, reader);
-        } else if (first.word == "when") {
-            readTriggeredEntry(line, reader);
+        } else if (first.word == "part") {
+            m_script.part[first.language] = reader.readRest();
+        } else if (first.word == "hint") {
+            if (Task* task = currentTask(reader)) {
+                task->hint[first.language] = reader.readRest();
+            }
         } else if (first.word == "task") {
             readTask(reader, first.language);
         } else if (first.word == "done") {
@@ -196,18 +207,6 @@ private:
             readSolution(line, reader);
         } else if (first.word == "expect") {
             readExpect(line, reader);
-        } else if (first.word == "caption") {
-            readCaption(line, reader, first.language);
-        } else if (first.word == "question") {
-            readQuestion(line, reader, first.language);
-        } else if (first.word == "choice" || first.word == "correct") {
-            readChoice(reader, first.word == "correct", first.language);
-        } else if (first.word == "explanation") {
-            readExplanation(reader, first.language);
-        } else if (first.word == "predicts") {
-            readChoiceAssertion(line, reader);
-        } else if (first.word == "answer") {
-            readAnswer(reader);
         } else if (first.word == "option") {
             readOption(line, reader);
         } else if (first.word == "link") {
@@ -217,61 +216,16 @@ private:
             reader.expectEnd();
         } else if (first.word == "label") {
             m_script.cluster.security.label = reader.readRest();
-        } else {
+        } else if (!m_lesson.read(first.word, first.language, line.number, reader)) {
             reader.fail(base::phrase("unknown keyword \"{0}\"", first.word));
         }
     }
 
     void readTimedEntry(const SourceLine& line, TokenReader& reader) {
-        m_lastTime = base::Instant{reader.readDuration()};
-        if (auto cue = readCue(reader)) {
-            reader.expectEnd();
-            m_script.entries.push_back({m_lastTime, line.number, *cue});
-            return;
-        }
+        const base::Instant at{reader.readDuration()};
         for (Fault& fault : readFaults(reader)) {
-            m_script.entries.push_back({m_lastTime, line.number, std::move(fault)});
+            m_script.entries.push_back({at, line.number, std::move(fault)});
         }
-    }
-
-    /// Parses a "when" line, which runs a GUI command once a node is reported in a given state. The
-    /// line has no time of its own, so the wait starts at the time of the last preceding line that
-    /// specifies one.
-    void readTriggeredEntry(const SourceLine& line, TokenReader& reader) {
-        const CueTrigger trigger = readTrigger(reader);
-        const auto cue = readCue(reader);
-        if (!cue) {
-            return reader.fail(
-                base::phrase("\"when\" supports only display cues, such as \"select\" or "
-                             "\"pause\"; use \"at\" for actions"));
-        }
-        reader.expectEnd();
-        m_script.entries.push_back({m_lastTime, line.number, *cue, trigger});
-    }
-
-    void readCaption(const SourceLine& line, TokenReader& reader, const std::string& language) {
-        std::optional<CueTrigger> trigger;
-        if (reader.tryConsume("when")) {
-            trigger = readTrigger(reader);
-        } else if (reader.tryConsume("at")) {
-            m_lastTime = base::Instant{reader.readDuration()};
-        } else {
-            reader.fail(base::phrase(
-                "expected \"caption at TIME TEXT\" or \"caption when NODE STATE TEXT\""));
-        }
-        const std::string text = reader.readRest();
-        // A line with a language tag is a translation. Attach it to the preceding caption if both
-        // have the same time.
-        if (!language.empty() && !m_script.entries.empty()) {
-            ScriptEntry& last = m_script.entries.back();
-            if (auto* caption = std::get_if<Caption>(&last.content);
-                caption != nullptr && last.at == m_lastTime && last.trigger == trigger &&
-                !caption->text.contains(language)) {
-                caption->text[language] = text;
-                return;
-            }
-        }
-        m_script.entries.push_back({m_lastTime, line.number, Caption{{{language, text}}}, trigger});
     }
 
     Task* currentTask(TokenReader& reader) {
@@ -306,80 +260,6 @@ private:
         for (Fault& fault : readFaults(reader)) {
             task->solution.push_back({at, line.number, std::move(fault)});
         }
-    }
-
-    void readQuestion(const SourceLine& line, TokenReader& reader, const std::string& language) {
-        if (!reader.tryConsume("at")) {
-            reader.fail(base::phrase("expected \"question at TIME TEXT\""));
-        }
-        const base::Instant at{reader.readDuration()};
-        m_lastTime = at;
-        const std::string text = reader.readRest();
-        if (Prediction* question = lastQuestion(); question != nullptr && !language.empty() &&
-                                                   m_script.entries.back().at == at &&
-                                                   !question->text.contains(language)) {
-            question->text[language] = text;
-            return;
-        }
-        m_script.entries.push_back({at, line.number, Prediction{{{language, text}}, {}, at}});
-    }
-
-    void readChoice(TokenReader& reader, bool correct, const std::string& language) {
-        Prediction* question = lastQuestion();
-        if (question == nullptr) {
-            return reader.fail(base::phrase("a choice must follow a \"question\" statement"));
-        }
-        const std::string text = reader.readRest();
-        if (!language.empty() && !question->choices.empty() &&
-            !question->choices.back().text.contains(language)) {
-            question->choices.back().text[language] = text;
-            return;
-        }
-        question->choices.push_back({{{language, text}}, correct});
-    }
-
-    Prediction::Choice* lastChoice(TokenReader& reader) {
-        Prediction* question = lastQuestion();
-        if (question == nullptr || question->choices.empty()) {
-            reader.fail(
-                base::phrase("this statement must follow a \"choice\" or \"correct\" statement"));
-            return nullptr;
-        }
-        return &question->choices.back();
-    }
-
-    void readExplanation(TokenReader& reader, const std::string& language) {
-        if (Prediction::Choice* choice = lastChoice(reader)) {
-            choice->explanation[language] = reader.readRest();
-        }
-    }
-
-    void readChoiceAssertion(const SourceLine& line, TokenReader& reader) {
-        if (Prediction::Choice* choice = lastChoice(reader)) {
-            choice->assertion = readAssertion(reader);
-            choice->line = line.number;
-            reader.expectEnd();
-        }
-    }
-
-    void readAnswer(TokenReader& reader) {
-        Prediction* question = lastQuestion();
-        if (question == nullptr || !reader.tryConsume("at")) {
-            return reader.fail(
-                base::phrase("expected \"answer at TIME\" after a \"question\" statement"));
-        }
-        const base::Instant at{reader.readDuration()};
-        if (at < m_script.entries.back().at) {
-            return reader.fail(
-                base::phrase("the answer time must not be earlier than the question time"));
-        }
-        question->answeredAt = at;
-        reader.expectEnd();
-    }
-
-    Prediction* lastQuestion() {
-        return m_script.entries.empty() ? nullptr
-                                        : std::get_if<Prediction>(&m_script.entries.back().content);
     }
 
     void readOption(const SourceLine& line, TokenReader& reader) {
@@ -429,7 +309,6 @@ private:
     void readExpect(const SourceLine& line, TokenReader& reader) {
         const bool timed = reader.tryConsume("at");
         const base::Instant at{timed ? reader.readDuration() : base::Duration{}};
-        m_lastTime = timed ? at : m_lastTime;
         ScriptEntry entry{at, line.number, readAssertion(reader)};
         reader.expectEnd();
         (timed ? m_script.entries : m_script.finalAssertions).push_back(std::move(entry));
@@ -441,8 +320,7 @@ private:
     std::vector<SourceLine> m_lines;
     std::vector<std::pair<base::Duration, std::string>> m_addedHosts;
     std::size_t m_optionLine = 0;
-    /// Time of the most recently parsed line that specifies a time.
-    base::Instant m_lastTime{};
+    LessonReader m_lesson{m_script.steps};
     base::Phrase m_error;
 };
 

@@ -17,13 +17,7 @@ ScriptPlayer::ScriptPlayer(Cluster& cluster, const Script& script)
         m_cluster.scheduleAt(base::Instant(m_script.duration), [this] { m_taskHistory.clear(); });
     }
     for (const ScriptEntry& entry : m_script.entries) {
-        const auto* question = std::get_if<Prediction>(&entry.content);
-        if (question == nullptr) {
-            m_cluster.scheduleAt(entry.at, [this, &entry] { execute(entry); });
-        } else {
-            m_cluster.scheduleAt(question->answeredAt,
-                                 [this, question] { checkPrediction(*question); });
-        }
+        m_cluster.scheduleAt(entry.at, [this, &entry] { execute(entry); });
     }
 }
 
@@ -42,11 +36,6 @@ bool ScriptPlayer::isTaskDone() const {
 
 bool ScriptPlayer::usesHistory() const {
     const auto entryNeedsHistory = [](const ScriptEntry& entry) {
-        if (const auto* question = std::get_if<Prediction>(&entry.content)) {
-            return std::any_of(
-                question->choices.begin(), question->choices.end(),
-                [](const auto& item) { return item.assertion && needsHistory(*item.assertion); });
-        }
         const auto* assertion = std::get_if<ScriptAssertion>(&entry.content);
         return assertion != nullptr && needsHistory(*assertion);
     };
@@ -67,18 +56,6 @@ void ScriptPlayer::execute(const ScriptEntry& entry) {
 void ScriptPlayer::check(std::size_t line, const ScriptAssertion& assertion) {
     if (const auto message = checkAssertion(m_cluster, m_history, assertion)) {
         m_failures.push_back(addLinePrefix(line, *message));
-    }
-}
-
-void ScriptPlayer::checkPrediction(const Prediction& question) {
-    for (const Prediction::Choice& choice : question.choices) {
-        if (choice.assertion && choice.correct) {
-            check(choice.line, *choice.assertion);
-        } else if (choice.assertion && !checkAssertion(m_cluster, m_history, *choice.assertion)) {
-            m_failures.push_back(addLinePrefix(
-                choice.line,
-                base::phrase("the prediction is true, but its choice is not marked \"correct\"")));
-        }
     }
 }
 

@@ -34,9 +34,6 @@ private:
     bool usesHistory() const;
     void execute(const ScriptEntry& entry);
     void check(std::size_t line, const ScriptAssertion& assertion);
-    /// Checks that the assertion of the correct choice holds and that the assertions of all other
-    /// choices fail.
-    void checkPrediction(const Prediction& question);
 
     Cluster& m_cluster;
     const Script& m_script;

@@ -220,6 +220,15 @@ struct Explainer {
                                           "probe ended. No helpers were available.",
                                           context.name, event.node));
         }
+        // The prober and then the helper each wait for the timeout (state.go, probeNode).
+        if (event.nacksReceived == 0 &&
+            2 * context.options.probeTimeout >= context.options.probeInterval) {
+            return makeExplanation(
+                ProtocolRule::Probe,
+                phrase("{0} received no ack from {1} before the probe ended. With this timing, the "
+                       "nacks of the helpers usually arrive too late to count.",
+                       context.name, event.node));
+        }
         return makeExplanation(
             ProtocolRule::Probe,
             base::plural(event.nacksExpected,

@@ -13,9 +13,8 @@
 #include "gui/bridge/lesson_library.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/lab/lab_page.h"
-#include "gui/lab/lessons/lesson_card.h"
+#include "gui/lab/lessons/exercise_bar.h"
 #include "gui/lab/lessons/lesson_text.h"
-#include "gui/lab/lessons/prediction_panel.h"
 #include "gui/lab/panels/fault_menu.h"
 #include "gui/lab/timeline/time_requests.h"
 #include "gui/pages/connect/welcome_page.h"
@@ -87,6 +86,14 @@ void LabActions::addFileActions(WindowMenus& menus, const WindowLayout& layout) 
                                 m_bridge.lab().hasNodes() && !m_labs.request().script.isEmpty();
             return reasonIf(!isOpen, tr("No lesson is open"));
         });
+    menus.add(
+        *m_lessonsMenu, {"actionExportHandout", tr("Export &handout…")},
+        [this] { m_labs.exportHandout(); },
+        [this, &layout] {
+            const auto& script = m_bridge.lab().frame().script;
+            return reasonIf(!layout.isSessionVisible() || !script || script->steps.empty(),
+                            tr("No lesson is open"));
+        });
     menus.add(*m_lessonsMenu, {"actionCustomLessons", tr("Open custom lessons &folder")},
               [this] { m_labs.openUserLessonsFolder(); });
     menus.add(
@@ -156,11 +163,11 @@ void LabActions::addControlActions(WindowMenus& menus) {
 }
 
 void LabActions::connectLessons() {
-    PredictionPanel& panel = m_widgets.lab->lesson().prediction();
-    connect(&panel, &PredictionPanel::nextLessonRequested, &m_labs,
+    ExerciseBar& panel = m_widgets.lab->exercise();
+    connect(&panel, &ExerciseBar::nextLessonRequested, &m_labs,
             [this] { m_labs.startLesson(m_labs.nextLesson().value_or(-1)); });
     const auto updateHasNext = [this, &panel] {
-        panel.setHasNext(m_labs.nextLesson().has_value());
+        panel.setHasNextLesson(m_labs.nextLesson().has_value());
     };
     connect(&m_labs, &LabController::started, &panel, updateHasNext);
     updateHasNext();
@@ -170,9 +177,15 @@ void LabActions::rebuildLessonActions() {
     qDeleteAll(m_lessonActions);
     m_lessonActions.clear();
     QStringList titles;
+    QStringList parts;
     for (const Lesson& lesson : m_lessons.lessons()) {
         const int number = static_cast<int>(titles.size());
-        titles << LessonText::localize(lesson.title);
+        titles << LessonText::formatTitle(lesson.parsed);
+        parts << (lesson.isUserLesson ? tr("Custom") : LessonText::localize(lesson.parsed.part));
+        if (number > 0 && parts[number] != parts[number - 1]) {
+            m_lessonActions << new QAction(this);
+            m_lessonActions.last()->setSeparator(true);
+        }
         auto* action = new QAction(QStringLiteral("%1  %2")
                                        .arg(QString::number(number + 1), titles.last())
                                        .replace(QLatin1Char('&'), QLatin1String("&&")),
@@ -183,7 +196,7 @@ void LabActions::rebuildLessonActions() {
         m_lessonActions << action;
     }
     m_lessonsMenu->insertActions(m_lessonsMenu->actions().first(), m_lessonActions);
-    m_widgets.welcome->setLessons(titles);
+    m_widgets.welcome->setLessons(titles, parts);
 }
 
 }  // namespace swimscope::gui

@@ -16,6 +16,7 @@
 #include "gui/app/controllers/task_dialog.h"
 #include "gui/bridge/lesson_library.h"
 #include "gui/bridge/session_bridge.h"
+#include "gui/lab/lessons/lesson_handout.h"
 #include "gui/lab/lessons/lesson_text.h"
 #include "gui/lab/runs/new_lab_dialog.h"
 #include "gui/models/common/engine_text.h"
@@ -85,7 +86,8 @@ void LabController::startLesson(int lessonIndex) {
         return;
     }
     LabRequest request;
-    request.title = LessonText::localize(lessons[static_cast<std::size_t>(lessonIndex)].title);
+    request.title =
+        LessonText::localize(lessons[static_cast<std::size_t>(lessonIndex)].parsed.title);
     request.script = lessons[static_cast<std::size_t>(lessonIndex)].script;
     startOrShowError(request);
 }
@@ -110,7 +112,8 @@ std::optional<int> LabController::nextLesson() const {
 
 QString LabController::title() const {
     const auto current = currentLessonIndex();
-    return current ? LessonText::localize(m_lessons.lessons()[*current].title) : m_request.title;
+    return current ? LessonText::localize(m_lessons.lessons()[*current].parsed.title)
+                   : m_request.title;
 }
 
 void LabController::openNewLabDialog() {
@@ -190,6 +193,16 @@ void LabController::saveScriptCopy() {
         QStringLiteral("%1/%2.demo").arg(m_lessons.userFolder(), name), tr("Lessons (*.demo)"));
     if (!path.isEmpty() && writeFile(path, m_request.script)) {
         Q_EMIT statusMessage(tr("Lesson saved to %1").arg(path));
+    }
+}
+
+void LabController::exportHandout() {
+    const auto script = m_bridge.lab().frame().script;
+    const QString path = chooseFileToSave(m_window, tr("Export handout"),
+                                          datedFileName({title()}) + QStringLiteral(".html"),
+                                          {tr("HTML files (*.html)")});
+    if (!path.isEmpty() && writeFile(path, LessonHandout::toHtml(*script).toUtf8())) {
+        Q_EMIT statusMessage(tr("Handout saved to %1").arg(path));
     }
 }
 

@@ -45,6 +45,8 @@ public:
     void save();
     /// Saves the lab's script for editing. The file dialog starts in the user's lesson folder.
     void saveScriptCopy();
+    /// Asks for a file and writes the open lesson to it as HTML.
+    void exportHandout();
     /// Opens the user's lesson folder in the file manager.
     void openUserLessonsFolder();
     /// Prompts for a file name, suggested from `nameParts`, and saves an image of `view`.

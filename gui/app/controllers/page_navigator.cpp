@@ -5,8 +5,6 @@
 #include "gui/app/window/window_widgets.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/lab/lab_page.h"
-#include "gui/lab/lessons/lesson_card.h"
-#include "gui/lab/lessons/lesson_cues.h"
 #include "gui/pages/connectivity/connectivity_page.h"
 #include "gui/pages/events/events_page.h"
 #include "gui/pages/findings/findings_page.h"
@@ -124,13 +122,6 @@ void PageNavigator::connectOverview() {
 
 void PageNavigator::connectLab() {
     m_widgets.lab->setPresentationMode(m_layout.isProjectorMode());
-    connect(&m_widgets.lab->lesson().cues(), &LessonCues::viewRequested, this,
-            [this](sim::ShowViewCue::View view) {
-                showPage(view == sim::ShowViewCue::View::MemberViews ? SideBar::MemberViews
-                                                                     : SideBar::Lab);
-            });
-    connect(&m_widgets.lab->lesson(), &LessonCard::captionChanged, &m_widgets.pages->memberViews(),
-            &MemberViewsPage::setCaption);
 }
 
 void PageNavigator::connectSession() {

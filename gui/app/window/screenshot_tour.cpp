@@ -13,7 +13,7 @@
 #include "gui/app/window/main_window.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/lab/lab_page.h"
-#include "gui/lab/lessons/lesson_card.h"
+#include "gui/lab/lessons/lesson_view.h"
 #include "gui/lab/runs/comparison_formatter.h"
 #include "gui/lab/runs/new_lab_dialog.h"
 #include "gui/models/common/text_format.h"
@@ -115,8 +115,8 @@ void ScreenshotTour::captureWelcomeScreen(MainWindow& window, const QString& dir
 
 void ScreenshotTour::start() {
     m_directory.mkpath(QStringLiteral("."));
-    if (auto* lesson = m_window.findChild<LessonCard*>()) {
-        lesson->setAutoPlay(true);
+    if (auto* lesson = m_window.findChild<LessonView*>()) {
+        QTimer::singleShot(m_seconds * 500, lesson, [lesson] { lesson->showStep(3); });
     }
     QTimer::singleShot(m_seconds * 500, this, &ScreenshotTour::runScenario);
     QTimer::singleShot(m_seconds * 1000, this, &ScreenshotTour::captureAll);

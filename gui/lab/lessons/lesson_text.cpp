@@ -1,11 +1,7 @@
 #include "gui/lab/lessons/lesson_text.h"
 
 #include <QLocale>
-#include <QStringList>
-
-#include "gui/lab/timeline/time_text.h"
-#include "gui/models/common/text_format.h"
-#include "gui/models/lab/lab_model.h"
+#include <algorithm>
 
 namespace swimscope::gui {
 
@@ -23,29 +19,21 @@ QString LessonText::localize(const sim::Translations& texts) {
     return english == texts.end() ? QString() : QString::fromStdString(english->second);
 }
 
-QString LessonText::formatTranscript(const LabModel& model, const sim::Script& script) {
-    QStringList lines{localize(script.title), QString()};
-    for (const sim::ScriptEntry& entry : script.entries) {
-        const QString at = entry.trigger ? tr("When %1 becomes %2")
-                                               .arg(model.nodeName(entry.trigger->host),
-                                                    TextFormat::stateLabel(entry.trigger->state))
-                                         : TimeText::formatTime(entry.at);
-        if (const auto* caption = std::get_if<sim::Caption>(&entry.content)) {
-            lines << tr("%1  %2").arg(at, localize(caption->text));
-        } else if (const auto* question = std::get_if<sim::Prediction>(&entry.content)) {
-            lines << tr("%1  Question: %2").arg(at, localize(question->text));
-            for (const sim::Prediction::Choice& choice : question->choices) {
-                lines << tr("    - %1").arg(localize(choice.text));
-                if (const QString because = localize(choice.explanation); !because.isEmpty()) {
-                    lines << tr("      %1").arg(because);
-                }
-            }
-        }
+QString LessonText::formatTitle(const sim::Script& script) {
+    // Estimates for a first reading, in seconds.
+    int seconds = script.task ? 60 : 0;
+    for (const sim::LessonStep& step : script.steps) {
+        seconds += step.choices.empty() ? 15 : 40;
     }
-    if (script.task) {
-        lines << tr("Exercise: %1").arg(localize(script.task->text));
-    }
-    return lines.join(QLatin1Char('\n'));
+    const QString title = localize(script.title);
+    return seconds == 0
+               ? title
+               : tr("%1 (%2 min)").arg(title, QString::number(std::max(1, (seconds + 30) / 60)));
+}
+
+QString LessonText::findAnswer(const sim::LessonStep& step) {
+    const auto answer = std::ranges::find(step.choices, true, &sim::LessonStep::Choice::isCorrect);
+    return answer == step.choices.end() ? QString() : localize(answer->text);
 }
 
 }  // namespace swimscope::gui

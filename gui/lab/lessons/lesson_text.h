@@ -7,8 +7,6 @@
 
 namespace swimscope::gui {
 
-class LabModel;
-
 /// Formats lesson script content in the UI language.
 class LessonText {
     Q_DECLARE_TR_FUNCTIONS(LessonText)
@@ -16,8 +14,10 @@ class LessonText {
 public:
     /// Returns the text for the UI language, falling back to English.
     static QString localize(const sim::Translations& texts);
-    /// Formats the captions, questions and exercise of a script as readable text.
-    static QString formatTranscript(const LabModel& model, const sim::Script& script);
+    /// Returns the title with the estimated duration, such as "The probe (3 min)".
+    static QString formatTitle(const sim::Script& script);
+    /// Returns the correct choice of a question.
+    static QString findAnswer(const sim::LessonStep& step);
 };
 
 }  // namespace swimscope::gui

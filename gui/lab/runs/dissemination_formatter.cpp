@@ -152,8 +152,12 @@ QList<DisseminationFormatter::MetricRow> DisseminationFormatter::metricRows(
     }
     const auto maximum =
         static_cast<qint64>(theory.retransmitLimit) * static_cast<qint64>(theory.members);
-    all.append({tr("Transmissions (UDP packets)"), valueText, tr("at most %1").arg(maximum)});
-    all.append({tr("Transmissions per node"), each, tr("at most %1").arg(theory.retransmitLimit)});
+    // Each node whose own probe fails starts another broadcast of a suspicion.
+    const QString limit = dissemination.kind == sim::UpdateKind::Suspect
+                              ? tr("%1 per suspecting node")
+                              : tr("at most %1");
+    all.append({tr("Transmissions (UDP packets)"), valueText, limit.arg(maximum)});
+    all.append({tr("Transmissions per node"), each, limit.arg(theory.retransmitLimit)});
     return all;
 }
 

@@ -294,11 +294,9 @@ QWidget* WelcomePage::makeLabCard() {
     QLayout* simulation = makeOffer(QStringLiteral("welcomeSimulation"), tr("Start simulation"),
                                     tr("Step through the protocol in virtual time."),
                                     &WelcomePage::simulationRequested);
-    m_lessonsTitle = makeLabel(card, QStringLiteral("lessonsTitle"), FontRole::Small, "secondary");
-    m_lessonsTitle->setText(tr("Lessons"));
     m_lessons = new QGridLayout;
     m_lessons->setHorizontalSpacing(12);
-    m_lessons->setVerticalSpacing(2);
+    m_lessons->setVerticalSpacing(0);
     QPushButton* newLab = makeButton(card, QStringLiteral("welcomeNewLab"), "link");
     newLab->setText(tr("New lab…"));
     connect(newLab, &QPushButton::clicked, this, &WelcomePage::newLabRequested);
@@ -309,30 +307,33 @@ QWidget* WelcomePage::makeLabCard() {
         card,
         {makeTitleRow(makeCardIcon(card, QStringLiteral("lab")), title), Spacing{4},
          makeRowLayout(nullptr, {{demo, 1}, {simulation, 1}}, {.spacing = 12}), Spacing{4},
-         m_lessonsTitle, m_lessons,
-         makeRowLayout(nullptr, {newLab, open, Stretch{}}, {.spacing = 16}), Stretch{}},
+         m_lessons, makeRowLayout(nullptr, {newLab, open, Stretch{}}, {.spacing = 16}), Stretch{}},
         {.margins = {20, 16, 20, 16}, .spacing = 8});
     return card;
 }
 
-void WelcomePage::setLessons(const QStringList& titles) {
-    qDeleteAll(m_lessonButtons);
-    m_lessonButtons.clear();
-    const int rows = static_cast<int>(titles.size() + 1) / 2;
-    for (int i = 0; i < titles.size(); ++i) {
+void WelcomePage::setLessons(const QStringList& titles, const QStringList& parts) {
+    qDeleteAll(std::exchange(m_lessonWidgets, {}));
+    constexpr int kColumns = 2;
+    int cell = 0;
+    for (int i = 0; i < titles.size(); ++i, ++cell) {
+        if (parts.value(i) != parts.value(i - 1)) {
+            auto* heading =
+                makeLabel(this, QStringLiteral("lessonsPart"), FontRole::Small, "secondary");
+            heading->setText(tr("Lessons: %1").arg(parts.value(i)));
+            const int row = (cell + kColumns - 1) / kColumns;
+            m_lessons->addWidget(heading, row, 0, 1, kColumns);
+            m_lessonWidgets << heading;
+            cell = (row + 1) * kColumns;
+        }
         auto* button = makeButton(this, QStringLiteral("lesson%1").arg(i + 1), "lesson");
         button->setText(QStringLiteral("%1  %2").arg(i + 1).arg(titles[i]));
         button->setAccessibleName(tr("Lesson %1: %2").arg(i + 1).arg(titles[i]));
         connect(button, &QPushButton::clicked, this, [this, i] { Q_EMIT lessonRequested(i); });
-        m_lessons->addWidget(button, i % rows, i / rows);
-        m_lessonButtons << button;
+        m_lessons->addWidget(button, cell / kColumns, cell % kColumns);
+        m_lessonWidgets << button;
     }
-    m_lessonsTitle->setVisible(!titles.isEmpty());
     setTabOrderFromLayout(*this);
-    // Tab moves down each column, in lesson order.
-    for (int i = 1; i < m_lessonButtons.size(); ++i) {
-        QWidget::setTabOrder(m_lessonButtons[i - 1], m_lessonButtons[i]);
-    }
 }
 
 }  // namespace swimscope::gui

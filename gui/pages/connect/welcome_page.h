@@ -24,7 +24,8 @@ public:
     /// Sets the recently used and saved clusters. `now` is in milliseconds since the epoch.
     void setRecentClusters(const QList<RecentCluster>& recent, qint64 now);
     /// Sets the lesson titles, in teaching order.
-    void setLessons(const QStringList& titles);
+    /// `parts` has the heading of each lesson, which is shown where it changes.
+    void setLessons(const QStringList& titles, const QStringList& parts = {});
     /// Shows why the entered address is invalid, until the user edits it.
     void setError(const QString& message);
 
@@ -59,9 +60,8 @@ private:
     QListWidget* m_recent;
     QLabel* m_noRecent;
     QPushButton* m_more;
-    QLabel* m_lessonsTitle;
     QGridLayout* m_lessons;
-    QList<QPushButton*> m_lessonButtons;
+    QList<QWidget*> m_lessonWidgets;
 };
 
 }  // namespace swimscope::gui

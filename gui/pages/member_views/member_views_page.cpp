@@ -30,10 +30,6 @@ MemberViewsPage::MemberViewsPage(MemberViewsModel& model, QWidget* parent)
     m_stack->addWidget(makeEmptyView());
     m_stack->addWidget(m_matrix);
     auto* column = makeColumnLayout(left, {makeToolBar(), {m_stack, 1}});
-    m_caption = makeParagraph(left, QStringLiteral("memberViewsCaption"), FontRole::Title);
-    m_caption->setContentsMargins(12, 8, 12, 8);
-    m_caption->hide();
-    column->addWidget(m_caption);
     QFrame* footer = makePanel(left, QStringLiteral("memberViewsFooter"), "foot");
     m_progress = makeLabel(footer, QStringLiteral("pollProgress"), FontRole::Small, "secondary");
     makeRowLayout(footer, {m_progress}, {.margins = {12, 5, 12, 5}, .spacing = kInheritedSpacing});
@@ -89,10 +85,6 @@ QWidget* MemberViewsPage::makeEmptyView() {
     m_emptyPollButton->setText(tr("Poll all nodes"));
     connect(m_emptyPollButton, &QPushButton::clicked, this, &MemberViewsPage::pollRequested);
     return empty.page;
-}
-
-void MemberViewsPage::setCaption(const QString& caption) {
-    setTextOrHide(*m_caption, caption);
 }
 
 void MemberViewsPage::selectNode(const QString& name) {

@@ -34,8 +34,6 @@ public:
     void tick(qint64 now);
     /// Enables the buttons that request a new poll. Only a polling session supports this.
     void setPollEnabled(bool enabled);
-    /// Sets a lesson's caption for this page. An empty string hides the caption.
-    void setCaption(const QString& caption);
 
 Q_SIGNALS:
     void pollRequested();
@@ -55,7 +53,6 @@ private:
     QCheckBox* m_disagreementsOnly;
     QLabel* m_progress;
     QPushButton* m_pollButton;
-    QLabel* m_caption;
     QStackedWidget* m_stack;
     MemberViewsMatrix* m_matrix;
     QLabel* m_empty;

@@ -38,12 +38,13 @@ private Q_SLOTS:
         const LessonLibrary library(m_directory.filePath("absent"));
         QVERIFY(library.lessons().size() >= 6);
         for (const Lesson& lesson : library.lessons()) {
-            QVERIFY(lesson.title.contains(""));
-            QVERIFY2(lesson.title.contains("zh_CN"), lesson.title.at("").c_str());
+            QVERIFY(lesson.parsed.title.contains(""));
+            QVERIFY2(lesson.parsed.title.contains("zh_CN"), lesson.parsed.title.at("").c_str());
             QVERIFY(lesson.script.contains("nodes"));
             QVERIFY(!lesson.isUserLesson);
         }
-        QCOMPARE(library.lessons().front().title.at(""), std::string("Joining"));
+        QCOMPARE(library.lessons().front().parsed.title.at(""),
+                 std::string("The membership problem"));
     }
 
     void tracksUserLessonChanges() {
@@ -54,10 +55,10 @@ private Q_SLOTS:
         const QString path = library.userFolder() + QStringLiteral("/split.demo");
         write(path, "title Split brain\nnodes 3\n");
         QTRY_VERIFY_WITH_TIMEOUT(userLessons(library).size() == 1 &&
-                                     userLessons(library)[0].title.at("") == "Split brain",
+                                     userLessons(library)[0].parsed.title.at("") == "Split brain",
                                  30'000);
         write(path, "title Halves\nnodes 3\n");
-        QTRY_VERIFY_WITH_TIMEOUT(userLessons(library)[0].title.at("") == "Halves", 30'000);
+        QTRY_VERIFY_WITH_TIMEOUT(userLessons(library)[0].parsed.title.at("") == "Halves", 30'000);
         QVERIFY(QFile::remove(path));
         QTRY_VERIFY_WITH_TIMEOUT(userLessons(library).empty(), 30'000);
         QVERIFY(!changed.isEmpty());
@@ -69,7 +70,7 @@ private Q_SLOTS:
         write(folder + QStringLiteral("/first try.demo"), "nodes many\n");
         const LessonLibrary library(folder);
         QCOMPARE(userLessons(library).size(), std::size_t(1));
-        QCOMPARE(userLessons(library)[0].title.at(""), std::string("first try"));
+        QCOMPARE(userLessons(library)[0].parsed.title.at(""), std::string("first try"));
         QCOMPARE(userLessons(library)[0].script, QByteArray("nodes many\n"));
     }
 };

@@ -8,22 +8,17 @@
 #include <QToolButton>
 #include <QtTest>
 
-#include "gui/lab/lessons/lesson_card.h"
 #include "gui/lab/panels/node_panel.h"
 #include "gui/models/lab/lab_model.h"
 #include "tests/gui/support/lab_frames.h"
-#include "tests/gui/support/lesson_frames.h"
 #include "tests/gui/support/test_program.h"
 
 namespace {
 
 using swimscope::gui::LabModel;
 using swimscope::gui::LabPage;
-using swimscope::gui::LessonCard;
 using swimscope::gui::NodePanel;
 using swimscope::gui::test::labFrame;
-using swimscope::gui::test::lessonFrame;
-using swimscope::gui::test::lessonScript;
 namespace sim = swimscope::sim;
 
 class LabPageTest : public QObject {
@@ -71,30 +66,6 @@ private Q_SLOTS:
         QVERIFY(side->isVisible());
         QTest::mouseClick(button, Qt::LeftButton);
         QVERIFY(!side->isVisible());
-    }
-
-    void shortPageMovesLessonToSide() {
-        LabModel model;
-        LabPage page(model);
-        page.resize(1100, 700);
-        page.show();
-        const auto script = lessonScript();
-        model.setFrame(lessonFrame(script, 3, false));
-        auto* lesson = page.findChild<LessonCard*>("lessonCard");
-        auto* side = page.findChild<QScrollArea*>("labLessonSide");
-        auto* node = page.findChild<NodePanel*>("nodePanel");
-        QTRY_VERIFY_WITH_TIMEOUT(lesson->isVisible() && !side->isVisible(), 60000);
-        QVERIFY(node->isVisible());
-        page.resize(1100, 500);
-        QTRY_VERIFY_WITH_TIMEOUT(side->isVisible() && side->isAncestorOf(lesson), 60000);
-        QVERIFY(lesson->isVisible() && !node->isVisible());
-        model.select({2});
-        QVERIFY(node->isVisible() && !side->isVisible());
-        model.setFrame(lessonFrame(script, 11, false));
-        QVERIFY(!node->isVisible() && side->isVisible());
-        page.resize(1100, 700);
-        QTRY_VERIFY_WITH_TIMEOUT(!side->isVisible() && !side->isAncestorOf(lesson), 60000);
-        QVERIFY(lesson->isVisible() && node->isVisible());
     }
 
     void presentationModeHidesTools() {

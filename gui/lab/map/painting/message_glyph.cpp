@@ -131,7 +131,7 @@ QString messageStyleName(MessageStyle style) {
         case MessageStyle::Gossip:
             return MessageGlyphText::tr("gossip");
         case MessageStyle::PushPull:
-            return MessageGlyphText::tr("push/pull");
+            return MessageGlyphText::tr("TCP");
         case MessageStyle::Opaque:
         case MessageStyle::Count:
             break;
@@ -160,7 +160,7 @@ QString messageKindLabel(sim::MessageKind kind) {
         case sim::MessageKind::Gossip:
             return MessageGlyphText::tr("Compound message");
         case sim::MessageKind::Stream:
-            return MessageGlyphText::tr("TCP segment (push/pull)");
+            return MessageGlyphText::tr("TCP segment (push/pull or ping)");
         case sim::MessageKind::Opaque:
             break;
     }

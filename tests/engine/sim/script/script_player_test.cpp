@@ -46,27 +46,6 @@ at 4s kill n-0002
     EXPECT_EQ(failures[1], "line 8: n-0002 is not running");
 }
 
-TEST(ScriptPlayer, ChecksEveryPredictionChoice) {
-    const auto failures = runScript(R"(nodes 6
-timing local
-start converged
-run 40s
-question at 4s What becomes of n-0003?
-choice nobody notices
-predicts n-0003 never suspect
-choice it is suspected
-predicts n-0003 was suspect
-correct it leaves
-predicts n-0003 was left
-answer at 30s
-at 5s kill n-0003
-)");
-    ASSERT_EQ(failures.size(), 2u);
-    EXPECT_EQ(failures[0],
-              "line 9: the prediction is true, but its choice is not marked \"correct\"");
-    EXPECT_EQ(failures[1], "line 11: no node has reported n-0003 as left");
-}
-
 TEST(ScriptPlayer, SameScriptGivesSameHash) {
     const auto hash = [] {
         auto script = readScript("nodes 6\ntiming local\nat 3s partition n-0001 | n-0002\n");

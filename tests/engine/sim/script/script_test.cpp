@@ -55,37 +55,18 @@ label blue
 TEST(Script, SortsEntriesByTime) {
     const Script script = mustRead(R"(nodes 4
 at 20s kill n-0003
-caption at 5s First
+at 5s pause n-0002
 expect at 30s n-0003 dead for all
 at 5s pause n-0001
 expect converged
 )");
     ASSERT_EQ(script.entries.size(), 4u);
-    EXPECT_TRUE(std::holds_alternative<Caption>(script.entries[0].content));
+    EXPECT_TRUE(std::holds_alternative<Fault>(script.entries[0].content));
     EXPECT_EQ(script.entries[0].line, 3u);
     EXPECT_EQ(script.entries[1].at, base::Instant(5s));
     EXPECT_EQ(script.entries[2].at, base::Instant(20s));
     EXPECT_TRUE(std::holds_alternative<ScriptAssertion>(script.entries[3].content));
     EXPECT_EQ(script.finalAssertions.size(), 1u);
-}
-
-TEST(Script, ParsesTranslations) {
-    const Script script = mustRead(R"(caption at 5s Watch n-0003
-caption[zh_CN] at 5s 注意 n-0003
-question at 6s Who is declared dead first?
-question[zh_CN] at 6s 谁先被宣告死亡？
-choice n-0001
-choice[zh_CN] 一号
-correct n-0003
-)");
-    ASSERT_EQ(script.entries.size(), 2u);
-    const auto& caption = std::get<Caption>(script.entries[0].content);
-    EXPECT_EQ(caption.text.at("zh_CN"), "注意 n-0003");
-    const auto& question = std::get<Prediction>(script.entries[1].content);
-    EXPECT_EQ(question.text.size(), 2u);
-    ASSERT_EQ(question.choices.size(), 2u);
-    EXPECT_EQ(question.choices[0].text.at("zh_CN"), "一号");
-    EXPECT_TRUE(question.choices[1].correct);
 }
 
 TEST(Script, ResolvesNamesOfAddedHosts) {
@@ -122,54 +103,6 @@ expect received all good morning
     EXPECT_EQ(std::get<ReceivedAssertion>(assertion(8)).text, "good morning");
 }
 
-TEST(Script, ParsesTimedAndTriggeredCues) {
-    const Script script = mustRead(R"(nodes 5
-at 3s select n-0002
-at 3s viewpoint all
-at 3s view space-time
-at 3s highlight n-0002
-at 3s pause
-at 3s pause n-0004
-when n-0003 suspect speed 0.1
-caption when n-0003 suspect It is doubted.
-caption[zh_CN] when n-0003 suspect 它被怀疑。
-)");
-    ASSERT_EQ(script.entries.size(), 8u);
-    const auto cue = [&](std::size_t i) { return std::get<Cue>(script.entries[i].content); };
-    EXPECT_EQ(std::get<SelectNodeCue>(cue(0)).host, 2u);
-    EXPECT_EQ(std::get<ViewpointCue>(cue(1)).host, kNoHost);
-    EXPECT_EQ(std::get<ShowViewCue>(cue(2)).view, ShowViewCue::View::SpaceTime);
-    EXPECT_EQ(std::get<HighlightCue>(cue(3)).subject, 2u);
-    EXPECT_TRUE(std::holds_alternative<PauseCue>(cue(4)));
-    EXPECT_TRUE(std::holds_alternative<Fault>(script.entries[5].content))
-        << "an action on a node is a fault";
-    EXPECT_EQ(std::get<SpeedCue>(cue(6)).speed, 0.1);
-    EXPECT_EQ(script.entries[6].trigger, (CueTrigger{3, swim::State::Suspect}));
-    EXPECT_EQ(script.entries[6].at, base::Instant(3s))
-        << "a trigger starts at the time of the previous line";
-    EXPECT_EQ(std::get<Caption>(script.entries[7].content).text.size(), 2u);
-}
-
-TEST(Script, ParsesExplanationsAndTask) {
-    const Script script = mustRead(R"(nodes 5
-question at 3s And now?
-correct it dies
-explanation nobody answers
-explanation[zh_CN] 没有应答
-predicts n-0002 dead for all
-answer at 9s
-task Make it live
-done n-0002 running
-solve at 2s restart n-0002
-)");
-    const auto& choice = std::get<Prediction>(script.entries.at(0).content).choices.at(0);
-    EXPECT_EQ(choice.explanation.size(), 2u);
-    EXPECT_TRUE(choice.assertion.has_value());
-    ASSERT_TRUE(script.task);
-    EXPECT_EQ(script.task->conditions.size(), 1u);
-    EXPECT_EQ(script.task->solution.at(0).at, base::Instant(2s));
-}
-
 TEST(Script, OverridesNodesAndSeed) {
     const Script script = mustRead("nodes 5\nseed 1\nat 1s kill n-0009\n", {9, 42});
     EXPECT_EQ(script.cluster.nodes, 9u);
@@ -185,19 +118,10 @@ TEST(Script, ErrorsIncludeLineNumber) {
               "line 1: invalid duration \"noon\": expected a value such as 500ms, 90s or 5m");
     EXPECT_EQ(errorOf("at 1s"), "line 1: unexpected end of line: expected an action");
     EXPECT_EQ(errorOf("start warm"), "line 1: expected \"cold\" or \"converged\" after \"start\"");
-    EXPECT_EQ(errorOf("choice x"), "line 1: a choice must follow a \"question\" statement");
-    EXPECT_EQ(errorOf("explanation x"),
-              "line 1: this statement must follow a \"choice\" or \"correct\" statement");
+    EXPECT_EQ(errorOf("choice x"), "line 1: this statement must follow a caption or a question");
     EXPECT_EQ(errorOf("done converged"), "line 1: this statement must follow a \"task\" statement");
-    EXPECT_EQ(errorOf("at 1s speed 900"),
-              "line 1: invalid speed: expected a number from 0.1 to 100");
-    EXPECT_EQ(errorOf("when n-0001 dead kill n-0002"),
-              "line 1: \"when\" supports only display cues, such as \"select\" or \"pause\"; use "
-              "\"at\" for actions");
-    EXPECT_EQ(errorOf("answer at 3s"),
-              "line 1: expected \"answer at TIME\" after a \"question\" statement");
-    EXPECT_EQ(errorOf("question at 5s What?\ncorrect this\nanswer at 3s"),
-              "line 3: the answer time must not be earlier than the question time");
+    EXPECT_EQ(errorOf("caption at 5s Hello"),
+              "line 1: expected a colon before the text, as in \"caption at 5s : TEXT\"");
     EXPECT_EQ(errorOf("option size 3"), "line 1: unknown option \"size\"");
     EXPECT_EQ(errorOf("\noption suspicionMult 0"),
               "line 2: the suspicion multipliers must be 1 to 100");

@@ -1,22 +1,25 @@
-// Plays each lesson in Chinese, from the welcome screen to the end.
+// Plays every step of every lesson in the main window at 1280x720.
 
-#include <QCheckBox>
-#include <QComboBox>
 #include <QLabel>
 #include <QPushButton>
-#include <QRadioButton>
+#include <QRegularExpression>
 #include <QtTest>
-#include <tuple>
 
 #include "gui/bridge/lesson_library.h"
+#include "gui/lab/lessons/lesson_handout.h"
+#include "gui/lab/lessons/lesson_picture.h"
 #include "gui/models/lab/lab_model.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
 
 namespace {
 
+using swimscope::gui::kLessonCanvas;
 using swimscope::gui::LabModel;
+using swimscope::gui::LessonHandout;
 using swimscope::gui::LessonLibrary;
+using swimscope::gui::LessonPicture;
+using swimscope::gui::PaintedLabel;
 using swimscope::gui::test::kTimeoutMs;
 using swimscope::gui::test::WindowFixture;
 namespace base = swimscope::base;
@@ -25,128 +28,144 @@ namespace sim = swimscope::sim;
 class LessonEndToEndTest : public QObject {
     Q_OBJECT
 
+    static constexpr QSize kScreen{1280, 720};
     std::unique_ptr<WindowFixture> m_fixture;
 
     LabModel& lab() { return m_fixture->bridge->lab(); }
-    QString text(const char* label) { return m_fixture->find<QLabel>(label).text(); }
-    /// A running frame can be past the end just before the lesson seeks back to a question.
-    bool isFinished() {
-        const sim::LabFrame& frame = lab().frame();
-        return !frame.running && !frame.seekProgress &&
-               frame.now >= base::Instant(frame.script->duration);
+    LessonPicture& picture() { return m_fixture->find<LessonPicture>("lessonPicture"); }
+    QString caption() { return m_fixture->find<QLabel>("lessonCaption").text(); }
+    void click(const char* button) {
+        QTest::mouseClick(&m_fixture->find<QPushButton>(button), Qt::LeftButton);
     }
-    static bool isChinese(const QString& string) {
-        return std::any_of(string.begin(), string.end(),
-                           [](QChar letter) { return letter.script() == QChar::Script_Han; });
+
+    void openLesson(int number) {
+        const auto before = lab().frame().script;
+        m_fixture->action(("actionLesson" + QByteArray::number(number)).constData()).trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(lab().frame().script && lab().frame().script != before,
+                                 kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(picture().isVisible(), kTimeoutMs);
     }
-    /// Returns the index of the correct choice for the current question.
-    int correctChoice() {
-        for (const sim::ScriptEntry& entry : lab().frame().script->entries) {
-            const auto* question = std::get_if<sim::Prediction>(&entry.content);
-            if (question != nullptr &&
-                QString::fromStdString(question->text.at("zh_CN")) == text("lessonQuestion")) {
-                const auto right = std::find_if(
-                    question->choices.begin(), question->choices.end(),
-                    [](const sim::Prediction::Choice& choice) { return choice.correct; });
-                return static_cast<int>(right - question->choices.begin());
+
+    /// Checks that the labels and buttons of a panel are entirely on screen.
+    void checkPanel(const char* name) {
+        QCoreApplication::sendPostedEvents();
+        QCoreApplication::processEvents();
+        QCOMPARE(m_fixture->window->size(), kScreen);
+        QWidget& panel = m_fixture->find<QWidget>(name);
+        QVERIFY(panel.isVisible());
+        for (const QWidget* part : panel.findChildren<QWidget*>()) {
+            const bool fits = part->hasHeightForWidth()
+                                  ? part->heightForWidth(part->width()) <= part->height()
+                                  : part->sizeHint().width() <= part->width();
+            QVERIFY2(!part->isVisible() || (fits && part->visibleRegion() == part->rect()),
+                     qPrintable(part->objectName() + " at: " + caption()));
+        }
+    }
+
+    /// Plays the animation frame by frame, and checks that a reply follows its request.
+    void playAnimation(const sim::LessonStep& step) {
+        auto& animation = *picture().findChild<QVariantAnimation*>();
+        const auto* moment = std::get_if<sim::PacketMoment>(&step.moment);
+        base::Instant before{};
+        for (int ms = 0; moment && moment->isReply && ms < animation.duration(); ms += 200) {
+            animation.setCurrentTime(ms);
+            picture().grab();
+            QVERIFY(picture().paintedTime() > before);
+            before = picture().paintedTime();
+            QCOMPARE(before >= step.scene.focus->sent, ms >= animation.duration() / 2);
+        }
+        animation.stop();
+        picture().grab();
+    }
+
+    void checkPicture() {
+        QVERIFY2(2 * picture().height() > kScreen.height(), qPrintable(caption()));
+        const QList<PaintedLabel>& labels = picture().paintedLabels();
+        QStringList texts;
+        for (const PaintedLabel& label : labels) {
+            texts << label.text;
+            QVERIFY2(QRectF({}, kLessonCanvas).contains(label.rect),
+                     qPrintable(label.text + " is clipped at: " + caption()));
+            for (const PaintedLabel& other : labels) {
+                QVERIFY2(&other == &label || !other.rect.intersects(label.rect),
+                         qPrintable(other.text + " covers " + label.text + " at: " + caption()));
             }
         }
-        return -1;
-    }
-    int questionCount() {
-        const auto& entries = lab().frame().script->entries;
-        return static_cast<int>(
-            std::count_if(entries.begin(), entries.end(), [](const sim::ScriptEntry& entry) {
-                return std::holds_alternative<sim::Prediction>(entry.content);
-            }));
-    }
-    void answerCorrectly() {
-        const int right = correctChoice();
-        QVERIFY2(right >= 0, qPrintable(text("lessonQuestion")));
-        const auto name = QStringLiteral("lessonChoice%1").arg(right).toLatin1();
-        auto& choice = m_fixture->find<QRadioButton>(name.constData());
-        QVERIFY(isChinese(choice.accessibleName()));
-        QTest::mouseClick(&choice, Qt::LeftButton, {}, QPoint(8, choice.height() / 2));
-        QTest::mouseClick(&m_fixture->find<QPushButton>("lessonPlayOn"), Qt::LeftButton);
+        for (const auto& name :
+             QRegularExpression(QStringLiteral("\\bn\\d+\\b")).globalMatch(caption())) {
+            QVERIFY2(texts.contains(name.captured()),
+                     qPrintable(name.captured() + " has no label at: " + caption()));
+        }
     }
 
 private Q_SLOTS:
-    void init() {
-        m_fixture = std::make_unique<WindowFixture>();
-        m_fixture->restartIn(QStringLiteral("zh_CN"));
-    }
+    void init() { m_fixture = std::make_unique<WindowFixture>(); }
     void cleanup() { m_fixture.reset(); }
 
-    void translatesTitleAndCaption() {
-        const auto lesson = [this] { return &m_fixture->find<QPushButton>("lesson1"); };
-        QTRY_VERIFY_WITH_TIMEOUT(isChinese(lesson()->text()), kTimeoutMs);
-        QTest::mouseClick(lesson(), Qt::LeftButton);
-        QTRY_VERIFY_WITH_TIMEOUT(lab().hasNodes(), kTimeoutMs);
-        const auto titles = [this] {
-            return m_fixture->window->windowTitle() +
-                   m_fixture->find<QPushButton>("clusterButton").text();
-        };
-        QVERIFY(isChinese(titles()));
-        QVERIFY(isChinese(text("memberViewsCaption")));
-        QCOMPARE(text("memberViewsCaption"), text("lessonCaption"));
+    void everyStepFitsAndLabelsItsNodes_data() {
+        QTest::addColumn<QString>("language");
+        QTest::addColumn<bool>("isProjector");
+        QTest::newRow("English") << "en" << false;
+        QTest::newRow("English, projector") << "en" << true;
+        QTest::newRow("Chinese") << "zh_CN" << false;
+        QTest::newRow("Chinese, projector") << "zh_CN" << true;
+    }
+    void everyStepFitsAndLabelsItsNodes() {
+        QFETCH(QString, language);
+        QFETCH(bool, isProjector);
+        m_fixture->restartIn(language);
+        openLesson(1);
+        if (isProjector) {
+            m_fixture->action("actionProjector").trigger();
+        }
+        m_fixture->window->showNormal();
+        m_fixture->window->setFixedSize(kScreen);
+        const auto count = static_cast<int>(LessonLibrary(QString()).lessons().size());
+        for (int number = 1; number <= count; ++number) {
+            openLesson(number);
+            const auto script = lab().frame().script;
+            for (const sim::LessonStep& step : script->steps) {
+                QCOMPARE(caption().toStdString(), step.text.at(language == "en" ? "" : "zh_CN"));
+                playAnimation(step);
+                checkPanel("lessonFooter");
+                checkPicture();
+                if (!step.choices.empty()) {
+                    click("lessonChoice0");
+                    checkPanel("lessonFooter");
+                    checkPicture();
+                }
+                click("lessonContinue");
+            }
+            m_fixture->find<QPushButton>("exerciseHint").setChecked(true);
+            checkPanel("exerciseBar");
+        }
+        if (isProjector) {
+            m_fixture->action("actionProjector").trigger();
+        }
     }
 
-    void playsToEndInChinese_data() {
-        QTest::addColumn<int>("number");
-        const auto lessons = static_cast<int>(LessonLibrary(QString()).lessons().size());
-        QVERIFY(lessons > 0);
-        for (int number = 1; number <= lessons; ++number) {
-            QTest::addRow("lesson %d", number) << number;
+    void solutionReplacesAFailedAttempt() {
+        openLesson(8);
+        for (int clicks = 0; clicks < 30 && picture().isVisible(); ++clicks) {
+            click("lessonContinue");
         }
+        QTRY_VERIFY_WITH_TIMEOUT(lab().frame().now > base::Instant(lab().frame().script->duration),
+                                 kTimeoutMs);
+        lab().requestFault(sim::Kill{2});
+        QTRY_VERIFY_WITH_TIMEOUT(lab().node(2)->truth == sim::HostStatus::Killed, kTimeoutMs);
+        click("exerciseSolve");
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->find<QLabel>("exerciseResult").isVisible(), kTimeoutMs);
     }
-    void playsToEndInChinese() {
-        QFETCH(int, number);
-        const QByteArray name = "lesson" + QByteArray::number(number);
-        const auto lesson = [&] { return &m_fixture->find<QPushButton>(name.constData()); };
-        QTRY_VERIFY_WITH_TIMEOUT(isChinese(lesson()->text()), kTimeoutMs);
-        QTest::mouseClick(lesson(), Qt::LeftButton);
-        QTRY_VERIFY_WITH_TIMEOUT(lab().hasNodes(), kTimeoutMs);
-        m_fixture->find<QCheckBox>("lessonAutoPlay").setChecked(true);
-        auto& speed = m_fixture->find<QComboBox>("labSpeed");
-        speed.setCurrentIndex(speed.count() - 1);
-        Q_EMIT speed.activated(speed.currentIndex());
-        int answered = 0;
-        auto& continueButton = m_fixture->find<QPushButton>("lessonPlayOn");
-        QSet<QString> captions;
-        connect(&lab(), &LabModel::frameChanged, this, [&] { captions << text("lessonCaption"); });
-        const auto isWaiting = [&] { return !lab().frame().running && continueButton.isVisible(); };
-        while (!isFinished()) {
-            QTRY_VERIFY_WITH_TIMEOUT(isFinished() || isWaiting(), kTimeoutMs);
-            if (!isFinished()) {
-                const bool showsExplanation = m_fixture->find<QLabel>("lessonBecause").isVisible();
-                // At high speed, the lab may pause at the next question before the test observes
-                // that it resumed. Detect progress by comparing the time and the displayed question
-                // instead.
-                const auto progress = [this] {
-                    return std::make_tuple(lab().frame().now, text("lessonQuestion"),
-                                           m_fixture->find<QLabel>("lessonBecause").isVisible());
-                };
-                const auto before = progress();
-                if (showsExplanation) {
-                    QVERIFY(isChinese(text("lessonBecause")));
-                    QTest::mouseClick(&continueButton, Qt::LeftButton);
-                } else {
-                    answerCorrectly();
-                    ++answered;
-                }
-                QTRY_VERIFY_WITH_TIMEOUT(
-                    lab().frame().running || isFinished() || progress() != before, kTimeoutMs);
-            }
-        }
-        lab().disconnect(this);
-        QCOMPARE(answered, questionCount());
-        QVERIFY(!captions.isEmpty());
-        for (const QString& caption : captions) {
-            QVERIFY2(caption.isEmpty() || isChinese(caption), qPrintable(caption));
-        }
-        QVERIFY2(lab().frame().problems.empty(), qPrintable(text("lessonProblems")));
-        QVERIFY(isChinese(text("decisionHeadline")));
-        QVERIFY(isChinese(m_fixture->bannerMessage().title));
+
+    void handoutIsSelfContainedAndEscapesItsText() {
+        openLesson(2);
+        sim::Script script = *lab().frame().script;
+        script.steps[0].text[""] = "<script>%1";
+        const QString html = LessonHandout::toHtml(script);
+        QCOMPARE(html.count("src="), std::ssize(script.steps));
+        QCOMPARE(html.count("src=\"data:image/png;base64,iVBOR"), std::ssize(script.steps));
+        QVERIFY(html.contains("&lt;script&gt;%1") &&
+                html.contains("</summary><b>A ping gets no ack"));
     }
 };
 

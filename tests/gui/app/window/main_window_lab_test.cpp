@@ -88,12 +88,13 @@ private Q_SLOTS:
         auto& first = m_fixture->find<QPushButton>("lesson1");
         QAction& action = m_fixture->action("actionLesson1");
         QCOMPARE(first.text(), action.text());
-        QVERIFY(first.text().contains(QStringLiteral("Joining")));
+        QVERIFY(first.text().contains(QStringLiteral("The membership problem (2 min)")));
         QVERIFY(!m_fixture->action("actionCopyLesson").isEnabled());
         QTest::mouseClick(&first, Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(lab().hasNodes(), kTimeoutMs);
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->find<QWidget>("lessonCard").isVisible(), kTimeoutMs);
-        QCOMPARE(m_fixture->find<QLabel>("lessonTitle").text(), QStringLiteral("Joining"));
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->find<QWidget>("lessonView").isVisible(), kTimeoutMs);
+        QCOMPARE(m_fixture->find<QLabel>("lessonTitle").text(),
+                 QStringLiteral("The membership problem (2 min)"));
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->action("actionCopyLesson").isEnabled(), kTimeoutMs);
     }
 

@@ -34,7 +34,6 @@
 #include "tests/gui/support/lab_comparisons.h"
 #include "tests/gui/support/lab_disseminations.h"
 #include "tests/gui/support/lab_frames.h"
-#include "tests/gui/support/lesson_frames.h"
 #include "tests/gui/support/member_view_builder.h"
 #include "tests/gui/support/session_settings.h"
 #include "tests/gui/support/status_builder.h"
@@ -476,23 +475,9 @@ private Q_SLOTS:
         verifyNoViolations();
     }
 
-    void lessonsAndMessagePanelFit() {
+    void messagePanelFits() {
         populateLab();
         window().showLabView(LabPage::Map);
-        const auto script = lessonScript();
-        const auto show = [&](int second, bool running, const char* context) {
-            const auto frame = lessonFrame(script, second, running);
-            frame->identities = makeFrameWithLongNames(3)->identities;
-            m_fixture->bridge->lab().setFrame(frame);
-            checkWidget(QLatin1String(context), window());
-        };
-        show(3, true, "lesson, caption");
-        show(3, false, "lesson, paused at a caption");
-        show(5, true, "lesson, before the question");
-        show(5, false, "lesson, question");
-        m_fixture->find<QRadioButton>("lessonChoice0").click();
-        checkWidget(QStringLiteral("lesson, predicted"), window());
-        show(13, true, "lesson, answer revealed");
         const auto frame = makeFrameWithLongNames(12);
         auto inspection = std::make_shared<sim::LabInspection>();
         inspection->serial = 88;

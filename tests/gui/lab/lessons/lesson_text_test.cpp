@@ -3,16 +3,11 @@
 #include <QLocale>
 #include <QtTest>
 
-#include "gui/models/lab/lab_model.h"
-#include "tests/gui/support/lesson_frames.h"
 #include "tests/gui/support/test_program.h"
 
 namespace {
 
-using swimscope::gui::LabModel;
 using swimscope::gui::LessonText;
-using swimscope::gui::test::labFrame;
-using swimscope::gui::test::lessonScript;
 namespace sim = swimscope::sim;
 
 class LessonTextTest : public QObject {
@@ -29,17 +24,6 @@ private Q_SLOTS:
         QCOMPARE(LessonText::localize(both), QStringLiteral("一次崩溃"));
         QCOMPARE(LessonText::localize({{"", "A crash"}}), QStringLiteral("A crash"));
         QCOMPARE(LessonText::localize({}), QString());
-    }
-
-    void formatsTranscript() {
-        LabModel model;
-        model.setFrame(labFrame(3));
-        const QString transcript = LessonText::formatTranscript(model, *lessonScript());
-        QVERIFY(transcript.startsWith(QLatin1String("A crash")));
-        QVERIFY(transcript.contains(QLatin1String("1.000 s  Three nodes.")));
-        QVERIFY(transcript.contains(QLatin1String("Question: What will they call it first?")));
-        // The assertions that follow the last caption are omitted.
-        QVERIFY(transcript.endsWith(QLatin1String("It has crashed.\nExercise: Bring it back.")));
     }
 };
 

@@ -1,0 +1,72 @@
+#include "engine/sim/cluster/key_value_store.h"
+
+#include <algorithm>
+#include <charconv>
+#include <tuple>
+
+namespace swimscope::sim {
+
+KeyValueStore::Record& KeyValueStore::findRecord(std::string_view pair) {
+    return m_records[std::string(pair.substr(0, pair.find('=')))];
+}
+
+void KeyValueStore::write(std::string_view pair) {
+    Record& record = findRecord(pair);
+    record = {std::string(pair), record.version + 1, m_transmitLimit};
+}
+
+void KeyValueStore::merge(std::string_view message, std::uint32_t transmissions) {
+    Record received{std::string(stripVersion(message)), 0, transmissions};
+    message.remove_prefix(std::min(received.pair.size() + 1, message.size()));
+    std::from_chars(message.data(), message.data() + message.size(), received.version);
+    if (received.version == 0) {
+        return;
+    }
+    // The value breaks a tie, so that concurrent writes converge.
+    Record& record = findRecord(received.pair);
+    if (std::tie(received.version, received.pair) > std::tie(record.version, record.pair)) {
+        record = std::move(received);
+    }
+}
+
+void KeyValueStore::takeBroadcasts(std::size_t overhead, std::size_t limit,
+                                   std::vector<base::Bytes>& out) {
+    for (auto& [key, record] : m_records) {
+        const std::string message = record.encode();
+        if (record.transmissions > 0 && overhead + message.size() <= limit) {
+            limit -= overhead + message.size();
+            --record.transmissions;
+            out.emplace_back(message.begin(), message.end());
+        }
+    }
+}
+
+bool KeyValueStore::hasBroadcasts() const {
+    return std::ranges::any_of(m_records,
+                               [](const auto& entry) { return entry.second.transmissions > 0; });
+}
+
+base::Bytes KeyValueStore::encodeState() const {
+    std::string state;
+    for (const auto& [key, record] : m_records) {
+        state += record.encode() + "\n";
+    }
+    return {state.begin(), state.end()};
+}
+
+void KeyValueStore::mergeState(std::string_view state) {
+    for (auto end = state.find('\n'); end != std::string_view::npos; end = state.find('\n')) {
+        merge(state.substr(0, end), 0);
+        state.remove_prefix(end + 1);
+    }
+}
+
+std::map<std::string, std::uint32_t> KeyValueStore::listPairs() const {
+    std::map<std::string, std::uint32_t> pairs;
+    for (const auto& [key, record] : m_records) {
+        pairs.emplace(record.pair, record.transmissions);
+    }
+    return pairs;
+}
+
+}  // namespace swimscope::sim

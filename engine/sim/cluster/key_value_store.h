@@ -1,0 +1,53 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "engine/base/bytes.h"
+
+namespace swimscope::sim {
+
+/// The application of the lessons on user data: a replicated map in which the highest version of a
+/// key wins. A message is "KEY=VALUE@VERSION", and the state has one such line per key.
+class KeyValueStore {
+public:
+    /// `transmitLimit` is the number of times that a node sends each new version.
+    explicit KeyValueStore(std::uint32_t transmitLimit) : m_transmitLimit(transmitLimit) {}
+
+    /// Stores "KEY=VALUE" as the key's next version and queues it, which invalidates the queued
+    /// broadcast of the previous version.
+    void write(std::string_view pair);
+    /// Implements NotifyMsg: stores a newer version and queues it again. Ignores other messages.
+    void handleMessage(std::string_view message) { merge(message, m_transmitLimit); }
+    /// Implement GetBroadcasts, LocalState and MergeRemoteState. See swim::Delegate.
+    void takeBroadcasts(std::size_t overhead, std::size_t limit, std::vector<base::Bytes>& out);
+    bool hasBroadcasts() const;
+    base::Bytes encodeState() const;
+    void mergeState(std::string_view state);
+
+    /// Returns each "KEY=VALUE" with its remaining transmissions.
+    std::map<std::string, std::uint32_t> listPairs() const;
+    static std::string_view stripVersion(std::string_view message) {
+        return message.substr(0, message.rfind('@'));
+    }
+
+private:
+    struct Record {
+        std::string pair;
+        std::uint64_t version = 0;
+        std::uint32_t transmissions = 0;
+
+        std::string encode() const { return pair + "@" + std::to_string(version); }
+    };
+
+    Record& findRecord(std::string_view pair);
+    void merge(std::string_view message, std::uint32_t transmissions);
+
+    std::uint32_t m_transmitLimit;
+    std::map<std::string, Record> m_records;
+};
+
+}  // namespace swimscope::sim
