@@ -10,9 +10,12 @@ namespace swimscope::gui {
 using DisplayItem = sim::LessonDisplay::Item;
 
 QString LessonLabels::nameOf(sim::HostId host) const {
-    return host == sim::kNoHost || host > m_scene.nodes.size()
-               ? QString()
-               : QString::fromStdString(m_scene.nodes[host - 1].name);
+    if (host == sim::kNoHost || host > m_scene.nodes.size()) {
+        return {};
+    }
+    const sim::LessonNode& node = m_scene.nodes[host - 1];
+    return QString::fromStdString(node.alias.empty() ? node.name
+                                                     : node.alias + " (" + node.name + ")");
 }
 
 void LessonLabels::addEntry(const sim::LessonEntry& entry, QList<Line>& lines) const {

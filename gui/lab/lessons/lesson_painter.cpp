@@ -247,6 +247,8 @@ private:
                 box.moveTop(std::min(center.y() - kLineHeight / 2,
                                      kLessonCanvas.height() - 2 - box.height()));
             }
+            box.moveLeft(
+                std::max(1.0, std::min(box.left(), kLessonCanvas.width() - 1 - box.width())));
             paintBox(box, lines);
         }
     }

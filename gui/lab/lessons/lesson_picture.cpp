@@ -24,7 +24,11 @@ void LessonPicture::showStep(const sim::LessonStep* step, const sim::LessonStep*
         return;
     }
     const auto& last = previous->scene.focus;
-    const int from = last && !last->isLost && last->arrival <= step->scene.at ? -1 : 0;
+    // The new caption is already visible, so the old packet flies on only if the step results from
+    // it.
+    const bool isResult = last && !last->isLost && last->arrival <= step->scene.at &&
+                          step->scene.at - last->arrival <= last->arrival - last->sent;
+    const int from = isResult ? -1 : 0;
     const int to = step->scene.focus ? 1 : 0;
     m_animation.setStartValue(double(from));
     m_animation.setEndValue(double(to));
