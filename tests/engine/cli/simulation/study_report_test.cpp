@@ -37,9 +37,7 @@ TEST(StudyReport, TextAlignsColumns) {
               "First, \"detection\"\n"
               "  part    a, b\n"
               "     x     1.5\n"
-              "     y  123457\n"
-              "\n"
-              "falsePositiveRatio: 61.25\n");
+              "     y  123457\n");
 }
 
 TEST(StudyReport, CsvQuotesSpecialCharacters) {
