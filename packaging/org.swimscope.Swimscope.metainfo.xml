@@ -36,6 +36,6 @@
   </provides>
   <content_rating type="oars-1.1"/>
   <releases>
-    <release version="0.1.0" date="2026-12-27"/>
+    <release version="0.2.0" date="2026-12-29"/>
   </releases>
 </component>
