@@ -19,10 +19,3 @@ set_target_properties(swimscope_service PROPERTIES UNITY_BUILD_MODE GROUP)
 set_source_files_properties(${sources} PROPERTIES UNITY_GROUP service)
 set_source_files_properties(config.cpp PROPERTIES UNITY_GROUP toml)
 set_source_files_properties(http_parser.cpp PROPERTIES UNITY_GROUP beast)
-
-# Embed the reference that the alerts link to.
-set(source ${PROJECT_SOURCE_DIR}/docs/findings.md)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})
-file(READ ${source} findings_markdown)
-configure_file(findings_markdown.cpp.in findings_markdown.cpp @ONLY)
-target_sources(swimscope_service PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/findings_markdown.cpp)

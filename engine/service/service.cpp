@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/service/findings_page.h"
-
 namespace swimscope::service {
 
 namespace {
@@ -104,12 +102,7 @@ HttpResponse Service::handleRequest(const std::string& path) const {
     if (path == "/-/ready") {
         return reportReadiness(clusterStates());
     }
-    if (path == "/findings") {
-        static const std::string page = renderFindingsPage();
-        return {.body = page, .contentType = "text/html; charset=utf-8"};
-    }
-    return {"404 Not Found",
-            "Invalid path: expected /metrics, /-/healthy, /-/ready or /findings\n"};
+    return {"404 Not Found", "Invalid path: expected /metrics, /-/healthy or /-/ready\n"};
 }
 
 std::vector<ClusterState> Service::clusterStates() const {

@@ -1,5 +1,5 @@
 # Prometheus alert rules for `swimscope-node serve`. Requires Prometheus 2.42 or later.
-# docs/service.md describes the alerts. The service serves the pages that runbook_url links to.
+# docs/service.md describes the alerts.
 groups:
   - name: swimscope-findings
     rules:
@@ -48,11 +48,6 @@ groups:
             {{- with (first .).Labels -}}
             {{ with .nodes }}Nodes: {{ . }}. {{ end }}{{ or .advice "The cluster is recovering." }}
             {{- end }}{{ end }}
-          runbook_url: >-
-            {{ with printf "id:swimscope_finding_info:last{cluster=%q, id=%q}" $labels.cluster $labels.id | query }}
-            {{- with (first .).Labels -}}
-            http://{{ .instance }}/findings#{{ .cause }}
-            {{- end }}{{ end }}
 
   - name: swimscope-service
     rules:
@@ -72,7 +67,6 @@ groups:
         annotations:
           summary: "Cannot poll cluster {{ $labels.cluster }}"
           description: "The state of the cluster is unknown. Check the service log for the reason."
-          runbook_url: "http://{{ $labels.instance }}/findings#connection-lost"
 
       - alert: SwimscopeSessionFailed
         expr: swimscope_session_running == 0

@@ -18,7 +18,7 @@ set(default_tests
   alertmanager.joins_and_appears_in_the_status alertmanager.silences_arrive_as_messages
   poll.reads_alertmanager_silences doctor.nothing_listens
   service.check_validates_the_configuration service.a_port_in_use_is_an_error
-  service.alert_rules_pass_their_unit_tests service.every_cause_has_an_anchor
+  service.alert_rules_pass_their_unit_tests service.alert_rules_name_only_existing_causes
   service.reports_a_dead_node_with_a_hostile_name service.reload_changes_only_what_differs
   service.reload_reads_a_changed_key_file service.a_failed_session_is_retried
   service.malformed_requests_get_an_error service.slow_clients_cannot_block_a_scrape

@@ -89,13 +89,12 @@ class ServiceTest(Case):
     def test_alert_rules_pass_their_unit_tests(self):
         promtool("test", "rules", Path(__file__).parent / "service/alerts_test.yml")
 
-    def test_every_cause_has_an_anchor(self):
+    def test_alert_rules_name_only_existing_causes(self):
         service = self.serve(self.unreachable_cluster())
         causes = set(re.findall(r'cause="([^"]+)"', service.get("/metrics")[1]))
         rules = ALERTS.read_text(encoding="utf-8")
-        named = re.findall(r'(?:cause=~"|/findings#)([a-z|-]+)', rules)
+        named = re.findall(r'cause=~"([a-z|-]+)', rules)
         self.assertLessEqual(set("|".join(named).split("|")), causes)
-        self.assertLessEqual(causes, set(re.findall(r'<h3 id="(.*?)">', service.get("/findings")[1])))
 
     def test_reports_a_dead_node_with_a_hostile_name(self):
         first, _, victim = self.start_agents("a", "b", 'c"} 1\\')
@@ -244,7 +243,7 @@ class ServiceTest(Case):
         service.wait_log("Cannot reach the cluster")
         spare = service.count_descriptors() + 10
         # The clients are idle, stop within the header, or never read the response.
-        requests = [b"", b"GET /metrics HTTP/1.1\r\nA", b"GET /findings HTTP/1.1\r\n\r\n"]
+        requests = [b"", b"GET /metrics HTTP/1.1\r\nA", b"GET /metrics HTTP/1.1\r\n\r\n"]
         for request in requests * 200:
             self.connect(service).sendall(request)
         self.assertEqual(service.values("session_running"), [1])

@@ -4,13 +4,12 @@
 
 import json
 import re
-import urllib.parse
 
 from support.harness import Case, wait_until
 from support.hashicorp import ConsulAgent
 from support.partitioned_cluster import host_of
 from support.peers import wait_converged
-from support.service import ALERTS, ROOT, Prometheus, Service, cluster_table, fetch, promtool
+from support.service import ALERTS, ROOT, Prometheus, Service, cluster_table, promtool
 
 # Covers the detection, the rule's `for` or `keep_firing_for`, and Serf's reconnect interval.
 ALERT_TIMEOUT = 240
@@ -47,8 +46,9 @@ class ServiceAlertsTest(Case):
         alert, = wait_until(self.prometheus.firing, "an alert fires", ALERT_TIMEOUT, 1)
         self.assertEqual(set(alert["labels"]), {"alertname", "cluster", "id", "severity"})
         self.assertEqual(alert["labels"]["severity"], "critical")
-        url, anchor = urllib.parse.urldefrag(alert["annotations"]["runbook_url"])
-        self.assertIn(f'<h3 id="{anchor}">{cause}<', fetch(url)[1])
+        finding, = self.prometheus.query(f'swimscope_finding_info{{id="{alert["labels"]["id"]}"}}')
+        self.assertEqual(finding["metric"]["cause"], cause)
+        self.assertIn(finding["metric"]["advice"], alert["annotations"]["description"])
         promtool("check", "metrics", text=self.service.get("/metrics")[1])
 
     def assert_resolves(self, cause):

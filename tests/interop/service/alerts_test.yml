@@ -24,7 +24,6 @@ tests:
             exp_annotations:
               summary: "Node down: n6"
               description: "Nodes: n6. Check n6."
-              runbook_url: http://host:9946/findings#dead
       - {eval_time: 7m45s, alertname: SwimscopeFinding, exp_alerts: *dead}
       - {eval_time: 11m, alertname: SwimscopeFinding}
     # The alert fires without a gap from minute 1 to minute 11.
