@@ -1,7 +1,10 @@
 #include "engine/platform/unix_socket.h"
 
 #include <cerrno>
+#include <cstddef>
+#include <cstdlib>
 #include <filesystem>
+#include <string_view>
 
 #include <sys/socket.h>
 #include <sys/stat.h>
@@ -51,6 +54,26 @@ Descriptor listenUnixSocket(const std::string& path) {
         return ::bind(fd, address, sizeof(sockaddr_un)) == 0 && ::chmod(path.c_str(), 0660) == 0 &&
                ::listen(fd, SOMAXCONN) == 0;
     });
+}
+
+void notifyServiceReady() {
+    const char* const path = std::getenv("NOTIFY_SOCKET");
+    if (!path) {
+        return;
+    }
+    sockaddr_un address{};
+    address.sun_family = AF_UNIX;
+    const std::size_t length =
+        std::string_view(path).copy(address.sun_path, sizeof(address.sun_path));
+    // "@" stands for the abstract namespace.
+    if (address.sun_path[0] == '@') {
+        address.sun_path[0] = '\0';
+    }
+    constexpr std::string_view kMessage = "READY=1";
+    const Descriptor sender(::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0));
+    ::sendto(sender.get(), kMessage.data(), kMessage.size(), MSG_NOSIGNAL,
+             reinterpret_cast<const sockaddr*>(&address),
+             static_cast<socklen_t>(offsetof(sockaddr_un, sun_path) + length));
 }
 
 }  // namespace swimscope::platform

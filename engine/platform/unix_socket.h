@@ -12,4 +12,7 @@ Descriptor connectUnixSocket(const std::string& path);
 /// fails with EADDRINUSE for any other existing file.
 Descriptor listenUnixSocket(const std::string& path);
 
+/// Reports a successful start to systemd, as sd_notify(3) does. Does nothing without NOTIFY_SOCKET.
+void notifyServiceReady();
+
 }  // namespace swimscope::platform

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/service/resource_check.h"
+
 namespace swimscope::service {
 
 namespace {
@@ -28,8 +30,7 @@ Service::Service(net::Loop& loop, std::string configPath, LogHandler log)
       m_http(loop, [this](const std::string& path) { return handleRequest(path); }) {}
 
 void Service::reload() {
-    const auto config = loadConfig(m_configPath);
-    const base::Status applied = config ? apply(*config) : base::Error{config.error()};
+    const base::Status applied = applyConfigFile();
     m_state.isLastReloadSuccessful = static_cast<bool>(applied);
     if (applied) {
         m_log(logging::Level::Info, "Configuration reloaded");
@@ -37,6 +38,18 @@ void Service::reload() {
         m_log(logging::Level::Error,
               "Cannot reload, keeping the previous configuration: " + applied.error());
     }
+}
+
+base::Status Service::applyConfigFile() {
+    const auto config = loadConfig(m_configPath);
+    if (!config) {
+        return base::Error{config.error()};
+    }
+    // `systemctl reload` returns the result of `serve --check`, so the same files must fail here.
+    if (const auto checked = checkResources(*config); !checked) {
+        return base::Error{checked.error()};
+    }
+    return apply(*config);
 }
 
 base::Status Service::apply(const Config& config) {

@@ -26,6 +26,7 @@ public:
     void reload();
 
 private:
+    base::Status applyConfigFile();
     base::Status apply(const Config& config);
     base::Result<std::unique_ptr<session::remote::AttachServer>> openSocket(
         const std::string& path);

@@ -13,6 +13,7 @@
 #include "engine/command_line/parser.h"
 #include "engine/platform/allocator.h"
 #include "engine/platform/terminal.h"
+#include "engine/platform/unix_socket.h"
 #include "engine/service/resource_check.h"
 #include "engine/service/service.h"
 
@@ -46,6 +47,7 @@ public:
             printError(m_stdio.errors, started.error());
             return EXIT_FAILURE;
         }
+        platform::notifyServiceReady();
         awaitSignal();
         m_loop.run();
         return EXIT_SUCCESS;
