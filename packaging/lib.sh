@@ -32,6 +32,9 @@ test_packages=(
 )
 developer_packages=(openssh-server clang clang-tidy clang-format libclang-rt-dev libbenchmark-dev mold)
 
+# Exit status of a test stage that this host cannot run.
+skipped_status=77
+
 log_step() { printf '== %s\n' "$*"; }
 
 fail() {

@@ -279,6 +279,9 @@ class Case(unittest.TestCase):
         """Adds a measurement to the test's summary line."""
         self._measurements.append(text)
 
+    def repeat_command(self):
+        return repeat_command(self.id())
+
     def _title(self):
         name = re.sub(r"^test_", "", self.id().split(".", 1)[1].replace(".test_", ": "))
         return name.replace("_", " ")
@@ -292,7 +295,7 @@ class Case(unittest.TestCase):
             for process in self.processes:
                 print(f"--- last output of {process.title} (pid {process.pid}): "
                       f"{' '.join(map(str, process.command))}\n{process.tail()}")
-            print(f"--- repeat with: {repeat_command(self.id())}")
+            print(f"--- repeat with: {self.repeat_command()}")
         numbers = "; ".join(self._measurements) or "nothing measured"
         print(f"\ncase {self._title()}: {'FAILED' if failed else 'ok'}, {numbers}, "
               f"{seconds:.1f} s total", flush=True)

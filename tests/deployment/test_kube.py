@@ -1,0 +1,288 @@
+"""`swimscope-node status --kube` against Serf pods on a real kubelet."""
+
+import itertools
+import json
+import os
+import pty
+import select
+import shutil
+import subprocess
+import time
+
+from commands import NODE, SandboxCase, run, try_run
+from images import WITH_SHELL, WITHOUT_SHELL
+from kube_cluster import HOST_IP, Namespace, start_cluster
+from support.harness import TIMEOUT, JsonProcess, assert_stays, wait_until
+
+EXIT_FINDING = 1
+EXIT_ERROR = 3
+ERROR_SECONDS = 15
+# Age at which a pod must have joined, and the interval at which the pods are listed.
+JOIN_SECONDS = 60
+REFRESH_SECONDS = 10
+READ_ONLY = {"readOnlyRootFilesystem": True, "runAsUser": 10001}
+RESTRICTED = {**READ_ONLY, "runAsNonRoot": True, "allowPrivilegeEscalation": False,
+              "capabilities": {"drop": ["ALL"]}, "seccompProfile": {"type": "RuntimeDefault"}}
+
+_namespace_numbers = itertools.count()
+
+
+def setUpModule():
+    start_cluster()
+    UnjoinedPodTest.start_pods()
+
+
+def select_events(events, name):
+    return [event for event in events if event["event"] == name]
+
+
+def alive_nodes(events):
+    """Maps each node whose last verdict is "alive" to its pod."""
+    last = {event["node"]: event for event in select_events(events, "verdict")}
+    return {node: event.get("pod") for node, event in last.items() if event["verdict"] == "alive"}
+
+
+class KubeCase(SandboxCase):
+    def make_namespace(self, pods, image=WITH_SHELL, **ports):
+        namespace = Namespace(f"test-{next(_namespace_numbers)}", **ports)
+        self.addCleanup(namespace.delete_pods)
+        for pod in pods:
+            namespace.add_pod(pod, image)
+        return namespace
+
+    def status(self, target, *options, expected_status=0):
+        """Returns the events of one run."""
+        done = try_run(NODE, "status", "--json", "--kube", target, *options)
+        self.assertEqual(done.returncode, expected_status, done.stdout[-3000:] + done.stderr)
+        return [json.loads(line) for line in done.stdout.splitlines()]
+
+    def assert_shows(self, pods, target, *options):
+        self.assertEqual(alive_nodes(self.status(target, *options)),
+                         {f"node-{pod}": pod for pod in pods})
+
+    def assert_error(self, pattern, target, *options, env=None):
+        started = time.monotonic()
+        done = try_run(NODE, "status", "--kube", target, *options, env=env)
+        seconds = time.monotonic() - started
+        self.record(f"{done.stderr.strip()!r} after {seconds:.1f} s")
+        self.assertEqual(done.returncode, EXIT_ERROR, done.stdout + done.stderr)
+        self.assertRegex(done.stderr, pattern)
+        self.assertLess(seconds, ERROR_SECONDS)
+
+
+class TargetTest(KubeCase):
+    def test_each_kind_finds_the_pods_and_the_named_port(self):
+        namespace = self.make_namespace(["a", "b"], port=8301, port_name="serflan-tcp")
+        self.assert_shows(["a", "b"], namespace.service, "--upload")
+        self.assert_shows(["a", "b"], f"{namespace.name}/statefulset/gossip", "--upload")
+        self.assertEqual(alive_nodes(self.status(f"{namespace.name}/pod/b", "--upload")),
+                         {"node-a": None, "node-b": "b"})
+
+    def test_explicit_port_in_the_namespace_of_the_context(self):
+        namespace = self.make_namespace(["a"], port=7000)
+        run("kubectl", "config", "set-context", "other", "--cluster=test", "--user=admin",
+            f"--namespace={namespace.name}")
+        self.assert_shows(["a"], "svc/gossip:7000", "--kube-context", "other", "--upload")
+
+    def test_a_member_that_is_not_a_selected_pod_is_only_a_check(self):
+        namespace = self.make_namespace(["a"])
+        namespace.add_pod("outside", app="other")
+        events = self.status(namespace.service, "--upload")
+        self.assertEqual(alive_nodes(events), {"node-a": "a", "node-outside": None})
+        self.assertEqual(select_events(events, "finding"), [])
+        checks = {check["name"]: check for check in select_events(events, "status")[-1]["checks"]}
+        self.assertIn("node-outside", checks["pods"]["text"])
+
+
+class AccessTest(KubeCase):
+    def test_a_pod_with_a_shell_needs_one_upload(self):
+        namespace = self.make_namespace(["a"])
+        self.assert_error("--upload", namespace.service)
+        self.assertEqual(namespace.uploads("a"), [])
+        self.assert_shows(["a"], namespace.service, "--upload")
+        self.assertTrue(namespace.uploads("a"))
+        self.assert_shows(["a"], namespace.service)
+        self.assertEqual(namespace.debug_containers(), [])
+
+    def test_pods_without_a_shell_need_one_debug_container(self):
+        namespace = self.make_namespace(["b", "c"], WITHOUT_SHELL)
+        self.assert_error("--kube-debug", namespace.service, "--upload")
+        self.assertEqual(namespace.debug_containers(), [])
+        self.assert_shows(["b", "c"], namespace.service, "--kube-debug")
+        # The container is reused even if its pod is no longer the first in the list.
+        namespace.add_pod("a", WITHOUT_SHELL)
+        self.assert_shows(["a", "b", "c"], namespace.service, "--kube-debug")
+        self.assert_shows(["a", "b", "c"], namespace.service)
+        self.assertEqual([image for _, image in namespace.debug_containers()], ["busybox"])
+
+    def test_a_pod_with_a_shell_is_preferred_to_a_debug_container(self):
+        namespace = self.make_namespace(["a"], WITHOUT_SHELL)
+        namespace.add_pod("b", WITH_SHELL)
+        self.assert_shows(["a", "b"], namespace.service, "--upload", "--kube-debug")
+        self.assertEqual(namespace.debug_containers(), [])
+
+    def test_a_read_only_root_with_a_volume_needs_no_debug_container(self):
+        namespace = self.make_namespace([])
+        namespace.add_pod("a", security=READ_ONLY, volume="/srv/chunks")
+        self.assert_shows(["a"], namespace.service, "--upload")
+        self.assertRegex(namespace.uploads("a")[0], "^/srv/chunks/")
+        self.assertEqual(namespace.debug_containers(), [])
+
+    def test_a_read_only_root_without_a_volume_needs_a_debug_container(self):
+        namespace = self.make_namespace([])
+        namespace.add_pod("a", security=READ_ONLY)
+        self.assert_error("--kube-debug", namespace.service, "--upload")
+        self.assert_shows(["a"], namespace.service, "--kube-debug", "--kube-image", WITH_SHELL)
+        self.assertEqual(namespace.debug_containers(), [("a", WITH_SHELL)])
+
+    def test_the_restricted_pod_security_standard_admits_the_debug_container(self):
+        namespace = self.make_namespace([])
+        namespace.kubectl("label", "namespace", namespace.name,
+                          "pod-security.kubernetes.io/enforce=restricted")
+        namespace.add_pod("a", WITHOUT_SHELL, security=RESTRICTED)
+        with self.assertRaisesRegex(AssertionError, "violates PodSecurity"):
+            namespace.kubectl("debug", "a", "--image=busybox")
+        self.assert_shows(["a"], namespace.service, "--kube-debug")
+
+
+class QuestionTest(KubeCase):
+    QUESTION = "[y/N]"
+
+    def answer(self, namespace, reply, expected_status):
+        """Runs `status` on a terminal and answers its only question. Returns the output."""
+        terminal, device = pty.openpty()
+        self.addCleanup(os.close, terminal)
+        child = subprocess.Popen(["setsid", "--ctty", NODE, "status", "--kube", namespace.service],
+                                 stdin=device, stdout=device, stderr=device)
+        self.addCleanup(child.kill)
+        os.close(device)
+        output = ""
+        answered = 0
+        while select.select([terminal], [], [], TIMEOUT)[0]:
+            try:
+                output += os.read(terminal, 4096).decode(errors="replace")
+            except OSError:  # The child has closed the terminal.
+                break
+            if output.count(self.QUESTION) > answered:
+                os.write(terminal, f"{reply}\n".encode())
+                answered += 1
+        self.assertEqual(answered, 1, output)
+        self.assertEqual(child.wait(TIMEOUT), expected_status, output)
+        return output
+
+    def test_asks_once_before_an_upload(self):
+        namespace = self.make_namespace(["a"])
+        self.answer(namespace, "n", EXIT_ERROR)
+        self.assertEqual(namespace.uploads("a"), [])
+        self.assertIn("node-a", self.answer(namespace, "y", 0))
+
+    def test_asks_once_before_adding_a_debug_container(self):
+        namespace = self.make_namespace(["a"], WITHOUT_SHELL)
+        self.assertRegex(self.answer(namespace, "", EXIT_ERROR), r"cannot\s+(be\s+)?remove")
+        self.assertEqual(namespace.debug_containers(), [])
+        self.assertIn("node-a", self.answer(namespace, "y", 0))
+
+
+class WatchTest(KubeCase):
+    def watch(self, namespace, option):
+        watch = JsonProcess("watch", [NODE, "status", "--json", "--watch", "1s", "--kube",
+                                      namespace.service, option], HOST_IP)
+        watch.wait_event("status", healthy=True)
+        return watch
+
+    def test_a_new_pod_gets_its_name(self):
+        namespace = self.make_namespace(["a"])
+        watch = self.watch(namespace, "--upload")
+        namespace.add_pod("b")
+        watch.wait_event("verdict", node="node-b", pod="b")
+
+    def test_moves_to_another_pod_with_a_shell(self):
+        namespace = self.make_namespace(["a", "b"])
+        watch = self.watch(namespace, "--upload")
+        used, = filter(namespace.uploads, ["a", "b"])
+        namespace.kubectl("delete", "pod", used)
+        remaining, = namespace.pods()
+        watch.wait_event("memberList", since=watch.mark(), observer=f"node-{remaining}")
+        self.assertTrue(namespace.uploads(remaining))
+        self.assertEqual(namespace.debug_containers(), [])
+
+    def test_a_debug_container_ends_with_its_pod_and_is_not_added_again(self):
+        namespace = self.make_namespace(["a", "b"], WITHOUT_SHELL)
+        watch = self.watch(namespace, "--kube-debug")
+        (used, _), = namespace.debug_containers()
+        mark = watch.mark()
+        # A container that ignores SIGTERM would block the deletion for the whole grace period.
+        namespace.kubectl("delete", "pod", used, "--timeout=20s")
+        watch.wait(lambda entry: "--kube-debug" in str(entry), "the missing permission", since=mark)
+        assert_stays(lambda: watch.running() and not namespace.debug_containers(),
+                     "the session waits and adds no container", REFRESH_SECONDS + 2)
+
+
+class ErrorTest(KubeCase):
+    def test_missing_kubectl(self):
+        os.symlink(shutil.which("sh"), f"{self.scratch}/sh")
+        self.assert_error("Cannot .*kubectl", "svc/gossip", env={"PATH": self.scratch})
+
+    def test_missing_context_object_or_pods(self):
+        namespace = self.make_namespace([])
+        self.assert_error("context.*typo", namespace.service, "--kube-context", "typo")
+        self.assert_error("typo.*not found", f"{namespace.name}/svc/typo")
+        self.assert_error("(?i)no running pod", namespace.service)
+
+    def test_each_denied_permission_is_named(self):
+        namespace = self.make_namespace(["a"], WITHOUT_SHELL)
+        arguments = (namespace.service, "--kube-context", "developer", "--kube-debug")
+        for verbs, resource in (("get", "services"), ("get,list", "pods"), ("create", "pods/exec"),
+                                ("patch", "pods/ephemeralcontainers")):
+            self.assert_error(f'cannot \\w+ resource "{resource}"', *arguments)
+            namespace.permit(verbs, resource)
+        self.assert_shows(["a"], *arguments)
+
+    def test_an_image_that_cannot_be_pulled(self):
+        namespace = self.make_namespace(["a"], WITHOUT_SHELL)
+        image = "registry.test/missing:1"
+        for _ in range(2):
+            self.assert_error(f"(?i)pull.*{image}", namespace.service, "--kube-debug",
+                              "--kube-image", image)
+        self.assertEqual(namespace.debug_containers(), [("a", image)])
+        self.assert_shows(["a"], namespace.service, "--kube-debug")
+
+
+class UnjoinedPodTest(KubeCase):
+    @classmethod
+    def start_pods(cls):
+        """Called before all tests, so that the pods age while other tests run."""
+        cls.alone = cls.start_namespace("alone", "$(IP)")
+        cls.not_listening = cls.start_namespace("not-listening", "127.0.0.1")
+        cls.started = time.monotonic()
+
+    @staticmethod
+    def start_namespace(name, bind):
+        """The unjoined pod "a" is the first in the list, so it must not define the cluster."""
+        namespace = Namespace(name)
+        namespace.add_pod("b")
+        namespace.add_pod("c")
+        namespace.add_pod("a", join=False, bind=bind)
+        return namespace
+
+    def assert_reports_the_pod(self, namespace):
+        self.addCleanup(namespace.delete_pods)
+        wait_until(lambda: time.monotonic() > self.started + JOIN_SECONDS, "the pods are old enough",
+                   2 * JOIN_SECONDS)
+        events = self.status(namespace.service, "--upload", expected_status=EXIT_FINDING)
+        findings = {finding["id"]: finding for finding in select_events(events, "finding")}
+        self.assertEqual([(finding["cause"], finding["severity"], finding["text"])
+                          for finding in findings.values()],
+                         [("pod-not-joined", "warning", "Pod not joined: a")])
+
+    def test_a_pod_that_is_alone_is_one_warning(self):
+        self.assert_reports_the_pod(self.alone)
+
+    def test_a_pod_that_does_not_listen_is_one_warning(self):
+        self.assert_reports_the_pod(self.not_listening)
+
+    def test_new_pods_are_no_warning(self):
+        namespace = self.make_namespace(["a", "b"])
+        namespace.add_pod("alone", join=False)
+        namespace.add_pod("not-listening", join=False, bind="127.0.0.1")
+        self.status(namespace.service, "--upload", expected_status=0)
