@@ -4,6 +4,10 @@ add_test(NAME packaging.manual COMMAND Python3::Interpreter -B
   $<TARGET_FILE:swimscope-node> $<TARGET_FILE:swimscope>)
 set_tests_properties(packaging.manual PROPERTIES LABELS gui TIMEOUT 300)
 
+add_test(NAME packaging.links COMMAND Python3::Interpreter -B
+  ${CMAKE_CURRENT_SOURCE_DIR}/links_test.py)
+set_tests_properties(packaging.links PROPERTIES LABELS unit TIMEOUT 60)
+
 set(docs_arguments ${PROJECT_SOURCE_DIR} $<TARGET_FILE:swimscope-node> $<TARGET_FILE:swimscope>)
 
 # Compares the reference pages with the programs and their sources.
