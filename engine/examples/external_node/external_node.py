@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """A gossip node in plain Python. Usage: python3 external_node.py [NAME] (Ctrl+C to leave)."""
-import io, random, select, socket, sys, time
+import io, itertools, random, select, socket, sys, time
 
 LAB = "127.0.0.1:17946"
 LABEL = ""
@@ -23,7 +23,7 @@ def handle(file, reply, stream=False):
     elif kind == PING and body["Node"] == local_node["Name"]:
         reply(ACK, {"SeqNo": body["SeqNo"]})
     elif kind == INDIRECT_PING:  # Probe the target on behalf of the sender.
-        seq_no = random.getrandbits(32)
+        seq_no = next(seq_numbers)
         pending[seq_no] = lambda kind: reply(kind, {"SeqNo": body["SeqNo"]})
         send(PING, {"SeqNo": seq_no, "Node": body["Node"]}, [{**body, "Addr": body["Target"]}])
         schedule(0.5, lambda: pending.pop(seq_no, ignore)(NACK))
@@ -56,7 +56,7 @@ def probe():  # Probes one node per second: direct ping, then indirect pings, th
     peers = live_peers()
     random.shuffle(peers)
     for row in peers[:1]:
-        seq_no, helpers = random.getrandbits(32), peers[1:4]
+        seq_no, helpers = next(seq_numbers), peers[1:4]
         body = {"SeqNo": seq_no, "Node": row["Name"], "Target": row["Addr"], "Port": row["Port"]}
         suspicion = {"Node": row["Name"], "Incarnation": row["Incarnation"],
                      "From": local_node["Name"]}
@@ -151,7 +151,7 @@ name = [*sys.argv, f"{socket.gethostname()}-{port}"][1].encode()
 local_node = {"Name": name, "Node": name, "Addr": socket.inet_pton(tcp.family, host),
               "Port": port, "Meta": b"", "Incarnation": 1, "State": 0,
               "Vsn": bytes([1, 4, 2, 0, 0, 0])}
-members, pending, timers = {name: local_node}, {}, []
+members, pending, timers, seq_numbers = {name: local_node}, {}, [], itertools.count(1)
 schedule(0, push_pull)
 schedule(1, probe)
 while True:
