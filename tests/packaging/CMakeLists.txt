@@ -15,9 +15,9 @@ add_test(NAME packaging.docs COMMAND Python3::Interpreter -B
   ${CMAKE_CURRENT_SOURCE_DIR}/docs_test.py ${docs_arguments})
 set_tests_properties(packaging.docs PROPERTIES LABELS gui TIMEOUT 300)
 
-# Runs the examples in the README and the user guide, with one test per section. A test whose peer
+# Runs the examples in docs/applications.md, with one test per section. A test whose peer
 # is missing is skipped with the reason. Sections whose peers need a download have the label "full".
-set(full_sections user_guide_consul user_guide_nomad user_guide_loki_and_mimir)
+set(full_sections applications_consul applications_nomad applications_loki_and_mimir)
 set(script ${CMAKE_CURRENT_SOURCE_DIR}/docs_commands_test.py)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${script})
 file(STRINGS ${script} lines REGEX "^class |^    def test_")

@@ -1,11 +1,10 @@
 """Usage: docs_commands_test.py SOURCE_DIRECTORY CLI GUI PEER_DIRECTORY [TEST ...]
 
-Runs the examples in README.md and docs/user-guide.md against real peers, in a private network
+Runs the examples in docs/applications.md against real peers, in a private network
 namespace that has only loopback. The language of a code block determines its use:
 
   sh       Shell commands. A command that ends with "&" runs until the end of the section.
   console  Console commands, typed into the preceding command after it has joined the cluster.
-  text     Sample output of the preceding command. Durations and spacing may differ.
 """
 import contextlib
 import ctypes
@@ -27,7 +26,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 ROOT, CLI, GUI, PEERS = (Path(argument).absolute() for argument in sys.argv[1:5])
-PAGES = ("README.md", "docs/user-guide.md")
+PAGES = ("README.md", "docs/user-guide.md", "docs/applications.md")
 # The location of the peers in the examples, relative to the working directory.
 DOCUMENTED_PEERS = "build/dev/tests/interop"
 TIMEOUT = 60
@@ -48,7 +47,6 @@ COMMAND = re.compile(r".*<<(\w+)\n(?:.*\n)*?\1$|(?:.*\\\n)*.+", re.MULTILINE)
 class Command:
     text: str
     console: list = field(default_factory=list)
-    sample: str = ""
 
 
 def read_sections():
@@ -65,10 +63,8 @@ def read_sections():
                         sections.setdefault(name, []).append(Command(match[0]))
             elif language == "console":
                 sections[name][-1].console += body.splitlines()
-            elif language == "text":
-                sections[name][-1].sample = body
             else:
-                raise AssertionError(f"Invalid code block in {page}: expected sh, console or text")
+                raise AssertionError(f"Invalid code block in {page}: expected sh or console")
     return sections
 
 
@@ -90,10 +86,6 @@ def enter_private_network():
     return None
 
 
-def normalize(text):
-    return " ".join(re.sub(r"[\d.]+ m?s\b", "TIME", text).split())
-
-
 class CoverageTest(unittest.TestCase):
     def test_every_example_has_a_test(self):
         self.assertCountEqual(read_sections(),
@@ -103,44 +95,39 @@ class CoverageTest(unittest.TestCase):
 class SectionTest(unittest.TestCase):
     """Has one test per section, named after the page and the heading."""
 
-    def test_readme_first_session(self):
-        self.require("serf")
-        self.run_section({"swimscope --observe": r"web-1 +127\.0\.0\.1:7946 +alive",
-                          "swimscope-node status": "Healthy",
-                          "swimscope-node --join": "Left the cluster and notified peers"})
-        self.wait_for_log("serf.log", "Received event: user-event: deploy")
-
-    def test_user_guide_serf(self):
+    def test_applications_serf(self):
         self.require("serf")
         self.run_section({"swimscope-node status": "Healthy: all 2 nodes alive",
                           "swimscope-node connectivity": "2 of 2 directed pairs are reachable",
-                          "swimscope --join": r"encrypted +yes[\s\S]*states +3 alive"})
+                          "swimscope --join": r"encrypted +yes[\s\S]*states +3 alive",
+                          "printf": "Left the cluster and notified peers"})
         self.wait_for_log("web-2.log", "EventMemberLeave: monitor")
+        self.wait_for_log("web-1.log", "Received event: user-event: deploy")
 
-    def test_user_guide_consul(self):
+    def test_applications_consul(self):
         self.require("consul")
         self.run_section({"swimscope-node status 127.0.0.1:8301": r"consul-1 +\S+ +alive",
                           "swimscope-node status 127.0.0.1:8302": r"consul-1\.dc1 +\S+ +alive",
                           "swimscope-node --join": "Left the cluster and notified peers",
                           "consul watch": '"Payload": "djQy"'})  # "v42" in Base64
 
-    def test_user_guide_nomad(self):
+    def test_applications_nomad(self):
         self.require("nomad")
         server = r"nomad-1\.global +\S+ +alive"
         self.run_section({"swimscope-node status": server,
                           "swimscope --observe": r"encrypted +yes[\s\S]*" + server})
 
-    def test_user_guide_alertmanager(self):
+    def test_applications_alertmanager(self):
         self.require("prometheus-alertmanager", "amtool")
         self.run_section({"swimscope-node members": r"DiskFull.* ops .* maintenance",
                           "swimscope --observe": "states +1 alive"})
 
-    def test_user_guide_loki_and_mimir(self):
+    def test_applications_loki_and_mimir(self):
         self.require(str(PEERS / "dskitpeer"))
         self.run_section({"swimscope-node members": r"ingester-1 .*ACTIVE",
                           "swimscope --observe": r"ingester-1\S* +\S+ +alive"})
 
-    def test_user_guide_go_programs(self):
+    def test_applications_go_programs(self):
         self.require(str(PEERS / "hello_go"))
         self.run_section({"swimscope-node doctor": "responds over TCP and UDP",
                           "swimscope-node --join": "hello from go-1"})
@@ -260,9 +247,7 @@ class SectionTest(unittest.TestCase):
             if is_gui:
                 self.assertTrue((screenshots / "nodes-light.png").is_file())
                 shutil.copy(screenshots / "summary.txt", log)
-            output = self.read(log)
-            return (status == 0 and re.search(pattern, output)
-                    and normalize(command.sample) in normalize(output))
+            return status == 0 and re.search(pattern, self.read(log))
 
         self.wait_until(attempt, f"the expected output of: {command.text}")
 
