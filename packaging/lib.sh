@@ -15,6 +15,7 @@ cli_build_packages=(
     g++ cmake ninja-build ccache pkgconf
     libasio-dev libc-ares-dev libprotobuf-dev protobuf-compiler libsnappy-dev libssl-dev zlib1g-dev
     libcli11-dev libspdlog-dev libsqlite3-dev libzstd-dev libboost-dev libtomlplusplus-dev
+    nlohmann-json3-dev
 )
 build_packages=(
     "${cli_build_packages[@]}"
@@ -26,7 +27,7 @@ virtual_display_packages=(xvfb xauth)
 # QtTest prints a backtrace after a crash only if gdb is installed.
 test_packages=(
     "${build_packages[@]}" "${window_packages[@]}" "${virtual_display_packages[@]}"
-    libgtest-dev libgmock-dev nlohmann-json3-dev python3 fonts-noto-core
+    libgtest-dev libgmock-dev python3 fonts-noto-core
     serf prometheus prometheus-alertmanager golang-go golang-github-hashicorp-memberlist-dev
     iproute2 nftables dbus-daemon doxygen man-db fish zsh gdb mold
 )
@@ -77,8 +78,8 @@ print_manual_setup() {
    A C++20 compiler (GCC 12 or later, or Clang 14 or later), CMake 3.25 or later, Ninja,
    Qt 6.4 or later (Base, SVG and Linguist tools), QtKeychain for Qt 6, standalone Asio,
    pkg-config, c-ares, Protocol Buffers with protoc, OpenSSL, Snappy, zlib, spdlog, CLI11,
-   SQLite, zstd, toml++ and the Boost headers.
-   The tests also need GoogleTest, nlohmann/json, Python 3.9 or later, Xvfb, and the fonts
+   SQLite, zstd, toml++, nlohmann/json and the Boost headers.
+   The tests also need GoogleTest, Python 3.9 or later, Xvfb, and the fonts
    DejaVu Sans, Noto Sans and Noto Sans CJK.
 == On Debian, this command would install: ${*%\?}
 == To build without this script:

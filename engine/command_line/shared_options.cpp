@@ -5,6 +5,7 @@
 
 #include "engine/diagnosis/limits.h"
 #include "engine/session/key_sources.h"
+#include "engine/session/remote/kube/kube_target.h"
 #include "engine/session/settings.h"
 #include "engine/sim/script/script_values.h"
 
@@ -129,14 +130,54 @@ void addRemoteOptions(CLI::App& app, session::RemoteSettings& settings) {
            "Run the engine on another host through this command, such as 'ssh bastion' "
            "(default: this host)")
         ->type_name("COMMAND");
-    app.add_flag(
-           "--upload", settings.allowUpload,
-           "Copy swimscope-node to the cache folder of the remote host if it is missing there")
-        ->needs("--via");
-    app.add_option("--remote-key-file", settings.keyFile,
-                   "Read gossip keys from this file on the remote host")
-        ->type_name("PATH")
-        ->needs("--via");
+    const auto kube = [&settings]() -> session::KubeSettings& {
+        return settings.kube ? *settings.kube : settings.kube.emplace();
+    };
+    const auto storeTarget = [kube, &app](const std::string& text) {
+        rejectCombination(app, "--kube", {"--via"});
+        if (const auto target = session::remote::parseKubeTarget(text); !target) {
+            reject(target.error());
+        }
+        kube().target = text;
+    };
+    app.add_option_function<std::string>("--kube", storeTarget,
+                                         "Connect to the pods of [NAMESPACE/]KIND/NAME[:PORT] with "
+                                         "kubectl; KIND is svc, sts or pod")
+        ->type_name("TARGET");
+    const auto storeContext = [kube](const std::string& name) {
+        // An unset shell variable must not select another cluster.
+        if (name.empty()) {
+            rejectValue("--kube-context", name, "the name of a context");
+        }
+        kube().context = name;
+    };
+    app.add_option_function<std::string>(
+           "--kube-context", storeContext,
+           "Use this context of kubectl (default: the current context)")
+        ->type_name("NAME")
+        ->needs("--kube");
+    app.add_flag_callback(
+           "--kube-debug", [kube] { kube().allowDebugContainer = true; },
+           "Add one debug container if no pod has a shell and a writable folder (default: ask)")
+        ->needs("--kube");
+    app.add_option_function<std::string>(
+           "--kube-image", [kube](const std::string& image) { kube().image = image; },
+           "Use this image, which needs a shell, for the debug container (default: busybox)")
+        ->type_name("IMAGE")
+        ->needs("--kube");
+    const auto requireRemoteHost = [&app](CLI::Option* option) {
+        option->each([&app, option](const std::string&) {
+            if (app.count("--via") + app.count("--kube") == 0) {
+                reject(option->get_name() + " requires --via or --kube");
+            }
+        });
+    };
+    requireRemoteHost(app.add_flag(
+        "--upload", settings.allowUpload,
+        "Copy swimscope-node to the remote host or pod if it is missing there (default: ask)"));
+    requireRemoteHost(app.add_option("--remote-key-file", settings.keyFile,
+                                     "Read gossip keys from this file on the remote host")
+                          ->type_name("PATH"));
 }
 
 void addAttachOptions(CLI::App& app, session::RemoteSettings& settings) {

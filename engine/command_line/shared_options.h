@@ -21,7 +21,7 @@ inline constexpr const char* kKeyPrivacyNote =
 /// Adds --key, --key-file, --label, --app, --bind, --advertise and --rate-limit. Keys from
 /// `environment` follow the others.
 void addClusterOptions(CLI::App& app, session::LiveSettings& settings, EnvironmentKeys environment);
-/// Adds --via, --upload and --remote-key-file.
+/// Adds --via, the --kube options, --upload and --remote-key-file.
 void addRemoteOptions(CLI::App& app, session::RemoteSettings& settings);
 /// Adds --attach, --socket and --history.
 void addAttachOptions(CLI::App& app, session::RemoteSettings& settings);

@@ -210,7 +210,8 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     updateVerdicts();
     std::optional<ClusterSnapshot> current(std::in_place, now, store.matrix, store.tracker,
                                            store.reachability, store.cadence);
-    std::optional<Partitions> groups(std::in_place, *current);
+    store.pods.update(*current, store.appStates.rings());
+    std::optional<Partitions> groups(std::in_place, *current, store.pods.loneNodes);
     // The verdicts and the partition state depend on each other, so recompute the verdicts if a
     // partition has begun or ended. One more pass is enough, because a partition changes only which
     // verdicts are marked as disputed.
@@ -218,7 +219,7 @@ void Analyzer::Impl::evaluate(base::Instant now) {
         topology = found;
         updateVerdicts();
         current.emplace(now, store.matrix, store.tracker, store.reachability, store.cadence);
-        groups.emplace(*current);
+        groups.emplace(*current, store.pods.loneNodes);
     }
     const ClusterSnapshot& snapshot = *current;
     const Partitions& partitions = *groups;
@@ -239,6 +240,7 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     }
     next->findings = findingTracker.findings();
     next->pendingNodes = findingTracker.pendingNodes(now);
+    next->podNames = store.pods.podNames;
     next->successors = store.successors;
     addProbeRequests(snapshot, next->findings, probeRequests);
     next->probeRequests = std::move(probeRequests);

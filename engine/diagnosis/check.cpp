@@ -12,6 +12,8 @@ const char* checkName(Check::Kind kind) {
             return "ring-settings";
         case Check::Kind::UserState:
             return "user-state";
+        case Check::Kind::Pods:
+            return "pods";
         case Check::Kind::Udp:
             return "udp";
         case Check::Kind::Links:

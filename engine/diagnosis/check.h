@@ -12,6 +12,7 @@ struct Check {
     enum class Kind : std::uint8_t {
         MemberViews,
         SkippedNodes,
+        Pods,
         Udp,
         Links,
         SerfStatuses,

@@ -169,6 +169,8 @@ struct ClusterStatus {
     std::vector<std::string> pendingNodes;
     /// The name of the successor of each dead node that another node has replaced.
     std::map<std::string, std::string, std::less<>> successors;
+    /// The name of the Kubernetes pod of each node that has or had one, by node name.
+    std::map<std::string, std::string, std::less<>> podNames;
     /// The probes that would decide between candidates or keep a finding's evidence current.
     std::vector<ProbeRequest> probeRequests;
     /// The gossip pools that the members belong to, largest first.

@@ -42,13 +42,15 @@ public:
         addMemberViews();
         if (m_status.isForwarded) {
             add(Kind::SkippedNodes, State::NotChecked,
-                phrase("Other nodes not polled: a port forward reaches only one node. To poll all "
-                       "nodes, connect through a host or pod of the cluster (CLI: --via)."));
+                phrase(
+                    "Other nodes not polled: a port forward reaches only one node. To poll all "
+                    "nodes, connect through a host or pod of the cluster (CLI: --kube or --via)."));
         } else if (const std::size_t skipped = m_status.skippedNodeCount; skipped > 0) {
             add(Kind::SkippedNodes, State::NotChecked,
                 counted(skipped, "{0} node not polled: outside the seeds' subnets",
                         "{0} nodes not polled: outside the seeds' subnets"));
         }
+        addPods();
         addUdpChecks(links);
         addServerChecks();
         addRing();
@@ -103,6 +105,49 @@ private:
             m_store.cadence.hasCompletedRound() && !m_store.cadence.isCoveringSkipped();
         const State incomplete = hasSample ? State::Partial : State::Pending;
         add(Kind::MemberViews, views == total ? State::Checked : incomplete, text);
+    }
+
+    void addPods() {
+        const PodTracker& pods = m_store.pods;
+        if (!pods.list.error.empty()) {
+            return add(Kind::Pods, State::NotChecked,
+                       phrase("Pod list not refreshed: {0}", pods.list.error));
+        }
+        if (pods.list.pods.empty()) {
+            return;
+        }
+        std::set<std::string_view> joined;
+        std::vector<std::string> others;
+        for (const MemberStatus& member : m_status.members) {
+            if (member.verdict() == Verdict::Dead || member.verdict() == Verdict::Left ||
+                member.isSwimscopeNode()) {
+                continue;
+            }
+            const auto pod = pods.podNames.find(member.name());
+            if (pod == pods.podNames.end()) {
+                others.emplace_back(member.name());
+            } else if (m_status.partitions.empty() || !pods.loneNodes.contains(pod->first)) {
+                joined.insert(pod->second);
+            }
+        }
+        std::size_t members = 0;
+        std::vector<std::string> starting;
+        for (const Pod& pod : pods.list.pods) {
+            if (joined.contains(pod.name)) {
+                ++members;
+            } else if (!pod.isExpected) {
+                starting.push_back(pod.name);
+            }
+        }
+        Phrase text =
+            phrase("Pods: {0} of {1} running pods are members", members, pods.list.pods.size());
+        if (!starting.empty()) {
+            text = phrase("{0}; started less than a minute ago: {1}", text, formatList(starting));
+        }
+        if (!others.empty()) {
+            text = phrase("{0}; members outside these pods: {1}", text, formatList(others));
+        }
+        add(Kind::Pods, starting.empty() ? State::Checked : State::Partial, text);
     }
 
     bool usesOnlyTcp() const {

@@ -75,6 +75,24 @@ struct HistoryRestored {
 struct NodeCountExpected {
     std::uint32_t count = 0;
 };
+/// A running Kubernetes pod.
+struct Pod {
+    std::string name;
+    /// The pod's IP address and gossip port.
+    base::Endpoint address;
+    /// True if the pod has been running for long enough to have joined.
+    bool isExpected = false;
+
+    bool operator==(const Pod&) const = default;
+};
+/// The pods that should form the cluster. Replaces the previous list. Empty outside Kubernetes.
+struct PodsListed {
+    std::vector<Pod> pods;
+    /// If not empty, the reason why `pods` could not be refreshed.
+    base::Phrase error = {};
+
+    bool operator==(const PodsListed&) const = default;
+};
 /// Swimscope has started a local node. No finding ever blames the local node.
 struct LocalNodeStarted {
     std::string name;
@@ -119,7 +137,7 @@ using Input = std::variant<
     // Facts from the session.
     apps::SerfMemberAddress, WallClockSynced, SystemResumed, PollingPaused, LocalAddressesFound,
     HistoryRestored, LocalNodeStarted, LocalNodeStopped, InboundUdpChecked, UdpProbingChanged,
-    NodeAcknowledged, RuleDisabled, NodeCountExpected>;
+    NodeAcknowledged, RuleDisabled, NodeCountExpected, PodsListed>;
 
 /// Returns the event as an input, or nullopt if the analyzer does not use events of its type.
 std::optional<Input> toInput(const poller::PollerEvent& event);

@@ -170,6 +170,11 @@ struct InputVisitor {
     bool operator()(const NodeCountExpected& input) {
         return std::exchange(store.expectedNodeCount, input.count) != input.count;
     }
+    bool operator()(const PodsListed& input) {
+        const bool hasChanged = input != store.pods.list;
+        store.removeNodes(store.pods.setList(input));
+        return hasChanged;
+    }
     bool operator()(const RuleDisabled& input) {
         return store.disabledRules.insert(input.code).second;
     }

@@ -13,6 +13,7 @@
 #include "engine/diagnosis/state/link_tracker.h"
 #include "engine/diagnosis/state/member_tracker.h"
 #include "engine/diagnosis/state/path_tracker.h"
+#include "engine/diagnosis/state/pod_tracker.h"
 #include "engine/diagnosis/state/poll_cadence.h"
 #include "engine/diagnosis/state/probe_timing_tracker.h"
 #include "engine/diagnosis/state/protocol_check_tracker.h"
@@ -93,6 +94,7 @@ struct ObservationStore {
     std::map<std::string, std::string, std::less<>> successors;
     /// Addresses at which nodes have responded or were listed earlier. At most kMaxTracked.
     std::set<base::Endpoint> formerAddresses;
+    PodTracker pods;
 };
 
 }  // namespace swimscope::diagnosis

@@ -61,6 +61,7 @@ SWIMSCOPE_RULE(FdExhaustion)
 SWIMSCOPE_RULE(Hung)
 
 // Connectivity between nodes
+SWIMSCOPE_RULE(PodNotJoined)
 SWIMSCOPE_RULE(Partition)
 SWIMSCOPE_RULE(PartialPartition)
 SWIMSCOPE_RULE(Isolated)

@@ -24,9 +24,8 @@ std::optional<AccessMode> parseAccessMode(std::string_view name) {
 }
 
 const char* connectionStateName(ConnectionState::Kind kind) {
-    constexpr std::array kNames{"observing", "connecting",   "joining",        "joined",
-                                "refused",   "alone",        "offline",        "leaving",
-                                "left",      "reconnecting", "upload-required"};
+    constexpr std::array kNames{"observing", "connecting", "joining", "joined", "refused",
+                                "alone",     "offline",    "leaving", "left",   "reconnecting"};
     return kNames[static_cast<std::size_t>(kind)];
 }
 

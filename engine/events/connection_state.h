@@ -37,10 +37,9 @@ struct ConnectionState {
         /// The connection to a remote engine is broken, and the session is retrying. The cluster
         /// status is paused until new data arrives.
         Reconnecting,
-        /// The remote host has no matching swimscope-node, but one can be uploaded; see
-        /// session::RemoteSettings::allowUpload. The session ends after this state.
-        UploadRequired,
     };
+    /// A change to the remote host that needs the user's approval.
+    enum class Approval : std::uint8_t { None, Upload, DebugContainer };
     /// The mode in effect, which can differ from the requested one. Observe mode, which pings all
     /// nodes over UDP, falls back to ObserveTcp while no node acks those pings.
     AccessMode mode = AccessMode::ObserveTcp;
@@ -57,6 +56,9 @@ struct ConnectionState {
     base::Phrase text;
     /// True if `mode` is ObserveTcp because no node acks UDP pings, not by the user's choice.
     bool isTcpFallback = false;
+    /// Unless None, the attempt to connect waits for session::ApproveCommand, and `text` describes
+    /// the change. It is not recorded or transferred, so a remote engine cannot set it.
+    Approval approval = Approval::None;
 
     bool operator==(const ConnectionState&) const = default;
 };

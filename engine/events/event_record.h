@@ -46,6 +46,8 @@ struct SessionStarted {
     std::string label;
     bool encrypted = false;
     PayloadLimitsByKind payloadLimits{};
+    /// The addresses that Observe mode starts with. Empty in Join mode.
+    std::vector<std::string> seeds{};
 };
 /// A message about the session itself, such as a seed retry or an address warning.
 struct SessionNotice {

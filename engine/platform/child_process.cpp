@@ -1,5 +1,6 @@
 #include "engine/platform/child_process.h"
 
+#include <algorithm>
 #include <cerrno>
 #include <csignal>
 #include <thread>
@@ -27,9 +28,28 @@ bool awaitExit(pid_t pid, std::chrono::milliseconds timeout, int& status) {
     return true;
 }
 
+/// Returns a null-terminated array that refers to `variables` and to this process's environment.
+std::vector<char*> mergeEnvironment(const std::vector<std::string>& variables) {
+    std::vector<char*> merged;
+    for (char** entry = environ; *entry != nullptr; ++entry) {
+        const std::string_view text = *entry;
+        const std::string_view name = text.substr(0, text.find('=') + 1);
+        if (std::ranges::none_of(variables,
+                                 [name](const auto& v) { return v.starts_with(name); })) {
+            merged.push_back(*entry);
+        }
+    }
+    for (const std::string& variable : variables) {
+        merged.push_back(const_cast<char*>(variable.c_str()));
+    }
+    merged.push_back(nullptr);
+    return merged;
+}
+
 }  // namespace
 
-std::error_code ChildProcess::start(const std::vector<std::string>& arguments) {
+std::error_code ChildProcess::start(const std::vector<std::string>& arguments,
+                                    const std::vector<std::string>& variables, bool isDetached) {
     std::vector<Descriptor> childEnds;
     for (std::optional<Descriptor>* parentEnd : {&input, &output, &errors}) {
         int ends[2];
@@ -56,15 +76,19 @@ std::error_code ChildProcess::start(const std::vector<std::string>& arguments) {
     // A process group lets stop() reach descendants, such as ssh's askpass program. With a
     // controlling terminal, the child must stay in the foreground group to read a password.
     const Descriptor terminal(::open("/dev/tty", O_RDONLY | O_NONBLOCK | O_CLOEXEC));
-    constexpr short kFlags = POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF;
-    ::posix_spawnattr_setflags(&attributes, terminal ? kFlags : kFlags | POSIX_SPAWN_SETPGROUP);
+    short flags = POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF;
+    if (isDetached || !terminal) {
+        flags |= POSIX_SPAWN_SETSID;
+    }
+    ::posix_spawnattr_setflags(&attributes, flags);
 
     std::vector<char*> argv(arguments.size() + 1);
     for (std::size_t i = 0; i < arguments.size(); ++i) {
         argv[i] = const_cast<char*>(arguments[i].c_str());
     }
     pid_t pid = 0;
-    const int error = ::posix_spawn(&pid, argv[0], &actions, &attributes, argv.data(), environ);
+    const int error = ::posix_spawn(&pid, argv[0], &actions, &attributes, argv.data(),
+                                    mergeEnvironment(variables).data());
     ::posix_spawnattr_destroy(&attributes);
     ::posix_spawn_file_actions_destroy(&actions);
     m_pid = error == 0 ? pid : 0;

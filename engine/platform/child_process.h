@@ -19,10 +19,12 @@ public:
     ~ChildProcess() { stop({}); }
 
     /// Runs the program at the path `arguments[0]` with default signal handling and this process's
-    /// environment. Must not be called again after a success.
-    std::error_code start(const std::vector<std::string>& arguments);
+    /// environment, in which `variables` ("NAME=value") take precedence. A detached child has no
+    /// controlling terminal. Must not be called again after a success.
+    std::error_code start(const std::vector<std::string>& arguments,
+                          const std::vector<std::string>& variables = {}, bool isDetached = false);
     /// Waits up to `grace` for the process to exit. Then sends SIGTERM, and SIGKILL a second later.
-    /// The signals also reach its descendants, unless this process has a controlling terminal.
+    /// The signals also reach its descendants, unless it has a controlling terminal.
     /// Returns the exit status, or nullopt if the process was not running or ended by a signal.
     std::optional<int> stop(std::chrono::milliseconds grace);
 

@@ -128,12 +128,15 @@ struct SetPollingCommand {
 /// Polls every node once within the rate limit, even while polling is paused. The result is
 /// immediate. The round is reported by poller::PollProgress events.
 struct RefreshCommand {};
+/// Approves the step that events::ConnectionState::approval names. An approved upload also covers
+/// the later connections of the session.
+struct ApproveCommand {};
 
 using SessionCommand =
     std::variant<JoinCommand, LeaveCommand, MembersCommand, SendCommand, BroadcastCommand,
                  UserEventCommand, QueryCommand, PingCommand, SetMetaCommand, SetTagsCommand,
                  HealthCommand, KeysCommand, SetVerificationCommand, SetModeCommand,
                  KillNodeCommand, RestartNodeCommand, AcknowledgeCommand, ConnectivityCommand,
-                 SetPollingCommand, RefreshCommand, poller::PollerCommand>;
+                 SetPollingCommand, RefreshCommand, ApproveCommand, poller::PollerCommand>;
 
 }  // namespace swimscope::session

@@ -79,6 +79,8 @@ struct LiveSettings {
     std::string dnsConfig;
     /// A finding is raised if fewer nodes are alive. Zero turns the check off.
     std::uint32_t expectedNodes = 0;
+    /// The pods of RemoteSettings::kube, which the session fills in. They replace the seeds.
+    diagnosis::PodsListed pods;
     /// If set, the session is recorded, and restores the nodes and findings of the file that it
     /// continues. After a storage error, the session emits a warning and records in memory.
     std::optional<recording::RecordingSettings> recording;

@@ -12,6 +12,7 @@
 #include "engine/platform/process.h"
 #include "engine/session/key_sources.h"
 #include "engine/session/limits.h"
+#include "engine/session/remote/kube/kube_target.h"
 #include "engine/session/remote/launcher.h"
 #include "engine/wire/limits.h"
 
@@ -72,7 +73,10 @@ base::Status checkMetadata(const LiveSettings& settings) {
 
 base::Status checkSeeds(SessionConfig& config) {
     const LiveSettings& settings = config.settings;
-    if (settings.autoStart && settings.seeds.empty() && settings.mode != AccessMode::Join) {
+    usePodsAsSeeds(config, settings.pods);
+    config.seedAddresses.clear();
+    if (settings.autoStart && settings.seeds.empty() && settings.mode != AccessMode::Join &&
+        !settings.remote.kube) {
         return base::Error{base::phrase("Observe mode requires the address of at least one node")};
     }
     for (const std::string& seed : settings.seeds) {
@@ -325,6 +329,21 @@ base::Status checkRateLimit(std::uint64_t bytesPerSecond) {
     return {};
 }
 
+void usePodsAsSeeds(SessionConfig& config, const diagnosis::PodsListed& list) {
+    if (list.pods.empty()) {
+        return;
+    }
+    const bool areAllNew = std::ranges::none_of(list.pods, &diagnosis::Pod::isExpected);
+    config.settings.seeds.clear();
+    config.seedAddresses.clear();
+    for (const diagnosis::Pod& pod : list.pods) {
+        if (pod.isExpected || areAllNew) {
+            config.settings.seeds.push_back(pod.address.toString());
+            config.seedAddresses.emplace_back(pod.address, pod.address.toString());
+        }
+    }
+}
+
 base::Result<SessionConfig> checkSettings(LiveSettings settings) {
     SessionConfig config;
     config.settings = std::move(settings);
@@ -339,6 +358,11 @@ base::Result<SessionConfig> checkSettings(LiveSettings settings) {
     if (const std::string& via = config.settings.remote.via; !via.empty()) {
         if (base::Status status = remote::checkViaCommand(via); !status) {
             return base::Error{status.error()};
+        }
+    }
+    if (const auto& kube = config.settings.remote.kube) {
+        if (const auto target = remote::parseKubeTarget(kube->target); !target) {
+            return base::Error{target.error()};
         }
     }
     if (config.settings.remote.attach) {

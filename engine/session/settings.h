@@ -87,4 +87,8 @@ std::optional<base::Phrase> consulCatalogWarning(const LiveSettings& settings);
 /// protocol, or empty if unknown.
 std::string effectiveApp(const LiveSettings& settings, const std::string& detected = {});
 
+/// Replaces the seeds, unless there is no pod. A pod that has just started becomes a seed only if
+/// all have, because it would look like a failed or separate node until it has joined.
+void usePodsAsSeeds(SessionConfig& config, const diagnosis::PodsListed& list);
+
 }  // namespace swimscope::session

@@ -4430,14 +4430,6 @@
             <translation>标签（label）不一致：无法轮询 {0}</translation>
         </message>
         <message>
-            <source>Set the gossip key in the connection settings (CLI: --key-file). The cluster is partway through enabling encryption.</source>
-            <translation>请在连接设置中填写 Gossip 密钥。该集群尚未完全启用加密。</translation>
-        </message>
-        <message>
-            <source>Set the gossip key in the connection settings (CLI: --key-file). In Consul, Nomad and Serf, the key is the &apos;encrypt&apos; setting.</source>
-            <translation>请在连接设置中填写 Gossip 密钥。在 Consul、Nomad 和 Serf 中即“encrypt”配置项。</translation>
-        </message>
-        <message>
             <source>No gossip key configured: cannot poll {0}</source>
             <translation>未配置 Gossip 密钥：无法轮询 {0}</translation>
         </message>
@@ -4460,10 +4452,6 @@
         <message>
             <source>Install the gossip key on all nodes, then enable outgoing and finally incoming verification.</source>
             <translation>请先在所有节点上安装 Gossip 密钥，再启用出站校验，最后启用入站校验。</translation>
-        </message>
-        <message>
-            <source>Install the gossip key on all nodes or on none. To poll the encrypted nodes, set the key in the connection settings (CLI: --key-file).</source>
-            <translation>请在所有节点上都安装 Gossip 密钥，或都不安装。如需轮询已加密的节点，请在连接设置中填写密钥。</translation>
         </message>
         <message>
             <source>Finish enabling encryption on the cluster. Observe mode can poll the node meanwhile.</source>
@@ -5918,18 +5906,6 @@
             <translation>远程主机上的 swimscope-node 版本为 {0}，但需要 {1}。</translation>
         </message>
         <message>
-            <source>{0} It cannot be uploaded, because the remote host runs {1} and this host runs {2}. Install version {3} there.</source>
-            <translation>{0}远程主机运行 {1}，而本机运行 {2}，因此无法上传。请在远程主机上安装 {3} 版。</translation>
-        </message>
-        <message>
-            <source>{0} It cannot be uploaded, because swimscope-node-static is not installed on this host.</source>
-            <translation>{0}本机未安装 swimscope-node-static，因此无法上传。</translation>
-        </message>
-        <message>
-            <source>Uploading swimscope-node ({0} MB).</source>
-            <translation>正在上传 swimscope-node（{0} MB）。</translation>
-        </message>
-        <message>
             <source>The service closed the connection</source>
             <translation>服务已关闭连接</translation>
         </message>
@@ -6020,10 +5996,6 @@
         <message>
             <source>{0}: {1}. Check that swimscope-node serve is running.</source>
             <translation>{0}：{1}。请检查 swimscope-node serve 是否正在运行。</translation>
-        </message>
-        <message>
-            <source>{0} Check the password, load the key into an ssh agent or set SSH_ASKPASS.</source>
-            <translation>{0} 请检查密码、将密钥加载到 ssh agent，或设置 SSH_ASKPASS。</translation>
         </message>
         <message>
             <source>The connection was lost. The command may have been executed.</source>
@@ -6552,10 +6524,6 @@
             <translation>{0} 的查询时钟比 {2} 落后 {1}</translation>
         </message>
         <message>
-            <source>Other nodes not polled: a port forward reaches only one node. To poll all nodes, connect through a host or pod of the cluster (CLI: --via).</source>
-            <translation>未轮询其他节点：端口转发只能到达一个节点。要轮询所有节点，请通过集群中的主机或 Pod 连接。</translation>
-        </message>
-        <message>
             <source>{0}; all healthy: {1}</source>
             <translation>{0}；全部健康：{1}</translation>
         </message>
@@ -6696,10 +6664,6 @@
         <message>
             <source>Check the node&apos;s label. If its peers have another label, correct the node. Otherwise set that label in the connection settings (CLI: --label). prometheus-operator sets the label of Alertmanager to NAMESPACE/NAME.</source>
             <translation>请检查该节点的集群标签。如果对等节点使用其他标签，请更正该节点；否则请在连接设置中设置该标签。prometheus-operator 会将 Alertmanager 的标签设为 NAMESPACE/NAME。</translation>
-        </message>
-        <message>
-            <source>Set the current gossip key in the connection settings (CLI: --key-file). &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; shows the key. An agent ignores its configured key once it has a keyring file, such as serf/local.keyring in Consul&apos;s data directory.</source>
-            <translation>请在连接设置中设置当前的 gossip 密钥。“serf keys -list”或“consul keyring -list”可显示密钥。agent 一旦有了密钥环文件（例如 Consul 数据目录中的 serf/local.keyring），就会忽略配置的密钥。</translation>
         </message>
         <message>
             <source>{0} If the key is right, set the label (CLI: --label). A node that has a label and skips the inbound label check fails in the same way.</source>
@@ -7118,6 +7082,146 @@
         <message>
             <source>all {0} nodes alive, but their application state may differ</source>
             <translation>全部 {0} 个节点存活，但它们的应用状态可能不一致</translation>
+        </message>
+        <message>
+            <source>Other nodes not polled: a port forward reaches only one node. To poll all nodes, connect through a host or pod of the cluster (CLI: --kube or --via).</source>
+            <translation>未轮询其他节点：端口转发只能到达一个节点。要轮询所有节点，请通过集群中的主机或 Pod 连接。</translation>
+        </message>
+        <message>
+            <source>Pod list not refreshed: {0}</source>
+            <translation>Pod 列表未刷新：{0}</translation>
+        </message>
+        <message>
+            <source>Pods: {0} of {1} running pods are members</source>
+            <translation>Pod：{1} 个运行中的 Pod 中有 {0} 个是成员</translation>
+        </message>
+        <message>
+            <source>{0}; started less than a minute ago: {1}</source>
+            <translation>{0}；启动不足一分钟：{1}</translation>
+        </message>
+        <message>
+            <source>{0}; members outside these pods: {1}</source>
+            <translation>{0}；不属于这些 Pod 的成员：{1}</translation>
+        </message>
+        <message>
+            <source>Pod not joined: {0}</source>
+            <translation>Pod 未加入集群：{0}</translation>
+        </message>
+        <message>
+            <source>{0} responds at {1}, but its member list contains no other node</source>
+            <translation>{0} 在 {1} 有响应，但其成员列表中没有其他节点</translation>
+        </message>
+        <message>
+            <source>Check the pod&apos;s log for join errors, its join addresses and its network policies. A Service for joining must be headless and set publishNotReadyAddresses.</source>
+            <translation>请检查该 Pod 日志中的加入错误、加入地址和网络策略。用于加入的 Service 必须是无头 Service，并设置 publishNotReadyAddresses。</translation>
+        </message>
+        <message>
+            <source>{0} has been running for more than a minute, but no member list has a live node at {1}</source>
+            <translation>{0} 已运行超过一分钟，但没有任何成员列表包含位于 {1} 的存活节点</translation>
+        </message>
+        <message>
+            <source>Check the pod&apos;s log, that it listens on port {0} of its own address, and that the network policies allow that port.</source>
+            <translation>请检查该 Pod 的日志，确认它在自身地址的 {0} 端口上监听，且网络策略允许该端口。</translation>
+        </message>
+        <message>
+            <source>{0} pods not joined: {1}</source>
+            <translation>{0} 个 Pod 未加入集群：{1}</translation>
+        </message>
+        <message>
+            <source>Set the gossip key in the connection settings (CLI: --key-file or --remote-key-file). The cluster is partway through enabling encryption.</source>
+            <translation>请在连接设置中填写 Gossip 密钥。该集群尚未完全启用加密。</translation>
+        </message>
+        <message>
+            <source>Set the gossip key in the connection settings (CLI: --key-file or --remote-key-file). In Consul, Nomad and Serf, the key is the &apos;encrypt&apos; setting.</source>
+            <translation>请在连接设置中填写 Gossip 密钥。在 Consul、Nomad 和 Serf 中即“encrypt”配置项。</translation>
+        </message>
+        <message>
+            <source>Install the gossip key on all nodes or on none. To poll the encrypted nodes, set the key in the connection settings (CLI: --key-file or --remote-key-file).</source>
+            <translation>请在所有节点上都安装 Gossip 密钥，或都不安装。如需轮询已加密的节点，请在连接设置中填写密钥。</translation>
+        </message>
+        <message>
+            <source>Set the current gossip key in the connection settings (CLI: --key-file or --remote-key-file). &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; shows the key. An agent ignores its configured key once it has a keyring file, such as serf/local.keyring in Consul&apos;s data directory.</source>
+            <translation>请在连接设置中设置当前的 gossip 密钥。“serf keys -list”或“consul keyring -list”可显示密钥。agent 一旦有了密钥环文件（例如 Consul 数据目录中的 serf/local.keyring），就会忽略配置的密钥。</translation>
+        </message>
+        <message>
+            <source>No step is waiting for an approval</source>
+            <translation>没有等待批准的步骤</translation>
+        </message>
+        <message>
+            <source>Invalid output of kubectl: expected a Kubernetes object</source>
+            <translation>kubectl 的输出无效：应为 Kubernetes 对象</translation>
+        </message>
+        <message>
+            <source>{0}/{1} has no pod selector</source>
+            <translation>{0}/{1} 没有 Pod 选择器</translation>
+        </message>
+        <message>
+            <source>{0} has no running pod</source>
+            <translation>{0} 没有运行中的 Pod</translation>
+        </message>
+        <message>
+            <source>Cannot use the debug image {0} ({1}). Set an image with a shell that the cluster can pull (CLI: --kube-image).</source>
+            <translation>无法使用调试镜像 {0}（{1}）。请设置集群能够拉取且带有 shell 的镜像。</translation>
+        </message>
+        <message>
+            <source>Starting the debug container in pod {0}.</source>
+            <translation>正在 Pod {0} 中启动调试容器。</translation>
+        </message>
+        <message>
+            <source>No running container has a shell and a writable folder. Swimscope can add a debug container ({0}) to pod {1}/{2} in the context {3}, and run swimscope-node there. The container cannot be removed until the pod is deleted.</source>
+            <translation>没有同时具备 shell 和可写文件夹的运行中容器。Swimscope 可以向上下文 {3} 中的 Pod {1}/{2} 添加调试容器（{0}），并在其中运行 swimscope-node。在删除该 Pod 之前，此容器无法移除。</translation>
+        </message>
+        <message>
+            <source>Invalid Kubernetes target &quot;{0}&quot;: expected [NAMESPACE/]KIND/NAME[:PORT], where KIND is svc, sts or pod</source>
+            <translation>Kubernetes 目标“{0}”无效：应为 [NAMESPACE/]KIND/NAME[:PORT]，其中 KIND 为 svc、sts 或 pod</translation>
+        </message>
+        <message>
+            <source>kubectl did not respond within {0}. {1}</source>
+            <translation>kubectl 在 {0} 内没有响应。{1}</translation>
+        </message>
+        <message>
+            <source>kubectl is not installed, or its folder is not in PATH</source>
+            <translation>未安装 kubectl，或其所在文件夹不在 PATH 中</translation>
+        </message>
+        <message>
+            <source>{0} It cannot be uploaded, because no folder there is writable and allows execution. To use another folder, add &quot;env XDG_CACHE_HOME=FOLDER&quot; to the command.</source>
+            <translation>{0}远程主机上没有可写且允许执行的文件夹，因此无法上传。要使用其他文件夹，请在命令中添加“env XDG_CACHE_HOME=FOLDER”。</translation>
+        </message>
+        <message>
+            <source>{0} It cannot be uploaded, because this installation has no static swimscope-node for {1}.</source>
+            <translation>{0}当前安装不包含适用于 {1} 的静态 swimscope-node，因此无法上传。</translation>
+        </message>
+        <message>
+            <source>{0} Swimscope can upload it ({1} MB) to {2}.</source>
+            <translation>{0}Swimscope 可以将其（{1} MB）上传到 {2}。</translation>
+        </message>
+        <message>
+            <source>Swimscope can upload swimscope-node ({0} MB) to {1} in pod {2} and run it there. It then shares the application&apos;s memory limit.</source>
+            <translation>Swimscope 可以将 swimscope-node（{0} MB）上传到 Pod {2} 的 {1} 并在其中运行。它将与应用共用内存限制。</translation>
+        </message>
+        <message>
+            <source>Uploading swimscope-node: {0} of {1} MB.</source>
+            <translation>正在上传 swimscope-node：{0}/{1} MB。</translation>
+        </message>
+        <message>
+            <source>{0} Check the user name and the password, or load the key into an ssh agent.</source>
+            <translation>{0} 请检查用户名和密码，或将密钥加载到 ssh agent。</translation>
+        </message>
+        <message>
+            <source>The container has no shell. For a Kubernetes pod, use a Kubernetes target (CLI: --kube) instead of a command.</source>
+            <translation>该容器没有 shell。对于 Kubernetes Pod，请使用 Kubernetes 目标而不是命令。</translation>
+        </message>
+        <message>
+            <source>Finding the pods of {0}.</source>
+            <translation>正在查找 {0} 的 Pod。</translation>
+        </message>
+        <message>
+            <source>Connecting to pod {0}.</source>
+            <translation>正在连接到 Pod {0}。</translation>
+        </message>
+        <message>
+            <source>Approved</source>
+            <translation>已批准</translation>
         </message>
     </context>
     <context>

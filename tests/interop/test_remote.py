@@ -90,8 +90,8 @@ class RemoteTest(IncidentCase):
         self.assertIn("allocates a terminal", terminal.errors)
         self.assertFalse(self.sshd.cache.exists())
         read_only = CliRun("members", agent.address, home=self.bastion,
-                           more=["--via", f"{self.sshd.via} env XDG_CACHE_HOME=/proc", "--upload"])
-        self.assertRegex(read_only.errors, "The upload failed: .*/proc/swimscope")
+                           more=["--via", f"{self.sshd.via} env XDG_CACHE_HOME=/proc"])
+        self.assertRegex(read_only.errors, r"can upload it .* to /(var/)?tmp/\.swimscope-")
         for more in (["--upload"], []):
             run = CliRun("members", agent.address, home=self.bastion,
                          more=["--via", self.sshd.via, *more])

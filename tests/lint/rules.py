@@ -66,7 +66,7 @@ LIBRARIES = {
     r"(sqlite3|zstd)\.h": {"recording"},
     r"CLI/": {"command_line", "cli"},
     r"(spdlog|fmt)/": {"logging"},
-    r"cxxabi\.h": {"session"},
+    r"cxxabi\.h|nlohmann/": {"session"},
     r"swimscope/": {"examples"},
 }
 

@@ -19,8 +19,8 @@ public:
 
 private:
     void start() override {
-        m_pending = m_options.settings.seeds.size();
-        for (const std::string& address : m_options.settings.seeds) {
+        m_pending = m_seeds.size();
+        for (const std::string& address : m_seeds) {
             submit(poller::CheckEndpoint{.address = address,
                                          .name = m_options.name,
                                          .reverseProbe = true,

@@ -21,7 +21,7 @@ public:
 
 private:
     void start() override {
-        for (const std::string& address : m_options.settings.seeds) {
+        for (const std::string& address : m_seeds) {
             m_fetches[submit(poller::FetchMembers{address})] = address;
         }
     }

@@ -10,6 +10,7 @@
 #include "engine/cli/output/event_json.h"
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/finding_feed.h"
+#include "engine/cli/terminal/approval_prompt.h"
 #include "engine/cli/terminal/event_loop.h"
 #include "engine/command_line/shared_options.h"
 #include "engine/session/settings.h"
@@ -106,7 +107,8 @@ public:
         : m_json(json),
           m_stdio(stdio),
           m_loop(stdio, json),
-          m_findings(json, detectTextStyle(stdio.output)) {}
+          m_findings(json, detectTextStyle(stdio.output)),
+          m_approvals(m_loop, stdio, [this](const std::string& error) { abandon(error); }) {}
 
     int run(const session::LiveSettings& settings);
 
@@ -117,6 +119,8 @@ private:
     /// Stops reading a terminal while the --via command may read a password from it.
     void yieldTerminal(bool isConnecting);
     void quit();
+    /// Ends a run whose session could not start.
+    void abandon(const std::string& error);
     void handleEvent(const events::EventRecord& record);
     void printEvent(const events::EventRecord& record);
     /// Prints a warning about lost output, even if the output is backlogged.
@@ -130,6 +134,7 @@ private:
     EventLoop m_loop;
     std::unique_ptr<session::Session> m_session;
     FindingFeed m_findings;
+    ApprovalPrompt m_approvals;
     std::string m_name;
     ScriptGate m_gate;
     /// The command of a script that waits for the gate, and the time at which it runs regardless.
@@ -206,16 +211,24 @@ void NodeProgram::quit() {
     m_loop.after(kLeaveTimeout, [this] { m_loop.stop(); });
 }
 
+void NodeProgram::abandon(const std::string& error) {
+    printError(m_stdio.errors, error);
+    m_exitCode = m_quitId ? 0 : 1;
+    m_loop.stop();
+}
+
 void NodeProgram::handleEvent(const events::EventRecord& record) {
     const auto* result = std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&record.event));
     if (result != nullptr && result->id == m_quitId && !m_mustLeave) {
         // There was nothing to leave, and all earlier commands have been executed.
         return m_loop.stop();
     }
-    if (const auto error = m_hasStarted ? std::nullopt : findStartError(record.event)) {
-        printError(m_stdio.errors, *error);
-        m_exitCode = m_quitId ? 0 : 1;
-        return m_loop.stop();
+    if (const auto* ended = std::get_if<events::SessionEnded>(&record.event);
+        ended && !m_hasStarted) {
+        return abandon(ended->reason.phrase().english());
+    }
+    if (m_approvals.handle(record.event, *m_session)) {
+        return;
     }
     const auto* state = std::get_if<events::ConnectionState>(&record.event);
     if (state && state->kind == events::ConnectionState::Kind::Reconnecting) {
@@ -308,6 +321,7 @@ ParsedNodeOptions parseNodeOptions(command_line::Arguments arguments,
         if (!app.remaining().empty()) {
             rejectUnknownArgument(app.remaining().front());
         }
+        command_line::rejectCombination(app, "--kube", {"--join"});
         if (options.settings.app == "alertmanager" || options.settings.app == "dskit") {
             command_line::reject("Invalid application for a node: expected auto, plain or serf");
         }

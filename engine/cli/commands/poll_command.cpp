@@ -7,6 +7,7 @@
 #include "engine/cli/commands/subcommands.h"
 #include "engine/cli/output/event_json.h"
 #include "engine/cli/output/event_text.h"
+#include "engine/platform/terminal.h"
 #include "engine/session/settings.h"
 
 namespace swimscope::cli {
@@ -68,7 +69,8 @@ PollCommand::PollCommand(const PollProgramOptions& options, const Stdio& stdio)
       m_stdio(stdio),
       m_loop(stdio, options.json),
       m_printer(options, detectTextStyle(stdio.output)),
-      m_progress(stdio.errors) {}
+      m_progress(stdio.errors),
+      m_approvals(m_loop, stdio, [this](const std::string& error) { abandon(error); }) {}
 
 int PollCommand::run() {
     auto session = session::startLive(m_options.settings, [this] { m_loop.wake(); });
@@ -113,27 +115,34 @@ void PollCommand::handle(const events::EventRecord& record) {
         m_loop.print(m_options.json ? eventJson(record, {}) : "");
     } else if (const auto* update = std::get_if<events::StatusUpdated>(&record.event)) {
         reportSkippedNodes(update->status->skippedNodeCount);
-    } else if (result != nullptr && result->final) {
+    } else if (result != nullptr && result->final && m_hasStarted) {
         onResult(*result);
     }
 }
 
 bool PollCommand::handleConnectionEvent(const events::EventRecord& record) {
     using Kind = events::ConnectionState::Kind;
-    if (std::holds_alternative<events::SessionStarted>(record.event)) {
+    if (const auto* started = std::get_if<events::SessionStarted>(&record.event)) {
+        m_seeds = started->seeds;
         // Time limits start here, because a remote engine can take long to start.
         if (!std::exchange(m_hasStarted, true)) {
             start();
         }
         return true;
     }
-    if (const auto error = findStartError(record.event)) {
-        abandon(*error);
+    if (const auto* ended = std::get_if<events::SessionEnded>(&record.event)) {
+        abandon(ended->reason.phrase().english());
         return true;
     }
     const auto* state = std::get_if<events::ConnectionState>(&record.event);
     if (!state || m_stopId) {
         return false;
+    }
+    if (m_approvals.handle(record.event, *m_session)) {
+        return true;
+    }
+    if (state->kind == Kind::Connecting && platform::isTerminal(m_stdio.errors)) {
+        writeText(m_stdio.errors, base::printable(state->text.english()) + "\n");
     }
     const bool isLost = state->kind == Kind::Reconnecting;
     if (isLost && !m_options.interval) {
@@ -199,7 +208,7 @@ void PollCommand::finishIfUnreachable() {
     if (m_options.interval || !m_hasPolled || m_isReachable) {
         return;
     }
-    const bool isDiagnosed = m_diagnosedSeeds >= m_options.settings.seeds.size();
+    const bool isDiagnosed = m_diagnosedSeeds >= m_seeds.size();
     after(isDiagnosed ? base::Duration{} : kDiagnosisWait, [this] {
         if (!m_isReachable) {
             finish();
@@ -269,8 +278,7 @@ ParsedPollOptions parsePollOptions(PollSubcommand subcommand, command_line::Argu
     PollProgramOptions options;
     options.subcommand = subcommand;
     app.add_option("address", options.settings.seeds, command.addressHelp)
-        ->type_name("HOST[:PORT]")
-        ->required();
+        ->type_name("HOST[:PORT]");
     addPollOptions(app, options, keys);
     command.addOptions(app, options);
     app.footer(
@@ -281,6 +289,11 @@ ParsedPollOptions parsePollOptions(PollSubcommand subcommand, command_line::Argu
         "connectivity also a failed request), "
         "2 invalid arguments, 3 unreachable cluster or system\nerror.");
     return command_line::parse(app, std::move(arguments), options, [&] {
+        command_line::rejectCombination(app, "--kube", {"address"});
+        const session::RemoteSettings& remote = options.settings.remote;
+        if (options.settings.seeds.empty() && !remote.kube && !remote.attach) {
+            command_line::reject("Missing address: expected HOST[:PORT] or --kube");
+        }
         command.configure(app, options);
         configurePollSession(options);
     });

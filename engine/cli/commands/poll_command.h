@@ -6,6 +6,7 @@
 
 #include "engine/cli/commands/poll_program.h"
 #include "engine/cli/output/poll_printer.h"
+#include "engine/cli/terminal/approval_prompt.h"
 #include "engine/cli/terminal/event_loop.h"
 #include "engine/cli/terminal/progress_bar.h"
 #include "engine/command_line/shared_options.h"
@@ -53,6 +54,8 @@ protected:
     bool m_isReachable = false;
     /// True if a node has responded at any time during the run.
     bool m_hasResponded = false;
+    /// The addresses from the command line, or those of the pods. Set before start().
+    std::vector<std::string> m_seeds;
 
 private:
     void handle(const events::EventRecord& record);
@@ -68,6 +71,7 @@ private:
     void handleStop(bool isConfirmed);
     void printFinalOutput();
 
+    ApprovalPrompt m_approvals;
     std::unique_ptr<session::Session> m_session;
     /// Number of seeds that the session has diagnosed as faulty.
     std::size_t m_diagnosedSeeds = 0;

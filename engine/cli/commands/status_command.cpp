@@ -43,22 +43,19 @@ void addStatusOptions(CLI::App& app, PollProgramOptions& options) {
         ->needs("--record");
     command_line::addAttachOptions(app, options.settings.remote);
     app.remove_option(app.get_option("--history"));
-    app.get_option("address")->required(false);
 }
 
 void configureStatus(const CLI::App& app, PollProgramOptions& options) {
     command_line::rejectCombination(app, "--tcp-only", {"--gossip", "--rate"});
     command_line::rejectCombination(app, "--attach",
-                                    {"address", "--record", "--tcp-only", "--expect"});
-    if (options.settings.seeds.empty() && !options.settings.remote.attach) {
-        command_line::reject("Missing address: expected HOST[:PORT] or --attach");
-    }
+                                    {"address", "--record", "--tcp-only", "--expect", "--kube"});
     options.settings.mode =
         options.tcpOnly ? session::AccessMode::ObserveTcp : session::AccessMode::Observe;
     session::LiveSettings& settings = options.settings;
     if (settings.recording) {
-        settings.recording->clusterName =
-            settings.label.empty() ? settings.seeds.front() : settings.label;
+        const std::string& target =
+            settings.remote.kube ? settings.remote.kube->target : settings.seeds.front();
+        settings.recording->clusterName = settings.label.empty() ? target : settings.label;
         settings.recording->includePayloads = app.count("--record-payloads") > 0;
     }
 }

@@ -132,14 +132,4 @@ std::string gossipText(const poller::PollerEvent& event) {
            (isGossip ? " (" + description->source.english() + ")" : "");
 }
 
-std::optional<std::string> findStartError(const events::SessionEvent& event) {
-    const auto* state = std::get_if<events::ConnectionState>(&event);
-    if (state && state->kind == events::ConnectionState::Kind::UploadRequired) {
-        return "Cannot connect: " + state->text.english() +
-               " Add --upload to copy it to ~/.cache/swimscope on that host.";
-    }
-    const auto* ended = std::get_if<events::SessionEnded>(&event);
-    return ended ? std::optional(ended->reason.phrase().english()) : std::nullopt;
-}
-
 }  // namespace swimscope::cli

@@ -18,8 +18,4 @@ std::string gossipText(const poller::PollerEvent& event);
 using base::printable;
 using base::printableName;
 
-/// Returns an error message if the event reports that a remote engine cannot start. Any
-/// events::SessionEnded counts as such a failure.
-std::optional<std::string> findStartError(const events::SessionEvent& event);
-
 }  // namespace swimscope::cli

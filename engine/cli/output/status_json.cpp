@@ -13,7 +13,8 @@ void addIfNotEmpty(JsonLine& json, std::string_view key, const std::string& valu
     }
 }
 
-std::string verdictJson(const diagnosis::MemberStatus& member, const WallAnchor& now) {
+std::string verdictJson(const diagnosis::ClusterStatus& status,
+                        const diagnosis::MemberStatus& member, const WallAnchor& now) {
     const diagnosis::NodeVerdict& verdict = member.nodeVerdict();
     const char* const state = diagnosis::verdictName(verdict.verdict);
     JsonLine json = beginLine("verdict", now.wall);
@@ -29,6 +30,9 @@ std::string verdictJson(const diagnosis::MemberStatus& member, const WallAnchor&
         .add("accusers", member.suspectedBy());
     if (member.isAcknowledged()) {
         json.add("acknowledged", true);
+    }
+    if (const auto pod = status.podNames.find(member.name()); pod != status.podNames.end()) {
+        json.add("pod", pod->second);
     }
     addIfNotEmpty(json, "product", member.role()->product);
     addIfNotEmpty(json, "role", member.role()->role);
@@ -50,7 +54,7 @@ std::string verdictsJson(const diagnosis::ClusterStatus& status, const WallAncho
             ++before;
         }
         if (before == previous.end() || *before != member) {
-            lines += verdictJson(member, now);
+            lines += verdictJson(status, member, now);
         }
     }
     return lines;

@@ -110,10 +110,14 @@ std::string rttText(const diagnosis::MemberStatus& member, const PingResults& pi
 }
 
 /// Leaves the SINCE cell empty if `now` is null, and the RTT cell if `pings` is null.
-TableRow makeRow(const diagnosis::MemberStatus& member, const WallAnchor* now,
-                 const PingResults* pings) {
+TableRow makeRow(const diagnosis::ClusterStatus& status, const diagnosis::MemberStatus& member,
+                 const WallAnchor* now, const PingResults* pings) {
     const apps::MemberRole role = agentRole(*member.role());
+    const auto pod = status.podNames.find(member.name());
     return {printableName(member.name()),
+            pod == status.podNames.end() || pod->second == member.name()
+                ? ""
+                : printableName(pod->second),
             member.address().ip.empty() ? "?" : member.address().toString(),
             verdictCell(member.nodeVerdict()),
             printable(role.role),
@@ -261,10 +265,10 @@ std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor
     const bool anyOnsetKnown = std::any_of(members.begin(), members.end(), [](const auto* member) {
         return !member->isStartTimeEstimated();
     });
-    std::vector<TableRow> rows{
-        {"NODE", "ADDRESS", "VERDICT", "TYPE", "VERSION", "DC", "AGREE", "RTT", "SINCE", "TAGS"}};
+    std::vector<TableRow> rows{{"NODE", "POD", "ADDRESS", "VERDICT", "TYPE", "VERSION", "DC",
+                                "AGREE", "RTT", "SINCE", "TAGS"}};
     for (const diagnosis::MemberStatus* member : members) {
-        rows.push_back(makeRow(*member, anyOnsetKnown ? &now : nullptr, pings));
+        rows.push_back(makeRow(status, *member, anyOnsetKnown ? &now : nullptr, pings));
     }
     std::string text = countsText(status.counts);
     if (!members.empty()) {

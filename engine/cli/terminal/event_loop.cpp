@@ -59,8 +59,13 @@ void EventLoop::after(base::Duration delay, std::function<void()> work) {
 
 void EventLoop::setInputPaused(bool paused) {
     m_inputPaused = paused;
-    m_input.setPaused(paused);
+    m_input.setPaused(paused && !m_onAnswer);
     wake();
+}
+
+void EventLoop::setAnswerHandler(std::function<void(const std::string&)> handler) {
+    m_onAnswer = std::move(handler);
+    setInputPaused(m_inputPaused);
 }
 
 void EventLoop::interrupt() {
@@ -124,7 +129,8 @@ void EventLoop::dispatchEvents() {
 }
 
 void EventLoop::dispatchLines() {
-    while (m_handlers.onLine && !m_inputPaused && !m_interrupted && !m_stopped && !isBacklogged()) {
+    while ((m_onAnswer || (m_handlers.onLine && !m_inputPaused)) && !m_interrupted && !m_stopped &&
+           !isBacklogged()) {
         const auto line = m_lines.next();
         if (!line && m_lines.hasEnded()) {
             if (m_isInteractive) {
@@ -141,7 +147,9 @@ void EventLoop::dispatchLines() {
                 }
             });
         }
-        if (line->tooLong) {
+        if (m_onAnswer) {
+            std::exchange(m_onAnswer, {})(line->text);
+        } else if (line->tooLong) {
             printInputError("Line too long: the limit is " + std::to_string(LineReader::kMaxLine) +
                             " bytes");
         } else if (line->text.find_first_not_of(" \t") != std::string::npos) {

@@ -45,6 +45,9 @@ public:
     /// Returns true if the input is a terminal.
     bool isInteractive() const { return m_isInteractive; }
     void setInputPaused(bool paused);
+    /// Passes the next input line to `handler` instead of onLine, even if the input is paused. An
+    /// empty function withdraws the request.
+    void setAnswerHandler(std::function<void(const std::string&)> handler);
 
     /// Begins an exit that a stuck reader cannot prevent. From now on, events are no longer paused,
     /// output that exceeds the backlog is dropped, and run() gives up on a reader that accepts
@@ -85,6 +88,7 @@ private:
     RepeatFilter m_repeats;
     session::Session* m_session = nullptr;
     Handlers m_handlers;
+    std::function<void(const std::string&)> m_onAnswer;
     /// Events that were taken from the session but not dispatched yet.
     std::deque<events::EventRecord> m_events;
     std::size_t m_droppedLines = 0;

@@ -184,11 +184,11 @@ void transfer(Archive& archive, ObservationStore& store) {
     auto& [matrix, reachability, protocolChecks, timings, paths, appStates, gossipLags,
            earlierCrashes, suspicions, names, links, separation, cadence, tracker, disabledRules,
            self, nameConflict, inboundUdpBlocked, firstResponseAt, probingSince, isPaused,
-           wallInstant, wallTime, expectedNodeCount, successors, formerAddresses] = store;
+           wallInstant, wallTime, expectedNodeCount, successors, formerAddresses, pods] = store;
     archive(matrix, reachability, protocolChecks, timings, paths, appStates, gossipLags,
             earlierCrashes, suspicions, names, links, separation, cadence, disabledRules, self,
             nameConflict, inboundUdpBlocked, firstResponseAt, probingSince, isPaused, wallInstant,
-            wallTime, expectedNodeCount, successors, formerAddresses);
+            wallTime, expectedNodeCount, successors, formerAddresses, pods);
     transfer(archive, tracker, matrix);
     // Differences of instants are added to the wall-clock time.
     using WallTime = std::chrono::system_clock::time_point;

@@ -125,7 +125,7 @@ private:
             if (!m_context.evidence.cluster.has(Fact::PeersReadable)) {
                 finding->severity(Severity::Critical);
             }
-            finding->culprit(names.emplace_back(mismatch.name));
+            finding->culprit(names.emplace_back(m_context.store.pods.nameAddress(mismatch.name)));
         }
         if (finding) {
             finding->text(phrase(*rule.mismatchTitle, formatList(names, /*maxShown=*/2)));

@@ -15,8 +15,8 @@ bool isAlive(std::optional<wire::NodeState> reported) {
 
 }  // namespace
 
-Partitions::Partitions(const ClusterSnapshot& snapshot)
-    : m_snapshot(snapshot), m_parents(snapshot.responderCount()) {
+Partitions::Partitions(const ClusterSnapshot& snapshot, const std::set<std::string>& loneNodes)
+    : m_snapshot(snapshot), m_loneNodes(loneNodes), m_parents(snapshot.responderCount()) {
     std::iota(m_parents.begin(), m_parents.end(), std::size_t{0});
     for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
         m_rows.push_back(snapshot.matrix().findMember(snapshot.responderName(responder)));
@@ -152,6 +152,13 @@ void Partitions::mergeOverlappingGroups() {
     }
 }
 
+bool Partitions::isSplitByLonePods() const {
+    const auto hasJoined = [this](const Group& group) {
+        return group.size() > 1 || !m_loneNodes.contains(m_snapshot.responderName(group.front()));
+    };
+    return isPartitioned() && std::ranges::count_if(m_groups, hasJoined) <= 1;
+}
+
 bool Partitions::areSeparateClusters() const {
     if (!isPartitioned()) {
         return false;
@@ -173,7 +180,7 @@ bool Partitions::areSeparateClusters() const {
             return false;
         }
     }
-    if (!hasSerfStatus) {
+    if (!hasSerfStatus && !isSplitByLonePods()) {
         return false;
     }
     for (std::size_t a = 0; a < m_rows.size(); ++a) {

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <set>
+#include <string>
 #include <vector>
 
 #include "engine/diagnosis/state/cluster_snapshot.h"
@@ -14,7 +16,8 @@ namespace swimscope::diagnosis {
 /// happens only after probes have failed.
 class Partitions {
 public:
-    explicit Partitions(const ClusterSnapshot& snapshot);
+    /// `loneNodes` is PodTracker::loneNodes. The arguments must outlive the object.
+    Partitions(const ClusterSnapshot& snapshot, const std::set<std::string>& loneNodes);
 
     /// Returns the groups as sorted lists of responder indexes.
     const std::vector<std::vector<std::size_t>>& groups() const { return m_groups; }
@@ -22,8 +25,10 @@ public:
     /// Returns true if the groups are unrelated clusters rather than parts of a partitioned one. No
     /// group may list a node of another group, either in memberlist or in Serf. Returns false
     /// without Serf data, because only Serf keeps failed nodes long enough to reveal an old
-    /// partition.
+    /// partition, unless isSplitByLonePods().
     bool areSeparateClusters() const;
+    /// Returns true if there are several groups only because pods have never joined.
+    bool isSplitByLonePods() const;
     /// Returns the index of the group that contains `responder`.
     std::size_t groupIndex(std::size_t responder) const { return m_groupIndexes[responder]; }
 
@@ -43,6 +48,7 @@ private:
     void mergeOverlappingGroups();
 
     const ClusterSnapshot& m_snapshot;
+    const std::set<std::string>& m_loneNodes;
     /// For each responder, its member row and its parent in the union-find forest.
     std::vector<std::optional<std::size_t>> m_rows;
     std::vector<std::size_t> m_parents;

@@ -346,8 +346,6 @@ std::optional<pb::ConnectionKind> toWire(events::ConnectionState::Kind value) {
             return pb::CONNECTION_KIND_LEFT;
         case events::ConnectionState::Kind::Reconnecting:
             return pb::CONNECTION_KIND_RECONNECTING;
-        case events::ConnectionState::Kind::UploadRequired:
-            return pb::CONNECTION_KIND_UPLOAD_REQUIRED;
     }
     return std::nullopt;
 }

@@ -39,6 +39,7 @@ void map(Mapper& mapper, pb::SessionStarted& pb, events::SessionStarted& value) 
     PB_FIELD(label, label);
     PB_FIELD(encrypted, encrypted);
     PB_MESSAGE(payload_limits, payloadLimits);
+    PB_REPEATED(seeds, seeds);
 }
 
 void map(Mapper& mapper, pb::SessionNotice& pb, events::SessionNotice& value) {

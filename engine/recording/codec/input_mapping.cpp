@@ -346,6 +346,17 @@ void map(Mapper& mapper, pb::NodeCountExpected& pb, diagnosis::NodeCountExpected
     PB_FIELD(count, count);
 }
 
+void map(Mapper& mapper, pb::Pod& pb, diagnosis::Pod& value) {
+    PB_FIELD(name, name);
+    PB_FIELD(address, address);
+    PB_FIELD(is_expected, isExpected);
+}
+
+void map(Mapper& mapper, pb::PodsListed& pb, diagnosis::PodsListed& value) {
+    PB_REPEATED_MESSAGE(pods, pods);
+    PB_FIELD(error, error);
+}
+
 void map(Mapper& mapper, pb::LocalNodeStarted& pb, diagnosis::LocalNodeStarted& value) {
     PB_FIELD(name, name);
 }
@@ -374,7 +385,7 @@ void map(Mapper& mapper, pb::RuleDisabled& pb, diagnosis::RuleDisabled& value) {
 }  // namespace
 
 bool map(Mapper& mapper, pb::Input& pb, diagnosis::Input& value) {
-    static_assert(std::variant_size_v<diagnosis::Input> == 32,
+    static_assert(std::variant_size_v<diagnosis::Input> == 33,
                   "Add the new input to recording.proto and to this function");
     PB_ALTERNATIVE(fetch_succeeded, poller::FetchSucceeded);
     PB_ALTERNATIVE(fetch_failed, poller::FetchFailed);
@@ -402,6 +413,7 @@ bool map(Mapper& mapper, pb::Input& pb, diagnosis::Input& value) {
     PB_ALTERNATIVE(local_addresses_found, diagnosis::LocalAddressesFound);
     PB_ALTERNATIVE(history_restored, diagnosis::HistoryRestored);
     PB_ALTERNATIVE(node_count_expected, diagnosis::NodeCountExpected);
+    PB_ALTERNATIVE(pods_listed, diagnosis::PodsListed);
     PB_ALTERNATIVE(local_node_started, diagnosis::LocalNodeStarted);
     PB_ALTERNATIVE(local_node_stopped, diagnosis::LocalNodeStopped);
     PB_ALTERNATIVE(inbound_udp_checked, diagnosis::InboundUdpChecked);

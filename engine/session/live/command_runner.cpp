@@ -465,6 +465,10 @@ void CommandRunner::operator()(const SetPollingCommand& set) {
                                    base::formatDuration(state.interval), state.rateLimit / 1000));
 }
 
+void CommandRunner::operator()(const ApproveCommand&) {
+    reply(false, base::phrase("No step is waiting for an approval"));
+}
+
 void CommandRunner::operator()(const RefreshCommand&) {
     m_monitor.submitInternal(poller::PollCluster{});
     reply(true, base::phrase("Polling every node"));

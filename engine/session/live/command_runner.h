@@ -45,6 +45,7 @@ public:
     void operator()(const ConnectivityCommand& measure);
     void operator()(const SetPollingCommand& set);
     void operator()(const RefreshCommand&);
+    void operator()(const ApproveCommand&);
     void operator()(const poller::PollerCommand& command);
 
 private:

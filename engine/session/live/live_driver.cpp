@@ -148,6 +148,10 @@ void LiveDriver::restore(const diagnosis::HistoryRestored& history) {
     run([&](base::Instant now) { m_engine.restore(now, history); });
 }
 
+void LiveDriver::setPods(const diagnosis::PodsListed& pods) {
+    run([&](base::Instant now) { m_engine.setPods(now, pods); });
+}
+
 void LiveDriver::finish(std::function<void()> done) {
     m_onFinished = std::move(done);
     run([this](base::Instant now) { m_engine.finish(now); });

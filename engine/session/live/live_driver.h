@@ -22,6 +22,7 @@ public:
     void start();
     void execute(swim::CommandId id, SessionCommand command);
     void restore(const diagnosis::HistoryRestored& history);
+    void setPods(const diagnosis::PodsListed& pods);
     /// Ends the session (see LiveEngine::finish()) and then calls `done` once.
     void finish(std::function<void()> done);
     events::MemberListing memberListing() const { return m_engine.memberListing(); }

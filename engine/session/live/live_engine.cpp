@@ -43,6 +43,13 @@ void LiveEngine::restore(base::Instant now, const diagnosis::HistoryRestored& hi
     drain(now);
 }
 
+void LiveEngine::setPods(base::Instant now, const diagnosis::PodsListed& pods) {
+    m_outbox.setTime(now);
+    usePodsAsSeeds(m_config, pods);
+    m_monitor.setPods(now, pods);
+    drain(now);
+}
+
 void LiveEngine::finish(base::Instant now) {
     m_outbox.setTime(now);
     m_modes.finish(now);

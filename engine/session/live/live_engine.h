@@ -24,6 +24,8 @@ public:
     void execute(base::Instant now, swim::CommandId id, SessionCommand command);
     /// See ClusterMonitor::restore().
     void restore(base::Instant now, const diagnosis::HistoryRestored& history);
+    /// Replaces LiveSettings::pods.
+    void setPods(base::Instant now, const diagnosis::PodsListed& pods);
     /// Leaves the cluster if necessary and waits briefly for open TCP connections; see hasEnded().
     void finish(base::Instant now);
     /// Handles the events of the poller and the local node; see Transport.

@@ -53,6 +53,10 @@ base::Result<std::unique_ptr<Session>> startLive(LiveSettings settings,
     if (!settings.remote.isEnabled()) {
         return LiveSession::run<LiveSession>(*std::move(checked), std::move(onWake));
     }
+    // The gossip port is free while the application restarts, but must stay available to it.
+    if (settings.remote.kube && settings.bind.empty()) {
+        settings.bind = ":0";
+    }
     // The remote engine checks the original settings again, and fills in the defaults of its host.
     return settings.remote.attach
                ? RemoteSession::run<AttachedSession>(std::move(settings), std::move(onWake))

@@ -282,8 +282,13 @@ void ModeMachine::enterObserveMode(base::Instant now, AccessMode mode) {
 
 void ModeMachine::reportObserving(base::Instant now) {
     const LiveSettings& settings = m_config.settings;
-    m_outbox.report(events::SessionStarted{
-        {}, m_monitor.poller().address(), settings.app, settings.label, !settings.keys.empty()});
+    m_outbox.report(events::SessionStarted{{},
+                                           m_monitor.poller().address(),
+                                           settings.app,
+                                           settings.label,
+                                           !settings.keys.empty(),
+                                           {},
+                                           settings.seeds});
     m_monitor.probes().reportNewState(now);
 }
 

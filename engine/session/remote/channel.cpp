@@ -217,6 +217,10 @@ void Channel::write(std::string bytes) {
     m_impl->write(std::move(bytes));
 }
 
+std::size_t Channel::queuedBytes() const {
+    return m_impl->queuedBytes;
+}
+
 void Channel::closeOutput() {
     if (!std::exchange(m_impl->isOutputClosing, true) && m_impl->queue.empty()) {
         m_impl->writeNext();

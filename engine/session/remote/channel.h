@@ -37,6 +37,8 @@ public:
     void send(const Message& message) { write(encodeMessage(message)); }
     /// Queues raw bytes. Closes the channel if more than kMaxPendingOutputBytes are waiting.
     void write(std::string bytes);
+    /// Returns the size of the write() calls that have not completed.
+    std::size_t queuedBytes() const;
     /// Closes the output once the queued bytes are written. Input is still delivered.
     void closeOutput();
 

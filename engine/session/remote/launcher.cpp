@@ -4,13 +4,12 @@
 #include <array>
 #include <cstdlib>
 #include <filesystem>
+#include <sstream>
 #include <utility>
-
-#include <asio/io_context.hpp>
-#include <asio/posix/stream_descriptor.hpp>
 
 #include "engine/platform/file.h"
 #include "engine/session/limits.h"
+#include "engine/session/remote/output_reader.h"
 
 namespace swimscope::session::remote {
 
@@ -30,93 +29,98 @@ constexpr std::string_view kMissingMarker = "swimscope-missing ";
 constexpr std::string_view kTerminalMarker = "swimscope-terminal";
 constexpr std::string_view kUploadMarker = "swimscope-upload";
 
-/// Returns a POSIX shell script that runs a matching swimscope-node, or reports the architecture
-/// and the greeting of the installed one. A shell reads ahead, so each script is a single line and
-/// nothing more is sent until the shell responds.
-std::string makeLookupScript() {
-    return R"sh([ -t 0 ] && printf 'swimscope-%s\n' terminal && exit; )sh"
-           R"(d="${XDG_CACHE_HOME:-$HOME/.cache}/swimscope"; f="$d/swimscope-node-)" +
-           buildId() +
-           R"sh("; for p in "$f" swimscope-node; do v="$("$p" stream </dev/null 2>/dev/null)"; )sh"
-           R"sh([ "${v#* }" = )sh" +
-           buildId() +
-           R"sh( ] && exec "$p" stream; done; )sh"
-           R"sh(printf 'swimscope-%s %s:%s\n' missing "$(uname -sm)" "${v#* }")sh"
-           "\n";
+/// Runs a swimscope-node with the build ID `$id`. Otherwise it reports the architecture, the ID of
+/// the installed program and the first folder `$d` in which a new file can be executed. The
+/// arguments are the folders to try. Other users can write to some of them, so the script uses only
+/// a folder that the user owns.
+constexpr std::string_view kLookupScript = R"sh(
+    [ -t 0 ] && printf 'swimscope-%s\n' terminal && exit;
+    run() { v="$("$1" stream </dev/null 2>/dev/null)"; [ "${v#* }" = "$id" ] && exec "$1" stream; };
+    owns() { [ -O "$1" ] && [ ! -L "$1" ]; };
+    for d; do owns "$d" && run "$d/swimscope-node-$id"; done;
+    run swimscope-node;
+    umask 077;
+    for d; do
+        for p in "$d" "${d%/*}" "${d%/*/*}/"; do [ -e "$p" ] && break; done;
+        t="$p/.swimscope.$$";
+        (set -C; [ "$p" != "$d" ] || owns "$d" && echo : >"$t" && chmod 700 "$t" && "$t") 2>/dev/null || d=;
+        rm -f "$t" 2>/dev/null;
+        [ "$d" ] && break;
+    done;
+    printf 'swimscope-%s %s:%s:%s\n' missing "$(uname -sm)" "${v#* }" "$d")sh";
+
+/// Follows kLookupScript. Stores the next `$n` bytes as the executable and runs it.
+constexpr std::string_view kUploadScript = R"sh(
+    f="$d/swimscope-node-$id"; t="$f.$$";
+    mkdir -p "$d" && owns "$d" && : >"$t" && printf 'swimscope-%s\n' upload &&
+        head -c $n >"$t" && [ $(wc -c <"$t") -eq $n ] && chmod 700 "$t" &&
+        "$t" stream </dev/null >/dev/null && mv -f "$t" "$f" && exec "$f" stream;
+    rm -f "$t"; exit 1)sh";
+
+/// A shell reads ahead, so a script is sent as one line, and nothing follows until it responds.
+std::string joinScript(std::string assignments, std::string_view script) {
+    std::ranges::replace(assignments.append(";").append(script), '\n', ' ');
+    return assignments + "\n";
 }
 
-/// Returns a script that stores the next `size` bytes as the executable and runs it.
-std::string makeUploadScript(std::size_t size) {
-    return "n=" + std::to_string(size) +
-           R"sh(; t="$f.$$"; umask 077; mkdir -p "$d" && : >"$t" && printf 'swimscope-%s\n' upload )sh"
-           R"sh(&& head -c $n >"$t" && [ $(wc -c <"$t") -eq $n ] && chmod 700 "$t" )sh"
-           R"sh(&& "$t" stream </dev/null >/dev/null && mv -f "$t" "$f" && exec "$f" stream; rm -f "$t"; exit 1)sh"
-           "\n";
+std::string makeLookupScript(std::vector<std::string> folders) {
+    std::string assignments =
+        "id=" + buildId() +
+        R"sh(; u=$(id -u); set -- "${XDG_CACHE_HOME:-${HOME%/}/.cache}/swimscope")sh";
+    folders.insert(folders.begin(), {"/tmp", "/var/tmp"});
+    for (const std::string& folder : folders) {
+        assignments += " " + quoteForShell(folder) + "/.swimscope-$u";
+    }
+    return joinScript(std::move(assignments), kLookupScript);
 }
 
-/// Returns the path of the static swimscope-node that belongs to this program, or an empty path.
-std::filesystem::path findStaticProgram() {
+/// Returns the path of this installation's static swimscope-node for `architecture`, which is the
+/// output of `uname -sm`. Returns an empty path if there is none.
+std::filesystem::path findStaticProgram(const std::string& architecture) {
     std::error_code ignored;
-    const std::filesystem::path self = std::filesystem::read_symlink("/proc/self/exe", ignored);
-    const std::filesystem::path folder = self.parent_path();
-    for (const auto& path : {folder / "swimscope-node-static",
-                             folder / "../libexec/swimscope/swimscope-node-static"}) {
-        if (std::filesystem::is_regular_file(path, ignored)) {
-            return path;
+    std::filesystem::path self = std::filesystem::read_symlink("/proc/self/exe", ignored);
+    std::vector<std::string> names;
+    if (architecture == platform::systemArchitecture()) {
+        if (platform::isStaticallyLinked()) {
+            return self;
+        }
+        names.emplace_back("swimscope-node-static");
+    }
+    if (architecture == "Linux x86_64") {
+        names.emplace_back("swimscope-node-linux-amd64");
+    } else if (architecture == "Linux aarch64") {
+        names.emplace_back("swimscope-node-linux-arm64");
+    }
+    for (const std::string& name : names) {
+        for (const char* folder : {".", "../libexec/swimscope"}) {
+            if (std::filesystem::path path = self.parent_path() / folder / name;
+                std::filesystem::is_regular_file(path, ignored)) {
+                return path;
+            }
         }
     }
-    return platform::isStaticallyLinked() ? self : std::filesystem::path();
+    return {};
 }
 
 }  // namespace
 
-/// Keeps the end of a command's error output, and of the unexpected lines of its standard output.
-struct Launcher::ErrorReader {
-    ErrorReader(net::Loop& loop, platform::Descriptor descriptor) : stream(loop.context()) {
-        asio::error_code error;
-        if (stream.assign(descriptor.get(), error); !error) {
-            descriptor.release();
-            stream.non_blocking(true, error);
-            wait();
-        }
+std::string quoteForShell(std::string_view text) {
+    std::string word = "'";
+    for (const char c : text) {
+        word += c == '\'' ? std::string("'\\''") : std::string(1, c);
     }
+    return word + "'";
+}
 
-    void wait() {
-        stream.async_wait(asio::posix::stream_descriptor::wait_read,
-                          [this, isAlive = std::weak_ptr(lifetime)](asio::error_code error) {
-                              if (!error && !isAlive.expired() && read()) {
-                                  wait();
-                              }
-                          });
+base::Status startShell(platform::ChildProcess& process, const std::string& script,
+                        const std::vector<std::string>& environment) {
+    // The command could pass its environment on, as ssh does with SendEnv.
+    if (const auto error = process.start({"/bin/sh", "-c", "unset SWIMSCOPE_KEYS; " + script},
+                                         environment, /*isDetached=*/!environment.empty())) {
+        return base::Error{base::phrase("Cannot run /bin/sh: {0}", error.message())};
     }
-    /// Returns false at the end of the output.
-    bool read() {
-        std::array<char, 65536> buffer;
-        asio::error_code error;
-        append({buffer.data(), stream.read_some(asio::buffer(buffer), error)});
-        return !error || error == asio::error::would_block;
-    }
-    void append(std::string_view text) {
-        tail += text;
-        tail.erase(0, tail.size() - std::min(tail.size(), kErrorTailBytes));
-    }
-    /// Returns the output as one line.
-    std::string text() {
-        read();
-        std::string line;
-        for (const char c : tail) {
-            const bool isSpace = c == ' ' || c == '\n' || c == '\r' || c == '\t';
-            if (!isSpace || (!line.empty() && line.back() != ' ')) {
-                line += isSpace ? ' ' : c;
-            }
-        }
-        return line.substr(0, line.find_last_not_of(' ') + 1);
-    }
-
-    asio::posix::stream_descriptor stream;
-    std::string tail;
-    std::shared_ptr<void> lifetime = std::make_shared<char>();
-};
+    return {};
+}
 
 base::Status checkViaCommand(const std::string& command) {
     const auto isControl = [](unsigned char c) { return c < ' ' || c == 0x7f; };
@@ -129,15 +133,16 @@ base::Status checkViaCommand(const std::string& command) {
     return {};
 }
 
-Launcher::Launcher(net::Loop& loop, RemoteSettings settings, base::Duration timeout,
+Launcher::Launcher(net::Loop& loop, RemoteSettings settings, Route route, base::Duration timeout,
                    Handlers handlers)
     : m_loop(loop),
       m_settings(std::move(settings)),
+      m_route(std::move(route)),
       m_handlers(std::move(handlers)),
       m_timer(loop) {
     m_timer.after({}, [this, timeout] {
         setTimeout(timeout);
-        if (m_settings.via.empty()) {
+        if (m_route.command.empty()) {
             connectToService();
         } else {
             runCommand(Step::Shell);
@@ -154,8 +159,7 @@ Channel::Handlers Launcher::makeChannelHandlers() {
                 m_timer.cancel();
                 if (m_errors) {
                     // Login banners do not explain a later failure.
-                    m_errors->read();
-                    m_errors->tail.clear();
+                    m_errors->take();
                 }
                 onReady();
             },
@@ -182,67 +186,104 @@ void Launcher::runCommand(Step step) {
     const char* program = step == Step::Shell ? " sh" : " swimscope-node stream";
     // exec lets signals reach the command, but would skip the rest of a list. env accepts leading
     // variable assignments.
-    const char* prefix = m_settings.via.find_first_of(";&") == std::string::npos ? "exec env " : "";
-    // The command could pass its environment on, as ssh does with SendEnv.
-    const std::string script = "unset SWIMSCOPE_KEYS; " + (prefix + m_settings.via) + program;
-    if (const auto error = m_process->start({"/bin/sh", "-c", script})) {
-        return fail({base::phrase("Cannot run /bin/sh: {0}", error.message())});
+    const char* prefix =
+        m_route.command.find_first_of(";&") == std::string::npos ? "exec env " : "";
+    if (const base::Status started = startShell(*m_process, prefix + m_route.command + program,
+                                                m_settings.askpassEnvironment);
+        !started) {
+        return fail({started.error().phrase()});
     }
-    m_errors = std::make_unique<ErrorReader>(m_loop, *std::move(m_process->errors));
+    m_errors =
+        std::make_unique<OutputReader>(m_loop, *std::move(m_process->errors), kErrorTailBytes);
     m_channel = std::make_unique<Channel>(m_loop, *std::move(m_process->output),
                                           *std::move(m_process->input), makeChannelHandlers());
     if (step == Step::Shell) {
-        m_channel->write(makeLookupScript());
+        m_channel->write(makeLookupScript(m_route.folders));
     }
 }
 
 void Launcher::handleLine(const std::string& line) {
     if (const std::size_t at = line.find(kMissingMarker);
         at != std::string::npos && m_step == Step::Shell) {
-        const std::string report = line.substr(at + kMissingMarker.size(), 2 * kMaxQuotedLength);
-        const std::size_t colon = std::min(report.find(':'), report.size());
-        handleMissingProgram(report.substr(0, colon),
-                             report.substr(std::min(colon + 1, report.size())));
+        handleMissingProgram(line.substr(at + kMissingMarker.size(), kErrorTailBytes));
     } else if (line.find(kTerminalMarker) != std::string::npos) {
         fail({base::phrase("The command allocates a terminal. Remove its -t option.")});
-    } else if (line.ends_with(kUploadMarker) && m_step == Step::Upload) {
-        m_channel->write(std::exchange(m_upload, {}));
+    } else if (line.ends_with(kUploadMarker) && m_step == Step::Upload && !m_upload.empty()) {
+        sendProgram();
     } else {
         m_errors->append(line + "\n");
     }
 }
 
-void Launcher::handleMissingProgram(const std::string& architecture, const std::string& remoteId) {
+void Launcher::handleMissingProgram(const std::string& report) {
+    std::istringstream fields(report);
+    std::string architecture;
+    std::string remoteId;
+    std::string folder;
+    std::getline(fields, architecture, ':');
+    std::getline(fields, remoteId, ':');
+    std::getline(fields, folder);
     const base::Phrase problem =
         remoteId.empty()
             ? base::phrase("swimscope-node is not installed on the remote host.")
             : base::phrase("The remote host has swimscope-node {0}, but {1} is required.", remoteId,
                            buildId());
-    if (architecture != platform::systemArchitecture()) {
-        return fail(
-            {base::phrase("{0} It cannot be uploaded, because the remote host runs {1} and "
-                          "this host runs {2}. Install version {3} there.",
-                          problem, architecture, platform::systemArchitecture(),
-                          std::string_view(SWIMSCOPE_VERSION))});
+    if (folder.empty()) {
+        return fail({base::phrase("{0} It cannot be uploaded, because no folder there is writable "
+                                  "and allows execution. To use another folder, add \"env "
+                                  "XDG_CACHE_HOME=FOLDER\" to the command.",
+                                  problem),
+                     Failure::Kind::Unsuitable});
     }
-    const std::string path = findStaticProgram();
+    const std::string path = findStaticProgram(architecture);
     if (path.empty()) {
         return fail(
-            {base::phrase("{0} It cannot be uploaded, because swimscope-node-static is not "
-                          "installed on this host.",
-                          problem)});
-    }
-    if (!m_settings.allowUpload) {
-        return fail({problem, Failure::Kind::UploadRequired});
+            {base::phrase("{0} It cannot be uploaded, because this installation has no "
+                          "static swimscope-node for {1}.",
+                          problem, architecture)});
     }
     if (const auto error = platform::readFile(path, kMaxUploadBytes, m_upload)) {
         return fail({base::phrase("Cannot read {0}: {1}", path, error.message())});
     }
-    m_step = Step::Upload;
-    setTimeout(kUploadTimeout);
-    m_channel->write(makeUploadScript(m_upload.size()));
-    m_handlers.onProgress(base::phrase("Uploading swimscope-node ({0} MB).",
-                                       (m_upload.size() + 500'000) / 1'000'000));
+    m_step = Step::AwaitingApproval;
+    if (m_settings.allowUpload || m_route.isDedicated) {
+        return approveUpload();
+    }
+    m_timer.cancel();
+    const std::size_t megabytes = (m_upload.size() + 500'000) / 1'000'000;
+    m_handlers.onProgress(
+        m_route.pod.empty()
+            ? base::phrase("{0} Swimscope can upload it ({1} MB) to {2}.", problem, megabytes,
+                           folder)
+            : base::phrase("Swimscope can upload swimscope-node ({0} MB) to {1} in pod {2} and run "
+                           "it there. It then shares the application's memory limit.",
+                           megabytes, folder, m_route.pod),
+        Approval::Upload);
+}
+
+void Launcher::approveUpload() {
+    if (m_step == Step::AwaitingApproval) {
+        m_step = Step::Upload;
+        setTimeout(kUploadTimeout);
+        m_channel->write(joinScript("n=" + std::to_string(m_upload.size()), kUploadScript));
+    }
+}
+
+void Launcher::sendProgram() {
+    constexpr std::size_t kChunkBytes = 65'536;
+    const std::string program = std::exchange(m_upload, {});
+    for (std::size_t offset = 0; offset < program.size(); offset += kChunkBytes) {
+        m_channel->write(program.substr(offset, kChunkBytes));
+    }
+    reportUpload(program.size());
+}
+
+void Launcher::reportUpload(std::size_t totalBytes) {
+    m_timer.after(std::chrono::seconds(1), [this, totalBytes] { reportUpload(totalBytes); });
+    const std::size_t sent = totalBytes - std::min(totalBytes, m_channel->queuedBytes());
+    m_handlers.onProgress(base::phrase("Uploading swimscope-node: {0} of {1} MB.", sent / 1'000'000,
+                                       (totalBytes + 500'000) / 1'000'000),
+                          Approval::None);
 }
 
 void Launcher::handleClosed(const base::Phrase& reason) {
@@ -258,17 +299,25 @@ void Launcher::handleClosed(const base::Phrase& reason) {
     if (m_step == Step::Shell && status && status != kSshFailure) {
         return runCommand(Step::Direct);
     }
-    const std::string output = m_errors->text();
+    const std::string output = m_errors->takeAsLine();
     for (const std::string_view message : kSshAuthenticationErrors) {
         if (const auto at = output.find(message); at != output.npos && status == kSshFailure) {
             return fail(
-                {base::phrase("{0} Check the password, load the key into an ssh agent or set "
-                              "SSH_ASKPASS.",
-                              output.substr(at)),
+                {base::phrase(
+                     "{0} Check the user name and the password, or load the key into an ssh agent.",
+                     output.substr(at)),
                  Failure::Kind::Authentication});
         }
     }
-    if (m_step == Step::Upload && status != kSshFailure) {
+    // runc and crun both use these words.
+    if (m_step == Step::Direct && output.find("executable file") != output.npos) {
+        return fail({m_route.pod.empty()
+                         ? base::phrase("The container has no shell. For a Kubernetes pod, use a "
+                                        "Kubernetes target (CLI: --kube) instead of a command.")
+                         : base::verbatim(output),
+                     Failure::Kind::Unsuitable});
+    }
+    if (m_step == Step::Upload && status != kSshFailure && m_route.pod.empty()) {
         return fail(
             {base::phrase("The upload failed: {0}. To use another folder, add \"env "
                           "XDG_CACHE_HOME=FOLDER\" to the command.",
@@ -285,7 +334,7 @@ void Launcher::setTimeout(base::Duration timeout) {
     m_timer.cancel();
     m_timer.after(timeout, [this, timeout] {
         fail({base::phrase("swimscope-node did not respond within {0}. {1}",
-                           base::formatDuration(timeout), m_errors ? m_errors->text() : "")});
+                           base::formatDuration(timeout), m_errors ? m_errors->takeAsLine() : "")});
     });
 }
 

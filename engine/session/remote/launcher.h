@@ -3,6 +3,7 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "engine/net/timer_set.h"
 #include "engine/platform/child_process.h"
@@ -10,6 +11,29 @@
 
 namespace swimscope::session::remote {
 
+class OutputReader;
+
+using Approval = events::ConnectionState::Approval;
+/// Receives the current step of an attempt to connect, and the approval that the step waits for.
+using ProgressHandler = std::function<void(base::Phrase, Approval)>;
+
+/// A way to run a program on the remote host.
+struct Route {
+    /// See RemoteSettings::via.
+    std::string command{};
+    /// Name of the pod that the command enters, if any.
+    std::string pod{};
+    /// Folders for an upload, in case that no standard folder is usable.
+    std::vector<std::string> folders{};
+    /// True if the container exists only for Swimscope, so that an upload needs no approval.
+    bool isDedicated = false;
+};
+
+/// Returns `text` as one word of a POSIX shell command.
+std::string quoteForShell(std::string_view text);
+/// Runs `script` with /bin/sh. `environment` is RemoteSettings::askpassEnvironment.
+base::Status startShell(platform::ChildProcess& process, const std::string& script,
+                        const std::vector<std::string>& environment);
 /// Fails if the command is blank, too long or contains a control character.
 base::Status checkViaCommand(const std::string& command);
 
@@ -22,8 +46,8 @@ public:
     struct Failure {
         enum class Kind : std::uint8_t {
             Other,
-            /// The attempt would succeed with RemoteSettings::allowUpload.
-            UploadRequired,
+            /// The remote host has no shell or no folder for an upload.
+            Unsuitable,
             /// The ssh server rejected the credentials.
             Authentication,
         };
@@ -31,7 +55,7 @@ public:
         Kind kind = Kind::Other;
     };
     struct Handlers {
-        std::function<void(base::Phrase)> onProgress;
+        ProgressHandler onProgress;
         /// Called when send() may be used.
         std::function<void()> onReady;
         std::function<void(Message)> onMessage;
@@ -39,31 +63,36 @@ public:
         std::function<void(Failure)> onClosed;
     };
 
-    /// `timeout` limits the time until onReady, not counting an upload.
-    Launcher(net::Loop& loop, RemoteSettings settings, base::Duration timeout, Handlers handlers);
+    /// `timeout` limits the time until onReady, not counting an upload and its approval.
+    Launcher(net::Loop& loop, RemoteSettings settings, Route route, base::Duration timeout,
+             Handlers handlers);
     /// Terminates the command. Blocks for up to two seconds if it ignores SIGTERM.
     ~Launcher();
 
+    /// Starts the upload, if the launcher is waiting for its approval.
+    void approveUpload();
     void send(const Message& message) { m_channel->send(message); }
     /// Signals the end of the session to the server, which then exits.
     void closeOutput() { m_channel->closeOutput(); }
 
 private:
-    enum class Step : std::uint8_t { Shell, Upload, Direct, Connected };
-    struct ErrorReader;
+    enum class Step : std::uint8_t { Shell, AwaitingApproval, Upload, Direct, Connected };
 
     Channel::Handlers makeChannelHandlers();
     void connectToService();
     void runCommand(Step step);
     void handleLine(const std::string& line);
     /// Handles the shell's report that it has no matching executable.
-    void handleMissingProgram(const std::string& architecture, const std::string& remoteId);
+    void handleMissingProgram(const std::string& report);
+    void sendProgram();
+    void reportUpload(std::size_t totalBytes);
     void handleClosed(const base::Phrase& reason);
     void setTimeout(base::Duration timeout);
     void fail(Failure failure);
 
     net::Loop& m_loop;
     const RemoteSettings m_settings;
+    const Route m_route;
     const Handlers m_handlers;
     net::TimerSet m_timer;
     Step m_step = Step::Shell;
@@ -71,7 +100,7 @@ private:
     std::string m_upload;
     // The pipes close before the process is stopped.
     std::unique_ptr<platform::ChildProcess> m_process;
-    std::unique_ptr<ErrorReader> m_errors;
+    std::unique_ptr<OutputReader> m_errors;
     std::unique_ptr<Channel> m_channel;
 };
 

@@ -28,6 +28,16 @@ inline constexpr std::size_t kMaxHistoryBytes = std::size_t{2} << 30;
 inline constexpr std::size_t kMaxAttachedSessions = 16;
 /// Number of bytes of a command's most recent error output that are kept for an error message.
 inline constexpr std::size_t kErrorTailBytes = 600;
+/// Maximum size of the output of one kubectl call.
+inline constexpr std::size_t kMaxKubectlOutputBytes = std::size_t{128} << 20;
+
+/// Time for one kubectl call. It allows for a login through a credential plugin.
+inline constexpr base::Duration kKubectlTimeout = std::chrono::seconds(45);
+/// Intervals at which the pods are listed: normally, and while a debug container starts.
+inline constexpr base::Duration kPodRefreshInterval = std::chrono::seconds(10);
+inline constexpr base::Duration kContainerStartInterval = std::chrono::seconds(1);
+/// Time after which a running pod is expected to be a member.
+inline constexpr std::chrono::seconds kPodJoinTime{60};
 
 /// Interval at which entries are sent. Batching saves most of the transport's overhead.
 inline constexpr base::Duration kBatchInterval = std::chrono::milliseconds(100);

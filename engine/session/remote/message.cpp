@@ -59,14 +59,14 @@ void transferPollerOverrides(Archive& archive, std::function<void(poller::Poller
 // The binding names all settings, so that a new one is a compile error until it is considered here.
 static void transfer(Archive& archive, session::remote::StartRequest& request) {
     auto& [mode, seeds, bind, advertise, keys, keyFile, label, skipInboundLabelCheck,
-           protocolVersion, app, dnsConfig, expectedNodes, recording, entrySink, history, remote,
-           pollInterval, rateLimit, emitMetrics, autoStart, allowAnySubnet, tunePoller, name,
-           allowNameReuse, allowMerge, timing, verifyIncoming, verifyOutgoing, tags, meta,
+           protocolVersion, app, dnsConfig, expectedNodes, pods, recording, entrySink, history,
+           remote, pollInterval, rateLimit, emitMetrics, autoStart, allowAnySubnet, tunePoller,
+           name, allowNameReuse, allowMerge, timing, verifyIncoming, verifyOutgoing, tags, meta,
            allowServerTags, ackPayload, force, allow, tuneNode] = request.settings;
     archive(mode, seeds, bind, advertise, keys, label, skipInboundLabelCheck, protocolVersion, app,
-            dnsConfig, expectedNodes, history, remote.keyFile, pollInterval, rateLimit, emitMetrics,
-            autoStart, allowAnySubnet, name, allowNameReuse, allowMerge, timing, verifyIncoming,
-            verifyOutgoing, tags, meta, allowServerTags, ackPayload, force, allow);
+            dnsConfig, expectedNodes, pods, history, remote.keyFile, pollInterval, rateLimit,
+            emitMetrics, autoStart, allowAnySubnet, name, allowNameReuse, allowMerge, timing,
+            verifyIncoming, verifyOutgoing, tags, meta, allowServerTags, ackPayload, force, allow);
     transferPollerOverrides(archive, tunePoller);
     archive(request.previous);
 }

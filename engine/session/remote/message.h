@@ -59,9 +59,9 @@ struct Refusal {
     base::Phrase reason;
 };
 
-using Message =
-    std::variant<Heartbeat, StartRequest, AttachRequest, CommandRequest, ChunkRequest, HistoryChunk,
-                 EntryBlock, Refusal, StateReport, KeyRequest, KeyList, diagnosis::HistoryRestored>;
+using Message = std::variant<Heartbeat, StartRequest, AttachRequest, CommandRequest, ChunkRequest,
+                             HistoryChunk, EntryBlock, Refusal, StateReport, KeyRequest, KeyList,
+                             diagnosis::HistoryRestored, diagnosis::PodsListed>;
 
 /// Start of the text line that a server sends first. buildId() follows.
 inline constexpr std::string_view kGreetingPrefix = "swimscope-stream ";

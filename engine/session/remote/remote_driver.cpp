@@ -49,13 +49,35 @@ RemoteDriver::RemoteDriver(net::Loop& loop, LiveSettings settings, Sink sink)
       m_timer(loop) {}
 
 void RemoteDriver::start() {
-    reportProgress(remote().via.empty() ? base::phrase("Connecting to the service.")
-                                        : base::phrase("Connecting to the remote host."));
+    if (remote().kube) {
+        m_router.emplace(m_loop, remote(),
+                         KubeRouter::Handlers{std::bind_front(&RemoteDriver::handlePods, this),
+                                              std::bind_front(&RemoteDriver::reportProgress, this),
+                                              std::bind_front(&RemoteDriver::launch, this)});
+        reportProgress(base::phrase("Finding the pods of {0}.", remote().kube->target));
+    } else {
+        reportProgress(remote().via.empty() ? base::phrase("Connecting to the service.")
+                                            : base::phrase("Connecting to the remote host."));
+    }
     connect();
 }
 
 void RemoteDriver::connect() {
     m_phase = Phase::Launching;
+    if (m_router) {
+        m_router->search();
+    } else {
+        launch(Route{remote().via});
+    }
+}
+
+void RemoteDriver::launch(base::Result<Route> route) {
+    if (!route) {
+        return handleClosed({route.error().phrase()});
+    }
+    if (!route->pod.empty()) {
+        reportProgress(base::phrase("Connecting to pod {0}.", route->pod));
+    }
     const auto onMessage = [this](const Message& message) {
         const base::Status status = handleMessage(message);
         if (status) {
@@ -65,13 +87,41 @@ void RemoteDriver::connect() {
         }
     };
     m_launcher.emplace(
-        m_loop, remote(), m_hasConnected ? kRestartTimeout : kFirstStartTimeout,
-        Launcher::Handlers{[this](base::Phrase text) { reportProgress(std::move(text)); },
+        m_loop, remote(), *std::move(route), m_hasConnected ? kRestartTimeout : kFirstStartTimeout,
+        Launcher::Handlers{std::bind_front(&RemoteDriver::reportProgress, this),
                            [this] { sendRequest(); }, onMessage,
                            [this](const Launcher::Failure& failure) { handleClosed(failure); }});
 }
 
+void RemoteDriver::handlePods(const diagnosis::PodsListed& pods) {
+    m_request.settings.pods = pods;
+    if (m_phase == Phase::Requested || m_phase == Phase::Streaming) {
+        m_launcher->send(pods);
+    }
+}
+
+void RemoteDriver::approve(swim::CommandId id) {
+    const Approval approval =
+        m_phase == Phase::Launching ? m_follower.connection().approval : Approval::None;
+    if (approval == Approval::None) {
+        reply(id, false, base::phrase("No step is waiting for an approval"));
+        return deliverEvents();
+    }
+    reply(id, true, base::phrase("Approved"));
+    reportProgress(base::phrase("Connecting to the remote host."));
+    if (approval == Approval::Upload) {
+        m_request.settings.remote.allowUpload = true;
+        m_launcher->approveUpload();
+    } else {
+        m_router->setApproved(true);
+        m_router->search();
+    }
+}
+
 void RemoteDriver::sendRequest() {
+    if (m_router) {
+        m_router->setApproved(false);
+    }
     m_phase = Phase::Requested;
     m_isCatchingUp = m_hasConnected;
     m_lag = {};
@@ -196,6 +246,9 @@ void RemoteDriver::handleClosed(const Launcher::Failure& failure) {
     deliverEvents();
     if (m_onFinished || m_phase == Phase::Ended) {
         m_phase = Phase::Ended;
+        if (m_router) {
+            m_router->stop();
+        }
         m_follower.close();
         deliverEvents();
         if (m_onFinished) {
@@ -203,10 +256,10 @@ void RemoteDriver::handleClosed(const Launcher::Failure& failure) {
         }
         return;
     }
+    if (m_router && failure.kind == Launcher::Failure::Kind::Unsuitable) {
+        return m_router->rejectRoute(failure.reason);
+    }
     if (!m_hasConnected) {
-        if (failure.kind == Launcher::Failure::Kind::UploadRequired) {
-            reportState(StateKind::UploadRequired, failure.reason);
-        }
         return end(base::phrase("Cannot connect: {0}", failure.reason));
     }
     // Ctrl-C in a terminal causes a leave and also terminates the command.
@@ -224,14 +277,17 @@ void RemoteDriver::handleClosed(const Launcher::Failure& failure) {
     const base::Duration delay = m_reconnectDelay;
     m_reconnectDelay = std::min(2 * delay, kMaxReconnectDelay);
     m_timer.after(delay, [this] { connect(); });
-    reportState(StateKind::Reconnecting, base::phrase("{0} (retry interval: {1})", failure.reason,
-                                                      base::formatDuration(delay)));
+    reportProgress(
+        base::phrase("{0} (retry interval: {1})", failure.reason, base::formatDuration(delay)));
 }
 
 void RemoteDriver::end(const base::Phrase& reason) {
     m_phase = Phase::Ended;
     m_timer.cancel();
     m_launcher.reset();
+    if (m_router) {
+        m_router->stop();
+    }
     m_follower.close();
     m_follower.report(events::SessionEnded{reason}, readWallClock());
     failPendingCommands(reason);
@@ -256,6 +312,9 @@ void RemoteDriver::endByLeave(swim::CommandId id) {
 }
 
 void RemoteDriver::execute(swim::CommandId id, SessionCommand command) {
+    if (std::holds_alternative<ApproveCommand>(command)) {
+        return approve(id);
+    }
     const bool isConnected = m_phase == Phase::Requested || m_phase == Phase::Streaming;
     const bool isStarting = m_phase == Phase::Launching && !m_hasConnected;
     if (!isConnected && m_phase != Phase::Ended && std::holds_alternative<LeaveCommand>(command)) {
@@ -288,7 +347,8 @@ void RemoteDriver::finish(std::function<void()> done) {
     }
 }
 
-void RemoteDriver::reportState(StateKind kind, base::Phrase text) {
+void RemoteDriver::reportProgress(base::Phrase text, Approval approval) {
+    const StateKind kind = m_hasConnected ? StateKind::Reconnecting : StateKind::Connecting;
     const auto now = readWallClock();
     const events::ConnectionState& previous = m_follower.connection();
     events::ConnectionState state;
@@ -299,12 +359,11 @@ void RemoteDriver::reportState(StateKind kind, base::Phrase text) {
     state.kind = kind;
     state.since = previous.kind == kind ? previous.since : m_follower.timeAt(now);
     state.text = std::move(text);
-    m_follower.report(std::move(state), now);
+    state.approval = approval;
+    if (state != previous) {
+        m_follower.report(std::move(state), now);
+    }
     deliverEvents();
-}
-
-void RemoteDriver::reportProgress(base::Phrase text) {
-    reportState(m_hasConnected ? StateKind::Reconnecting : StateKind::Connecting, std::move(text));
 }
 
 void RemoteDriver::reply(swim::CommandId id, bool ok, base::Phrase text) {

@@ -7,6 +7,7 @@
 
 #include "engine/session/live/recorder.h"
 #include "engine/session/remote/history_download.h"
+#include "engine/session/remote/kube/kube_router.h"
 #include "engine/session/remote/launcher.h"
 #include "engine/session/remote/pending_commands.h"
 #include "engine/session/remote/stream_follower.h"
@@ -41,6 +42,9 @@ private:
         return m_request.previous && m_request.previous->state.isPollingPaused;
     }
     void connect();
+    void launch(base::Result<Route> route);
+    void handlePods(const diagnosis::PodsListed& pods);
+    void approve(swim::CommandId id);
     void sendRequest();
     base::Status handleMessage(const Message& message);
     base::Status handleHistory(const HistoryChunk& chunk);
@@ -56,8 +60,7 @@ private:
     /// Completes a leave without a connection, and ends the session.
     void endByLeave(swim::CommandId id);
     /// Reports the state of the connection to the engine, as opposed to the cluster.
-    void reportState(events::ConnectionState::Kind kind, base::Phrase text);
-    void reportProgress(base::Phrase text);
+    void reportProgress(base::Phrase text, Approval approval = Approval::None);
     void reply(swim::CommandId id, bool ok, base::Phrase text);
     void deliverEvents();
 
@@ -69,6 +72,7 @@ private:
     AttachedHistory m_history;
     const std::unique_ptr<Recorder> m_recorder;
     StreamFollower m_follower;
+    std::optional<KubeRouter> m_router;
     std::optional<Launcher> m_launcher;
     std::function<void()> m_onFinished;
     net::TimerSet m_timer;

@@ -94,6 +94,10 @@ base::Status StreamServer::handleMessage(Message message) {
         m_engine->restore(*history);
         return {};
     }
+    if (const auto* pods = std::get_if<diagnosis::PodsListed>(&message); pods && m_engine) {
+        m_engine->setPods(*pods);
+        return {};
+    }
     if (auto* start = std::get_if<StartRequest>(&message); start && !m_sender) {
         return startEngine(std::move(*start));
     }

@@ -10,7 +10,8 @@ EndpointMessage describeMissingKey(const poller::EndpointCheckResult& check) {
         return {phrase("The cluster at {0} requires encryption, but no gossip key is configured. "
                        "The node returned a plaintext error: {1}.",
                        check.address.toString(), quoteUntrusted(first.detail)),
-                phrase("Set the gossip key in the connection settings (CLI: --key-file). "
+                phrase("Set the gossip key in the connection settings (CLI: --key-file or "
+                       "--remote-key-file). "
                        "The cluster is partway through enabling encryption."),
                 &first};
     }
@@ -18,7 +19,8 @@ EndpointMessage describeMissingKey(const poller::EndpointCheckResult& check) {
     return {phrase("The cluster at {0} is encrypted (encryption version {1}), but no gossip key is "
                    "configured.",
                    check.address.toString(), version),
-            phrase("Set the gossip key in the connection settings (CLI: --key-file). In "
+            phrase("Set the gossip key in the connection settings (CLI: --key-file or "
+                   "--remote-key-file). In "
                    "Consul, Nomad and Serf, the key is the 'encrypt' setting."),
             &first};
 }

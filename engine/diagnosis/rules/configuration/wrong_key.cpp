@@ -6,7 +6,8 @@ namespace {
 
 EndpointMessage describeWrongKey(const poller::EndpointCheckResult& check) {
     const Phrase advice = phrase(
-        "Set the current gossip key in the connection settings (CLI: --key-file). 'serf keys "
+        "Set the current gossip key in the connection settings (CLI: --key-file or "
+        "--remote-key-file). 'serf keys "
         "-list' or "
         "'consul keyring -list' shows the key. An agent ignores its configured key once it has a "
         "keyring file, such as serf/local.keyring in Consul's data directory.");

@@ -71,6 +71,9 @@ bool addRingEvidence(const RuleContext& context, FindingBuilder& finding) {
 
 void reportPartition(const RuleContext& context, Reporter& out) {
     const ConnectivityEvidence& connectivity = context.evidence.connectivity;
+    if (context.partitions.isSplitByLonePods() && connectivity.links.groups.empty()) {
+        return;
+    }
     FindingBuilder& finding = out.add("cluster");
     addGroups(context, finding);
     const bool wereJoined = addRingEvidence(context, finding);

@@ -119,7 +119,10 @@ void reportUnreachableSeeds(const RuleContext& context, Reporter& out) {
 
 void reportUnreachable(const RuleContext& context, Reporter& out) {
     reportUnreachableNodes(context, out);
-    reportUnreachableSeeds(context, out);
+    // Seeds that are pods have their own rule.
+    if (context.store.pods.list.pods.empty()) {
+        reportUnreachableSeeds(context, out);
+    }
 }
 
 }  // namespace

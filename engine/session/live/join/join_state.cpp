@@ -184,7 +184,6 @@ base::Phrase JoinStateTracker::describe(Kind kind, const JoinStateInputs& inputs
             return base::phrase("The local node left the cluster gracefully.");
         case Kind::Observing:
         case Kind::Reconnecting:
-        case Kind::UploadRequired:
             break;
     }
     return base::phrase("Swimscope is not a cluster member.");

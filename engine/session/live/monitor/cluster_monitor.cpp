@@ -43,6 +43,7 @@ void ClusterMonitor::start(base::Instant now) {
     const auto history = m_history.load(nullptr).value_or(m_config.settings.history);
     m_analyzer.start(now, history);
     m_analyzer.apply(now, diagnosis::NodeCountExpected{m_config.settings.expectedNodes});
+    m_analyzer.apply(now, m_config.settings.pods);
     updateUdpProbing(now);
     updateAddresses(now);
     m_poller.transport().start();
@@ -55,6 +56,12 @@ void ClusterMonitor::restore(base::Instant now, const diagnosis::HistoryRestored
                              const poller::MemberView* view) {
     m_analyzer.apply(now, history);
     m_polls.addRestoredSeeds(history, view);
+}
+
+void ClusterMonitor::setPods(base::Instant now, const diagnosis::PodsListed& pods) {
+    usePodsAsSeeds(m_config, pods);
+    m_analyzer.apply(now, pods);
+    m_polls.restart();
 }
 
 void ClusterMonitor::tick(base::Instant now) {

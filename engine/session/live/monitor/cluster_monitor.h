@@ -34,6 +34,8 @@ public:
     /// Restores a history that was identified only after start(), by `view` or by a remote client.
     void restore(base::Instant now, const diagnosis::HistoryRestored& history,
                  const poller::MemberView* view = nullptr);
+    /// Replaces LiveSettings::pods.
+    void setPods(base::Instant now, const diagnosis::PodsListed& pods);
     /// Performs periodic work. Called about once per second, and less often while idle.
     void tick(base::Instant now);
     /// Submits the queued commands and handles the poller's events.

@@ -417,7 +417,69 @@ TEST(RemoteSession, ExplainsFailureToStart) {
     host.writeScript("bin/uname", "echo Linux m68k");
     const std::string reason = awaitEndReason(host.route(settings));
     EXPECT_THAT(reason, HasSubstr("has swimscope-node 0.0.1-00"));
-    EXPECT_THAT(reason, HasSubstr("remote host runs Linux m68k"));
+    EXPECT_THAT(reason, HasSubstr("no static swimscope-node for Linux m68k"));
+}
+
+/// Installs a kubectl with one pod that has no shell, and returns the settings for that pod. The
+/// file `debug` contains the pod's debug container, and `calls` lists the arguments of all calls.
+LiveSettings installKubectl(const RemoteHost& host, const std::string& address) {
+    host.install();
+    const std::size_t colon = address.find(':');
+    host.writeScript("bin/kubectl",
+                     "cd " + host.folder.string() + "; ip=" + address.substr(0, colon) + R"sh(
+        echo "$*" >>calls
+        case "$*" in
+        config*) echo "it's prod" ;;
+        *"get service"*) echo '{"metadata": {"namespace": "ns"}, "spec": {"selector": {"a": "b"}}}' ;;
+        *"get pods"*) d=$(cat debug); printf '{"items": [{"metadata": {"name": "app-0"},
+            "spec": {"containers": [{"name": "app"}], "ephemeralContainers": [%s]},
+            "status": {"phase": "Running", "podIP": "%s", "ephemeralContainerStatuses": [%s],
+                "containerStatuses": [{"name": "app",
+                    "state": {"running": {"startedAt": "2020-01-01T00:00:00Z"}}}]}}]}' "$d" $ip "$d" ;;
+        *" debug "*) echo '{"name": "swimscope-1", "state": {"running": {}}}' >debug ;;
+        *"-c app"*) echo 'executable file not found' >&2; exit 1 ;;
+        *) echo $$ >pid; exec sh ;;
+        esac)sh");
+    LiveSettings settings = observerSettings(address);
+    settings.seeds.clear();
+    settings.remote.kube = {.target = "svc/app" + address.substr(colon)};
+    settings.remote.askpassEnvironment = {"PATH=" + host.folder.string() + "/bin:/usr/bin"};
+    return settings;
+}
+
+TEST(RemoteSession, AddsEachDebugContainerOnlyAfterItsApproval) {
+    const RemoteHost host;
+    SessionHarness peer(memberSettings("peer"));
+    SessionHarness session(installKubectl(host, addressOf(peer)));
+    for (const ConnectionKind kind : {ConnectionKind::Connecting, ConnectionKind::Reconnecting}) {
+        ASSERT_TRUE(session.awaitEvent<events::ConnectionState>([kind](const auto& state) {
+            return state.kind == kind &&
+                   state.approval == events::ConnectionState::Approval::DebugContainer;
+        }));
+        EXPECT_FALSE(std::filesystem::exists(host.folder / "debug"));
+        EXPECT_TRUE(session.execute(ApproveCommand{}).ok);
+        ASSERT_TRUE(awaitAlive(session, 1));
+        EXPECT_FALSE(session.execute(ApproveCommand{}).ok);
+        std::filesystem::remove(host.folder / "debug");
+        host.killEngine();
+    }
+    EXPECT_TRUE(session.awaitEvent<events::StatusUpdated>([](const auto& update) {
+        return update.status->podNames.contains("peer") &&
+               update.status->podNames.at("peer") == "app-0";
+    }));
+    EXPECT_THAT(*base::readFile(host.folder / "calls", kMaxMessageBytes),
+                HasSubstr("--context=it's prod --namespace=ns debug app-0"));
+}
+
+TEST(RemoteSession, DoesNotRepeatADebugContainerThatCannotStart) {
+    const RemoteHost host;
+    LiveSettings settings = installKubectl(host, "127.0.0.1:1");
+    settings.remote.kube->allowDebugContainer = true;
+    std::ofstream(host.folder / "debug") << R"({"name": "swimscope-1", "image": "busybox",
+        "state": {"waiting": {"reason": "ErrImagePull", "message": "no route"}}})";
+    EXPECT_THAT(awaitEndReason(settings), HasSubstr("busybox (ErrImagePull: no route)"));
+    settings.remote.askpassEnvironment = {"PATH=/nonexistent"};
+    EXPECT_THAT(awaitEndReason(settings), HasSubstr("kubectl is not installed"));
 }
 
 TEST(RemoteSession, CommandDoesNotInheritKeys) {

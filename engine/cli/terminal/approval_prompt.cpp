@@ -1,0 +1,47 @@
+#include "engine/cli/terminal/approval_prompt.h"
+
+#include <utility>
+
+#include "engine/platform/terminal.h"
+
+namespace swimscope::cli {
+
+bool ApprovalPrompt::handle(const events::SessionEvent& event, session::Session& session) {
+    using State = events::ConnectionState;
+    const auto* state = std::get_if<State>(&event);
+    if (!state) {
+        return false;
+    }
+    if (std::exchange(m_asked, state->approval) == state->approval) {
+        return m_asked != State::Approval::None;
+    }
+    if (m_asked == State::Approval::None) {
+        m_loop.setAnswerHandler({});
+        return false;
+    }
+    const std::string request = state->text.english();
+    const auto deny = [this, isFirst = state->kind ==
+                                       State::Kind::Connecting](const std::string& reason) {
+        if (isFirst) {
+            m_onDenied("Cannot connect: " + reason);
+        } else {
+            printError(m_stdio.errors, "Cannot reconnect yet: " + reason);
+        }
+    };
+    if (!m_loop.isInteractive() || !platform::isTerminal(m_stdio.errors)) {
+        const std::string option = m_asked == State::Approval::Upload ? "--upload" : "--kube-debug";
+        deny(request + " To allow that, run the command again with " + option + ".");
+        return true;
+    }
+    writeText(m_stdio.errors, base::printable(request) + "\nContinue? [y/N] ");
+    m_loop.setAnswerHandler([deny, &session](const std::string& answer) {
+        if (answer == "y" || answer == "Y" || answer == "yes") {
+            session.submit(session::ApproveCommand{});
+        } else {
+            deny("the change was not approved");
+        }
+    });
+    return true;
+}
+
+}  // namespace swimscope::cli

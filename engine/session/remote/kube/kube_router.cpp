@@ -1,0 +1,214 @@
+#include "engine/session/remote/kube/kube_router.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace swimscope::session::remote {
+
+namespace {
+
+/// The user "nonroot" of distroless images.
+constexpr std::int64_t kDebugUser = 65532;
+/// As PID 1, sleep would ignore SIGTERM and delay the pod's deletion by its whole grace period.
+constexpr const char* kDebugCommand = "trap 'exit 0' TERM; sleep 2147483647 & wait";
+
+/// Returns the settings that determine whether the pod has a shell and a writable folder.
+std::string describeConfiguration(const KubePod& pod) {
+    std::string text =
+        pod.image + (pod.hasReadOnlyRoot ? " ro " : " rw ") + std::to_string(pod.user);
+    for (const std::string& folder : pod.folders) {
+        text += " " + folder;
+    }
+    return text;
+}
+
+}  // namespace
+
+KubeRouter::KubeRouter(net::Loop& loop, const RemoteSettings& settings, Handlers handlers)
+    : m_settings(*settings.kube),
+      m_target(*parseKubeTarget(m_settings.target)),
+      m_handlers(std::move(handlers)),
+      m_kubectl(std::in_place, loop, settings.askpassEnvironment),
+      m_timer(loop) {
+    m_kubectl->context = m_settings.context;
+    m_kubectl->namespaceName = m_target.namespaceName;
+    if (m_settings.image.empty()) {
+        m_settings.image = kDefaultDebugImage;
+    }
+}
+
+void KubeRouter::search() {
+    m_isSearching = true;
+    if (m_query) {
+        listPods();
+    } else if (!m_kubectl->context.empty()) {
+        readTarget();
+    } else {
+        m_kubectl->run({"config", "current-context"}, [this](const Kubectl::Output& name) {
+            // Inside a pod, kubectl works without a context.
+            m_kubectl->context = name ? name->substr(0, name->find('\n')) : "";
+            readTarget();
+        });
+    }
+}
+
+void KubeRouter::rejectRoute(const base::Phrase& reason) {
+    m_rejected[m_lastConfiguration] = reason;
+    search();
+}
+
+void KubeRouter::stop() {
+    m_timer.cancel();
+    m_kubectl.reset();
+}
+
+void KubeRouter::readTarget() {
+    const auto handleObject = [this](const Kubectl::Output& json) {
+        const auto query = json ? readPodQuery(m_target, *json) : base::Error{json.error()};
+        if (!query) {
+            return endSearch(base::Error{query.error()});
+        }
+        m_query = *query;
+        m_kubectl->namespaceName = query->namespaceName;
+        listPods();
+    };
+    m_kubectl->run({"get", m_target.kind, m_target.name, "--output=json"}, handleObject);
+}
+
+void KubeRouter::listPods() {
+    m_timer.cancel();
+    const auto handleList = [this](const Kubectl::Output& json) {
+        m_timer.after(kPodRefreshInterval, [this] { listPods(); });
+        handlePods(json ? readPods(*m_query, *json, std::chrono::system_clock::now())
+                        : base::Error{json.error()});
+    };
+    m_kubectl->run({"get", "pods", m_query->selector, "--output=json"}, handleList);
+}
+
+void KubeRouter::handlePods(base::Result<std::vector<KubePod>> pods) {
+    diagnosis::PodsListed list;
+    if (pods) {
+        m_pods = *pods;
+        std::ranges::transform(m_pods, std::back_inserter(list.pods), &KubePod::pod);
+    } else {
+        list = {m_reported.pods, pods.error().phrase()};
+    }
+    if (std::exchange(m_reported, list) != list) {
+        m_handlers.onPods(list);
+    }
+    if (!m_isSearching) {
+        return;
+    }
+    std::ranges::stable_sort(m_pods, {}, [this](const KubePod& pod) {
+        return std::pair(!pod.isReady, m_attempts[pod.pod.name]);
+    });
+    if (!pods) {
+        endSearch(base::Error{list.error});
+    } else if (m_pods.empty()) {
+        endSearch(base::Error{base::phrase("{0} has no running pod", m_settings.target)});
+    } else if (!useRunningContainer() && !awaitDebugContainer()) {
+        addDebugContainer(m_pods.front());
+    }
+}
+
+bool KubeRouter::useRunningContainer() {
+    const auto use = [this](const KubePod& pod, const std::string& container, Route route) {
+        ++m_attempts[pod.pod.name];
+        route.command =
+            m_kubectl->formatCommand({"exec", "-i", pod.pod.name, "-c", container, "--"});
+        route.pod = pod.pod.name;
+        endSearch(std::move(route));
+        return true;
+    };
+    for (const KubePod& pod : m_pods) {
+        // Otherwise, the only debug container would be tried forever after its host has failed.
+        if (!pod.isReady && m_pods.front().isReady && m_attempts[pod.pod.name] > 1) {
+            continue;
+        }
+        for (const DebugContainer& debug : pod.debugContainers) {
+            m_lastConfiguration = debug.image;
+            if (debug.state == DebugContainer::State::Running &&
+                !m_rejected.contains(debug.image)) {
+                return use(pod, debug.name, {.isDedicated = true});
+            }
+        }
+    }
+    for (const KubePod& pod : m_pods) {
+        m_lastConfiguration = describeConfiguration(pod);
+        if (pod.isContainerRunning && !m_rejected.contains(m_lastConfiguration)) {
+            return use(pod, pod.container, {.folders = pod.folders});
+        }
+    }
+    return false;
+}
+
+bool KubeRouter::awaitDebugContainer() {
+    using State = DebugContainer::State;
+    const auto fail = [this](const base::Phrase& reason) {
+        endSearch(base::Error{base::phrase(
+            "Cannot use the debug image {0} ({1}). Set an image with a shell that the cluster can "
+            "pull (CLI: --kube-image).",
+            m_settings.image, reason)});
+        return true;
+    };
+    if (const auto rejected = m_rejected.find(m_settings.image); rejected != m_rejected.end()) {
+        return fail(rejected->second);
+    }
+    for (const KubePod& pod : m_pods) {
+        for (const DebugContainer& debug : pod.debugContainers) {
+            // An admission webhook may have rewritten the image of the added container.
+            const bool isAdded = pod.pod.name + "/" + debug.name == m_added;
+            if (debug.state == State::Running ||
+                (!isAdded && (debug.image != m_settings.image || debug.state == State::Exited))) {
+                continue;
+            }
+            if (debug.state != State::Starting) {
+                return fail(base::verbatim(debug.reason));
+            }
+            m_timer.after(kContainerStartInterval, [this] { listPods(); });
+            m_handlers.onProgress(
+                base::phrase("Starting the debug container in pod {0}.", pod.pod.name),
+                Approval::None);
+            return true;
+        }
+    }
+    return false;
+}
+
+void KubeRouter::addDebugContainer(const KubePod& pod) {
+    if (!std::exchange(m_settings.allowDebugContainer, false)) {
+        return m_handlers.onProgress(
+            base::phrase(
+                "No running container has a shell and a writable folder. Swimscope can add a debug "
+                "container ({0}) to pod {1}/{2} in the context {3}, and run swimscope-node "
+                "there. The container cannot be removed until the pod is deleted.",
+                m_settings.image, m_query->namespaceName, pod.pod.name, m_kubectl->context),
+            Approval::DebugContainer);
+    }
+    const std::string name =
+        std::string(kDebugContainerPrefix) + std::to_string(pod.debugContainers.size() + 1);
+    m_added = pod.pod.name + "/" + name;
+    m_timer.cancel();
+    // The restricted profile passes every Pod Security Standard, but needs a user other than root.
+    m_kubectl->run(
+        {"debug", pod.pod.name, "--container=" + name, "--image=" + m_settings.image,
+         "--image-pull-policy=IfNotPresent", "--profile=restricted", "--custom=/dev/stdin", "--",
+         "sh", "-c", kDebugCommand},
+        [this](const Kubectl::Output& output) {
+            if (output) {
+                listPods();
+            } else {
+                endSearch(base::Error{output.error()});
+            }
+        },
+        R"({"securityContext":{"runAsUser":)" +
+            std::to_string(pod.user > 0 ? pod.user : kDebugUser) + "}}");
+}
+
+void KubeRouter::endSearch(base::Result<Route> route) {
+    m_isSearching = false;
+    m_added.clear();
+    m_handlers.onRoute(std::move(route));
+}
+
+}  // namespace swimscope::session::remote

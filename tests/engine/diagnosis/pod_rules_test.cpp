@@ -1,0 +1,115 @@
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "tests/support/analyzer_fixture.h"
+
+namespace swimscope::diagnosis {
+namespace {
+
+/// Returns a pod "pod-NODE" at the address of each node.
+PodsListed makePods(const std::vector<std::string>& nodes) {
+    PodsListed list;
+    for (const std::string& node : nodes) {
+        list.pods.push_back({"pod-" + node, test::addressForName(node), /*isExpected=*/true});
+    }
+    return list;
+}
+
+std::string podCheckText(test::AnalyzerFixture& scenario) {
+    const std::vector<Check>& checks = scenario.status().checks;
+    const auto check = std::ranges::find(checks, Check::Kind::Pods, &Check::kind);
+    return check == checks.end() ? "" : check->text.english();
+}
+
+/// Polls groups of nodes that list only each other, for three minutes.
+void pollPodGroups(test::AnalyzerFixture& scenario,
+                   const std::vector<std::vector<std::string>>& groups) {
+    for (int round = 0; round < 36; ++round) {
+        for (const std::vector<std::string>& group : groups) {
+            scenario.pollAll(group);
+        }
+        scenario.pollRound({}).status();
+        scenario.wait(std::chrono::seconds(5));
+    }
+}
+
+TEST(PodRules, LonePodIsOneWarningUntilItJoins) {
+    test::AnalyzerFixture scenario;
+    scenario.feed(makePods({"a", "b", "c"}));
+    pollPodGroups(scenario, {{"a", "b"}, {"c"}});
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.status().headline.text.english(), "Pod not joined: pod-c");
+    EXPECT_EQ(scenario.findings()[0].severity, Severity::Warning);
+    EXPECT_EQ(scenario.status().counts.disputed, 0u);
+    EXPECT_EQ(podCheckText(scenario), "Pods: 2 of 3 running pods are members");
+
+    pollPodGroups(scenario, {{"a", "b", "c"}});
+    EXPECT_TRUE(scenario.status().findings.empty());
+    EXPECT_EQ(scenario.resolvedFindings().size(), 1u);
+}
+
+TEST(PodRules, DeletedLonePodIsNotADeadNode) {
+    test::AnalyzerFixture scenario;
+    scenario.feed(makePods({"a", "b", "c"}));
+    pollPodGroups(scenario, {{"a", "b"}, {"c"}});
+    scenario.feed(makePods({"a", "b"})).feedNoResponse("c", poller::FetchError::Refused);
+    pollPodGroups(scenario, {{"a", "b"}});
+    EXPECT_TRUE(scenario.status().findings.empty()) << scenario.dump();
+    EXPECT_EQ(scenario.status().members.size(), 2u);
+}
+
+TEST(PodRules, PodsThatAreAllAloneAreOneFinding) {
+    test::AnalyzerFixture scenario;
+    scenario.feed(makePods({"a", "b", "c"}));
+    pollPodGroups(scenario, {{"a"}, {"b"}, {"c"}});
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_THAT(scenario.text(CauseCode::PodNotJoined), testing::StartsWith("3 pods not joined"));
+}
+
+TEST(PodRules, FormerMemberAndSeparateGroupsAreNotUnjoinedPods) {
+    test::AnalyzerFixture former;
+    former.feed(makePods({"a", "b", "c"}));
+    pollPodGroups(former, {{"a", "b", "c"}});
+    pollPodGroups(former, {{"a", "b"}, {"c"}});
+    EXPECT_FALSE(former.findings().empty());
+    EXPECT_EQ(former.count(CauseCode::PodNotJoined), 0u);
+
+    test::AnalyzerFixture split;
+    split.feed(makePods({"a", "b", "c", "d", "e"}));
+    pollPodGroups(split, {{"a", "b"}, {"c", "d"}, {"e"}});
+    EXPECT_EQ(split.count(CauseCode::Partition), 1u) << split.dump();
+}
+
+TEST(PodRules, NewPodsAndOtherMembersAreOnlyListed) {
+    test::AnalyzerFixture scenario;
+    PodsListed list = makePods({"a", "b", "new"});
+    list.pods.back().isExpected = false;
+    scenario.feed(list);
+    pollPodGroups(scenario, {{"a", "b", "vm"}});
+    EXPECT_EQ(scenario.dump(), "");
+    EXPECT_EQ(podCheckText(scenario),
+              "Pods: 2 of 3 running pods are members; started less than a minute ago: pod-new; "
+              "members outside these pods: vm");
+
+    list.pods.back().isExpected = true;
+    scenario.feed(list).feed(poller::FetchFailed{
+        test::addressForName("new"), "", base::verbatim("refused"), poller::FetchError::Refused});
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.text(CauseCode::PodNotJoined), "Pod not joined: pod-new");
+
+    list.error = base::verbatim("Forbidden");
+    EXPECT_EQ(podCheckText(scenario.feed(list)), "Pod list not refreshed: Forbidden");
+}
+
+TEST(PodRules, DeadNodeKeepsItsPodIfItsAddressIsReused) {
+    test::AnalyzerFixture scenario;
+    PodsListed list = makePods({"a", "b", "c"});
+    scenario.feed(list).pollRound({"a", "b", "c"}).status();
+    scenario.wait(std::chrono::minutes(1)).feedNoResponse("c", poller::FetchError::Refused);
+    scenario.pollRound({"a", "b"}, [](test::ViewBuilder& view) { view.dead("c"); });
+    list.pods.back().name = "successor";
+    EXPECT_EQ(scenario.feed(list).status().podNames.at("c"), "pod-c");
+}
+
+}  // namespace
+}  // namespace swimscope::diagnosis
