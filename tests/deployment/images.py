@@ -30,7 +30,7 @@ def _import_image(name, contents, command):
     with tempfile.TemporaryDirectory() as temporary:
         folder = Path(temporary)
         root = folder / "root"
-        for path, mode in (("bin", "755"), ("root", "700"), ("tmp", "1777")):
+        for path, mode in (("bin", "755"), ("root", "755"), ("tmp", "1777")):
             run("install", "-d", "-m", mode, root / path)
         for add in contents:
             add(root)

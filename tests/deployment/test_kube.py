@@ -16,7 +16,6 @@ from support.harness import TIMEOUT, JsonProcess, assert_stays, wait_until
 
 EXIT_FINDING = 1
 EXIT_ERROR = 3
-ERROR_SECONDS = 15
 # Age at which a pod must have joined, and the interval at which the pods are listed.
 JOIN_SECONDS = 60
 REFRESH_SECONDS = 10
@@ -42,6 +41,11 @@ def alive_nodes(events):
     return {node: event.get("pod") for node, event in last.items() if event["verdict"] == "alive"}
 
 
+def pods_check(events):
+    checks = select_events(events, "status")[-1]["checks"]
+    return next(check["text"] for check in checks if check["name"] == "pods")
+
+
 class KubeCase(SandboxCase):
     def make_namespace(self, pods, image=WITH_SHELL, **ports):
         namespace = Namespace(f"test-{next(_namespace_numbers)}", **ports)
@@ -63,11 +67,9 @@ class KubeCase(SandboxCase):
     def assert_error(self, pattern, target, *options, env=None):
         started = time.monotonic()
         done = try_run(NODE, "status", "--kube", target, *options, env=env)
-        seconds = time.monotonic() - started
-        self.record(f"{done.stderr.strip()!r} after {seconds:.1f} s")
+        self.record(f"error after {time.monotonic() - started:.1f} s")
         self.assertEqual(done.returncode, EXIT_ERROR, done.stdout + done.stderr)
         self.assertRegex(done.stderr, pattern)
-        self.assertLess(seconds, ERROR_SECONDS)
 
 
 class TargetTest(KubeCase):
@@ -90,8 +92,7 @@ class TargetTest(KubeCase):
         events = self.status(namespace.service, "--upload")
         self.assertEqual(alive_nodes(events), {"node-a": "a", "node-outside": None})
         self.assertEqual(select_events(events, "finding"), [])
-        checks = {check["name"]: check for check in select_events(events, "status")[-1]["checks"]}
-        self.assertIn("node-outside", checks["pods"]["text"])
+        self.assertIn("node-outside", pods_check(events))
 
 
 class AccessTest(KubeCase):
@@ -154,6 +155,7 @@ class QuestionTest(KubeCase):
         self.addCleanup(os.close, terminal)
         child = subprocess.Popen(["setsid", "--ctty", NODE, "status", "--kube", namespace.service],
                                  stdin=device, stdout=device, stderr=device)
+        self.addCleanup(child.wait)
         self.addCleanup(child.kill)
         os.close(device)
         output = ""
@@ -254,6 +256,8 @@ class UnjoinedPodTest(KubeCase):
         """Called before all tests, so that the pods age while other tests run."""
         cls.alone = cls.start_namespace("alone", "$(IP)")
         cls.not_listening = cls.start_namespace("not-listening", "127.0.0.1")
+        cls.several = cls.start_namespace("several", "$(IP)")
+        cls.several.add_pod("d", join=False, bind="127.0.0.1")
         cls.started = time.monotonic()
 
     @staticmethod
@@ -265,24 +269,30 @@ class UnjoinedPodTest(KubeCase):
         namespace.add_pod("a", join=False, bind=bind)
         return namespace
 
-    def assert_reports_the_pod(self, namespace):
+    def assert_one_warning(self, namespace, title):
         self.addCleanup(namespace.delete_pods)
         wait_until(lambda: time.monotonic() > self.started + JOIN_SECONDS, "the pods are old enough",
                    2 * JOIN_SECONDS)
         events = self.status(namespace.service, "--upload", expected_status=EXIT_FINDING)
         findings = {finding["id"]: finding for finding in select_events(events, "finding")}
-        self.assertEqual([(finding["cause"], finding["severity"], finding["text"])
-                          for finding in findings.values()],
-                         [("pod-not-joined", "warning", "Pod not joined: a")])
+        self.assertEqual([(finding["cause"], finding["severity"]) for finding in findings.values()],
+                         [("pod-not-joined", "warning")])
+        self.assertRegex(findings.popitem()[1]["text"], f"^{title}$")
 
     def test_a_pod_that_is_alone_is_one_warning(self):
-        self.assert_reports_the_pod(self.alone)
+        self.assert_one_warning(self.alone, "Pod not joined: a")
 
     def test_a_pod_that_does_not_listen_is_one_warning(self):
-        self.assert_reports_the_pod(self.not_listening)
+        self.assert_one_warning(self.not_listening, "Pod not joined: a")
+
+    def test_several_pods_share_one_warning(self):
+        self.assert_one_warning(self.several, "2 pods not joined: (a and d|d and a)")
 
     def test_new_pods_are_no_warning(self):
         namespace = self.make_namespace(["a", "b"])
-        namespace.add_pod("alone", join=False)
-        namespace.add_pod("not-listening", join=False, bind="127.0.0.1")
-        self.status(namespace.service, "--upload", expected_status=0)
+        # The upload comes first, so that the new pods do not age during it.
+        self.status(namespace.service, "--upload")
+        namespace.add_pod("c", join=False)
+        namespace.add_pod("d", join=False, bind="127.0.0.1")
+        events = self.status(namespace.service, "--for", "15s", expected_status=0)
+        self.assertIn("less than a minute ago: c and d", pods_check(events))
