@@ -39,6 +39,14 @@ int processId() {
     return ::getpid();
 }
 
+int parentProcessId() {
+    return ::getppid();
+}
+
+void killProcessGroup() {
+    ::kill(0, SIGKILL);
+}
+
 std::string hostName() {
     std::array<char, 256> name{};
     return ::gethostname(name.data(), name.size() - 1) == 0 ? name.data() : "";

@@ -9,6 +9,9 @@
 namespace swimscope::platform {
 
 int processId();
+int parentProcessId();
+/// Kills every process in the group of this process, including this process.
+void killProcessGroup();
 /// Returns the name of this host, or an empty string if the name is unavailable.
 std::string hostName();
 

@@ -1,5 +1,6 @@
 #include "engine/platform/unix_socket.h"
 
+#include <algorithm>
 #include <cerrno>
 #include <cstddef>
 #include <cstdlib>
@@ -14,6 +15,8 @@
 namespace swimscope::platform {
 
 namespace {
+
+constexpr std::size_t kMaxTextBytes = 4096;
 
 /// Creates a socket and calls `setUp` with it and the address of `path`.
 template <typename Function>
@@ -74,6 +77,21 @@ void notifyServiceReady() {
     ::sendto(sender.get(), kMessage.data(), kMessage.size(), MSG_NOSIGNAL,
              reinterpret_cast<const sockaddr*>(&address),
              static_cast<socklen_t>(offsetof(sockaddr_un, sun_path) + length));
+}
+
+Descriptor acceptConnection(const Descriptor& listener) {
+    return Descriptor(::accept4(listener.get(), nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC));
+}
+
+void sendText(const Descriptor& socket, const std::string& text) {
+    ::send(socket.get(), text.data(), std::min(text.size(), kMaxTextBytes), MSG_NOSIGNAL);
+}
+
+std::string receiveText(const Descriptor& socket) {
+    std::string text(kMaxTextBytes, '\0');
+    const ssize_t size = ::recv(socket.get(), text.data(), text.size(), 0);
+    text.resize(size > 0 ? static_cast<std::size_t>(size) : 0);
+    return text;
 }
 
 }  // namespace swimscope::platform

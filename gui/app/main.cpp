@@ -22,6 +22,7 @@
 #include "gui/app/platform/translator.h"
 #include "gui/app/window/main_window.h"
 #include "gui/app/window/screenshot_tour.h"
+#include "gui/bridge/askpass.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/bridge/settings_mapping.h"
 #include "gui/models/connection/key_store.h"
@@ -200,6 +201,9 @@ int run(const StartOptions& options) {
 }  // namespace
 
 int main(int argc, char** argv) {
+    if (AskpassServer::runClient(argc, argv)) {
+        return 0;
+    }
     // c-ares 1.18 writes to TCP connections without suppressing SIGPIPE.
     std::signal(SIGPIPE, SIG_IGN);
     QCoreApplication::setOrganizationName(QStringLiteral("swimscope"));

@@ -1,5 +1,6 @@
 #include "gui/bridge/connection_doctor.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "gui/bridge/settings_mapping.h"
@@ -49,10 +50,7 @@ QString ConnectionDoctor::checkSeeds(const ConnectionSettings& settings) {
         liveSettings.tunePoller = [](poller::PollerOptions& options) { options.self.reset(); };
     }
     liveSettings.autoStart = false;
-    if (liveSettings.seeds.size() > kMaxCheckedSeeds) {
-        liveSettings.seeds.resize(kMaxCheckedSeeds);
-    }
-    if (liveSettings.seeds.empty() || settings.attach) {
+    if ((liveSettings.seeds.empty() && !settings.kube) || settings.attach) {
         return tr("Enter at least one seed address to test");
     }
     const std::vector<std::string> seeds = liveSettings.seeds;
@@ -61,16 +59,26 @@ QString ConnectionDoctor::checkSeeds(const ConnectionSettings& settings) {
         return translatePhrase(session.error().phrase());
     }
     m_session = *std::move(session);
-    for (const std::string& seed : seeds) {
-        const auto id = m_session->submit(session::SessionCommand{
-            poller::PollerCommand{makeCheckCommand(seed, settings.mode == AccessMode::Join)}});
-        m_seedIndexes[id] = m_diagnoses.size();
-        m_diagnoses.emplace_back();
-    }
-    m_pendingCount = static_cast<int>(seeds.size());
+    m_joins = settings.mode == AccessMode::Join;
     m_timer.start();
-    Q_EMIT progress(0, m_pendingCount);
+    submitChecks(seeds);
     return {};
+}
+
+void ConnectionDoctor::submitChecks(const std::vector<std::string>& seeds) {
+    m_diagnoses.resize(std::min(seeds.size(), kMaxCheckedSeeds));
+    for (std::size_t i = 0; i < m_diagnoses.size(); ++i) {
+        m_seedIndexes[m_session->submit(
+            poller::PollerCommand{makeCheckCommand(seeds[i], m_joins)})] = i;
+    }
+    m_pendingCount = static_cast<int>(m_diagnoses.size());
+    Q_EMIT progress(0, m_pendingCount);
+}
+
+void ConnectionDoctor::approve() {
+    if (m_session) {
+        m_session->submit(session::ApproveCommand{});
+    }
 }
 
 void ConnectionDoctor::cancel() {
@@ -82,18 +90,18 @@ void ConnectionDoctor::cancel() {
     m_diagnoses.clear();
     m_batch.records.clear();
     m_pendingCount = 0;
+    Q_EMIT stateChanged({});
 }
 
 bool ConnectionDoctor::handleRemoteFailure(const events::EventRecord& record) {
     using Kind = events::ConnectionState::Kind;
     const auto* ended = eventAs<events::SessionEnded>(record);
     const auto* state = eventAs<events::ConnectionState>(record);
-    const bool canUpload = state != nullptr && state->kind == Kind::UploadRequired;
-    if (ended == nullptr && !canUpload && (state == nullptr || state->kind != Kind::Reconnecting)) {
+    if (ended == nullptr && (state == nullptr || state->kind != Kind::Reconnecting)) {
         return false;
     }
     cancel();
-    Q_EMIT failed(ended ? translatePhrase(ended->reason) : translatePhrase(state->text), canUpload);
+    Q_EMIT failed(ended ? translatePhrase(ended->reason) : translatePhrase(state->text));
     return true;
 }
 
@@ -106,7 +114,13 @@ void ConnectionDoctor::processSessionEvents() {
         if (handleRemoteFailure(record)) {
             return;
         }
-        if (const auto* found = eventAs<events::EndpointDiagnosed>(record)) {
+        if (const auto* state = eventAs<events::ConnectionState>(record)) {
+            Q_EMIT stateChanged(*state);
+        } else if (const auto* started = eventAs<events::SessionStarted>(record);
+                   started != nullptr && m_diagnoses.empty()) {
+            // The addresses of pods are known only now.
+            submitChecks(started->seeds);
+        } else if (const auto* found = eventAs<events::EndpointDiagnosed>(record)) {
             if (const auto entry = m_seedIndexes.find(found->id); entry != m_seedIndexes.end()) {
                 m_diagnoses[entry->second] = *found->finding;
             }
@@ -125,7 +139,7 @@ void ConnectionDoctor::processSessionEvents() {
         }
     }
     const diagnosis::EndpointDiagnoses findings = m_diagnoses;
-    if (m_pendingCount == 0) {
+    if (m_pendingCount == 0 && !findings.empty()) {
         cancel();
         Q_EMIT finished(findings);
     } else if (m_pendingCount != before) {

@@ -31,8 +31,10 @@ public:
     /// Starts checking the seeds in `settings`. Returns an error message if the check cannot start,
     /// otherwise an empty string.
     QString checkSeeds(const ConnectionSettings& settings);
-    /// Cancels the running check. No further signals are emitted for it.
+    /// Cancels the running check. No result is emitted for it.
     void cancel();
+    /// Grants the approval that stateChanged() has requested.
+    void approve();
     bool isBusy() const { return m_session != nullptr; }
 
 Q_SIGNALS:
@@ -40,11 +42,13 @@ Q_SIGNALS:
     void progress(int done, int total);
     /// Emitted with one diagnosis per seed, in seed order.
     void finished(const diagnosis::EndpointDiagnoses& findings);
-    /// Emitted instead of finished() if the remote host could not run the check. If `canUpload` is
-    /// true, ConnectionSettings::allowUpload would solve the problem.
-    void failed(const QString& reason, bool canUpload);
+    /// Emitted instead of finished() if the remote host could not run the check.
+    void failed(const QString& reason);
+    /// Reports the progress of connecting to the remote host, and an empty state after a check.
+    void stateChanged(const events::ConnectionState& state);
 
 private:
+    void submitChecks(const std::vector<std::string>& seeds);
     void processSessionEvents();
     /// Ends the check and returns true if `record` reports that the remote host is unavailable.
     bool handleRemoteFailure(const events::EventRecord& record);
@@ -59,6 +63,7 @@ private:
     std::map<swim::CommandId, std::size_t> m_seedIndexes;
     diagnosis::EndpointDiagnoses m_diagnoses;
     int m_pendingCount = 0;
+    bool m_joins = false;
 };
 
 }  // namespace swimscope::gui

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "gui/bridge/background_task.h"
+#include "gui/bridge/settings_mapping.h"
 #include "gui/models/common/engine_text.h"
 
 namespace swimscope::gui {
@@ -44,7 +45,7 @@ recording::RecordingSettings RecordingBridge::makeSettings(
     recording::RecordingSettings settings;
     settings.profileId = connection.profileId.toStdString();
     settings.label = connection.label.toStdString();
-    settings.via = connection.via.text().toStdString();
+    settings.via = toRemoteSettings(connection).identity();
     for (const QString& seed : connection.seeds) {
         settings.seeds.push_back(seed.toStdString());
     }

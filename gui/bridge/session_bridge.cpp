@@ -100,6 +100,9 @@ bool isAllowedDuringReplay(const session::SessionCommand& command) {
 
 /// Returns why `command` must not be submitted, or an empty string.
 QString refusalReason(const SessionStatus& status, const session::SessionCommand& command) {
+    if (std::holds_alternative<session::ApproveCommand>(command)) {
+        return {};
+    }
     return isAllowedDuringReplay(command) ? status.remote().commandBlockReason()
                                           : status.commandBlockReason();
 }

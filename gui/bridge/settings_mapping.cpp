@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 #include <QFileInfo>
+#include <QProcess>
 #include <algorithm>
 #include <optional>
 
@@ -104,6 +105,30 @@ base::Result<session::LiveSettings> mapClusterSettings(const ConnectionSettings&
 
 }  // namespace
 
+session::RemoteSettings toRemoteSettings(const ConnectionSettings& settings) {
+    session::RemoteSettings remote;
+    remote.via = settings.via.text().toStdString();
+    remote.kube = settings.kube;
+    remote.allowUpload = settings.allowUpload;
+    remote.keyFile = settings.remoteKeyFile.toStdString();
+    remote.attach = settings.attach;
+    remote.askpassEnvironment = settings.askpassEnvironment;
+    return remote;
+}
+
+void resolveKubeContext(ConnectionSettings& settings) {
+    constexpr int kTimeoutMs = 5000;
+    if (!settings.kube || !settings.kube->context.empty()) {
+        return;
+    }
+    // This command reads only local files. If it fails, the session reports the reason.
+    QProcess kubectl;
+    kubectl.start(QStringLiteral("kubectl"), {"config", "current-context"});
+    if (kubectl.waitForFinished(kTimeoutMs) && kubectl.exitCode() == 0) {
+        settings.kube->context = kubectl.readAllStandardOutput().trimmed().toStdString();
+    }
+}
+
 base::Result<session::LiveSettings> toLiveSettings(const ConnectionSettings& settings) {
     if (settings.via.needsApproval()) {
         return base::Error{base::verbatim(
@@ -111,8 +136,7 @@ base::Result<session::LiveSettings> toLiveSettings(const ConnectionSettings& set
     }
     auto mapped = mapClusterSettings(settings);
     if (mapped) {
-        mapped->remote = {settings.via.text().toStdString(), settings.allowUpload,
-                          settings.remoteKeyFile.toStdString(), settings.attach};
+        mapped->remote = toRemoteSettings(settings);
     }
     return mapped;
 }

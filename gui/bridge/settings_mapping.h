@@ -8,6 +8,10 @@
 
 namespace swimscope::gui {
 
+session::RemoteSettings toRemoteSettings(const ConnectionSettings& settings);
+/// Replaces an empty Kubernetes context with kubectl's current one, so that the session and its
+/// history stay with one cluster when the user switches contexts. Blocks while kubectl runs.
+void resolveKubeContext(ConnectionSettings& settings);
 /// Converts the connection dialog's settings to session settings. Returns an error for an unknown
 /// timing profile and for a command that the user has not approved. The session validates addresses
 /// and keys.

@@ -20,7 +20,9 @@ constexpr int kCommandInset = 18;
 QLabel* setWrappedText(QLabel* label, const QString& text) {
     label->setText(text);
     label->setWordWrap(true);
-    label->setMinimumWidth(kQuestionWidth);
+    // A long word, such as the fingerprint of a host key, must not be cut off.
+    label->setMinimumWidth(
+        std::clamp(label->minimumSizeHint().width(), kQuestionWidth, 2 * kQuestionWidth));
     label->setVisible(!text.isEmpty());
     return label;
 }
@@ -64,7 +66,8 @@ ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent) : QD
     if (!question.cancelLabel.isEmpty()) {
         cancel->setText(question.cancelLabel);
     }
-    m_confirmButton = makeButton(this, QStringLiteral("confirmDo"), "danger");
+    m_confirmButton = makeButton(this, QStringLiteral("confirmDo"),
+                                 question.asksForSecret ? "primary" : "danger");
     m_confirmButton->setText(question.confirmLabel);
     m_confirmButton->setVisible(!question.confirmLabel.isEmpty());
     if (!question.requiredInput.isEmpty()) {
@@ -84,21 +87,31 @@ ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent) : QD
                     (text == name ? m_confirmButton : cancel)->setDefault(true);
                     m_confirmButton->setToolTip(text == name ? QString() : request);
                 });
+    } else if (question.asksForSecret) {
+        m_input = makeWidget<QLineEdit>(this, QStringLiteral("confirmSecret"));
+        m_input->setEchoMode(QLineEdit::Password);
+        m_input->setAccessibleName(question.detail);
+        textLayout->addWidget(m_input);
     }
-    auto* top = makeRowLayout(
-        nullptr, {{new GlyphLabel(Glyph::Warning, 20, this), 0, Qt::AlignTop}, {textLayout, 1}},
-        {.spacing = 12});
+    const Glyph glyph = question.asksForSecret ? Glyph::Info : Glyph::Warning;
+    auto* top = makeRowLayout(nullptr,
+                              {{new GlyphLabel(glyph, 20, this), 0, Qt::AlignTop}, {textLayout, 1}},
+                              {.spacing = 12});
     auto* footer = makeRowLayout(nullptr, {Stretch{}, cancel, m_confirmButton}, {.spacing = 8});
     makeColumnLayout(this, {top, footer}, {.margins = {20, 16, 20, 16}, .spacing = 16});
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_confirmButton, &QPushButton::clicked, this, &QDialog::accept);
     // Cancel is the default so that pressing Enter cannot confirm by accident.
-    cancel->setDefault(true);
+    (question.asksForSecret ? m_confirmButton : cancel)->setDefault(true);
     if (m_input) {
         m_input->setFocus();
     } else {
         cancel->setFocus();
     }
+}
+
+QString ConfirmDialog::input() const {
+    return m_input != nullptr ? m_input->text() : QString();
 }
 
 bool ConfirmDialog::confirm(const Confirmation& question, QWidget* parent) {

@@ -22,9 +22,11 @@ struct Confirmation {
     QString command = {};
     /// Label of the other button. If empty, it is Cancel.
     QString cancelLabel = {};
+    /// Adds a password field, whose text ConfirmDialog::input() returns.
+    bool asksForSecret = false;
 };
 
-/// Asks the user to confirm an irreversible action, or reports an error.
+/// Asks the user to confirm an irreversible action or to enter a password, or reports an error.
 class ConfirmDialog final : public QDialog {
     Q_OBJECT
 
@@ -34,6 +36,7 @@ public:
     static bool confirm(const Confirmation& question, QWidget* parent);
     /// Shows an error modally. `title` names the failed action, and `reason` is plain text.
     static void showError(QWidget& parent, const QString& title, const QString& reason);
+    QString input() const;
 
 private:
     QPushButton* m_confirmButton;

@@ -9603,22 +9603,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>此命令来自连接配置文件。它将以你的权限在本机运行，并会收到该连接配置的密钥。请在完全理解此命令后再运行。</translation>
         </message>
         <message>
-            <source>Upload swimscope-node</source>
-            <translation>上传 swimscope-node</translation>
-        </message>
-        <message>
-            <source>Upload swimscope-node through this command?</source>
-            <translation>要通过此命令上传 swimscope-node 吗？</translation>
-        </message>
-        <message>
-            <source>Swimscope will copy one file to ~/.cache/swimscope on the remote host and run it there. The file remains for later connections.</source>
-            <translation>Swimscope 会将一个文件复制到远程主机的 ~/.cache/swimscope 并在该主机上运行。该文件会保留，供以后连接使用。</translation>
-        </message>
-        <message>
-            <source>Upload</source>
-            <translation>上传</translation>
-        </message>
-        <message>
             <source>Other nodes will treat the local node as a server. They may count it as a voter and route client requests to it.</source>
             <translation>其他节点会将本地节点视为服务器，可能将其计为投票者，并将客户端请求路由到本地节点。</translation>
         </message>
@@ -12701,6 +12685,10 @@ Samples: %4 (latest %5 ago)</source>
             <translation>最小 %1，中位数 %2，峰值 %3
 样本数：%4（最近一次在 %5前）</translation>
         </message>
+        <message>
+            <source>Pod</source>
+            <translation>Pod</translation>
+        </message>
     </context>
     <context>
         <name>LessonProgress</name>
@@ -13036,6 +13024,38 @@ Samples: %4 (latest %5 ago)</source>
             <source>LAN</source>
             <translation>LAN</translation>
         </message>
+        <message>
+            <source>The pods of the Kubernetes target are the seeds.</source>
+            <translation>Kubernetes 目标的 Pod 即为种子节点。</translation>
+        </message>
+        <message>
+            <source>[NAMESPACE/]KIND/NAME[:PORT] of a Service, StatefulSet or pod</source>
+            <translation>Service、StatefulSet 或 Pod 的 [命名空间/]类型/名称[:端口]</translation>
+        </message>
+        <message>
+            <source>Used only if no pod has a shell and a writable folder.</source>
+            <translation>仅在没有 Pod 同时具备 shell 和可写文件夹时使用。</translation>
+        </message>
+        <message>
+            <source>Kubernetes</source>
+            <translation>Kubernetes</translation>
+        </message>
+        <message>
+            <source>Instead of seeds, e.g. loki/svc/loki-memberlist</source>
+            <translation>代替种子节点，例如 loki/svc/loki-memberlist</translation>
+        </message>
+        <message>
+            <source>Context</source>
+            <translation>上下文</translation>
+        </message>
+        <message>
+            <source>Current context of kubectl</source>
+            <translation>kubectl 的当前上下文</translation>
+        </message>
+        <message>
+            <source>Debug image</source>
+            <translation>调试镜像</translation>
+        </message>
     </context>
     <context>
         <name>NodeProperties</name>
@@ -13095,6 +13115,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Application state</source>
             <translation>应用状态</translation>
+        </message>
+        <message>
+            <source>Pod</source>
+            <translation>Pod</translation>
         </message>
     </context>
     <context>
@@ -15368,6 +15392,18 @@ Samples: %4 (latest %5 ago)</source>
             <source>Enter the address of any node in the cluster</source>
             <translation>请输入集群中任一节点的地址</translation>
         </message>
+        <message>
+            <source>Upload…</source>
+            <translation>上传…</translation>
+        </message>
+        <message>
+            <source>Add debug container…</source>
+            <translation>添加调试容器…</translation>
+        </message>
+        <message>
+            <source>Kubernetes target</source>
+            <translation>Kubernetes 目标</translation>
+        </message>
     </context>
     <context>
         <name>TaskDialog</name>
@@ -15789,6 +15825,53 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Incorrect. Answer: %1</source>
             <translation>回答错误。答案：%1</translation>
+        </message>
+    </context>
+    <context>
+        <name>RemotePrompts</name>
+        <message>
+            <source>Upload</source>
+            <translation>上传</translation>
+        </message>
+        <message>
+            <source>Upload swimscope-node?</source>
+            <translation>上传 swimscope-node？</translation>
+        </message>
+        <message>
+            <source>Debug container</source>
+            <translation>调试容器</translation>
+        </message>
+        <message>
+            <source>Add a debug container?</source>
+            <translation>添加调试容器？</translation>
+        </message>
+        <message>
+            <source>Add container</source>
+            <translation>添加容器</translation>
+        </message>
+        <message>
+            <source>Authentication</source>
+            <translation>身份验证</translation>
+        </message>
+        <message>
+            <source>Authentication required</source>
+            <translation>需要身份验证</translation>
+        </message>
+        <message>
+            <source>Connect</source>
+            <translation>连接</translation>
+        </message>
+        <message>
+            <source>Cancel</source>
+            <translation>取消</translation>
+        </message>
+        <message>
+            <source>Trust this host?</source>
+            <translation>信任该主机？</translation>
+        </message>
+        <message>
+            <source>Authentication failed. Try again.</source>
+            <translation>身份验证失败，请重试。</translation>
         </message>
     </context>
 </TS>

@@ -33,6 +33,7 @@ BannerController::BannerController(SessionBridge& bridge, ConnectionController& 
     m_connection->addWidget(m_editor);
     m_retry = m_connection->addButton("retry", tr("Retry"));
     m_reconnect = m_connection->addButton("reconnect", tr("Reconnect"));
+    m_approve = m_connection->addButton("reviewApproval", {});
     m_join = m_connection->addButton("joinAgain", tr("Join again…"));
     m_observe = m_connection->addButton("observeInstead", tr("Observe"));
     m_diagnose = m_connection->addButton("diagnose", tr("Diagnose"));
@@ -46,6 +47,7 @@ BannerController::BannerController(SessionBridge& bridge, ConnectionController& 
             [this] { m_connections.setAccessMode(AccessMode::Join); });
     connect(m_observe, &QAction::triggered, this,
             [this] { m_connections.setAccessMode(AccessMode::Observe); });
+    connect(m_approve, &QAction::triggered, &connections, &ConnectionController::reviewApproval);
     connect(m_diagnose, &QAction::triggered, &connections, &ConnectionController::diagnose);
     connect(m_edit, &QAction::triggered, &connections,
             &ConnectionController::editCurrentConnection);
@@ -158,9 +160,14 @@ void BannerController::refresh() {
     m_join->setVisible(isRefused);
     m_observe->setVisible(isRefused);
     m_reconnect->setVisible(canReconnect());
+    m_approve->setVisible(m_status.awaitsApproval());
+    m_approve->setText(m_status.connectionState().approval ==
+                               events::ConnectionState::Approval::Upload
+                           ? tr("Upload…")
+                           : tr("Add debug container…"));
     m_edit->setVisible(failure != nullptr || isRefused);
-    showEditor(isBlocked ? std::optional(findFaultyField(*failure)) : std::nullopt);
-    ConnectionSettings edited;
+    ConnectionSettings edited = m_connections.clusterProfile().settings;
+    showEditor(isBlocked ? std::optional(findFaultyField(*failure, edited)) : std::nullopt);
     const QString inputError = m_editor->isModified() ? applyEditor(edited) : QString();
     setStyleProperty(*m_editor, "validity", QLatin1String(inputError.isEmpty() ? "" : "wrong"));
     const QString blockReason = m_status.remote().commandBlockReason();
@@ -203,6 +210,9 @@ void BannerController::showEditor(std::optional<ConnectionForm::Field> field) {
     } else if (field == ConnectionForm::Field::Label) {
         m_editor->setPlaceholderText(tr("Label"));
         m_editor->setText(settings.label);
+    } else if (settings.kube) {
+        m_editor->setPlaceholderText(tr("Kubernetes target"));
+        m_editor->setText(QString::fromStdString(settings.kube->target));
     } else {
         m_editor->setPlaceholderText(tr("Address of a node"));
         m_editor->setText(settings.seeds.join(QStringLiteral(", ")));
@@ -228,6 +238,10 @@ QString BannerController::applyEditor(ConnectionSettings& settings) const {
     if (m_editedField == ConnectionForm::Field::Label) {
         settings.label = m_editor->text();
         return validateLabel(settings.label);
+    }
+    if (settings.kube) {
+        settings.kube->target = m_editor->text().trimmed().toStdString();
+        return {};
     }
     const auto seeds = parseSeeds(m_editor->text());
     settings.seeds = seeds.value;

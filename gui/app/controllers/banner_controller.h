@@ -50,6 +50,7 @@ private:
     std::optional<ConnectionForm::Field> m_editedField;
     QAction* m_retry;
     QAction* m_reconnect;
+    QAction* m_approve;
     QAction* m_join;
     QAction* m_observe;
     QAction* m_diagnose;

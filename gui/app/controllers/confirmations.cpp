@@ -23,7 +23,7 @@ ConfirmationContext::ConfirmationContext(const ClusterProfile& cluster, int live
       livePeers(livePeerCount),
       application(cluster.settings.app),
       warning(joinWarning(cluster.settings)),
-      command(cluster.settings.via.displayText()) {
+      command(cluster.settings.routeText()) {
     if (name.isEmpty()) {
         name = Confirmations::tr("this cluster");
     }
@@ -79,19 +79,6 @@ bool confirmRunCommand(const ConfirmationContext& cluster, QWidget* window) {
              "The command comes from a profile file. It runs on this host with your permissions "
              "and receives the profile's keys. Run it only if you understand all of it."),
          Confirmations::tr("Run command"),
-         {},
-         cluster.command},
-        window);
-}
-
-bool confirmUpload(const ConfirmationContext& cluster, const QString& reason, QWidget* window) {
-    return ConfirmDialog::confirm(
-        {Confirmations::tr("Upload swimscope-node"),
-         Confirmations::tr("Upload swimscope-node through this command?"),
-         reason + QStringLiteral("\n\n") +
-             Confirmations::tr("Swimscope will copy one file to ~/.cache/swimscope on the remote "
-                               "host and run it there. The file remains for later connections."),
-         Confirmations::tr("Upload"),
          {},
          cluster.command},
         window);

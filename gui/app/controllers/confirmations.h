@@ -26,7 +26,7 @@ struct ConfirmationContext {
     /// Warning about a side effect of joining with the configured tags. Empty if there is no side
     /// effect.
     QString warning;
-    /// See RemoteCommand::displayText(). Empty if the engine runs on this host.
+    /// See ConnectionSettings::routeText(). Empty if the engine runs on this host.
     QString command;
 };
 
@@ -36,8 +36,6 @@ bool confirmAllowSending(const ConfirmationContext& cluster, QWidget* window);
 bool confirmJoin(const ConfirmationContext& cluster, QWidget* window);
 /// Asks before running a command that the user has not typed, and shows the command.
 bool confirmRunCommand(const ConfirmationContext& cluster, QWidget* window);
-/// Asks before copying swimscope-node to the remote host. `reason` explains why it is needed.
-bool confirmUpload(const ConfirmationContext& cluster, const QString& reason, QWidget* window);
 /// Asks before connecting without a key to a cluster that was encrypted.
 bool confirmConnectWithoutKey(const ConfirmationContext& cluster, QWidget* window);
 /// Asks before joining with a `role` tag that makes peers treat the local node as a server.

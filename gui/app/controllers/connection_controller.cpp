@@ -10,6 +10,7 @@
 #include "gui/bridge/settings_mapping.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/connection/key_store.h"
+#include "gui/pages/connect/connection_check.h"
 #include "gui/pages/connect/connection_dialog.h"
 #include "gui/pages/connect/diagnosis_message.h"
 #include "gui/widgets/confirm_dialog.h"
@@ -44,25 +45,57 @@ ConnectionController::ConnectionController(SessionBridge& bridge, ProfileStore& 
     // A dialog must not open while the bridge is still completing the shutdown.
     connect(&bridge, &SessionBridge::stopped, this, &ConnectionController::onSessionStopped,
             Qt::QueuedConnection);
+    connectPrompts();
+}
+
+void ConnectionController::connectPrompts() {
+    connect(&m_bridge.status(), &SessionStatus::changed, this,
+            &ConnectionController::updateApproval);
+    connect(&m_sessionPrompts, &RemotePrompts::approved, this,
+            [this] { m_bridge.submit(session::ApproveCommand{}); });
+    connect(&m_sessionPrompts, &RemotePrompts::authenticationCanceled, &m_bridge,
+            &SessionBridge::stop);
+    connect(&m_sessionPrompts, &RemotePrompts::declined, this, [this] {
+        m_hasDeclined = true;
+        if (m_bridge.status().remote().state() == RemoteStatus::State::Connecting) {
+            m_bridge.stop();
+        }
+        updateApproval();
+    });
+    const auto connectDoctor = [this](ConnectionDoctor& doctor, RemotePrompts& prompts) {
+        const auto cancel = [this, &doctor] {
+            doctor.cancel();
+            Q_EMIT diagnosingChanged();
+        };
+        connect(&doctor, &ConnectionDoctor::stateChanged, &prompts, &RemotePrompts::showApproval);
+        connect(&prompts, &RemotePrompts::approved, &doctor, &ConnectionDoctor::approve);
+        connect(&prompts, &RemotePrompts::declined, this, cancel);
+        connect(&prompts, &RemotePrompts::authenticationCanceled, this, cancel);
+    };
+    connectDoctor(m_sessionDoctor, m_diagnosisPrompts);
+    connectDoctor(m_testDoctor, m_testPrompts);
+}
+
+void ConnectionController::updateApproval() {
+    const SessionStatus& status = m_bridge.status();
+    m_hasDeclined &= status.remote().state() == RemoteStatus::State::Reconnecting;
+    m_sessionPrompts.showApproval(status.awaitsApproval() && !m_hasDeclined
+                                      ? status.connectionState()
+                                      : events::ConnectionState());
+}
+
+void ConnectionController::reviewApproval() {
+    m_hasDeclined = false;
+    updateApproval();
 }
 
 void ConnectionController::onSessionStopped() {
     const SessionStatus& status = m_bridge.status();
     // There is no notice if the user has disconnected.
     const QString reason = status.notices().text();
-    if (!m_bridge.isIdle() || status.remote().isConnected() || reason.isEmpty() ||
-        QApplication::activeModalWidget() != nullptr) {
-        return;
-    }
-    ClusterProfile cluster = m_cluster;
-    const events::ConnectionState& state = status.connectionState();
-    if (state.kind == events::ConnectionState::Kind::UploadRequired) {
-        if (confirmUpload(ConfirmationContext(cluster), translatePhrase(state.text), &m_window)) {
-            cluster.settings.allowUpload = true;
-            startOrOpenDialog(cluster);
-        }
-    } else if (status.remote().state() == RemoteStatus::State::Connecting) {
-        openDialog(cluster, reason);
+    if (m_bridge.isIdle() && status.remote().state() == RemoteStatus::State::Connecting &&
+        !reason.isEmpty() && QApplication::activeModalWidget() == nullptr) {
+        openDialog(m_cluster, reason);
     }
 }
 
@@ -83,16 +116,19 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
     m_pendingProfileId.clear();
     m_sessionDoctor.cancel();
     Q_EMIT diagnosingChanged();
-    const bool isSameCluster = m_bridge.status().hasReachedCluster() &&
-                               !m_bridge.status().hasLab() && !cluster.settings.seeds.isEmpty() &&
-                               cluster.settings.seeds == m_cluster.settings.seeds;
     // The bridge emits started() before start() returns, so the cluster name must be set first.
     const ClusterProfile before = std::exchange(m_cluster, cluster);
+    resolveKubeContext(m_cluster.settings);
+    const bool isSameCluster =
+        m_bridge.status().hasReachedCluster() && !m_bridge.status().hasLab() &&
+        cluster.settings.hasSeeds() &&
+        describeTarget(m_cluster.settings) == describeTarget(before.settings);
     m_cluster.settings.profileId = cluster.id;
     m_cluster.settings.clusterName =
         cluster.settings.labNodes > 0 ? tr("Demo cluster") : clusterName();
     m_measurementConfirmed = false;
-    QString error = m_bridge.start(m_cluster.settings);
+    QString error = m_bridge.start(m_sessionPrompts.prepare(m_cluster.settings));
+    m_cluster.settings.clearPermissions();
     if (!error.isEmpty()) {
         if (m_bridge.isRunning()) {
             m_cluster = before;
@@ -100,7 +136,7 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
         return error;
     }
     m_requestedMode = cluster.settings.mode;
-    m_awaitsResponse = !cluster.settings.seeds.isEmpty() || cluster.settings.attach;
+    m_awaitsResponse = cluster.settings.hasSeeds() || cluster.settings.attach;
     Q_EMIT started(isSameCluster);
     return {};
 }
@@ -134,7 +170,8 @@ void ConnectionController::reconnect(const ConnectionSettings& settings) {
     cluster.settings = settings;
     cluster.settings.mode = m_requestedMode;
     // The user has confirmed the running attempt to join, but only for its seeds.
-    const bool isConfirmed = m_bridge.isRunning() && settings.seeds == m_cluster.settings.seeds;
+    const bool isConfirmed =
+        m_bridge.isRunning() && describeTarget(settings) == describeTarget(m_cluster.settings);
     if (m_requestedMode == AccessMode::Join && !isConfirmed &&
         !confirmJoin(ConfirmationContext(cluster), &m_window)) {
         return;
@@ -218,7 +255,8 @@ void ConnectionController::editCurrentConnection() {
         cluster.id.clear();
     }
     const diagnosis::EndpointDiagnosis* failure = m_bridge.status().notices().failure();
-    openDialog(cluster, {}, failure ? std::optional(findFaultyField(*failure)) : std::nullopt);
+    openDialog(cluster, {},
+               failure ? std::optional(findFaultyField(*failure, cluster.settings)) : std::nullopt);
 }
 
 void ConnectionController::manageProfiles() {
@@ -267,27 +305,30 @@ void ConnectionController::openDialog(ClusterProfile cluster, const QString& fai
 
 void ConnectionController::connectDialogSignals(ConnectionDialog& dialog) {
     connect(&dialog, &ConnectionDialog::testRequested, &dialog,
-            [this, &dialog] { testConnection(dialog, /*allowUpload=*/false); });
-    connect(&m_testDoctor, &ConnectionDoctor::failed, &dialog,
-            [this, &dialog](const QString& reason, bool canUpload) {
-                dialog.showTestError(reason);
-                if (canUpload &&
-                    confirmUpload(ConfirmationContext(dialog.profile()), reason, &dialog)) {
-                    testConnection(dialog, /*allowUpload=*/true);
-                }
-            });
+            [this, &dialog] { testConnection(dialog); });
+    connect(&m_testDoctor, &ConnectionDoctor::failed, &dialog, &ConnectionDialog::showTestError);
+    connect(
+        &m_testDoctor, &ConnectionDoctor::stateChanged, &dialog,
+        [&dialog](const events::ConnectionState& state) {
+            if (state.kind == events::ConnectionState::Kind::Connecting && !state.text.empty()) {
+                dialog.check().showConnecting(translatePhrase(state.text));
+            }
+        });
+    for (const auto signal : {&RemotePrompts::declined, &RemotePrompts::authenticationCanceled}) {
+        connect(&m_testPrompts, signal, &dialog.check(), &ConnectionCheck::reset);
+    }
     connect(&dialog, &ConnectionDialog::testCancelled, &m_testDoctor, &ConnectionDoctor::cancel);
     connect(&m_testDoctor, &ConnectionDoctor::progress, &dialog, &ConnectionDialog::showProgress);
     connect(&m_testDoctor, &ConnectionDoctor::finished, &dialog, &ConnectionDialog::showDiagnoses);
 }
 
-void ConnectionController::testConnection(ConnectionDialog& dialog, bool allowUpload) {
+void ConnectionController::testConnection(ConnectionDialog& dialog) {
     ClusterProfile cluster = dialog.profile();
     if (cluster.settings.via.needsApproval() && approveCommand(cluster, dialog)) {
         dialog.approveCommand();
     }
-    cluster.settings.allowUpload = allowUpload;
-    const QString error = m_testDoctor.checkSeeds(cluster.settings);
+    resolveKubeContext(cluster.settings);
+    const QString error = m_testDoctor.checkSeeds(m_testPrompts.prepare(cluster.settings));
     if (!error.isEmpty()) {
         dialog.showTestError(error);
     }
@@ -360,7 +401,8 @@ bool ConnectionController::confirmMeasurement() {
 }
 
 void ConnectionController::diagnose() {
-    const QString error = m_sessionDoctor.checkSeeds(m_cluster.settings);
+    const QString error =
+        m_sessionDoctor.checkSeeds(m_diagnosisPrompts.prepare(m_cluster.settings));
     if (error.isEmpty()) {
         Q_EMIT diagnosingChanged();
     } else {

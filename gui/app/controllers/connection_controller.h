@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "gui/app/controllers/confirmations.h"
+#include "gui/app/controllers/remote_prompts.h"
 #include "gui/bridge/connection_doctor.h"
 #include "gui/models/connection/profile_store.h"
 #include "gui/models/connection/recent_clusters.h"
@@ -52,6 +53,8 @@ public:
                     std::optional<ConnectionForm::Field> focus = {});
     /// Retries the connection of the running session immediately.
     void retry();
+    /// Asks again for the approval that the user has declined during a reconnection.
+    void reviewApproval();
     /// Starts the latest session again with `settings`, in the mode that the user chose last.
     void reconnect(const ConnectionSettings& settings);
     /// If `settings` has no keys, adds those that have worked for the same seeds in this process.
@@ -79,11 +82,13 @@ Q_SIGNALS:
 
 private:
     void connectDialogSignals(ConnectionDialog& dialog);
-    void testConnection(ConnectionDialog& dialog, bool allowUpload);
+    void testConnection(ConnectionDialog& dialog);
+    void connectPrompts();
+    void updateApproval();
     /// Asks the user if the command of `cluster` needs approval, and stores the approval in
     /// `cluster` and in the saved profile. Returns true if the command may run.
     bool approveCommand(ClusterProfile& cluster, QWidget& parent);
-    /// Offers the upload or opens the connection dialog if a remote session could not start.
+    /// Opens the connection dialog if a remote session could not start.
     void onSessionStopped();
     /// Adds the cluster to the recent ones and keeps its keys, once a node has responded.
     void rememberCluster();
@@ -107,6 +112,11 @@ private:
     AccessMode m_requestedMode = AccessMode::ObserveTcp;
     /// ID of the profile to start once its keys have been fetched.
     QString m_pendingProfileId;
+    /// True if the user has declined an approval during the current outage.
+    bool m_hasDeclined = false;
+    RemotePrompts m_sessionPrompts{m_window};
+    RemotePrompts m_diagnosisPrompts{m_window};
+    RemotePrompts m_testPrompts{m_window};
     ConnectionDoctor m_sessionDoctor{this};
     ConnectionDoctor m_testDoctor{this};
 };

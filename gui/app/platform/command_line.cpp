@@ -141,6 +141,7 @@ ConnectionSettings toConnectionSettings(const CLI::App& app, const session::Live
     settings.timing = givenValue(app, "--timing", settings.timing);
     settings.meta = givenValue(app, "--meta", settings.meta);
     settings.via = RemoteCommand::approved(QString::fromStdString(live.remote.via));
+    settings.kube = live.remote.kube;
     settings.allowUpload = live.remote.allowUpload;
     settings.remoteKeyFile = QString::fromStdString(live.remote.keyFile);
     settings.keyFile = QByteArray::fromStdString(live.keyFile);
@@ -156,7 +157,7 @@ ConnectionSettings toConnectionSettings(const CLI::App& app, const session::Live
 
 ConnectionSettings readCluster(const CLI::App& app, const ConnectionArguments& given) {
     session::LiveSettings live = given.settings;
-    if (given.observe.empty()) {
+    if (given.observe.empty() && !live.remote.kube) {
         live.mode = AccessMode::Join;
     } else if (given.tcpOnly) {
         live.mode = AccessMode::ObserveTcp;
@@ -181,7 +182,7 @@ ConnectionSettings readCluster(const CLI::App& app, const ConnectionArguments& g
 
 /// Rejects the options that a remote or attached session would ignore.
 void checkRemoteOptions(const CLI::App& app, const ConnectionArguments& given) {
-    for (const char* option : {"--via", "--attach"}) {
+    for (const char* option : {"--via", "--attach", "--kube"}) {
         rejectCombination(app, option,
                           {"--demo", "--simulate", "--live", "--profile", "recording"});
     }
@@ -189,6 +190,7 @@ void checkRemoteOptions(const CLI::App& app, const ConnectionArguments& given) {
         app, "--attach",
         {"--join", "--observe", "--name", "--bind", "--advertise", "--label", "--app", "--timing",
          "--tag", "--meta", "--merge", "--key", "--key-file", "--remote-key-file", "--rate-limit"});
+    rejectCombination(app, "--kube", {"--join", "--observe", "--via", "--attach"});
     if (app.count("--via") == 0) {
         return;
     }
@@ -211,8 +213,8 @@ void readConnection(const CLI::App& app, const ConnectionArguments& given, Start
         app, "--profile",
         {"--join", "--observe", "--demo", "--simulate", "--live", "--name", "--bind", "--advertise",
          "--label", "--app", "--timing", "--tag", "--meta", "--merge"});
-    if (given.tcpOnly && given.observe.empty()) {
-        reject("--tcp-only requires --observe");
+    if (given.tcpOnly && given.observe.empty() && !given.settings.remote.kube) {
+        reject("--tcp-only requires --observe or --kube");
     }
     checkRemoteOptions(app, given);
     if (given.settings.remote.attach) {
@@ -244,7 +246,7 @@ void readConnection(const CLI::App& app, const ConnectionArguments& given, Start
         if (start.profile.isEmpty()) {
             reject("Invalid --profile: expected a profile name");
         }
-    } else if (settings.labNodes > 0 || !settings.seeds.isEmpty() || app.count("--bind") > 0) {
+    } else if (settings.labNodes > 0 || settings.hasSeeds() || app.count("--bind") > 0) {
         // --bind without --join starts a new cluster that other nodes can join.
         start.connection = settings;
     }

@@ -51,6 +51,10 @@ struct ConnectionSettings {
     std::optional<quint64> rateLimit;
     /// If not empty, the engine runs on the host that this command reaches.
     RemoteCommand via;
+    /// If set, the engine runs in a pod, and `seeds` and `via` are empty.
+    std::optional<session::KubeSettings> kube;
+    /// See session::RemoteSettings. Never saved.
+    std::vector<std::string> askpassEnvironment;
     /// Allows copying swimscope-node to that host. Applies to one connection and is never saved.
     bool allowUpload = false;
     /// Path of a key file on that host.
@@ -70,6 +74,17 @@ struct ConnectionSettings {
     /// If set, starts a lab and ignores the other settings.
     std::optional<LabRequest> lab;
 
+    bool isRemote() const { return !via.isEmpty() || kube; }
+    bool hasSeeds() const { return !seeds.isEmpty() || kube; }
+    /// Returns the command that reaches the remote host, escaped for display, or an empty string.
+    QString routeText() const;
+    /// Removes the permissions that apply to one connection.
+    void clearPermissions() {
+        allowUpload = false;
+        if (kube) {
+            kube->allowDebugContainer = false;
+        }
+    }
     /// Returns true if the cluster is encrypted but no keys are set, so connecting would send
     /// plaintext.
     bool isMissingKeys() const {

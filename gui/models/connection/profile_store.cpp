@@ -98,6 +98,16 @@ public:
         }
         return attach;
     }
+    std::optional<session::KubeSettings> readKube(const char* field) {
+        if (lookup(field).isUndefined()) {
+            return std::nullopt;
+        }
+        const QMap<QString, QString> values = readMap(field);
+        checkField(!values["target"].isEmpty(), field);
+        return session::KubeSettings{values["target"].toStdString(),
+                                     values["context"].toStdString(),
+                                     values["image"].toStdString()};
+    }
     bool checkField(bool valid, const char* field) {
         if (!valid && m_error.isEmpty()) {
             m_error = ProfileStore::tr("invalid value for field “%1”").arg(QLatin1String(field));
@@ -170,14 +180,17 @@ QString profileDisplayName(const ClusterProfile& cluster) {
     if (!settings.label.isEmpty()) {
         return settings.label;
     }
-    return settings.seeds.value(0);
+    return settings.kube ? TextFormat::nodeName(settings.kube->target) : settings.seeds.value(0);
 }
 
 QStringList describeTarget(const ConnectionSettings& settings) {
     QStringList lines = settings.attach ? QStringList{TextFormat::nodeName(settings.attach->socket)}
                                         : settings.seeds;
-    if (!settings.via.isEmpty()) {
-        lines << ProfileStore::tr("via %1").arg(settings.via.displayText());
+    if (settings.kube) {
+        lines << TextFormat::nodeName(settings.kube->target);
+    }
+    if (settings.isRemote()) {
+        lines << ProfileStore::tr("via %1").arg(settings.routeText());
     }
     return lines;
 }
@@ -210,6 +223,11 @@ QByteArray profileToJson(const ClusterProfile& profile) {
     };
     if (s.attach) {
         object.insert(QLatin1String("attach"), attachToJson(*s.attach));
+    }
+    if (s.kube) {
+        object.insert(QLatin1String("kube"), QJsonObject{{"target", s.kube->target.c_str()},
+                                                         {"context", s.kube->context.c_str()},
+                                                         {"image", s.kube->image.c_str()}});
     }
     return QJsonDocument(object).toJson();
 }
@@ -259,8 +277,10 @@ ClusterProfile profileFromJson(const QByteArray& text, QString& error) {
     s.meta = read.readString("metadata");
     s.via = RemoteCommand::unapproved(read.readString("via"));
     read.checkField(s.via.text().size() <= RemoteCommand::kMaxLength, "via");
-    s.remoteKeyFile = s.via.isEmpty() ? QString() : read.readString("remoteKeyFile");
     s.attach = read.readAttach("attach");
+    s.kube = read.readKube("kube");
+    read.checkField(!s.kube || (s.seeds.isEmpty() && s.via.isEmpty() && !s.attach), "kube");
+    s.remoteKeyFile = s.isRemote() ? read.readString("remoteKeyFile") : QString();
     if (s.attach) {
         s.mode = AccessMode::Observe;
     }

@@ -77,7 +77,7 @@ void RecentClusters::add(const QString& profile, const ConnectionSettings& setti
     recent.profile = profile;
     recent.settings = settings;
     recent.settings.clearKeys();
-    recent.settings.allowUpload = false;
+    recent.settings.clearPermissions();
     ClusterProfile unnamed;
     unnamed.settings = settings;
     recent.name = profileDisplayName(unnamed);

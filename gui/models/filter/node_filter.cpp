@@ -29,7 +29,7 @@ bool matchesNode(const FilterTerm& term, const NodeRecord& node, qint64 now) {
         case FilterTerm::kFreeText:
             return term.matchesText(node.name) || term.matchesText(node.address) ||
                    term.matchesText(stateText(node)) || term.matchesText(node.serfStatus) ||
-                   term.matchesText(tagsText(node));
+                   term.matchesText(node.pod) || term.matchesText(tagsText(node));
         case NodeTableModel::StateColumn:
             return term.matchesText(QLatin1String(memberStateName(node.state()))) ||
                    (node.state() == MemberState::Dead &&

@@ -205,7 +205,8 @@ MemberViews LabMemberViews::compareViews(const sim::LabFrame& frame,
     const diagnosis::ReachabilityTracker none;
     const diagnosis::MemberTracker history(views.members);
     const diagnosis::ClusterSnapshot context(frame.now, views.matrix, history, none, {});
-    const diagnosis::Partitions partitions(context);
+    const std::set<std::string> loneNodes;
+    const diagnosis::Partitions partitions(context, loneNodes);
     if (partitions.isPartitioned()) {
         for (const auto& group : partitions.groups()) {
             views.partitions.push_back(context.responderNames(group));

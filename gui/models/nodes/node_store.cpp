@@ -270,12 +270,28 @@ void NodeStore::applyStatus(const events::StatusUpdated& event) {
             }
         }
     }
+    if (!m_status->podNames.empty() || (before && !before->podNames.empty())) {
+        updatePodNames();
+    }
     m_changes.connectionChanged =
         m_changes.connectionChanged ||
         m_connectionLostSince.has_value() != m_status->connectionLostSince.has_value();
     m_connectionLostSince = m_status->connectionLostSince
                                 ? std::optional(toWallTime(*m_status->connectionLostSince))
                                 : std::nullopt;
+}
+
+void NodeStore::updatePodNames() {
+    for (int i = 0; i < size(); ++i) {
+        NodeRecord& record = m_records[static_cast<std::size_t>(i)];
+        const auto found = m_status->podNames.find(TextFormat::unescapeNodeName(record.name));
+        const QString pod =
+            found == m_status->podNames.end() ? QString() : TextFormat::nodeName(found->second);
+        if (std::exchange(record.pod, pod) != pod) {
+            markTouched(i);
+            m_changes.statesChanged = true;
+        }
+    }
 }
 
 void NodeStore::applyMemberStatus(NodeRecord& record, const diagnosis::MemberStatus& status) {

@@ -86,6 +86,7 @@ private:
     void applyNodeEvent(const events::EventRecord& report);
     void applyViewpoint(const events::ViewpointChanged& event);
     void applyStatus(const events::StatusUpdated& event);
+    void updatePodNames();
     void applyMemberStatus(NodeRecord& record, const diagnosis::MemberStatus& status);
     void applySuspicions(const diagnosis::SuspectedNode& event);
     void setLocalName(const std::string& name);

@@ -29,6 +29,7 @@ public:
     enum Column {
         StateColumn,
         Name,
+        Pod,
         Address,
         /// This column and the next three correspond to columns in the output of `consul members`.
         Type,

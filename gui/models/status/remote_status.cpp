@@ -6,8 +6,8 @@
 namespace swimscope::gui {
 
 RemoteStatus::RemoteStatus(const ConnectionSettings& settings)
-    : m_state(settings.via.isEmpty() && !settings.attach ? State::Connected : State::Connecting),
-      m_command(settings.via.displayText()),
+    : m_state(!settings.isRemote() && !settings.attach ? State::Connected : State::Connecting),
+      m_command(settings.routeText()),
       m_isAttached(settings.attach.has_value()) {}
 
 QString RemoteStatus::commandBlockReason() const {

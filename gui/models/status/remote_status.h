@@ -28,7 +28,7 @@ public:
     State state() const { return m_state; }
     bool isConnected() const { return m_state == State::Connected; }
     bool isAttached() const { return m_isAttached; }
-    /// Returns RemoteCommand::displayText(), or an empty string without a command.
+    /// Returns ConnectionSettings::routeText(), or an empty string without a command.
     const QString& command() const { return m_command; }
     /// Returns when the connection broke, in milliseconds since the epoch. Valid while
     /// reconnecting.

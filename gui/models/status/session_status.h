@@ -70,6 +70,10 @@ public:
     MessageSizeLimits rawPayloadLimits() const;
     MessageSizeLimits envelopePayloadLimits() const;
     const RemoteStatus& remote() const { return m_remote; }
+    bool awaitsApproval() const {
+        return m_phase == Phase::Starting && !m_remote.isConnected() &&
+               m_connectionState.approval != events::ConnectionState::Approval::None;
+    }
     /// Returns why commands that act on the cluster are disabled in a running session: a replay, an
     /// attached service or a broken connection. Returns an empty string otherwise.
     QString commandBlockReason() const;

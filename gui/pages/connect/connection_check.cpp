@@ -55,13 +55,18 @@ void ConnectionCheck::showProgress(int done, int total) {
     updateButton();
 }
 
+void ConnectionCheck::showConnecting(const QString& text) {
+    m_panel->setMessage({.title = tr("Testing connection…"), .text = text});
+    scrollToPanel();
+}
+
 void ConnectionCheck::showDiagnoses(const diagnosis::EndpointDiagnoses& findings) {
     endProgress();
     if (findings.empty()) {
         return;
     }
     const diagnosis::EndpointDiagnosis& worst = diagnosis::worstDiagnosis(findings);
-    m_faultyField = findFaultyField(worst);
+    m_faultyField = findFaultyField(worst, m_form.settings());
     // One healthy seed is enough to connect. If there is one, show a healthy seed's diagnosis as
     // the result and list the failed seeds below it.
     diagnosis::EndpointDiagnoses good;
@@ -88,6 +93,10 @@ void ConnectionCheck::showDiagnoses(const diagnosis::EndpointDiagnoses& findings
                                                                      : tr("Edit address"));
     }
     m_fix->setVisible(!worst.responds || m_faultyField == ConnectionForm::Field::Keys);
+    scrollToPanel();
+}
+
+void ConnectionCheck::scrollToPanel() {
     // Defer scrolling until the layout has positioned the panel.
     QTimer::singleShot(0, m_panel, [this] { Q_EMIT scrollRequested(m_panel); });
 }
@@ -96,6 +105,7 @@ void ConnectionCheck::showError(const QString& message) {
     endProgress();
     m_fix->setVisible(false);
     m_panel->setMessage({Banner::Severity::Error, message});
+    scrollToPanel();
 }
 
 void ConnectionCheck::endProgress() {
@@ -121,7 +131,7 @@ void ConnectionCheck::updateButton() {
     QString reason = m_running ? tr("A test is in progress") : m_form.validationError();
     if (reason.isEmpty() && m_form.settings().attach) {
         reason = tr("A connection to a service cannot be tested");
-    } else if (reason.isEmpty() && m_form.settings().seeds.isEmpty()) {
+    } else if (reason.isEmpty() && !m_form.settings().hasSeeds()) {
         reason = tr("Enter a seed address to test");
     }
     // The status label shows either test results or the reason why the test button is disabled.

@@ -26,6 +26,7 @@ public:
     QLabel& statusLabel() { return *m_statusLabel; }
 
     void showProgress(int done, int total);
+    void showConnecting(const QString& text);
     void showDiagnoses(const diagnosis::EndpointDiagnoses& findings);
     void showError(const QString& message);
     /// Cancels a running test and clears the result. Called when the result no longer matches the
@@ -41,6 +42,7 @@ Q_SIGNALS:
     void scrollRequested(QWidget* widget);
 
 private:
+    void scrollToPanel();
     void endProgress();
 
     const ConnectionForm& m_form;

@@ -294,7 +294,7 @@ void ConnectionDialog::validate() {
     } else if (settings.mode != AccessMode::Join) {
         m_connect->setText(tr("Observe cluster"));
     } else {
-        m_connect->setText(settings.seeds.isEmpty() ? tr("Start new cluster") : tr("Join cluster"));
+        m_connect->setText(settings.hasSeeds() ? tr("Join cluster") : tr("Start new cluster"));
     }
     updateSaveButton();
     m_check->updateButton();

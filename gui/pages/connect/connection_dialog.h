@@ -43,6 +43,7 @@ public:
     void showProgress(int done, int total);
     void showDiagnoses(const diagnosis::EndpointDiagnoses& findings);
     void showTestError(const QString& message);
+    ConnectionCheck& check() { return *m_check; }
 
 Q_SIGNALS:
     void testRequested();

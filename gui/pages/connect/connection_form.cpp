@@ -92,6 +92,9 @@ ConnectionForm::ConnectionForm(KeyStore& keyStore, QWidget* parent)
     m_modeSelector = new ModeSelector(this);
     addFormRow(*m_form, modeLabel, m_modeSelector);
     addField(Field::Seeds, QStringLiteral("seeds"));
+    addField(Field::Kube, QStringLiteral("kube"));
+    addField(Field::KubeContext, QStringLiteral("kubeContext"));
+    addField(Field::KubeImage, QStringLiteral("kubeImage"));
     addField(Field::Cluster, QStringLiteral("cluster"));
     addField(Field::Socket, QStringLiteral("socket"));
     addField(Field::History, QStringLiteral("history"));
@@ -228,9 +231,13 @@ void ConnectionForm::updateRows(bool showsAdvanced) {
         }
     };
     setRowsVisible({Field::Cluster, Field::Socket, Field::History}, attaches);
-    setRowsVisible({Field::Seeds, Field::Name, Field::Label, Field::Keys}, !attaches);
-    setRowsVisible({Field::RemoteKeyFile},
-                   !attaches && !lineEdit(Field::Via).text().trimmed().isEmpty());
+    const ConnectionSettings entered = settings();
+    setRowsVisible({Field::Seeds, Field::Kube, Field::Name, Field::Label, Field::Keys}, !attaches);
+    // The row stays, so that the field below does not move while the user types.
+    lineEdit(Field::Seeds).setEnabled(!entered.kube);
+    setRowsVisible({Field::KubeContext, Field::KubeImage}, entered.kube.has_value());
+    setRowsVisible({Field::Via}, !entered.kube);
+    setRowsVisible({Field::RemoteKeyFile}, !attaches && entered.isRemote());
     setRowsVisible(
         {Field::ExpectedNodes, Field::Bind, Field::Advertise, Field::Tags, Field::Metadata},
         !attaches && showsAdvanced);
@@ -268,6 +275,10 @@ void ConnectionForm::loadProfile(const ClusterProfile& profile) {
     lineEdit(Field::Via).setText(settings.via.text());
     m_isCommandApproved = !settings.via.needsApproval();
     lineEdit(Field::RemoteKeyFile).setText(settings.remoteKeyFile);
+    const session::KubeSettings kube = settings.kube.value_or(session::KubeSettings());
+    lineEdit(Field::Kube).setText(QString::fromStdString(kube.target));
+    lineEdit(Field::KubeContext).setText(QString::fromStdString(kube.context));
+    lineEdit(Field::KubeImage).setText(QString::fromStdString(kube.image));
     const session::AttachSettings attach = settings.attach.value_or(session::AttachSettings());
     lineEdit(Field::Cluster).setText(QString::fromStdString(attach.cluster));
     lineEdit(Field::Socket).setText(QString::fromStdString(attach.socket));
@@ -332,10 +343,17 @@ ConnectionSettings ConnectionForm::settings() const {
         attach.history = parseHours(lineEdit(Field::History).text()).value.value_or(attach.history);
         return settings;
     }
-    if (!settings.via.isEmpty()) {
+    if (const QString target = lineEdit(Field::Kube).text().trimmed(); target.isEmpty()) {
+        settings.seeds = parseSeeds(lineEdit(Field::Seeds).text()).value;
+    } else {
+        settings.via = {};
+        settings.kube.emplace().target = target.toStdString();
+        settings.kube->context = lineEdit(Field::KubeContext).text().trimmed().toStdString();
+        settings.kube->image = lineEdit(Field::KubeImage).text().trimmed().toStdString();
+    }
+    if (settings.isRemote()) {
         settings.remoteKeyFile = lineEdit(Field::RemoteKeyFile).text().trimmed();
     }
-    settings.seeds = parseSeeds(lineEdit(Field::Seeds).text()).value;
     settings.name = lineEdit(Field::Name).text().trimmed();
     settings.expectedNodes = parseNodeCount(lineEdit(Field::ExpectedNodes).text()).value;
     settings.bind = lineEdit(Field::Bind).text().trimmed();
@@ -374,11 +392,20 @@ void ConnectionForm::validate() {
         empty = joins ? tr("Leave empty to start a new cluster that other nodes can join")
                       : tr("Enter the address of any node in the cluster");
     }
-    // In Observe mode, at least one seed is required. An empty field then blocks connecting, but
-    // shows a hint instead of being marked as invalid.
-    if (setFieldStatus(Field::Seeds, seeds.error, empty) && !joins) {
+    const bool usesKube = settings().kube.has_value();
+    if (usesKube) {
+        setFieldStatus(Field::Seeds, {}, tr("The pods of the Kubernetes target are the seeds."));
+    } else if (setFieldStatus(Field::Seeds, seeds.error, empty) && !joins) {
+        // In Observe mode, at least one seed is required. An empty field then blocks connecting,
+        // but shows a hint instead of being marked as invalid.
         m_validationError = empty;
     }
+    setFieldStatus(
+        Field::Kube, {},
+        usesKube ? tr("[NAMESPACE/]KIND/NAME[:PORT] of a Service, StatefulSet or pod") : QString());
+    setFieldStatus(Field::KubeContext, {});
+    setFieldStatus(Field::KubeImage, {},
+                   tr("Used only if no pod has a shell and a writable folder."));
     setFieldStatus(Field::Name, validateName(lineEdit(Field::Name).text()));
     setFieldStatus(Field::Label, validateLabel(lineEdit(Field::Label).text()));
     const QString typed = lineEdit(Field::Keys).text();
@@ -425,7 +452,7 @@ void ConnectionForm::validate() {
     setFieldStatus(Field::Socket, {});
     setFieldStatus(Field::RemoteKeyFile, {});
     lineEdit(Field::Name)
-        .setPlaceholderText(via.isEmpty()
+        .setPlaceholderText(via.isEmpty() && !usesKube
                                 ? QStringLiteral("swimscope-") + QSysInfo::machineHostName()
                                 : tr("Derived from the name of the remote host"));
     updateRows(m_advancedVisible || !advancedValid);
@@ -480,6 +507,9 @@ void ConnectionForm::labelFields() {
     setTexts(Field::Tags, tr("Tags"), tr("key=value (space-separated)"));
     setTexts(Field::Metadata, tr("Metadata"), tr("Raw metadata (replaces tags)"));
     setTexts(Field::Via, tr("Connect through"), tr("e.g. ssh bastion"));
+    setTexts(Field::Kube, tr("Kubernetes"), tr("Instead of seeds, e.g. loki/svc/loki-memberlist"));
+    setTexts(Field::KubeContext, tr("Context"), tr("Current context of kubectl"));
+    setTexts(Field::KubeImage, tr("Debug image"), QLatin1String(session::kDefaultDebugImage));
     setTexts(Field::RemoteKeyFile, tr("Remote key file"), tr("Path on the remote host (optional)"));
     setTexts(Field::Cluster, tr("Cluster"),
              tr("Name in the service (optional if there is only one)"));

@@ -34,6 +34,9 @@ public:
         Tags,
         Metadata,
         Via,
+        Kube,
+        KubeContext,
+        KubeImage,
         RemoteKeyFile,
         Cluster,
         Socket,
@@ -117,7 +120,7 @@ private:
     QGridLayout* m_form;
     ProfileInfoFields m_profileInfo;
     ModeSelector* m_modeSelector;
-    std::array<Row, 14> m_fields;
+    std::array<Row, 17> m_fields;
     QLabel* m_keyringWarning;
     Choice m_app;
     /// The application protocol that the user selected last. It is stored so that the choice

@@ -21,7 +21,8 @@ Banner::Message makeDiagnosisMessage(const diagnosis::EndpointDiagnosis& finding
             evidence.join(QLatin1Char('\n'))};
 }
 
-ConnectionForm::Field findFaultyField(const diagnosis::EndpointDiagnosis& finding) {
+ConnectionForm::Field findFaultyField(const diagnosis::EndpointDiagnosis& finding,
+                                      const ConnectionSettings& settings) {
     using diagnosis::CauseCode;
     switch (finding.cause.value_or(CauseCode::Unreachable)) {
         case CauseCode::NoKey:
@@ -33,7 +34,7 @@ ConnectionForm::Field findFaultyField(const diagnosis::EndpointDiagnosis& findin
         case CauseCode::Label:
             return ConnectionForm::Field::Label;
         default:
-            return ConnectionForm::Field::Seeds;
+            return settings.kube ? ConnectionForm::Field::Kube : ConnectionForm::Field::Seeds;
     }
 }
 

@@ -10,6 +10,7 @@ namespace swimscope::gui {
 /// details.
 Banner::Message makeDiagnosisMessage(const diagnosis::EndpointDiagnosis& finding);
 /// Returns the setting that the user must correct: Keys, Label or Seeds.
-ConnectionForm::Field findFaultyField(const diagnosis::EndpointDiagnosis& finding);
+ConnectionForm::Field findFaultyField(const diagnosis::EndpointDiagnosis& finding,
+                                      const ConnectionSettings& settings);
 
 }  // namespace swimscope::gui

@@ -73,12 +73,14 @@ NodeProperties::NodeProperties(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("factsSection"));
     makeColumnLayout(this, {}, {.spacing = 4});
     m_suspectedBy = makeSection(QStringLiteral("suspectedBy"));
+    m_pod = makeSection(QStringLiteral("pod"));
+    m_pod.title->setText(tr("Pod"));
     m_meta = makeSection(QStringLiteral("meta"));
     m_meta.value->setTextFormat(Qt::RichText);
     m_ack = makeSection(QStringLiteral("ackPayload"));
     m_undecoded = makeSection(QStringLiteral("undecoded"));
     m_versions = makeSection(QStringLiteral("versions"));
-    for (const Section& section : {m_suspectedBy, m_meta, m_ack, m_undecoded, m_versions}) {
+    for (const Section& section : {m_suspectedBy, m_pod, m_meta, m_ack, m_undecoded, m_versions}) {
         section.value->setAccessibleName(tr("Node details"));
     }
     m_suspectedBy.title->setText(tr("Suspected by"));
@@ -111,6 +113,8 @@ void NodeProperties::showRecord(const NodeRecord& record) {
     m_suspectedBy.value->setText(suspecters.join(QLatin1Char('\n')));
     m_suspectedBy.value->setVisible(!suspecters.isEmpty() && showSuspecters);
     m_suspectedBy.title->setVisible(!m_suspectedBy.value->isHidden());
+    setTextOrHide(*m_pod.value, record.pod);
+    m_pod.title->setVisible(!record.pod.isEmpty());
     showMetadata(record);
     setTextOrHide(*m_ack.value, breakLongWords(ackPayloadText(record.ackPayload),
                                                m_ack.value->font(), kMetadataLineWidth));
@@ -127,7 +131,8 @@ void NodeProperties::showRecord(const NodeRecord& record) {
     m_versions.value->setText(versionText(record));
     // Screen readers read a label's accessible name instead of its text, so set the name to the
     // text.
-    for (QLabel* label : {m_suspectedBy.value, m_ack.value, m_undecoded.value, m_versions.value}) {
+    for (QLabel* label :
+         {m_suspectedBy.value, m_pod.value, m_ack.value, m_undecoded.value, m_versions.value}) {
         label->setAccessibleName(label->text().isEmpty() ? tr("Node details") : label->text());
     }
 }

@@ -26,6 +26,7 @@ private:
     void showMetadata(const NodeRecord& record);
 
     Section m_suspectedBy;
+    Section m_pod;
     Section m_meta;
     Section m_ack;
     Section m_undecoded;

@@ -94,10 +94,11 @@ void NodeTableView::resetColumns() {
 
 QString NodeTableView::ColumnLayoutId::key() const {
     // The key includes the column count, so that a state saved for different columns is ignored.
-    return QStringLiteral("%1-%2%3")
+    return QStringLiteral("%1-%2%3%4")
         .arg(QLatin1String(events::accessModeName(mode)))
         .arg(NodeTableModel::ColumnCount)
-        .arg(product ? QStringLiteral("-product") : QString());
+        .arg(product ? QStringLiteral("-product") : QString(),
+             pods ? QStringLiteral("-pods") : QString());
 }
 
 QString NodeTableView::ColumnLayoutId::pinnedKey() const {
@@ -106,9 +107,11 @@ QString NodeTableView::ColumnLayoutId::pinnedKey() const {
 
 void NodeTableView::updateAppSpecificColumns() {
     const bool product = m_model->hasColumnData(NodeTableModel::Type);
-    if (product != m_columnLayoutId.product) {
+    const bool pods = m_model->hasColumnData(NodeTableModel::Pod);
+    if (product != m_columnLayoutId.product || pods != m_columnLayoutId.pods) {
         m_columnStates = columnStates();
         m_columnLayoutId.product = product;
+        m_columnLayoutId.pods = pods;
         restoreColumns();
     }
 }

@@ -67,6 +67,8 @@ private:
         AccessMode mode = AccessMode::Join;
         /// True for a Consul or Nomad cluster.
         bool product = false;
+        /// True if the name of some node differs from that of its pod.
+        bool pods = false;
 
         QString key() const;
         /// Returns the settings key of the columns that the user has resized.

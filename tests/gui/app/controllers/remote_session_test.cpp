@@ -6,6 +6,8 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScopeGuard>
+#include <QTableView>
 #include <functional>
 
 #include "gui/bridge/settings_mapping.h"
@@ -29,12 +31,15 @@ class RemoteSessionTest : public QObject {
     Q_OBJECT
 
     using Kind = events::ConnectionState::Kind;
+    using Approval = events::ConnectionState::Approval;
     using Handler = std::function<void(QWidget&)>;
 
     Script m_script;
     EventBuilder m_events;
     /// The settings that each started session received.
     std::vector<session::RemoteSettings> m_started;
+    /// The route that identifies the history of each started session.
+    QStringList m_identities;
     /// One handler for each expected dialog. Any further dialog is closed.
     QList<Handler> m_handlers;
     /// The command that each confirmation dialog showed.
@@ -101,6 +106,18 @@ class RemoteSessionTest : public QObject {
         addState(mode, Kind::Reconnecting, "Broken pipe");
         deliver();
     }
+    void requestApproval(Kind kind, Approval approval) {
+        events::ConnectionState state{
+            .mode = AccessMode::Observe, .kind = kind, .text = base::verbatim("Reason")};
+        state.approval = approval;
+        m_events.add(state);
+        deliver();
+    }
+    auto countApprovals() const {
+        return std::ranges::count_if(m_script.commands, [](const auto& command) {
+            return std::holds_alternative<session::ApproveCommand>(command);
+        });
+    }
     QString text(const char* label) const { return m_fixture->find<QLabel>(label).text(); }
     bool isShown(const char* widget) const { return m_fixture->find<QWidget>(widget).isVisible(); }
 
@@ -135,6 +152,7 @@ private Q_SLOTS:
         m_script = {};
         m_events = {};
         m_started.clear();
+        m_identities.clear();
         m_handlers.clear();
         m_questions.clear();
         m_files = std::make_unique<QTemporaryDir>();
@@ -142,6 +160,8 @@ private Q_SLOTS:
             std::make_unique<WindowFixture>([this](const ConnectionSettings& settings)
                                                 -> base::Result<std::unique_ptr<session::Session>> {
                 m_started.push_back(toLiveSettings(settings)->remote);
+                m_started.back().askpassEnvironment.clear();
+                m_identities << QString::fromStdString(settings.recording->via);
                 return std::unique_ptr<session::Session>(
                     std::make_unique<ScriptedSession>(m_script));
             });
@@ -218,18 +238,91 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(failure, "Permission denied", kTimeoutMs);
     }
 
-    void uploadsOnlyAfterApproval() {
-        for (const char* button : {"confirmCancel", "confirmDo"}) {
-            m_handlers << pressing(button);
-            QCOMPARE(m_fixture->window->startSession(viaBastion(AccessMode::Observe)), QString());
-            m_script.records = addState(AccessMode::Observe, Kind::UploadRequired, "Missing")
-                                   .add(events::SessionEnded{base::verbatim("Missing")})
-                                   .take();
-            QTRY_VERIFY_WITH_TIMEOUT(m_handlers.isEmpty(), kTimeoutMs);
+    void decliningTheFirstApprovalEndsTheSession() {
+        QCOMPARE(m_fixture->window->startSession(viaBastion(AccessMode::Observe)), QString());
+        requestApproval(Kind::Connecting, Approval::Upload);
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->isIdle(), kTimeoutMs);
+        QCOMPARE(countApprovals(), 0);
+    }
+
+    void offersADeclinedApprovalDuringAReconnection() {
+        QCOMPARE(m_fixture->window->startSession(viaBastion(AccessMode::Observe)), QString());
+        establish(AccessMode::Observe);
+        requestApproval(Kind::Reconnecting, Approval::DebugContainer);
+        QTRY_COMPARE_WITH_TIMEOUT(m_questions.size(), 1, kTimeoutMs);
+        requestApproval(Kind::Reconnecting, Approval::None);
+        requestApproval(Kind::Reconnecting, Approval::DebugContainer);
+        QVERIFY(QApplication::activeModalWidget() == nullptr && m_questions.size() == 1);
+        QCOMPARE(countApprovals(), 0);
+        m_handlers << pressing("confirmDo");
+        QVERIFY(isShown("reviewApprovalButton"));
+        pressing("reviewApprovalButton")(*m_fixture->window);
+        QTRY_COMPARE_WITH_TIMEOUT(countApprovals(), 1, kTimeoutMs);
+    }
+
+    void savesAKubernetesTargetWithoutPermissions() {
+        m_handlers << [](QWidget& dialog) {
+            field(dialog, "seedsEdit").setText("unused:1");
+            field(dialog, "kubeEdit").setText("loki/svc/ring");
+            field(dialog, "kubeContextEdit").setText("prod");
+            field(dialog, "kubeImageEdit").setText("alpine");
+            pressing("saveButton")(dialog);
+            dialog.close();
+        };
+        m_fixture->action("actionConnect").trigger();
+        ClusterProfile profile = m_fixture->profiles->profiles().value(0);
+        QVERIFY(profile.settings.kube);
+        profile.settings.allowUpload = profile.settings.kube->allowDebugContainer = true;
+        QCOMPARE(m_fixture->profiles->save(profile), QString());
+        m_fixture->open();
+        startProfile(profile.id);
+        const session::RemoteSettings expected{
+            .kube = session::KubeSettings{"loki/svc/ring", "prod", "alpine"}};
+        QVERIFY(m_started == std::vector{expected});
+        QVERIFY(m_fixture->window->windowTitle().contains("loki/svc/ring"));
+        QCOMPARE(text("statusRoute"), "via kubectl --context prod");
+    }
+
+    void currentContextsHaveSeparateHistories() {
+        const auto restore = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
+        qputenv("PATH", m_files->path().toUtf8());
+        ConnectionSettings settings = makeDefaultProfile().settings;
+        settings.kube = session::KubeSettings{"svc/ring"};
+        for (const char* context : {"prod", "staging"}) {
+            QFile kubectl(m_files->filePath("kubectl"));
+            QVERIFY(kubectl.open(QIODevice::WriteOnly,
+                                 QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
+            kubectl.write(QByteArray("#!/bin/sh\necho ") + context);
+            kubectl.close();
+            m_fixture->open();
+            QCOMPARE(m_fixture->window->startSession(settings), QString());
+            QCOMPARE(m_started.back().kube->context, context);
         }
-        QCOMPARE(m_questions, (QStringList{"ssh bastion", "ssh bastion"}));
-        QCOMPARE(m_started.size(), 3u);
-        QVERIFY(!m_started[0].allowUpload && !m_started[1].allowUpload && m_started[2].allowUpload);
+        QVERIFY(m_identities[0] != m_identities[1]);
+    }
+
+    void showsThePodColumnIfNamesDiffer() {
+        QCOMPARE(m_fixture->window->startSession(viaBastion(AccessMode::Observe)), QString());
+        establish(AccessMode::Observe);
+        m_fixture->window->showView(SideBar::Nodes);
+        diagnosis::ClusterStatus status = *m_fixture->bridge->findings().status();
+        for (const QString pod : {"db", "store-0"}) {
+            status.podNames["db"] = pod.toStdString();
+            m_events.add(events::StatusUpdated{std::make_shared<diagnosis::ClusterStatus>(status)});
+            deliver();
+            QCOMPARE(rows(m_fixture->bridge->nodes(), {NodeTableModel::Pod}), QStringList{pod});
+            QCOMPARE(m_fixture->find<QTableView>("nodeTable").isColumnHidden(NodeTableModel::Pod),
+                     pod == "db");
+        }
+    }
+
+    void uploadsInTheSameSessionAfterApproval() {
+        m_handlers << pressing("confirmDo");
+        QCOMPARE(m_fixture->window->startSession(viaBastion(AccessMode::Observe)), QString());
+        requestApproval(Kind::Connecting, Approval::Upload);
+        QTRY_COMPARE_WITH_TIMEOUT(countApprovals(), 1, kTimeoutMs);
+        QCOMPARE(m_questions, QStringList{"ssh bastion"});
+        QCOMPARE(m_started.size(), 1u);
         establish(AccessMode::Observe);
         addPollRound(m_events, {MemberViewBuilder("db").add("db")});
         deliver();

@@ -73,6 +73,15 @@ private Q_SLOTS:
         QVERIFY(parse({"--via", " ", "--observe", "a:1"}).error.contains("Invalid --via"));
     }
 
+    void observesAKubernetesTarget() {
+        const Start start = parse({"--kube", "loki/svc/ring", "--kube-context", "prod"});
+        QCOMPARE(start.error, QString());
+        QVERIFY(start.connection->mode == AccessMode::Observe);
+        QCOMPARE(start.connection->kube->context, "prod");
+        QVERIFY(parse({"--kube", "svc/ring", "--observe", "a:1"}).error.contains("--kube"));
+        QVERIFY(parse({"--kube", "svc/ring", "--demo"}).error.contains("--kube"));
+    }
+
     void parsesAttachOptions() {
         const Start start =
             parse({"--attach", "prod", "--socket", "/s", "--history", "2h"}, key(16).toStdString());

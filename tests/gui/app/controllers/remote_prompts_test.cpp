@@ -1,0 +1,92 @@
+#include <QApplication>
+#include <QDirIterator>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/window_fixture.h"
+
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+/// Tests the prompts of ssh with a real session, the real askpass program and a script as ssh.
+class RemotePromptsTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<QTemporaryDir> m_files;
+    std::unique_ptr<WindowFixture> m_fixture;
+
+    /// Connects through a command that shows each of the quoted `prompts`. Like ssh, the command
+    /// continues with an empty answer if the askpass program fails.
+    void start(const QString& prompts) {
+        ConnectionSettings settings = makeDefaultProfile().settings;
+        settings.seeds = QStringList{"127.0.0.1:1"};
+        // SSH_ASKPASS links to this test program, so the script starts the GUI under that name.
+        settings.via = RemoteCommand::approved(
+            QString("bash -c 'for p in %1; do a=$(exec -a \"$SSH_ASKPASS\" \"%2\" \"$p\"); "
+                    "echo \"$a\" >>\"%3\"; done; cat >/dev/null'")
+                .arg(prompts, SWIMSCOPE_GUI_PROGRAM, m_files->filePath("answers")));
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(QApplication::activeModalWidget(), kTimeoutMs);
+    }
+    template <typename Widget>
+    static Widget* child(const char* name) {
+        const QWidget* dialog = QApplication::activeModalWidget();
+        return dialog != nullptr ? dialog->findChild<Widget*>(name) : nullptr;
+    }
+    static QByteArray contents(const QString& path) {
+        QFile file(path);
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+
+private Q_SLOTS:
+    void init() {
+        m_files = std::make_unique<QTemporaryDir>();
+        m_fixture = std::make_unique<WindowFixture>();
+    }
+    void cleanup() { m_fixture.reset(); }
+
+    void passesAnswersOnlyToTheCommand() {
+        const QString folder = QFileInfo(QSettings().fileName()).path();
+        m_fixture->bridge->recorder().setFolder(folder);
+        start("\"Continue (yes/no)?\" \"<b>Password:\" \"<b>Password:\"");
+        QVERIFY(!child<QLineEdit>("confirmSecret"));
+        child<QPushButton>("confirmDo")->click();
+        for (const QString password : {"wrong", "hunter 2"}) {
+            QTRY_VERIFY_WITH_TIMEOUT(child<QLineEdit>("confirmSecret"), kTimeoutMs);
+            QCOMPARE(child<QLabel>("confirmMessage")->text().contains("failed"),
+                     password != "wrong");
+            QCOMPARE(child<QLabel>("confirmDetail")->text(), "<b>Password:");
+            QCOMPARE(child<QLabel>("confirmDetail")->textFormat(), Qt::PlainText);
+            QLineEdit* input = child<QLineEdit>("confirmSecret");
+            QTest::keyClicks(input, password);
+            QVERIFY(input->displayText() != password);
+            QTest::keyClick(input, Qt::Key_Return);
+        }
+        QTRY_COMPARE_WITH_TIMEOUT(contents(m_files->filePath("answers")), "yes\nwrong\nhunter 2\n",
+                                  kTimeoutMs);
+        m_fixture->close();
+        for (QDirIterator file(folder, QDir::Files, QDirIterator::Subdirectories);
+             file.hasNext();) {
+            QVERIFY(!contents(file.next()).contains("hunter"));
+        }
+    }
+
+    void cancelEndsTheCommandWithoutAnAnswer() {
+        start("Password: Password:");
+        child<QPushButton>("confirmCancel")->click();
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->isIdle(), kTimeoutMs);
+        QVERIFY(!QFile::exists(m_files->filePath("answers")));
+        QVERIFY(!QApplication::activeModalWidget());
+    }
+
+    void dialogClosesWithTheAttempt() {
+        start("Password:");
+        m_fixture->bridge->stop();
+        QTRY_VERIFY_WITH_TIMEOUT(!QApplication::activeModalWidget(), kTimeoutMs);
+    }
+};
+
+SWIMSCOPE_GUI_TEST(RemotePromptsTest)
+#include "remote_prompts_test.moc"
