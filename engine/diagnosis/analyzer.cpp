@@ -188,6 +188,7 @@ void Analyzer::Impl::compareStates(ClusterStatus& next) {
 }
 
 void Analyzer::Impl::evaluate(base::Instant now) {
+    store.removeFailedLoneNodes();
     store.updateResponders(now);
     const SerfStatusTracker::StatusCounts serfCounts =
         store.appStates.serf().statusCounts([this](const std::string& agent) {
@@ -210,7 +211,7 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     updateVerdicts();
     std::optional<ClusterSnapshot> current(std::in_place, now, store.matrix, store.tracker,
                                            store.reachability, store.cadence);
-    store.pods.update(*current, store.appStates.rings());
+    store.pods.update(*current);
     std::optional<Partitions> groups(std::in_place, *current, store.pods.loneNodes);
     // The verdicts and the partition state depend on each other, so recompute the verdicts if a
     // partition has begun or ended. One more pass is enough, because a partition changes only which
@@ -259,7 +260,13 @@ void Analyzer::Impl::evaluate(base::Instant now) {
 }
 
 void Analyzer::Impl::collectChanges(base::Instant now, const ClusterStatus& next) {
-    std::ranges::move(store.tracker.takeChanges(), std::back_inserter(changes));
+    for (Change& change : store.tracker.takeChanges()) {
+        const bool isArrival =
+            change.kind == Change::Kind::Joined || change.kind == Change::Kind::Returned;
+        if (!isArrival || !store.pods.loneNodes.contains(change.node)) {
+            changes.push_back(std::move(change));
+        }
+    }
     const bool wasDisconnected = status && status->connectionLostSince;
     if (next.connectionLostSince && !wasDisconnected) {
         changes.push_back({Change::Kind::ConnectionLost,

@@ -40,7 +40,11 @@ struct InputVisitor {
         const std::uint64_t revision = store.matrix.revision();
         if (store.matrix.updateView(event.view)) {
             store.suspicions.handleView(store.matrix, view);
-            store.appStates.handleView(view);
+            store.pods.handleView(view);
+            // The state of a lone node, such as its rings, is not the cluster's.
+            if (!store.pods.loneNodes.contains(view.observer)) {
+                store.appStates.handleView(view);
+            }
             if (isResponse) {
                 store.gossipLags.handleView(store.matrix, view);
             }
@@ -171,9 +175,7 @@ struct InputVisitor {
         return std::exchange(store.expectedNodeCount, input.count) != input.count;
     }
     bool operator()(const PodsListed& input) {
-        const bool hasChanged = input != store.pods.list;
-        store.removeNodes(store.pods.setList(input));
-        return hasChanged;
+        return std::exchange(store.pods.list, input) != input;
     }
     bool operator()(const RuleDisabled& input) {
         return store.disabledRules.insert(input.code).second;
@@ -403,6 +405,14 @@ void ObservationStore::removeView(const std::string& name) {
     matrix.removeObserver(name);
     appStates.remove(name);
     gossipLags.lags.erase(name);
+}
+
+void ObservationStore::removeFailedLoneNodes() {
+    for (const std::string& node : pods.loneNodes) {
+        if (const Reachability* reach = reachability.find(node); reach && reach->isFetchFailing()) {
+            removeNodes({node});
+        }
+    }
 }
 
 void ObservationStore::updateRings(base::Instant now) {

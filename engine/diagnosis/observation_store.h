@@ -34,6 +34,9 @@ struct ObservationStore {
     void updateResponders(base::Instant now);
     /// Removes the member lists of nodes that have long stopped responding, and expired members.
     void pruneStaleState(base::Instant now);
+    /// Removes the lone nodes (see PodTracker) that have stopped responding. They were never
+    /// members, so they are not dead nodes of the cluster.
+    void removeFailedLoneNodes();
     /// Rates the rings and keeps one row per process: an instance has a row for as long as it is in
     /// a ring, and the row of its previous process is removed once no member list has it.
     void updateRings(base::Instant now);

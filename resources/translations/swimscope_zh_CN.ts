@@ -7120,10 +7120,6 @@
             <translation>{0} 已运行超过一分钟，但没有任何成员列表包含位于 {1} 的存活节点</translation>
         </message>
         <message>
-            <source>Check the pod&apos;s log, that it listens on port {0} of its own address, and that the network policies allow that port.</source>
-            <translation>请检查该 Pod 的日志，确认它在自身地址的 {0} 端口上监听，且网络策略允许该端口。</translation>
-        </message>
-        <message>
             <source>{0} pods not joined: {1}</source>
             <translation>{0} 个 Pod 未加入集群：{1}</translation>
         </message>
@@ -7158,10 +7154,6 @@
         <message>
             <source>{0} has no running pod</source>
             <translation>{0} 没有运行中的 Pod</translation>
-        </message>
-        <message>
-            <source>Cannot use the debug image {0} ({1}). Set an image with a shell that the cluster can pull (CLI: --kube-image).</source>
-            <translation>无法使用调试镜像 {0}（{1}）。请设置集群能够拉取且带有 shell 的镜像。</translation>
         </message>
         <message>
             <source>Starting the debug container in pod {0}.</source>
@@ -7222,6 +7214,14 @@
         <message>
             <source>Approved</source>
             <translation>已批准</translation>
+        </message>
+        <message>
+            <source>Check the pod&apos;s log, that it listens on the gossip port of its own address, and that the network policies allow that port.</source>
+            <translation>请检查该 Pod 的日志，确认它在自身地址的 Gossip 端口上监听，且网络策略允许该端口。</translation>
+        </message>
+        <message>
+            <source>The debug container cannot run {0} ({1}). Set an image with a shell that the cluster can pull (CLI: --kube-image).</source>
+            <translation>调试容器无法运行 {0}（{1}）。请设置集群能够拉取且带有 shell 的镜像。</translation>
         </message>
     </context>
     <context>

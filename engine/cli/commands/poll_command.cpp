@@ -147,10 +147,11 @@ bool PollCommand::handleConnectionEvent(const events::EventRecord& record) {
     const bool isLost = state->kind == Kind::Reconnecting;
     if (isLost && !m_options.interval) {
         abandon("Cannot complete the run: the remote connection was lost");
-    } else if (std::exchange(m_isConnectionLost, isLost) || isLost) {
+    } else if (const bool wasLost = std::exchange(m_isConnectionLost, isLost); wasLost || isLost) {
         m_progress.finish();
-        const std::string text = isLost ? "Remote connection lost: " + state->text.english()
-                                        : "Remote connection restored";
+        const char* prefix = wasLost ? "Reconnecting: " : "Remote connection lost: ";
+        const std::string text =
+            isLost ? prefix + state->text.english() : "Remote connection restored";
         m_loop.print(m_options.json ? eventJson(record, {})
                                     : timeOfDay(record.wallTime) + " " + text + "\n");
     }

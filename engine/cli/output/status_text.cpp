@@ -272,8 +272,8 @@ std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor
     }
     std::string text = countsText(status.counts);
     if (!members.empty()) {
-        text +=
-            formatTable(rows, style, {"TAGS", "SINCE", "VERSION", "DC", "RTT", "TYPE", "AGREE"});
+        text += formatTable(rows, style,
+                            {"TAGS", "SINCE", "VERSION", "DC", "POD", "RTT", "TYPE", "AGREE"});
     }
     if (const std::size_t omitted = status.members.size() - members.size(); omitted > 0) {
         text += omissionText(omitted, isTruncated ? "more node" : "unaffected node");

@@ -30,7 +30,8 @@ bool ApprovalPrompt::handle(const events::SessionEvent& event, session::Session&
     };
     if (!m_loop.isInteractive() || !platform::isTerminal(m_stdio.errors)) {
         const std::string option = m_asked == State::Approval::Upload ? "--upload" : "--kube-debug";
-        deny(request + " To allow that, run the command again with " + option + ".");
+        deny("approval required. " + request + " To allow that, run the command again with " +
+             option + ".");
         return true;
     }
     writeText(m_stdio.errors, base::printable(request) + "\nContinue? [y/N] ");

@@ -163,6 +163,9 @@ bool Partitions::areSeparateClusters() const {
     if (!isPartitioned()) {
         return false;
     }
+    if (isSplitByLonePods()) {
+        return true;
+    }
     std::vector<bool> answers(m_snapshot.memberCount(), false);
     for (const auto& row : m_rows) {
         if (row) {
@@ -180,7 +183,7 @@ bool Partitions::areSeparateClusters() const {
             return false;
         }
     }
-    if (!hasSerfStatus && !isSplitByLonePods()) {
+    if (!hasSerfStatus) {
         return false;
     }
     for (std::size_t a = 0; a < m_rows.size(); ++a) {

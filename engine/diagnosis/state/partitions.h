@@ -25,7 +25,7 @@ public:
     /// Returns true if the groups are unrelated clusters rather than parts of a partitioned one. No
     /// group may list a node of another group, either in memberlist or in Serf. Returns false
     /// without Serf data, because only Serf keeps failed nodes long enough to reveal an old
-    /// partition, unless isSplitByLonePods().
+    /// partition. Lone pods are always separate.
     bool areSeparateClusters() const;
     /// Returns true if there are several groups only because pods have never joined.
     bool isSplitByLonePods() const;

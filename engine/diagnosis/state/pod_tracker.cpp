@@ -10,16 +10,18 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Returns true if the node has a ring entry of another node, which outlasts its member list.
-bool hasForeignRingEntry(const RingTracker& rings, const std::string& node) {
-    for (const auto& [key, ring] : rings.rings()) {
-        for (const auto& [id, instance] : ring.instances) {
-            if (instance.node != node && instance.copies.contains(node)) {
-                return true;
-            }
-        }
+/// The state of Serf and dskit names a peer for much longer than the member list does.
+bool showsPeer(const poller::MemberView& view) {
+    if (view.rows.size() > 1 || view.partial) {
+        return true;
     }
-    return false;
+    const apps::UserState state = apps::decodeUserState(view.userState);
+    if (const auto* serf = std::get_if<apps::SerfPushPull>(&state)) {
+        return serf->statusLTimes.size() > 1;
+    }
+    const auto* dskit = std::get_if<apps::RingState>(&state);
+    return dskit && std::ranges::any_of(dskit->rings,
+                                        [](const auto& ring) { return ring.instances.size() > 1; });
 }
 
 /// Returns the current pod of each node that has one, by member row.
@@ -44,7 +46,8 @@ std::map<std::size_t, std::string> matchPods(const ClusterSnapshot& snapshot,
             matches.emplace(row, member.name());
         } else if (names.contains(stripRandomSuffix(member.name()))) {
             matches.emplace(row, stripRandomSuffix(member.name()));
-        } else if (atAddress != byAddress.end() && member.verdict() == Verdict::Alive) {
+        } else if (atAddress != byAddress.end() &&
+                   (member.verdict() == Verdict::Alive || snapshot.isResponding(row))) {
             matches.emplace(row, atAddress->second);
         }
     }
@@ -53,18 +56,22 @@ std::map<std::size_t, std::string> matchPods(const ClusterSnapshot& snapshot,
 
 }  // namespace
 
-std::vector<std::string> PodTracker::setList(const PodsListed& next) {
-    list = next;
-    std::vector<std::string> gone;
-    for (const std::string& node : loneNodes) {
-        if (std::ranges::count(list.pods, podNames[node], &Pod::name) == 0) {
-            gone.push_back(node);
-        }
+void PodTracker::handleView(const poller::MemberView& view) {
+    if (!loneNodes.contains(view.observer) &&
+        std::ranges::count(list.pods, view.address, &Pod::address) == 0) {
+        return;
     }
-    return gone;
+    if (showsPeer(view)) {
+        nodesWithPeers[view.observer] = view.address;
+        loneNodes.erase(view.observer);
+    } else if (const auto known = nodesWithPeers.find(view.observer);
+               list.pods.size() > 1 &&
+               (known == nodesWithPeers.end() || known->second != view.address)) {
+        loneNodes.insert(view.observer);
+    }
 }
 
-void PodTracker::update(const ClusterSnapshot& snapshot, const RingTracker& rings) {
+void PodTracker::update(const ClusterSnapshot& snapshot) {
     if (list.pods.empty() && podNames.empty() && loneNodes.empty()) {
         return;
     }
@@ -82,21 +89,10 @@ void PodTracker::update(const ClusterSnapshot& snapshot, const RingTracker& ring
             member.verdictSince() > snapshot.now() - kRejoinTime) {
             podsWithoutNode.erase(pod);
         }
-        const auto responder = snapshot.findResponder(node);
-        if (!responder || nodesWithPeers.contains(node)) {
-            continue;
-        }
-        if (snapshot.view(*responder).rows.size() > 1 || member.serfStatus() == "failed" ||
-            hasForeignRingEntry(rings, node)) {
-            nodesWithPeers.insert(node);
-            loneNodes.erase(node);
-        } else {
-            loneNodes.insert(node);
-        }
     }
-    for (std::set<std::string>* nodes : {&loneNodes, &nodesWithPeers}) {
-        std::erase_if(*nodes, [this](const std::string& node) { return !podNames.contains(node); });
-    }
+    std::erase_if(loneNodes, [this](const std::string& node) { return !podNames.contains(node); });
+    std::erase_if(nodesWithPeers,
+                  [this](const auto& entry) { return !podNames.contains(entry.first); });
 }
 
 std::string PodTracker::nameAddress(const std::string& address) const {

@@ -21,7 +21,7 @@ using ProgressHandler = std::function<void(base::Phrase, Approval)>;
 struct Route {
     /// See RemoteSettings::via.
     std::string command{};
-    /// Name of the pod that the command enters, if any.
+    /// The pod that the command enters, as "NAMESPACE/NAME (CONTEXT)". Empty outside Kubernetes.
     std::string pod{};
     /// Folders for an upload, in case that no standard folder is usable.
     std::vector<std::string> folders{};

@@ -1,7 +1,7 @@
-#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "tests/support/analyzer_fixture.h"
+#include "tests/support/ring_state.h"
 
 namespace swimscope::diagnosis {
 namespace {
@@ -48,6 +48,37 @@ TEST(PodRules, LonePodIsOneWarningUntilItJoins) {
     EXPECT_EQ(scenario.resolvedFindings().size(), 1u);
 }
 
+TEST(PodRules, RescheduledPodThatCannotJoinIsLone) {
+    test::AnalyzerFixture scenario;
+    PodsListed list = makePods({"a", "b", "c"});
+    pollPodGroups(scenario.feed(list), {{"a", "b", "c"}});
+    const std::string address = "10.9.9.9:7946";
+    list.pods.back().address = *base::Endpoint::parse(address);
+    scenario.feed(list);
+    for (int round = 0; round < 12; ++round) {
+        scenario.wait(std::chrono::seconds(5))
+            .feedView(test::ViewBuilder("c").polledAddress(address).alive("c").address(address))
+            .pollRound({"a", "b"}, [](test::ViewBuilder& view) { view.left("c"); })
+            .status();
+    }
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings()[0].text.english(), "Pod not joined: pod-c");
+    EXPECT_EQ(scenario.status().counts.disputed, 0u);
+}
+
+TEST(PodRules, LoneIngesterIsNotInTheRing) {
+    test::AnalyzerFixture scenario;
+    scenario.feed(makePods({"a", "b", "c"}));
+    for (const std::vector<std::string>& group : {std::vector<std::string>{"a", "b"}, {"c"}}) {
+        test::RingBuilder ring("collectors/ring");
+        for (const std::string& node : group) {
+            ring.instance(node, test::addressForName(node).toString(), 0, "", 1'800'000'000);
+        }
+        scenario.pollAll(group, [&ring](test::ViewBuilder& view) { view.state(ring.build()); });
+    }
+    EXPECT_EQ(scenario.status().rings.at(0).rows.size(), 2u);
+}
+
 TEST(PodRules, DeletedLonePodIsNotADeadNode) {
     test::AnalyzerFixture scenario;
     scenario.feed(makePods({"a", "b", "c"}));
@@ -63,7 +94,7 @@ TEST(PodRules, PodsThatAreAllAloneAreOneFinding) {
     scenario.feed(makePods({"a", "b", "c"}));
     pollPodGroups(scenario, {{"a"}, {"b"}, {"c"}});
     ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
-    EXPECT_THAT(scenario.text(CauseCode::PodNotJoined), testing::StartsWith("3 pods not joined"));
+    EXPECT_EQ(scenario.text(CauseCode::PodNotJoined), "3 pods not joined: pod-a, pod-b and pod-c");
 }
 
 TEST(PodRules, FormerMemberAndSeparateGroupsAreNotUnjoinedPods) {

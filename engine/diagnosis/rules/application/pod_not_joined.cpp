@@ -6,40 +6,32 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-FindingBuilder& addUnjoinedPod(const Pod& pod, const std::string& node, Reporter& out) {
-    return out.add(node).culprit(node).text(phrase("Pod not joined: {0}", pod.name));
-}
+struct UnjoinedPod {
+    std::string pod;
+    /// The lone node of the pod, or empty if no node responds.
+    std::string node;
+    Phrase evidence;
+    /// True if the pod may still join, or has not been polled yet.
+    bool isTentative = false;
+};
 
-void reportLonePods(const RuleContext& context, Reporter& out) {
+std::vector<UnjoinedPod> listUnjoinedPods(const RuleContext& context) {
     const PodTracker& pods = context.store.pods;
+    std::vector<UnjoinedPod> unjoined;
     for (const std::string& node : pods.loneNodes) {
-        const auto pod = std::ranges::find(pods.list.pods, pods.podNames.at(node), &Pod::name);
-        if (pod == pods.list.pods.end() || !context.snapshot.findResponder(node)) {
-            continue;
-        }
-        FindingBuilder& finding = addUnjoinedPod(*pod, node, out);
-        finding
-            .evidence(phrase("{0} responds at {1}, but its member list contains no other node",
-                             pod->name, pod->address.toString()))
-            .advice(phrase("Check the pod's log for join errors, its join addresses and its "
-                           "network policies. A Service for joining must be headless and set "
-                           "publishNotReadyAddresses."));
-        if (!pod->isExpected) {
-            finding.markTentative();
+        const std::string& name = pods.podNames.at(node);
+        const auto pod = std::ranges::find(pods.list.pods, name, &Pod::name);
+        const auto responder = context.snapshot.findResponder(node);
+        if (responder && context.partitions.isPartitioned()) {
+            unjoined.push_back(
+                {name, node,
+                 phrase("{0} responds at {1}, but its member list contains no other node", name,
+                        context.snapshot.view(*responder).address.toString()),
+                 pod == pods.list.pods.end() || !pod->isExpected});
         }
     }
-}
-
-void reportUnjoinedPods(const RuleContext& context, Reporter& out) {
-    const ClusterSnapshot& snapshot = context.snapshot;
-    if (snapshot.responderCount() == 0) {
-        return;
-    }
-    if (context.partitions.isPartitioned()) {
-        reportLonePods(context, out);
-    }
-    for (const Pod& pod : context.store.pods.list.pods) {
-        if (!pod.isExpected || !context.store.pods.podsWithoutNode.contains(pod.name)) {
+    for (const Pod& pod : pods.list.pods) {
+        if (!pod.isExpected || !pods.podsWithoutNode.contains(pod.name)) {
             continue;
         }
         const std::string address = pod.address.toString();
@@ -47,21 +39,51 @@ void reportUnjoinedPods(const RuleContext& context, Reporter& out) {
         if (std::ranges::count(context.evidence.mismatches, address, &ProtocolMismatch::name) > 0) {
             continue;
         }
-        FindingBuilder& finding = addUnjoinedPod(pod, pod.name, out);
-        finding
-            .evidence(phrase("{0} has been running for more than a minute, but no member list "
-                             "has a live node at {1}",
-                             pod.name, address))
-            .advice(phrase("Check the pod's log, that it listens on port {0} of its own address, "
-                           "and that the network policies allow that port.",
-                           pod.address.port));
-        const Reachability* reach = snapshot.reachability().find(address);
-        if (reach && reach->isFetchFailing()) {
-            finding.evidence(phrase("{0}: {1}", pod.name, reach->failure()->reason));
-        } else {
-            // The first poll of the pod may still reveal a node.
-            finding.markTentative();
+        Phrase evidence = phrase(
+            "{0} has been running for more than a minute, but no member list "
+            "has a live node at {1}",
+            pod.name, address);
+        const Reachability* reach = context.snapshot.reachability().find(address);
+        const bool hasFailed = reach && reach->isFetchFailing();
+        if (hasFailed) {
+            evidence = phrase("{0}; {1}", evidence, reach->failure()->reason);
         }
+        unjoined.push_back({pod.name, {}, evidence, !hasFailed});
+    }
+    std::ranges::sort(unjoined, {}, &UnjoinedPod::pod);
+    return unjoined;
+}
+
+/// The pods form one finding, because they usually share a template and therefore the cause.
+void describeUnjoinedPods(std::span<const UnjoinedPod> unjoined, FindingBuilder& finding) {
+    std::vector<std::string> names;
+    for (const UnjoinedPod& each : unjoined) {
+        names.push_back(each.pod);
+        finding.culprit(each.node.empty() ? each.pod : each.node).evidence(each.evidence);
+    }
+    finding.text(names.size() == 1
+                     ? phrase("Pod not joined: {0}", names.front())
+                     : phrase("{0} pods not joined: {1}", names.size(), formatList(names, 3)));
+    finding.advice(unjoined.front().node.empty()
+                       ? phrase("Check the pod's log, that it listens on the gossip port of its "
+                                "own address, and that the network policies allow that port.")
+                       : phrase("Check the pod's log for join errors, its join addresses and its "
+                                "network policies. A Service for joining must be headless and set "
+                                "publishNotReadyAddresses."));
+}
+
+void reportUnjoinedPods(const RuleContext& context, Reporter& out) {
+    if (context.snapshot.responderCount() == 0) {
+        return;
+    }
+    std::vector<UnjoinedPod> unjoined = listUnjoinedPods(context);
+    const auto confirmed = std::stable_partition(
+        unjoined.begin(), unjoined.end(), [](const UnjoinedPod& each) { return each.isTentative; });
+    if (confirmed != unjoined.end()) {
+        describeUnjoinedPods({confirmed, unjoined.end()}, out.add("pods"));
+    }
+    if (confirmed != unjoined.begin()) {
+        describeUnjoinedPods({unjoined.begin(), confirmed}, out.add("new pods").markTentative());
     }
 }
 
@@ -72,9 +94,8 @@ Rule makePodNotJoinedRule() {
         .code = "pod-not-joined",
         .severity = Severity::Warning,
         .kind = RuleKind::IndependentCause,
-        .explains = {Fact::Missing, Fact::Reaped},
+        .explains = {Fact::Missing, Fact::Reaped, Fact::ReportedDead},
         .cluster = {.report = reportUnjoinedPods},
-        .groupTitle = base::Template<2>("{0} pods not joined: {1}"),
     };
 }
 

@@ -116,7 +116,10 @@ bool KubeRouter::useRunningContainer() {
         ++m_attempts[pod.pod.name];
         route.command =
             m_kubectl->formatCommand({"exec", "-i", pod.pod.name, "-c", container, "--"});
-        route.pod = pod.pod.name;
+        route.pod = m_query->namespaceName + "/" + pod.pod.name;
+        if (!m_kubectl->context.empty()) {
+            route.pod += " (" + m_kubectl->context + ")";
+        }
         endSearch(std::move(route));
         return true;
     };
@@ -145,10 +148,11 @@ bool KubeRouter::useRunningContainer() {
 bool KubeRouter::awaitDebugContainer() {
     using State = DebugContainer::State;
     const auto fail = [this](const base::Phrase& reason) {
-        endSearch(base::Error{base::phrase(
-            "Cannot use the debug image {0} ({1}). Set an image with a shell that the cluster can "
-            "pull (CLI: --kube-image).",
-            m_settings.image, reason)});
+        endSearch(
+            base::Error{base::phrase("The debug container cannot run {0} ({1}). Set an image with "
+                                     "a shell that the cluster can "
+                                     "pull (CLI: --kube-image).",
+                                     m_settings.image, reason)});
         return true;
     };
     if (const auto rejected = m_rejected.find(m_settings.image); rejected != m_rejected.end()) {
