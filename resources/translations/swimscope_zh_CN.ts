@@ -7109,7 +7109,7 @@
         </message>
         <message>
             <source>{0} responds at {1}, but its member list contains no other node</source>
-            <translation>{0} 在 {1} 有响应，但其成员列表中没有其他节点</translation>
+            <translation>{0} 在 {1} 有响应，但其成员表中没有其他节点</translation>
         </message>
         <message>
             <source>Check the pod&apos;s log for join errors, its join addresses and its network policies. A Service for joining must be headless and set publishNotReadyAddresses.</source>
@@ -7117,7 +7117,7 @@
         </message>
         <message>
             <source>{0} has been running for more than a minute, but no member list has a live node at {1}</source>
-            <translation>{0} 已运行超过一分钟，但没有任何成员列表包含位于 {1} 的存活节点</translation>
+            <translation>{0} 已运行超过一分钟，但没有任何成员表包含位于 {1} 的存活节点</translation>
         </message>
         <message>
             <source>{0} pods not joined: {1}</source>
@@ -7204,8 +7204,8 @@
             <translation>该容器没有 shell。对于 Kubernetes Pod，请使用 Kubernetes 目标而不是命令。</translation>
         </message>
         <message>
-            <source>Finding the pods of {0}.</source>
-            <translation>正在查找 {0} 的 Pod。</translation>
+            <source>Listing the pods of {0}.</source>
+            <translation>正在列出 {0} 的 Pod。</translation>
         </message>
         <message>
             <source>Connecting to pod {0}.</source>
@@ -15866,8 +15866,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>取消</translation>
         </message>
         <message>
-            <source>Trust this host?</source>
-            <translation>信任该主机？</translation>
+            <source>Trust the remote host?</source>
+            <translation>信任远程主机？</translation>
         </message>
         <message>
             <source>Authentication failed. Try again.</source>

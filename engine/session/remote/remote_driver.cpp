@@ -54,7 +54,7 @@ void RemoteDriver::start() {
                          KubeRouter::Handlers{std::bind_front(&RemoteDriver::handlePods, this),
                                               std::bind_front(&RemoteDriver::reportProgress, this),
                                               std::bind_front(&RemoteDriver::launch, this)});
-        reportProgress(base::phrase("Finding the pods of {0}.", remote().kube->target));
+        reportProgress(base::phrase("Listing the pods of {0}.", remote().kube->target));
     } else {
         reportProgress(remote().via.empty() ? base::phrase("Connecting to the service.")
                                             : base::phrase("Connecting to the remote host."));

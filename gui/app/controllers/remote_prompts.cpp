@@ -62,7 +62,7 @@ void RemotePrompts::showRequest(AskpassRequest* request) {
     question.cancelLabel = tr("Cancel");
     question.asksForSecret = request->kind == Kind::Secret;
     if (request->kind == Kind::Confirmation) {
-        question.message = tr("Trust this host?");
+        question.message = tr("Trust the remote host?");
     } else if (request->kind == Kind::Notice) {
         question.confirmLabel.clear();
     } else if (request->isRepeated) {
