@@ -13,7 +13,7 @@ namespace {
 constexpr auto kDiscoveryTime = std::chrono::seconds(2);
 
 void connectInstant(CompareDialog& dialog, CompareDialog::Side side, SessionBridge& session,
-                    recording::WallTime time) {
+                    recording::TimeRange range, recording::WallTime time) {
     HistoryModel& model = dialog.history(side);
     auto* bridge = new HistoryBridge(model, &dialog);
     QObject::connect(
@@ -35,9 +35,8 @@ void connectInstant(CompareDialog& dialog, CompareDialog::Side side, SessionBrid
                          }
                      });
     bridge->open(session.historyBridge().location());
-    // The dialog shows no range, and a short one keeps the summaries small.
-    model.setRangeLength(std::chrono::milliseconds(1));
     model.setInfo(session.history().info(), session.history().outline());
+    model.setRange(range);
     model.seek(time);
     model.setSource(HistoryModel::Source::File);
 }
@@ -49,11 +48,13 @@ void openComparison(SessionBridge& bridge, QWidget& window) {
     const recording::TimeRange extent = *history.info().extent;
     const bool isInPast = history.cursor() && history.cursor() < extent.until;
     const recording::WallTime start = std::max(history.range().from, extent.from + kDiscoveryTime);
+    const recording::WallTime before = isInPast ? *history.cursor() : start;
+    const recording::TimeRange range{std::min(history.range().from, before),
+                                     isInPast ? extent.until : history.range().until};
     auto* dialog = new CompareDialog(&window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connectInstant(*dialog, CompareDialog::Before, bridge, isInPast ? *history.cursor() : start);
-    connectInstant(*dialog, CompareDialog::After, bridge,
-                   isInPast ? extent.until : history.range().until);
+    connectInstant(*dialog, CompareDialog::Before, bridge, range, before);
+    connectInstant(*dialog, CompareDialog::After, bridge, range, range.until);
     dialog->open();
 }
 

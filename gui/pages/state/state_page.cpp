@@ -119,6 +119,8 @@ QWidget* StatePage::makeInspector(QWidget* parent) {
     m_title = makeParagraph(panel, QStringLiteral("stateTitle"), FontRole::Heading);
     m_details = makeParagraph(panel, QStringLiteral("stateDetails"), FontRole::Small, "secondary");
     m_compare = makeNodeComboBox(panel, QStringLiteral("stateCompare"));
+    // The items have text before the node name.
+    m_compare->setMaximumWidth(2 * m_compare->maximumWidth());
     m_compare->setAccessibleName(tr("Node to compare with"));
     m_fetch = makeButton(panel, QStringLiteral("fetchStateButton"));
     m_fetch->setText(tr("Fetch"));

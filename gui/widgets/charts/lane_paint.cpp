@@ -3,6 +3,7 @@
 #include <QPainter>
 #include <algorithm>
 #include <cmath>
+#include <vector>
 
 #include "gui/models/overview/overview_text.h"
 #include "gui/widgets/style/theme.h"
@@ -77,6 +78,36 @@ void paintStateMark(QPainter& painter, const QPointF& center, LaneState state,
     }
 }
 
+/// A run of one state, in whole pixels.
+struct LaneBar {
+    LaneState state;
+    double left;
+    double right;
+};
+
+/// Returns the visible bars. Intervals of one state that touch, such as those of two consecutive
+/// sessions, form one bar.
+std::vector<LaneBar> layOutBars(const WallTimeScale& scale,
+                                std::span<const recording::StateInterval> intervals) {
+    std::vector<LaneBar> bars;
+    for (const recording::StateInterval& interval : intervals) {
+        const LaneBar bar{interval.state, std::round(scale.toX(interval.time.from)),
+                          std::round(scale.toX(interval.time.until))};
+        // Every node is unknown until its first poll, which must not look like a problem.
+        const bool isDiscovery = bars.empty() && bar.state == LaneState::Unknown &&
+                                 bar.right - bar.left < 2 * kStateRadius;
+        if (isDiscovery || !overlaps(interval.time, scale.range)) {
+            continue;
+        }
+        if (!bars.empty() && bars.back().state == bar.state && bars.back().right + 1 >= bar.left) {
+            bars.back().right = bar.right;
+        } else {
+            bars.push_back(bar);
+        }
+    }
+    return bars;
+}
+
 QRectF placeTimeLabel(const QPainter& painter, const QPointF& top, const QString& text, int padding,
                       int width) {
     const double size = painter.fontMetrics().horizontalAdvance(text) + 2 * padding;
@@ -128,21 +159,18 @@ void paintSuspicionTick(QPainter& painter, double x, double top, double height) 
 void paintLane(QPainter& painter, const WallTimeScale& scale, double top, double height,
                std::span<const recording::StateInterval> intervals,
                std::span<const recording::WallTime> suspicions) {
+    const std::vector<LaneBar> bars = layOutBars(scale, intervals);
     // Short problems are widened, so they are painted over the quiet states.
     const auto paintStates = [&](bool quiet) {
         QRectF previous;
-        for (const recording::StateInterval& interval : intervals) {
-            if (isQuietState(interval.state) != quiet || !overlaps(interval.time, scale.range)) {
+        for (const auto& [state, left, right] : bars) {
+            if (isQuietState(state) != quiet) {
                 continue;
             }
-            const double left = std::round(scale.toX(interval.time.from));
-            const double width = std::round(scale.toX(interval.time.until)) - left;
-            const QRectF box(
-                left, top,
-                interval.state == LaneState::Alive ? width : std::max(width, kMinStateWidth),
-                height);
-            if (box.width() > 0 && (box != previous || interval.state == LaneState::Dead)) {
-                paintLaneState(painter, box, interval.state);
+            const double minWidth = state == LaneState::Alive ? 0 : kMinStateWidth;
+            const QRectF box(left, top, std::max(right - left, minWidth), height);
+            if (box.width() > 0 && (box != previous || state == LaneState::Dead)) {
+                paintLaneState(painter, box, state);
                 previous = box;
             }
         }

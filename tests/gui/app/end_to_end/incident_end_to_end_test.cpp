@@ -72,6 +72,8 @@ private Q_SLOTS:
 
         auto& dialog = m_fixture->find<CompareDialog>("compareDialog");
         const auto sliders = dialog.findChildren<TimeSlider*>();
+        QVERIFY(sliders.first()->value() < sliders.first()->maximum() / 4);
+        QCOMPARE(sliders.last()->value(), sliders.last()->maximum());
         QTest::keyClick(sliders.first(), Qt::Key_End);
         QTRY_VERIFY_WITH_TIMEOUT(differences().isEmpty(), kTimeoutMs);
         QVERIFY(m_fixture->find<QLabel>("compareEmpty").text().contains("the same"));
