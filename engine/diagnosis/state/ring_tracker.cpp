@@ -11,6 +11,8 @@ namespace {
 
 /// Number of copies that are compared with the merged rings. The polls rotate through the others.
 constexpr std::size_t kMaxRingCopies = 16;
+/// How long an instance that has left is kept after the last copy has dropped it.
+constexpr base::Duration kTombstoneRetention = std::chrono::hours(1);
 /// Longest plausible heartbeat period: the timeout that Mimir's Helm chart sets for ingesters.
 constexpr base::Duration kMaxHeartbeatPeriod = std::chrono::minutes(10);
 
@@ -84,7 +86,7 @@ void RingTracker::handleView(const poller::MemberView& view, const apps::RingSta
         // dskit drops a tombstone after minutes, but the loss of the instance still matters.
         m_instanceCount -= std::erase_if(ring.instances, [&](const auto& entry) {
             return isUnlisted(entry) && (!entry.second.hasLeft() ||
-                                         m_updatedAt > entry.second.listedAt + kDeadRetention);
+                                         m_updatedAt > entry.second.listedAt + kTombstoneRetention);
         });
     }
     std::erase_if(m_rings, [&](const auto& entry) {
