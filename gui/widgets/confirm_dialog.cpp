@@ -4,6 +4,7 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <algorithm>
 
 #include "gui/widgets/style/state_glyph.h"
@@ -20,9 +21,14 @@ constexpr int kCommandInset = 18;
 QLabel* setWrappedText(QLabel* label, const QString& text) {
     label->setText(text);
     label->setWordWrap(true);
-    // A long word, such as the fingerprint of a host key, must not be cut off.
-    label->setMinimumWidth(
-        std::clamp(label->minimumSizeHint().width(), kQuestionWidth, 2 * kQuestionWidth));
+    // A long word must not be cut off. A word on its own line, such as the fingerprint of a host
+    // key, must not wrap at a slash either.
+    int width = label->minimumSizeHint().width();
+    static const QRegularExpression singleWord(QStringLiteral("^[!-~]+$"));
+    for (const QString& line : text.split(QLatin1Char('\n')).filter(singleWord)) {
+        width = std::max(width, label->fontMetrics().horizontalAdvance(line + QLatin1Char(' ')));
+    }
+    label->setMinimumWidth(std::clamp(width, kQuestionWidth, 2 * kQuestionWidth));
     label->setVisible(!text.isEmpty());
     return label;
 }
@@ -54,10 +60,15 @@ ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent) : QD
         nullptr,
         {setWrappedText(makeLabel(this, QStringLiteral("confirmMessage"), FontRole::Title),
                         question.message),
-         setWrappedText(
-             makeLabel(this, QStringLiteral("confirmDetail"), FontRole::Body, "secondary"),
-             question.detail)},
+         setWrappedText(makeLabel(this, QStringLiteral("confirmDetail"), FontRole::Body,
+                                  question.footnote.isEmpty() ? "secondary" : nullptr),
+                        question.detail)},
         {.spacing = 8});
+    if (!question.footnote.isEmpty()) {
+        textLayout->addWidget(setWrappedText(
+            makeLabel(this, QStringLiteral("confirmFootnote"), FontRole::Small, "secondary"),
+            question.footnote));
+    }
     if (!question.command.isEmpty()) {
         textLayout->insertWidget(1, makeCommandView(this, question.command));
     }

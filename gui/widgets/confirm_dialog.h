@@ -24,6 +24,8 @@ struct Confirmation {
     QString cancelLabel = {};
     /// Adds a password field, whose text ConfirmDialog::input() returns.
     bool asksForSecret = false;
+    /// Secondary text below `detail`. If not empty, `detail` has the primary text color.
+    QString footnote = {};
 };
 
 /// Asks the user to confirm an irreversible action or to enter a password, or reports an error.

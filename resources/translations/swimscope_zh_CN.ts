@@ -5994,10 +5994,6 @@
             <translation>{0}：{1}。请检查该用户是否属于此套接字的用户组。</translation>
         </message>
         <message>
-            <source>{0}: {1}. Check that swimscope-node serve is running.</source>
-            <translation>{0}：{1}。请检查 swimscope-node serve 是否正在运行。</translation>
-        </message>
-        <message>
             <source>The connection was lost. The command may have been executed.</source>
             <translation>连接已断开。该命令可能已经执行。</translation>
         </message>
@@ -7222,6 +7218,22 @@
         <message>
             <source>The debug container cannot run {0} ({1}). Set an image with a shell that the cluster can pull (CLI: --kube-image).</source>
             <translation>调试容器无法运行 {0}（{1}）。请设置集群能够拉取且带有 shell 的镜像。</translation>
+        </message>
+        <message>
+            <source>{0} was reaped; no leave was observed</source>
+            <translation>{0} 已被清除；未观察到其离开</translation>
+        </message>
+        <message>
+            <source>{0}: {1}. Check that swimscope-node serve is running and has this path as its socket setting.</source>
+            <translation>{0}：{1}。请检查 swimscope-node serve 是否正在运行，且其 socket 设置为此路径。</translation>
+        </message>
+        <message>
+            <source>kubectl: {0} in the context&apos;s namespace. To select another one, use NAMESPACE/KIND/NAME.</source>
+            <translation>kubectl：{0}（在该上下文的命名空间中）。要选择其他命名空间，请使用 NAMESPACE/KIND/NAME。</translation>
+        </message>
+        <message>
+            <source>swimscope-node was killed in pod {0}, because its container ended or ran out of memory</source>
+            <translation>Pod {0} 中的 swimscope-node 被终止，因为其容器已结束或内存不足</translation>
         </message>
     </context>
     <context>
@@ -12755,6 +12767,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>A connection to a service cannot be tested</source>
             <translation>无法测试与服务的连接</translation>
         </message>
+        <message>
+            <source>%1 of %2 sampled pods responded</source>
+            <translation>抽查的 %2 个 Pod 中有 %1 个响应</translation>
+        </message>
     </context>
     <context>
         <name>ConnectionForm</name>
@@ -14579,6 +14595,11 @@ Samples: %4 (latest %5 ago)</source>
             <source>%1 raised by %2</source>
             <translation>%1 次由 %2 发起</translation>
         </message>
+        <message>
+            <source>%1 replaced</source>
+            <comment>nodes</comment>
+            <translation>%1 个已替换</translation>
+        </message>
     </context>
     <context>
         <name>OverviewTimeline</name>
@@ -15872,6 +15893,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Authentication failed. Try again.</source>
             <translation>身份验证失败，请重试。</translation>
+        </message>
+        <message>
+            <source>Command: %1</source>
+            <translation>命令：%1</translation>
         </message>
     </context>
 </TS>

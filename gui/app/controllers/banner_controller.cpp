@@ -80,9 +80,11 @@ Banner::Message BannerController::describeConnection() const {
     }
     if (!remote.isConnected() && m_status.phase() == Phase::Starting) {
         const QString text = translatePhrase(m_status.connectionState().text);
-        return remote.state() == RemoteStatus::State::Reconnecting
-                   ? Banner::Message{Banner::Severity::Error, tr("Connection lost"), text}
-                   : Banner::Message{Banner::Severity::Info, tr("Connecting"), text};
+        if (remote.state() == RemoteStatus::State::Reconnecting) {
+            return {Banner::Severity::Error, tr("Connection lost"), text};
+        }
+        // The progress text names the step, so a title would repeat the text.
+        return {Banner::Severity::Info, text.isEmpty() ? tr("Connecting") : QString(), text};
     }
     if (const diagnosis::EndpointDiagnosis* failure = findFailure()) {
         Banner::Message message = makeDiagnosisMessage(*failure);
@@ -181,11 +183,18 @@ void BannerController::refresh() {
     if (!inputError.isEmpty()) {
         message.text = inputError;
     }
-    m_connection->setMessage(message);
 
     // A failure explains the same problem as a warning, in more detail.
     const SessionNotices& notices = m_status.notices();
-    const QString notice = failure == nullptr || notices.isError() ? notices.text() : QString();
+    QString notice = failure == nullptr || notices.isError() ? notices.text() : QString();
+    // A failed remote connection has one banner, with the reason next to the Reconnect button.
+    if (canReconnect() && !m_status.remote().isConnected() && !notice.isEmpty()) {
+        message.severity = Banner::Severity::Error;
+        message.text =
+            m_status.hasReachedCluster() ? message.text + QLatin1Char('\n') + notice : notice;
+        notice.clear();
+    }
+    m_connection->setMessage(message);
     m_notice->setMessage(
         {.severity = notices.isError() ? Banner::Severity::Error : Banner::Severity::Warning,
          .text = notice,

@@ -304,6 +304,13 @@ void ConnectionController::openDialog(ClusterProfile cluster, const QString& fai
 }
 
 void ConnectionController::connectDialogSignals(ConnectionDialog& dialog) {
+    // A profile without a context would follow kubectl's current context to another cluster.
+    connect(&dialog, &ConnectionDialog::aboutToSave, &dialog, [&dialog] {
+        if (ConnectionSettings settings = dialog.settings(); settings.kube) {
+            resolveKubeContext(settings);
+            dialog.setKubeContext(QString::fromStdString(settings.kube->context));
+        }
+    });
     connect(&dialog, &ConnectionDialog::testRequested, &dialog,
             [this, &dialog] { testConnection(dialog); });
     connect(&m_testDoctor, &ConnectionDoctor::failed, &dialog, &ConnectionDialog::showTestError);

@@ -12,6 +12,7 @@ RemotePrompts::RemotePrompts(QWidget& window) : m_window(window) {
 
 ConnectionSettings RemotePrompts::prepare(ConnectionSettings settings) {
     m_command = settings.routeText();
+    m_usesKube = settings.kube.has_value();
     if (settings.isRemote()) {
         settings.askpassEnvironment = m_askpass.listen();
     }
@@ -19,7 +20,12 @@ ConnectionSettings RemotePrompts::prepare(ConnectionSettings settings) {
 }
 
 ConfirmDialog* RemotePrompts::open(Confirmation question) {
-    question.command = m_command;
+    // In Kubernetes, the user approves a change to the pod that the detail names, not a command.
+    if (m_usesKube) {
+        question.footnote = tr("Command: %1").arg(m_command);
+    } else {
+        question.command = m_command;
+    }
     // A previous prompt is about to be deleted, so it cannot be the parent.
     QWidget* parent = QApplication::activeModalWidget();
     auto* dialog = new ConfirmDialog(
@@ -63,6 +69,8 @@ void RemotePrompts::showRequest(AskpassRequest* request) {
     question.asksForSecret = request->kind == Kind::Secret;
     if (request->kind == Kind::Confirmation) {
         question.message = tr("Trust the remote host?");
+        // The dialog does not wrap a fingerprint that has its own line.
+        question.detail.replace(QLatin1String(" SHA256:"), QLatin1String("\nSHA256:"));
     } else if (request->kind == Kind::Notice) {
         question.confirmLabel.clear();
     } else if (request->isRepeated) {

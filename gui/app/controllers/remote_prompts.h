@@ -33,6 +33,7 @@ private:
     QWidget& m_window;
     AskpassServer m_askpass;
     QString m_command;
+    bool m_usesKube = false;
     QString m_approvalText;
     QPointer<ConfirmDialog> m_approvalDialog;
 };

@@ -6,7 +6,6 @@
 #include <QPushButton>
 #include <QTimer>
 #include <algorithm>
-#include <iterator>
 
 #include "gui/models/common/engine_text.h"
 #include "gui/pages/connect/diagnosis_message.h"
@@ -66,24 +65,36 @@ void ConnectionCheck::showDiagnoses(const diagnosis::EndpointDiagnoses& findings
         return;
     }
     const diagnosis::EndpointDiagnosis& worst = diagnosis::worstDiagnosis(findings);
-    m_faultyField = findFaultyField(worst, m_form.settings());
+    const ConnectionSettings settings = m_form.settings();
+    m_faultyField = findFaultyField(worst, settings);
     // One healthy seed is enough to connect. If there is one, show a healthy seed's diagnosis as
     // the result and list the failed seeds below it.
     diagnosis::EndpointDiagnoses good;
-    std::copy_if(findings.begin(), findings.end(), std::back_inserter(good),
-                 [](const auto& finding) { return finding.isHealthy(); });
+    QStringList notes;
+    for (diagnosis::EndpointDiagnosis finding : findings) {
+        // The dskit transport prevents only joining, so it is not a problem in Observe mode.
+        if (finding.cause == diagnosis::CauseCode::OtherTransport && finding.responds &&
+            settings.mode != AccessMode::Join) {
+            finding.cause.reset();
+            finding.advice = base::Phrase();
+        }
+        if (finding.isHealthy()) {
+            good.push_back(finding);
+        } else {
+            notes += translatePhrase(finding.text);
+        }
+    }
+    if (good.empty()) {
+        notes.clear();
+    }
     m_panel->setMessage(
         makeDiagnosisMessage(good.empty() ? worst : diagnosis::worstDiagnosis(good)));
     const auto answering = std::count_if(findings.begin(), findings.end(),
                                          [](const auto& finding) { return finding.responds; });
-    QStringList notes;
     if (findings.size() > 1) {
-        notes += tr("%1 of %2 seeds responded").arg(answering).arg(findings.size());
-    }
-    for (const diagnosis::EndpointDiagnosis& finding : findings) {
-        if (!good.empty() && !finding.isHealthy()) {
-            notes += translatePhrase(finding.text);
-        }
+        const QString summary =
+            settings.kube ? tr("%1 of %2 sampled pods responded") : tr("%1 of %2 seeds responded");
+        notes.prepend(summary.arg(answering).arg(findings.size()));
     }
     m_statusLabel->setText(notes.join(QLatin1Char('\n')));
     if (m_faultyField == ConnectionForm::Field::Keys) {

@@ -137,6 +137,10 @@ void ConnectionDialog::focusField(ConnectionForm::Field field) {
     m_form->lineEdit(field).setFocus();
 }
 
+void ConnectionDialog::setKubeContext(const QString& context) {
+    m_form->lineEdit(ConnectionForm::Field::KubeContext).setText(context);
+}
+
 void ConnectionDialog::showProgress(int done, int total) {
     m_check->showProgress(done, total);
 }
@@ -190,6 +194,7 @@ void ConnectionDialog::onKeysLoaded(const QString& id, const QVector<QByteArray>
 }
 
 void ConnectionDialog::save() {
+    Q_EMIT aboutToSave();
     ClusterProfile saved = profile();
     const QVector<QByteArray> keys = saved.settings.keys;
     const bool isNew = saved.id.isEmpty();

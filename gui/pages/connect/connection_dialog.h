@@ -38,6 +38,7 @@ public:
     /// Shows a connection error above the buttons until the next edit.
     void showConnectionError(const QString& message);
     void focusField(ConnectionForm::Field field);
+    void setKubeContext(const QString& context);
 
     /// Shows the progress of the connection test that was started in response to testRequested().
     void showProgress(int done, int total);
@@ -46,6 +47,8 @@ public:
     ConnectionCheck& check() { return *m_check; }
 
 Q_SIGNALS:
+    /// Emitted before the form is saved as a profile, so that a slot can complete the form.
+    void aboutToSave();
     void testRequested();
     void testCancelled();
 

@@ -193,6 +193,7 @@ QString StatusLine::applicationText() const {
         for (const diagnosis::PoolSummary& pool : cluster.pools) {
             names << translatePhrase(diagnosis::formatPoolName(pool));
         }
+        names.removeDuplicates();
         return names.join(QStringLiteral(" · "));
     }
     // Without a detected product, only the application protocol is known.

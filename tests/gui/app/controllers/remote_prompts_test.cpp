@@ -81,6 +81,14 @@ private Q_SLOTS:
         QVERIFY(!QApplication::activeModalWidget());
     }
 
+    void showsTheFingerprintOnOneLine() {
+        const QString fingerprint = "SHA256:" + QString(21, u'W') + "/" + QString(21, u'W');
+        start("\"The fingerprint is " + fingerprint + "\nContinue (yes/no)?\"");
+        const QLabel* detail = child<QLabel>("confirmDetail");
+        QVERIFY(detail != nullptr && detail->text().split(u'\n').contains(fingerprint));
+        QVERIFY(detail->width() >= detail->fontMetrics().horizontalAdvance(fingerprint));
+    }
+
     void dialogClosesWithTheAttempt() {
         start("Password:");
         m_fixture->bridge->stop();

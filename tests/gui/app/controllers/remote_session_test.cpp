@@ -130,6 +130,12 @@ class RemoteSessionTest : public QObject {
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(QJsonDocument(profile).toJson());
     }
+    void writeKubectl(const char* context) {
+        QFile kubectl(m_files->filePath("kubectl"));
+        QVERIFY(kubectl.open(QIODevice::WriteOnly,
+                             QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
+        kubectl.write(QByteArray("#!/bin/sh\necho ") + context);
+    }
     QString importProfile(const QString& command) {
         writeProfile(m_files->filePath("in.json"), command);
         QString id;
@@ -178,7 +184,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->window->startSession(viaBastion(mode)), QString());
         addState(mode, Kind::Connecting, "Starting the command");
         deliver();
-        QCOMPARE(m_fixture->bannerMessage().title, "Connecting");
+        QCOMPARE(m_fixture->bannerMessage().title, QString());
         QCOMPARE(m_fixture->bannerMessage().text, "Starting the command");
         QCOMPARE(text("statusRoute"), "via ssh bastion");
         QSignalSpy stopped(m_fixture->bridge.get(), &SessionBridge::stopped);
@@ -236,6 +242,8 @@ private Q_SLOTS:
         m_script.records =
             m_events.add(events::SessionEnded{base::verbatim("Permission denied")}).take();
         QTRY_COMPARE_WITH_TIMEOUT(failure, "Permission denied", kTimeoutMs);
+        QCOMPARE(m_fixture->bannerMessage().text, "Permission denied");
+        QVERIFY(!isShown("noticeBanner"));
     }
 
     void decliningTheFirstApprovalEndsTheSession() {
@@ -289,16 +297,42 @@ private Q_SLOTS:
         ConnectionSettings settings = makeDefaultProfile().settings;
         settings.kube = session::KubeSettings{"svc/ring"};
         for (const char* context : {"prod", "staging"}) {
-            QFile kubectl(m_files->filePath("kubectl"));
-            QVERIFY(kubectl.open(QIODevice::WriteOnly,
-                                 QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
-            kubectl.write(QByteArray("#!/bin/sh\necho ") + context);
-            kubectl.close();
+            writeKubectl(context);
             m_fixture->open();
             QCOMPARE(m_fixture->window->startSession(settings), QString());
             QCOMPARE(m_started.back().kube->context, context);
         }
         QVERIFY(m_identities[0] != m_identities[1]);
+    }
+
+    void savesTheCurrentContextInTheProfile() {
+        const auto restore = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
+        qputenv("PATH", m_files->path().toUtf8());
+        writeKubectl("prod");
+        m_handlers << [](QWidget& dialog) {
+            field(dialog, "kubeEdit").setText("svc/ring");
+            pressing("saveButton")(dialog);
+            dialog.close();
+        };
+        m_fixture->action("actionConnect").trigger();
+        writeKubectl("staging");
+        startProfile(m_fixture->profiles->profiles().value(0).id);
+        QCOMPARE(m_started.size(), 1u);
+        QCOMPARE(m_started.back().kube->context, "prod");
+    }
+
+    void showsKubectlAsAFootnoteOfAnApproval() {
+        ConnectionSettings settings = makeDefaultProfile().settings;
+        settings.kube = session::KubeSettings{"svc/ring", "prod"};
+        QString footnote;
+        m_handlers << [&footnote](QWidget& dialog) {
+            footnote = dialog.findChild<QLabel*>("confirmFootnote")->text();
+            dialog.close();
+        };
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        requestApproval(Kind::Connecting, Approval::DebugContainer);
+        QTRY_COMPARE_WITH_TIMEOUT(footnote, "Command: kubectl --context prod", kTimeoutMs);
+        QCOMPARE(m_questions, QStringList());
     }
 
     void showsThePodColumnIfNamesDiffer() {

@@ -150,7 +150,7 @@ private Q_SLOTS:
         QCOMPARE(parse({"--observe", "a:1", "--tcp-only"}).connection->mode,
                  AccessMode::ObserveTcp);
         QCOMPARE(parse({"--join", "a:1", "--tcp-only"}).error,
-                 QStringLiteral("swimscope: --tcp-only requires --observe"));
+                 QStringLiteral("swimscope: --tcp-only requires --observe or --kube"));
     }
 
     void observeModeAcceptsEveryApp() {

@@ -235,6 +235,23 @@ private Q_SLOTS:
         QVERIFY(!find<QAbstractButton>("fixButton").isVisible());
     }
 
+    void reportsSampledDskitPodsForTheSelectedMode() {
+        auto pod = swimscope::test::makeEndpointDiagnosis(
+            "10.0.0.1:7946", swimscope::diagnosis::CauseCode::OtherTransport, "dskit");
+        pod.responds = true;
+        ClusterProfile profile;
+        profile.settings.kube.emplace().target = "svc/ring";
+        for (const bool joins : {false, true}) {
+            profile.settings.mode = joins ? AccessMode::Join : AccessMode::Observe;
+            m_dialog->editProfile(profile);
+            m_dialog->showDiagnoses({pod, pod, pod});
+            QCOMPARE(find<QLabel>("testNote").text(), "3 of 3 sampled pods responded");
+            const Banner::Message message = find<Banner>("testBanner").message();
+            QCOMPARE(message.severity, joins ? Banner::Severity::Warning : Banner::Severity::Ok);
+            QCOMPARE(message.text.isEmpty(), !joins);
+        }
+    }
+
     void closingDialogCancelsTest() {
         edit("seedsEdit").setText("10.0.0.1:7946");
         QSignalSpy cancelled(m_dialog.get(), &ConnectionDialog::testCancelled);

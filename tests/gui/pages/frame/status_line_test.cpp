@@ -143,6 +143,15 @@ private Q_SLOTS:
         QVERIFY(label("statusCluster").toolTip().contains("last announced leader s1"));
     }
 
+    void showsEqualPoolNamesOnce() {
+        auto status = std::make_shared<diagnosis::ClusterStatus>();
+        status->pools.resize(2);
+        status->pools[0].application = status->pools[1].application = "Loki";
+        EventBuilder builder;
+        m_status.apply(builder.add(events::StatusUpdated{status}).take());
+        QCOMPARE(label("statusCluster").text().count("Loki"), 1);
+    }
+
     void progressReplacesConnectionState() {
         m_line->setProgress("Leaving the cluster… (3 s)");
         QCOMPARE(label("statusLocalNode").text(), QStringLiteral("Leaving the cluster… (3 s)"));
