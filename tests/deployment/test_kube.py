@@ -149,8 +149,8 @@ class AccessTest(KubeCase):
 class QuestionTest(KubeCase):
     QUESTION = "[y/N]"
 
-    def answer(self, namespace, reply, expected_status):
-        """Runs `status` on a terminal and answers its only question. Returns the output."""
+    def answer(self, namespace, reply, expected_status, questions=1, before_reply=lambda: None):
+        """Runs `status` on a terminal and answers its questions. Returns the output."""
         terminal, device = pty.openpty()
         self.addCleanup(os.close, terminal)
         child = subprocess.Popen(["setsid", "--ctty", NODE, "status", "--kube", namespace.service],
@@ -166,9 +166,11 @@ class QuestionTest(KubeCase):
             except OSError:  # The child has closed the terminal.
                 break
             if output.count(self.QUESTION) > answered:
+                if answered == 0:
+                    before_reply()
                 os.write(terminal, f"{reply}\n".encode())
                 answered += 1
-        self.assertEqual(answered, 1, output)
+        self.assertEqual(answered, questions, output)
         self.assertEqual(child.wait(TIMEOUT), expected_status, output)
         return output
 
@@ -183,6 +185,18 @@ class QuestionTest(KubeCase):
         self.assertRegex(self.answer(namespace, "", EXIT_ERROR), r"cannot\s+(be\s+)?remove")
         self.assertEqual(namespace.debug_containers(), [])
         self.assertIn("node-a", self.answer(namespace, "y", 0))
+
+    def test_an_approval_stays_with_the_named_pod(self):
+        namespace = self.make_namespace(["b"], WITHOUT_SHELL)
+        self.answer(namespace, "y", 0, before_reply=lambda: namespace.add_pod("a", WITHOUT_SHELL))
+        self.assertEqual(namespace.debug_containers(), [("b", "busybox")])
+
+    def test_asks_again_if_the_named_pod_is_gone(self):
+        namespace = self.make_namespace(["a"], WITHOUT_SHELL)
+        namespace.add_pod("b", WITHOUT_SHELL, join=False)
+        output = self.answer(namespace, "y", 0, questions=2,
+                             before_reply=lambda: namespace.kubectl("delete", "pod", "a"))
+        self.assertIn(f"to pod {namespace.name}/b", output)
 
 
 class WatchTest(KubeCase):
@@ -229,6 +243,7 @@ class ErrorTest(KubeCase):
         namespace = self.make_namespace([])
         self.assert_error("context.*typo", namespace.service, "--kube-context", "typo")
         self.assert_error("typo.*not found", f"{namespace.name}/svc/typo")
+        self.assert_error("not found.*NAMESPACE/", "svc/gossip")
         self.assert_error("(?i)no running pod", namespace.service)
 
     def test_each_denied_permission_is_named(self):

@@ -12,25 +12,29 @@ bool ApprovalPrompt::handle(const events::SessionEvent& event, session::Session&
     if (!state) {
         return false;
     }
-    if (std::exchange(m_asked, state->approval) == state->approval) {
-        return m_asked != State::Approval::None;
+    const std::string request =
+        state->approval == State::Approval::None ? "" : state->text.english();
+    if (std::exchange(m_request, request) == request) {
+        return !request.empty();
     }
-    if (m_asked == State::Approval::None) {
+    if (request.empty()) {
         m_loop.setAnswerHandler({});
         return false;
     }
-    const std::string request = state->text.english();
     const auto deny = [this, isFirst = state->kind ==
                                        State::Kind::Connecting](const std::string& reason) {
         if (isFirst) {
             m_onDenied("Cannot connect: " + reason);
         } else {
-            printError(m_stdio.errors, "Cannot reconnect yet: " + reason);
+            printError(m_stdio.errors,
+                       "Cannot reconnect: " + reason +
+                           " This run continues when a pod or host needs no change.");
         }
     };
     if (!m_loop.isInteractive() || !platform::isTerminal(m_stdio.errors)) {
-        const std::string option = m_asked == State::Approval::Upload ? "--upload" : "--kube-debug";
-        deny("approval required. " + request + " To allow that, run the command again with " +
+        const std::string option =
+            state->approval == State::Approval::Upload ? "--upload" : "--kube-debug";
+        deny("approval required. " + request + " To allow that once, run the command again with " +
              option + ".");
         return true;
     }
@@ -39,7 +43,7 @@ bool ApprovalPrompt::handle(const events::SessionEvent& event, session::Session&
         if (answer == "y" || answer == "Y" || answer == "yes") {
             session.submit(session::ApproveCommand{});
         } else {
-            deny("the change was not approved");
+            deny("the change was not approved.");
         }
     });
     return true;

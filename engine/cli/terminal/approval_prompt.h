@@ -23,7 +23,8 @@ private:
     EventLoop& m_loop;
     const Stdio m_stdio;
     const std::function<void(const std::string&)> m_onDenied;
-    events::ConnectionState::Approval m_asked = events::ConnectionState::Approval::None;
+    /// The text of the open request, or empty.
+    std::string m_request;
 };
 
 }  // namespace swimscope::cli

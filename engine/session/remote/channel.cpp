@@ -205,8 +205,9 @@ base::Result<std::unique_ptr<Channel>> Channel::connect(net::Loop& loop, const s
             error == EACCES
                 ? base::phrase("{0}: {1}. Check that the user is in the socket's group.", path,
                                reason)
-                : base::phrase("{0}: {1}. Check that swimscope-node serve is running.", path,
-                               reason)};
+                : base::phrase("{0}: {1}. Check that swimscope-node serve is running and has this "
+                               "path as its socket setting.",
+                               path, reason)};
     }
     platform::Descriptor output = platform::duplicate(socket.get());
     return std::make_unique<Channel>(loop, std::move(socket), std::move(output),

@@ -18,6 +18,8 @@ namespace {
 constexpr std::size_t kMaxViaLength = 4096;
 /// Exit status with which ssh reports its own errors.
 constexpr int kSshFailure = 255;
+/// Exit status with which kubectl reports a SIGKILL of the remote command.
+constexpr int kKilled = 137;
 /// The start of OpenSSH's last message after a failed login. OpenSSH is not translated.
 constexpr std::array<std::string_view, 2> kSshAuthenticationErrors{
     "Permission denied (", "Too many authentication failures"};
@@ -322,6 +324,12 @@ void Launcher::handleClosed(const base::Phrase& reason) {
             {base::phrase("The upload failed: {0}. To use another folder, add \"env "
                           "XDG_CACHE_HOME=FOLDER\" to the command.",
                           output)});
+    }
+    if (status == kKilled && !m_route.pod.empty()) {
+        return fail(
+            {base::phrase("swimscope-node was killed in pod {0}, because its container ended or "
+                          "ran out of memory",
+                          m_route.pod)});
     }
     if (!output.empty()) {
         return fail({base::verbatim(output)});

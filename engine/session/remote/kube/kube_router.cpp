@@ -107,7 +107,7 @@ void KubeRouter::handlePods(base::Result<std::vector<KubePod>> pods) {
     } else if (m_pods.empty()) {
         endSearch(base::Error{base::phrase("{0} has no running pod", m_settings.target)});
     } else if (!useRunningContainer() && !awaitDebugContainer()) {
-        addDebugContainer(m_pods.front());
+        addDebugContainer();
     }
 }
 
@@ -179,8 +179,15 @@ bool KubeRouter::awaitDebugContainer() {
     return false;
 }
 
-void KubeRouter::addDebugContainer(const KubePod& pod) {
-    if (!std::exchange(m_settings.allowDebugContainer, false)) {
+void KubeRouter::addDebugContainer() {
+    const auto proposed = std::ranges::find_if(m_pods, [this](const KubePod& pod) {
+        return pod.pod.name == m_proposedPod && pod.isReady == m_pods.front().isReady;
+    });
+    const KubePod& pod = proposed == m_pods.end() ? m_pods.front() : *proposed;
+    const bool isApproved = std::exchange(m_settings.allowDebugContainer, false) &&
+                            (m_proposedPod.empty() || m_proposedPod == pod.pod.name);
+    if (!isApproved) {
+        m_proposedPod = pod.pod.name;
         return m_handlers.onProgress(
             base::phrase(
                 "No running container has a shell and a writable folder. Swimscope can add a debug "

@@ -17,7 +17,8 @@ namespace swimscope::session::remote {
 ///  1. Use a running debug container of Swimscope.
 ///  2. Use a pod's own container, unless an equal one has had no shell or no writable folder.
 ///  3. Wait for a debug container that is starting, or report why it cannot start.
-///  4. Add a debug container. Kubernetes cannot remove one, so each needs its own approval.
+///  4. Add a debug container. Kubernetes cannot remove one, so each needs its own approval,
+///     which is valid only for the pod that the request has named.
 /// Ready pods are preferred, and then those with the fewest attempts, so that a pod on a failed
 /// host does not prevent a reconnection. The context and the namespace are fixed at the start,
 /// because the user may switch kubectl to another cluster during the session.
@@ -50,7 +51,7 @@ private:
     void handlePods(base::Result<std::vector<KubePod>> pods);
     bool useRunningContainer();
     bool awaitDebugContainer();
-    void addDebugContainer(const KubePod& pod);
+    void addDebugContainer();
     void endSearch(base::Result<Route> route);
 
     KubeSettings m_settings;
@@ -68,6 +69,8 @@ private:
     /// The configuration of the last route's container, and why others were rejected.
     std::string m_lastConfiguration;
     std::map<std::string, base::Phrase> m_rejected;
+    /// The pod of the last request for an approval. Empty if the user has not been asked.
+    std::string m_proposedPod;
     /// "POD/CONTAINER" of the debug container that the current search has added.
     std::string m_added;
 };

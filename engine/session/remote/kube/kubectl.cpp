@@ -65,6 +65,12 @@ Kubectl::Output Kubectl::readResult() {
     std::string errors = m_errors->take();
     errors.erase(errors.find_last_not_of('\n') + 1);
     errors.erase(0, errors.rfind('\n') + 1);
+    if (errors.find("(NotFound)") != errors.npos && namespaceName.empty()) {
+        return base::Error{
+            base::phrase("kubectl: {0} in the context's namespace. To select another one, use "
+                         "NAMESPACE/KIND/NAME.",
+                         errors)};
+    }
     return base::Error{errors.empty() ? base::phrase("The command was terminated")
                                       : base::verbatim("kubectl: " + errors)};
 }
