@@ -6,6 +6,7 @@
 #include "engine/cli/output/poll_text.h"
 #include "engine/cli/output/state_output.h"
 #include "engine/cli/output/status_json.h"
+#include "engine/diagnosis/state/pod_tracker.h"
 #include "engine/diagnosis/state/ring_tracker.h"
 
 namespace swimscope::cli {
@@ -21,11 +22,21 @@ constexpr std::size_t kMaxReportItems = 3;
 events::StateReport describeFetchedState(const PollResults& results, const std::string& app,
                                          apps::WallTime now) {
     events::StateSources sources{.views = {}, .wallTime = now, .app = app};
-    for (const auto& entry : results.views) {
-        sources.views.push_back(entry.second);
+    std::vector<poller::MemberViewRef> joined;
+    std::vector<base::Phrase> notes;
+    for (const auto& [address, view] : results.views) {
+        sources.views.push_back(view);
+        if (results.views.size() == 1 || diagnosis::showsPeer(*view)) {
+            joined.push_back(view);
+        } else if (!diagnosis::mergeRings({view}, now).empty()) {
+            notes.push_back(base::verbatim("The rings of " + view->observer +
+                                           " are omitted, because that node has no peer."));
+        }
     }
-    sources.rings = diagnosis::mergeRings(sources.views, now);
-    return events::describeState(sources);
+    sources.rings = diagnosis::mergeRings(joined, now);
+    events::StateReport report = events::describeState(sources);
+    report.notes.insert(report.notes.end(), notes.begin(), notes.end());
+    return report;
 }
 
 }  // namespace

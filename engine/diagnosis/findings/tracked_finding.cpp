@@ -122,7 +122,10 @@ private:
             return Relation::None;
         }
         if (isSameRule()) {
-            return Relation::Relapse;
+            // A rule that reports several nodes together uses one subject for any nodes.
+            const bool hasOtherCulprits = !m_culprits.empty() && !m_tracked.culprits.empty() &&
+                                          !sharesCulprit() && !isClusterWide(m_new);
+            return hasOtherCulprits ? Relation::None : Relation::Relapse;
         }
         if (m_new.severity == Severity::Info || !haveCommonSymptoms() ||
             m_newRule.kind == RuleKind::Access || m_oldRule.kind == RuleKind::Access) {

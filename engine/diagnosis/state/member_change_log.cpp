@@ -125,8 +125,9 @@ void MemberChangeLog::addVerdictChange(Verdict before, const MemberStatus& now) 
             break;
         case Verdict::Dead:
             add(Change::Kind::Died, Severity::Warning, now.verdictSince(), now.name(),
-                phrase("{0} was marked dead by {1} of {2} nodes", now.name(),
-                       now.agreeingObserverCount(), now.observerCount()));
+                now.reapedSince() ? phrase("{0} was reaped; no leave was observed", now.name())
+                                  : phrase("{0} was marked dead by {1} of {2} nodes", now.name(),
+                                           now.agreeingObserverCount(), now.observerCount()));
             break;
         case Verdict::Left:
             add(Change::Kind::Left, Severity::Info, now.verdictSince(), now.name(),

@@ -10,20 +10,6 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// The state of Serf and dskit names a peer for much longer than the member list does.
-bool showsPeer(const poller::MemberView& view) {
-    if (view.rows.size() > 1 || view.partial) {
-        return true;
-    }
-    const apps::UserState state = apps::decodeUserState(view.userState);
-    if (const auto* serf = std::get_if<apps::SerfPushPull>(&state)) {
-        return serf->statusLTimes.size() > 1;
-    }
-    const auto* dskit = std::get_if<apps::RingState>(&state);
-    return dskit && std::ranges::any_of(dskit->rings,
-                                        [](const auto& ring) { return ring.instances.size() > 1; });
-}
-
 /// Returns the current pod of each node that has one, by member row.
 std::map<std::size_t, std::string> matchPods(const ClusterSnapshot& snapshot,
                                              const std::vector<Pod>& pods) {
@@ -55,6 +41,19 @@ std::map<std::size_t, std::string> matchPods(const ClusterSnapshot& snapshot,
 }
 
 }  // namespace
+
+bool showsPeer(const poller::MemberView& view) {
+    if (view.rows.size() > 1 || view.partial) {
+        return true;
+    }
+    const apps::UserState state = apps::decodeUserState(view.userState);
+    if (const auto* serf = std::get_if<apps::SerfPushPull>(&state)) {
+        return serf->statusLTimes.size() > 1;
+    }
+    const auto* dskit = std::get_if<apps::RingState>(&state);
+    return dskit && std::ranges::any_of(dskit->rings,
+                                        [](const auto& ring) { return ring.instances.size() > 1; });
+}
 
 void PodTracker::handleView(const poller::MemberView& view) {
     if (!loneNodes.contains(view.observer) &&

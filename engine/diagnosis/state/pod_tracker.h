@@ -10,6 +10,10 @@
 
 namespace swimscope::diagnosis {
 
+/// Returns true if the member list or the application state may name another node. The state of
+/// Serf and dskit names a peer for much longer than the member list does.
+bool showsPeer(const poller::MemberView& view);
+
 /// Relates the pods of a Kubernetes object to the nodes.
 ///
 /// A node belongs to the pod whose name it has, or else to the pod at whose address it is alive.

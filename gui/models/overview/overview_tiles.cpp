@@ -70,6 +70,9 @@ OverviewTile OverviewTiles::nodes(const diagnosis::ClusterStatus& status) {
             tile.detail = tr("%1 suspect", "nodes").arg(TextFormat::number(suspect));
         } else if (unknown > 0) {
             tile.detail = tr("%1 unknown", "nodes").arg(TextFormat::number(unknown));
+        } else if (!status.successors.empty()) {
+            tile.detail =
+                tr("%1 replaced", "nodes").arg(TextFormat::number(std::ssize(status.successors)));
         } else if (left > 0) {
             tile.detail = tr("%1 left", "nodes").arg(TextFormat::number(left));
         } else {

@@ -48,6 +48,26 @@ TEST(PodRules, LonePodIsOneWarningUntilItJoins) {
     EXPECT_EQ(scenario.resolvedFindings().size(), 1u);
 }
 
+TEST(PodRules, AnotherPodDoesNotReopenAResolvedFinding) {
+    test::AnalyzerFixture scenario;
+    pollPodGroups(scenario.feed(makePods({"a", "b", "c"})), {{"a", "b"}, {"c"}});
+    const std::string first = scenario.findings().at(0).id;
+    for (int round = 0; round < 36 && !scenario.status().findings.empty(); ++round) {
+        scenario.wait(std::chrono::seconds(5)).pollRound({"a", "b", "c"});
+    }
+    pollPodGroups(scenario.feed(makePods({"a", "b", "c", "d"})), {{"a", "b", "c"}, {"d"}});
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_NE(scenario.findings()[0].id, first);
+}
+
+TEST(PodRules, PodThatClosesConnectionsAwaitsItsProtocolCheck) {
+    test::AnalyzerFixture scenario;
+    scenario.feed(makePods({"a", "b", "c"})).pollRound({"a", "b"});
+    scenario.feed(poller::FetchFailed{test::addressForName("c"), "", base::verbatim("closed"),
+                                      poller::FetchError::Closed});
+    EXPECT_EQ(scenario.count(CauseCode::PodNotJoined), 0u) << scenario.dump();
+}
+
 TEST(PodRules, RescheduledPodThatCannotJoinIsLone) {
     test::AnalyzerFixture scenario;
     PodsListed list = makePods({"a", "b", "c"});
@@ -130,6 +150,17 @@ TEST(PodRules, NewPodsAndOtherMembersAreOnlyListed) {
 
     list.error = base::verbatim("Forbidden");
     EXPECT_EQ(podCheckText(scenario.feed(list)), "Pod list not refreshed: Forbidden");
+}
+
+TEST(PodRules, PodDeletedBetweenPollsIsNotDescribedAsMarkedDead) {
+    test::AnalyzerFixture scenario;
+    pollPodGroups(scenario.feed(makePods({"a", "b", "c"})), {{"a", "b", "c"}});
+    scenario.wait(std::chrono::minutes(2)).feed(makePods({"a", "b"}));
+    pollPodGroups(scenario.feedNoResponse("c", poller::FetchError::Refused), {{"a", "b"}});
+    const auto changes = scenario.analyzer().takeChanges();
+    const auto death = std::ranges::find(changes, Change::Kind::Died, &Change::kind);
+    ASSERT_NE(death, changes.end());
+    EXPECT_EQ(death->text.english(), "c was reaped; no leave was observed");
 }
 
 TEST(PodRules, DeadNodeKeepsItsPodIfItsAddressIsReused) {

@@ -11,7 +11,7 @@ struct UnjoinedPod {
     /// The lone node of the pod, or empty if no node responds.
     std::string node;
     Phrase evidence;
-    /// True if the pod may still join, or has not been polled yet.
+    /// True if the pod may still join, or its poll or protocol check has not ended.
     bool isTentative = false;
 };
 
@@ -48,7 +48,9 @@ std::vector<UnjoinedPod> listUnjoinedPods(const RuleContext& context) {
         if (hasFailed) {
             evidence = phrase("{0}; {1}", evidence, reach->failure()->reason);
         }
-        unjoined.push_back({pod.name, {}, evidence, !hasFailed});
+        const auto* protocol = context.store.protocolChecks.find(pod.address);
+        unjoined.push_back(
+            {pod.name, {}, evidence, !hasFailed || (protocol && protocol->needsCheck)});
     }
     std::ranges::sort(unjoined, {}, &UnjoinedPod::pod);
     return unjoined;

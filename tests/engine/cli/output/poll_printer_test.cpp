@@ -4,6 +4,8 @@
 
 #include "engine/cli/output/finding_feed.h"
 #include "poll_builder.h"
+#include "tests/support/ring_state.h"
+#include "tests/support/view_builder.h"
 
 namespace swimscope::cli {
 namespace {
@@ -78,6 +80,22 @@ TEST(PollPrinter, PrintsTableAtEndOfRound) {
     EXPECT_NE(text.find("lists 2 nodes"), std::string::npos);
     EXPECT_NE(text.find("Network partition"), std::string::npos);
     EXPECT_FALSE(printer.isHealthy());
+}
+
+TEST(PollPrinter, MembersOmitsTheRingOfANodeWithoutPeers) {
+    PollPrinter printer(printerOptions(PollSubcommand::Members, false, false));
+    for (const std::vector<std::string>& group : {std::vector<std::string>{"a", "b"}, {"c"}}) {
+        test::RingBuilder ring("collectors/ring");
+        test::ViewBuilder view(group.front());
+        for (const std::string& node : group) {
+            ring.instance(node, test::addressForName(node).toString(), 0, "", 1'800'000'000);
+            view.alive(node);
+        }
+        printer.handle(recordAt(2s, poller::PollerEvent(view.state(ring.build()).buildEvent())));
+    }
+    const std::string text = endRound(printer);
+    EXPECT_NE(text.find("of 2 ingesters"), std::string::npos) << text;
+    EXPECT_NE(text.find("The rings of c are omitted"), std::string::npos) << text;
 }
 
 TEST(PollPrinter, WatchPrintsOnlyChangesAfterFirstReport) {
