@@ -116,6 +116,10 @@ Entries makeAllEntries(std::uint64_t seed) {
     values.makeAlternatives<Input>([&](auto input) { add(Input(std::move(input))); });
     add(Evaluation{});
     values.makeAlternatives<SessionEvent>([&]<typename Event>(Event event) {
+        if constexpr (std::is_same_v<Event, events::ConnectionState>) {
+            // Not recorded, so that neither a file nor a remote engine can request an approval.
+            event.approval = {};
+        }
         if (isOmitted<Event>(static_cast<OmittedEvents*>(nullptr))) {
             EXPECT_TRUE(encodeAll({makeEntry(SessionEvent(event))}).empty());
         } else {
