@@ -193,9 +193,12 @@ class QuestionTest(KubeCase):
 
     def test_asks_again_if_the_named_pod_is_gone(self):
         namespace = self.make_namespace(["a"], WITHOUT_SHELL)
-        namespace.add_pod("b", WITHOUT_SHELL, join=False)
-        output = self.answer(namespace, "y", 0, questions=2,
-                             before_reply=lambda: namespace.kubectl("delete", "pod", "a"))
+
+        def replace_pod():
+            namespace.add_pod("b", WITHOUT_SHELL, join=False)
+            namespace.kubectl("delete", "pod", "a")
+
+        output = self.answer(namespace, "y", 0, questions=2, before_reply=replace_pod)
         self.assertIn(f"to pod {namespace.name}/b", output)
 
 

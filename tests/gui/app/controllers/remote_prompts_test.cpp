@@ -83,7 +83,7 @@ private Q_SLOTS:
 
     void showsTheFingerprintOnOneLine() {
         const QString fingerprint = "SHA256:" + QString(21, u'W') + "/" + QString(21, u'W');
-        start("\"The fingerprint is " + fingerprint + "\nContinue (yes/no)?\"");
+        start("\"$(echo The fingerprint is " + fingerprint + "; echo \"Continue (yes/no)?\")\"");
         const QLabel* detail = child<QLabel>("confirmDetail");
         QVERIFY(detail != nullptr && detail->text().split(u'\n').contains(fingerprint));
         QVERIFY(detail->width() >= detail->fontMetrics().horizontalAdvance(fingerprint));
