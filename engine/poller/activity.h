@@ -35,7 +35,7 @@ struct LocalNodeSource {
 /// measurement. Outlives the activities.
 struct PollerContext {
     PollerContext(PollerOptions initialOptions, wire::Security initialSecurity, std::uint64_t seed)
-        : options(initialOptions),
+        : options(std::move(initialOptions)),
           security(std::move(initialSecurity)),
           random(seed),
           contacts(options.contacts ? options.contacts : std::make_shared<io::ContactPolicy>()),

@@ -130,7 +130,7 @@ void Poller::Impl::reject(base::LocalizedText reason) {
 }
 
 Poller::Poller(PollerOptions options, wire::Security security, std::uint64_t seed)
-    : m_impl(std::make_unique<Impl>(options, std::move(security), seed)) {}
+    : m_impl(std::make_unique<Impl>(std::move(options), std::move(security), seed)) {}
 
 Poller::~Poller() = default;
 

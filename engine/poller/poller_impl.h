@@ -12,7 +12,7 @@ namespace swimscope::poller {
 /// Routes inputs to the activities. Register new activities in createActivities().
 struct Poller::Impl final : wire::PacketSink {
     Impl(PollerOptions options, wire::Security security, std::uint64_t seed)
-        : context(options, std::move(security), seed) {
+        : context(std::move(options), std::move(security), seed) {
         createActivities();
     }
 

@@ -32,14 +32,13 @@ RingNodes::RingNodes(const ViewMatrix& matrix, const ReachabilityTracker& reacha
                                (reach->respondsAsAdvertised() || matrix.tally(member).suspect > 0);
         Node node{name, entry ? entry->identity->address() : base::Endpoint()};
         const poller::MemberView* lastView = lastViews[node.address];
-        if (lastView && lastView->observer != name &&
-            matrix.isResponding(*matrix.findObserver(lastView->observer))) {
-            node.liveness = Liveness::Down;
-        } else if (column && matrix.isResponding(*column)) {
+        const bool isDisplaced = lastView && lastView->observer != name &&
+                                 matrix.isResponding(*matrix.findObserver(lastView->observer));
+        if (!isDisplaced && column && matrix.isResponding(*column)) {
             node.liveness = Liveness::Responding;
-        } else if (matrix.tally(member).liveCount() > 0 && !hasExited) {
+        } else if (!isDisplaced && matrix.tally(member).liveCount() > 0 && !hasExited) {
             node.liveness = Liveness::Listed;
-        } else if (entry || id != name) {
+        } else if (isDisplaced || entry || id != name) {
             node.liveness = Liveness::Down;
         }
         if (node.isRunning()) {

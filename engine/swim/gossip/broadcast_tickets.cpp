@@ -33,7 +33,7 @@ base::Phrase describeBroadcast(const BroadcastCoverage& coverage, RelayedBy rela
     if (relayedBy == RelayedBy::All) {
         return base::phrase("Broadcast (relayed by the recipients, unacknowledged)");
     }
-    const base::Phrase sent = base::phrase("Broadcast (unacknowledged, may arrive more than once)");
+    base::Phrase sent = base::phrase("Broadcast (unacknowledged, may arrive more than once)");
     if (coverage.sentTo == coverage.peers) {
         return sent;
     }

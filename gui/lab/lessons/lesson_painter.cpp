@@ -292,7 +292,7 @@ QList<PaintedLabel> paintLessonStep(QPainter& painter, const QRectF& area, const
     painter.translate(area.center());
     painter.scale(scale, scale);
     painter.translate(-QRectF({}, kLessonCanvas).center());
-    const QList<PaintedLabel> labels = StepPainter(painter, colors, step).paint(now);
+    QList<PaintedLabel> labels = StepPainter(painter, colors, step).paint(now);
     painter.restore();
     return labels;
 }

@@ -107,7 +107,8 @@ TimeSlider* makeRunSlider(LabModel& model, std::function<TimeRequests::Unit()> s
                      [&model] { TimeRequests(model).seekToEnd(); });
     QObject::connect(slider, &TimeSlider::playRequested, &model,
                      [&model] { TimeRequests(model).toggleRunning(); });
-    const auto step = [&model, stepUnit](TimeSlider::Step size, bool forward) {
+    const auto step = [&model, stepUnit = std::move(stepUnit)](TimeSlider::Step size,
+                                                               bool forward) {
         TimeRequests requests(model);
         const auto unit =
             size == TimeSlider::Step::Page ? TimeRequests::Unit::ProbePeriod : stepUnit();

@@ -23,7 +23,7 @@ constexpr char kContext[] = "Engine";
 QString translateTemplate(const base::Phrase& phrase) {
     const int count =
         phrase.isPlural() ? static_cast<int>(std::min<std::uint64_t>(phrase.count(), INT_MAX)) : -1;
-    const QString found = QCoreApplication::translate(kContext, phrase.key(), nullptr, count);
+    QString found = QCoreApplication::translate(kContext, phrase.key(), nullptr, count);
     const QString key = QString::fromUtf8(phrase.key());
     if (found != key) {
         return found;

@@ -53,9 +53,10 @@ public:
         } else {
             painter->setPen(theme().text2);
         }
-        painter->drawText(rect.adjusted(16, 0, 0, 0),
-                          Qt::AlignVCenter | Qt::AlignLeft | (failed ? Qt::TextWordWrap : 0),
-                          index.data(Qt::DisplayRole).toString());
+        painter->drawText(
+            rect.adjusted(16, 0, 0, 0),
+            static_cast<int>(Qt::AlignVCenter | Qt::AlignLeft) | (failed ? Qt::TextWordWrap : 0),
+            index.data(Qt::DisplayRole).toString());
         painter->restore();
     }
 

@@ -18,7 +18,7 @@ constexpr int kMaxSuspectersListed = 5;
 constexpr int kMetadataLineWidth = 260;
 
 QString metadataText(const NodeRecord& record) {
-    const QString text = tagsText(record);
+    QString text = tagsText(record);
     if (record.isListedOnlyByApp()) {
         return NodeProperties::tr("unknown");
     }

@@ -46,7 +46,7 @@ void reportLaggingClocks(const RuleContext& context, Reporter& out) {
             }
         }
     }
-    if (agents.empty()) {
+    if (firstClock == std::size(kTitles)) {
         return;
     }
     FindingBuilder& finding = out.add("clocks");

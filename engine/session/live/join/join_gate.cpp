@@ -175,12 +175,12 @@ std::optional<base::Phrase> JoinGate::findCommandBlocker(const JoinContext& cont
 void JoinGate::resumeCommands(base::Instant now) {
     for (WaitingCommand& command : std::exchange(m_commands, {})) {
         const bool hasExpired = now >= command.deadline;
-        if (m_appCheck.isBlockingJoin() || command.seedClusters.isAwaitingSeeds(now)) {
-            m_commands.push_back(std::move(command));
-        } else if (!m_nameCheck.isBlockingJoin() && (command.hasView || hasExpired)) {
+        const bool isChecked =
+            !m_appCheck.isBlockingJoin() && !command.seedClusters.isAwaitingSeeds(now);
+        if (isChecked && !m_nameCheck.isBlockingJoin() && (command.hasView || hasExpired)) {
             m_actions.emplace_back(
                 NodeCommand{swim::Join{std::move(command.join.seeds)}, command.id});
-        } else if (hasExpired) {
+        } else if (isChecked && hasExpired) {
             m_actions.emplace_back(
                 makeFailure(command.id, *m_nameCheck.refusalReason(base::Instant::max())));
         } else {
