@@ -73,6 +73,12 @@ class RecordingTest(DiagnosisCase):
         poller.wait_event("verdict")
         return poller, path
 
+    def send_event(self, agent, poller):
+        agent.rpc("event", "deploy", PAYLOAD)
+        # The first poll may have begun before the event.
+        for _ in range(2):
+            poller.wait_event("memberList", since=poller.mark(), observer=agent.name)
+
     def interrupt(self, poller, path):
         poller.signal(signal.SIGINT)
         self.assertIn(poller.wait_exit(), (0, 1))
@@ -99,8 +105,7 @@ class RecordingTest(DiagnosisCase):
         cluster = PartitionedCluster(self.hosts(), key=KEY_TEXT)
         agents = {agent.name: agent for agent in cluster.agents}
         poller, path = self.start_recording(agents["db-1"], "incidents")
-        agents["db-1"].rpc("event", "deploy", PAYLOAD)
-        poller.wait_event("userEvent", text=PAYLOAD)
+        self.send_event(agents["db-1"], poller)
         cluster.partition()
         partition = self.wait_cause(poller, "partition", "web-2")
         for observer, others in (("db-1", RIGHT), ("cache-1", LEFT)):
@@ -140,8 +145,7 @@ class RecordingTest(DiagnosisCase):
     def test_payloads_are_recorded_on_request(self):
         agent = self.agents(key=KEY_TEXT)[0]
         poller, path = self.start_recording(agent, "payloads", "--record-payloads")
-        agent.rpc("event", "deploy", PAYLOAD)
-        poller.wait_event("userEvent", text=PAYLOAD)
+        self.send_event(agent, poller)
         self.interrupt(poller, path)
         contents = all_contents(path)
         self.assertTrue(PAYLOAD.encode() in contents)
