@@ -47,11 +47,9 @@ void GossipLagTracker::handleView(const ViewMatrix& matrix, const poller::Member
             lag.missing.reset();
         }
     }
-    if (!lag.missing) {
-        lag.missing = findMissingUpdate(matrix, view);
-    }
-    if (lag.missing) {
-        lag.missing->isLate = view.requestedAt > lag.missing->knownSince + kLateUpdateTime;
+    if (auto update = lag.missing ? lag.missing : findMissingUpdate(matrix, view)) {
+        update->isLate = view.requestedAt > update->knownSince + kLateUpdateTime;
+        lag.missing = std::move(*update);
     }
     std::erase_if(lag.lateUpdates,
                   [&view](base::Instant at) { return view.requestedAt > at + kLateUpdateWindow; });

@@ -21,13 +21,13 @@ base::Error invalidKubeOutput() {
 }
 
 /// Returns the value at a JSON pointer, or null, which is also an empty range.
-const Json& valueAt(const Json& json, const std::string& path) {
+const Json& valueAt(const Json& json, std::string_view path) {
     static const Json kNull;
-    const Json::json_pointer pointer(path);
+    const Json::json_pointer pointer{std::string(path)};
     return json.contains(pointer) ? json[pointer] : kNull;
 }
 
-std::string textAt(const Json& json, const std::string& path) {
+std::string textAt(const Json& json, std::string_view path) {
     const Json& value = valueAt(json, path);
     return value.is_string() ? value.get<std::string>() : std::string();
 }
