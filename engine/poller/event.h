@@ -193,7 +193,7 @@ struct ReverseProbeReceived {
     /// Number of regular probes that the member has sent since it last pinged this host at the
     /// poller's request. Nullopt for the first such ping.
     std::optional<ProbeCount> probeCount;
-    /// True if the sequence number decreased, which indicates a process restart.
+    /// True if the sequence number was reset, which indicates a process restart.
     bool restarted = false;
     /// The member's probe timeout. The poller requests an indirect ping of this host, withholds the
     /// ack, and measures the time until the member sends a nack.

@@ -18,6 +18,9 @@ constexpr const char* kReverseProbeToken = "swimscope-pulse-";
 /// A warning that inbound pings are blocked is emitted if no ping arrives for the first
 /// kMissesBeforeWarning requests that ask members to ping this host.
 constexpr std::size_t kMissesBeforeWarning = 3;
+/// Far more pings per second than a node sends. The protocol does not require a counter, and
+/// sequence numbers that advance faster, such as random ones, show no restart and no probe rate.
+constexpr double kMaxPingRate = 1000;
 
 }  // namespace
 
@@ -134,9 +137,13 @@ void ReverseProbeActivity::compareWithPreviousProbe(base::Instant now, std::uint
             return;
         }
         const bool counted = pending.requests >= last.requests;
-        result.restarted = result.seqNo < last.seqNo;
-        if (!result.restarted && counted && now > last.time) {
-            const std::uint64_t all = result.seqNo - last.seqNo;
+        const bool hasDecreased = result.seqNo < last.seqNo;
+        // A new process counts from zero.
+        const std::uint64_t all = hasDecreased ? result.seqNo : result.seqNo - last.seqNo;
+        const bool isCounter = static_cast<double>(all) <=
+                               kMaxPingRate * std::max(1.0, base::toSeconds(now - last.time));
+        result.restarted = isCounter && hasDecreased;
+        if (isCounter && !hasDecreased && counted && now > last.time) {
             const std::uint64_t requested = pending.requests - last.requests;
             // The member's sequence number grows by one for each ping that the poller requested and
             // for each regular probe, so the difference is the number of regular probes. If the

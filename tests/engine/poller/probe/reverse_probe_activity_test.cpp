@@ -1,10 +1,12 @@
 #include "engine/poller/probe/reverse_probe_activity.h"
 
 #include <algorithm>
+#include <regex>
 #include <set>
 
 #include <gtest/gtest.h>
 
+#include "engine/wire/message_codec.h"
 #include "tests/support/polled_cluster.h"
 
 namespace swimscope::poller {
@@ -76,6 +78,39 @@ TEST(ReverseProbe, DetectsRestart) {
             });
         },
         30s));
+}
+
+TEST(ReverseProbe, RandomSequenceNumbersShowNoRestartOrProbeRate) {
+    // The node's own pings go to an unused address, and the test sends others in their place.
+    PollerOptions options;
+    options.self = *base::Endpoint::parse("198.51.100.7:7946");
+    PolledCluster polled(convergedCluster(1), options);
+    std::string token;
+    polled.spy.onAction = [&token](const io::Action& action) {
+        if (const auto* packet = std::get_if<io::SendDatagram>(&action)) {
+            const std::string text(packet->bytes.begin(), packet->bytes.end());
+            std::smatch match;
+            if (std::regex_search(text, match, std::regex("swimscope-pulse-[0-9]+"))) {
+                token = match.str();
+            }
+        }
+    };
+    startReverseProbes(polled);
+    for (const std::uint32_t seqNo : {2'900'000'000U, 70'000'000U, 1'300'000'000U}) {
+        ASSERT_TRUE(polled.cluster.runUntil([&token] { return !token.empty(); }, 30s));
+        wire::Ping ping;
+        ping.seqNo = seqNo;
+        ping.node = token;
+        polled.poller().datagram(polled.cluster.now(), polled.cluster.host(1).address(),
+                                 wire::encoded(ping));
+        token.clear();
+    }
+    polled.cluster.runFor(10s);
+    ASSERT_EQ(polled.all<ReverseProbeReceived>().size(), 3u);
+    for (const ReverseProbeReceived& probe : polled.all<ReverseProbeReceived>()) {
+        EXPECT_FALSE(probe.restarted);
+        EXPECT_FALSE(probe.probeCount);
+    }
 }
 
 TEST(ReverseProbe, FailsWithoutLocalAddress) {
