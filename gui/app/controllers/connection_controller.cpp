@@ -95,7 +95,8 @@ void ConnectionController::onSessionStopped() {
     const QString reason = status.notices().text();
     if (m_bridge.isIdle() && status.remote().state() == RemoteStatus::State::Connecting &&
         !reason.isEmpty() && QApplication::activeModalWidget() == nullptr) {
-        openDialog(m_cluster, reason);
+        using Field = ConnectionForm::Field;
+        openDialog(m_cluster, reason, m_cluster.settings.kube ? Field::Kube : Field::Via);
     }
 }
 

@@ -234,7 +234,9 @@ private Q_SLOTS:
 
     void showsFailedStartInTheDialog() {
         QString failure;
-        m_handlers << [&failure](QWidget& dialog) {
+        QString focusedText;
+        m_handlers << [&](QWidget& dialog) {
+            focusedText = dialog.focusWidget()->property("text").toString();
             failure = dialog.findChild<QLabel*>("connectionFailure")->text();
             dialog.close();
         };
@@ -242,6 +244,7 @@ private Q_SLOTS:
         m_script.records =
             m_events.add(events::SessionEnded{base::verbatim("Permission denied")}).take();
         QTRY_COMPARE_WITH_TIMEOUT(failure, "Permission denied", kTimeoutMs);
+        QVERIFY2(focusedText.startsWith("ssh "), qPrintable(focusedText));
         QCOMPARE(m_fixture->bannerMessage().text, "Permission denied");
         QVERIFY(!isShown("noticeBanner"));
     }
