@@ -202,11 +202,12 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     const base::Instant responseCutoff =
         std::min(store.freshnessCutoff(now), store.viewCutoff(now));
     const bool isSampled = store.cadence.staleBefore() && store.cadence.hasCompletedRound();
+    const bool isAfterGap = status && status->at <= store.cadence.lastResumeTime();
     const auto updateVerdicts = [&] {
         store.tracker.evaluate({now, responseCutoff, store.matrix, store.reachability,
                                 store.suspicions, store.appStates, serfCounts,
                                 !store.cadence.isOneShot(), store.cadence.hasCompletedRound(),
-                                store.self, topology, isSampled});
+                                store.self, topology, isSampled, isAfterGap});
     };
     updateVerdicts();
     std::optional<ClusterSnapshot> current(std::in_place, now, store.matrix, store.tracker,
@@ -292,6 +293,7 @@ void Analyzer::Impl::applyToHistory(base::Instant now, const Input& input) {
         }
     } else if (status && std::holds_alternative<SystemResumed>(input)) {
         findingTracker.interrupt();
+        updateCoverageGap(now, /*isConnected=*/false);
         // A separation that was active before the gap may have lasted until its end.
         SeparationHistory& history = store.separation;
         history.record(now, history.viewsDivergedAt == status->at,

@@ -51,7 +51,7 @@ struct SavedFinding {
 struct WallClockSynced {
     std::chrono::system_clock::time_point time;
 };
-/// This host has resumed from suspend, so all earlier data is stale.
+/// Monitoring continues after a suspend, a pause or a reconnection, so all earlier data is stale.
 struct SystemResumed {};
 /// Polling has been paused or resumed. The caller does not advance the time during a pause.
 struct PollingPaused {

@@ -7108,8 +7108,8 @@
             <translation>{0} 在 {1} 有响应，但其成员表中没有其他节点</translation>
         </message>
         <message>
-            <source>Check the pod&apos;s log for join errors, its join addresses and its network policies. A Service for joining must be headless and set publishNotReadyAddresses.</source>
-            <translation>请检查该 Pod 日志中的加入错误、加入地址和网络策略。用于加入的 Service 必须是无头 Service，并设置 publishNotReadyAddresses。</translation>
+            <source>Check the pod&apos;s join addresses and network policies. A Service for joining must be headless and set publishNotReadyAddresses. For join errors, run in its namespace: kubectl logs {0}</source>
+            <translation>请检查该 Pod 的加入地址和网络策略。用于加入的 Service 必须是无头 Service，并设置 publishNotReadyAddresses。要查看加入错误，请在其命名空间中运行：kubectl logs {0}</translation>
         </message>
         <message>
             <source>{0} has been running for more than a minute, but no member list has a live node at {1}</source>
@@ -7212,8 +7212,8 @@
             <translation>已批准</translation>
         </message>
         <message>
-            <source>Check the pod&apos;s log, that it listens on the gossip port of its own address, and that the network policies allow that port.</source>
-            <translation>请检查该 Pod 的日志，确认它在自身地址的 Gossip 端口上监听，且网络策略允许该端口。</translation>
+            <source>Check that the pod listens on the gossip port of its own address, and that the network policies allow that port. In its namespace, run: kubectl logs {0}</source>
+            <translation>请确认该 Pod 在自身地址的 Gossip 端口上监听，且网络策略允许该端口。请在其命名空间中运行：kubectl logs {0}</translation>
         </message>
         <message>
             <source>The debug container cannot run {0} ({1}). Set an image with a shell that the cluster can pull (CLI: --kube-image).</source>
@@ -7234,6 +7234,22 @@
         <message>
             <source>swimscope-node was killed in pod {0}, because its container ended or ran out of memory</source>
             <translation>Pod {0} 中的 swimscope-node 被终止，因为其容器已结束或内存不足</translation>
+        </message>
+        <message>
+            <source>pod not running</source>
+            <translation>Pod 未运行</translation>
+        </message>
+        <message>
+            <source>Check why pod {0} ended without a graceful leave. In its namespace, run &quot;kubectl events --for pod/{0}&quot;.</source>
+            <translation>请检查 Pod {0} 为何未正常离开就已结束。请在其命名空间中运行“kubectl events --for pod/{0}”。</translation>
+        </message>
+        <message>
+            <source>Pod {0} has ended. {1}</source>
+            <translation>Pod {0} 已结束。{1}</translation>
+        </message>
+        <message>
+            <source>The host key has changed, which can indicate an attack. Run the ssh command in a terminal for details.</source>
+            <translation>主机密钥已更改，这可能表示存在攻击。请在终端中运行该 ssh 命令以查看详情。</translation>
         </message>
     </context>
     <context>
@@ -8349,7 +8365,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
         <message>
             <source>Not a cluster member</source>
-            <translation>未加入集群</translation>
+            <translation>Swimscope 未加入</translation>
         </message>
         <message>
             <source>No network</source>
@@ -8425,11 +8441,11 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
         <message>
             <source>Not a cluster member, TCP only (no response over UDP)</source>
-            <translation>非集群成员，仅 TCP（UDP 无响应）</translation>
+            <translation>Swimscope 未加入，仅 TCP（UDP 无响应）</translation>
         </message>
         <message>
             <source>Not a cluster member, TCP only</source>
-            <translation>非集群成员，仅 TCP</translation>
+            <translation>Swimscope 未加入，仅 TCP</translation>
         </message>
         <message>
             <source>Swimscope polls and pings the nodes. Pings may slightly slow the cluster&apos;s gossip.</source>

@@ -6,6 +6,7 @@ import os
 import pty
 import select
 import shutil
+import signal
 import subprocess
 import time
 
@@ -199,7 +200,7 @@ class QuestionTest(KubeCase):
             namespace.kubectl("delete", "pod", "a")
 
         output = self.answer(namespace, "y", 0, questions=2, before_reply=replace_pod)
-        self.assertIn(f"to pod {namespace.name}/b", output)
+        self.assertRegex(output, f"Pod a has ended.* to pod {namespace.name}/b")
 
 
 class WatchTest(KubeCase):
@@ -224,6 +225,20 @@ class WatchTest(KubeCase):
         watch.wait_event("memberList", since=watch.mark(), observer=f"node-{remaining}")
         self.assertTrue(namespace.uploads(remaining))
         self.assertEqual(namespace.debug_containers(), [])
+
+    def test_a_failure_during_a_connection_gap_has_an_estimated_start(self):
+        namespace = self.make_namespace(["a", "b", "c"])
+        watch = self.watch(namespace, "--upload")
+        watch.signal(signal.SIGSTOP)
+        namespace.kubectl("delete", "pod", "a", "--now")
+        for pod in namespace.pods().values():
+            members = (NODE, "members", "--json", pod["status"]["podIP"])
+            wait_until(lambda: len(select_events(
+                map(json.loads, try_run(*members).stdout.splitlines()), "member")) == 2,
+                "node-a is reaped", 120)
+        watch.signal(signal.SIGCONT)
+        finding = watch.wait_event("finding", cause="dead")[1]
+        self.assertTrue(finding["sinceBefore"], finding)
 
     def test_a_debug_container_ends_with_its_pod_and_is_not_added_again(self):
         namespace = self.make_namespace(["a", "b"], WITHOUT_SHELL)

@@ -17,7 +17,7 @@ DECLARED_CONTEXT = re.compile(r"\bQ_DECLARE_TR_FUNCTIONS\((\w+)\)")
 GUI_TEXT = re.compile(rf"\b(?:tr|QT_TR_NOOP)\(\s*{LITERAL}")
 CONSOLE = "engine/session/console.cpp"
 CLI_HINT = re.compile(r" \(CLI: [^)]*\)")
-QUOTED_COMMAND = re.compile(r'["“][a-z]+ --[^"”]*["”]')
+QUOTED_COMMAND = re.compile(r'["“](?:kubectl )?[a-z]+ --[^"”]*["”]')
 OPTION = re.compile(r"(?<![a-z-])--[a-z]")
 # A template that is only a placeholder needs no translation.
 PLACEHOLDER_ONLY = "{0}"

@@ -52,10 +52,14 @@ bool isRecentJoin(const EvaluationInputs& inputs, const RowUpdate& update) {
                *before->joinedAt() + estimateAntiEntropyTime(inputs.matrix.members().size());
 }
 
-bool isStartTimeUnknown(base::Instant now, const RowUpdate& update) {
+bool isStartTimeUnknown(const EvaluationInputs& inputs, const RowUpdate& update) {
+    if (inputs.isAfterGap) {
+        return true;
+    }
     const bool arrives =
         update.hasBaseline && !update.before && update.evaluation.verdict() == Verdict::Alive;
-    return !arrives && !(update.tracking.observedSince && *update.tracking.observedSince < now);
+    return !arrives &&
+           !(update.tracking.observedSince && *update.tracking.observedSince < inputs.now);
 }
 
 VerdictInputs collectVerdictInputs(const EvaluationInputs& inputs, RowUpdate& update) {
@@ -395,7 +399,7 @@ void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
                       last->nodeVerdict.disputed == now.nodeVerdict.disputed;
     now.since = same ? last->since : inputs.now;
     now.isStartTimeEstimated =
-        same ? last->isStartTimeEstimated : isStartTimeUnknown(inputs.now, update);
+        same ? last->isStartTimeEstimated : isStartTimeUnknown(inputs, update);
     now.flapCount = before ? before->flapCount : 0;
     if (before) {
         now.joinedAt = before->joinedAt;
@@ -421,7 +425,7 @@ void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
         const bool longer = before && before->reapedSince;
         now.reapedSince = longer ? before->reapedSince : inputs.now;
         now.isReapTimeEstimated =
-            longer ? before->isReapTimeEstimated : isStartTimeUnknown(inputs.now, update);
+            longer ? before->isReapTimeEstimated : isStartTimeUnknown(inputs, update);
     }
     if (update.reach) {
         now.lastResponse = update.reach->lastResponseTime();

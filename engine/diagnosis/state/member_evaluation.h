@@ -39,6 +39,8 @@ struct EvaluationInputs {
     Topology topology = Topology::Connected;
     /// True if the poll rounds are sampled and the first one has ended.
     bool isSampled = false;
+    /// True in the first evaluation after SystemResumed. A change then has no exact time.
+    bool isAfterGap = false;
 };
 
 /// Internal per-member state that is not published.

@@ -311,6 +311,11 @@ void Launcher::handleClosed(const base::Phrase& reason) {
                  Failure::Kind::Authentication});
         }
     }
+    if (status == kSshFailure && output.find("has changed and you have requested") != output.npos) {
+        return fail({base::phrase("The host key has changed, which can indicate an attack. Run the "
+                                  "ssh command in a terminal for details."),
+                     Failure::Kind::Authentication});
+    }
     // runc and crun both use these words.
     if (m_step == Step::Direct && output.find("executable file") != output.npos) {
         return fail({m_route.pod.empty()

@@ -161,6 +161,18 @@ TEST(PodRules, PodDeletedBetweenPollsIsNotDescribedAsMarkedDead) {
     const auto death = std::ranges::find(changes, Change::Kind::Died, &Change::kind);
     ASSERT_NE(death, changes.end());
     EXPECT_EQ(death->text.english(), "c was reaped; no leave was observed");
+    EXPECT_EQ(scenario.text(CauseCode::Dead), "Node down: c (pod not running)");
+}
+
+TEST(PodRules, PodDeletedDuringAGapHasAnEstimatedStart) {
+    test::AnalyzerFixture scenario;
+    pollPodGroups(scenario.feed(makePods({"a", "b", "c"})), {{"a", "b", "c"}});
+    scenario.wait(std::chrono::minutes(2)).feed(SystemResumed{}).feed(makePods({"a", "b"}));
+    scenario.wait(std::chrono::seconds(20)).feedNoResponse("c", poller::FetchError::Refused);
+    pollPodGroups(scenario, {{"a", "b"}});
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_TRUE(scenario.findings()[0].isStartTimeEstimated);
+    EXPECT_TRUE(scenario.status().find("c")->isStartTimeEstimated());
 }
 
 TEST(PodRules, DeadNodeKeepsItsPodIfItsAddressIsReused) {

@@ -66,12 +66,16 @@ void describeUnjoinedPods(std::span<const UnjoinedPod> unjoined, FindingBuilder&
     finding.text(names.size() == 1
                      ? phrase("Pod not joined: {0}", names.front())
                      : phrase("{0} pods not joined: {1}", names.size(), formatList(names, 3)));
-    finding.advice(unjoined.front().node.empty()
-                       ? phrase("Check the pod's log, that it listens on the gossip port of its "
-                                "own address, and that the network policies allow that port.")
-                       : phrase("Check the pod's log for join errors, its join addresses and its "
-                                "network policies. A Service for joining must be headless and set "
-                                "publishNotReadyAddresses."));
+    finding.advice(
+        unjoined.front().node.empty()
+            ? phrase(
+                  "Check that the pod listens on the gossip port of its own address, and that the "
+                  "network policies allow that port. In its namespace, run: kubectl logs {0}",
+                  names.front())
+            : phrase("Check the pod's join addresses and network policies. A Service for joining "
+                     "must be headless and set publishNotReadyAddresses. For join errors, run in "
+                     "its namespace: kubectl logs {0}",
+                     names.front()));
 }
 
 void reportUnjoinedPods(const RuleContext& context, Reporter& out) {

@@ -1,3 +1,5 @@
+#include <algorithm>
+
 #include "engine/apps/member_role.h"
 #include "engine/diagnosis/rules/lifecycle/product.h"
 #include "engine/diagnosis/rules/lifecycle/removal.h"
@@ -7,14 +9,26 @@ namespace swimscope::diagnosis {
 
 namespace {
 
+/// Returns the name of the node's pod if that pod is no longer running, or else an empty string.
+std::string findEndedPod(const PodTracker& pods, std::string_view node) {
+    const auto pod = pods.podNames.find(node);
+    if (pod == pods.podNames.end() ||
+        std::ranges::count(pods.list.pods, pod->second, &Pod::name) > 0) {
+        return {};
+    }
+    return pod->second;
+}
+
 void reportDeadNode(const RuleContext& context, const NodeEvidence& node, FindingBuilder& finding) {
     const MemberStatus& status = node.status;
     const std::string_view name = node.name();
     const std::string product = findNodeProduct(context.snapshot, status);
     const bool hasExited = node.facts.has(Fact::ProcessExited);
+    const std::string endedPod = findEndedPod(context.store.pods, name);
     const Phrase reason =
         hasExited ? phrase("connection refused") : phrase("host down or unreachable");
-    finding.text(phrase("Node down: {0} ({1})", name, reason));
+    finding.text(phrase("Node down: {0} ({1})", name,
+                        endedPod.empty() ? reason : phrase("pod not running")));
     if (node.facts.has(Fact::VerdictDead)) {
         finding.since(status.verdictSince(), status.isStartTimeEstimated());
     }
@@ -23,7 +37,12 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
     }
     const Tally tally = context.snapshot.matrix().tally(node.member);
     const std::string command = apps::forceLeaveCommand(product, name, status.role()->datacenter);
-    if (!hasExited) {
+    if (!endedPod.empty()) {
+        finding.advice(
+            phrase("Check why pod {0} ended without a graceful leave. In its namespace, run "
+                   "\"kubectl events --for pod/{0}\".",
+                   endedPod));
+    } else if (!hasExited) {
         finding.advice(
             phrase("Check that the host of {0} is up and reachable. Swimscope cannot "
                    "distinguish a host failure from a lost network connection.",

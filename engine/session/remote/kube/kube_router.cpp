@@ -99,6 +99,9 @@ void KubeRouter::handlePods(base::Result<std::vector<KubePod>> pods) {
     if (!m_isSearching) {
         return;
     }
+    if (std::ranges::count(list.pods, m_lastPod, &diagnosis::Pod::name) == 0) {
+        m_endedPod = m_lastPod;
+    }
     std::ranges::stable_sort(m_pods, {}, [this](const KubePod& pod) {
         return std::pair(!pod.isReady, m_attempts[pod.pod.name]);
     });
@@ -114,6 +117,7 @@ void KubeRouter::handlePods(base::Result<std::vector<KubePod>> pods) {
 bool KubeRouter::useRunningContainer() {
     const auto use = [this](const KubePod& pod, const std::string& container, Route route) {
         ++m_attempts[pod.pod.name];
+        m_lastPod = pod.pod.name;
         route.command =
             m_kubectl->formatCommand({"exec", "-i", pod.pod.name, "-c", container, "--"});
         route.pod = m_query->namespaceName + "/" + pod.pod.name;
@@ -188,16 +192,20 @@ void KubeRouter::addDebugContainer() {
                             (m_proposedPod.empty() || m_proposedPod == pod.pod.name);
     if (!isApproved) {
         m_proposedPod = pod.pod.name;
-        return m_handlers.onProgress(
-            base::phrase(
-                "No running container has a shell and a writable folder. Swimscope can add a debug "
-                "container ({0}) to pod {1}/{2} in the context {3}, and run swimscope-node "
-                "there. The container cannot be removed until the pod is deleted.",
-                m_settings.image, m_query->namespaceName, pod.pod.name, m_kubectl->context),
-            Approval::DebugContainer);
+        m_lastPod = pod.pod.name;
+        base::Phrase request = base::phrase(
+            "No running container has a shell and a writable folder. Swimscope can add a debug "
+            "container ({0}) to pod {1}/{2} in the context {3}, and run swimscope-node "
+            "there. The container cannot be removed until the pod is deleted.",
+            m_settings.image, m_query->namespaceName, pod.pod.name, m_kubectl->context);
+        if (!m_endedPod.empty()) {
+            request = base::phrase("Pod {0} has ended. {1}", m_endedPod, request);
+        }
+        return m_handlers.onProgress(request, Approval::DebugContainer);
     }
     const std::string name =
         std::string(kDebugContainerPrefix) + std::to_string(pod.debugContainers.size() + 1);
+    m_endedPod.clear();
     m_added = pod.pod.name + "/" + name;
     m_timer.cancel();
     // The restricted profile passes every Pod Security Standard, but needs a user other than root.

@@ -326,6 +326,16 @@ TEST(RemoteSession, StopsReconnectingAfterAuthenticationFailure) {
     EXPECT_THAT(ended->reason.text(), HasSubstr("Permission denied (password). Check"));
 }
 
+TEST(RemoteSession, SummarizesTheWarningAboutAChangedHostKey) {
+    const RemoteHost host;
+    SessionHarness session(host.route(
+        observerSettings("127.0.0.1:1"),
+        "echo 'Host key for b has changed and you have requested strict checking.' >&2; exit 255"));
+    const auto* ended = session.awaitEvent<events::SessionEnded>();
+    ASSERT_TRUE(ended);
+    EXPECT_THAT(ended->reason.text(), HasSubstr("Cannot connect: The host key has changed"));
+}
+
 TEST(RemoteSession, AcceptsAssignmentsAndListsInCommand) {
     const RemoteHost host;
     host.install();
