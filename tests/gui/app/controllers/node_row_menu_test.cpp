@@ -84,7 +84,7 @@ private Q_SLOTS:
         m_fixture->window->selectNode("b");
         showCell("d", "a");
         QVERIFY(withMenu(rightClick(pages().memberViews().matrix()), [](QMenu& menu) {
-            for (const char* node : {"d", "a"}) {
+            for (const QString node : {"d", "a"}) {
                 const QMenu& submenu = openSubmenu(menu, node);
                 QVERIFY(findAction(submenu, "Show in Member views") == nullptr);
                 findAction(submenu, "Ping node")->trigger();
