@@ -2,6 +2,7 @@
 
 #include <QLabel>
 #include <QPushButton>
+#include <QShortcut>
 
 #include "gui/lab/lessons/lesson_text.h"
 #include "gui/models/lab/lab_model.h"
@@ -22,10 +23,11 @@ ExerciseBar::ExerciseBar(LabModel& model, QWidget* parent) : QFrame(parent), m_m
     m_solve->setText(tr("Play solution"));
     QPushButton* back = makeButton(this, QStringLiteral("exerciseBack"));
     back->setText(tr("Back"));
-    back->setShortcut(Qt::Key_PageUp);
+    connect(new QShortcut(Qt::Key_PageUp, back), &QShortcut::activated, back, &QPushButton::click);
     m_next = makeButton(this, QStringLiteral("lessonNext"), "primary");
     m_next->setText(tr("Next lesson"));
-    m_next->setShortcut(Qt::Key_PageDown);
+    connect(new QShortcut(Qt::Key_PageDown, m_next), &QShortcut::activated, m_next,
+            &QPushButton::click);
     makeColumnLayout(
         this,
         {m_text, makeRowLayout(nullptr, {m_hint, m_solve, m_result, Stretch{}, back, m_next},

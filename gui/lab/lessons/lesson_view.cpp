@@ -3,6 +3,7 @@
 #include <QFrame>
 #include <QLabel>
 #include <QPushButton>
+#include <QShortcut>
 
 #include "gui/lab/lessons/lesson_picture.h"
 #include "gui/lab/lessons/lesson_progress.h"
@@ -36,9 +37,12 @@ LessonView::LessonView(LabModel& model, QWidget* parent) : QWidget(parent), m_mo
     m_back->setText(tr("Back"));
     m_continue = makeButton(footer, QStringLiteral("lessonContinue"), "primary");
     m_continue->setText(tr("Continue"));
-    // Presentation remotes send these keys.
-    m_back->setShortcut(Qt::Key_PageUp);
-    m_continue->setShortcut(Qt::Key_PageDown);
+    // Presentation remotes send these keys. A button's own shortcut would click 100 ms later, when
+    // the lesson may have been closed.
+    connect(new QShortcut(Qt::Key_PageUp, m_back), &QShortcut::activated, m_back,
+            &QPushButton::click);
+    connect(new QShortcut(Qt::Key_PageDown, m_continue), &QShortcut::activated, m_continue,
+            &QPushButton::click);
     makeColumnLayout(
         footer,
         {m_caption, makeRowLayout(nullptr, {m_choiceRow, m_result, Stretch{}, m_back, m_continue},

@@ -144,6 +144,23 @@ private Q_SLOTS:
         }
     }
 
+    void pageKeysActAtOnce() {
+        openLesson(1);
+        m_fixture->window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&*m_fixture->window));
+        const QString first = caption();
+        QTest::keyClick(&picture(), Qt::Key_PageDown);
+        QVERIFY(caption() != first);
+        QTest::keyClick(&picture(), Qt::Key_PageUp);
+        QCOMPARE(caption(), first);
+        for (int presses = 0; presses < 30 && picture().isVisible(); ++presses) {
+            QTest::keyClick(&picture(), Qt::Key_PageDown);
+        }
+        QVERIFY(!picture().isVisible());
+        QTest::keyClick(&*m_fixture->window, Qt::Key_PageUp);
+        QVERIFY(picture().isVisible());
+    }
+
     void solutionReplacesAFailedAttempt() {
         openLesson(8);
         for (int clicks = 0; clicks < 30 && picture().isVisible(); ++clicks) {
