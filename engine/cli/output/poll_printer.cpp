@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/cli/output/event_text.h"
 #include "engine/cli/output/poll_json.h"
 #include "engine/cli/output/poll_text.h"
 #include "engine/cli/output/state_output.h"

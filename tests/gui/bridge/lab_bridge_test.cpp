@@ -14,6 +14,7 @@ using swimscope::gui::EventLogModel;
 using swimscope::gui::LabBridge;
 using swimscope::gui::LabModel;
 using swimscope::gui::LabRequest;
+using swimscope::gui::MemberState;
 using swimscope::gui::MessageLogModel;
 using swimscope::gui::NodeRecord;
 using swimscope::gui::NodeTableModel;

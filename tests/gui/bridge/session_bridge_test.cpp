@@ -3,6 +3,7 @@
 #include <QSignalSpy>
 #include <QtTest>
 
+#include "tests/gui/support/addresses.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/test_program.h"
 
@@ -280,4 +281,3 @@ private Q_SLOTS:
 
 SWIMSCOPE_GUI_TEST(SessionBridgeTest)
 #include "session_bridge_test.moc"
-#include "tests/gui/support/addresses.h"

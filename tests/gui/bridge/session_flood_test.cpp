@@ -4,6 +4,7 @@
 #include <mutex>
 
 #include "gui/bridge/session_bridge.h"
+#include "tests/gui/support/addresses.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/scripted_session.h"
 #include "tests/gui/support/test_program.h"
@@ -115,4 +116,3 @@ private Q_SLOTS:
 
 SWIMSCOPE_GUI_TEST(SessionFloodTest)
 #include "session_flood_test.moc"
-#include "tests/gui/support/addresses.h"

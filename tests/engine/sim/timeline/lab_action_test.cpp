@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/sim/cluster/cluster.h"
+
 namespace swimscope::sim {
 namespace {
 

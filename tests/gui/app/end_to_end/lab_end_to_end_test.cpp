@@ -25,6 +25,7 @@ namespace {
 using swimscope::diagnosis::Verdict;
 using swimscope::gui::LabMap;
 using swimscope::gui::LabModel;
+using swimscope::gui::MapText;
 using swimscope::gui::MemberViewsModel;
 using swimscope::gui::test::kTimeoutMs;
 using swimscope::gui::test::WindowFixture;

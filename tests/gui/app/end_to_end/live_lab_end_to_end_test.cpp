@@ -23,9 +23,11 @@ namespace {
 
 using swimscope::gui::LabMap;
 using swimscope::gui::LabModel;
+using swimscope::gui::MapText;
 using swimscope::gui::MemberViewsModel;
 using swimscope::gui::SideBar;
 using swimscope::gui::test::kTimeoutMs;
+using swimscope::gui::test::ownHost;
 using swimscope::gui::test::WindowFixture;
 namespace sim = swimscope::sim;
 namespace swim = swimscope::swim;

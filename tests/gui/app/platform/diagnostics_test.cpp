@@ -14,11 +14,11 @@ class DiagnosticsTest : public QObject {
 
 private Q_SLOTS:
     void helpMenuCopiesSessionWithoutKeysAndConfirms() {
-        gui::test::WindowFixture fixture;
+        swimscope::gui::test::WindowFixture fixture;
         const QByteArray key("0123456789abcdef");
         ConnectionSettings settings;
         settings.labNodes = 2;
-        settings.bind = gui::test::anyPort();
+        settings.bind = swimscope::gui::test::anyPort();
         settings.mode = AccessMode::Join;
         settings.keys = {key};
         QCOMPARE(fixture.window->startSession(settings), QString());

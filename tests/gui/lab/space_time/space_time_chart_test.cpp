@@ -17,6 +17,7 @@ using swimscope::gui::LabModel;
 using swimscope::gui::LaneFilter;
 using swimscope::gui::MessageStyle;
 using swimscope::gui::SpaceTimeChart;
+using swimscope::gui::SpaceTimeInput;
 using swimscope::gui::theme;
 using swimscope::gui::test::countPixels;
 using swimscope::gui::test::grabImage;

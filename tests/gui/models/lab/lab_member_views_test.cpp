@@ -14,6 +14,8 @@ using swimscope::gui::test::labFrame;
 namespace sim = swimscope::sim;
 namespace swim = swimscope::swim;
 namespace poller = swimscope::poller;
+namespace base = swimscope::base;
+namespace wire = swimscope::wire;
 
 using ReportedStates = std::vector<sim::LabReportedState>;
 

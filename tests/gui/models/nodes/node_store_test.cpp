@@ -18,6 +18,7 @@ namespace diagnosis = swimscope::diagnosis;
 namespace events = swimscope::events;
 namespace swim = swimscope::swim;
 namespace poller = swimscope::poller;
+namespace wire = swimscope::wire;
 
 class NodeStoreTest : public QObject {
     Q_OBJECT

@@ -19,6 +19,7 @@ using swimscope::gui::test::rows;
 namespace base = swimscope::base;
 namespace swim = swimscope::swim;
 namespace poller = swimscope::poller;
+namespace wire = swimscope::wire;
 
 class NodeTableModelTest : public QObject {
     Q_OBJECT

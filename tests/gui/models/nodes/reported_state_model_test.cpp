@@ -12,6 +12,7 @@ using swimscope::gui::test::MemberViewBuilder;
 namespace base = swimscope::base;
 namespace diagnosis = swimscope::diagnosis;
 namespace poller = swimscope::poller;
+namespace wire = swimscope::wire;
 
 class ReportedStateModelTest : public QObject {
     Q_OBJECT

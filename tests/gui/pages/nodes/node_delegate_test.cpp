@@ -7,6 +7,8 @@
 #include "tests/gui/support/member_view_builder.h"
 #include "tests/gui/support/test_program.h"
 
+namespace wire = swimscope::wire;
+
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 

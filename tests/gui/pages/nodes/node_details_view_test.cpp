@@ -14,6 +14,7 @@
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 namespace swim = swimscope::swim;
+namespace wire = swimscope::wire;
 
 class NodeDetailsViewTest : public QObject {
     Q_OBJECT

@@ -11,6 +11,7 @@
 
 using namespace swimscope::gui;
 namespace poller = swimscope::poller;
+namespace wire = swimscope::wire;
 
 class ReportedStatesViewTest : public QObject {
     Q_OBJECT
