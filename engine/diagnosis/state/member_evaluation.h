@@ -39,7 +39,8 @@ struct EvaluationInputs {
     Topology topology = Topology::Connected;
     /// True if the poll rounds are sampled and the first one has ended.
     bool isSampled = false;
-    /// True in the first evaluation after SystemResumed. A change then has no exact time.
+    /// True in the first evaluation after SystemResumed. A verdict may have changed at any time
+    /// during the gap, so its start time is an estimate.
     bool isAfterGap = false;
 };
 

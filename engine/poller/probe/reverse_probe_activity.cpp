@@ -18,8 +18,8 @@ constexpr const char* kReverseProbeToken = "swimscope-pulse-";
 /// A warning that inbound pings are blocked is emitted if no ping arrives for the first
 /// kMissesBeforeWarning requests that ask members to ping this host.
 constexpr std::size_t kMissesBeforeWarning = 3;
-/// Far more pings per second than a node sends. The protocol does not require a counter, and
-/// sequence numbers that advance faster, such as random ones, show no restart and no probe rate.
+/// Maximum plausible growth of a sequence number per second. A node that exceeds it does not use a
+/// counter (its numbers may be random), so no restart or probe rate is inferred.
 constexpr double kMaxPingRate = 1000;
 
 }  // namespace
@@ -138,7 +138,7 @@ void ReverseProbeActivity::compareWithPreviousProbe(base::Instant now, std::uint
         }
         const bool counted = pending.requests >= last.requests;
         const bool hasDecreased = result.seqNo < last.seqNo;
-        // A new process counts from zero.
+        // A restarted node counts from zero, so its sequence number is its number of pings.
         const std::uint64_t all = hasDecreased ? result.seqNo : result.seqNo - last.seqNo;
         const bool isCounter = static_cast<double>(all) <=
                                kMaxPingRate * std::max(1.0, base::toSeconds(now - last.time));

@@ -71,8 +71,9 @@ private:
     std::map<std::string, base::Phrase> m_rejected;
     /// The pod of the last request for an approval. Empty if the user has not been asked.
     std::string m_proposedPod;
-    /// The pod of the last route or request, and the last such pod that has ended during a search.
+    /// The pod that was last used for the engine or proposed for a debug container.
     std::string m_lastPod;
+    /// A former `m_lastPod` that is no longer running. The next approval request names it.
     std::string m_endedPod;
     /// "POD/CONTAINER" of the debug container that the current search has added.
     std::string m_added;
