@@ -207,7 +207,8 @@ void Analyzer::Impl::evaluate(base::Instant now) {
         store.tracker.evaluate({now, responseCutoff, store.matrix, store.reachability,
                                 store.suspicions, store.appStates, serfCounts,
                                 !store.cadence.isOneShot(), store.cadence.hasCompletedRound(),
-                                store.self, topology, isSampled, isAfterGap});
+                                store.self, topology, isSampled, isAfterGap,
+                                store.isLocalNodeCutOff || store.inboundUdpBlocked});
     };
     updateVerdicts();
     std::optional<ClusterSnapshot> current(std::in_place, now, store.matrix, store.tracker,

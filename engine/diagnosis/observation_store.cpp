@@ -135,7 +135,12 @@ struct InputVisitor {
         store.nameConflict = {event.holder, std::nullopt};
         return true;
     }
-    bool operator()(const swim::ProbeFailed& event) { return (*this)(makeLostPing(event.node)); }
+    bool operator()(const swim::ProbeFailed& event) {
+        if (event.nacksExpected > 0) {
+            store.isLocalNodeCutOff = event.nacksReceived == 0;
+        }
+        return (*this)(makeLostPing(event.node));
+    }
     bool operator()(const WallClockSynced& input) {
         store.wallInstant = now;
         store.wallTime = input.time;
@@ -158,6 +163,7 @@ struct InputVisitor {
     }
     bool operator()(const LocalNodeStarted& input) {
         store.self = input.name;
+        store.isLocalNodeCutOff = false;
         store.nameConflict = {};
         return true;
     }
@@ -197,6 +203,7 @@ struct InputVisitor {
             }
             return hasConflict;
         }
+        store.isLocalNodeCutOff = false;
         if (event.rtt) {
             const Reachability* reach = store.reachability.find(event.node);
             const bool isRoutine = reach && !reach->hasAnyLoss();
@@ -268,6 +275,9 @@ struct InputVisitor {
     /// Records a state change in the local node's member list as gossip sent by the local node.
     bool recordLocalGossip(poller::GossipKind kind, const swim::Member& member,
                            const std::string& from) {
+        if (from != store.self) {
+            store.isLocalNodeCutOff = false;
+        }
         poller::GossipReceived gossip;
         gossip.kind = kind;
         gossip.node = member.name();

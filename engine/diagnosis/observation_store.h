@@ -83,6 +83,9 @@ struct ObservationStore {
     } nameConflict;
     /// True if nodes were asked to ping this host and no ping arrived.
     bool inboundUdpBlocked = false;
+    /// True from a probe of the local node that got neither an ack nor a nack until the node
+    /// receives an ack or a peer's suspicion. Lifeguard attributes missing nacks to the prober.
+    bool isLocalNodeCutOff = false;
     /// When the first member list arrived.
     std::optional<base::Instant> firstResponseAt;
     /// Time since which the session sends UDP probes, or nullopt if it sends none.

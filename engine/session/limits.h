@@ -54,9 +54,9 @@ inline constexpr std::size_t kMaxDeferredEvents = 64;
 /// Interval at which the local node passes its member list to the analyzer even if the list is
 /// unchanged, because the analyzer ignores lists that are too old.
 inline constexpr base::Duration kLocalViewInterval = std::chrono::seconds(5);
-/// A changed member list is passed to the analyzer after a delay that grows with the list. This is
-/// the delay per member. The total is capped at kLocalViewInterval.
-inline constexpr base::Duration kLocalViewDelayPerRow = std::chrono::microseconds(200);
+/// Minimum time between two changed member lists that the local node passes to the analyzer, per
+/// member. The total is capped at kLocalViewInterval.
+inline constexpr base::Duration kLocalViewSpacingPerRow = std::chrono::microseconds(60);
 /// Longest interval between the keyframes of a recording.
 inline constexpr base::Duration kKeyframeInterval = std::chrono::minutes(10);
 /// A keyframe is also due when the evaluations since the last one have used this much CPU time,

@@ -183,12 +183,13 @@ void transfer(Archive& archive, ObservationStore& store) {
     archive.transferNumber(0, kStateRevision);
     auto& [matrix, reachability, protocolChecks, timings, paths, appStates, gossipLags,
            earlierCrashes, suspicions, names, links, separation, cadence, tracker, disabledRules,
-           self, nameConflict, inboundUdpBlocked, firstResponseAt, probingSince, isPaused,
-           wallInstant, wallTime, expectedNodeCount, successors, formerAddresses, pods] = store;
+           self, nameConflict, inboundUdpBlocked, isLocalNodeCutOff, firstResponseAt, probingSince,
+           isPaused, wallInstant, wallTime, expectedNodeCount, successors, formerAddresses, pods] =
+        store;
     archive(matrix, reachability, protocolChecks, timings, paths, appStates, gossipLags,
             earlierCrashes, suspicions, names, links, separation, cadence, disabledRules, self,
-            nameConflict, inboundUdpBlocked, firstResponseAt, probingSince, isPaused, wallInstant,
-            wallTime, expectedNodeCount, successors, formerAddresses, pods);
+            nameConflict, inboundUdpBlocked, isLocalNodeCutOff, firstResponseAt, probingSince,
+            isPaused, wallInstant, wallTime, expectedNodeCount, successors, formerAddresses, pods);
     transfer(archive, tracker, matrix);
     // Differences of instants are added to the wall-clock time.
     using WallTime = std::chrono::system_clock::time_point;

@@ -356,7 +356,8 @@ bool updateReapState(const EvaluationInputs& inputs, bool unlisted, RowUpdate& u
 
 void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
     const NodeEvaluation* before = update.before ? &*update.before->evaluation() : nullptr;
-    const VerdictInputs votes = collectVerdictInputs(inputs, update);
+    VerdictInputs votes = collectVerdictInputs(inputs, update);
+    applyLocalReport(inputs, update, votes);
     NodeEvaluation& now = update.evaluation;
     TrackingState& tracking = update.tracking;
     updateIdentity(selectNewestEntry(inputs, update.row), update);

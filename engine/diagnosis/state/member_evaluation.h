@@ -7,6 +7,7 @@
 
 #include "engine/diagnosis/member_status.h"
 #include "engine/diagnosis/state/app_state_tracker.h"
+#include "engine/diagnosis/state/local_report.h"
 #include "engine/diagnosis/state/reachability_tracker.h"
 #include "engine/diagnosis/state/suspicion_tracker.h"
 #include "engine/diagnosis/state/view_matrix.h"
@@ -42,6 +43,8 @@ struct EvaluationInputs {
     /// True in the first evaluation after SystemResumed. A verdict may have changed at any time
     /// during the gap, so its start time is an estimate.
     bool isAfterGap = false;
+    /// True if the local node may be cut off, so its suspicions are no evidence about its peers.
+    bool isLocalNodeDegraded = false;
 };
 
 /// Internal per-member state that is not published.
@@ -61,6 +64,7 @@ struct TrackingState {
     /// The time since which the member has been monitored without interruption. The exact time
     /// of a verdict change is known only if the change happened after this time.
     std::optional<base::Instant> observedSince;
+    std::optional<LocalReport> localReport;
 
     bool operator==(const TrackingState&) const = default;
 };

@@ -53,6 +53,18 @@ NodeVerdict verdictFromPeers(const VerdictInputs& votes) {
     return {verdict, votes.hasPersistentConflict, /*unread=*/verdict == Verdict::Alive};
 }
 
+NodeVerdict verdictFromLocalNode(const VerdictInputs& votes) {
+    if (votes.localState == wire::NodeState::Alive) {
+        return {Verdict::Alive, votes.hasPersistentConflict, /*indirect=*/!votes.responds};
+    }
+    if (votes.localState == wire::NodeState::Left ||
+        verdictFromPeers(votes).verdict == Verdict::Left) {
+        return {Verdict::Left, false, false};
+    }
+    const bool isDead = votes.localState == wire::NodeState::Dead;
+    return {isDead ? Verdict::Dead : Verdict::Suspect, votes.hasPersistentConflict, false};
+}
+
 }  // namespace
 
 wire::NodeState toNodeState(Verdict verdict) {
@@ -72,6 +84,9 @@ bool hasConflict(const Tally& all, bool responds) {
 }
 
 NodeVerdict computeVerdict(const VerdictInputs& votes) {
+    if (votes.localState) {
+        return verdictFromLocalNode(votes);
+    }
     if (votes.responds) {
         if (votes.reportsSelfAsLeft && votes.tally.liveCount() == 0) {
             return {Verdict::Left, false, false};

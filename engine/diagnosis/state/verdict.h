@@ -42,6 +42,9 @@ struct VerdictInputs {
     std::optional<Verdict> previous = {};
     /// True if the observers have disagreed for longer than propagation takes.
     bool hasPersistentConflict = false;
+    /// The state that the local node has learned, unless newer evidence has overridden it. See
+    /// applyLocalReport().
+    std::optional<wire::NodeState> localState = {};
 };
 
 struct NodeVerdict {
@@ -55,15 +58,16 @@ struct NodeVerdict {
 };
 
 /// Computes a member's verdict, which is its state combined over all member lists. The GUI, the CLI
-/// and the lab all use this function. If the member itself responds, it is alive. The exception is
-/// a member that reports itself as left while no peer reports it alive or suspect. If there is no
-/// information about the member, it is unknown, or left if it had already left. In all other cases
-/// the observers decide, and a single outlier against three or more agreeing observers is ignored.
-/// The member is left if most observers report so, or if none reports it alive or suspect and an
-/// observer or Serf saw it leave. It is alive if all observers report it alive. If none reports it
-/// alive, it is suspect if any observer suspects it and dead otherwise. If the reports are mixed,
-/// the previous verdict stays. A verdict is marked as disputed if the observers persistently
-/// disagree.
+/// and the lab all use this function. A state that the local node has learned takes precedence,
+/// unless the observers know that a failed member has left. Otherwise, if the member itself
+/// responds, it is alive. The exception is a member that reports itself as left while no peer
+/// reports it alive or suspect. If there is no information about the member, it is unknown, or left
+/// if it had already left. In all other cases the observers decide, and a single outlier against
+/// three or more agreeing observers is ignored. The member is left if most observers report so, or
+/// if none reports it alive or suspect and an observer or Serf saw it leave. It is alive if all
+/// observers report it alive. If none reports it alive, it is suspect if any observer suspects it
+/// and dead otherwise. If the reports are mixed, the previous verdict stays. A verdict is marked as
+/// disputed if the observers persistently disagree.
 NodeVerdict computeVerdict(const VerdictInputs& votes);
 
 /// Returns true if the member responds or is reported alive, while other observers report it dead

@@ -83,12 +83,12 @@ void LiveEngine::expire(base::Instant now) {
     if (isDue(m_outbox.deadline())) {
         m_outbox.flush();
     }
-    if (isDue(m_monitor.deadline())) {
-        m_monitor.analyzer().evaluate(now);
-    }
     if (isDue(m_modes.deadline())) {
         m_modes.expire(now);
         drain(now);
+    }
+    if (isDue(m_monitor.deadline())) {
+        m_monitor.analyzer().evaluate(now);
     }
     if (isDue(m_nextTick)) {
         tick(now);

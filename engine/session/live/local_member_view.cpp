@@ -9,18 +9,32 @@
 
 namespace swimscope::session {
 
+namespace {
+
+base::Duration findPublicationSpacing(const swim::MemberTable& table) {
+    return std::min(kLocalViewSpacingPerRow * std::ssize(table.probeOrder()), kLocalViewInterval);
+}
+
+}  // namespace
+
+void LocalMemberView::handleChange(base::Instant now, const swim::MemberTable& table) {
+    if (!m_deadline) {
+        m_deadline =
+            std::max(now + kEvaluateDelay, m_lastPublished + findPublicationSpacing(table));
+    }
+}
+
 void LocalMemberView::publish(base::Instant now, apps::AppNode& appNode, ClusterMonitor& monitor) {
     syncKeys(std::as_const(appNode).node().security(), monitor);
     if (!monitor.hasLocalNode()) {
         m_lastPublished = {};
+        m_deadline.reset();
     } else if (isDue(now, std::as_const(appNode).node().table())) {
         const base::Endpoint& at = std::as_const(appNode).node().options().advertise;
         monitor.analyzer().handle(
             now, poller::PollerEvent(poller::FetchSucceeded{makeView(now, appNode, at)}));
-        if (m_rows.size() > kSmallCluster) {
-            // In a large cluster, recompute the cluster status immediately instead of after the
-            // usual delay. This list has already been delayed because of its size, and the previous
-            // status keeps the old copy of the list in memory until it is replaced.
+        // The analyzer's own delay grows to seconds in a large cluster.
+        if (std::exchange(m_deadline, std::nullopt)) {
             monitor.analyzer().evaluateIfChanged(now);
         }
     }
@@ -29,9 +43,11 @@ void LocalMemberView::publish(base::Instant now, apps::AppNode& appNode, Cluster
 /// Even an unchanged list is republished every kLocalViewInterval, because the analyzer ignores
 /// member views that are too old.
 bool LocalMemberView::isDue(base::Instant now, const swim::MemberTable& table) const {
-    const base::Duration delay =
-        std::min(kLocalViewDelayPerRow * std::ssize(table.probeOrder()), kLocalViewInterval);
-    return now - m_lastPublished >= (isUpToDate(table) ? kLocalViewInterval : delay);
+    if (m_deadline) {
+        return now >= *m_deadline;
+    }
+    return now - m_lastPublished >=
+           (isUpToDate(table) ? kLocalViewInterval : findPublicationSpacing(table));
 }
 
 bool LocalMemberView::isUpToDate(const swim::MemberTable& table) const {

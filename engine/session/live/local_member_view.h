@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -16,8 +17,12 @@ namespace swimscope::session {
 /// keys to the ClusterMonitor.
 class LocalMemberView {
 public:
-    /// Publishes the member list if it is due and synchronizes the keys. Called about once per
-    /// second. Large lists are published less often.
+    /// Schedules a publication after a membership change. Changes within kEvaluateDelay are
+    /// published together, and large lists are published less often.
+    void handleChange(base::Instant now, const swim::MemberTable& table);
+    /// Returns when publish() must be called, in addition to about once per second.
+    std::optional<base::Instant> deadline() const { return m_deadline; }
+    /// Publishes the member list if it is due and synchronizes the keys.
     void publish(base::Instant now, apps::AppNode& appNode, ClusterMonitor& monitor);
     /// Returns the local node's member list in the form of a poll response from `target`. The
     /// caller must pass the view on to the analyzer.
@@ -41,6 +46,7 @@ private:
     std::weak_ptr<swim::SharedPools> m_pools;
     std::uint64_t m_lastChange = 0;
     base::Instant m_lastPublished{};
+    std::optional<base::Instant> m_deadline;
     /// Keys last passed to the poller, which starts with the keys from the settings.
     std::vector<base::Bytes> m_keys;
     /// The verifyIncoming and verifyOutgoing flags last passed to the poller.

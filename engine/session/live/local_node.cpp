@@ -175,9 +175,19 @@ void LocalNode::storeSecurity() {
     m_config.settings.verifyOutgoing = security.verifyOutgoing;
 }
 
+std::optional<base::Instant> LocalNode::deadline() const {
+    const auto machine = m_machine.deadline();
+    const auto view = m_view.deadline();
+    if (machine && view) {
+        return std::min(machine, view);
+    }
+    return machine ? machine : view;
+}
+
 base::Status LocalNode::expire(base::Instant now) {
     const auto* restarting = m_machine.in<join::Restarting>();
     if (restarting == nullptr) {
+        publishView(now);
         m_machine.expire(context(now));
         return {};
     }
@@ -326,6 +336,10 @@ void LocalNode::handleNodeEvent(base::Instant now, swim::Event event, bool isDef
     warn(m_warnings.onEvent(event));
     if (isMembershipEvent(event)) {
         m_monitor.polls().widen();
+        m_view.handleChange(now, node().table());
+    }
+    if (const auto* suspected = std::get_if<swim::NodeSuspected>(&event)) {
+        m_monitor.polls().checkSuspect(std::string(suspected->member.name()));
     }
     if (m_machine.isAdmitted()) {
         m_monitor.analyzer().handle(now, event);

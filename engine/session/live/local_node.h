@@ -31,6 +31,7 @@ public:
     /// Replaces the node if the machine is in the state join::Restarting. After an error, the
     /// object must be destroyed.
     base::Status expire(base::Instant now);
+    std::optional<base::Instant> deadline() const;
 
     void apply(base::Instant now, join::Input input);
     void submit(base::Instant now, swim::CommandId id, swim::Command command);

@@ -175,7 +175,7 @@ std::optional<base::Instant> ModeMachine::deadline() const {
     // The join machine cannot advance from these states by itself, so expire() is due at once.
     const bool isDue = machine.in<join::Restarting>() || machine.in<join::Left>() ||
                        machine.in<join::NameConflict>();
-    return isDue ? base::Instant{} : machine.deadline();
+    return isDue ? base::Instant{} : m_node->deadline();
 }
 
 void ModeMachine::expire(base::Instant now) {

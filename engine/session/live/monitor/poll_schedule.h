@@ -43,6 +43,8 @@ public:
     void requestPoll();
     /// Widens the sampled rounds, because the cluster may have changed.
     void widen() { pollMembers({}, /*widens=*/true); }
+    /// Polls a node that the local node suspects, because a response overrides the suspicion.
+    void checkSuspect(std::string name) { pollMembers({std::move(name)}, /*widens=*/false); }
     /// Polls the nodes that lose pings or that piggybacked gossip names.
     void handleEvent(const poller::PollerEvent& event);
     void handleProgress(const poller::PollProgress& progress);

@@ -68,7 +68,9 @@ TEST(LocalMemberView, EvaluatesLargeListImmediately) {
                                                        {},
                                                        options.versions.bytes()}));
     }
-    LocalMemberView().publish(base::Instant(kLocalViewInterval), node, monitor);
+    LocalMemberView view;
+    view.handleChange({}, node.node().table());
+    view.publish(base::Instant(kLocalViewInterval), node, monitor);
     EXPECT_EQ(monitor.analyzer().status().members.size(), kSmallCluster + 1);
 }
 
