@@ -70,6 +70,28 @@ base::Status checkMessage(Application application, base::BytesView payload, bool
                        base::phrase("Cannot send: the message is empty."));
 }
 
+base::Status checkNonMemberMessage(Application application) {
+    switch (application) {
+        case Application::Serf:
+        case Application::Consul:
+            return base::Error{
+                base::phrase("Cannot send: Serf and Consul agents accept only user events and "
+                             "queries, which require Join mode.")};
+        case Application::ConsulWan:
+        case Application::Nomad:
+            return checkMessage(application, {}, /*envelope=*/false);
+        case Application::Alertmanager:
+        case Application::Dskit:
+            return base::Error{base::phrase(
+                "Cannot send: Alertmanager and dskit accept only their own state updates.")};
+        case Application::Unknown:
+        case Application::Swimscope:
+        case Application::SwimscopeOnSerf:
+            break;
+    }
+    return {};
+}
+
 base::Status checkUserEvent(Application application) {
     return errorUnless(
         application != Application::Nomad && application != Application::ConsulWan,

@@ -40,6 +40,10 @@ Application detectApplication(std::string_view name, const MemberRole& role,
 /// timestamp and content type.
 base::Status checkMessage(Application application, base::BytesView payload, bool envelope);
 
+/// Returns an error unless `application` is a plain memberlist program or a Swimscope node. Only
+/// those receive messages from a non-member.
+base::Status checkNonMemberMessage(Application application);
+
 /// Returns an error if `application` ignores Serf user events.
 base::Status checkUserEvent(Application application);
 

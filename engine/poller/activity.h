@@ -90,6 +90,9 @@ struct PollerContext {
     LocalNodeSource localNode;
     /// Activities wait for TrafficBudget::availableAt() before they start a request.
     TrafficBudget budget{options.bytesPerSecond};
+    /// Bytes of the user's messages that await sending. They are not charged to the budget, because
+    /// a large message would otherwise stop all polls.
+    std::size_t exemptBytes = 0;
     /// Estimated traffic of one poll, based on the last response.
     std::size_t bytesPerFetch = 0;
     IndirectProbeLimiter probeLimiter{options, budget};

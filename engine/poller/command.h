@@ -92,6 +92,17 @@ struct SendAppQuery {
     base::Bytes payload;
     std::uint8_t responseType = 0;
 };
+/// Sends a user message to the application at `address`. memberlist accepts it from a non-member
+/// and does not acknowledge it. The message is exempt from the rate limit. Fails rather than
+/// sending plaintext if a key is configured. The caller checks the size.
+struct SendMessage {
+    /// Names the recipient in the result.
+    std::string node;
+    base::Endpoint address;
+    base::Bytes payload;
+    /// Selects TCP instead of UDP.
+    bool isReliable = true;
+};
 /// Registers the last known address of a node that is no longer in any member list. Each poll round
 /// then tries that address, in case the node is still running or has recovered.
 struct AddFormerMember {
@@ -124,9 +135,9 @@ struct PingMember {
 /// Stops polling, gossip and link sampling, connectivity measurement and reverse probes.
 struct StopPolling {};
 
-using PollerCommand =
-    std::variant<FetchMembers, PollCluster, PollMembers, SampleGossip, MeasureConnectivity,
-                 SampleLinks, ScanLinks, RunReverseProbes, CheckEndpoint, SendAppQuery,
-                 AddFormerMember, SendPingSeries, SendPaddedPings, StopPolling, PingMember>;
+using PollerCommand = std::variant<FetchMembers, PollCluster, PollMembers, SampleGossip,
+                                   MeasureConnectivity, SampleLinks, ScanLinks, RunReverseProbes,
+                                   CheckEndpoint, SendAppQuery, AddFormerMember, SendPingSeries,
+                                   SendPaddedPings, StopPolling, PingMember, SendMessage>;
 
 }  // namespace swimscope::poller

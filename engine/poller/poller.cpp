@@ -7,6 +7,7 @@
 #include "engine/poller/fetch/poll_activity.h"
 #include "engine/poller/gossip/app_query_activity.h"
 #include "engine/poller/gossip/gossip_sampler.h"
+#include "engine/poller/gossip/message_activity.h"
 #include "engine/poller/path/path_activity.h"
 #include "engine/poller/poller_impl.h"
 #include "engine/poller/probe/connectivity_activity.h"
@@ -24,6 +25,7 @@ void Poller::Impl::createActivities() {
     activities.push_back(std::make_unique<LinkSampler>(context));
     activities.push_back(std::make_unique<ReverseProbeActivity>(context));
     activities.push_back(std::make_unique<PathActivity>(context));
+    activities.push_back(std::make_unique<MessageActivity>(context));
 }
 
 void Poller::Impl::submitCommand(base::Instant at, PollerCommandId id, PollerCommand command) {
@@ -270,11 +272,17 @@ std::optional<base::Instant> Poller::deadline() const {
 
 void Poller::takeActions(std::vector<io::Action>& out) {
     m_impl->context.sender.takeActions(out);
+    const auto deductExempt = [this](std::size_t bytes) {
+        const std::size_t exempt = std::min(bytes, m_impl->context.exemptBytes);
+        m_impl->context.exemptBytes -= exempt;
+        m_impl->wireBytesSent += exempt;
+        return bytes - exempt;
+    };
     for (const io::Action& action : out) {
         if (const auto* packet = std::get_if<io::SendDatagram>(&action)) {
-            m_impl->chargeUdp(m_impl->wireBytesSent, packet->bytes.size());
+            m_impl->chargeUdp(m_impl->wireBytesSent, deductExempt(packet->bytes.size()));
         } else if (const auto* data = std::get_if<io::SendOnStream>(&action)) {
-            m_impl->chargeTcp(m_impl->wireBytesSent, 0, data->bytes.size());
+            m_impl->chargeTcp(m_impl->wireBytesSent, 0, deductExempt(data->bytes.size()));
         } else if (std::holds_alternative<io::OpenStream>(action)) {
             m_impl->chargeTcp(m_impl->wireBytesSent, 1, 0);
         }

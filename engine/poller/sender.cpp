@@ -106,10 +106,15 @@ void Sender::sendPingWithReplyAddress(const base::Endpoint& to, std::uint32_t se
     sendPacket(to, wire::encoded(ping));
 }
 
-void Sender::sendAppQuery(const base::Endpoint& to, base::BytesView payload) {
+void Sender::sendUserPacket(const base::Endpoint& to, base::BytesView payload) {
     base::Bytes message{static_cast<std::uint8_t>(wire::MessageType::User)};
     message.insert(message.end(), payload.begin(), payload.end());
     sendPacket(to, message);
+}
+
+void Sender::sendUserStream(io::ExchangeId stream, base::BytesView payload,
+                            const wire::Security& security) {
+    sendStreamMessage(stream, wire::encodeUserStream(payload), security);
 }
 
 io::ExchangeId Sender::open(const base::Endpoint& to, base::Duration timeout,

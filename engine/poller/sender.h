@@ -15,7 +15,7 @@
 namespace swimscope::poller {
 
 /// Encodes all outgoing traffic of the poller. Supports only pings, indirect pings, the empty
-/// push/pull, fixed byte sequences for endpoint checks, and application queries. By design, the
+/// push/pull, fixed byte sequences for endpoint checks, and user messages. By design, the
 /// poller cannot send alive, suspect or dead messages or node records.
 ///
 /// Enforces the contact policy. A packet is dropped if the policy refuses its destination or an
@@ -45,7 +45,9 @@ public:
                                   std::string_view replyName);
 
     /// Sends a user message to a single member over UDP.
-    void sendAppQuery(const base::Endpoint& to, base::BytesView payload);
+    void sendUserPacket(const base::Endpoint& to, base::BytesView payload);
+    void sendUserStream(io::ExchangeId stream, base::BytesView payload,
+                        const wire::Security& security);
 
     /// Opens a stream. If the policy refuses `to`, the stream appears in takeRefusedStreams().
     io::ExchangeId open(const base::Endpoint& to, base::Duration timeout,

@@ -32,6 +32,7 @@ struct JoinCommand {
 struct LeaveCommand {};
 /// Requests the member list. The session emits a MemberListing event and then the result.
 struct MembersCommand {};
+/// Sends a direct message. Without membership, the recipient must run a plain memberlist program.
 struct SendCommand {
     std::string node;
     base::Bytes payload;
@@ -43,6 +44,8 @@ struct SendCommand {
     /// If the message goes to several nodes, the ID of the command for the first node. Zero in that
     /// first command. See events::MessageSent.
     swim::CommandId group = 0;
+    /// Replaces the address that `node` advertises. Applies only without membership.
+    std::optional<base::Endpoint> address = std::nullopt;
 };
 struct BroadcastCommand {
     base::Bytes payload;

@@ -269,6 +269,17 @@ base::Result<swim::Options> makeOptions(const LiveSettings& settings) {
     return options;
 }
 
+events::PayloadLimitsByKind findNonMemberPayloadLimits(const LiveSettings& settings) {
+    const auto security = makeSecurity(settings);
+    if (!security) {
+        return {};
+    }
+    const auto raw = swim::findDirectPayloadLimits(*security, swim::Options().udpBufferSize);
+    apps::AppOptions options;
+    options.nodeName = settings.name;
+    return {raw, apps::makePlainProtocol(options)->payloadLimit(raw, "application/octet-stream")};
+}
+
 base::Bytes announcedVersions(const LiveSettings& settings) {
     if (settings.app == "auto") {
         return {};

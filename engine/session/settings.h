@@ -70,6 +70,9 @@ base::Result<wire::Security> makeSecurity(const LiveSettings& settings);
 /// Returns the local node's options, except its addresses.
 base::Result<swim::Options> makeOptions(const LiveSettings& settings);
 
+/// Returns the size limits of the messages that a session can send without membership.
+events::PayloadLimitsByKind findNonMemberPayloadLimits(const LiveSettings& settings);
+
 /// Returns the six version bytes of the local node's alive message: the minimum, maximum and
 /// current versions of the protocol and of the delegate. Empty if the application is "auto",
 /// because the delegate version depends on the application.

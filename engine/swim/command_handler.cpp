@@ -85,34 +85,18 @@ void CommandHandler::perform(CommandId id, const UpdateNode& command) {
     }
 }
 
-std::size_t CommandHandler::datagramOverhead() const {
-    return wire::kUserMessageOverhead + m_core.security.labelOverhead() + wire::kCrcHeader +
-           (m_core.security.encryptionEnabled() ? m_core.security.encryptionOverhead() : 0);
-}
-
 PayloadLimits CommandHandler::payloadLimits() const {
-    const std::size_t overhead = datagramOverhead();
-    return {m_core.options.udpBufferSize > overhead ? m_core.options.udpBufferSize - overhead : 0,
-            kMaxUdpPayload - overhead, maxBroadcastSize(), maxReliableSize()};
-}
-
-std::size_t CommandHandler::maxReliableSize() const {
-    const bool sealed = m_core.security.encryptionEnabled() && m_core.security.verifyOutgoing;
-    const std::size_t envelope = m_core.security.encryptionOverhead() + wire::kUserStreamHeader;
-    return sealed ? std::min(wire::kMaxUserMessage, wire::kMaxEncryptedStream - envelope)
-                  : wire::kMaxUserMessage;
+    PayloadLimits limits = findDirectPayloadLimits(m_core.security, m_core.options.udpBufferSize);
+    limits.broadcast = maxBroadcastSize();
+    return limits;
 }
 
 void CommandHandler::sendUserDatagram(CommandId id, const base::Endpoint& to,
                                       const std::string& recipient, base::BytesView bytes,
                                       bool crc) {
-    const std::size_t overhead = datagramOverhead();
-    if (bytes.size() + overhead > kMaxUdpPayload) {
-        return m_core.emitResult(
-            id, false,
-            base::phrase(
-                "Message too large for UDP: {0} bytes (maximum {1}). Send it over TCP instead.",
-                bytes.size(), kMaxUdpPayload - overhead));
+    const PayloadLimits limits = payloadLimits();
+    if (const auto status = limits.check(bytes.size(), /*isReliable=*/false); !status) {
+        return m_core.emitResult(id, false, status.error());
     }
     if (!m_core.resolveTarget(id, recipient, to)) {
         return;
@@ -122,7 +106,7 @@ void CommandHandler::sendUserDatagram(CommandId id, const base::Endpoint& to,
     m_components.gossip.send(to, messages, crc);
     const base::Phrase sent =
         base::phrase("Sent to {0} (UDP, {1} B, unacknowledged)", recipient, bytes.size());
-    const bool large = bytes.size() + overhead > m_core.options.udpBufferSize;
+    const bool large = bytes.size() > limits.bestEffort;
     m_core.emitResult(id, true,
                       large
                           ? base::phrase("{0}. The packet exceeds {1} bytes and may be fragmented.",
@@ -154,10 +138,9 @@ void CommandHandler::perform(CommandId id, const SendReliable& command) {
     if (!to) {
         return;
     }
-    if (command.bytes.size() > maxReliableSize()) {
-        return m_core.emitResult(id, false,
-                                 base::phrase("Message too large: {0} bytes (maximum {1})",
-                                              command.bytes.size(), maxReliableSize()));
+    if (const auto status = payloadLimits().check(command.bytes.size(), /*isReliable=*/true);
+        !status) {
+        return m_core.emitResult(id, false, status.error());
     }
     if (m_core.options.requireNodeNames && command.node.empty()) {
         return m_core.emitResult(

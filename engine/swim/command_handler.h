@@ -51,9 +51,6 @@ private:
     void sendUserDatagram(CommandId id, const base::Endpoint& to, const std::string& recipient,
                           base::BytesView bytes, bool crc);
     std::size_t maxBroadcastSize() const;
-    std::size_t maxReliableSize() const;
-    /// Returns the overhead in bytes of a user message sent in its own packet.
-    std::size_t datagramOverhead() const;
 
     NodeCore& m_core;
     Components m_components;

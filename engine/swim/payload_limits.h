@@ -2,6 +2,9 @@
 
 #include <cstddef>
 
+#include "engine/base/result.h"
+#include "engine/wire/security.h"
+
 namespace swimscope::swim {
 
 /// Maximum user message size in bytes for each delivery method, given the current keys and label.
@@ -14,7 +17,14 @@ struct PayloadLimits {
     /// Limit for TCP.
     std::size_t reliable = 0;
 
+    /// Returns an error if `size` bytes exceed the limit of a TCP message or of a UDP packet.
+    base::Status check(std::size_t size, bool isReliable) const;
+
     bool operator==(const PayloadLimits&) const = default;
 };
+
+/// Returns the limits of direct messages, which need no membership. `broadcast` is 0.
+/// `udpBufferSize` is Options::udpBufferSize.
+PayloadLimits findDirectPayloadLimits(const wire::Security& security, std::size_t udpBufferSize);
 
 }  // namespace swimscope::swim

@@ -17,7 +17,7 @@ bool AppQueryActivity::handleCommand(base::Instant now, PollerCommandId id,
         m_pending.pop_front();
     }
     m_pending.push_back({query->address, query->responseType, now + kAppQueryTimeout});
-    context().sender.sendAppQuery(query->address, query->payload);
+    context().sender.sendUserPacket(query->address, query->payload);
     context().completeCommand(id, /*ok=*/true,
                               base::phrase("Query sent to {0}", query->address.toString()));
     return true;

@@ -6,7 +6,9 @@
 #include <utility>
 
 #include "engine/apps/consul/consul_event.h"
+#include "engine/apps/envelope/outgoing.h"
 #include "engine/apps/member_role.h"
+#include "engine/apps/user_state.h"
 #include "engine/base/seed.h"
 #include "engine/diagnosis/formatting.h"
 #include "engine/session/sent_message.h"
@@ -65,6 +67,18 @@ std::vector<std::string> listEnteredAddresses(const SessionCommand& command) {
     return {};
 }
 
+/// Returns the member list of `node`, or else of any node. Returns null before the first poll.
+poller::MemberViewRef findNearestView(const diagnosis::ClusterStatus& status,
+                                      const std::string& node) {
+    if (const auto column = status.matrix.findObserver(node)) {
+        return status.matrix.view(*column);
+    }
+    if (const auto views = status.applicationViews(); !views.empty()) {
+        return views.front();
+    }
+    return status.matrix.observers().empty() ? nullptr : status.matrix.view(0);
+}
+
 }  // namespace
 
 void CommandRunner::run(base::Instant now, swim::CommandId id, SessionCommand command) {
@@ -75,11 +89,12 @@ void CommandRunner::run(base::Instant now, swim::CommandId id, SessionCommand co
     if (sendsMessage) {
         m_outbox.report(*std::move(sent));
     }
-    if (!m_modes.localNode() && (sendsMessage || needsLocalNode(command))) {
+    const bool isGossip = sendsMessage && !std::holds_alternative<SendCommand>(command);
+    if (!m_modes.localNode() && (isGossip || needsLocalNode(command))) {
         return reply(false,
                      base::phrase("This command requires Join mode. Run \"mode join\" first."));
     }
-    if (sendsMessage && localNode().machine().in<join::Left>()) {
+    if (sendsMessage && m_modes.localNode() && localNode().machine().in<join::Left>()) {
         return reply(false, base::phrase("The local node has already left"));
     }
     for (const std::string& address : listEnteredAddresses(command)) {
@@ -144,7 +159,59 @@ std::set<apps::Application> CommandRunner::findApplications(
     return applications;
 }
 
+base::Result<poller::SendMessage> CommandRunner::prepareNonMemberMessage(const SendCommand& send) {
+    if (!send.reliable && m_settings.mode == AccessMode::ObserveTcp) {
+        return base::Error{base::phrase(
+            "Cannot send over UDP in TCP only mode. Send the message over TCP instead.")};
+    }
+    m_monitor.analyzer().evaluateIfChanged(m_now);
+    const diagnosis::ClusterStatus& cluster = m_monitor.status();
+    const diagnosis::MemberStatus* member = cluster.find(send.node);
+    const poller::MemberViewRef view = findNearestView(cluster, send.node);
+    if (!view || (!member && !send.address)) {
+        return base::Error{base::phrase("Unknown node: {0}", send.node)};
+    }
+    const apps::Application application = apps::detectApplication(
+        send.node, member ? *member->role() : apps::MemberRole(),
+        view->tcpOnly ? "dskit" : apps::userStateName(apps::decodeUserState(view->userState)));
+    poller::SendMessage message{send.node, {}, send.payload, send.reliable};
+    if (send.envelope) {
+        base::Random random(m_environment.drawSeed());
+        message.payload =
+            apps::encode(apps::makeEnvelope(random, m_settings.name, send.payload, send.contentType,
+                                            m_environment.clocksAt(m_now).wall));
+    }
+    const swim::PayloadLimits limits = findNonMemberPayloadLimits(m_monitor.settings()).raw;
+    for (const base::Status& status : {apps::checkNonMemberMessage(application),
+                                       apps::checkMessage(application, send.payload, send.envelope),
+                                       limits.check(message.payload.size(), send.reliable)}) {
+        if (!status) {
+            return base::Error{status.error()};
+        }
+    }
+    if (send.address) {
+        message.address = *send.address;
+    } else if (member->verdict() == diagnosis::Verdict::Dead ||
+               member->verdict() == diagnosis::Verdict::Left) {
+        // Another process may have the address by now.
+        return base::Error{
+            base::phrase("Cannot send to {0}: the node is dead or has left", send.node)};
+    } else if (cluster.isForwarded && view->observer == send.node) {
+        message.address = view->address;
+    } else {
+        message.address = {member->address().ip.unmapped(), member->address().port};
+    }
+    return message;
+}
+
 void CommandRunner::operator()(const SendCommand& send) {
+    if (!m_modes.localNode() || !localNode().machine().isAdmitted()) {
+        auto message = prepareNonMemberMessage(send);
+        if (!message) {
+            return reply(false, message.error());
+        }
+        return m_monitor.submit(m_id, *std::move(message));
+    }
     for (const apps::Application application : findApplications(send.node)) {
         if (auto status = apps::checkMessage(application, send.payload, send.envelope); !status) {
             return reply(false, status.error());

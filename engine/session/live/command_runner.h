@@ -53,6 +53,8 @@ private:
     const swim::Node& node() { return localNode().node(); }
     apps::AppProtocol& app() { return localNode().protocol(); }
     void sendToNode(swim::Command command);
+    /// Returns the poller's command for a message that is sent without membership.
+    base::Result<poller::SendMessage> prepareNonMemberMessage(const SendCommand& send);
     void sendBroadcast(base::Result<swim::Broadcast> broadcast);
     /// Sends a broadcast to one member over TCP when UDP is blocked, relying on that member to
     /// gossip it further. memberlist itself does not relay user messages, so this fails unless the

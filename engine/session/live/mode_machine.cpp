@@ -287,7 +287,7 @@ void ModeMachine::reportObserving(base::Instant now) {
                                            settings.app,
                                            settings.label,
                                            !settings.keys.empty(),
-                                           {},
+                                           findNonMemberPayloadLimits(settings),
                                            settings.seeds});
     m_monitor.probes().reportNewState(now);
 }

@@ -89,7 +89,7 @@ TEST(Sender, EnforcesTheContactPolicyForEveryRequest) {
     sender.sendIndirectPing(service, 3, kPeer, "a");
     sender.sendIndirectPing(kPeer, 4, service, "a");
     sender.sendPingWithReplyAddress(kPeer, 5, "a", service, "b");
-    sender.sendAppQuery(service, {});
+    sender.sendUserPacket(service, {});
     sender.open(service, std::chrono::seconds(1));
     std::vector<io::Action> actions;
     sender.takeActions(actions);
