@@ -25,6 +25,8 @@ struct AppMessage {
     /// True if the message came in Swimscope's own wrapper format. If false, `bytes` is the
     /// complete raw message, and the ID, timestamp and content type are empty.
     bool hasEnvelope = false;
+    /// True if the message was piggybacked on an ack to a non-member, which misses most broadcasts.
+    bool isSample = false;
     /// Unique message ID, used for deduplication.
     std::string id;
     /// The name in the envelope. For a raw message, the session sets the name if `from` identifies
@@ -37,6 +39,9 @@ struct AppMessage {
     std::string kind;
     /// Number of payload bytes truncated because the event queue was not drained in time.
     std::size_t omitted = 0;
+    /// Equal for the copies of one UDP message, which gossip delivers several times. A live session
+    /// sets it. Zero means that copies are not tracked.
+    std::uint64_t copyGroup = 0;
 };
 
 /// The fields of Consul's event envelope other than the name and the payload.
@@ -64,6 +69,8 @@ struct UserEvent {
     bool historical = false;
     /// Set if `name` and `payload` were decoded from Consul's envelope.
     std::shared_ptr<const ConsulEventFields> consul{};
+    /// See AppMessage::isSample.
+    bool isSample = false;
 };
 
 /// A Serf query received by the local node. The payload of a key query is withheld.

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 
+#include "engine/apps/consul/consul_event.h"
 #include "engine/apps/envelope/envelope.h"
 #include "engine/apps/limits.h"
 #include "engine/apps/message_kind.h"
+#include "engine/apps/serf/serf_codec.h"
 
 namespace swimscope::apps {
 
@@ -37,6 +39,25 @@ void handleUserMessage(const swim::MessageReceived& received, SeenIds& seen, App
     message.contentType = base::truncateText(envelope->contentType, kMaxDisplayedText);
     message.bytes = std::move(envelope->bytes);
     out.events.emplace_back(std::move(message));
+}
+
+std::optional<AppEvent> decodeSampledBroadcast(const base::Endpoint& from, base::BytesView bytes,
+                                               bool isSerf) {
+    if (isSerf && looksLikeSerfMessage(bytes)) {
+        auto event = decodeSerfUserEvent(bytes.subspan(1));
+        if (bytes[0] != static_cast<std::uint8_t>(SerfType::UserEvent) || !event) {
+            return std::nullopt;
+        }
+        UserEvent sample = decodeConsulEvent(
+            {std::move(event->name), std::move(event->payload), event->ltime, event->coalesce});
+        sample.isSample = true;
+        return sample;
+    }
+    SeenIds none;
+    AppOutput out;
+    handleUserMessage({from, swim::MessageTransport::Packet, base::toBytes(bytes)}, none, out);
+    std::get<AppMessage>(out.events.front()).isSample = true;
+    return std::move(out.events.front());
 }
 
 }  // namespace swimscope::apps

@@ -11,4 +11,9 @@ namespace swimscope::apps {
 /// receipt, so that it reaches nodes that the sender never contacts.
 void handleUserMessage(const swim::MessageReceived& received, SeenIds& seen, AppOutput& out);
 
+/// Decodes a broadcast that a non-member has received on an ack, as an AppMessage or a UserEvent
+/// with `isSample` set. Returns nullopt for Serf's other messages, which are protocol traffic.
+std::optional<AppEvent> decodeSampledBroadcast(const base::Endpoint& from, base::BytesView bytes,
+                                               bool isSerf);
+
 }  // namespace swimscope::apps

@@ -237,6 +237,10 @@ Description describe(const swim::CommandResult& event, const Context&) {
 // Events of the application protocol
 
 Description describe(const apps::AppMessage& event, const Context&) {
+    if (event.isSample) {
+        // poller::GossipReceived describes the same message.
+        return std::nullopt;
+    }
     const std::size_t size = event.bytes.size() + event.omitted;
     return EventDescription{
         .kind = phrase("message"),

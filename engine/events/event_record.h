@@ -176,6 +176,6 @@ struct EventRecord {
     std::chrono::system_clock::time_point wallTime;
     SessionEvent event;
 };
-static_assert(sizeof(EventRecord) <= 256);
+static_assert(sizeof(EventRecord) <= 264);
 
 }  // namespace swimscope::events

@@ -170,6 +170,9 @@ public:
         } else if (!e.sender.empty()) {
             line.add("node", e.sender);
         }
+        if (e.isSample) {
+            line.add("sample", true);
+        }
         if (e.sentAt) {
             line.add("sentAt", isoTime(*e.sentAt));
         }
@@ -179,6 +182,9 @@ public:
     std::string operator()(const apps::UserEvent& e) {
         JsonLine line = beginLine("userEvent");
         line.add("name", e.name).add("lamport", e.lamport).add("coalesce", e.coalesce);
+        if (e.isSample) {
+            line.add("sample", true);
+        }
         if (e.historical) {
             line.add("historical", true);
         }

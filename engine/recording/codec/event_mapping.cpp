@@ -141,6 +141,8 @@ void map(Mapper& mapper, pb::AppMessage& pb, apps::AppMessage& value) {
     PB_FIELD(bytes, bytes);
     PB_FIELD(kind, kind);
     PB_FIELD(omitted, omitted);
+    PB_FIELD(copy_group, copyGroup);
+    PB_FIELD(is_sample, isSample);
 }
 
 void map(Mapper& mapper, pb::ConsulEventFields& pb, apps::ConsulEventFields& value) {
@@ -158,6 +160,7 @@ void map(Mapper& mapper, pb::UserEvent& pb, apps::UserEvent& value) {
     PB_FIELD(coalesce, coalesce);
     PB_FIELD(omitted, omitted);
     PB_FIELD(historical, historical);
+    PB_FIELD(is_sample, isSample);
     if (pb.has_consul() || value.consul) {
         auto consul = copyOrDefault(value.consul);
         map(mapper, *pb.mutable_consul(), *consul);

@@ -22,6 +22,17 @@ void EventOutbox::report(events::SessionEvent event) {
     m_ready.push_back(makeRecord(std::move(event)));
 }
 
+void EventOutbox::reportAppEvent(apps::AppEvent event) {
+    if (auto* message = std::get_if<apps::AppMessage>(&event)) {
+        message->copyGroup =
+            m_copies.findGroup(m_now, m_environment.clocksAt(m_now).wall, *message);
+    }
+    const auto* userEvent = std::get_if<apps::UserEvent>(&event);
+    if (userEvent == nullptr || userEvents().add(*userEvent)) {
+        report(std::move(event));
+    }
+}
+
 std::vector<events::EventRecord> EventOutbox::take() {
     if (recording::EntrySink* recorder = m_environment.recorder()) {
         for (const events::EventRecord& record : m_ready) {

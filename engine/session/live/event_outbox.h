@@ -6,6 +6,7 @@
 
 #include "engine/events/event_record.h"
 #include "engine/session/event_deduplicator.h"
+#include "engine/session/live/copy_detector.h"
 #include "engine/session/live/environment.h"
 
 namespace swimscope::session {
@@ -24,6 +25,9 @@ public:
     /// Sets the time of the events that follow.
     void setTime(base::Instant now) { m_now = now; }
     void report(events::SessionEvent event);
+    /// Reports an event of the application. Marks the copies of a message, and drops a user event
+    /// that was already reported.
+    void reportAppEvent(apps::AppEvent event);
     void notify(events::SessionNotice::Severity severity, base::LocalizedText text) {
         report(events::SessionNotice{severity, std::move(text)});
     }
@@ -53,6 +57,7 @@ private:
     std::vector<events::EventRecord> m_deferred;
     std::vector<swim::Member> m_joins;
     std::optional<base::Instant> m_batchDeadline;
+    CopyDetector m_copies;
     events::ConnectionState m_connection;
     UserEventDeduplicator m_userEvents;
 };

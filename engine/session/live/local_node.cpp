@@ -325,10 +325,7 @@ void LocalNode::handleAppEvent(base::Instant now, apps::AppEvent event) {
         return m_outbox.reply(finished->id, finished->noReply.empty(),
                               formatQueryResult(*finished));
     }
-    const auto* userEvent = std::get_if<apps::UserEvent>(&event);
-    if (userEvent == nullptr || m_outbox.userEvents().add(*userEvent)) {
-        m_outbox.report(std::move(event));
-    }
+    m_outbox.reportAppEvent(std::move(event));
 }
 
 void LocalNode::handleNodeEvent(base::Instant now, swim::Event event, bool isDeferred) {

@@ -48,6 +48,22 @@ base::Phrase describeSendResult(const SendResult& result) {
     return base::phrase("Not sent");
 }
 
+base::Phrase describeReceipt(const LoggedMessage& message) {
+    base::Phrase text = message.result.text;
+    const auto append = [&text](const base::Phrase& part) {
+        text = text.empty() ? part : base::phrase("{0}, {1}", text, part);
+    };
+    if (message.isSample) {
+        append(base::phrase("Sample"));
+    }
+    if (message.copies > 1) {
+        const auto senders = static_cast<std::size_t>(message.relays.size()) + 1;
+        append(base::plural(senders, "{0} copies from {1} node", "{0} copies from {1} nodes",
+                            message.copies, senders));
+    }
+    return text;
+}
+
 base::Phrase summarizeGroup(const QMap<QString, SendResult>& results) {
     std::size_t sent = 0;
     std::vector<std::string> failed;
@@ -95,6 +111,7 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
         const bool isTcp = message->via == swim::MessageTransport::Stream;
         row.content.delivery = isTcp ? Delivery::Reliable : Delivery::BestEffort;
         row.content.envelope = message->hasEnvelope;
+        row.isSample = message->isSample;
         if (!message->sender.empty()) {
             row.content.nodes << TextFormat::nodeName(message->sender);
         }
@@ -108,6 +125,7 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
                        .name = QString::fromStdString(user->name),
                        .coalesce = user->coalesce};
         row.setPayload(user->payload, user->omitted);
+        row.isSample = user->isSample;
         const std::string filters = user->consul ? user->consul->formatFilters() : "";
         if (user->historical) {
             row.result.text = base::phrase("Sent before this session");
@@ -237,6 +255,9 @@ QString LoggedMessage::deliveryText() const {
         case events::Delivery::Reliable:
             return tr("Reliable");
         case events::Delivery::BestEffort:
+            if (isSample) {
+                return tr("Broadcast");
+            }
             // A received packet can be a direct message or a broadcast.
             return outgoing ? tr("Best effort") : tr("Packet");
         case events::Delivery::Broadcast:
@@ -272,7 +293,7 @@ base::Phrase LoggedMessage::summarizeResult() const {
 
 base::Phrase LoggedMessage::describeResult() const {
     if (!outgoing) {
-        return result.text;
+        return describeReceipt(*this);
     }
     if (content.delivery == events::Delivery::Query && result.status == SendStatus::Pending) {
         return base::phrase("Waiting for responses");
@@ -287,7 +308,7 @@ base::Phrase LoggedMessage::describeResult() const {
 std::size_t LoggedMessage::memoryUsage() const {
     return sizeof(LoggedMessage) +
            static_cast<std::size_t>(content.payload.size() + 2 * content.name.size()) +
-           static_cast<std::size_t>(nodeResults.size()) * kSendResultBytes;
+           static_cast<std::size_t>(nodeResults.size() + relays.size()) * kSendResultBytes;
 }
 
 }  // namespace swimscope::gui

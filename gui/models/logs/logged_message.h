@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 #include <QMap>
+#include <QSet>
 #include <optional>
 
 #include "engine/events/event_record.h"
@@ -74,6 +75,12 @@ public:
     bool outgoing = false;
     /// True for a response to a query of the local node.
     bool isResponse = false;
+    /// See apps::AppMessage::isSample.
+    bool isSample = false;
+    /// Number of times that the message was received.
+    std::size_t copies = 1;
+    /// Addresses other than `address` from which a copy came. Only a relay sends such a copy.
+    QSet<QString> relays;
     /// The fields needed to send the message again. For a received message, `nodes` contains the
     /// sender if its name is known.
     OutgoingMessage content;

@@ -12,6 +12,8 @@ namespace swimscope::gui {
 
 namespace {
 
+constexpr qsizetype kMaxCountedRelays = 255;
+
 enum MessageField { AnyNodeField, FromField, ToField };
 
 const char* exportedDeliveryName(events::Delivery delivery) {
@@ -156,6 +158,10 @@ void MessageLogModel::handleEvent(const events::EventRecord& record) {
         markPendingAsUnknown();
     }
     if (auto received = LoggedMessage::fromEvent(record)) {
+        const auto* message = std::get_if<apps::AppMessage>(appEvent);
+        if (message && message->copyGroup != 0 && countCopy(*message)) {
+            return;
+        }
         if (record.observer != 0 && m_observerNameResolver) {
             received->receiver = m_observerNameResolver(record.observer);
         }
@@ -196,10 +202,30 @@ void MessageLogModel::handleViewpointChange(const events::ViewpointChanged& chan
 void MessageLogModel::updateSent(swim::CommandId id,
                                  const std::function<void(LoggedMessage&)>& update) {
     const auto pending = m_pending.constFind(id);
-    if (pending == m_pending.constEnd()) {
-        return;
+    if (pending != m_pending.constEnd()) {
+        updateLine(pending->lineNumber, update);
     }
-    const std::uint64_t number = pending->lineNumber;
+}
+
+bool MessageLogModel::countCopy(const apps::AppMessage& message) {
+    const auto [line, isNew] =
+        m_copyLines.try_emplace(message.copyGroup, m_log.nextLineNumber(m_added.size()));
+    if (!isNew) {
+        updateLine(line->second,
+                   [from = QString::fromStdString(message.from.toString())](LoggedMessage& logged) {
+                       ++logged.copies;
+                       if (from != logged.address && logged.relays.size() < kMaxCountedRelays) {
+                           logged.relays.insert(from);
+                       }
+                   });
+    } else if (std::ssize(m_copyLines) > kMaxRows) {
+        m_copyLines.erase(m_copyLines.begin());
+    }
+    return !isNew;
+}
+
+void MessageLogModel::updateLine(std::uint64_t number,
+                                 const std::function<void(LoggedMessage&)>& update) {
     const std::uint64_t firstAdded = m_log.nextLineNumber();
     if (number >= firstAdded) {
         return update(m_added[(number - firstAdded) / (m_log.nextLineNumber(1) - firstAdded)]);
@@ -240,6 +266,7 @@ void MessageLogModel::clear() {
     m_pending.clear();
     m_lastGroup = {};
     m_lastBroadcast.clear();
+    m_copyLines.clear();
     endResetModel();
     markRead();
 }

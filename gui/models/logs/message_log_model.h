@@ -3,6 +3,7 @@
 #include <QAbstractTableModel>
 #include <QHash>
 #include <functional>
+#include <map>
 #include <set>
 #include <vector>
 
@@ -17,8 +18,8 @@ namespace swimscope::gui {
 using ObserverNameResolver = std::function<QString(events::ObserverId)>;
 
 /// Table of sent and received messages, oldest first, derived only from session events. A send to
-/// several nodes is one row. The Result column shows the last known status of a sent message and
-/// does not assume that the message was delivered.
+/// several nodes is one row, and so are the copies of a broadcast. The Result column shows the last
+/// known status of a sent message and does not assume that the message was delivered.
 class MessageLogModel final : public KeyedModel<QAbstractTableModel> {
     Q_OBJECT
 
@@ -75,6 +76,10 @@ private:
     void handleViewpointChange(const events::ViewpointChanged& change);
     /// Calls `update` for the message that the command `id` sent, if the command is pending.
     void updateSent(swim::CommandId id, const std::function<void(LoggedMessage&)>& update);
+    void updateLine(std::uint64_t number, const std::function<void(LoggedMessage&)>& update);
+    /// Counts a message if it is a copy of an earlier one and returns true. Otherwise, the message
+    /// must become the next row.
+    bool countCopy(const apps::AppMessage& message);
     /// Adds the new rows and announces the changed ones.
     void flush();
     QString displayText(const LoggedMessage& logged, int column) const;
@@ -89,6 +94,8 @@ private:
     std::pair<swim::CommandId, std::uint64_t> m_lastGroup;
     /// Payload of the latest sent broadcast. Peers that relay it also send it to the local node.
     QByteArray m_lastBroadcast;
+    /// Line numbers by apps::AppMessage::copyGroup, for the latest kMaxRows groups.
+    std::map<std::uint64_t, std::uint64_t> m_copyLines;
     int m_unread = 0;
     ObserverNameResolver m_observerNameResolver;
     bool m_inLab = false;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/apps/incoming.h"
 #include "engine/apps/message_kind.h"
 #include "engine/diagnosis/member_conversion.h"
 
@@ -228,6 +229,10 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
         output.inputs.emplace_back(*std::move(member));
         return;
     }
+    // A local node receives the same gossip through Output::gossip and reports it itself.
+    if (isUserMessage && !hasLocalNode()) {
+        reportSample(*gossip);
+    }
     if (!fetched || !isForeignCluster(*fetched->view)) {
         m_analyzer.handle(now, event);
         // The history must precede the first evaluation of a view, which would begin new findings.
@@ -280,6 +285,22 @@ void ClusterMonitor::handleView(base::Instant now, const poller::MemberViewRef& 
     if (isFirst && m_config.settings.mode == AccessMode::Observe && m_config.settings.autoStart &&
         !m_polls.isPaused()) {
         m_probes.startSampling();
+    }
+}
+
+void ClusterMonitor::reportSample(const poller::GossipReceived& gossip) {
+    const diagnosis::MemberStatus* sender = status().find(gossip.sender);
+    const bool isSerf = !sender || !sender->serfStatus().empty();
+    auto sample = apps::decodeSampledBroadcast(gossip.senderAddress, gossip.bytes, isSerf);
+    if (!sample) {
+        return;
+    }
+    auto* message = std::get_if<apps::AppMessage>(&*sample);
+    if (message && !message->hasEnvelope) {
+        message->sender = gossip.sender;
+    }
+    if (message || gossip.isFirst) {
+        m_outbox.reportAppEvent(*std::move(sample));
     }
 }
 

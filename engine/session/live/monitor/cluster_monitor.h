@@ -77,6 +77,7 @@ public:
 private:
     void handleEvent(base::Instant now, poller::PollerEvent event, Output& output);
     void handleView(base::Instant now, const poller::MemberViewRef& view);
+    void reportSample(const poller::GossipReceived& gossip);
     void handleResult(base::Instant now, const poller::PollerResult& result);
     bool isForeignCluster(const poller::MemberView& view) const;
     void updateUdpProbing(base::Instant now);

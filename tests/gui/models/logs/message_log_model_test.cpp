@@ -47,6 +47,27 @@ private Q_SLOTS:
         QCOMPARE(m_model->unreadCount(), 0);
     }
 
+    void countsCopiesInOneRow() {
+        const auto addCopy = [](EventBuilder& events, std::uint64_t group, std::uint16_t port) {
+            swimscope::apps::AppMessage message;
+            message.from = {swimscope::base::IpAddress::v4(10, 0, 0, 1), port};
+            message.omitted = 5;
+            message.copyGroup = group;
+            message.isSample = group == 2;
+            events.add(swimscope::apps::AppEvent(message));
+        };
+        EventBuilder events;
+        addCopy(events, 1, 1);
+        addCopy(events, 2, 1);
+        addCopy(events, 1, 1);
+        applyEvents(events);
+        addCopy(events, 1, 2);
+        applyEvents(events);
+        QCOMPARE(rows(*m_model, {Log::Delivery, Log::Result}),
+                 (QStringList{"Packet 3 copies from 2 nodes", "Broadcast Sample"}));
+        QCOMPARE(m_model->unreadCount(), 2);
+    }
+
     void exportsRawValues() {
         addSent(1, "web-1", std::string(300, 'x'));
         EventBuilder events;

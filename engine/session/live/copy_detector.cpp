@@ -1,0 +1,31 @@
+#include "engine/session/live/copy_detector.h"
+
+#include <algorithm>
+#include <string_view>
+
+namespace swimscope::session {
+
+std::uint64_t CopyDetector::findGroup(base::Instant now,
+                                      std::chrono::system_clock::time_point wallTime,
+                                      const apps::AppMessage& message) {
+    if (message.via != swim::MessageTransport::Packet) {
+        return 0;
+    }
+    while (!m_arrivals.empty() &&
+           (m_arrivals.size() >= kMaxMessages || now > m_arrivals.front().first + kCopyWindow)) {
+        m_groups.erase(m_arrivals.front().second);
+        m_arrivals.pop_front();
+    }
+    const std::size_t hash = std::hash<std::string_view>()(
+        message.id.empty() ? base::asText(message.bytes) : message.id);
+    const auto [group, isNew] = m_groups.try_emplace(hash);
+    if (isNew) {
+        const auto time = wallTime.time_since_epoch() / std::chrono::microseconds(1);
+        m_lastGroup = std::max(m_lastGroup + 1, static_cast<std::uint64_t>(time));
+        group->second = m_lastGroup;
+        m_arrivals.emplace_back(now, hash);
+    }
+    return group->second;
+}
+
+}  // namespace swimscope::session

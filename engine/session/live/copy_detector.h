@@ -1,0 +1,32 @@
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <unordered_map>
+
+#include "engine/apps/event.h"
+#include "engine/base/time.h"
+
+namespace swimscope::session {
+
+/// Recognizes the copies of a broadcast. A raw message has no ID, so UDP messages count as copies
+/// if they have the same content and arrive within kCopyWindow of the first.
+class CopyDetector {
+public:
+    /// Covers the retransmissions and relays of a broadcast with the WAN preset.
+    static constexpr base::Duration kCopyWindow = std::chrono::seconds(10);
+    static constexpr std::size_t kMaxMessages = 16'384;
+
+    /// Returns the value for apps::AppMessage::copyGroup. It reveals nothing about the content, so
+    /// a recording without payloads can store it. `wallTime` keeps the groups of sessions apart.
+    std::uint64_t findGroup(base::Instant now, std::chrono::system_clock::time_point wallTime,
+                            const apps::AppMessage& message);
+
+private:
+    /// Groups by content hash, and the hashes in the order of their first arrival.
+    std::unordered_map<std::size_t, std::uint64_t> m_groups;
+    std::deque<std::pair<base::Instant, std::size_t>> m_arrivals;
+    std::uint64_t m_lastGroup = 0;
+};
+
+}  // namespace swimscope::session
