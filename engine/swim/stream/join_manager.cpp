@@ -13,9 +13,9 @@ void JoinManager::start(CommandId id, Join command) {
             base::phrase("Cannot join: the local node has left and must be restarted first"));
     }
     const std::uint64_t join = ++m_lastJoinId;
-    JoinPlan plan(std::move(command.seeds), m_core.options.bindPort, m_core.options.advertise,
-                  m_core.options.requireNodeNames);
-    m_active.emplace(join, ActiveJoin{id, std::move(plan), m_core.now});
+    JoinSequence sequence(std::move(command.seeds), m_core.options.bindPort,
+                          m_core.options.advertise, m_core.options.requireNodeNames);
+    m_active.emplace(join, ActiveJoin{id, std::move(sequence), m_core.now});
     advance(join);
 }
 
@@ -33,21 +33,21 @@ void JoinManager::handleResolved(io::ResolveId id, std::span<const base::Endpoin
         }
     }
     if (const auto joining = m_active.find(join); joining != m_active.end()) {
-        joining->second.plan.lookupFinished(addresses, reason);
+        joining->second.sequence.lookupFinished(addresses, reason);
         advance(join);
     }
 }
 
 void JoinManager::handleSuccess(std::uint64_t join, std::size_t nodes) {
     if (const auto found = m_active.find(join); found != m_active.end()) {
-        found->second.plan.dialSucceeded(nodes);
+        found->second.sequence.dialSucceeded(nodes);
         advance(join);
     }
 }
 
 void JoinManager::handleFailure(std::uint64_t join, base::LocalizedText reason) {
     if (const auto found = m_active.find(join); found != m_active.end()) {
-        found->second.plan.dialFailed(std::move(reason));
+        found->second.sequence.dialFailed(std::move(reason));
         advance(join);
     }
 }
@@ -57,12 +57,12 @@ void JoinManager::advance(std::uint64_t join) {
     if (found == m_active.end()) {
         return;
     }
-    const JoinPlan::Step step = found->second.plan.next();
-    if (const auto* dial = std::get_if<JoinPlan::Dial>(&step)) {
+    const JoinSequence::Step step = found->second.sequence.next();
+    if (const auto* dial = std::get_if<JoinSequence::Dial>(&step)) {
         m_exchanges.pushPull(dial->to, join, dial->node);
         return;
     }
-    if (const auto* lookup = std::get_if<JoinPlan::Lookup>(&step)) {
+    if (const auto* lookup = std::get_if<JoinSequence::Lookup>(&step)) {
         const std::uint64_t lookupId = ++m_lastLookup;
         m_lookups.emplace(lookupId, join);
         m_core.actions.emplace_back(
@@ -71,7 +71,7 @@ void JoinManager::advance(std::uint64_t join) {
     }
     const ActiveJoin finished = std::move(found->second);
     m_active.erase(found);
-    m_core.emitResult(finished.command, finished.plan.ok(), finished.plan.summary(),
+    m_core.emitResult(finished.command, finished.sequence.ok(), finished.sequence.summary(),
                       m_core.now - finished.startedAt);
 }
 

@@ -6,7 +6,7 @@
 
 #include "engine/swim/node_core.h"
 #include "engine/swim/stream/exchange_manager.h"
-#include "engine/swim/stream/join_plan.h"
+#include "engine/swim/stream/join_sequence.h"
 
 namespace swimscope::swim {
 
@@ -26,7 +26,7 @@ public:
 private:
     struct ActiveJoin {
         CommandId command = 0;
-        JoinPlan plan;
+        JoinSequence sequence;
         base::Instant startedAt{};
     };
 

@@ -15,7 +15,7 @@ namespace swimscope::swim {
 
 /// Tracks one join command. Tries every address of every seed in turn, and allows partial success
 /// (protocol.md 6.2). Call next(), perform the step, report its result and repeat.
-class JoinPlan {
+class JoinSequence {
 public:
     struct Dial {
         base::Endpoint to;
@@ -31,7 +31,7 @@ public:
 
     /// `self` is the advertised address, which is never dialed. `requireNames` rejects seeds
     /// without a node name.
-    JoinPlan(std::vector<std::string> seeds, std::uint16_t defaultPort, base::Endpoint self,
+    JoinSequence(std::vector<std::string> seeds, std::uint16_t defaultPort, base::Endpoint self,
              bool requireNames = false);
 
     Step next();

@@ -1,4 +1,4 @@
-#include "engine/swim/stream/join_plan.h"
+#include "engine/swim/stream/join_sequence.h"
 
 #include <gtest/gtest.h>
 
@@ -7,29 +7,29 @@ namespace {
 
 const base::Endpoint kSelf{base::IpAddress::v4(10, 0, 0, 9), 7946};
 
-JoinPlan::Dial dial(JoinPlan& config) {
+JoinSequence::Dial dial(JoinSequence& config) {
     auto step = config.next();
-    return std::get<JoinPlan::Dial>(step);
+    return std::get<JoinSequence::Dial>(step);
 }
 
-TEST(JoinPlan, TriesSeedsInOrderAndReportsFailures) {
-    JoinPlan config({"10.0.0.1", "10.0.0.2:77"}, 7946, kSelf);
+TEST(JoinSequence, TriesSeedsInOrderAndReportsFailures) {
+    JoinSequence config({"10.0.0.1", "10.0.0.2:77"}, 7946, kSelf);
     EXPECT_EQ(dial(config).to.toString(), "10.0.0.1:7946");
     config.dialFailed(base::verbatim("connection refused"));
     EXPECT_EQ(dial(config).to.toString(), "10.0.0.2:77");
     config.dialSucceeded(3);
-    EXPECT_TRUE(std::holds_alternative<JoinPlan::Finished>(config.next()));
+    EXPECT_TRUE(std::holds_alternative<JoinSequence::Finished>(config.next()));
     EXPECT_TRUE(config.ok());
     EXPECT_EQ(config.summary().english(),
               "Joined through 10.0.0.2:77 (member list has 3 nodes). Failed seeds: 10.0.0.1: "
               "connection refused");
 }
 
-TEST(JoinPlan, ListsAllReasonsWhenAllSeedsFail) {
-    JoinPlan config({"10.0.0.1", "bad:port:x/", ":1"}, 7946, kSelf);
+TEST(JoinSequence, ListsAllReasonsWhenAllSeedsFail) {
+    JoinSequence config({"10.0.0.1", "bad:port:x/", ":1"}, 7946, kSelf);
     dial(config);
     config.dialFailed(base::verbatim("timed out"));
-    while (!std::holds_alternative<JoinPlan::Finished>(config.next())) {
+    while (!std::holds_alternative<JoinSequence::Finished>(config.next())) {
         config.lookupFinished({}, base::verbatim("host not found"));
     }
     EXPECT_FALSE(config.ok());
@@ -40,10 +40,10 @@ TEST(JoinPlan, ListsAllReasonsWhenAllSeedsFail) {
     EXPECT_NE(text.find(":1"), std::string::npos);
 }
 
-TEST(JoinPlan, TriesEveryResolvedAddress) {
-    JoinPlan config({"web"}, 7946, kSelf);
+TEST(JoinSequence, TriesEveryResolvedAddress) {
+    JoinSequence config({"web"}, 7946, kSelf);
     auto step = config.next();
-    const auto* lookup = std::get_if<JoinPlan::Lookup>(&step);
+    const auto* lookup = std::get_if<JoinSequence::Lookup>(&step);
     ASSERT_NE(lookup, nullptr);
     EXPECT_EQ(lookup->host, "web");
     const base::Endpoint addresses[] = {{base::IpAddress::v4(10, 0, 0, 1), 7946},
@@ -53,41 +53,41 @@ TEST(JoinPlan, TriesEveryResolvedAddress) {
     config.dialFailed(base::verbatim("refused"));
     dial(config);
     config.dialSucceeded(1);
-    EXPECT_TRUE(std::holds_alternative<JoinPlan::Finished>(config.next()));
+    EXPECT_TRUE(std::holds_alternative<JoinSequence::Finished>(config.next()));
     EXPECT_EQ(config.summary().english(), "Joined through web (member list has 1 node)");
 }
 
-TEST(JoinPlan, SkipsOwnAddress) {
-    JoinPlan config({"10.0.0.9"}, 7946, kSelf);
-    EXPECT_TRUE(std::holds_alternative<JoinPlan::Finished>(config.next()));
+TEST(JoinSequence, SkipsOwnAddress) {
+    JoinSequence config({"10.0.0.9"}, 7946, kSelf);
+    EXPECT_TRUE(std::holds_alternative<JoinSequence::Finished>(config.next()));
     EXPECT_EQ(config.summary().english(),
               "Cannot join any seed: 10.0.0.9: the address belongs to the local node");
 }
 
-TEST(JoinPlan, DoesNotRepeatAddressInSummary) {
-    JoinPlan config({"10.0.0.1:7946", "n/10.0.0.2"}, 7946, kSelf);
+TEST(JoinSequence, DoesNotRepeatAddressInSummary) {
+    JoinSequence config({"10.0.0.1:7946", "n/10.0.0.2"}, 7946, kSelf);
     dial(config);
     config.dialFailed(base::verbatim("10.0.0.1:7946 does not use encryption"));
     dial(config);
     config.dialFailed(base::verbatim("cannot connect to 10.0.0.2:7946: refused"));
-    EXPECT_TRUE(std::holds_alternative<JoinPlan::Finished>(config.next()));
+    EXPECT_TRUE(std::holds_alternative<JoinSequence::Finished>(config.next()));
     EXPECT_EQ(config.summary().english(),
               "Cannot join any seed: 10.0.0.1:7946 does not use encryption; n/10.0.0.2: cannot "
               "connect to 10.0.0.2:7946: refused");
 }
 
-TEST(JoinPlan, RejectsUnnamedSeedWhenNamesRequired) {
-    JoinPlan config({"10.0.0.1", "n/10.0.0.2"}, 7946, kSelf, /*requireNames=*/true);
+TEST(JoinSequence, RejectsUnnamedSeedWhenNamesRequired) {
+    JoinSequence config({"10.0.0.1", "n/10.0.0.2"}, 7946, kSelf, /*requireNames=*/true);
     EXPECT_EQ(dial(config).to.toString(), "10.0.0.2:7946");
     config.dialSucceeded(1);
-    EXPECT_TRUE(std::holds_alternative<JoinPlan::Finished>(config.next()));
+    EXPECT_TRUE(std::holds_alternative<JoinSequence::Finished>(config.next()));
     EXPECT_NE(config.summary().english().find("10.0.0.1: a node name is required"),
               std::string::npos);
 }
 
-TEST(JoinPlan, ReportsEmptySeedList) {
-    JoinPlan config({}, 7946, kSelf);
-    EXPECT_TRUE(std::holds_alternative<JoinPlan::Finished>(config.next()));
+TEST(JoinSequence, ReportsEmptySeedList) {
+    JoinSequence config({}, 7946, kSelf);
+    EXPECT_TRUE(std::holds_alternative<JoinSequence::Finished>(config.next()));
     EXPECT_EQ(config.summary().english(), "Cannot join: no seed specified");
 }
 

@@ -1,4 +1,4 @@
-#include "engine/swim/stream/join_plan.h"
+#include "engine/swim/stream/join_sequence.h"
 
 #include <algorithm>
 #include <utility>
@@ -7,7 +7,7 @@
 
 namespace swimscope::swim {
 
-JoinPlan::JoinPlan(std::vector<std::string> seeds, std::uint16_t defaultPort, base::Endpoint self,
+JoinSequence::JoinSequence(std::vector<std::string> seeds, std::uint16_t defaultPort, base::Endpoint self,
                    bool requireNames)
     : m_seeds(std::move(seeds)),
       m_defaultPort(defaultPort),
@@ -21,7 +21,7 @@ JoinPlan::JoinPlan(std::vector<std::string> seeds, std::uint16_t defaultPort, ba
     }
 }
 
-JoinPlan::Step JoinPlan::next() {
+JoinSequence::Step JoinSequence::next() {
     for (;;) {
         if (!m_targets.empty()) {
             const base::Endpoint to = m_targets.front();
@@ -40,7 +40,7 @@ JoinPlan::Step JoinPlan::next() {
     }
 }
 
-void JoinPlan::startSeed(const std::string& text, std::optional<Lookup>& lookup) {
+void JoinSequence::startSeed(const std::string& text, std::optional<Lookup>& lookup) {
     m_current = text;
     m_currentAnswered = false;
     m_currentError = {};
@@ -57,7 +57,7 @@ void JoinPlan::startSeed(const std::string& text, std::optional<Lookup>& lookup)
     }
 }
 
-void JoinPlan::addTarget(const base::Endpoint& to) {
+void JoinSequence::addTarget(const base::Endpoint& to) {
     if (to.isSameAddress(m_self)) {
         m_currentError = base::phrase("the address belongs to the local node");
     } else if (m_targets.size() < kMaxAddressesPerSeed) {
@@ -65,7 +65,7 @@ void JoinPlan::addTarget(const base::Endpoint& to) {
     }
 }
 
-void JoinPlan::finishSeedAttempt() {
+void JoinSequence::finishSeedAttempt() {
     if (m_current.empty() && m_currentError.empty()) {
         return;
     }
@@ -81,17 +81,17 @@ void JoinPlan::finishSeedAttempt() {
     m_currentError = {};
 }
 
-void JoinPlan::dialSucceeded(std::size_t nodes) {
+void JoinSequence::dialSucceeded(std::size_t nodes) {
     m_currentAnswered = true;
     ++m_succeeded;
     m_nodes = std::max(m_nodes, nodes);
 }
 
-void JoinPlan::dialFailed(base::LocalizedText reason) {
+void JoinSequence::dialFailed(base::LocalizedText reason) {
     m_currentError = std::move(reason);
 }
 
-void JoinPlan::lookupFinished(std::span<const base::Endpoint> addresses,
+void JoinSequence::lookupFinished(std::span<const base::Endpoint> addresses,
                               const base::LocalizedText& reason) {
     if (addresses.empty()) {
         m_currentError =
@@ -103,7 +103,7 @@ void JoinPlan::lookupFinished(std::span<const base::Endpoint> addresses,
     }
 }
 
-base::Phrase JoinPlan::describeFailure(const Failure& failure) {
+base::Phrase JoinSequence::describeFailure(const Failure& failure) {
     // Most reasons already contain the seed address, so avoid repeating it.
     const bool includesSeed =
         failure.seed.empty() || failure.reason.text().find(failure.seed) != std::string::npos;
@@ -111,7 +111,7 @@ base::Phrase JoinPlan::describeFailure(const Failure& failure) {
                         : base::phrase("{0}: {1}", failure.seed, failure.reason);
 }
 
-base::Phrase JoinPlan::summary() const {
+base::Phrase JoinSequence::summary() const {
     base::Phrase failures;
     for (const Failure& failure : m_failures) {
         failures = failures.empty() ? describeFailure(failure)
