@@ -18,6 +18,7 @@
 #include "engine/swim/event.h"
 #include "engine/swim/membership/member_table.h"
 #include "engine/swim/options.h"
+#include "engine/swim/peer_filter.h"
 #include "engine/swim/probe/awareness.h"
 #include "engine/wire/security.h"
 
@@ -70,6 +71,13 @@ struct NodeCore {
     bool canContact(const base::Endpoint& to) const;
     bool canContactRow(Slot row) const {
         return !options.contacts || canContact(table.identity(row).address());
+    }
+    bool canGossipWith(const base::Endpoint& peer) const {
+        return !options.peerFilter || options.peerFilter->canGossipWith(peer);
+    }
+    bool canAnswer(const wire::Ping& ping) const {
+        return ping.sourceNode.empty() || !options.peerFilter ||
+               options.peerFilter->isAnsweringProbes();
     }
     /// Records a name from a peer that the node may send on.
     void recordName(std::string_view name);

@@ -21,6 +21,8 @@ class ContactPolicy;
 
 namespace swimscope::swim {
 
+class PeerFilter;
+
 enum class Timing { Lan, Wan, Local };
 
 /// Settings of a node, with memberlist's names and defaults (protocol.md 5.1). Call validate()
@@ -59,6 +61,8 @@ struct Options {
     /// Restricts the addresses that the node sends to. If null, the node contacts every address, as
     /// memberlist does.
     std::shared_ptr<io::ContactPolicy> contacts;
+    /// Restricts the peers that the node accepts. If null, it accepts any peer, as memberlist does.
+    std::shared_ptr<PeerFilter> peerFilter;
     /// If true, nothing is sent to an address without a node name (protocol.md 6.1).
     bool requireNodeNames = false;
     /// Reports joining peers as NodeJoinBatch instead of NodeJoined events. This is an extension to

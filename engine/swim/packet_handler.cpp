@@ -23,7 +23,21 @@ void PacketHandler::onMessage(wire::MessageType type, base::BytesView body) {
     dispatch(type, body);
 }
 
+bool PacketHandler::passesFilter(wire::MessageType type, base::BytesView body) const {
+    using Type = wire::MessageType;
+    const PeerFilter& filter = *m_core.options.peerFilter;
+    if (type == Type::Alive || type == Type::Suspect || type == Type::Dead) {
+        return filter.canGossipWith(m_core.source);
+    }
+    return type != Type::User || filter.canDeliver(m_core.source, body);
+}
+
 void PacketHandler::dispatch(wire::MessageType type, base::BytesView body) {
+    if (m_core.options.peerFilter && !passesFilter(type, body)) {
+        // A later packet may reuse the buffer, so the decoded form must not stay behind.
+        takePredecoded(body);
+        return;
+    }
     if (!m_core.buffers.scratch.empty()) {
         m_core.buffers.scratch.clear();
     }
@@ -95,8 +109,12 @@ void PacketHandler::onPing(base::BytesView body) {
         ++m_core.counters.misdirectedPings;
         return;
     }
-    if (!checkSourceName(ping->sourceNode)) {
+    if (!checkSourceName(ping->sourceNode) || !m_core.canAnswer(*ping)) {
         return;
+    }
+    const base::Endpoint replyTo = replyAddress(ping->sourceAddr, ping->sourcePort, m_core.source);
+    if (m_core.options.peerFilter) {
+        m_core.options.peerFilter->handlePing(m_core.source, ping->sourceNode, replyTo);
     }
     m_core.recordResponder();
     if (m_updater.conflictingAddress() && !ping->node.empty() && !ping->sourceNode.empty()) {
@@ -109,8 +127,7 @@ void PacketHandler::onPing(base::BytesView body) {
     if (payload) {
         ack.payload = base::BytesView(*payload);
     }
-    m_gossip.sendWithPiggyback(replyAddress(ping->sourceAddr, ping->sourcePort, m_core.source),
-                               wire::encoded(ack));
+    m_gossip.sendWithPiggyback(replyTo, wire::encoded(ack));
 }
 
 void PacketHandler::onIndirectPing(base::BytesView body) {

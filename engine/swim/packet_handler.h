@@ -27,6 +27,8 @@ public:
                        base::BytesView bytes) override;
 
 private:
+    /// Applies Options::peerFilter to a message from the current source.
+    bool passesFilter(wire::MessageType type, base::BytesView body) const;
     void onPing(base::BytesView body);
     void onIndirectPing(base::BytesView body);
     void onAck(base::BytesView body);

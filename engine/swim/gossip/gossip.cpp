@@ -126,7 +126,7 @@ void Gossip::sendWithPiggyback(const base::Endpoint& to, base::BytesView message
         reserved += m_core.security.encryptionOverhead();
     }
     m_core.buffers.messages.assign({message});
-    if (reserved < m_core.options.udpBufferSize) {
+    if (reserved < m_core.options.udpBufferSize && m_core.canGossipWith(to)) {
         appendBroadcasts(to, m_core.options.udpBufferSize - reserved,
                          wire::kMaxCompoundPartsSent - 1);
     }

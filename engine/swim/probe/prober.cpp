@@ -230,6 +230,9 @@ void Prober::handleRelayTimeout(std::uint32_t seqNo) {
 void Prober::handleAck(std::uint32_t seqNo, base::BytesView payload) {
     if (m_probe && m_probe->seqNo() == seqNo) {
         m_core.recordResponder();
+        if (m_core.options.peerFilter) {
+            m_core.options.peerFilter->handleAck(m_core.source);
+        }
         return handleProbeAck(payload);
     }
     if (const auto found = m_appPings.find(seqNo); found != m_appPings.end()) {

@@ -241,6 +241,13 @@ void ExchangeManager::handleDecodeProgress(Exchange& exchange, Progress progress
 void ExchangeManager::handleRequest(Exchange& exchange) {
     const wire::StreamMessage& message = exchange.decoder().message();
     if (const auto* request = std::get_if<wire::PushPull>(&message)) {
+        if (const auto refusal = m_state.findRefusal(*request)) {
+            ++m_core.counters.pushPullsRefused;
+            m_core.emitRejection(exchange.peer(),
+                                 base::phrase("push/pull rejected: {0}", *refusal));
+            encodeAndSend(exchange, wire::encoded(wire::Err{refusal->english()}));
+            return close(exchange.id());
+        }
         // Send the local state before merging, so that the peer receives it even if the merge is
         // rejected.
         const bool join = request->header.join;
@@ -252,10 +259,10 @@ void ExchangeManager::handleRequest(Exchange& exchange) {
                                         base::toBytes(user->bytes)});
         }
     } else if (const auto* ping = std::get_if<wire::Ping>(&message)) {
-        if (ping->node.empty() || m_core.isSelf(ping->node)) {
-            encodeAndSend(exchange, wire::encoded(wire::Ack{ping->seqNo, std::nullopt}));
-        } else {
+        if (!ping->node.empty() && !m_core.isSelf(ping->node)) {
             ++m_core.counters.misdirectedPings;
+        } else if (m_core.canAnswer(*ping)) {
+            encodeAndSend(exchange, wire::encoded(wire::Ack{ping->seqNo, std::nullopt}));
         }
     } else {
         m_core.emitRejection(exchange.peer(),

@@ -57,6 +57,13 @@ const base::Bytes& StateExchange::encodeLocalState(bool join) const {
     return last.bytes;
 }
 
+std::optional<base::Phrase> StateExchange::findRefusal(const wire::PushPull& request) const {
+    if (!m_core.options.peerFilter) {
+        return std::nullopt;
+    }
+    return m_core.options.peerFilter->checkPushPull(request.nodes.all(), request.userState);
+}
+
 base::Status StateExchange::merge(const wire::PushPull& remote, bool join,
                                   const base::Endpoint& peer) {
     auto status = checkVersions(remote.nodes.samples(), m_core.table);

@@ -32,6 +32,8 @@ public:
     /// cached until either changes.
     const base::Bytes& encodeLocalState(bool join) const;
 
+    /// Returns the reason why Options::peerFilter refuses a request, if it does.
+    std::optional<base::Phrase> findRefusal(const wire::PushPull& request) const;
     /// Merges the remote state. Fails without changes if a node has incompatible versions or the
     /// delegate vetoes the merge.
     base::Status merge(const wire::PushPull& remote, bool join, const base::Endpoint& peer);
