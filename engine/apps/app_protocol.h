@@ -130,6 +130,8 @@ struct AppOptions {
     PayloadFormats formats = {};
     /// Raw ack payload of the plain protocol, which replaces the default of `formats`.
     std::optional<base::Bytes> ackPayload = std::nullopt;
+    /// Delegate protocol version of the plain protocol.
+    std::uint8_t delegateVersion = 0;
 };
 
 std::unique_ptr<AppProtocol> makePlainProtocol(AppOptions options);

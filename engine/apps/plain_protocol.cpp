@@ -13,6 +13,7 @@ PlainProtocol::PlainProtocol(AppOptions options)
       m_raw(options.meta.has_value()),
       m_metaFormat(options.formats.meta),
       m_ackPayload(std::move(options.ackPayload)),
+      m_delegateVersion(options.delegateVersion),
       m_random(options.seed) {
     if (!m_ackPayload && options.formats.ack != PayloadFormat::Empty) {
         if (auto payload = encodeTags(m_tags.advertisedTags(), options.formats.ack)) {

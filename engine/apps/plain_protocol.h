@@ -15,7 +15,7 @@ public:
     explicit PlainProtocol(AppOptions options);
 
     std::string_view name() const override { return "plain"; }
-    std::uint8_t delegateVersion() const override { return 0; }
+    std::uint8_t delegateVersion() const override { return m_delegateVersion; }
     void handleEvent(base::Instant now, const swim::Event& event, AppOutput& out) override;
     base::Result<base::Bytes> wrapMessage(base::BytesView payload, std::string_view contentType,
                                           std::chrono::system_clock::time_point wallClock) override;
@@ -47,6 +47,7 @@ private:
     bool m_raw = false;
     const PayloadFormat m_metaFormat;
     std::optional<base::Bytes> m_ackPayload;
+    std::uint8_t m_delegateVersion;
     base::Random m_random;
     SeenIds m_seen;
 };

@@ -208,7 +208,7 @@ void Analyzer::Impl::evaluate(base::Instant now) {
                                 store.suspicions, store.appStates, serfCounts,
                                 !store.cadence.isOneShot(), store.cadence.hasCompletedRound(),
                                 store.self, topology, isSampled, isAfterGap,
-                                store.isLocalNodeCutOff || store.inboundUdpBlocked});
+                                store.isLocalNodeDegraded()});
     };
     updateVerdicts();
     std::optional<ClusterSnapshot> current(std::in_place, now, store.matrix, store.tracker,

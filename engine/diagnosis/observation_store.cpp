@@ -136,8 +136,10 @@ struct InputVisitor {
         return true;
     }
     bool operator()(const swim::ProbeFailed& event) {
-        if (event.nacksExpected > 0) {
-            store.isLocalNodeCutOff = event.nacksReceived == 0;
+        if (event.nacksReceived > 0) {
+            store.unansweredProbes.clear();
+        } else if (!store.isLocalNodeDegraded()) {
+            store.unansweredProbes.insert(event.node);
         }
         return (*this)(makeLostPing(event.node));
     }
@@ -163,7 +165,7 @@ struct InputVisitor {
     }
     bool operator()(const LocalNodeStarted& input) {
         store.self = input.name;
-        store.isLocalNodeCutOff = false;
+        store.unansweredProbes.clear();
         store.nameConflict = {};
         return true;
     }
@@ -203,7 +205,7 @@ struct InputVisitor {
             }
             return hasConflict;
         }
-        store.isLocalNodeCutOff = false;
+        store.unansweredProbes.clear();
         if (event.rtt) {
             const Reachability* reach = store.reachability.find(event.node);
             const bool isRoutine = reach && !reach->hasAnyLoss();
@@ -276,7 +278,7 @@ struct InputVisitor {
     bool recordLocalGossip(poller::GossipKind kind, const swim::Member& member,
                            const std::string& from) {
         if (from != store.self) {
-            store.isLocalNodeCutOff = false;
+            store.unansweredProbes.clear();
         }
         poller::GossipReceived gossip;
         gossip.kind = kind;

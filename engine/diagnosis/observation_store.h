@@ -30,6 +30,7 @@ struct ObservationStore {
     base::Instant freshnessCutoff(base::Instant now) const;
     /// Returns the time before which member views are stale and do not vote.
     base::Instant viewCutoff(base::Instant now) const;
+    bool isLocalNodeDegraded() const { return unansweredProbes.size() > 1 || inboundUdpBlocked; }
     /// Marks each observer in `matrix` as responding or not.
     void updateResponders(base::Instant now);
     /// Removes the member lists of nodes that have long stopped responding, and expired members.
@@ -83,9 +84,10 @@ struct ObservationStore {
     } nameConflict;
     /// True if nodes were asked to ping this host and no ping arrived.
     bool inboundUdpBlocked = false;
-    /// True from a probe of the local node that got neither an ack nor a nack until the node
-    /// receives an ack or a peer's suspicion. Lifeguard attributes missing nacks to the prober.
-    bool isLocalNodeCutOff = false;
+    /// The first two nodes whose probes have failed without a nack since the local node last
+    /// received an ack or a peer's suspicion. Two show that the local node is cut off. One does
+    /// not, because with memberlist's LAN timing a nack often arrives after the end of the probe.
+    std::set<std::string> unansweredProbes;
     /// When the first member list arrived.
     std::optional<base::Instant> firstResponseAt;
     /// Time since which the session sends UDP probes, or nullopt if it sends none.

@@ -5,7 +5,9 @@
 #include <string_view>
 
 #include "engine/base/phrase.h"
+#include "engine/base/shared.h"
 #include "engine/base/time.h"
+#include "engine/events/join_plan.h"
 
 /// Access mode and connection state of a live session.
 namespace swimscope::events {
@@ -27,8 +29,8 @@ struct ConnectionState {
         Connecting,  ///< No member has responded yet.
         Joining,     ///< A member has responded, but none lists the local node yet.
         Joined,      ///< Peers list the local node as alive.
-        /// Peers respond, but their member lists still do not include the local node, so the join
-        /// has not taken effect.
+        /// The join waits for the user's consent (see `plan`), or peers respond but their member
+        /// lists still do not include the local node.
         Refused,
         Alone,    ///< The local node is the only live member.
         Offline,  ///< This host has no network connection.
@@ -59,6 +61,8 @@ struct ConnectionState {
     /// Unless None, the attempt to connect waits for session::ApproveCommand, and `text` describes
     /// the change. It is not recorded or transferred, so a remote engine cannot set it.
     Approval approval = Approval::None;
+    /// The join that waits for session::AcceptJoinCommand. Empty unless `kind` is Refused.
+    base::Shared<JoinPlan> plan{};
 
     bool operator==(const ConnectionState&) const = default;
 };

@@ -440,6 +440,11 @@ Description describe(const EndpointDiagnosed& event, const Context&) {
 
 Description describe(const SessionStarted& event, const Context&) {
     const std::string address = event.address.toString();
+    if (!event.name.empty() && event.app == "auto") {
+        return nodeEvent(phrase("session"), Severity::Info, event.name,
+                         phrase("Checking the cluster; listening on {0}", address),
+                         base::verbatim("Swimscope"));
+    }
     return nodeEvent(
         phrase("session"), Severity::Info, event.name,
         event.encrypted

@@ -56,6 +56,8 @@ struct RecordingState {
     std::uint64_t sizeBytes = 0;
     /// Why the recording is in memory although the settings name a file or folder. Otherwise empty.
     base::Phrase error{};
+    /// Increases with each commit that contains a change of a node.
+    std::uint32_t changeCommits = 0;
 
     bool operator==(const RecordingState&) const = default;
 };

@@ -29,6 +29,14 @@ struct JoinCommand {
     /// Allows the join even if it merges two separate clusters.
     bool allowMerge = false;
 };
+/// Consents to the join that events::ConnectionState::plan describes. Fails if no join is waiting.
+struct AcceptJoinCommand {
+    /// The risks that the user has seen. If unset, those of the waiting plan.
+    std::optional<events::JoinRiskKinds> risks = std::nullopt;
+    /// If set, replace LiveSettings::meta, with the tags, and LiveSettings::ackPayload.
+    std::optional<base::Bytes> meta = std::nullopt;
+    std::optional<base::Bytes> ackPayload = std::nullopt;
+};
 struct LeaveCommand {};
 /// Requests the member list. The session emits a MemberListing event and then the result.
 struct MembersCommand {};
@@ -140,6 +148,7 @@ using SessionCommand =
                  UserEventCommand, QueryCommand, PingCommand, SetMetaCommand, SetTagsCommand,
                  HealthCommand, KeysCommand, SetVerificationCommand, SetModeCommand,
                  KillNodeCommand, RestartNodeCommand, AcknowledgeCommand, ConnectivityCommand,
-                 SetPollingCommand, RefreshCommand, ApproveCommand, poller::PollerCommand>;
+                 SetPollingCommand, RefreshCommand, ApproveCommand, AcceptJoinCommand,
+                 poller::PollerCommand>;
 
 }  // namespace swimscope::session

@@ -95,6 +95,10 @@ ParseResult parseJoin(Arguments& arguments) {
     return toConsoleLine(JoinCommand{base::splitAddresses(arguments.takeAll()), allowMerge});
 }
 
+ParseResult parseAccept(Arguments& arguments) {
+    return parseWithoutArguments<AcceptJoinCommand>(arguments, base::phrase("Usage: accept"));
+}
+
 ParseResult parseLeave(Arguments& arguments) {
     return parseWithoutArguments<LeaveCommand>(arguments, base::phrase("Usage: leave"));
 }
@@ -363,6 +367,7 @@ constexpr auto kCommandSpecs = std::to_array<CommandSpec>({
     {"join", "join [--merge] [NAME/]HOST[:PORT] ...",
      "Join a cluster through these seeds. Use --merge to allow merging separate clusters.",
      parseJoin},
+    {"accept", "accept", "Join despite the risks that the refusal has listed.", parseAccept},
     {"mode", "mode [observe | observe-tcp | join]",
      "Show the connection state, or set the mode: observe polls and pings, observe-tcp polls over "
      "TCP only, and join becomes a cluster member.",

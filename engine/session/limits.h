@@ -65,6 +65,8 @@ inline constexpr base::Duration kMinSegmentCpuTime = std::chrono::milliseconds(1
 inline constexpr base::Duration kSegmentCpuTimePerNode = std::chrono::microseconds(600);
 /// Interval between the commits of a recording, which bounds what a crash can lose.
 inline constexpr base::Duration kCommitInterval = std::chrono::seconds(2);
+/// A change of a node is committed after this time, because the lanes display the recording.
+inline constexpr base::Duration kChangeCommitDelay = std::chrono::milliseconds(200);
 /// Sizes of the queued recording entries at which a commit starts early, and at which entries are
 /// lost.
 inline constexpr std::size_t kEarlyCommitBytes = 4u << 20;
@@ -91,8 +93,15 @@ inline constexpr base::Duration kSeedBackoffMax = std::chrono::seconds(4);
 /// Before joining, the session fetches a member list to detect which application (such as Serf) the
 /// cluster runs. This is the time that a responding seed has to return that list.
 inline constexpr base::Duration kPreJoinPollTimeout = std::chrono::seconds(2);
-/// Time between a warning about the peers' payload format and the join, in which the user can quit.
-inline constexpr base::Duration kJoinWarningDelay = std::chrono::seconds(10);
+/// Time after which a JoinCommand fails if no seed has returned a member list or an error.
+inline constexpr base::Duration kJoinCommandTimeout = std::chrono::seconds(6);
+/// Time for which a polled member list shows that its address still belongs to the cluster.
+inline constexpr base::Duration kSeedCheckValidity = std::chrono::seconds(8);
+/// A local node without peers starts over if only nodes of another cluster respond for this long,
+/// as after a restart of all nodes under new names.
+inline constexpr base::Duration kClusterReplacedTime = std::chrono::seconds(8);
+/// Number of current and former nodes by which the local node recognizes its cluster.
+inline constexpr std::size_t kMaxKnownNodes = 131'072;
 /// The local node counts as isolated if it has several peers and receives nothing from them for
 /// this long.
 inline constexpr base::Duration kIsolationTimeout = std::chrono::seconds(8);

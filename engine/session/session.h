@@ -47,6 +47,16 @@ public:
 inline constexpr std::uint64_t kMinRateLimit = 1'000;
 inline constexpr std::uint64_t kMaxRateLimit = 100'000'000'000;
 
+/// Selects the joins that wait for the user's consent.
+enum class JoinConfirmation : std::uint8_t {
+    /// A join with a specific risk. A command line is explicit enough for any other join.
+    Risks,
+    /// Also a join of a known product outside loopback, because one click can start it.
+    Products,
+    /// Every join through seeds.
+    Always,
+};
+
 /// Settings of a live session with a real cluster, from the connection dialog, a profile or the
 /// command line.
 struct LiveSettings {
@@ -116,10 +126,11 @@ struct LiveSettings {
 
     /// Name of the local node (default: "swimscope-HOST").
     std::string name;
-    /// Joins even if a Serf cluster lists `name` for a failed or left agent. This is refused by
-    /// default, because an agent that restarts and finds its name in use shuts its gossip down.
-    bool allowNameReuse = false;
-    /// Allows the join even if the seeds belong to different clusters, which merges them.
+    /// The risks that need no further consent; see planJoin(). AcceptJoinCommand adds to them.
+    events::JoinRiskKinds acceptedRisks;
+    JoinConfirmation joinConfirmation = JoinConfirmation::Risks;
+    /// Allows the local node to merge clusters, through its seeds or through any peer that
+    /// connects to it.
     bool allowMerge = false;
     /// If unset, the preset that was measured before the join applies, or else the LAN preset.
     std::optional<swim::Timing> timing;
@@ -136,11 +147,8 @@ struct LiveSettings {
     /// Allows tags that make Consul or Nomad agents treat the local node as one of their servers.
     bool allowServerTags = false;
     /// Payload of the local node's acks in a plain cluster, at most 512 bytes. If unset, the
-    /// payload follows the format that the peers use; see AppCheck.
+    /// payload follows the format that the peers use; see planJoin().
     std::optional<base::Bytes> ackPayload;
-    /// Joins an application that is refused by default, such as Alertmanager, and does not pause
-    /// after a warning. The name and merge checks still apply.
-    bool force = false;
     /// CIDR blocks from which members are accepted, such as "10.0.0.0/8". Empty allows all.
     std::vector<std::string> allow;
     /// Optional callback that overrides the local node's options after the timing preset and the

@@ -14,6 +14,8 @@ struct SessionState {
     bool verifyOutgoing = true;
     apps::Tags tags;
     std::optional<base::Bytes> meta;
+    std::optional<base::Bytes> ackPayload;
+    events::JoinRiskKinds acceptedRisks;
     base::Duration pollInterval{};
     std::uint64_t rateLimit = 0;
     bool allowAnySubnet = false;
@@ -29,6 +31,8 @@ struct SessionState {
         settings.verifyOutgoing = verifyOutgoing;
         settings.tags = tags;
         settings.meta = meta;
+        settings.ackPayload = ackPayload;
+        settings.acceptedRisks = acceptedRisks;
         settings.pollInterval = pollInterval;
         settings.rateLimit = rateLimit;
         settings.allowAnySubnet = allowAnySubnet;

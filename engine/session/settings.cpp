@@ -38,39 +38,6 @@ constexpr std::array<std::string_view, 5> kApps{"auto", "plain", "serf", "alertm
 /// Consul and Nomad agents treat a node with one of these roles as a server.
 constexpr std::array<std::string_view, 2> kServerRoles{"consul", "nomad"};
 
-base::Status checkMetadata(const LiveSettings& settings) {
-    if (std::find(kApps.begin(), kApps.end(), settings.app) == kApps.end()) {
-        return base::Error{base::phrase(
-            "Invalid application \"{0}\": expected auto, plain, serf, alertmanager or dskit",
-            base::truncateText(settings.app, kMaxQuotedLength))};
-    }
-    if (settings.meta && settings.meta->size() > wire::kMaxMeta) {
-        return base::Error{
-            base::phrase("Metadata too large: {0} bytes (maximum 512)", settings.meta->size())};
-    }
-    if (settings.ackPayload && settings.ackPayload->size() > wire::kMaxMeta) {
-        return base::Error{base::phrase("Ack payload too large: {0} bytes (maximum 512)",
-                                        settings.ackPayload->size())};
-    }
-    if (settings.meta && !settings.tags.empty()) {
-        return base::Error{
-            base::phrase("Cannot set both tags and metadata: tags are stored in the metadata")};
-    }
-    if (auto reason = checkServerTags(
-            settings, settings.meta ? apps::readTagsAsSerf(*settings.meta) : settings.tags)) {
-        return base::Error{*std::move(reason)};
-    }
-    // With the application "auto", the tags may end up in the plain or the Serf encoding, so they
-    // must fit the metadata size limit in both.
-    for (const char* detected : {"plain", "serf"}) {
-        const auto trial = apps::makeAppProtocol(effectiveApp(settings, detected), {});
-        if (base::Status status = trial->setTags(settings.tags); !status) {
-            return status;
-        }
-    }
-    return {};
-}
-
 base::Status checkSeeds(SessionConfig& config) {
     const LiveSettings& settings = config.settings;
     usePodsAsSeeds(config, settings.pods);
@@ -280,8 +247,8 @@ events::PayloadLimitsByKind findNonMemberPayloadLimits(const LiveSettings& setti
     return {raw, apps::makePlainProtocol(options)->payloadLimit(raw, "application/octet-stream")};
 }
 
-base::Bytes announcedVersions(const LiveSettings& settings) {
-    if (settings.app == "auto") {
+base::Bytes announcedVersions(const LiveSettings& settings, bool isSerfCluster) {
+    if (settings.app == "auto" || (settings.app != "serf" && !isSerfCluster)) {
         return {};
     }
     swim::Versions versions =
@@ -353,6 +320,39 @@ void usePodsAsSeeds(SessionConfig& config, const diagnosis::PodsListed& list) {
             config.seedAddresses.emplace_back(pod.address, pod.address.toString());
         }
     }
+}
+
+base::Status checkMetadata(const LiveSettings& settings) {
+    if (std::find(kApps.begin(), kApps.end(), settings.app) == kApps.end()) {
+        return base::Error{base::phrase(
+            "Invalid application \"{0}\": expected auto, plain, serf, alertmanager or dskit",
+            base::truncateText(settings.app, kMaxQuotedLength))};
+    }
+    if (settings.meta && settings.meta->size() > wire::kMaxMeta) {
+        return base::Error{
+            base::phrase("Metadata too large: {0} bytes (maximum 512)", settings.meta->size())};
+    }
+    if (settings.ackPayload && settings.ackPayload->size() > wire::kMaxMeta) {
+        return base::Error{base::phrase("Ack payload too large: {0} bytes (maximum 512)",
+                                        settings.ackPayload->size())};
+    }
+    if (settings.meta && !settings.tags.empty()) {
+        return base::Error{
+            base::phrase("Cannot set both tags and metadata: tags are stored in the metadata")};
+    }
+    if (auto reason = checkServerTags(
+            settings, settings.meta ? apps::readTagsAsSerf(*settings.meta) : settings.tags)) {
+        return base::Error{*std::move(reason)};
+    }
+    // With the application "auto", the tags may end up in the plain or the Serf encoding, so they
+    // must fit the metadata size limit in both.
+    for (const char* detected : {"plain", "serf"}) {
+        const auto trial = apps::makeAppProtocol(effectiveApp(settings, detected), {});
+        if (base::Status status = trial->setTags(settings.tags); !status) {
+            return status;
+        }
+    }
+    return {};
 }
 
 base::Result<SessionConfig> checkSettings(LiveSettings settings) {

@@ -21,6 +21,8 @@ struct SessionConfig {
     LiveSettings settings;
     /// True if Swimscope chose the node name, false if the user did.
     bool hasDefaultName = false;
+    /// True if the engine runs for a session on another host.
+    bool isRemote = false;
     /// Bind address of the poller.
     base::Endpoint bind;
     /// Listen addresses of the local node. The first one is its primary address.
@@ -53,6 +55,8 @@ base::Status checkRateLimit(std::uint64_t bytesPerSecond);
 /// server and appear in the findings.
 base::Status checkNotAKey(const std::string& address);
 
+/// Validates the application, tags, metadata and ack payload.
+base::Status checkMetadata(const LiveSettings& settings);
 /// Validates the settings as far as possible without network access.
 base::Result<SessionConfig> checkSettings(LiveSettings settings);
 
@@ -74,9 +78,9 @@ base::Result<swim::Options> makeOptions(const LiveSettings& settings);
 events::PayloadLimitsByKind findNonMemberPayloadLimits(const LiveSettings& settings);
 
 /// Returns the six version bytes of the local node's alive message: the minimum, maximum and
-/// current versions of the protocol and of the delegate. Empty if the application is "auto",
-/// because the delegate version depends on the application.
-base::Bytes announcedVersions(const LiveSettings& settings);
+/// current versions of the protocol and of the delegate. Empty if planJoin() adopts the versions of
+/// the peers, so that they cannot conflict.
+base::Bytes announcedVersions(const LiveSettings& settings, bool isSerfCluster);
 
 /// Returns an error message if the tags would make the local node appear as a Consul or Nomad
 /// server, unless `allowServerTags` is set.

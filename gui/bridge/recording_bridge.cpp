@@ -90,6 +90,8 @@ void RecordingBridge::setState(recording::RecordingState state) {
     const recording::RecordingState before = std::exchange(m_state, std::move(state));
     if (before.location != m_state.location || before.generation != m_state.generation) {
         Q_EMIT databaseChanged();
+    } else if (before.changeCommits != m_state.changeCommits) {
+        Q_EMIT changeRecorded();
     }
     Q_EMIT stateChanged();
 }

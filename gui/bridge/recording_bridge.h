@@ -45,6 +45,8 @@ Q_SIGNALS:
     void stateChanged();
     /// Emitted before stateChanged() if state() refers to another database.
     void databaseChanged();
+    /// A change of a node has been committed, so the database has a newer summary.
+    void changeRecorded();
     /// `error` is empty unless a history remains.
     void historyCleared(const QString& error);
 

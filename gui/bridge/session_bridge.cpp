@@ -155,6 +155,8 @@ SessionBridge::SessionBridge(SessionFactory factory, QObject* parent)
 }
 
 void SessionBridge::connectHistory() {
+    connect(&m_recorder, &RecordingBridge::changeRecorded, &m_historyBridge,
+            &HistoryBridge::refresh);
     connect(&m_recorder, &RecordingBridge::databaseChanged, this,
             [this] { m_historyBridge.open(m_recorder.state().location); });
     const auto showHistory = [this] {

@@ -72,6 +72,24 @@ std::vector<base::Bytes> collectKeys(const ConnectionSettings& settings) {
     return keys;
 }
 
+void mapJoinConsent(const ConnectionSettings& settings, session::LiveSettings& mapped) {
+    using Risk = events::JoinRisk::Kind;
+    mapped.joinConfirmation = settings.isProduction ? session::JoinConfirmation::Always
+                                                    : session::JoinConfirmation::Products;
+    const bool isExplicitJoin = settings.mode == AccessMode::Join && !settings.isOneClick;
+    if (isExplicitJoin && !settings.isProduction && !session::consulCatalogWarning(mapped)) {
+        mapped.acceptedRisks.insert(Risk::Membership);
+    }
+    if (const auto& consent = settings.joinConsent) {
+        mapped.acceptedRisks.insert(Risk::UnknownProgram);
+        mapped.ackPayload = consent->ackPayload;
+        if (consent->meta) {
+            mapped.meta = consent->meta;
+            mapped.tags.clear();
+        }
+    }
+}
+
 /// Maps all settings except those of a remote engine.
 base::Result<session::LiveSettings> mapClusterSettings(const ConnectionSettings& settings) {
     const auto timing = parseTiming(settings.timing);
@@ -100,6 +118,7 @@ base::Result<session::LiveSettings> mapClusterSettings(const ConnectionSettings&
     for (auto tag = settings.tags.begin(); tag != settings.tags.end(); ++tag) {
         mapped.tags.emplace(tag.key().toStdString(), tag.value().toStdString());
     }
+    mapJoinConsent(settings, mapped);
     return mapped;
 }
 
@@ -145,12 +164,6 @@ bool hasUnconfirmedServerRole(const ConnectionSettings& settings) {
     const auto mapped = mapClusterSettings(settings);
     return mapped && mapped->mode == AccessMode::Join &&
            session::checkServerTags(*mapped, mapped->tags).has_value();
-}
-
-QString joinWarning(const ConnectionSettings& settings) {
-    const auto mapped = mapClusterSettings(settings);
-    const auto warning = mapped ? session::consulCatalogWarning(*mapped) : std::nullopt;
-    return warning ? translatePhrase(*warning) : QString();
 }
 
 QString checkRecordingFile(const QString& path) {

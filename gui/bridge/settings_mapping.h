@@ -19,9 +19,6 @@ base::Result<session::LiveSettings> toLiveSettings(const ConnectionSettings& set
 /// Returns true if the tags would make peers treat the local node as a Consul or Nomad server and
 /// the user has not confirmed this role.
 bool hasUnconfirmedServerRole(const ConnectionSettings& settings);
-/// Returns a translated warning if Consul would register the local node in its catalog, or an empty
-/// string otherwise. See session::consulCatalogWarning().
-QString joinWarning(const ConnectionSettings& settings);
 /// Returns a translated error if `path` is not a readable recording with data, or an empty string.
 /// Blocks on I/O.
 QString checkRecordingFile(const QString& path);

@@ -52,11 +52,12 @@ QWidget* makeCommandView(QWidget* parent, const QString& command) {
 
 }  // namespace
 
-ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent) : QDialog(parent) {
+ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent)
+    : QDialog(parent), m_requiredInput(question.requiredInput) {
     setObjectName(QStringLiteral("confirmDialog"));
     setWindowTitle(question.title);
     setAccessibleName(question.title);
-    auto* textLayout = makeColumnLayout(
+    m_textLayout = makeColumnLayout(
         nullptr,
         {setWrappedText(makeLabel(this, QStringLiteral("confirmMessage"), FontRole::Title),
                         question.message),
@@ -65,12 +66,12 @@ ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent) : QD
                         question.detail)},
         {.spacing = 8});
     if (!question.footnote.isEmpty()) {
-        textLayout->addWidget(setWrappedText(
+        m_textLayout->addWidget(setWrappedText(
             makeLabel(this, QStringLiteral("confirmFootnote"), FontRole::Small, "secondary"),
             question.footnote));
     }
     if (!question.command.isEmpty()) {
-        textLayout->insertWidget(1, makeCommandView(this, question.command));
+        m_textLayout->insertWidget(1, makeCommandView(this, question.command));
     }
     auto* cancel = makeButton(this, QStringLiteral("confirmCancel"));
     cancel->setText(question.confirmLabel.isEmpty() ? tr("Close") : tr("Cancel"));
@@ -83,31 +84,28 @@ ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent) : QD
     m_confirmButton->setVisible(!question.confirmLabel.isEmpty());
     if (!question.requiredInput.isEmpty()) {
         const QString request = tr("Type %1 to confirm").arg(question.requiredInput);
-        textLayout->addWidget(setWrappedText(
+        m_textLayout->addWidget(setWrappedText(
             makeLabel(this, QStringLiteral("confirmTypeLabel"), FontRole::Body), request));
         m_input = makeWidget<QLineEdit>(this, QStringLiteral("confirmTyped"));
         m_input->setAccessibleName(request);
-        textLayout->addWidget(m_input);
-        m_confirmButton->setEnabled(false);
-        m_confirmButton->setToolTip(request);
-        connect(m_input, &QLineEdit::textChanged, this,
-                [this, cancel, name = question.requiredInput, request](const QString& text) {
-                    m_confirmButton->setEnabled(text == name);
-                    // Typing the name is confirmation enough, so the confirm button becomes the
-                    // default.
-                    (text == name ? m_confirmButton : cancel)->setDefault(true);
-                    m_confirmButton->setToolTip(text == name ? QString() : request);
-                });
+        m_textLayout->addWidget(m_input);
+        updateConfirmButton();
+        connect(m_input, &QLineEdit::textChanged, this, [this, cancel](const QString& text) {
+            updateConfirmButton();
+            // Typing the name is confirmation enough, so the confirm button becomes the
+            // default.
+            (text == m_requiredInput ? m_confirmButton : cancel)->setDefault(true);
+        });
     } else if (question.asksForSecret) {
         m_input = makeWidget<QLineEdit>(this, QStringLiteral("confirmSecret"));
         m_input->setEchoMode(QLineEdit::Password);
         m_input->setAccessibleName(question.detail);
-        textLayout->addWidget(m_input);
+        m_textLayout->addWidget(m_input);
     }
     const Glyph glyph = question.asksForSecret ? Glyph::Info : Glyph::Warning;
-    auto* top = makeRowLayout(nullptr,
-                              {{new GlyphLabel(glyph, 20, this), 0, Qt::AlignTop}, {textLayout, 1}},
-                              {.spacing = 12});
+    auto* top = makeRowLayout(
+        nullptr, {{new GlyphLabel(glyph, 20, this), 0, Qt::AlignTop}, {m_textLayout, 1}},
+        {.spacing = 12});
     auto* footer = makeRowLayout(nullptr, {Stretch{}, cancel, m_confirmButton}, {.spacing = 8});
     makeColumnLayout(this, {top, footer}, {.margins = {20, 16, 20, 16}, .spacing = 16});
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
@@ -119,6 +117,26 @@ ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent) : QD
     } else {
         cancel->setFocus();
     }
+}
+
+void ConfirmDialog::addForm(QWidget* form) {
+    constexpr int kAfterDetail = 2;
+    m_textLayout->insertWidget(kAfterDetail, form);
+    setTabOrderFromLayout(*this);
+}
+
+void ConfirmDialog::setBlockReason(const QString& reason) {
+    m_blockReason = reason;
+    updateConfirmButton();
+}
+
+void ConfirmDialog::updateConfirmButton() {
+    QString reason = m_blockReason;
+    if (reason.isEmpty() && !m_requiredInput.isEmpty() && input() != m_requiredInput) {
+        reason = tr("Type %1 to confirm").arg(m_requiredInput);
+    }
+    m_confirmButton->setEnabled(reason.isEmpty());
+    m_confirmButton->setToolTip(reason);
 }
 
 QString ConfirmDialog::input() const {

@@ -5,6 +5,7 @@
 
 class QLineEdit;
 class QPushButton;
+class QVBoxLayout;
 
 namespace swimscope::gui {
 
@@ -29,7 +30,7 @@ struct Confirmation {
 };
 
 /// Asks the user to confirm an irreversible action or to enter a password, or reports an error.
-class ConfirmDialog final : public QDialog {
+class ConfirmDialog : public QDialog {
     Q_OBJECT
 
 public:
@@ -40,7 +41,18 @@ public:
     static void showError(QWidget& parent, const QString& title, const QString& reason);
     QString input() const;
 
+protected:
+    /// Adds a widget below the detail text.
+    void addForm(QWidget* form);
+    /// Disables the confirm button unless `reason` is empty.
+    void setBlockReason(const QString& reason);
+
 private:
+    void updateConfirmButton();
+
+    QString m_requiredInput;
+    QString m_blockReason;
+    QVBoxLayout* m_textLayout;
     QPushButton* m_confirmButton;
     QLineEdit* m_input = nullptr;
 };

@@ -268,24 +268,12 @@
             <translation>应答载荷过大：{0} 字节（最大 512）</translation>
         </message>
         <message>
-            <source>The metadata of the nodes has an unknown format. A program that parses metadata strictly may crash when the local node joins. Set metadata in the program&apos;s format (CLI: --meta).</source>
-            <translation>节点的元数据格式未知。严格解析元数据的程序可能在本地节点加入时崩溃。请按该程序的格式设置元数据。</translation>
-        </message>
-        <message>
-            <source>The ack payload of the nodes has an unknown format. A program that parses it strictly may crash on the empty payload of the local node. Set a payload in the program&apos;s format (CLI: --ack-payload).</source>
-            <translation>节点的应答载荷格式未知。严格解析该载荷的程序可能因本地节点的空载荷而崩溃。请按该程序的格式设置载荷。</translation>
-        </message>
-        <message>
             <source>Alertmanager counts a joined Swimscope as a replica, which can hide a lost replica from alerts. After Swimscope leaves, each replica reports a failed peer for 6 hours.</source>
             <translation>Alertmanager 会把已加入的 Swimscope 计为副本，这可能使告警无法发现丢失的副本。Swimscope 离开后，每个副本都会在 6 小时内报告一个失效的对等节点。</translation>
         </message>
         <message>
             <source>No seed has returned a member list</source>
             <translation>没有种子返回成员表</translation>
-        </message>
-        <message>
-            <source>Swimscope joins {0} seconds after the warning. Disconnect or quit to cancel.</source>
-            <translation>Swimscope 将在警告 {0} 秒后加入。如需取消，请断开连接或退出。</translation>
         </message>
         <message>
             <source>Joining as {0}, because a name that sorts before an Alertmanager replica delays its notifications.</source>
@@ -2280,10 +2268,6 @@
             <translation>无法加入：该集群与 Loki、Mimir、Tempo 和 Cortex 一样仅使用 TCP，其节点不接收 UDP 数据包。请使用“观察”模式。</translation>
         </message>
         <message>
-            <source>{0} Swimscope is observing instead. Join again to try anyway (CLI: &quot;mode join&quot; or --force).</source>
-            <translation>{0}Swimscope 改为仅观察。如仍要尝试，请再次选择“加入”。</translation>
-        </message>
-        <message>
             <source>{0} belongs to a different cluster, and joining it would merge the two clusters. To merge them, run &quot;join --merge {0}&quot;.</source>
             <translation>{0} 属于另一个集群，加入会合并这两个集群。如需合并，请运行“join --merge {0}”。</translation>
         </message>
@@ -2298,10 +2282,6 @@
         <message>
             <source>The name {0} is in use by the node at {1}. Join with a different name.</source>
             <translation>名称 {0} 已被位于 {1} 的节点使用。请使用其他名称加入。</translation>
-        </message>
-        <message>
-            <source>The seeds belong to different clusters, and joining would merge them. Use the seeds of only one cluster, or join again to merge the clusters (CLI: &quot;mode join&quot; or --merge).</source>
-            <translation>这些种子节点属于不同的集群，加入会将它们合并。请只使用一个集群的种子节点，或再次选择“加入”以合并集群。</translation>
         </message>
         <message>
             <source>Cannot send the leave message: this host has no network connection. Peers will mark the local node as dead.</source>
@@ -2362,10 +2342,6 @@
         <message>
             <source>The local node is listed as alive by {0} of {1}.</source>
             <translation>{1}中有 {0} 个将本地节点列为存活。</translation>
-        </message>
-        <message>
-            <source>Nodes cannot ping this host over UDP and would repeatedly suspect the local node. Swimscope is observing and will join when inbound UDP works. Join again to join anyway (CLI: &quot;mode join&quot;).</source>
-            <translation>各节点无法通过 UDP ping 通本机，会反复怀疑本地节点。Swimscope 目前仅观察，入站 UDP 恢复后将自动加入。如仍要加入，请再次选择“加入”。</translation>
         </message>
         <message>
             <source>Consul rejects the local node. Check its tags: a node with a role tag needs a matching dc tag, and the WAN pool admits only servers.</source>
@@ -2476,14 +2452,6 @@
         <message>
             <source>the address belongs to the local node</source>
             <translation>该地址属于本地节点</translation>
-        </message>
-        <message>
-            <source>Cannot join as {0}: the name belongs to the agent last seen at {1}. If that agent restarts, it will lose the name conflict and stop gossiping. Set another name, or join again to use this name anyway (CLI: &quot;mode join&quot; or --reuse-name).</source>
-            <translation>无法以 {0} 的名称加入：该名称属于最后出现在 {1} 的 agent。该 agent 重启后会在名称冲突中落败并停止 Gossip。请设置其他名称；如仍要使用此名称，请再次选择“加入”。</translation>
-        </message>
-        <message>
-            <source>Cannot join as {0}: the cluster lists the name as failed or left, and the UDP query for its owner timed out. Set another name, or join again to use this name anyway (CLI: &quot;mode join&quot; or --reuse-name).</source>
-            <translation>无法以 {0} 的名称加入：集群将该名称列为已失效或已离开，而查询其所有者的 UDP 请求已超时。请设置其他名称；如仍要使用此名称，请再次选择“加入”。</translation>
         </message>
         <message>
             <source>Received an alive message for the local node at the maximum incarnation ({0}), so peers will ignore its updates. Use a different name to recover immediately.</source>
@@ -7251,6 +7219,132 @@
             <source>The host key has changed, which can indicate an attack. Run the ssh command in a terminal for details.</source>
             <translation>主机密钥已更改，这可能表示存在攻击。请在终端中运行该 ssh 命令以查看详情。</translation>
         </message>
+        <message>
+            <source>Cannot send: Serf and Consul agents accept only user events and queries, which require Join mode.</source>
+            <translation>无法发送：Serf 和 Consul agent 只接受用户事件和查询，二者都需要加入模式。</translation>
+        </message>
+        <message>
+            <source>Cannot send: Alertmanager and dskit accept only their own state updates.</source>
+            <translation>无法发送：Alertmanager 和 dskit 只接受自身的状态更新。</translation>
+        </message>
+        <message>
+            <source>Checking the cluster; listening on {0}</source>
+            <translation>正在检查集群；监听地址 {0}</translation>
+        </message>
+        <message>
+            <source>a key is set, but the node accepts only plaintext</source>
+            <translation>已设置密钥，但该节点只接受明文</translation>
+        </message>
+        <message>
+            <source>the node returned an error. Check its key and its log.</source>
+            <translation>节点返回了错误。请检查其密钥和日志。</translation>
+        </message>
+        <message>
+            <source>Usage: accept</source>
+            <translation>用法：accept</translation>
+        </message>
+        <message>
+            <source>Cannot accept: no join is waiting for confirmation</source>
+            <translation>无法接受：没有等待确认的加入操作</translation>
+        </message>
+        <message>
+            <source>Cannot send over UDP in TCP only mode. Send the message over TCP instead.</source>
+            <translation>仅 TCP 模式下无法通过 UDP 发送。请改用 TCP 发送。</translation>
+        </message>
+        <message>
+            <source>Cannot send to {0}: the node is dead or has left</source>
+            <translation>无法发送到 {0}：该节点已失效或已离开</translation>
+        </message>
+        <message>
+            <source>this Swimscope node has not joined a cluster yet</source>
+            <translation>此 Swimscope 节点尚未加入集群</translation>
+        </message>
+        <message>
+            <source>this Swimscope node is a member of another cluster</source>
+            <translation>此 Swimscope 节点是另一个集群的成员</translation>
+        </message>
+        <message>
+            <source>no other node has returned a member list</source>
+            <translation>没有其他节点返回成员表</translation>
+        </message>
+        <message>
+            <source>The program may assign work to the local node.</source>
+            <translation>该程序可能会向本地节点分配任务。</translation>
+        </message>
+        <message>
+            <source>The program may fail to parse the local node&apos;s metadata.</source>
+            <translation>该程序可能无法解析本地节点的元数据。</translation>
+        </message>
+        <message>
+            <source>The program loses broadcasts unless it re-queues them.</source>
+            <translation>如果该程序不将收到的广播重新入队，部分广播会丢失。</translation>
+        </message>
+        <message>
+            <source>The program may fail to parse the local node&apos;s metadata, because it uses an unknown format (CLI: --meta).</source>
+            <translation>该程序使用未知格式，可能无法解析本地节点的元数据。</translation>
+        </message>
+        <message>
+            <source>The program may fail to parse the local node&apos;s ack payload, because it uses an unknown format (CLI: --ack-payload).</source>
+            <translation>该程序使用未知格式，可能无法解析本地节点的应答载荷。</translation>
+        </message>
+        <message>
+            <source>The local node shares the IP address {0} with {1}. A program that identifies peers by IP address may remove the wrong peer when Swimscope leaves.</source>
+            <translation>本地节点与 {1} 共用 IP 地址 {0}。按 IP 地址识别节点的程序可能在 Swimscope 离开时误删其他节点。</translation>
+        </message>
+        <message>
+            <source>All nodes will list the local node, probe it and detect when it leaves.</source>
+            <translation>所有节点都会将本地节点加入成员表，对其进行探测，并能发现其离开。</translation>
+        </message>
+        <message>
+            <source>The seeds belong to different clusters, and joining would merge them permanently (CLI: --merge).</source>
+            <translation>这些种子节点属于不同的集群，加入会将它们永久合并。</translation>
+        </message>
+        <message>
+            <source>Nodes cannot ping this host over UDP and would repeatedly suspect the local node. Swimscope keeps testing inbound UDP.</source>
+            <translation>各节点无法通过 UDP ping 通本机，会反复怀疑本地节点。Swimscope 会持续测试入站 UDP。</translation>
+        </message>
+        <message>
+            <source>Swimscope is observing until the join is confirmed (CLI: &quot;accept&quot; or --force).</source>
+            <translation>确认加入之前，Swimscope 仅进行观察。</translation>
+        </message>
+        <message>
+            <source>Swimscope is observing until the join is confirmed (CLI: &quot;accept&quot;).</source>
+            <translation>确认加入之前，Swimscope 仅进行观察。</translation>
+        </message>
+        <message>
+            <source>Direct messages need no join (CLI: swimscope-node send).</source>
+            <translation>发送单播消息无需加入。</translation>
+        </message>
+        <message>
+            <source>The name {0} belongs to the agent last seen at {1}. If that agent restarts, it will lose the name conflict and stop gossiping (CLI: --name or --reuse-name).</source>
+            <translation>名称 {0} 属于最后出现在 {1} 的 agent。该 agent 重启后会在名称冲突中落败并停止 Gossip。</translation>
+        </message>
+        <message>
+            <source>The cluster lists the name {0} as failed or left, and the UDP query for its owner timed out (CLI: --name or --reuse-name).</source>
+            <translation>集群将名称 {0} 列为已失效或已离开，而查询其所有者的 UDP 请求已超时。</translation>
+        </message>
+        <message>
+            <source>Sample</source>
+            <translation>采样</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} copies from {1} nodes</source>
+            <translation>
+                <numerusform>{0} 份副本，来自 {1} 个节点</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>The cluster runs an unknown program.</source>
+            <translation>该集群运行的是未知程序。</translation>
+        </message>
+        <message>
+            <source>Cannot send: the local node has not joined the cluster.</source>
+            <translation>无法发送：本地节点尚未加入集群。</translation>
+        </message>
+        <message>
+            <source>Only nodes of another cluster respond. Checking that cluster before joining it.</source>
+            <translation>只有另一个集群的节点在响应。加入前将先检查该集群。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -7942,6 +8036,14 @@
         <message>
             <source>Uses gossip. Relayed only if the application re-queues the message.</source>
             <translation>使用 gossip。仅当应用将消息重新入队时才会转发。</translation>
+        </message>
+        <message>
+            <source>Join the cluster to send a broadcast.</source>
+            <translation>加入集群后才能发送广播。</translation>
+        </message>
+        <message>
+            <source>Join…</source>
+            <translation>加入…</translation>
         </message>
     </context>
     <context>
@@ -9505,18 +9607,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>消息发出后无法撤回。断开连接前将一直允许发送。</translation>
         </message>
         <message>
-            <source>Join cluster</source>
-            <translation>加入集群</translation>
-        </message>
-        <message>
-            <source>Join %1 as a cluster member?</source>
-            <translation>是否以集群成员身份加入 %1？</translation>
-        </message>
-        <message>
-            <source>Join</source>
-            <translation>加入</translation>
-        </message>
-        <message>
             <source>Connect without key</source>
             <translation>不使用密钥连接</translation>
         </message>
@@ -9595,14 +9685,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>测量</translation>
         </message>
         <message>
-            <source>All nodes will add this host to their member lists, probe it and detect when it leaves.</source>
-            <translation>所有节点都会将本机加入各自的成员表，对本机进行探测，并在本机离开时检测到。</translation>
-        </message>
-        <message>
-            <source>The data collected so far will be kept.</source>
-            <translation>已收集的数据将会保留。</translation>
-        </message>
-        <message>
             <source>Swimscope stops monitoring and recording the cluster.</source>
             <translation>Swimscope 将停止监控和录制该集群。</translation>
         </message>
@@ -9613,10 +9695,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>The message cannot be recalled.</source>
             <translation>消息发送后无法撤回。</translation>
-        </message>
-        <message>
-            <source>All nodes will add the remote host to their member lists, probe it and detect when it leaves.</source>
-            <translation>所有节点都会将远程主机加入各自的成员表，对其进行探测，并在其离开时检测到。</translation>
         </message>
         <message>
             <source>Run command</source>
@@ -9639,8 +9717,20 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>断开与集群的连接？</translation>
         </message>
         <message>
-            <source>Like any additional member, Swimscope affects a plain memberlist program. The local node appears in Members() and in join and leave events. Its metadata and ack payloads reach the delegates. It also uses up retransmissions, because Swimscope never relays the program&apos;s broadcasts.</source>
-            <translation>与任何新增成员一样，Swimscope 会影响普通的 memberlist 程序。本地节点会出现在 Members() 以及加入和离开事件中，其元数据和应答载荷会传给 delegate。Swimscope 从不转发程序的广播，因此还会消耗重传次数。</translation>
+            <source>Merge clusters</source>
+            <translation>合并集群</translation>
+        </message>
+        <message>
+            <source>Merge %1 with the cluster of these seeds?</source>
+            <translation>是否将 %1 与这些种子节点所在的集群合并？</translation>
+        </message>
+        <message>
+            <source>The clusters stay merged after Swimscope leaves.</source>
+            <translation>Swimscope 离开后，集群仍保持合并状态。</translation>
+        </message>
+        <message>
+            <source>Merge</source>
+            <translation>合并</translation>
         </message>
     </context>
     <context>
@@ -9704,8 +9794,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>显示运行中的 Swimscope 服务的状态和历史记录。不向集群发送任何流量。</translation>
         </message>
         <message>
-            <source>Joins as a node that can send messages. Swimscope appears in member lists and delegate calls, and uses up retransmissions.</source>
-            <translation>作为可发送消息的节点加入。Swimscope 会出现在成员表和 delegate 调用中，并消耗重传次数。</translation>
+            <source>Joins as a node that can send broadcasts. Swimscope appears in member lists and delegate calls, and uses up retransmissions.</source>
+            <translation>作为可发送广播的节点加入。Swimscope 会出现在成员表和 delegate 调用中，并消耗重传次数。</translation>
         </message>
     </context>
     <context>
@@ -12464,10 +12554,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
     <context>
         <name>SendController</name>
         <message>
-            <source>Join the cluster to send messages.</source>
-            <translation>加入集群后才能发送消息。</translation>
-        </message>
-        <message>
             <source>Connect to a cluster to send messages.</source>
             <translation>连接集群后才能发送消息。</translation>
         </message>
@@ -12510,10 +12596,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Message sending is locked. Click to unlock it for this session.</source>
             <translation>消息发送已锁定。点击可在本次会话中解锁。</translation>
-        </message>
-        <message>
-            <source>Swimscope cannot send messages to a dskit cluster.</source>
-            <translation>Swimscope 无法向 dskit 集群发送消息。</translation>
         </message>
     </context>
     <context>
@@ -15162,10 +15244,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>Ping 需要 UDP，但当前模式为观察（仅 TCP）</translation>
         </message>
         <message>
-            <source>Join the cluster to send messages</source>
-            <translation>加入集群后才能发送消息</translation>
-        </message>
-        <message>
             <source>Only Join mode has a local node</source>
             <translation>仅加入模式下才有本地节点</translation>
         </message>
@@ -15200,10 +15278,6 @@ Samples: %4 (latest %5 ago)</source>
             <source>%1: %2</source>
             <comment>time, result of a ping</comment>
             <translation>%1：%2</translation>
-        </message>
-        <message>
-            <source>Swimscope cannot send messages to a dskit cluster.</source>
-            <translation>Swimscope 无法向 dskit 集群发送消息。</translation>
         </message>
     </context>
     <context>
@@ -15326,10 +15400,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>重新连接</translation>
         </message>
         <message>
-            <source>Join again…</source>
-            <translation>再次加入…</translation>
-        </message>
-        <message>
             <source>Observe</source>
             <translation>观察</translation>
         </message>
@@ -15440,6 +15510,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Kubernetes target</source>
             <translation>Kubernetes 目标</translation>
+        </message>
+        <message>
+            <source>Join…</source>
+            <translation>加入…</translation>
         </message>
     </context>
     <context>
@@ -15913,6 +15987,104 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Command: %1</source>
             <translation>命令：%1</translation>
+        </message>
+    </context>
+    <context>
+        <name>JoinDialog</name>
+        <message>
+            <source>Join cluster</source>
+            <translation>加入集群</translation>
+        </message>
+        <message>
+            <source>Join %1 as a cluster member?</source>
+            <translation>是否以集群成员身份加入 %1？</translation>
+        </message>
+        <message>
+            <source>The cluster runs an unknown program. Observing it and sending direct messages need no join.</source>
+            <translation>该集群运行的是未知程序。观察集群和发送单播消息都无需加入。</translation>
+        </message>
+        <message>
+            <source>Join</source>
+            <translation>加入</translation>
+        </message>
+        <message>
+            <source>Join this application anyway</source>
+            <translation>仍然加入此应用</translation>
+        </message>
+        <message>
+            <source>Use this name anyway</source>
+            <translation>仍然使用此名称</translation>
+        </message>
+        <message>
+            <source>Merge the clusters</source>
+            <translation>合并这些集群</translation>
+        </message>
+        <message>
+            <source>Join without inbound UDP</source>
+            <translation>在入站 UDP 不通时仍然加入</translation>
+        </message>
+        <message>
+            <source>Node name</source>
+            <translation>节点名称</translation>
+        </message>
+        <message>
+            <source>Protocol %1, delegate %2</source>
+            <translation>协议 %1，delegate %2</translation>
+        </message>
+        <message>
+            <source>Versions</source>
+            <translation>版本</translation>
+        </message>
+        <message>
+            <source>Metadata</source>
+            <translation>元数据</translation>
+        </message>
+        <message>
+            <source>Ack payload</source>
+            <translation>应答载荷</translation>
+        </message>
+        <message>
+            <source>Empty</source>
+            <translation>空</translation>
+        </message>
+        <message>
+            <source>Hex</source>
+            <translation>十六进制</translation>
+        </message>
+        <message>
+            <source>Invalid hex payload: expected pairs of digits (0-9, a-f).</source>
+            <translation>十六进制载荷无效：应为成对的数字（0-9、a-f）。</translation>
+        </message>
+        <message>
+            <source>Invalid payload: expected at most %1 bytes.</source>
+            <translation>载荷无效：最多 %1 字节。</translation>
+        </message>
+        <message>
+            <source>Select each check box under the risks to join.</source>
+            <translation>勾选各项风险下的复选框后才能加入。</translation>
+        </message>
+        <message>
+            <source>The spaces mark a Swimscope node without adding a JSON field.</source>
+            <translation>这些空格用于标识 Swimscope 节点，而无需添加 JSON 字段。</translation>
+        </message>
+    </context>
+    <context>
+        <name>SessionStatus</name>
+        <message>
+            <source>Swimscope cannot send messages to a dskit cluster.</source>
+            <translation>Swimscope 无法向 dskit 集群发送消息。</translation>
+        </message>
+        <message>
+            <source>Alertmanager accepts only its own state updates.</source>
+            <translation>Alertmanager 只接受自身的状态更新。</translation>
+        </message>
+        <message>
+            <source>Join the cluster to send user events and queries.</source>
+            <translation>加入集群后才能发送用户事件和查询。</translation>
+        </message>
+        <message>
+            <source>No node has responded yet.</source>
+            <translation>尚无节点响应。</translation>
         </message>
     </context>
 </TS>

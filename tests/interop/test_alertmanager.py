@@ -16,7 +16,7 @@ class AlertmanagerTest(Case):
         return Alertmanager(title, self.network.address(), self.scratch, join)
 
     def local(self, name, join=()):
-        return SwimscopeNode(name, self.network.address(), join, timing="lan", more=["--force"])
+        return SwimscopeNode(name, self.network.address(), join, timing="lan")
 
     def pair(self):
         manager = self.manager("am")

@@ -66,16 +66,13 @@ class LaptopTest(Case):
             built("SWIMSCOPE_NODE", "swimscope-node"), "doctor", agent.address, "--json"], home)
         return doctor.wait_event("diagnosis")[1]
 
-    def test_reconnecting_agents_add_the_node(self):
+    def test_reconnecting_agents_do_not_add_the_node(self):
         agents, home = self.agents_with_failed_node()
-        # The seed does not respond, so the agents initiate the first push/pull.
-        laptop = self.start("laptop", home, self.network.address(), "--app", "serf")
-        _, first = laptop.wait_event("pushPull")
-        self.assertFalse(first["initiated"])
-        self.wait_state(laptop, "joined", since=0)
-        wait_converged(agents, {"a", "b", "c", "laptop"})
-        laptop.signal(signal.SIGTERM)
-        wait_left(agents, "laptop")
+        # The seed does not respond, so nothing shows that the agents belong to its cluster.
+        self.start("laptop", home, self.network.address(), "--app", "serf")
+        for agent in agents:
+            agent.wait(lambda line: "has not joined a cluster yet" in line, "the refusal")
+            self.assertEqual(agent.status("laptop"), "unknown")
 
     def test_node_with_blocked_udp_does_not_join_after_a_suspend(self):
         agents, home = self.agents_with_failed_node()

@@ -45,7 +45,7 @@ class NameConflictTest(Case):
         self.assertIn(db.address, alone.try_command(f"join {a.address}")["text"])
         self.assertEqual([a.status("db"), b.status("db")], ["failed", "failed"])
 
-        late.execute("mode join")
+        late.execute("accept")
         a.wait_status("db", "alive")
         self.assertEqual(a.members()["db"]["addr"], late.address)
 

@@ -73,7 +73,7 @@ class RefusedJoinsTest(Case):
             since = local.mark()
         self.assertFalse(local.events("verdict", mark, node="local"),
                          "the local node is not a member")
-        local.execute("mode join")
+        local.execute("accept")
         wait_converged([agent, local], {"db-1.dc1", "local"})
 
     def two_clusters(self):

@@ -51,7 +51,7 @@ class SerfTest(Case):
         all_nodes.append(self.local("o1", [first.address]))
         all_nodes.append(self.local("o2", [all_nodes[2].address]))
         # So far a3 and o2 form a separate cluster. One join merges the two.
-        all_nodes[4].execute(f"join --merge {all_nodes[3].address}")
+        all_nodes[4].execute(f"join --merge {all_nodes[0].address}")
         took = wait_converged(all_nodes, {"a1", "a2", "a3", "o1", "o2"})
         self.record(f"5 nodes converged {took:.1f} s after the merge")
 

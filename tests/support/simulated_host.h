@@ -29,6 +29,7 @@ public:
         LiveSettings settings;
         settings.mode = mode;
         settings.name = "swimscope";
+        settings.acceptedRisks = {events::JoinRisk::Kind::UnknownProgram};
         settings.keys = m_cluster.options().security.keys;
         settings.label = m_cluster.options().security.label;
         return settings;
@@ -120,12 +121,16 @@ public:
     /// Kills the session, and starts it again after `downtime` with its members and findings.
     void restart(base::Duration downtime) {
         m_settings.history = m_engine->analyzer().saveHistory();
+        crashAndStart(downtime, m_settings);
+    }
+    /// Kills the session, and starts an unrelated one after `downtime`.
+    void crashAndStart(base::Duration downtime, LiveSettings settings) {
         m_isSuspended = true;
         m_engine.reset();
         m_cluster.runFor(downtime);
         m_isSuspended = false;
         m_armed.reset();
-        base::check(static_cast<bool>(start(m_settings)));
+        base::check(static_cast<bool>(start(std::move(settings))));
     }
     bool hasLocalNode() const {
         return std::ranges::any_of(m_sockets, [](const Socket* open) { return open->isNode(); });

@@ -12,6 +12,7 @@
 #include "engine/cli/output/finding_feed.h"
 #include "engine/cli/terminal/approval_prompt.h"
 #include "engine/cli/terminal/event_loop.h"
+#include "engine/cli/terminal/join_prompt.h"
 #include "engine/command_line/shared_options.h"
 #include "engine/session/settings.h"
 
@@ -26,20 +27,26 @@ constexpr std::chrono::seconds kScriptWait{15};
 
 /// Adds the options that only the CLI's local node has.
 void addNodeOptions(CLI::App& app, session::LiveSettings& settings) {
-    app.add_flag("--reuse-name", settings.allowNameReuse,
-                 "Join even if the name belongs to a failed or left Serf, Consul or Nomad agent");
+    using Risk = events::JoinRisk::Kind;
+    app.add_flag_callback(
+        "--reuse-name", [&settings] { settings.acceptedRisks.insert(Risk::NameReuse); },
+        "Join even if the name belongs to a failed or left Serf, Consul or Nomad agent");
     app.add_flag(
         "--allow-server-tags", settings.allowServerTags,
         "Allow role=consul and role=nomad, which make agents treat the local node as a server");
-    app.add_flag("--force", settings.force,
-                 "Join even if the application may be harmed, as Alertmanager is");
+    app.add_flag_callback(
+        "--force",
+        [&settings] {
+            settings.acceptedRisks.insert({Risk::UnknownProgram, Risk::Application});
+        },
+        "Join without asking, even if the application is unknown or may be harmed");
     app.add_option_function<std::string>(
            "--ack-payload",
            [&settings](const std::string& text) {
                settings.ackPayload = base::toBytes(std::string_view(text));
            },
-           "Send this payload in acks to a plain memberlist program (default: empty, or "
-           "{\"swimscope\":\"VERSION\"} if the nodes use JSON or msgpack)")
+           "Send this payload in acks to a plain memberlist program (default: empty, or a minimal "
+           "object if the nodes use JSON or msgpack)")
         ->type_name("TEXT");
     app.add_option("--allow", settings.allow,
                    "Accept only nodes in this network; repeatable (default: any network)")
@@ -71,7 +78,7 @@ public:
                "  swimscope-node doctor 10.0.0.5:7946                        # Diagnose an "
                "address\n"
                "  swimscope-node --join 10.0.0.5:7946                        # Run a node\n"
-               "\nWithout a command, the program runs a node. The options apply to that node.\n";
+               "\nWith options but no command, the program runs a node.\n";
     }
 };
 
@@ -108,7 +115,8 @@ public:
           m_stdio(stdio),
           m_loop(stdio, json),
           m_findings(json, detectTextStyle(stdio.output)),
-          m_approvals(m_loop, stdio, [this](const std::string& error) { abandon(error); }) {}
+          m_approvals(m_loop, stdio, [this](const std::string& error) { abandon(error); }),
+          m_joinPrompt(m_loop, stdio) {}
 
     int run(const session::LiveSettings& settings);
 
@@ -135,6 +143,7 @@ private:
     std::unique_ptr<session::Session> m_session;
     FindingFeed m_findings;
     ApprovalPrompt m_approvals;
+    JoinPrompt m_joinPrompt;
     std::string m_name;
     ScriptGate m_gate;
     /// The command of a script that waits for the gate, and the time at which it runs regardless.
@@ -197,6 +206,7 @@ void NodeProgram::yieldTerminal(bool isConnecting) {
 void NodeProgram::execute(session::ConsoleLine line) {
     if (const auto* command = std::get_if<session::SessionCommand>(&line)) {
         m_gate.recordSubmission(m_session->submit(*command), *command);
+        m_joinPrompt.handleCommand(*command, *m_session);
     } else if (std::holds_alternative<session::HelpRequest>(line)) {
         m_loop.printConsoleHelp();
     } else {
@@ -234,7 +244,10 @@ void NodeProgram::handleEvent(const events::EventRecord& record) {
     if (state && state->kind == events::ConnectionState::Kind::Reconnecting) {
         yieldTerminal(true);
     }
-    printEvent(record);
+    const bool isAsking = state && m_joinPrompt.handleState(*state, *m_session);
+    if (!isAsking || m_json) {
+        printEvent(record);
+    }
     m_hasFailedCommand = m_hasFailedCommand || (result != nullptr && result->final && !result->ok);
     if (state) {
         m_mustLeave = m_mustLeave && state->mode == session::AccessMode::Join;
@@ -274,7 +287,9 @@ void NodeProgram::printEvent(const events::EventRecord& record) {
     const auto* round =
         std::get_if<poller::PollProgress>(std::get_if<poller::PollerEvent>(&record.event));
     if (const auto* update = std::get_if<events::StatusUpdated>(&record.event)) {
-        m_findings.setStatus(update->status);
+        m_loop.print(m_findings.setStatus(update->status, now));
+    } else if (std::holds_alternative<diagnosis::Change>(record.event)) {
+        m_findings.noteChange();
     } else if (const auto* finding = std::get_if<diagnosis::FindingEvent>(&record.event)) {
         m_loop.print(m_findings.format(*finding, now));
     } else if (round != nullptr && round->done) {

@@ -19,7 +19,8 @@ bool needsPeers(const session::SessionCommand* command) {
 
 bool startsJoin(const session::SessionCommand* command) {
     const auto* set = std::get_if<session::SetModeCommand>(command);
-    return set ? set->mode == session::AccessMode::Join : isAnyOf<session::JoinCommand>(command);
+    return set ? set->mode == session::AccessMode::Join
+               : isAnyOf<session::JoinCommand, session::AcceptJoinCommand>(command);
 }
 
 bool startsLeave(const session::SessionCommand* command) {
@@ -41,7 +42,7 @@ bool ScriptGate::mustWait(const session::ConsoleLine& line) const {
     if (std::holds_alternative<session::QuitRequest>(line) || startsLeave(command)) {
         return !m_pending.empty();
     }
-    return m_isStarting && needsPeers(command);
+    return m_isStarting && (needsPeers(command) || isAnyOf<session::AcceptJoinCommand>(command));
 }
 
 void ScriptGate::giveUp() {
@@ -74,8 +75,7 @@ void ScriptGate::handle(const events::SessionEvent& event) {
     } else if (result != nullptr && result->final && result->id == m_joinId) {
         m_joinId.reset();
         // The result of a mode change precedes the first connection state of the new attempt.
-        if (result->ok &&
-            (m_kind == ConnectionKind::Observing || m_kind == ConnectionKind::Refused)) {
+        if (result->ok && m_kind == ConnectionKind::Observing) {
             m_kind = ConnectionKind::Connecting;
         }
         m_isStarting = (m_isStarting || result->ok) && isJoining(m_kind);

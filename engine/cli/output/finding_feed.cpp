@@ -12,6 +12,12 @@ std::string FindingFeed::format(const diagnosis::FindingEvent& event, const Wall
     return m_json ? findingJson(*event.finding, now) : findingEventText(event, now, m_style);
 }
 
+std::string FindingFeed::setStatus(const diagnosis::ClusterStatusRef& status,
+                                   const WallAnchor& at) {
+    m_status = status;
+    return std::exchange(m_hasChange, false) ? finishRound(at) : "";
+}
+
 std::string FindingFeed::finishRound(const WallAnchor& at) {
     return m_json ? verdictsJson(*m_status, m_wall.removeJitter(at),
                                  std::exchange(m_lastRound, m_status->members))

@@ -13,9 +13,12 @@ namespace swimscope::cli {
 class FindingFeed {
 public:
     explicit FindingFeed(bool json, TextStyle style = {}) : m_json(json), m_style(style) {}
-    void setStatus(const diagnosis::ClusterStatusRef& status) { m_status = status; }
+    /// Records that the next status contains a change of a node.
+    void noteChange() { m_hasChange = true; }
+    /// Returns the verdicts as finishRound() does if `status` contains a change.
+    std::string setStatus(const diagnosis::ClusterStatusRef& status, const WallAnchor& at);
     std::string format(const diagnosis::FindingEvent& event, const WallAnchor& at);
-    /// Returns the verdicts of the members updated since the previous poll round. Only JSON output
+    /// Returns the verdicts of the members updated since the last output. Only JSON output
     /// has these lines.
     std::string finishRound(const WallAnchor& at);
     /// Returns `text` with a reference in place of the explanation and advice of an active finding,
@@ -27,8 +30,9 @@ private:
     const TextStyle m_style;
     WallClockMapper m_wall;
     diagnosis::ClusterStatusRef m_status = std::make_shared<const diagnosis::ClusterStatus>();
-    /// Member statuses at the end of the previous round.
+    /// Member statuses in the last output.
     diagnosis::MemberStatuses m_lastRound;
+    bool m_hasChange = false;
 };
 
 }  // namespace swimscope::cli

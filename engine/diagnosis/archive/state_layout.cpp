@@ -183,12 +183,12 @@ void transfer(Archive& archive, ObservationStore& store) {
     archive.transferNumber(0, kStateRevision);
     auto& [matrix, reachability, protocolChecks, timings, paths, appStates, gossipLags,
            earlierCrashes, suspicions, names, links, separation, cadence, tracker, disabledRules,
-           self, nameConflict, inboundUdpBlocked, isLocalNodeCutOff, firstResponseAt, probingSince,
+           self, nameConflict, inboundUdpBlocked, unansweredProbes, firstResponseAt, probingSince,
            isPaused, wallInstant, wallTime, expectedNodeCount, successors, formerAddresses, pods] =
         store;
     archive(matrix, reachability, protocolChecks, timings, paths, appStates, gossipLags,
             earlierCrashes, suspicions, names, links, separation, cadence, disabledRules, self,
-            nameConflict, inboundUdpBlocked, isLocalNodeCutOff, firstResponseAt, probingSince,
+            nameConflict, inboundUdpBlocked, unansweredProbes, firstResponseAt, probingSince,
             isPaused, wallInstant, wallTime, expectedNodeCount, successors, formerAddresses, pods);
     transfer(archive, tracker, matrix);
     // Differences of instants are added to the wall-clock time.

@@ -105,7 +105,7 @@ void applyLocalReport(const EvaluationInputs& inputs, RowUpdate& update, Verdict
     }
     const bool isConnected = inputs.matrix.isResponding(*column);
     if (local.state == Alive) {
-        if (isConnected && !votes.responds && votes.tally.alive < votes.tally.total()) {
+        if (isConnected && votes.tally.alive < votes.tally.total()) {
             const PeerComparison peers = compareWithPeers(inputs, update, local, local.since);
             if (!peers.hasLaterState && !peers.overridesEntry()) {
                 votes.localState = Alive;
@@ -116,6 +116,9 @@ void applyLocalReport(const EvaluationInputs& inputs, RowUpdate& update, Verdict
     }
     LocalReport& report = update.tracking.localReport.emplace(
         updateLocalReport(before, local, inputs.isLocalNodeDegraded || !isConnected));
+    const auto isPeer = [&inputs](const std::string& name) { return name != inputs.self; };
+    report.isTrusted = report.isTrusted || votes.tally.suspect + votes.tally.dead > 1 ||
+                       std::ranges::any_of(inputs.suspicions.suspectedBy(update.name), isPeer);
     const PeerComparison peers = compareWithPeers(inputs, update, local, report.downSince);
     report.isStanding = isConnected && report.isTrusted && !peers.overridesEntry() &&
                         !(votes.responds && hasRespondedSinceReport(inputs, update, local, report));

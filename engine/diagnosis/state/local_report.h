@@ -16,7 +16,7 @@ struct LocalReport {
     std::uint32_t incarnation = 0;
     /// When the local node stopped listing this incarnation as alive.
     base::Instant downSince{};
-    /// False if the local node was degraded when it entered `state`.
+    /// False if the local node was degraded when it entered `state`, and no peer agrees.
     bool isTrusted = false;
     /// True if the report determined the last verdict.
     bool isStanding = false;
@@ -36,9 +36,9 @@ struct LocalReport {
 ///    for a while after its leave, so only its own member list overrides a leave.
 /// 4. At least half of the lists that were polled after the propagation time have an earlier state.
 ///
-/// A suspicion or death never stands if the local node was degraded at that time, because a node
-/// that is cut off suspects all of its peers. Without a standing entry, the local member list is
-/// one vote among the others.
+/// A suspicion or death needs the confirmation of a peer if the local node was degraded, because a
+/// node that is cut off suspects all of its peers. Without a standing entry, the local member list
+/// is one vote among the others.
 void applyLocalReport(const EvaluationInputs& inputs, RowUpdate& update, VerdictInputs& votes);
 
 }  // namespace swimscope::diagnosis

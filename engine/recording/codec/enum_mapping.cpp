@@ -312,6 +312,24 @@ std::optional<pb::Delivery> toWire(events::Delivery value) {
     return std::nullopt;
 }
 
+std::optional<pb::JoinRiskKind> toWire(events::JoinRisk::Kind value) {
+    switch (value) {
+        case events::JoinRisk::Kind::Membership:
+            return pb::JOIN_RISK_KIND_MEMBERSHIP;
+        case events::JoinRisk::Kind::UnknownProgram:
+            return pb::JOIN_RISK_KIND_UNKNOWN_PROGRAM;
+        case events::JoinRisk::Kind::Application:
+            return pb::JOIN_RISK_KIND_APPLICATION;
+        case events::JoinRisk::Kind::NameReuse:
+            return pb::JOIN_RISK_KIND_NAME_REUSE;
+        case events::JoinRisk::Kind::Merge:
+            return pb::JOIN_RISK_KIND_MERGE;
+        case events::JoinRisk::Kind::InboundUdp:
+            return pb::JOIN_RISK_KIND_INBOUND_UDP;
+    }
+    return std::nullopt;
+}
+
 std::optional<pb::AccessMode> toWire(events::AccessMode value) {
     switch (value) {
         case events::AccessMode::ObserveTcp:

@@ -29,6 +29,7 @@ std::optional<pb::FindingState> toWire(diagnosis::FindingState value);
 std::optional<pb::InboundStatus> toWire(diagnosis::InboundStatus value);
 std::optional<pb::NoticeSeverity> toWire(events::SessionNotice::Severity value);
 std::optional<pb::Delivery> toWire(events::Delivery value);
+std::optional<pb::JoinRiskKind> toWire(events::JoinRisk::Kind value);
 std::optional<pb::AccessMode> toWire(events::AccessMode value);
 std::optional<pb::ConnectionKind> toWire(events::ConnectionState::Kind value);
 

@@ -52,6 +52,24 @@ void map(Mapper& mapper, pb::SessionEnded& pb, events::SessionEnded& value) {
     PB_FIELD(reason, reason);
 }
 
+void map(Mapper& mapper, pb::JoinRisk& pb, events::JoinRisk& value) {
+    PB_FIELD(kind, kind);
+    PB_FIELD(text, text);
+    PB_FIELD(needs_consent, needsConsent);
+}
+
+void map(Mapper& mapper, pb::JoinPlan& pb, events::JoinPlan& value) {
+    PB_FIELD(name, name);
+    PB_FIELD(app, app);
+    PB_FIELD(meta, meta);
+    PB_FIELD(ack_payload, ackPayload);
+    PB_FIELD(protocol_version, protocolVersion);
+    PB_FIELD(delegate_version, delegateVersion);
+    PB_REPEATED_MESSAGE(risks, risks);
+    constexpr std::size_t kMaxRisks = 16;
+    mapper.require(value.risks.size() <= kMaxRisks);
+}
+
 void map(Mapper& mapper, pb::ConnectionState& pb, events::ConnectionState& value) {
     PB_FIELD(mode, mode);
     PB_FIELD(kind, kind);
@@ -61,6 +79,9 @@ void map(Mapper& mapper, pb::ConnectionState& pb, events::ConnectionState& value
     PB_FIELD(measured_nodes, measuredNodes);
     PB_FIELD(text, text);
     PB_FIELD(is_tcp_fallback, isTcpFallback);
+    if (pb.has_plan() || (mapper.isStream() && value.plan->needsConsent())) {
+        value.plan.modify([&](auto& plan) { map(mapper, *pb.mutable_plan(), plan); });
+    }
 }
 
 void map(Mapper& mapper, pb::PollingState& pb, events::PollingState& value) {

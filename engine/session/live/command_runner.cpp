@@ -97,6 +97,10 @@ void CommandRunner::run(base::Instant now, swim::CommandId id, SessionCommand co
     if (sendsMessage && m_modes.localNode() && localNode().machine().in<join::Left>()) {
         return reply(false, base::phrase("The local node has already left"));
     }
+    if (isGossip && !localNode().machine().isAdmitted()) {
+        return reply(false,
+                     base::phrase("Cannot send: the local node has not joined the cluster."));
+    }
     for (const std::string& address : listEnteredAddresses(command)) {
         if (const base::Status status = checkNotAKey(address); !status) {
             return reply(false, status.error());
@@ -119,6 +123,28 @@ void CommandRunner::operator()(const SetModeCommand& set) {
 
 void CommandRunner::operator()(const JoinCommand& join) {
     m_modes.join(m_now, m_id, join);
+}
+
+void CommandRunner::operator()(const AcceptJoinCommand& accept) {
+    const events::JoinPlan* plan =
+        m_modes.localNode() ? localNode().machine().pendingPlan() : nullptr;
+    if (plan == nullptr) {
+        return reply(false, base::phrase("Cannot accept: no join is waiting for confirmation"));
+    }
+    LiveSettings settings = m_settings;
+    settings.acceptedRisks.merge(accept.risks.value_or(plan->openRisks()));
+    if (accept.meta) {
+        settings.meta = accept.meta;
+        settings.tags.clear();
+    }
+    if (accept.ackPayload) {
+        settings.ackPayload = accept.ackPayload;
+    }
+    if (const base::Status status = checkMetadata(settings); !status) {
+        return reply(false, status.error());
+    }
+    m_settings = std::move(settings);
+    localNode().apply(m_now, join::Accept{m_id});
 }
 
 void CommandRunner::operator()(const LeaveCommand&) {

@@ -26,6 +26,7 @@ public:
     void run(base::Instant now, swim::CommandId id, SessionCommand command);
 
     void operator()(const JoinCommand& join);
+    void operator()(const AcceptJoinCommand& accept);
     void operator()(const LeaveCommand& leave);
     void operator()(const MembersCommand& members);
     void operator()(const SendCommand& send);

@@ -105,6 +105,8 @@ SessionState LiveEngine::state() const {
             .verifyOutgoing = settings.verifyOutgoing,
             .tags = settings.tags,
             .meta = settings.meta,
+            .ackPayload = settings.ackPayload,
+            .acceptedRisks = settings.acceptedRisks,
             .pollInterval = polling.pollInterval,
             .rateLimit = polling.rateLimit,
             .allowAnySubnet = polling.allowAnySubnet,

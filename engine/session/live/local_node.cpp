@@ -92,6 +92,9 @@ base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
     m_machine.setBound((*transport)->localEndpoint());
     options->advertise = m_machine.address().advertised();
     options->bulkEvents = true;
+    options->peerFilter = m_machine.filter();
+    const NodeSetup setup = m_machine.setup();
+    options->versions.pCur = security->protocolVersion = setup.protocolVersion;
     options->contacts = m_monitor.poller().contacts();
     if (settings.seeds.empty()) {
         // The first node of a cluster is its own seed.
@@ -102,11 +105,10 @@ base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
         return status;
     }
     m_warnings = SetupWarningDetector(options->advertise);
-    auto protocol =
-        apps::makeAppProtocol(effectiveApp(settings, m_machine.detectedApp()),
-                              {settings.name, settings.tags, settings.meta, options->retransmitMult,
-                               m_environment.drawSeed(), SWIMSCOPE_VERSION,
-                               m_machine.gate().appCheck().formats(), settings.ackPayload});
+    apps::AppOptions appOptions = makeAppOptions(settings, setup);
+    appOptions.retransmitMult = options->retransmitMult;
+    appOptions.seed = m_environment.drawSeed();
+    auto protocol = apps::makeAppProtocol(setup.app, std::move(appOptions));
     // The tags are larger in JSON than in the formats that checkSettings() has tried.
     if (base::Status status =
             settings.tags.empty() ? base::Status() : protocol->setTags(settings.tags);
@@ -116,6 +118,7 @@ base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
     m_node = std::make_unique<apps::AppNode>(*std::move(options), *std::move(security),
                                              std::move(protocol), m_environment.drawSeed());
     m_countedTraffic = {};
+    m_withheldJoin.clear();
     m_transport = *std::move(transport);
     m_transport->attach(*m_node);
     return {};
@@ -133,17 +136,27 @@ void LocalNode::start(base::Instant now) {
     m_machine.start(context(now));
     if (m_machine.isAdmitted()) {
         attachToMonitor(now);
+    } else {
+        m_monitor.ignoreLocalNode(m_config.settings.name, m_machine.address().advertised());
     }
 }
 
 void LocalNode::reportStarted() {
     const LiveSettings& settings = m_config.settings;
-    const std::string& detected = m_machine.detectedApp();
-    const bool isDetecting = settings.app == "auto" && detected.empty() && !settings.seeds.empty();
-    m_outbox.report(events::SessionStarted{settings.name, m_machine.address().advertised(),
-                                           isDetecting ? "auto" : effectiveApp(settings, detected),
-                                           settings.label, !settings.keys.empty(),
-                                           findPayloadLimits(*m_node)});
+    const bool isDetecting =
+        settings.app == "auto" && m_machine.isPlanning() && !settings.seeds.empty();
+    const events::SessionStarted started{settings.name,
+                                         m_machine.address().advertised(),
+                                         isDetecting ? "auto" : std::string(protocol().name()),
+                                         settings.label,
+                                         !settings.keys.empty(),
+                                         findPayloadLimits(*m_node)};
+    // A restart that changes none of these is of no interest to the user.
+    if (started.name != m_lastStarted.name || started.address != m_lastStarted.address ||
+        started.app != m_lastStarted.app) {
+        m_lastStarted = started;
+        m_outbox.report(started);
+    }
 }
 
 void LocalNode::attachToMonitor(base::Instant now) {
@@ -151,6 +164,9 @@ void LocalNode::attachToMonitor(base::Instant now) {
     m_monitor.attachLocalNode(
         now, m_config.settings.name, address,
         [this, address](base::Instant at) { return m_view.makeView(at, *m_node, address); });
+    // Peers may still list an earlier local node of that name as dead or left. Without the new
+    // node's own member list, the analyzer would report that state.
+    publishView(now);
 }
 
 void LocalNode::cancelCommands() {
@@ -192,7 +208,7 @@ base::Status LocalNode::expire(base::Instant now) {
         return {};
     }
     releaseNode();
-    if (std::string name = m_machine.gate().nodeName(); name != m_config.settings.name) {
+    if (std::string name = m_machine.setup().name; name != m_config.settings.name) {
         m_outbox.notify(
             events::SessionNotice::Severity::Info,
             base::phrase("Joining as {0}, because a name that sorts before an Alertmanager "
@@ -278,12 +294,13 @@ bool LocalNode::drain(base::Instant now, bool isIdle) {
         }
     } while (!nodeEvents.empty());
     storeSecurity();
-    // While the join is refused, the cluster is displayed from the polled member lists only.
+    // Until the node is admitted, the cluster is displayed from the polled member lists only.
     if (m_machine.isAdmitted() != m_monitor.hasLocalNode()) {
         if (m_machine.isAdmitted()) {
             attachToMonitor(now);
         } else {
-            m_monitor.detachLocalNode(now, m_config.settings.name);
+            m_monitor.detachLocalNode(now);
+            m_monitor.ignoreLocalNode(m_config.settings.name, m_machine.address().advertised());
         }
     }
     return isActive;
@@ -306,6 +323,7 @@ void LocalNode::perform(base::Instant now, JoinAction action) {
             static_cast<std::uint8_t>(apps::SerfType::QueryResponse)});
     } else if (std::holds_alternative<ReportStarted>(action)) {
         reportStarted();
+        m_outbox.batchJoins(std::exchange(m_withheldJoin, {}));
     } else {
         m_outbox.report(std::get<events::SessionEvent>(std::move(action)));
     }
@@ -341,7 +359,14 @@ void LocalNode::handleNodeEvent(base::Instant now, swim::Event event, bool isDef
     if (m_machine.isAdmitted()) {
         m_monitor.analyzer().handle(now, event);
     }
+    if (m_machine.isPlanning() && std::holds_alternative<swim::NodeLeft>(event)) {
+        return;
+    }
     if (auto* joined = std::get_if<swim::NodeJoined>(&event)) {
+        if (m_machine.isPlanning()) {
+            m_withheldJoin = {std::move(joined->member)};
+            return;
+        }
         return m_outbox.batchJoins({std::move(joined->member)});
     }
     if (auto* batch = std::get_if<swim::NodeJoinBatch>(&event)) {
@@ -383,11 +408,14 @@ void LocalNode::tick(base::Instant now) {
     if (!m_machine.in<join::Left>()) {
         publishView(now);
     }
-    // Serf's payload is a network coordinate, which would become stale. Agents accept an empty one.
-    auto ackPayload = protocol().name() == "plain" ? protocol().ackPayload() : std::nullopt;
-    if (const auto status = m_transport->startFallbackResponder(node(), std::move(ackPayload));
-        !status) {
-        warn(status.error().phrase());
+    if (m_machine.filter()->isAnsweringProbes()) {
+        // Serf's payload is a network coordinate, which would become stale. Agents accept an empty
+        // one.
+        auto ackPayload = protocol().name() == "plain" ? protocol().ackPayload() : std::nullopt;
+        if (const auto status = m_transport->startFallbackResponder(node(), std::move(ackPayload));
+            !status) {
+            warn(status.error().phrase());
+        }
     }
     apply(now, join::Tick{});
     warn(m_warnings.onMetrics(node().counters(), m_transport->droppedPackets()));

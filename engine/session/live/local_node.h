@@ -86,6 +86,9 @@ private:
     std::set<swim::CommandId> m_pendingCommands;
     /// The seeds of the pending joins. They become seeds of the session if the join succeeds.
     std::map<swim::CommandId, std::vector<std::string>> m_pendingSeeds;
+    /// The node's own join, which is withheld until the node has a plan.
+    std::vector<swim::Member> m_withheldJoin;
+    events::SessionStarted m_lastStarted;
     events::NodeMetrics m_lastMetrics;
     /// The counters as they were last added to the session's total traffic.
     swim::Counters m_countedTraffic;

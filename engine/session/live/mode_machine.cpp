@@ -26,6 +26,14 @@ std::optional<base::Endpoint> findNameOwner(const std::string& name,
     return responds ? std::optional(member->address()) : std::nullopt;
 }
 
+/// Withdraws the consent that applies to one join only.
+void expireConsent(LiveSettings& settings) {
+    using Risk = events::JoinRisk::Kind;
+    for (const Risk risk : {Risk::Membership, Risk::Merge, Risk::InboundUdp}) {
+        settings.acceptedRisks.erase(risk);
+    }
+}
+
 swim::Timing findClosestPreset(base::Duration probeTimeout) {
     if (probeTimeout < diagnosis::kMaxLocalProbeTimeout) {
         return swim::Timing::Local;
@@ -95,9 +103,10 @@ void ModeMachine::setMode(base::Instant now, swim::CommandId id, AccessMode mode
                 "The session ended when the local node left. Reconnect to continue. To leave "
                 "without ending the session, use \"mode observe-tcp\" instead of \"leave\"."));
     } else if (m_node && mode == AccessMode::Join) {
-        m_node->apply(now, join::Force{});
+        m_node->apply(now, join::Retry{});
         m_outbox.reply(id, true, base::phrase("Retrying the join through the seeds"));
     } else if (m_node) {
+        expireConsent(m_config.settings);
         m_state = Leaving{mode};
         m_node->apply(now, join::Leave{id});
     } else if (mode == m_config.settings.mode) {
@@ -174,7 +183,7 @@ std::optional<base::Instant> ModeMachine::deadline() const {
     const JoinMachine& machine = m_node->machine();
     // The join machine cannot advance from these states by itself, so expire() is due at once.
     const bool isDue = machine.in<join::Restarting>() || machine.in<join::Left>() ||
-                       machine.in<join::NameConflict>();
+                       machine.in<join::NameConflict>() || machine.in<join::ClusterReplaced>();
     return isDue ? base::Instant{} : m_node->deadline();
 }
 
@@ -195,6 +204,16 @@ void ModeMachine::expire(base::Instant now) {
         m_state = Draining{next, now, now + kExitDrain};
     } else if (const auto* conflict = m_node->machine().in<join::NameConflict>()) {
         resolveNameConflict(now, *conflict);
+    } else if (m_node->machine().in<join::ClusterReplaced>()) {
+        m_outbox.notify(
+            SessionNotice::Severity::Warning,
+            base::phrase(
+                "Only nodes of another cluster respond. Checking that cluster before joining it."));
+        destroyNode(now);
+        expireConsent(m_config.settings);
+        if (!enterJoinMode(now, std::nullopt)) {
+            enterObserveMode(now, AccessMode::Observe);
+        }
     } else if (const base::Status status = m_node->expire(now); !status) {
         m_outbox.notify(
             SessionNotice::Severity::Error,
@@ -267,9 +286,6 @@ base::Status ModeMachine::enterJoinMode(base::Instant now,
             m_monitor.submitInternal(poller::FetchMembers{seed});
         }
     }
-    // Peers may still list an earlier local node of that name as dead or left. Without the new
-    // node's own member list, the analyzer would report that state.
-    m_node->publishView(now);
     return status;
 }
 

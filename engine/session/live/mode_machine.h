@@ -17,6 +17,7 @@ namespace swimscope::session {
 /// | Observing | Join mode is selected, or the name became free  | Joining              |
 /// | Observing | finish()                                        | Ended                |
 /// | Joining   | name conflict, and the node can be renamed      | Joining (new node)   |
+/// | Joining   | another cluster has replaced the joined one     | Joining (new node)   |
 /// | Joining   | name conflict over a name that the user chose   | Observing            |
 /// | Joining   | a restart cannot bind its sockets               | Observing            |
 /// | Joining   | an Observe mode is selected, leave(), finish()  | Leaving              |

@@ -21,6 +21,10 @@ Recorder::~Recorder() {
 void Recorder::add(recording::Entry entry) {
     const std::lock_guard lock(m_mutex);
     const bool isKeyframe = std::holds_alternative<recording::Keyframe>(entry.content);
+    if (std::get_if<diagnosis::Change>(std::get_if<events::SessionEvent>(&entry.content))) {
+        m_hasChange = true;
+        m_wakeUp.notify_one();
+    }
     if (m_queue.push(std::move(entry)) && isKeyframe) {
         m_needsKeyframe = false;
     }
@@ -38,7 +42,9 @@ void Recorder::reconfigure(recording::RecordingSettings settings, bool clear) {
 
 recording::RecordingState Recorder::state() const {
     const std::lock_guard lock(m_mutex);
-    return m_state;
+    recording::RecordingState state = m_state;
+    state.changeCommits = m_changeCommits;
+    return state;
 }
 
 std::optional<events::SessionNotice> Recorder::takeNotice() {
@@ -71,14 +77,21 @@ void Recorder::publish(recording::SessionWriter& writer) {
 
 void Recorder::run(recording::RecordingSettings settings) {
     recording::SessionWriter writer(std::move(settings));
+    const auto isUrgent = [this] {
+        return m_isStopping || m_reconfiguration || m_queue.bytes() >= kEarlyCommitBytes;
+    };
+    bool hasChange = false;
     // The first commit comes early, so that the history appears together with the first status.
     base::Duration delay = kCommitInterval / 8;
     for (bool isLast = false; !isLast; delay = std::min(2 * delay, kCommitInterval)) {
         std::unique_lock lock(m_mutex);
         publish(writer);
-        m_wakeUp.wait_for(lock, delay, [this] {
-            return m_isStopping || m_reconfiguration || m_queue.bytes() >= kEarlyCommitBytes;
-        });
+        m_changeCommits += hasChange ? 1 : 0;
+        m_wakeUp.wait_for(lock, delay, [&] { return isUrgent() || m_hasChange; });
+        if (m_hasChange) {
+            m_wakeUp.wait_for(lock, kChangeCommitDelay, isUrgent);
+        }
+        hasChange = std::exchange(m_hasChange, false);
         const bool hasOverflowed = m_queue.hasOverflowed();
         if (hasOverflowed) {
             m_notices.push_back(

@@ -41,6 +41,9 @@ private:
     EntryQueue m_queue;
     std::optional<std::pair<recording::RecordingSettings, bool>> m_reconfiguration;
     bool m_isStopping = false;
+    /// True if `m_queue` contains a diagnosis::Change.
+    bool m_hasChange = false;
+    std::uint32_t m_changeCommits = 0;
     recording::RecordingState m_state;
     std::deque<events::SessionNotice> m_notices;
     std::atomic<bool> m_needsKeyframe = true;

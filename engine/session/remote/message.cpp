@@ -61,12 +61,14 @@ static void transfer(Archive& archive, session::remote::StartRequest& request) {
     auto& [mode, seeds, bind, advertise, keys, keyFile, label, skipInboundLabelCheck,
            protocolVersion, app, dnsConfig, expectedNodes, pods, recording, entrySink, history,
            remote, pollInterval, rateLimit, emitMetrics, autoStart, allowAnySubnet, tunePoller,
-           name, allowNameReuse, allowMerge, timing, verifyIncoming, verifyOutgoing, tags, meta,
-           allowServerTags, ackPayload, force, allow, tuneNode] = request.settings;
+           name, acceptedRisks, joinConfirmation, allowMerge, timing, verifyIncoming,
+           verifyOutgoing, tags, meta, allowServerTags, ackPayload, allow, tuneNode] =
+        request.settings;
     archive(mode, seeds, bind, advertise, keys, label, skipInboundLabelCheck, protocolVersion, app,
             dnsConfig, expectedNodes, pods, history, remote.keyFile, pollInterval, rateLimit,
-            emitMetrics, autoStart, allowAnySubnet, name, allowNameReuse, allowMerge, timing,
-            verifyIncoming, verifyOutgoing, tags, meta, allowServerTags, ackPayload, force, allow);
+            emitMetrics, autoStart, allowAnySubnet, name, acceptedRisks, joinConfirmation,
+            allowMerge, timing, verifyIncoming, verifyOutgoing, tags, meta, allowServerTags,
+            ackPayload, allow);
     transferPollerOverrides(archive, tunePoller);
     archive(request.previous);
 }

@@ -133,6 +133,7 @@ base::Status StreamServer::startEngine(StartRequest request) {
     if (!config) {
         return base::Error{config.error()};
     }
+    config->isRemote = true;
     config->readKeys = [this, file] { return rereadKeys(file); };
     // The entries include the events.
     auto engine = std::make_unique<LiveDriver>(

@@ -34,7 +34,7 @@ BannerController::BannerController(SessionBridge& bridge, ConnectionController& 
     m_retry = m_connection->addButton("retry", tr("Retry"));
     m_reconnect = m_connection->addButton("reconnect", tr("Reconnect"));
     m_approve = m_connection->addButton("reviewApproval", {});
-    m_join = m_connection->addButton("joinAgain", tr("Join again…"));
+    m_join = m_connection->addButton("reviewJoin", tr("Join…"));
     m_observe = m_connection->addButton("observeInstead", tr("Observe"));
     m_diagnose = m_connection->addButton("diagnose", tr("Diagnose"));
     m_edit = m_connection->addButton("editConnection", tr("Edit connection…"));
@@ -159,7 +159,7 @@ void BannerController::refresh() {
 
     m_retry->setVisible(failure != nullptr);
     m_diagnose->setVisible(failure != nullptr);
-    m_join->setVisible(isRefused);
+    m_join->setVisible(isRefused && m_status.connectionState().plan->needsConsent());
     m_observe->setVisible(isRefused);
     m_reconnect->setVisible(canReconnect());
     m_approve->setVisible(m_status.awaitsApproval());

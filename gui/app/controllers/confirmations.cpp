@@ -4,7 +4,6 @@
 
 #include "engine/events/connection_state.h"
 #include "gui/bridge/session_bridge.h"
-#include "gui/bridge/settings_mapping.h"
 #include "gui/widgets/confirm_dialog.h"
 
 namespace swimscope::gui {
@@ -22,7 +21,6 @@ ConfirmationContext::ConfirmationContext(const ClusterProfile& cluster, int live
       production(cluster.production),
       livePeers(livePeerCount),
       application(cluster.settings.app),
-      warning(joinWarning(cluster.settings)),
       command(cluster.settings.routeText()) {
     if (name.isEmpty()) {
         name = Confirmations::tr("this cluster");
@@ -40,34 +38,12 @@ bool confirmAllowSending(const ConfirmationContext& cluster, QWidget* window) {
         window);
 }
 
-bool confirmJoin(const ConfirmationContext& cluster, QWidget* window) {
-    const QString effect = !cluster.command.isEmpty()
-                               ? Confirmations::tr(
-                                     "All nodes will add the remote host to their member lists, "
-                                     "probe it and detect when it leaves.")
-                               : Confirmations::tr(
-                                     "All nodes will add this host to their member lists, probe it "
-                                     "and detect when it leaves.");
-    const QString dataNote = cluster.livePeers > 0
-                                 ? Confirmations::tr("The data collected so far will be kept.")
-                                 : QString();
-    const bool isKnownProduct =
-        QStringList{"serf", "alertmanager", "dskit"}.contains(cluster.application);
-    const QString plainEffects =
-        isKnownProduct
-            ? QString()
-            : Confirmations::tr(
-                  "Like any additional member, Swimscope affects a plain memberlist program. The "
-                  "local node appears in Members() and in join and leave events. Its metadata and "
-                  "ack payloads reach the delegates. It also uses up retransmissions, because "
-                  "Swimscope never relays the program's broadcasts.");
-    QStringList paragraphs{cluster.refusal, cluster.warning, effect, plainEffects, dataNote};
-    paragraphs.removeAll(QString());
+bool confirmMerge(const ConfirmationContext& cluster, QWidget* window) {
     return ConfirmDialog::confirm(
-        {Confirmations::tr("Join cluster"),
-         Confirmations::tr("Join %1 as a cluster member?").arg(cluster.name),
-         paragraphs.join(QStringLiteral("\n\n")), Confirmations::tr("Join"),
-         cluster.production ? cluster.name : QString()},
+        {Confirmations::tr("Merge clusters"),
+         Confirmations::tr("Merge %1 with the cluster of these seeds?").arg(cluster.name),
+         Confirmations::tr("The clusters stay merged after Swimscope leaves."),
+         Confirmations::tr("Merge"), cluster.production ? cluster.name : QString()},
         window);
 }
 

@@ -21,19 +21,14 @@ struct ConfirmationContext {
     int livePeers = 0;
     /// The detected or configured application; see ConnectionSettings::app.
     QString application;
-    /// Reason why the last join was refused. Empty if it was not.
-    QString refusal = {};
-    /// Warning about a side effect of joining with the configured tags. Empty if there is no side
-    /// effect.
-    QString warning;
     /// See ConnectionSettings::routeText(). Empty if the engine runs on this host.
     QString command;
 };
 
 /// Asks before sending is unlocked for a production cluster.
 bool confirmAllowSending(const ConfirmationContext& cluster, QWidget* window);
-/// Asks before joining, because all peers will then list and probe the local node.
-bool confirmJoin(const ConfirmationContext& cluster, QWidget* window);
+/// Asks before the console command that merges two clusters.
+bool confirmMerge(const ConfirmationContext& cluster, QWidget* window);
 /// Asks before running a command that the user has not typed, and shows the command.
 bool confirmRunCommand(const ConfirmationContext& cluster, QWidget* window);
 /// Asks before connecting without a key to a cluster that was encrypted.

@@ -3,6 +3,7 @@
 #include <QApplication>
 #include <QDateTime>
 #include <QWidget>
+#include <algorithm>
 #include <utility>
 
 #include "gui/app/controllers/confirmations.h"
@@ -49,6 +50,9 @@ ConnectionController::ConnectionController(SessionBridge& bridge, ProfileStore& 
 }
 
 void ConnectionController::connectPrompts() {
+    connect(&m_joinPrompt, &JoinPrompt::consented, this,
+            &ConnectionController::rememberJoinConsent);
+    connect(&m_joinPrompt, &JoinPrompt::declined, this, [this] { setAccessMode(m_observeMode); });
     connect(&m_bridge.status(), &SessionStatus::changed, this,
             &ConnectionController::updateApproval);
     connect(&m_sessionPrompts, &RemotePrompts::approved, this,
@@ -125,6 +129,10 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
         cluster.settings.hasSeeds() &&
         describeTarget(m_cluster.settings) == describeTarget(before.settings);
     m_cluster.settings.profileId = cluster.id;
+    m_cluster.settings.isProduction = cluster.production;
+    if (!m_cluster.settings.joinConsent) {
+        m_cluster.settings.joinConsent = m_store.findJoinConsent(m_cluster);
+    }
     m_cluster.settings.clusterName =
         cluster.settings.labNodes > 0 ? tr("Demo cluster") : clusterName();
     m_measurementConfirmed = false;
@@ -137,6 +145,7 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
         return error;
     }
     m_requestedMode = cluster.settings.mode;
+    m_observeMode = std::min(m_requestedMode, AccessMode::Observe);
     m_awaitsResponse = cluster.settings.hasSeeds() || cluster.settings.attach;
     Q_EMIT started(isSameCluster);
     return {};
@@ -153,11 +162,29 @@ void ConnectionController::rememberCluster() {
         return;
     }
     m_workingKeys[describeTarget(m_cluster.settings)] = m_cluster.settings.keys;
-    m_recents.add(m_cluster.id, m_cluster.settings, QDateTime::currentMSecsSinceEpoch());
+    addToRecents();
+}
+
+void ConnectionController::addToRecents() {
+    ConnectionSettings settings = m_cluster.settings;
+    settings.mode = m_requestedMode;
+    m_recents.add(m_cluster.id, settings, QDateTime::currentMSecsSinceEpoch());
     // Save now, so that the entry survives a crash.
     if (m_persistent) {
         m_recents.save();
     }
+}
+
+void ConnectionController::rememberJoinConsent(const JoinConsent& edits) {
+    JoinConsent consent = m_cluster.settings.joinConsent.value_or(JoinConsent());
+    if (edits.meta) {
+        consent.meta = edits.meta;
+    }
+    if (edits.ackPayload) {
+        consent.ackPayload = edits.ackPayload;
+    }
+    m_store.saveJoinConsent(m_cluster, consent);
+    m_cluster.settings.joinConsent = std::move(consent);
 }
 
 void ConnectionController::restoreKeys(ConnectionSettings& settings) const {
@@ -170,12 +197,10 @@ void ConnectionController::reconnect(const ConnectionSettings& settings) {
     ClusterProfile cluster = m_cluster;
     cluster.settings = settings;
     cluster.settings.mode = m_requestedMode;
-    // The user has confirmed the running attempt to join, but only for its seeds.
-    const bool isConfirmed =
-        m_bridge.isRunning() && describeTarget(settings) == describeTarget(m_cluster.settings);
-    if (m_requestedMode == AccessMode::Join && !isConfirmed &&
-        !confirmJoin(ConfirmationContext(cluster), &m_window)) {
-        return;
+    // The user has agreed to join only through the earlier seeds.
+    if (describeTarget(settings) != describeTarget(m_cluster.settings)) {
+        cluster.settings.joinConsent.reset();
+        cluster.settings.isOneClick = true;
     }
     if (const QString error = start(cluster); !error.isEmpty()) {
         openDialog(cluster, error);
@@ -188,12 +213,6 @@ void ConnectionController::startSavedProfile(const QString& id, const QVector<QB
         return;
     }
     ClusterProfile cluster = *found;
-    // Joining is visible to the cluster, so a single click or command-line option must not trigger
-    // it without confirmation.
-    if (cluster.settings.mode == AccessMode::Join &&
-        !confirmJoin(ConfirmationContext(cluster), &m_window)) {
-        return;
-    }
     if (!keys.isEmpty()) {
         cluster.settings.keys = keys;
         startOrOpenDialog(cluster);
@@ -218,6 +237,7 @@ void ConnectionController::startOrOpenDialog(ClusterProfile cluster) {
     if (!approveCommand(cluster, m_window)) {
         return;
     }
+    cluster.settings.isOneClick = true;
     restoreKeys(cluster.settings);
     const QString error = cluster.settings.isMissingKeys()
                               ? tr("Enter the encryption key for this connection")
@@ -234,10 +254,6 @@ void ConnectionController::startRecentCluster(const RecentCluster& recent) {
     }
     ClusterProfile cluster;
     cluster.settings = recent.settings;
-    if (recent.settings.mode == AccessMode::Join &&
-        !confirmJoin(ConfirmationContext(cluster), &m_window)) {
-        return;
-    }
     startOrOpenDialog(cluster);
 }
 
@@ -283,13 +299,9 @@ void ConnectionController::openDialog(ClusterProfile cluster, const QString& fai
             return;
         }
         cluster = dialog.profile();
-        // Accepting the dialog counts as confirmation of the join. Ask again only for a production
-        // cluster or if the tags cause a warning.
-        const ConfirmationContext target(cluster);
-        bool confirmed = cluster.settings.mode != AccessMode::Join ||
-                         (!target.production && target.warning.isEmpty()) ||
-                         confirmJoin(target, &m_window);
-        if (confirmed && cluster.settings.isMissingKeys()) {
+        cluster.settings.joinConsent.reset();
+        bool confirmed = true;
+        if (cluster.settings.isMissingKeys()) {
             confirmed = confirmConnectWithoutKey(ConfirmationContext(cluster), &m_window);
             cluster.settings.encrypted = !confirmed;
         }
@@ -345,10 +357,7 @@ void ConnectionController::testConnection(ConnectionDialog& dialog) {
 void ConnectionController::retry() {
     if (m_bridge.status().isObserving()) {
         m_bridge.pollNow();
-    } else if (const ConfirmationContext cluster = confirmationContext();
-               cluster.refusal.isEmpty() || confirmJoin(cluster, &m_window)) {
-        // Joining again after a refusal overrides the check that caused the refusal. The
-        // confirmation dialog above therefore shows the user the reason first.
+    } else {
         m_bridge.setAccessMode(AccessMode::Join);
     }
 }
@@ -364,10 +373,6 @@ ConfirmationContext ConnectionController::confirmationContext() const {
     const bool localNodeIsLive = isLive(nodes.record(m_bridge.status().nodeName()));
     ConfirmationContext context(m_cluster, liveCount - (localNodeIsLive ? 1 : 0));
     context.application = m_bridge.status().cluster().application;
-    const events::ConnectionState& state = m_bridge.status().connectionState();
-    if (state.kind == events::ConnectionState::Kind::Refused) {
-        context.refusal = translatePhrase(state.text);
-    }
     return context;
 }
 
@@ -380,17 +385,22 @@ void ConnectionController::setAccessMode(AccessMode mode) {
     if (mode == AccessMode::Join && joined) {
         return;
     }
-    if (approveAccessMode(mode)) {
-        m_bridge.setAccessMode(mode);
-    }
+    noteAccessMode(mode);
+    m_bridge.setAccessMode(mode);
 }
 
-bool ConnectionController::approveAccessMode(AccessMode mode) {
-    if (mode == AccessMode::Join && !confirmJoin(confirmationContext(), &m_window)) {
-        return false;
-    }
+void ConnectionController::noteAccessMode(AccessMode mode) {
     m_requestedMode = mode;
-    return true;
+    if (mode == AccessMode::Join) {
+        m_joinPrompt.request();
+    } else {
+        m_observeMode = mode;
+    }
+    const SessionStatus& status = m_bridge.status();
+    if (m_bridge.isRunning() && status.hasReachedCluster() && !status.hasLab() &&
+        m_cluster.settings.hasSeeds()) {
+        addToRecents();
+    }
 }
 
 bool ConnectionController::confirmMeasurement() {

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "gui/app/controllers/confirmations.h"
+#include "gui/app/controllers/join_prompt.h"
 #include "gui/app/controllers/remote_prompts.h"
 #include "gui/bridge/connection_doctor.h"
 #include "gui/models/connection/profile_store.h"
@@ -39,8 +40,8 @@ public:
     /// Starts a session. Returns an error message on failure, in which case a running session
     /// continues. A command that needs approval is such a failure.
     QString start(const ClusterProfile& cluster);
-    /// Starts a saved profile with `keys`, or with its stored keys if `keys` is empty. Joining
-    /// requires confirmation. A failure opens the connection dialog.
+    /// Starts a saved profile with `keys`, or with its stored keys if `keys` is empty. A failure
+    /// opens the connection dialog.
     void startSavedProfile(const QString& id, const QVector<QByteArray>& keys = {});
     void startRecentCluster(const RecentCluster& recent);
     /// Each of the next four functions runs the connection dialog until the user cancels it or a
@@ -59,12 +60,12 @@ public:
     void reconnect(const ConnectionSettings& settings);
     /// If `settings` has no keys, adds those that have worked for the same seeds in this process.
     void restoreKeys(ConnectionSettings& settings) const;
-    /// Changes the access mode of the running session. Joining requires confirmation. The last
+    /// Changes the access mode of the running session. The last
     /// choice wins, even if it is made while the local node is still leaving.
     void setAccessMode(AccessMode mode);
-    /// Returns true if the session may change to `mode`, and then keeps that mode for reconnect().
-    /// Joining requires confirmation.
-    bool approveAccessMode(AccessMode mode);
+    /// Records that the user requests `mode`, for reconnect(), the recent clusters and the join
+    /// dialog. The caller submits the command.
+    void noteAccessMode(AccessMode mode);
     /// Returns true if connectivity may be measured. Measuring sends UDP packets, so TCP-only
     /// Observe mode asks for confirmation once per session.
     bool confirmMeasurement();
@@ -92,6 +93,8 @@ private:
     void onSessionStopped();
     /// Adds the cluster to the recent ones and keeps its keys, once a node has responded.
     void rememberCluster();
+    void addToRecents();
+    void rememberJoinConsent(const JoinConsent& edits);
     void onKeysFetched(const QString& id, const QVector<QByteArray>& keys);
     void startOrOpenDialog(ClusterProfile cluster);
 
@@ -110,10 +113,13 @@ private:
     bool m_measurementConfirmed = false;
     /// The access mode that the user chose last.
     AccessMode m_requestedMode = AccessMode::ObserveTcp;
+    /// The mode to which a declined join returns.
+    AccessMode m_observeMode = AccessMode::Observe;
     /// ID of the profile to start once its keys have been fetched.
     QString m_pendingProfileId;
     /// True if the user has declined an approval during the current outage.
     bool m_hasDeclined = false;
+    JoinPrompt m_joinPrompt{m_bridge, m_cluster, m_window};
     RemotePrompts m_sessionPrompts{m_window};
     RemotePrompts m_diagnosisPrompts{m_window};
     RemotePrompts m_testPrompts{m_window};

@@ -149,10 +149,7 @@ void NodeActions::updateActions() {
                               tr("Pings require UDP, but this cluster uses only TCP")),
                      reasonIf(status.connectionState().mode == AccessMode::ObserveTcp,
                               tr("Pings require UDP, but the mode is Observe (TCP only)"))});
-    const QString notJoined = reasonIf(
-        status.isObserving(), status.cluster().isTcpOnly
-                                  ? tr("Swimscope cannot send messages to a dskit cluster.")
-                                  : tr("Join the cluster to send messages"));
+    const QString notJoined = reasonIf(status.isObserving(), status.nonMemberSendReason());
     const QString noLocalNode =
         reasonIf(local == nullptr || !local->isLocal || status.isObserving() || status.isLabView(),
                  tr("Only Join mode has a local node"));

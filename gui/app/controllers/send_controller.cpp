@@ -66,6 +66,8 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
     connect(&composer, &MessageComposer::sendRequested, this, &SendController::send);
     connect(&composer, &MessageComposer::unlockRequested, this,
             &SendController::promptToEnableSending);
+    connect(&composer, &MessageComposer::joinRequested, this,
+            [this] { m_connections.setAccessMode(AccessMode::Join); });
     connect(&parts.pages->connectivity(), &ConnectivityPage::measureRequested, this,
             &SendController::measureConnectivity);
     connect(&parts.pages->findings(), &FindingsPage::measureRequested, this,
@@ -94,11 +96,8 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
 
 void SendController::refresh() {
     const SessionStatus& status = m_bridge.status();
-    // After a leave, the user must allow sending again.
-    const bool isAllowed = m_allowSending->isChecked() && !status.isObserving();
-    m_allowSending->setChecked(isAllowed);
-    m_allowSending->setVisible(isProduction() && status.isMember() &&
-                               !status.remote().isAttached());
+    const bool isAllowed = m_allowSending->isChecked();
+    m_allowSending->setVisible(isProduction() && canSend() && !status.remote().isAttached());
     m_allowSending->setText(isAllowed ? tr("Sending allowed") : tr("Allow sending"));
     m_allowSending->setToolTip(
         isAllowed ? tr("Message sending is unlocked. Click to lock it.")
@@ -106,20 +105,20 @@ void SendController::refresh() {
 
     MessageComposer& composer = m_widgets.pages->messages().composer();
     composer.setPayloadLimits(status.rawPayloadLimits(), status.envelopePayloadLimits());
+    composer.setMember(!isNonMember());
     if (status.clock().isReplaying()) {
         composer.setSendingAllowed(false, tr("Sending is off while viewing the past."));
     } else if (m_bridge.isRunning() && !status.commandBlockReason().isEmpty()) {
         composer.setSendingAllowed(false, status.commandBlockReason());
-    } else if (status.isObserving() && status.cluster().isTcpOnly) {
-        composer.setSendingAllowed(false, tr("Swimscope cannot send messages to a dskit cluster."));
-    } else if (status.isObserving()) {
-        composer.setSendingAllowed(false, tr("Join the cluster to send messages."),
-                                   needsJoinToSend() ? tr("Join…") : tr("Connect…"));
-    } else if (status.phase() != SessionStatus::Phase::Joined) {
+    } else if (isNonMember() && !canSend()) {
+        composer.setSendingAllowed(
+            false, status.nonMemberSendReason(),
+            status.cluster().application == QLatin1String("serf") ? tr("Join…") : QString());
+    } else if (!isNonMember() && status.phase() != SessionStatus::Phase::Joined) {
         composer.setSendingAllowed(false, tr("Connect to a cluster to send messages."),
-                                   needsJoinToSend() ? tr("Join…") : tr("Connect…"));
+                                   tr("Connect…"));
     } else if (const QString reason = noRecipientsReason(); !reason.isEmpty()) {
-        composer.setSendingAllowed(false, reason, needsJoinToSend() ? tr("Join…") : QString());
+        composer.setSendingAllowed(false, reason);
     } else {
         composer.setSendingAllowed(lockReason().isEmpty(), lockReason(), tr("Allow sending…"));
     }
@@ -134,8 +133,13 @@ QString SendController::lockReason() const {
                     tr("Sending is locked. Click “Allow sending” in the status bar."));
 }
 
+bool SendController::canSend() const {
+    const SessionStatus& status = m_bridge.status();
+    return isNonMember() ? status.nonMemberSendReason().isEmpty() : status.isMember();
+}
+
 /// Returns true if the session is in Observe mode or its join was refused.
-bool SendController::needsJoinToSend() const {
+bool SendController::isNonMember() const {
     const SessionStatus& status = m_bridge.status();
     return m_bridge.isRunning() &&
            (status.isObserving() ||
@@ -146,7 +150,7 @@ bool SendController::needsJoinToSend() const {
 /// string.
 QString SendController::noRecipientsReason() const {
     const SessionStatus& status = m_bridge.status();
-    if (status.phase() != SessionStatus::Phase::Joined || status.isLabView()) {
+    if (status.phase() != SessionStatus::Phase::Joined || status.isLabView() || isNonMember()) {
         return {};
     }
     const events::ConnectionState& state = status.connectionState();
@@ -184,10 +188,10 @@ void SendController::setSendingAllowed(bool allowed) {
 }
 
 void SendController::promptToEnableSending() {
-    if (needsJoinToSend()) {
-        m_connections.setAccessMode(AccessMode::Join);
-    } else if (m_bridge.status().phase() == SessionStatus::Phase::Joined) {
+    if (canSend()) {
         setSendingAllowed(true);
+    } else if (isNonMember()) {
+        m_connections.setAccessMode(AccessMode::Join);
     } else {
         m_connections.editCurrentConnection();
     }
@@ -220,12 +224,25 @@ bool SendController::approveConsoleCommand(session::SessionCommand& command) {
         return measure->confirmed;
     }
     if (const auto* setMode = std::get_if<session::SetModeCommand>(&command)) {
-        return !setMode->mode || m_connections.approveAccessMode(*setMode->mode);
+        if (setMode->mode) {
+            m_connections.noteAccessMode(*setMode->mode);
+        }
+        return true;
     }
     if (const auto* join = std::get_if<session::JoinCommand>(&command)) {
-        // Another seed needs no confirmation, unless the join may merge two clusters.
-        const bool addsSeed = !m_bridge.status().isObserving() && !join->allowMerge;
-        return addsSeed || m_connections.approveAccessMode(AccessMode::Join);
+        if (join->allowMerge && !confirmMerge(m_connections.confirmationContext(), &m_window)) {
+            return false;
+        }
+        m_connections.noteAccessMode(AccessMode::Join);
+        return true;
+    }
+    if (std::holds_alternative<session::AcceptJoinCommand>(command) && isProduction()) {
+        // A production cluster is joined only through the dialog, which asks for its name.
+        if (m_bridge.status().isJoinRefused()) {
+            m_connections.noteAccessMode(AccessMode::Join);
+            return false;
+        }
+        return m_bridge.status().isMember();
     }
     const auto message = session::describeSentMessage(0, command);
     if (!message) {
@@ -236,7 +253,7 @@ bool SendController::approveConsoleCommand(session::SessionCommand& command) {
         m_bridge.console().add(ConsoleModel::Failure, reason);
         return false;
     }
-    // In Observe mode, the session rejects the message.
+    // In Observe mode, the session accepts only a message to one node.
     return m_bridge.status().isObserving() || confirmRecipients(std::ssize(message->nodes));
 }
 

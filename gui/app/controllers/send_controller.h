@@ -32,7 +32,9 @@ private:
     /// Starts whichever step is still required before the user can send: joining the cluster,
     /// allowing sending, or opening the connection dialog.
     void promptToEnableSending();
-    bool needsJoinToSend() const;
+    bool isNonMember() const;
+    /// Returns true if the session can send some kind of message, apart from the production lock.
+    bool canSend() const;
     QString noRecipientsReason() const;
     bool isProduction() const;
     /// Returns why sending is locked, or an empty string.

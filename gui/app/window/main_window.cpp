@@ -129,9 +129,8 @@ void MainWindow::connectStartPage() {
                 ClusterProfile cluster;
                 cluster.settings.mode = mode;
                 cluster.settings.seeds = QStringList{seed};
-                if (mode != AccessMode::Join || confirmJoin(ConfirmationContext(cluster), this)) {
-                    m_widgets.welcome->setError(startSession(cluster.settings));
-                }
+                cluster.settings.isOneClick = true;
+                m_widgets.welcome->setError(startSession(cluster.settings));
             });
     connect(welcome, &WelcomePage::connectRequested, this, [this](const QString& seed) {
         ClusterProfile cluster = makeDefaultProfile();

@@ -17,6 +17,14 @@ namespace swimscope::gui {
 
 using events::AccessMode;
 
+/// The user's consent to join an unknown program, with the payloads that the user has edited.
+struct JoinConsent {
+    std::optional<base::Bytes> meta = std::nullopt;
+    std::optional<base::Bytes> ackPayload = std::nullopt;
+
+    bool operator==(const JoinConsent&) const = default;
+};
+
 /// Settings entered in the connection dialog. Keys are raw bytes, primary key first, and are never
 /// saved with the settings.
 struct ConnectionSettings {
@@ -25,6 +33,12 @@ struct ConnectionSettings {
     /// Allows the seeds to belong to different clusters. Applies to one connection and is never
     /// saved.
     bool allowMerge = false;
+    /// True if one click has started the connection, so a join of a known product needs
+    /// confirmation. Never saved.
+    bool isOneClick = false;
+    /// Derived from the profile when a session starts, and not stored in its file.
+    bool isProduction = false;
+    std::optional<JoinConsent> joinConsent;
     QString name;
     QString bind;
     QString advertise;

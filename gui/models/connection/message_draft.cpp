@@ -158,7 +158,7 @@ QString MessageDraft::sizeText() const {
         return tr("%1 of %2 B (including name and header)")
             .arg(size, QLocale().toString(sizeLimit()));
     }
-    if (limits.bestEffort > 0 && message.delivery != Delivery::Reliable) {
+    if (limits.bestEffort > 0 && sizeLimit() > 0 && message.delivery != Delivery::Reliable) {
         return tr("%1 of %2 B (packet limit)").arg(size, QLocale().toString(sizeLimit()));
     }
     return message.envelope ? tr("%1 B, wrapped in an envelope").arg(size)

@@ -1,6 +1,7 @@
 #include "gui/models/connection/profile_store.h"
 
 #include <QColor>
+#include <QCryptographicHash>
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
@@ -152,8 +153,28 @@ QJsonObject attachToJson(const session::AttachSettings& attach) {
 }
 
 /// Percent-encodes the ID, which can be any file name, because QSettings interprets backslashes.
+QString profileKey(const char* group, const QString& id) {
+    return QLatin1String(group) + u'/' + QString::fromLatin1(QUrl::toPercentEncoding(id));
+}
+
 QString approvalKey(const QString& id) {
-    return QStringLiteral("approvedCommands/") + QString::fromLatin1(QUrl::toPercentEncoding(id));
+    return profileKey("approvedCommands", id);
+}
+
+QString joinConsentKey(const QString& id) {
+    return profileKey("joinConsents", id);
+}
+
+/// Returns a digest of the settings that a JoinConsent refers to.
+QByteArray digestJoinTarget(const ConnectionSettings& settings) {
+    ClusterProfile target;
+    target.settings.seeds = settings.seeds;
+    target.settings.via = settings.via;
+    target.settings.kube = settings.kube;
+    target.settings.label = settings.label;
+    target.settings.tags = settings.tags;
+    target.settings.meta = settings.meta;
+    return QCryptographicHash::hash(profileToJson(target), QCryptographicHash::Sha256);
 }
 
 bool isSameName(const QString& a, const QString& b) {
@@ -381,6 +402,34 @@ void ProfileStore::approveCommand(const QString& id, const QString& command) {
     }
 }
 
+void ProfileStore::saveJoinConsent(const ClusterProfile& profile, const JoinConsent& consent) {
+    if (find(profile.id) == nullptr) {
+        return;
+    }
+    QVariantMap stored{{"target", digestJoinTarget(profile.settings)}};
+    if (consent.meta) {
+        stored.insert("meta", toByteArray(*consent.meta));
+    }
+    if (consent.ackPayload) {
+        stored.insert("ackPayload", toByteArray(*consent.ackPayload));
+    }
+    QSettings().setValue(joinConsentKey(profile.id), stored);
+}
+
+std::optional<JoinConsent> ProfileStore::findJoinConsent(const ClusterProfile& profile) const {
+    const QVariantMap stored = QSettings().value(joinConsentKey(profile.id)).toMap();
+    if (stored.value("target").toByteArray() != digestJoinTarget(profile.settings)) {
+        return std::nullopt;
+    }
+    const auto read = [&stored](const char* key) -> std::optional<base::Bytes> {
+        if (!stored.contains(key)) {
+            return std::nullopt;
+        }
+        return base::toBytes(toBytesView(stored.value(key).toByteArray()));
+    };
+    return JoinConsent{read("meta"), read("ackPayload")};
+}
+
 QString ProfileStore::copy(const QString& id, QString& newId) {
     const ClusterProfile* found = find(id);
     if (!found) {
@@ -403,6 +452,7 @@ QString ProfileStore::remove(const QString& id) {
         return tr("Cannot delete %1: %2").arg(file.fileName(), file.errorString());
     }
     QSettings().remove(approvalKey(id));
+    QSettings().remove(joinConsentKey(id));
     reload();
     return {};
 }

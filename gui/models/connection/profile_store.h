@@ -43,8 +43,8 @@ ClusterProfile profileFromJson(const QByteArray& text, QString& error);
 /// file is listed in loadErrors() and left unchanged. Operations return an error message, or an
 /// empty string on success.
 ///
-/// The approval of a command is stored in the application's settings, by profile ID. A file that
-/// is imported, copied into the directory or edited therefore cannot approve its own command.
+/// The approval of a command and the consent to a join are stored in the application's settings, by
+/// profile ID. A file that is imported, copied into the directory or edited therefore has neither.
 class ProfileStore final : public QObject {
     Q_OBJECT
 
@@ -65,6 +65,10 @@ public:
     QString save(ClusterProfile& profile);
     /// Stores the approval of `command`, if that is the saved command of the profile.
     void approveCommand(const QString& id, const QString& command);
+    /// Stores the consent for a saved profile. It ends when the profile's target, label, tags or
+    /// metadata change.
+    void saveJoinConsent(const ClusterProfile& profile, const JoinConsent& consent);
+    std::optional<JoinConsent> findJoinConsent(const ClusterProfile& profile) const;
     /// Duplicates a profile under a unique name. Keys are not copied.
     QString copy(const QString& id, QString& newId);
     QString remove(const QString& id);

@@ -78,6 +78,7 @@ void RecentClusters::add(const QString& profile, const ConnectionSettings& setti
     recent.settings = settings;
     recent.settings.clearKeys();
     recent.settings.clearPermissions();
+    recent.settings.joinConsent.reset();
     ClusterProfile unnamed;
     unnamed.settings = settings;
     recent.name = profileDisplayName(unnamed);

@@ -61,6 +61,19 @@ QString SessionStatus::commandBlockReason() const {
     return m_clock.isReplaying() ? m_clock.replayReason() : m_remote.commandBlockReason();
 }
 
+QString SessionStatus::nonMemberSendReason() const {
+    if (m_cluster.isTcpOnly) {
+        return tr("Swimscope cannot send messages to a dskit cluster.");
+    }
+    if (m_cluster.application == QLatin1String("alertmanager")) {
+        return tr("Alertmanager accepts only its own state updates.");
+    }
+    if (m_cluster.application == QLatin1String("serf")) {
+        return tr("Join the cluster to send user events and queries.");
+    }
+    return m_hasReachedCluster ? QString() : tr("No node has responded yet.");
+}
+
 MessageSizeLimits SessionStatus::rawPayloadLimits() const {
     return toMessageSizeLimits(m_payloadLimits.raw, m_cluster.application);
 }

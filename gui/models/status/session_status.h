@@ -77,6 +77,8 @@ public:
     /// Returns why commands that act on the cluster are disabled in a running session: a replay, an
     /// attached service or a broken connection. Returns an empty string otherwise.
     QString commandBlockReason() const;
+    /// Returns why the cluster accepts no direct message from a non-member, or an empty string.
+    QString nonMemberSendReason() const;
     const SessionMetrics& metrics() const { return m_metrics; }
     const SessionNotices& notices() const { return m_notices; }
     SessionNotices& notices() { return m_notices; }

@@ -44,7 +44,7 @@ ModeSelector::ModeSelector(QWidget* parent) : QWidget(parent) {
              tr("Polls and pings the nodes without joining. Swimscope does not appear in member "
                 "lists."));
     setTexts(m_join, tr("Join"),
-             tr("Joins as a node that can send messages. Swimscope appears in member lists and "
+             tr("Joins as a node that can send broadcasts. Swimscope appears in member lists and "
                 "delegate calls, and uses up retransmissions."));
     setTexts(m_attach, tr("Attach"),
              tr("Shows the status and history from a running Swimscope service. Sends no traffic "

@@ -103,7 +103,13 @@ QLayout* MessageComposer::makeFooter() {
     m_unlock = makeButton(this, QStringLiteral("unlockButton"));
     m_send = makeButton(this, QStringLiteral("sendButton"), "primary", QStringLiteral("send"));
     connect(m_send, &QPushButton::clicked, this, &MessageComposer::sendDraft);
-    connect(m_unlock, &QPushButton::clicked, this, &MessageComposer::unlockRequested);
+    connect(m_unlock, &QPushButton::clicked, this, [this] {
+        if (m_sendLock) {
+            Q_EMIT unlockRequested();
+        } else {
+            Q_EMIT joinRequested();
+        }
+    });
     return makeRowLayout(nullptr, {{m_size, 1}, m_unlock, shortcut, m_send}, {.spacing = 12});
 }
 
@@ -158,8 +164,18 @@ void MessageComposer::setPayloadLimits(const MessageSizeLimits& raw,
     Q_EMIT conditionsChanged();
 }
 
-QWidget& MessageComposer::payloadEdit() {
-    return m_editor->textEdit();
+void MessageComposer::setMember(bool isMember) {
+    if (std::exchange(m_isMember, isMember) != isMember) {
+        refresh();
+        Q_EMIT conditionsChanged();
+    }
+}
+
+std::optional<MessageComposer::SendLock> MessageComposer::findLock(events::Delivery method) const {
+    if (m_sendLock || m_isMember || isDirectDelivery(method)) {
+        return m_sendLock;
+    }
+    return SendLock{tr("Join the cluster to send a broadcast."), tr("Join…")};
 }
 
 void MessageComposer::adaptToPage(const QSize& page) {
@@ -270,8 +286,8 @@ MessageDraft MessageComposer::draft() const {
 }
 
 QString MessageComposer::validationError() const {
-    if (m_sendLock) {
-        return m_sendLock->reason;
+    if (const auto lock = findLock(delivery())) {
+        return lock->reason;
     }
     const bool isGossip = m_deliveryButtons[kGossipButton]->isChecked();
     const QString error = isGossip ? QString() : m_recipients->recipients().error;
@@ -279,7 +295,8 @@ QString MessageComposer::validationError() const {
 }
 
 QString MessageComposer::checkMessage(const OutgoingMessage& message) const {
-    return m_sendLock ? m_sendLock->reason : toDraft(message).error();
+    const auto lock = findLock(message.delivery);
+    return lock ? lock->reason : toDraft(message).error();
 }
 
 void MessageComposer::send(const OutgoingMessage& message) {
@@ -309,16 +326,17 @@ void MessageComposer::refresh() {
     m_envelope->setVisible(!hasName && canUseEnvelope());
     m_envelope->setText(m_isNarrow ? tr("Envelope") : tr("Wrap in Swimscope envelope"));
     const bool refused = !current.recipientError().isEmpty();
-    m_unlock->setText(m_sendLock ? m_sendLock->unlockLabel : QString());
+    const auto lock = findLock(message.delivery);
+    m_unlock->setText(lock ? lock->unlockLabel : QString());
     m_unlock->setAccessibleDescription(error);
     m_unlock->setVisible(!m_unlock->text().isEmpty());
     // Do not style the text as an error if the user has not entered a payload yet or sending is
     // locked.
     const bool isInputError =
-        !m_sendLock && !error.isEmpty() &&
+        !lock && !error.isEmpty() &&
         (refused || !message.payload.isEmpty() || !current.payloadError.isEmpty());
     const bool showsGuarantees =
-        message.delivery == events::Delivery::Broadcast && !m_sendLock && !isInputError;
+        message.delivery == events::Delivery::Broadcast && !lock && !isInputError;
     m_editor->setError(showsGuarantees
                            ? tr("memberlist guarantees neither delivery nor uniqueness: a "
                                 "broadcast can miss a node or arrive several times.")
@@ -374,6 +392,15 @@ void MessageComposer::refreshDeliveryButtons() {
             position = isLast ? "only" : "first";
         }
         setStyleProperty(*button, "segment", QLatin1String(position));
+    }
+}
+
+/// A focus proxy would make the form itself a stop in the tab order.
+void MessageComposer::focusInEvent(QFocusEvent*) {
+    if (m_serfFields->isVisible() && draft().message.name.isEmpty()) {
+        m_serfFields->focusName();
+    } else {
+        m_editor->textEdit().setFocus();
     }
 }
 

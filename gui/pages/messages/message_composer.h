@@ -20,7 +20,8 @@ class SerfFields;
 
 /// Form for composing a message: recipients, delivery method and payload. If the message cannot be
 /// sent, the form shows the reason before the user tries. The form offers only the delivery methods
-/// that a peer accepts. In a Serf cluster, user events and queries replace broadcasts.
+/// that a peer accepts. In a Serf cluster, user events and queries replace broadcasts. The focus
+/// goes to the first field that the message needs.
 class MessageComposer final : public QFrame {
     Q_OBJECT
 
@@ -40,7 +41,8 @@ public:
     /// Sets the payload size limits without and with the envelope (Swimscope's optional message
     /// wrapper).
     void setPayloadLimits(const MessageSizeLimits& raw, const MessageSizeLimits& envelope);
-    QWidget& payloadEdit();
+    /// A non-member can send only direct messages. For any other, the form offers to join.
+    void setMember(bool isMember);
     /// Adapts the layout to the page size so that the message log keeps enough space.
     void adaptToPage(const QSize& page);
     /// Returns why the draft cannot be sent, or an empty string if it can.
@@ -53,11 +55,13 @@ public:
 Q_SIGNALS:
     /// Emitted when the user clicks the unlock button.
     void unlockRequested();
+    void joinRequested();
     void sendRequested(const OutgoingMessage& message);
     /// Emitted when the result of checkMessage() may have changed.
     void conditionsChanged();
 
 protected:
+    void focusInEvent(QFocusEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
@@ -69,6 +73,7 @@ private:
         bool operator==(const SendLock&) const = default;
     };
 
+    std::optional<SendLock> findLock(events::Delivery method) const;
     QLayout* makeFooter();
     events::Delivery delivery() const;
     void setDelivery(events::Delivery method);
@@ -98,6 +103,7 @@ private:
     MessageSizeLimits m_envelopeLimits;
     NodeApplicationMap m_applications;
     std::optional<SendLock> m_sendLock;
+    bool m_isMember = true;
     bool m_isNarrow = false;
 };
 

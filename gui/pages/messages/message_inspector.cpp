@@ -154,7 +154,7 @@ MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
     connect(&Zoom::instance(), &Zoom::changed, this, &MessageInspector::refresh);
     connect(m_edit, &QPushButton::clicked, this, [this] {
         m_composer.setMessage(m_message->content);
-        m_composer.payloadEdit().setFocus();
+        m_composer.setFocus();
     });
     connect(m_send, &QPushButton::clicked, this, [this] {
         // Pass a copy, because the selection can change while the confirmation dialog is open.
@@ -194,7 +194,7 @@ QString MessageInspector::replyError() const {
 void MessageInspector::reply() {
     if (m_message && !m_message->outgoing && replyError().isEmpty()) {
         m_composer.setTarget(m_message->content.nodes.first());
-        m_composer.payloadEdit().setFocus();
+        m_composer.setFocus();
     }
 }
 

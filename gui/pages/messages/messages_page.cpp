@@ -129,9 +129,7 @@ MessagesPage::MessagesPage(MessageLogModel& model, QWidget* parent)
     m_scopes[1]->setText(tr("Sent"));
     m_scopes[2]->setText(tr("Received"));
     refresh();
-    setTraits({.mainView = &m_composer->payloadEdit(),
-               .filterBar = m_filter,
-               .nodeInfo = NodeInfo::Summary});
+    setTraits({.mainView = m_composer, .filterBar = m_filter, .nodeInfo = NodeInfo::Summary});
 }
 
 QWidget* MessagesPage::makeLogPane() {

@@ -40,6 +40,8 @@ PayloadEditor::PayloadEditor(QWidget* parent) : QFrame(parent) {
     m_text->viewport()->setAutoFillBackground(false);
     m_text->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_text->setMinimumHeight(kMinEditorHeight);
+    onWidgetEvents(*m_text, {QEvent::FocusIn, QEvent::FocusOut},
+                   [this] { setStyleProperty(*this, "focused", m_text->hasFocus()); });
     m_fileLabel = makeParagraph(this, QStringLiteral("payloadFile"));
     m_fileLabel->setContentsMargins(10, 4, 10, 4);
     m_fileLabel->setAlignment(Qt::AlignTop);

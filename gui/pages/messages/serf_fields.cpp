@@ -34,6 +34,10 @@ SerfFields::SerfFields(QWidget* parent) : QWidget(parent) {
     connect(m_name, &QLineEdit::textChanged, this, &SerfFields::changed);
 }
 
+void SerfFields::focusName() {
+    m_name->setFocus();
+}
+
 void SerfFields::store(OutgoingMessage& message) const {
     // Trim the name. Serf handlers match the exact name, and the user would not notice a stray
     // space.

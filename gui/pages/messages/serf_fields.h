@@ -23,6 +23,7 @@ public:
     void load(const OutgoingMessage& message);
     /// Shows the fields and the texts for the delivery method of `draft`.
     void refresh(const MessageDraft& draft, bool showHint);
+    void focusName();
 
 Q_SIGNALS:
     void changed();

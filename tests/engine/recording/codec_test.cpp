@@ -119,6 +119,8 @@ Entries makeAllEntries(std::uint64_t seed) {
         if constexpr (std::is_same_v<Event, events::ConnectionState>) {
             // Not recorded, so that neither a file nor a remote engine can request an approval.
             event.approval = {};
+            // Only the stream of a remote engine has the plan.
+            event.plan = {};
         }
         if (isOmitted<Event>(static_cast<OmittedEvents*>(nullptr))) {
             EXPECT_TRUE(encodeAll({makeEntry(SessionEvent(event))}).empty());

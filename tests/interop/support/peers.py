@@ -40,6 +40,9 @@ class SwimscopeNode(JsonProcess):
             command += ["--meta", meta]
         if label is not None:
             command += ["--label", label]
+        if app == "plain":
+            # Outside loopback, joining an unknown program needs consent.
+            command.append("--force")
         super().__init__(f"Swimscope node {name}", [*command, *more], address)
         self.wait_event("started")
 

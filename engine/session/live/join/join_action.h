@@ -36,7 +36,7 @@ struct LookUpName {
     base::Endpoint agent;
     std::uint64_t queryLTime = 0;
 };
-/// Reports events::SessionStarted again, because the application is now known.
+/// Reports events::SessionStarted again if the application has become known.
 struct ReportStarted {};
 
 /// A request of the JoinMachine. LocalNode performs the actions in order.

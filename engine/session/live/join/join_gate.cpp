@@ -3,9 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/diagnosis/endpoint/admission.h"
 #include "engine/session/limits.h"
-#include "engine/swim/membership/member_table.h"
 
 namespace swimscope::session {
 
@@ -14,17 +12,18 @@ base::Phrase describeNameInUse(const std::string& name, const base::Endpoint& ow
                         name, owner.toString());
 }
 
-JoinGate::JoinGate(const SessionConfig& config, JoinActions& actions)
-    : m_settings(config.settings),
+JoinGate::JoinGate(const SessionConfig& config, ClusterFilter& filter, JoinActions& actions)
+    : m_config(config),
+      m_filter(filter),
       m_actions(actions),
-      m_nameCheck(m_settings.name, config.hasDefaultName || m_settings.allowNameReuse),
-      m_appCheck(m_settings, actions),
-      m_isForced(m_settings.force) {}
+      m_nameCheck(config.settings.name,
+                  config.hasDefaultName ||
+                      config.settings.acceptedRisks.contains(events::JoinRisk::Kind::NameReuse)) {}
 
 void JoinGate::awaitSeeds(bool allowsMerge) {
     m_firstViewDeadline = base::Instant::max();
     if (!allowsMerge) {
-        m_seedClusters = SeedClusterCheck(m_settings.seeds);
+        m_seedClusters = SeedClusterCheck(m_config.settings.seeds);
     }
 }
 
@@ -34,65 +33,25 @@ void JoinGate::limitWait(base::Instant deadline) {
     }
 }
 
-std::optional<base::Phrase> JoinGate::findRestriction(const poller::MemberView& view) const {
-    if (m_isForced) {
-        return std::nullopt;
-    }
-    if (view.tcpOnly) {
-        return base::phrase(
-            "Cannot join: this cluster uses only TCP, like Loki, Mimir, Tempo and Cortex, and its "
-            "nodes do not accept UDP packets. Use Observe mode.");
-    }
-    std::optional<base::Phrase> reason = diagnosis::describeJoinHarm(view.userState);
-    if (!reason && !m_settings.allowServerTags) {
-        reason = diagnosis::describeJoinRestriction(view.rows);
-    }
-    if (!reason) {
-        return std::nullopt;
-    }
-    return base::phrase(
-        "{0} Swimscope is observing instead. Join again to try anyway (CLI: \"mode join\" or "
-        "--force).",
-        *reason);
-}
-
-void JoinGate::handleView(const JoinContext& context, const poller::MemberView& view,
+void JoinGate::handleView(base::Instant now, const poller::MemberViewRef& view,
                           const std::optional<base::Endpoint>& owner, bool hasLivePeers) {
     if (!m_isOpen || !m_commands.empty()) {
-        if (const auto queryLTime = m_nameCheck.checkView(context.now, view)) {
-            m_actions.emplace_back(LookUpName{view.address, *queryLTime});
+        if (const auto queryLTime = m_nameCheck.checkView(now, *view)) {
+            m_actions.emplace_back(LookUpName{view->address, *queryLTime});
         }
     }
-    const bool isFromPeer = view.observer != m_settings.name;
-    if (isFromPeer && !hasLivePeers && (!m_isOpen || !m_commands.empty())) {
-        m_appCheck.handleView(context.now, view);
-    }
-    if (!m_isOpen && isFromPeer) {
-        checkFirstJoin(context.now, view, owner);
-    }
-    for (auto command = m_commands.begin(); command != m_commands.end();) {
-        const bool isAwaited = !hasLivePeers || containsAddress(command->join.seeds, view.address);
-        if (isFromPeer) {
-            command->seedClusters.handleView(context.now, view, m_settings.name);
+    for (WaitingCommand& command : std::exchange(m_commands, {})) {
+        if (!checkCommand(now, command, view, owner, hasLivePeers)) {
+            m_commands.push_back(std::move(command));
         }
-        auto blocker = findCommandBlocker(context, *command, view, hasLivePeers);
-        if (!blocker && isAwaited && owner) {
-            blocker = describeNameInUse(m_settings.name, *owner);
-        }
-        if (blocker) {
-            m_actions.emplace_back(makeFailure(command->id, *blocker));
-        }
-        command->hasView = command->hasView || (isAwaited && isFromPeer);
-        command = blocker ? m_commands.erase(command) : command + 1;
     }
-}
-
-void JoinGate::checkFirstJoin(base::Instant now, const poller::MemberView& view,
-                              const std::optional<base::Endpoint>& owner) {
-    m_seedClusters.handleView(now, view, m_settings.name);
+    if (m_isOpen || view->observer == m_config.settings.name) {
+        return;
+    }
+    m_seedClusters.handleView(now, *view, m_config.settings.name);
     // A later list may come from another cluster, which the merge check reports.
     if (std::exchange(m_firstViewDeadline, std::nullopt)) {
-        m_restriction = findRestriction(view);
+        useView(now, view);
     }
     if (owner && !m_ownerDeadline) {
         // The entry may be left over from an earlier local node. Fetch from its address explicitly,
@@ -102,91 +61,206 @@ void JoinGate::checkFirstJoin(base::Instant now, const poller::MemberView& view,
     }
 }
 
-bool JoinGate::tryOpen(base::Instant now) {
-    const auto hasPassed = [now](const auto& deadline) { return !deadline || now >= *deadline; };
-    m_isOpen = m_isOpen || (hasPassed(m_firstViewDeadline) && hasPassed(m_ownerDeadline) &&
-                            !m_nameCheck.isBlockingJoin() && !m_appCheck.isBlockingJoin() &&
-                            !m_seedClusters.isAwaitingSeeds(now) && !refusal(now));
+void JoinGate::useView(base::Instant now, const poller::MemberViewRef& view) {
+    m_facts.view = view;
+    m_facts.ackFormat = apps::PayloadFormat::Empty;
+    if (m_config.settings.app != "serf" && isUnknownProgram(*view, m_config.settings.name)) {
+        m_ackDeadline = now + kInboundCheckTimeout;
+        m_actions.emplace_back(poller::PollerCommand(poller::SampleGossip{}));
+    }
+}
+
+void JoinGate::handleFailure(const poller::FetchFailed& failure) {
+    for (WaitingCommand& command : m_commands) {
+        if (containsAddress(command.join.seeds, failure.address)) {
+            command.failure = base::phrase("{0}: {1}", failure.address.toString(), failure.reason);
+        }
+    }
+}
+
+void JoinGate::handleAck(base::BytesView payload) {
+    if (m_ackDeadline) {
+        m_facts.ackFormat = apps::detectPayloadFormat(payload);
+        stopAckSampling();
+    }
+}
+
+void JoinGate::stopAckSampling() {
+    m_ackDeadline.reset();
+    m_actions.emplace_back(poller::PollerCommand(poller::SampleGossip{-1}));
+}
+
+bool JoinGate::isChecking(base::Instant now) const {
+    const bool awaitsNameLookup = m_nameCheck.isBlockingJoin() && !m_nameCheck.describeRisk(now);
+    // An empty optional compares less than any time.
+    return now < m_firstViewDeadline || now < m_ownerDeadline || m_ackDeadline ||
+           awaitsNameLookup || m_seedClusters.isAwaitingSeeds(now);
+}
+
+void JoinGate::updatePlan(base::Instant now, const base::Endpoint& advertised, bool isUdpBlocked) {
+    if (m_ackDeadline && now >= *m_ackDeadline) {
+        stopAckSampling();
+    }
+    m_plan.reset();
+    const bool hasCommand = std::ranges::any_of(m_commands, &WaitingCommand::hasView);
+    const bool hasFirstJoin = !m_isOpen && (m_facts.view || m_firstViewDeadline);
+    if (!(hasCommand || hasFirstJoin || isUdpBlocked) || isChecking(now)) {
+        return;
+    }
+    m_facts.address = advertised;
+    m_facts.nameRisk = m_nameCheck.describeRisk(now);
+    m_facts.mergesClusters = !m_isOpen && m_seedClusters.hasMultipleClusters();
+    m_facts.isUdpBlocked = isUdpBlocked;
+    PlannedJoin planned = planJoin(m_config, m_facts);
+    if (!planned.plan.needsConsent()) {
+        m_setup = std::move(planned.setup);
+    }
+    m_plan = std::move(planned.plan);
+}
+
+const events::JoinPlan* JoinGate::pendingPlan() const {
+    if (m_refused) {
+        return &m_refused->plan;
+    }
+    const bool isWaiting = !m_isOpen || m_facts.isUdpBlocked;
+    return isWaiting && m_plan && m_plan->needsConsent() ? &*m_plan : nullptr;
+}
+
+bool JoinGate::tryOpen() {
+    const bool hasNoSeeds = !m_facts.view && !m_firstViewDeadline;
+    if (!m_isOpen && (hasNoSeeds || (m_plan && !m_plan->needsConsent()))) {
+        m_isOpen = true;
+        m_refused.reset();
+        m_filter.activate();
+        reportRisks();
+    }
     return m_isOpen;
 }
 
-std::optional<base::Phrase> JoinGate::refusal(base::Instant now) const {
-    if (m_isOpen) {
-        return std::nullopt;
+void JoinGate::reportRisks() {
+    using Kind = events::JoinRisk::Kind;
+    using Severity = events::SessionNotice::Severity;
+    if (!m_plan) {
+        return;
     }
-    if (auto reason = m_nameCheck.refusalReason(now); reason || m_restriction) {
-        return reason ? reason : m_restriction;
-    }
-    if (m_seedClusters.hasMultipleClusters()) {
-        return base::phrase(
-            "The seeds belong to different clusters, and joining would merge them. Use the seeds "
-            "of only one cluster, or join again to merge the clusters (CLI: \"mode join\" or "
-            "--merge).");
-    }
-    return std::nullopt;
-}
-
-void JoinGate::waive() {
-    m_appCheck.skipDelay();
-    if (m_restriction) {
-        m_isForced = true;
-        m_restriction.reset();
-    } else if (m_seedClusters.hasMultipleClusters()) {
-        m_seedClusters = {};
+    for (const events::JoinRisk& risk : m_plan->risks) {
+        if (risk.kind == Kind::Application) {
+            m_actions.emplace_back(events::SessionNotice{Severity::Warning, risk.text});
+        } else if (risk.kind == Kind::UnknownProgram) {
+            m_actions.emplace_back(events::SessionNotice{Severity::Info, risk.text});
+        }
     }
 }
 
 void JoinGate::addCommand(base::Instant now, swim::CommandId id, JoinCommand command) {
+    m_refused.reset();
     if (m_isOpen && m_commands.empty()) {
         m_nameCheck.reset();
-        m_appCheck.reset();
+    }
+    if (command.allowMerge) {
+        m_seedClusters = {};
     }
     for (const std::string& seed : command.seeds) {
         m_actions.emplace_back(poller::PollerCommand(poller::FetchMembers{seed}));
     }
     SeedClusterCheck seedClusters(command.seeds);
-    m_commands.push_back(
-        {id, std::move(command), now + kPreJoinPollTimeout, std::move(seedClusters)});
+    m_commands.push_back({id, std::move(command), now, std::move(seedClusters)});
 }
 
-std::optional<base::Phrase> JoinGate::findCommandBlocker(const JoinContext& context,
-                                                         const WaitingCommand& command,
-                                                         const poller::MemberView& view,
-                                                         bool hasLivePeers) const {
-    // After a partition, each group reaps the nodes of the other group. Nodes seen earlier
-    // therefore also count as known, so that rejoining them is allowed.
-    const auto isKnown = [&context](const std::string& name) {
-        return context.node.table().find(name) != swim::MemberTable::kNone ||
-               context.status.find(name) != nullptr;
-    };
-    const bool merges = hasLivePeers ? isDisjointCluster(view, m_settings.name, isKnown)
-                                     : command.seedClusters.hasMultipleClusters();
-    if (merges && !command.join.allowMerge) {
-        return base::phrase(
-            "{0} belongs to a different cluster, and joining it would merge the two "
-            "clusters. To merge them, run \"join --merge {0}\".",
-            view.address.toString());
+bool JoinGate::checkCommand(base::Instant now, WaitingCommand& command,
+                            const poller::MemberViewRef& view,
+                            const std::optional<base::Endpoint>& owner, bool hasLivePeers) {
+    const std::string& name = m_config.settings.name;
+    // Any list may come from an address of a host name.
+    if (!containsAddress(command.join.seeds, view->address) &&
+        !command.seedClusters.hasHostName()) {
+        return false;
     }
-    return !hasLivePeers || containsAddress(command.join.seeds, view.address)
-               ? findRestriction(view)
-               : std::nullopt;
+    if (owner) {
+        m_actions.emplace_back(makeFailure(command.id, describeNameInUse(name, *owner)));
+        return true;
+    }
+    if (view->observer == name) {
+        return false;
+    }
+    command.seedClusters.handleView(now, *view, name);
+    const bool merges =
+        m_filter.isForeign(*view) || (!hasLivePeers && command.seedClusters.hasMultipleClusters());
+    if (merges && !command.join.allowMerge) {
+        m_actions.emplace_back(makeFailure(
+            command.id,
+            base::phrase("{0} belongs to a different cluster, and joining it would merge the two "
+                         "clusters. To merge them, run \"join --merge {0}\".",
+                         view->address.toString())));
+        return true;
+    }
+    if (merges) {
+        // The node cannot adapt to two clusters, so only the risks of the second one are used.
+        events::JoinPlan plan = planJoin(m_config, {.view = view, .address = m_facts.address}).plan;
+        if (plan.needsConsent()) {
+            refuse(command, std::move(plan));
+            return true;
+        }
+    }
+    command.checkedSeeds.insert({view->address.ip.unmapped(), view->address.port});
+    if (!std::exchange(command.hasView, true) && !hasLivePeers) {
+        useView(now, view);
+    }
+    return false;
 }
 
-void JoinGate::resumeCommands(base::Instant now) {
+void JoinGate::resumeCommands(base::Instant now, bool hasLivePeers) {
     for (WaitingCommand& command : std::exchange(m_commands, {})) {
-        const bool hasExpired = now >= command.deadline;
-        const bool isChecked =
-            !m_appCheck.isBlockingJoin() && !command.seedClusters.isAwaitingSeeds(now);
-        if (isChecked && !m_nameCheck.isBlockingJoin() && (command.hasView || hasExpired)) {
-            m_actions.emplace_back(
-                NodeCommand{swim::Join{std::move(command.join.seeds)}, command.id});
-        } else if (isChecked && hasExpired) {
-            m_actions.emplace_back(
-                makeFailure(command.id, *m_nameCheck.refusalReason(base::Instant::max())));
-        } else {
+        if (!resumeCommand(now, command, hasLivePeers)) {
             m_commands.push_back(std::move(command));
         }
     }
+}
+
+bool JoinGate::resumeCommand(base::Instant now, WaitingCommand& command, bool hasLivePeers) {
+    if (!command.hasView) {
+        if (now <
+            command.startedAt + (command.failure ? kPreJoinPollTimeout : kJoinCommandTimeout)) {
+            return false;
+        }
+        const base::Phrase reason =
+            command.failure.value_or(base::phrase("no other node has returned a member list"));
+        m_actions.emplace_back(
+            makeFailure(command.id, base::phrase("Cannot join any seed: {0}", reason)));
+        return true;
+    }
+    if (!m_plan || command.seedClusters.isAwaitingSeeds(now)) {
+        return false;
+    }
+    // Another seed of the cluster that the node is a member of adds no risk.
+    if (m_plan->needsConsent() && (!hasLivePeers || m_facts.nameRisk)) {
+        refuse(command, *m_plan);
+        return true;
+    }
+    // The first join also waits for the check of inbound UDP.
+    if (!m_isOpen) {
+        return false;
+    }
+    if (!hasLivePeers) {
+        reportRisks();
+    }
+    // A seed that has not responded in time may belong to another cluster.
+    std::erase_if(command.join.seeds, [&command](const std::string& seed) {
+        return !command.join.allowMerge &&
+               !std::ranges::includes(command.checkedSeeds, seedAddresses({seed}));
+    });
+    m_actions.emplace_back(NodeCommand{swim::Join{std::move(command.join.seeds)}, command.id});
+    return true;
+}
+
+void JoinGate::refuse(WaitingCommand& command, events::JoinPlan plan) {
+    m_actions.emplace_back(makeFailure(command.id, describeOpenRisks(plan)));
+    m_refused = RefusedCommand{std::move(command.join), std::move(plan)};
+}
+
+std::optional<JoinCommand> JoinGate::takeRefusedCommand() {
+    const auto refused = std::exchange(m_refused, std::nullopt);
+    return refused ? std::optional(refused->join) : std::nullopt;
 }
 
 std::vector<swim::CommandId> JoinGate::cancelCommands() {

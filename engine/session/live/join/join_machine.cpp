@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "engine/apps/user_state.h"
-#include "engine/diagnosis/endpoint/admission.h"
 #include "engine/session/limits.h"
 #include "engine/swim/limits.h"
 
@@ -25,11 +24,16 @@ JoinMachine::JoinMachine(const SessionConfig& config, const Environment& environ
                          JoinOptions options)
     : m_config(config),
       m_options(options),
+      m_filter(std::make_shared<ClusterFilter>(config.settings)),
       m_address(config, environment),
-      m_gate(config, m_actions),
-      m_seeds(config.settings.seeds, m_actions),
+      m_gate(config, *m_filter, m_actions),
+      m_seeds(config.settings.seeds, *m_filter, m_actions),
       m_peers(m_address, m_actions),
-      m_silence(m_actions) {}
+      m_silence(m_actions) {
+    if (config.settings.acceptedRisks.contains(events::JoinRisk::Kind::InboundUdp)) {
+        m_udp = UdpCheck::Waived;
+    }
+}
 
 bool JoinMachine::isRunning() const {
     return in<join::Preparing>() || in<join::CheckingUdp>() || in<join::Unreachable>() ||
@@ -37,7 +41,13 @@ bool JoinMachine::isRunning() const {
 }
 
 bool JoinMachine::isAdmitted() const {
-    return m_udp != UdpCheck::Failed && m_connection.state().kind != ConnectionKind::Refused;
+    return m_gate.isOpen() && m_udp != UdpCheck::Failed &&
+           m_connection.state().kind != ConnectionKind::Refused;
+}
+
+const events::JoinPlan* JoinMachine::pendingPlan() const {
+    // The check of inbound UDP may add a risk, and the user should be asked only once.
+    return isRunning() && !in<join::CheckingUdp>() ? m_gate.pendingPlan() : nullptr;
 }
 
 void JoinMachine::setBound(const base::Endpoint& bound) {
@@ -50,12 +60,12 @@ void JoinMachine::setBound(const base::Endpoint& bound) {
 void JoinMachine::start(const JoinContext& context) {
     m_silence.handleRestart(context.now);
     m_peers.handleRestart();
-    m_nodeFormats = m_gate.appCheck().formats();
+    m_nodeSetup = setup();
     if (in<join::Restarting>()) {
         // Without a member list, there is no node to ask for a reverse probe.
         m_udp = m_udp == UdpCheck::NotDue && !m_detectedApp.empty() ? UdpCheck::Due : m_udp;
-        m_gate.resumeCommands(context.now);
-        return enterNext(context);
+        enterNext(context);
+        return proceed(context);
     }
     if (hasSeeds() || m_options.isRenamed) {
         m_peers.addResponding(context);
@@ -86,7 +96,9 @@ void JoinMachine::apply(const JoinContext& context, join::Input input) {
     } else if (const auto* claimed = std::get_if<join::NameClaimed>(&input)) {
         m_state = join::NameConflict{claimed->claimant, /*isClaimed=*/true};
     } else if (const auto* view = std::get_if<poller::MemberViewRef>(&input)) {
-        handleView(context, **view);
+        handleView(context, *view);
+    } else if (const auto* failure = std::get_if<poller::FetchFailed>(&input)) {
+        m_gate.handleFailure(*failure);
     } else if (const auto* member = std::get_if<apps::SerfMemberAddress>(&input)) {
         m_gate.nameCheck().handleLookup(*member);
     } else if (auto* diagnosis = std::get_if<diagnosis::EndpointDiagnosis>(&input)) {
@@ -102,11 +114,14 @@ void JoinMachine::apply(const JoinContext& context, join::Input input) {
     } else if (const auto* ping = std::get_if<poller::PingCompleted>(&input)) {
         const diagnosis::MemberStatus* sender = context.status.find(ping->node);
         if (ping->node != m_config.settings.name && !(sender && sender->isSwimscopeNode())) {
-            m_gate.appCheck().handleAck(context.now, ping->payload);
+            m_gate.handleAck(ping->payload);
             proceed(context);
         }
-    } else if (std::holds_alternative<join::Force>(input)) {
-        force(context);
+    } else if (const auto* consent = std::get_if<join::Accept>(&input)) {
+        accept(context, consent->id);
+    } else if (std::holds_alternative<join::Retry>(input) && isRunning()) {
+        m_seeds.clearRefusal();
+        enterNext(context);
     } else if (std::holds_alternative<join::SelfConnected>(input)) {
         m_seeds.handleSelfConnection();
     } else if (std::holds_alternative<join::Resumed>(input) && isRunning()) {
@@ -115,6 +130,7 @@ void JoinMachine::apply(const JoinContext& context, join::Input input) {
 }
 
 void JoinMachine::handleNodeEvent(const JoinContext& context, const swim::Event& event) {
+    m_filter->handleNodeEvent(event);
     m_peers.handleNodeEvent(event);
     const auto* result = std::get_if<swim::CommandResult>(&event);
     if (in<join::Leaving>()) {
@@ -143,21 +159,35 @@ void JoinMachine::expire(const JoinContext& context) {
 }
 
 bool JoinMachine::isNodeOutdated() const {
-    return m_gate.nodeName() != m_config.settings.name ||
-           m_gate.appCheck().formats() != m_nodeFormats;
+    return setup() != m_nodeSetup || (!m_gate.isOpen() && m_address.isAdoptionPending());
+}
+
+bool JoinMachine::mayMerge() const {
+    const LiveSettings& settings = m_config.settings;
+    const bool isFirstJoinApproved =
+        m_options.allowsMerge || settings.acceptedRisks.contains(events::JoinRisk::Kind::Merge);
+    // A session that does not poll has no checks.
+    return settings.allowMerge || !settings.autoStart ||
+           (isFirstJoinApproved && !m_peers.hadPeers());
+}
+
+void JoinMachine::updatePlan(const JoinContext& context) {
+    m_gate.updatePlan(context.now, m_address.advertised(), m_udp == UdpCheck::Failed);
 }
 
 void JoinMachine::proceed(const JoinContext& context) {
+    updatePlan(context);
     if (in<join::Preparing>() || (isRunning() && isNodeOutdated())) {
         enterNext(context);
     }
     // After a restart, start() resumes the commands on the new node.
     if (isRunning()) {
-        m_gate.resumeCommands(context.now);
+        m_gate.resumeCommands(context.now, m_peers.countLive(context.node) > 0);
     }
 }
 
 void JoinMachine::enterNext(const JoinContext& context) {
+    updatePlan(context);
     const auto replacement = m_address.findReplacement();
     const bool mayBeKnown =
         m_gate.isOpen() && m_udp != UdpCheck::Failed &&
@@ -168,11 +198,11 @@ void JoinMachine::enterNext(const JoinContext& context) {
         restart(m_address.bound().port, /*keepsLostAddress=*/false);
     } else if (m_udp == UdpCheck::Failed) {
         m_state = join::Unreachable{};
-    } else if (m_udp == UdpCheck::Due && !m_gate.isRestricted()) {
+    } else if (m_udp == UdpCheck::Due) {
         m_state = join::CheckingUdp{context.now + kInboundCheckTimeout};
         m_actions.emplace_back(
             poller::PollerCommand(poller::RunReverseProbes{kReverseProbeInterval}));
-    } else if (!m_gate.tryOpen(context.now)) {
+    } else if (!m_gate.tryOpen()) {
         m_state = join::Preparing{};
         if (m_gate.isAwaitingList()) {
             m_seeds.watch(context.now + kPreJoinPollTimeout);
@@ -188,7 +218,8 @@ void JoinMachine::enterNext(const JoinContext& context) {
                              "old address and rejoining with the new one.",
                              m_address.advertised().toString(), replacement->toString())});
         }
-        m_seeds.start(m_peers.lastKnown());
+        m_actions.emplace_back(ReportStarted{});
+        m_seeds.start(context.now, m_peers.lastKnown(), mayMerge());
     }
 }
 
@@ -217,33 +248,54 @@ void JoinMachine::passUdpCheck(const JoinContext& context, UdpCheck result) {
     }
 }
 
-void JoinMachine::force(const JoinContext& context) {
-    // If the join was refused because of the name, override only that check.
-    if (m_udp != UdpCheck::Failed && m_gate.nameCheck().refusalReason(context.now)) {
+void JoinMachine::accept(const JoinContext& context, swim::CommandId id) {
+    const events::JoinRiskKinds& accepted = m_config.settings.acceptedRisks;
+    std::uint16_t port = m_address.bound().port;
+    if (m_gate.nameCheck().isBlockingJoin() &&
+        accepted.contains(events::JoinRisk::Kind::NameReuse)) {
+        // The name check may have moved the node away from its configured port.
+        port = m_config.listen.front().port;
         m_gate.nameCheck().allowName();
-        if (!m_gate.isOpen() && isRunning()) {
-            return restart(m_config.listen.front().port, /*keepsLostAddress=*/false);
-        }
     }
-    if (m_udp != UdpCheck::Failed) {
-        m_gate.waive();
+    if (m_udp == UdpCheck::Failed && accepted.contains(events::JoinRisk::Kind::InboundUdp)) {
+        passUdpCheck(context, UdpCheck::Waived);
+    }
+    updatePlan(context);
+    // The new node has the edited payloads.
+    if (isRunning() && m_peers.countLive(context.node) == 0) {
+        restart(port, /*keepsLostAddress=*/false);
     }
     m_seeds.clearRefusal();
-    passUdpCheck(context, UdpCheck::Waived);
+    updateConnectionState(context);
+    if (auto command = m_gate.takeRefusedCommand()) {
+        m_gate.addCommand(context.now, id, *std::move(command));
+    } else {
+        m_actions.emplace_back(swim::CommandResult{
+            id, /*final=*/true, /*ok=*/true, base::phrase("Joining the cluster"), {}});
+    }
 }
 
-void JoinMachine::handleView(const JoinContext& context, const poller::MemberView& view) {
+void JoinMachine::handleView(const JoinContext& context, const poller::MemberViewRef& list) {
+    const poller::MemberView& view = *list;
     const poller::ViewRow* entry = view.find(m_config.settings.name);
     std::optional<base::Endpoint> owner;
-    if (entry && entry->state == wire::NodeState::Alive &&
-        !entry->identity->address().isSameAddress(m_address.advertised()) &&
-        !m_address.adopt(entry->identity->address())) {
-        owner = entry->identity->address();
+    // Peers reject a new address for a name unless its node has left.
+    if (entry && entry->state != wire::NodeState::Left &&
+        !entry->identity->address().isSameAddress(m_address.advertised())) {
+        const bool isOwn = m_address.adopt(entry->identity->address());
+        if (!isOwn && entry->state == wire::NodeState::Alive) {
+            owner = entry->identity->address();
+        }
     }
     if (m_gate.isAwaitingList() && view.observer != m_config.settings.name) {
         m_seeds.finish();
     }
-    m_gate.handleView(context, view, owner, m_peers.countLive(context.node) > 0);
+    m_gate.handleView(context.now, list, owner, m_peers.countLive(context.node) > 0);
+    // Without seeds or peers, the node has no cluster to which a list could belong.
+    if (hasSeeds()) {
+        m_filter->handleView(view);
+        m_seeds.handlePoll(context.now);
+    }
     if (view.observer == m_config.settings.name) {
         if (owner && !m_gate.isOpen()) {
             m_state = join::NameConflict{*owner};
@@ -267,9 +319,6 @@ void JoinMachine::detectApp(const JoinContext& context, const poller::MemberView
     if (m_seeds.seeds().empty()) {
         return;
     }
-    if (auto harm = settings.force ? diagnosis::describeJoinHarm(view.userState) : std::nullopt) {
-        m_actions.emplace_back(SessionNotice{SessionNotice::Severity::Warning, *std::move(harm)});
-    }
     if (settings.app != "auto" && (m_detectedApp == "serf") != (before == "serf")) {
         m_actions.emplace_back(SessionNotice{
             SessionNotice::Severity::Warning,
@@ -285,10 +334,9 @@ void JoinMachine::detectApp(const JoinContext& context, const poller::MemberView
     if (!isRunning()) {
         return;
     }
-    if (needsNewAddress || effectiveApp(settings, m_detectedApp) != before) {
+    if (needsNewAddress) {
         restart(m_address.bound().port, /*keepsLostAddress=*/true);
-    } else if (settings.app == "auto") {
-        m_actions.emplace_back(ReportStarted{});
+    } else if (settings.app == "auto" && !view.tcpOnly) {
         m_udp = m_udp == UdpCheck::NotDue ? UdpCheck::Due : m_udp;
         enterNext(context);
     }
@@ -311,21 +359,27 @@ void JoinMachine::handleSeedsDiagnosed(const JoinContext& context) {
     }
 }
 
-void JoinMachine::tick(const JoinContext& context) {
-    m_gate.appCheck().tick(context.now);
+JoinStateInputs JoinMachine::updateConnectionState(const JoinContext& context) {
     JoinStateInputs inputs = m_peers.update(context);
-    inputs.isDelayed = m_gate.appCheck().isDelayingJoin();
     inputs.leaving = in<join::Leaving>() != nullptr;
     inputs.left = in<join::Left>() != nullptr;
     inputs.leaveUnacked = inputs.left && in<join::Left>()->isUnacked;
     inputs.hasSeeds = hasSeeds();
     inputs.checkingInbound = in<join::CheckingUdp>() != nullptr;
-    inputs.inboundBlocked = m_udp == UdpCheck::Failed;
-    inputs.refusal = m_gate.isOpen() || m_gate.isAwaitingList() ? m_seeds.refusal()
-                                                                : m_gate.refusal(context.now);
+    inputs.refusal = m_seeds.refusal();
+    if (const events::JoinPlan* plan = pendingPlan()) {
+        inputs.plan = *plan;
+        inputs.refusal = describeOpenRisks(*plan);
+    }
     if (auto state = m_connection.update(context.now, inputs)) {
         m_actions.emplace_back(*std::move(state));
     }
+    return inputs;
+}
+
+void JoinMachine::tick(const JoinContext& context) {
+    proceed(context);
+    const JoinStateInputs inputs = updateConnectionState(context);
     if (!isRunning()) {
         return;
     }
@@ -358,7 +412,6 @@ void JoinMachine::tick(const JoinContext& context) {
         }
         return;
     }
-    m_gate.resumeCommands(context.now);
     m_peers.verifyListing(
         context, m_connection.state().kind == ConnectionKind::Joining && inputs.livePeers > 0);
     tickState(context, inputs.livePeers > 0);
@@ -388,10 +441,9 @@ void JoinMachine::tickState(const JoinContext& context, bool hasLivePeers) {
         } else if (mustRejoin) {
             enterNext(context);
         }
-    } else if (in<join::Preparing>()) {
-        // A peer that reconnects to the address of an earlier node adds the local node unasked.
-        m_udp = hasLivePeers && m_udp == UdpCheck::NotDue ? UdpCheck::Due : m_udp;
-        enterNext(context);
+    } else if (in<join::Announced>() && context.node.liveCount() == 1 && !m_seeds.seeds().empty() &&
+               m_filter->isClusterReplaced()) {
+        m_state = join::ClusterReplaced{};
     } else if (mustRejoin || m_address.findReplacement()) {
         enterNext(context);
     }
@@ -416,7 +468,8 @@ void JoinMachine::leave(const JoinContext& context, swim::CommandId id) {
     // exist if the member list contains thousands of bogus entries.
     for (const diagnosis::MemberStatus& member : context.status.members) {
         if (mayBeListed && command.priorityPeers.size() < kMaxLastKnownPeers &&
-            isRespondingPeer(member, context)) {
+            isRespondingPeer(member, context) &&
+            m_filter->isKnown(member.name(), member.address())) {
             command.priorityPeers.push_back(member.address());
         }
     }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -25,8 +26,13 @@ struct SelfConnected {};
 struct NameClaimed {
     base::Endpoint claimant;
 };
-/// The user joins despite the reason for refusal that was reported earlier.
-struct Force {};
+/// The user asks to contact the seeds again now.
+struct Retry {};
+/// The user has added to LiveSettings::acceptedRisks, and may have changed the node's payloads.
+/// Produces one final result with `id`.
+struct Accept {
+    swim::CommandId id;
+};
 /// The user joins through other seeds, or leaves. Each produces one final result with `id`.
 struct JoinVia {
     swim::CommandId id;
@@ -36,11 +42,11 @@ struct Leave {
     swim::CommandId id;
 };
 using Input =
-    std::variant<Tick, Resumed, SelfConnected, NameClaimed, Force, JoinVia, Leave,
-                 poller::MemberViewRef, poller::ReverseProbeReceived, poller::PingCompleted,
-                 diagnosis::EndpointDiagnosis, apps::SerfMemberAddress>;
+    std::variant<Tick, Resumed, SelfConnected, NameClaimed, Retry, Accept, JoinVia, Leave,
+                 poller::FetchFailed, poller::MemberViewRef, poller::ReverseProbeReceived,
+                 poller::PingCompleted, diagnosis::EndpointDiagnosis, apps::SerfMemberAddress>;
 
-/// Waits until the JoinGate has found in the polled member lists that a join is safe.
+/// Waits until the JoinGate has a plan that needs no further consent.
 struct Preparing {};
 /// Waits for a reverse probe, which is a ping that a member sends to this host on request. Peers
 /// would constantly suspect a node that they cannot ping.
@@ -87,8 +93,10 @@ struct NameConflict {
     /// True if a Serf query reported the conflict, so both nodes have announced the name.
     bool isClaimed = false;
 };
+/// Only another cluster responds. ModeMachine then starts over with a new machine and a new plan.
+struct ClusterReplaced {};
 using State = std::variant<Preparing, CheckingUdp, Unreachable, Announced, Moving, Withdrawing,
-                           Restarting, Leaving, Left, NameConflict>;
+                           Restarting, Leaving, Left, NameConflict, ClusterReplaced>;
 
 }  // namespace join
 
@@ -105,12 +113,12 @@ struct JoinOptions {
 /// The node is *announced* once it has contacted the seeds. It is *running* in the first five
 /// states. *Next* is the first of these that applies:
 ///
-/// 1. Restarting, if the AppCheck requires another name or payload format, or if the address is
+/// 1. Restarting, if the join plan requires another NodeSetup, or if the address is
 ///    lost and no peer can know the node by that address.
 /// 2. Unreachable, if the inbound UDP check has failed.
-/// 3. CheckingUdp, if that check is due and the cluster admits the node. The check becomes due with
-///    the first member list if the application is "auto", with a restart after that list, when
-///    peers add a node that is not announced, and when an isolated node can still poll over TCP.
+/// 3. CheckingUdp, if that check is due. The check becomes due with the first member list if the
+///    application is "auto", with a restart after that list, and when an isolated node can still
+///    poll over TCP.
 /// 4. Preparing, if the JoinGate is closed.
 /// 5. Moving if the address is lost, and otherwise Announced. Both contact the seeds.
 ///
@@ -120,18 +128,19 @@ struct JoinOptions {
 /// | CheckingUdp | reverse probe                                      | next               |
 /// | CheckingUdp | deadline, with live peers                          | Withdrawing        |
 /// | CheckingUdp | deadline, without live peers                       | Restarting         |
-/// | Unreachable | reverse probe, Force, address lost                 | Restarting         |
+/// | Unreachable | reverse probe, address lost                        | Restarting         |
 /// | Announced   | no live peers, address lost                        | next               |
+/// | Announced   | no live peers, only another cluster responds       | ClusterReplaced    |
 /// | Moving      | address restored, or no other address remains      | Announced          |
 /// | Moving      | no live peers                                      | next               |
 /// | Moving      | a seed has responded, or deadline                  | Withdrawing        |
 /// | Withdrawing | leave sent                                         | Restarting         |
 /// | Restarting  | start()                                            | next               |
-/// | running     | Force after a name refusal, before announcing      | Restarting         |
-/// | running     | any other Force, Resumed                           | next               |
-/// | running     | first member list confirms the "auto" application  | next               |
-/// | running     | first member list needs another protocol or family | Restarting         |
-/// | running     | AppCheck requires another name or payload format   | Restarting         |
+/// | running     | Accept, without live peers                         | Restarting         |
+/// | running     | Retry, Resumed                                     | next               |
+/// | running     | first member list, with the "auto" application     | next               |
+/// | running     | first member list needs another IP family          | Restarting         |
+/// | running     | the join plan requires another NodeSetup           | Restarting         |
 /// | running     | node is isolated (see SilenceDetector)             | Restarting         |
 /// | running     | peers list another local address (not in Moving)   | Restarting         |
 /// | running     | a failed agent owns the name and the node's port   | Restarting         |
@@ -165,12 +174,17 @@ public:
         return std::get_if<State>(&m_state);
     }
     const NodeAddress& address() const { return m_address; }
-    /// Provides the name and the payload formats for the next node.
-    const JoinGate& gate() const { return m_gate; }
+    /// Returns the parameters and the filter for the next node.
+    NodeSetup setup() const { return m_gate.setup().value_or(makeDefaultSetup(m_config.settings)); }
+    std::shared_ptr<swim::PeerFilter> filter() const { return m_filter; }
+    /// Returns true until the first join has a plan that needs no further consent.
+    bool isPlanning() const { return !m_gate.setup() && !m_gate.isOpen(); }
+    /// Returns the plan that waits for join::Accept, or null.
+    const events::JoinPlan* pendingPlan() const;
     /// Returns the cluster's user state format, as given by apps::userStateName(), or "plain".
     /// Empty before the first member list.
     const std::string& detectedApp() const { return m_detectedApp; }
-    /// Returns false while the join is refused.
+    /// Returns false until the checks have finished, and while the join is refused.
     bool isAdmitted() const;
     /// Returns true if peers respond over TCP but their UDP packets do not reach this host.
     bool isUdpBlocked() const { return m_udp == UdpCheck::Failed || m_silence.isUdpBlocked(); }
@@ -180,16 +194,21 @@ private:
     enum class UdpCheck : std::uint8_t { NotDue, Due, Passed, Failed, Waived };
 
     bool isRunning() const;
-    /// Returns true if the node lacks the name or the payload formats that the gate requires.
+    /// Returns true if the node lacks the setup that the gate requires.
     bool isNodeOutdated() const;
+    /// Returns true if the user has allowed the next join through the seeds to merge clusters.
+    bool mayMerge() const;
     void enterNext(const JoinContext& context);
     /// Continues the first join and the waiting commands after the gate has received an input.
     void proceed(const JoinContext& context);
     void restart(std::uint16_t port, bool keepsLostAddress);
     void withdraw();
     void passUdpCheck(const JoinContext& context, UdpCheck result);
-    void force(const JoinContext& context);
-    void handleView(const JoinContext& context, const poller::MemberView& view);
+    void accept(const JoinContext& context, swim::CommandId id);
+    void updatePlan(const JoinContext& context);
+    /// Reports the connection state if it has changed, and returns its inputs.
+    JoinStateInputs updateConnectionState(const JoinContext& context);
+    void handleView(const JoinContext& context, const poller::MemberViewRef& list);
     void detectApp(const JoinContext& context, const poller::MemberView& view);
     void handleSeedsDiagnosed(const JoinContext& context);
     void tick(const JoinContext& context);
@@ -205,8 +224,9 @@ private:
     JoinActions m_actions;
     UdpCheck m_udp = UdpCheck::NotDue;
     std::string m_detectedApp;
-    /// The formats with which the current node was created.
-    apps::PayloadFormats m_nodeFormats;
+    /// The setup with which the current node was created.
+    NodeSetup m_nodeSetup;
+    const std::shared_ptr<ClusterFilter> m_filter;
     NodeAddress m_address;
     JoinGate m_gate;
     SeedJoiner m_seeds;

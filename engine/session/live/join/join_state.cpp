@@ -17,6 +17,9 @@ std::optional<events::ConnectionState> JoinStateTracker::update(base::Instant no
     if (next.kind != Kind::Leaving && next.kind != Kind::Left) {
         m_awaitingAdmission = next.kind == Kind::Connecting || next.kind == Kind::Refused;
     }
+    if (next.kind == Kind::Refused) {
+        next.plan = inputs.plan;
+    }
     next.text = describe(next.kind, inputs);
     if (m_initialized && next == m_state) {
         return std::nullopt;
@@ -38,14 +41,14 @@ JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now,
     if (!inputs.online) {
         return Kind::Offline;
     }
-    if (inputs.livePeers == 0 && (inputs.inboundBlocked || inputs.refusal)) {
+    if (inputs.livePeers == 0 && inputs.refusal) {
         // The local node may have no live peers because its own settings reject them. If the polled
         // member lists of those peers show the local node as alive, it still counts as joined.
-        return !inputs.inboundBlocked && inputs.listedBy > 0 ? Kind::Joined : Kind::Refused;
+        return !inputs.plan.needsConsent() && inputs.listedBy > 0 ? Kind::Joined : Kind::Refused;
     }
     if (inputs.livePeers == 0) {
         m_unlistedSince.reset();
-        if (inputs.checkingInbound || inputs.isDelayed) {
+        if (inputs.checkingInbound) {
             return Kind::Joining;
         }
         if (m_wasListed || !inputs.hasSeeds) {
@@ -84,11 +87,6 @@ base::Phrase JoinStateTracker::describe(Kind kind, const JoinStateInputs& inputs
             if (inputs.checkingInbound) {
                 return base::phrase("Checking that nodes can ping this host before joining.");
             }
-            if (inputs.isDelayed) {
-                return base::phrase(
-                    "Swimscope joins {0} seconds after the warning. Disconnect or quit to cancel.",
-                    kJoinWarningDelay / std::chrono::seconds(1));
-            }
             if (inputs.unrefutable) {
                 return base::phrase(
                     "The local node was suspected at the maximum incarnation, which cannot be "
@@ -124,12 +122,6 @@ base::Phrase JoinStateTracker::describe(Kind kind, const JoinStateInputs& inputs
                                       base::counted(inputs.observers, "{0} polled node",
                                                     "{0} polled nodes"));
         case Kind::Refused:
-            if (inputs.inboundBlocked) {
-                return base::phrase(
-                    "Nodes cannot ping this host over UDP and would repeatedly suspect the local "
-                    "node. Swimscope is observing and will join when inbound UDP works. Join "
-                    "again to join anyway (CLI: \"mode join\").");
-            }
             if (inputs.refusal) {
                 return *inputs.refusal;
             }

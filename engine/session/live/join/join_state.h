@@ -32,12 +32,10 @@ struct JoinStateInputs {
     std::uint32_t markedDeadBy = 0;
     /// True if the local node was suspected at the maximum incarnation, which cannot be refuted.
     bool unrefutable = false;
-    /// Whether the check that peers can ping this host over UDP is in progress, and whether it has
-    /// failed.
+    /// True during the check that peers can ping this host over UDP.
     bool checkingInbound = false;
-    bool inboundBlocked = false;
-    /// True while the join is delayed after a warning.
-    bool isDelayed = false;
+    /// The join that waits for consent. `refusal` then describes its risks.
+    events::JoinPlan plan;
     /// Reason why the local node cannot join with its current configuration, with advice.
     std::optional<base::Phrase> refusal;
     /// `conflictAddress` is set if peers list the local node's name at a different address.

@@ -58,19 +58,17 @@ void NameCheck::handleLookup(const apps::SerfMemberAddress& member) {
     }
 }
 
-std::optional<base::Phrase> NameCheck::refusalReason(base::Instant now) const {
+std::optional<base::Phrase> NameCheck::describeRisk(base::Instant now) const {
     if (m_state == State::Taken) {
         return base::phrase(
-            "Cannot join as {0}: the name belongs to the agent last seen at {1}. If that agent "
-            "restarts, it will lose the name conflict and stop gossiping. Set another name, or "
-            "join again to use this name anyway (CLI: \"mode join\" or --reuse-name).",
+            "The name {0} belongs to the agent last seen at {1}. If that agent restarts, it will "
+            "lose the name conflict and stop gossiping (CLI: --name or --reuse-name).",
             m_name, m_owner.toString());
     }
     if (m_state == State::Unverified && now >= m_lookupDeadline) {
         return base::phrase(
-            "Cannot join as {0}: the cluster lists the name as failed or left, and the UDP query "
-            "for its owner timed out. Set another name, or join again to use this name anyway "
-            "(CLI: \"mode join\" or --reuse-name).",
+            "The cluster lists the name {0} as failed or left, and the UDP query for its owner "
+            "timed out (CLI: --name or --reuse-name).",
             m_name);
     }
     return std::nullopt;

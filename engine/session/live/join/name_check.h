@@ -40,7 +40,7 @@ public:
     /// Returns the reason why isBlockingJoin() is true. Returns nullopt while the query about the
     /// name's owner has been unanswered for less than kPreJoinPollTimeout, because the response may
     /// still arrive.
-    std::optional<base::Phrase> refusalReason(base::Instant now) const;
+    std::optional<base::Phrase> describeRisk(base::Instant now) const;
     /// Returns true if the name belongs to another node that was last seen at `address`.
     bool isOwnerAddress(const base::Endpoint& address) const {
         return m_state == State::Taken && m_owner.isSameAddress(address);

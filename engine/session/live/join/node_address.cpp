@@ -50,6 +50,10 @@ bool NodeAddress::adopt(const base::Endpoint& listed) {
     return isOwn;
 }
 
+bool NodeAddress::isAdoptionPending() const {
+    return m_adopted && *m_adopted != advertised() && select().address == *m_adopted;
+}
+
 std::optional<base::Endpoint> NodeAddress::findReplacement() const {
     // A node that was started without a network advertises loopback until there is one.
     const base::IpAddress& current = advertised().ip;

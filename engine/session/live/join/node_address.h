@@ -33,6 +33,8 @@ public:
     /// If `listed` is another address of the local node, advertises it from the next restart on and
     /// returns true. Peers reject a new address for a name as long as the old address responds.
     bool adopt(const base::Endpoint& listed);
+    /// Returns true if the next setBound() switches to an adopted address.
+    bool isAdoptionPending() const;
     /// Returns the address to advertise instead if this host has moved to another network.
     std::optional<base::Endpoint> findReplacement() const;
     bool isOnThisHost(const base::IpAddress& ip) const;

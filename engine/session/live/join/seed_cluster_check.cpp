@@ -9,8 +9,6 @@
 
 namespace swimscope::session {
 
-namespace {
-
 std::set<base::Endpoint> seedAddresses(const std::vector<std::string>& seeds) {
     std::set<base::Endpoint> addresses;
     for (const std::string& seed : seeds) {
@@ -21,6 +19,8 @@ std::set<base::Endpoint> seedAddresses(const std::vector<std::string>& seeds) {
     return addresses;
 }
 
+namespace {
+
 bool isHostName(const std::string& seed) {
     const auto parsed = base::parseSeed(seed, kDefaultPort);
     return parsed && !parsed->ip;
@@ -30,25 +30,18 @@ base::Endpoint unmapped(const base::Endpoint& address) {
     return {address.ip.unmapped(), address.port};
 }
 
+/// Dead entries count too, because the groups of a partition list each other as dead.
+bool isSameCluster(const KnownNodes& known, const std::vector<ListedNode>& peers) {
+    return known.sharesNodeWith(peers) ||
+           std::ranges::any_of(peers, [&known](const ListedNode& node) {
+               return !node.isSwimscope && known.contains(node.name, node.address);
+           });
+}
+
 }  // namespace
 
 bool containsAddress(const std::vector<std::string>& seeds, const base::Endpoint& address) {
     return seedAddresses(seeds).contains(unmapped(address));
-}
-
-bool isDisjointCluster(const poller::MemberView& view, const std::string& self,
-                       const std::function<bool(const std::string&)>& isKnown) {
-    std::size_t liveCount = 0;
-    for (const poller::ViewRow& row : view.rows) {
-        if (row.name() == self) {
-            continue;
-        }
-        if (isKnown(std::string(row.name()))) {
-            return false;
-        }
-        liveCount += row.state == wire::NodeState::Alive ? 1 : 0;
-    }
-    return liveCount > 0;
 }
 
 SeedClusterCheck::SeedClusterCheck(const std::vector<std::string>& seeds)
@@ -61,21 +54,17 @@ void SeedClusterCheck::handleView(base::Instant now, const poller::MemberView& v
     if (!m_enabled) {
         return;
     }
+    const std::vector<ListedNode> peers = listPeers(view, self);
     m_pending.erase(unmapped(view.address));
-    if (m_firstNames.empty()) {
+    if (!m_firstNodes.hasNodes()) {
         m_deadline = now + kPreJoinPollTimeout;
     }
-    if (m_firstNames.empty() || view.address == m_firstAddress) {
+    if (!m_firstNodes.hasNodes() || view.address == m_firstAddress) {
         m_firstAddress = view.address;
-        m_firstNames.clear();
-        for (const poller::ViewRow& row : view.rows) {
-            if (row.name() != self) {
-                m_firstNames.emplace(row.name());
-            }
-        }
-    } else if (isDisjointCluster(view, self, [this](const std::string& name) {
-                   return m_firstNames.contains(name);
-               })) {
+        m_firstNodes = {};
+        m_firstNodes.add(peers);
+    } else if (std::ranges::any_of(peers, &ListedNode::isLive) &&
+               !isSameCluster(m_firstNodes, peers)) {
         m_foreignSeeds.insert(view.address);
     } else {
         m_foreignSeeds.erase(view.address);

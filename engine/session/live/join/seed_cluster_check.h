@@ -1,6 +1,5 @@
 #pragma once
 
-#include <functional>
 #include <set>
 #include <string>
 #include <vector>
@@ -8,13 +7,12 @@
 #include "engine/base/address.h"
 #include "engine/base/time.h"
 #include "engine/poller/member_view.h"
+#include "engine/session/live/join/known_nodes.h"
 
 namespace swimscope::session {
 
-/// Returns true if the view lists a live member and none of its members satisfies `isKnown`.
-/// Joining there would merge two clusters. The node named `self` is ignored.
-bool isDisjointCluster(const poller::MemberView& view, const std::string& self,
-                       const std::function<bool(const std::string&)>& isKnown);
+/// Returns the addresses of the seeds that are not given by host name.
+std::set<base::Endpoint> seedAddresses(const std::vector<std::string>& seeds);
 
 /// Returns true if one of the seeds has this address. Seeds given by host name never match.
 bool containsAddress(const std::vector<std::string>& seeds, const base::Endpoint& address);
@@ -34,15 +32,16 @@ public:
     }
     /// Returns true if the member lists of two seeds have no member in common.
     bool hasMultipleClusters() const { return !m_foreignSeeds.empty(); }
+    bool hasHostName() const { return m_hasHostName; }
 
 private:
     bool m_hasHostName = false;
     bool m_enabled = false;
     std::set<base::Endpoint> m_pending;
     base::Instant m_deadline{};
-    /// Address of the first seed that responded, and the names in its latest member list.
+    /// Address of the first seed that responded, and the nodes in its latest member list.
     base::Endpoint m_firstAddress;
-    std::set<std::string> m_firstNames;
+    KnownNodes m_firstNodes;
     /// Addresses whose member list belongs to a different cluster than the first.
     std::set<base::Endpoint> m_foreignSeeds;
 };

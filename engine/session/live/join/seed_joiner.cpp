@@ -10,7 +10,8 @@ namespace swimscope::session {
 
 using events::SessionNotice;
 
-void SeedJoiner::start(const std::vector<std::string>& peers) {
+void SeedJoiner::start(base::Instant now, const std::vector<std::string>& peers, bool allowsMerge) {
+    m_allowsMerge = allowsMerge;
     m_targets = m_seeds;
     for (const std::string& peer : peers) {
         if (std::ranges::find(m_targets, peer) == m_targets.end()) {
@@ -19,7 +20,7 @@ void SeedJoiner::start(const std::vector<std::string>& peers) {
     }
     m_backoff = kSeedBackoffMin;
     if (isActive()) {
-        contact();
+        contact(now);
     }
 }
 
@@ -38,6 +39,7 @@ void SeedJoiner::finish() {
 
 void SeedJoiner::stop() {
     m_targets.clear();
+    m_awaitsPoll = false;
     m_nextAttempt.reset();
 }
 
@@ -45,18 +47,45 @@ void SeedJoiner::expire(base::Instant now) {
     if (!m_nextAttempt || now < *m_nextAttempt) {
         return;
     }
-    if (isActive()) {
-        contact();
+    if (isActive() && !std::exchange(m_awaitsPoll, false)) {
+        contact(now);
         return;
     }
     m_actions.emplace_back(PollNow{});
     scheduleRetry(now, base::phrase("No seed has returned a member list"));
 }
 
-void SeedJoiner::contact() {
+void SeedJoiner::contact(base::Instant now) {
+    if (m_allowsMerge) {
+        return join(m_targets);
+    }
+    m_awaitsPoll = true;
+    m_nextAttempt = now + kPreJoinPollTimeout;
+    handlePoll(now);
+    if (m_awaitsPoll || hasFailed()) {
+        for (const std::string& target : m_targets) {
+            // Strip the optional "NAME/" prefix.
+            m_actions.emplace_back(
+                poller::PollerCommand(poller::FetchMembers{target.substr(target.find('/') + 1)}));
+        }
+    }
+}
+
+void SeedJoiner::handlePoll(base::Instant now) {
+    if (!m_awaitsPoll) {
+        return;
+    }
+    if (auto checked = m_filter.selectSeeds(m_targets, now - kSeedCheckValidity);
+        !checked.empty()) {
+        join(std::move(checked));
+    }
+}
+
+void SeedJoiner::join(std::vector<std::string> targets) {
+    m_awaitsPoll = false;
     m_nextAttempt.reset();
     m_hasDialedSelf = false;
-    m_actions.emplace_back(NodeCommand{swim::Join{m_targets}, kSeedJoinId});
+    m_actions.emplace_back(NodeCommand{swim::Join{std::move(targets)}, kSeedJoinId});
 }
 
 void SeedJoiner::handleResult(const JoinContext& context, const swim::CommandResult& result) {

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "engine/diagnosis/endpoint/endpoint_diagnosis.h"
+#include "engine/session/live/join/cluster_filter.h"
 #include "engine/session/live/join/join_action.h"
 
 namespace swimscope::session {
@@ -13,12 +14,15 @@ namespace swimscope::session {
 /// Determines why an attempt fails, for example because of a closed port or a wrong gossip key.
 class SeedJoiner {
 public:
-    SeedJoiner(std::vector<std::string> seeds, JoinActions& actions)
-        : m_seeds(std::move(seeds)), m_actions(actions) {}
+    SeedJoiner(std::vector<std::string> seeds, const ClusterFilter& filter, JoinActions& actions)
+        : m_seeds(std::move(seeds)), m_filter(filter), m_actions(actions) {}
 
     const std::vector<std::string>& seeds() const { return m_seeds; }
-    /// Contacts the seeds and `peers` now, unless there are none.
-    void start(const std::vector<std::string>& peers);
+    /// Contacts the seeds and `peers` now, unless there are none. Without `allowsMerge`, only the
+    /// addresses that the filter selects are joined, and the others are polled first.
+    void start(base::Instant now, const std::vector<std::string>& peers, bool allowsMerge);
+    /// Continues an attempt that waits for a member list. Call this after the filter has a new one.
+    void handlePoll(base::Instant now);
     /// Polls and diagnoses the seeds instead of contacting them, starting at `from`. Does nothing
     /// if an attempt is already scheduled.
     void watch(base::Instant from);
@@ -51,14 +55,19 @@ public:
     void clearRefusal() { m_refusal.reset(); }
 
 private:
-    void contact();
+    void contact(base::Instant now);
+    void join(std::vector<std::string> targets);
     void scheduleRetry(base::Instant now, base::LocalizedText failure);
 
     const std::vector<std::string> m_seeds;
+    const ClusterFilter& m_filter;
     JoinActions& m_actions;
     std::vector<std::string> m_targets;
     base::Duration m_backoff{};
     std::optional<base::Instant> m_nextAttempt;
+    bool m_allowsMerge = false;
+    /// True if `m_nextAttempt` is the end of the wait for a member list.
+    bool m_awaitsPoll = false;
     bool m_hasDialedSelf = false;
     std::size_t m_pendingChecks = 0;
     diagnosis::EndpointDiagnoses m_diagnoses;

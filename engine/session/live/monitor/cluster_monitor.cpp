@@ -5,6 +5,7 @@
 
 #include "engine/apps/incoming.h"
 #include "engine/apps/message_kind.h"
+#include "engine/apps/user_state.h"
 #include "engine/diagnosis/member_conversion.h"
 
 namespace swimscope::session {
@@ -135,7 +136,7 @@ void ClusterMonitor::submit(poller::PollerCommandId id, poller::PollerCommand co
         *poll = m_polls.complete(std::move(*poll));
     } else if (auto* check = std::get_if<poller::CheckEndpoint>(&command)) {
         if (check->reverseProbe || m_config.settings.mode == AccessMode::Join) {
-            check->versions = announcedVersions(m_config.settings);
+            check->versions = announcedVersions(m_config.settings, m_isSerf);
         }
     }
     m_poller.submit(id, std::move(command));
@@ -160,7 +161,7 @@ void ClusterMonitor::attachLocalNode(base::Instant now, const std::string& name,
         // Keep the old address from being reported as unresponsive.
         m_analyzer.apply(now, diagnosis::LocalNodeStopped{m_polls.localNode()->toString()});
     }
-    m_excludedName.clear();
+    m_ignoredNode.reset();
     m_analyzer.apply(now, diagnosis::LocalNodeStarted{name});
     m_poller.poller().setGossipCapture(true);
     m_poller.poller().setLocalNode(address, std::move(readView));
@@ -168,8 +169,8 @@ void ClusterMonitor::attachLocalNode(base::Instant now, const std::string& name,
     m_polls.restart();
 }
 
-void ClusterMonitor::detachLocalNode(base::Instant now, std::string excludedName) {
-    m_excludedName = std::move(excludedName);
+void ClusterMonitor::detachLocalNode(base::Instant now) {
+    m_ignoredNode.reset();
     m_poller.poller().setGossipCapture(false);
     m_poller.poller().setLocalNode({}, {});
     m_analyzer.apply(now, diagnosis::LocalNodeStopped{
@@ -193,11 +194,25 @@ ClusterMonitor::Output ClusterMonitor::drain(base::Instant now) {
     return output;
 }
 
+bool ClusterMonitor::isFromIgnoredNode(const poller::PollerEvent& event) const {
+    if (!m_ignoredNode) {
+        return false;
+    }
+    const auto& [name, address] = *m_ignoredNode;
+    if (const auto* fetched = std::get_if<poller::FetchSucceeded>(&event)) {
+        // Another node with the same name must stay visible, so that the conflict is detected.
+        const poller::ViewRow* own = fetched->view->find(name);
+        const bool mayBeSender = fetched->view->observer == name || fetched->view->rows.size() == 1;
+        return mayBeSender && own && own->identity->address().isSameAddress(address);
+    }
+    const auto* pinged = std::get_if<poller::PingCompleted>(&event);
+    return pinged && pinged->node == name;
+}
+
 void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, Output& output) {
     const auto* fetched = std::get_if<poller::FetchSucceeded>(&event);
     const auto* pinged = std::get_if<poller::PingCompleted>(&event);
-    if (!m_excludedName.empty() && ((fetched && fetched->view->observer == m_excludedName) ||
-                                    (pinged && pinged->node == m_excludedName))) {
+    if (isFromIgnoredNode(event)) {
         return;
     }
     m_probes.handleEvent(now, event);
@@ -240,7 +255,7 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
             restore(now, *history, fetched->view.get());
         }
     }
-    if (m_config.settings.autoStart && (fetched || !hasLocalNode())) {
+    if (m_config.settings.autoStart && (fetched || m_config.settings.mode != AccessMode::Join)) {
         m_seedChecker.handleEvent(event, m_hasView && !status().connectionLostSince);
     }
     if (fetched) {
@@ -257,6 +272,7 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
         m_polls.handleProgress(*progress);
     } else if (const auto* failed = std::get_if<poller::FetchFailed>(&event)) {
         output.hasKeyMismatch |= failed->error == poller::FetchError::KeyMismatch;
+        output.inputs.emplace_back(*failed);
     } else if (const auto* probe = std::get_if<poller::ReverseProbeReceived>(&event)) {
         output.inputs.emplace_back(*probe);
     } else if (pinged && pinged->rtt && !pinged->viaTcp) {
@@ -282,6 +298,10 @@ void ClusterMonitor::handleView(base::Instant now, const poller::MemberViewRef& 
                          "and connectivity measurements are unavailable."));
     }
     const bool isFirst = !std::exchange(m_hasView, true);
+    if (isFirst) {
+        m_isSerf =
+            std::holds_alternative<apps::SerfPushPull>(apps::decodeUserState(view->userState));
+    }
     if (isFirst && m_config.settings.mode == AccessMode::Observe && m_config.settings.autoStart &&
         !m_polls.isPaused()) {
         m_probes.startSampling();
@@ -289,9 +309,7 @@ void ClusterMonitor::handleView(base::Instant now, const poller::MemberViewRef& 
 }
 
 void ClusterMonitor::reportSample(const poller::GossipReceived& gossip) {
-    const diagnosis::MemberStatus* sender = status().find(gossip.sender);
-    const bool isSerf = !sender || !sender->serfStatus().empty();
-    auto sample = apps::decodeSampledBroadcast(gossip.senderAddress, gossip.bytes, isSerf);
+    auto sample = apps::decodeSampledBroadcast(gossip.senderAddress, gossip.bytes, m_isSerf);
     if (!sample) {
         return;
     }

@@ -60,9 +60,13 @@ public:
     /// instead of connecting to `address`.
     void attachLocalNode(base::Instant now, const std::string& name, const base::Endpoint& address,
                          std::function<poller::MemberViewRef(base::Instant)> readView);
-    /// Stops using the local node's member list. If the node keeps running, `excludedName` is its
-    /// name, and its responses are ignored.
-    void detachLocalNode(base::Instant now, std::string excludedName = {});
+    /// Stops using the local node's member list.
+    void detachLocalNode(base::Instant now);
+    /// Ignores the responses of a local node that runs but is not attached, until the next attach
+    /// or detach. The cluster may list an earlier local node at the same address.
+    void ignoreLocalNode(std::string name, const base::Endpoint& advertised) {
+        m_ignoredNode = {std::move(name), advertised};
+    }
     bool hasLocalNode() const { return m_polls.localNode().has_value(); }
 
     PollerHost& poller() { return m_poller; }
@@ -79,6 +83,7 @@ private:
     void handleView(base::Instant now, const poller::MemberViewRef& view);
     void reportSample(const poller::GossipReceived& gossip);
     void handleResult(base::Instant now, const poller::PollerResult& result);
+    bool isFromIgnoredNode(const poller::PollerEvent& event) const;
     bool isForeignCluster(const poller::MemberView& view) const;
     void updateUdpProbing(base::Instant now);
     void updateAddresses(base::Instant now);
@@ -96,8 +101,10 @@ private:
     SeedChecker m_seedChecker;
     /// The last diagnosis. The poller emits a check's result right after the check.
     events::EndpointDiagnosed m_lastDiagnosis;
-    std::string m_excludedName;
+    std::optional<std::pair<std::string, base::Endpoint>> m_ignoredNode;
     bool m_hasView = false;
+    /// True if the first member list came with the state of Serf.
+    bool m_isSerf = false;
     bool m_hasReportedTcpOnly = false;
 };
 

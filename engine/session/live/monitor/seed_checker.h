@@ -8,14 +8,13 @@ namespace swimscope::session {
 
 /// Runs an endpoint check on each seed if no node responds, once per outage. The analyzer cannot
 /// request these checks, because a seed may be a host name and need not be a member. While another
-/// node responds, a finding reports a failed seed instead. A join needs its seeds, so in Join mode
-/// a seed is checked as soon as it fails.
+/// node responds, a finding reports a failed seed instead.
 class SeedChecker {
 public:
     SeedChecker(const SessionConfig& config, PollerHost& poller)
         : m_config(config), m_poller(poller) {}
 
-    /// Pass failures only while there is no local node, whose SeedJoiner reports such seeds.
+    /// Pass no failures in Join mode, where the SeedJoiner reports such seeds.
     /// `isConnected` is true if a node has responded and the connection is not lost.
     void handleEvent(const poller::PollerEvent& event, bool isConnected);
     /// Returns false once a response has made the results of the pending checks obsolete.

@@ -32,7 +32,7 @@ TEST(NodeOptions, ParsesAllSettings) {
     const session::LiveSettings& settings = parsed.options->settings;
     EXPECT_TRUE(parsed.options->json);
     EXPECT_TRUE(settings.allowMerge);
-    EXPECT_TRUE(settings.allowNameReuse);
+    EXPECT_TRUE(settings.acceptedRisks.contains(events::JoinRisk::Kind::NameReuse));
     EXPECT_EQ(settings.name, "n1");
     EXPECT_EQ(settings.bind, "127.0.0.1:5");
     EXPECT_EQ(settings.advertise, "10.0.0.1:6");

@@ -43,8 +43,8 @@ inline std::vector<events::EventRecord> sampleRecords() {
         reports.push_back(makeRecord(std::move(event)));
     }
     for (apps::AppEvent& event : std::vector<apps::AppEvent>{
-             apps::AppMessage{peer, swim::MessageTransport::Packet, true, "id1", "n2",
-                              std::chrono::system_clock::time_point(ms), "text/plain", bytes,
+             apps::AppMessage{peer, swim::MessageTransport::Packet, true, /*isSample=*/false, "id1",
+                              "n2", std::chrono::system_clock::time_point(ms), "text/plain", bytes,
                               "text"},
              apps::UserEvent{"deploy", bytes, 7, true}, apps::QueryReceived{"load", "n2", bytes},
              apps::StatusChanged{"n1", "leaving"}}) {

@@ -256,7 +256,7 @@ TEST(FindingFeed, AbbreviatesTheExplanationOfAnActiveFinding) {
     const std::string line = "refused: No key is configured. Set the key.\n";
     FindingFeed feed(/*json=*/false);
     EXPECT_EQ(feed.abbreviate(line), line);
-    feed.setStatus(statusUpdate(std::vector{finding}).status);
+    feed.setStatus(statusUpdate(std::vector{finding}).status, {});
     EXPECT_EQ(feed.abbreviate(line), "refused: See the finding no-key.\n");
 }
 

@@ -86,13 +86,6 @@ TEST_F(JoinStateTrackerTest, RefusedImmediatelyWhenNameOwnerResponds) {
               "The name twin is in use by the node at 10.0.0.9:7946. Join with a different name.");
 }
 
-TEST_F(JoinStateTrackerTest, RefusedWhenInboundUdpIsBlocked) {
-    inputs.hasSeeds = true;
-    inputs.inboundBlocked = true;
-    EXPECT_EQ(after(0s), Kind::Refused);
-    EXPECT_NE(tracker.state().text.english().find("cannot ping"), std::string::npos);
-}
-
 TEST_F(JoinStateTrackerTest, JoiningDuringInboundCheck) {
     inputs.hasSeeds = inputs.checkingInbound = true;
     EXPECT_EQ(after(0s), Kind::Joining);

@@ -12,130 +12,12 @@
 #include "engine/apps/member_role.h"
 #include "engine/session/limits.h"
 #include "engine/swim/membership/member_table.h"
-#include "tests/engine/session/live/session_harness.h"
+#include "tests/engine/session/live/laptop.h"
 #include "tests/support/alertmanager_state.h"
 #include "tests/support/simulated_host.h"
 
 namespace swimscope::session {
 namespace {
-
-using namespace std::chrono_literals;
-using StateKind = events::ConnectionState::Kind;
-
-base::IpAddress laptopIp(std::uint64_t network) {
-    return base::IpAddress::v4(10, 9, static_cast<std::uint8_t>(network), 1);
-}
-
-sim::ClusterOptions smallCluster(std::uint64_t seed = 1) {
-    sim::ClusterOptions options;
-    options.nodes = 4;
-    options.seed = seed;
-    options.converged = true;
-    options.inMemoryPushPull = false;
-    return options;
-}
-
-/// A session on a laptop, and the cluster that it joins.
-struct Laptop {
-    explicit Laptop(const sim::ClusterOptions& options = smallCluster())
-        : cluster(options), host(cluster, options.seed) {
-        settings.mode = AccessMode::Join;
-        settings.name = "laptop";
-        settings.seeds = {cluster.addressOf(1).toString()};
-        settings.emitMetrics = false;
-    }
-
-    void start() { ASSERT_TRUE(host.start(settings)); }
-    void join() {
-        start();
-        ASSERT_TRUE(await([this] { return isJoined(); })) << transcript();
-    }
-    /// Runs the simulation until `condition` is true. Returns false after `timeout`.
-    bool await(const std::function<bool()>& condition, base::Duration timeout = 30s) {
-        for (const base::Instant end = cluster.now() + timeout; cluster.now() < end;) {
-            if (condition()) {
-                return true;
-            }
-            cluster.runFor(100ms);
-        }
-        return false;
-    }
-    bool awaitState(StateKind kind) {
-        return await([&] { return state().kind == kind; });
-    }
-    swim::CommandResult execute(SessionCommand command) {
-        const swim::CommandId id = host.submit(std::move(command));
-        EXPECT_TRUE(await([&] { return !resultsOf(id).empty(); }));
-        return resultsOf(id).at(0);
-    }
-    /// Ends the session as a logout does and returns the reported reason.
-    std::string logOut() {
-        host.finish();
-        EXPECT_TRUE(await([this] { return host.hasEnded(); }, kExitTimeout + kExitDrain));
-        const auto ended = all<events::SessionEnded>();
-        return ended.size() == 1 ? ended[0].reason.text() : "";
-    }
-
-    template <typename Event>
-    std::vector<Event> all() const {
-        std::vector<Event> found;
-        for (const events::EventRecord& record : host.records) {
-            if (const Event* event = SessionHarness::find<Event>(record)) {
-                found.push_back(*event);
-            }
-        }
-        return found;
-    }
-    std::vector<swim::CommandResult> resultsOf(swim::CommandId id) const {
-        auto results = all<swim::CommandResult>();
-        std::erase_if(results, [id](const auto& item) { return item.id != id || !item.final; });
-        return results;
-    }
-    events::ConnectionState state() const {
-        for (auto record = host.records.rbegin(); record != host.records.rend(); ++record) {
-            if (const auto* found = std::get_if<events::ConnectionState>(&record->event)) {
-                return *found;
-            }
-        }
-        return {};
-    }
-    /// Returns the number of nodes that list the laptop in `state`, at `ip` if that is set.
-    std::size_t countListing(swim::State state, std::optional<base::IpAddress> ip = {}) const {
-        std::size_t count = 0;
-        for (sim::HostId id = 1; id <= cluster.size(); ++id) {
-            const swim::Node* node = cluster.node(id);
-            const swim::Slot row = node ? node->table().find("laptop") : swim::MemberTable::kNone;
-            count += row != swim::MemberTable::kNone && node->table().state(row) == state &&
-                     (!ip || node->table().identity(row).address().ip == *ip);
-        }
-        return count;
-    }
-    bool isJoined() const {
-        return state().kind == StateKind::Joined &&
-               countListing(swim::State::Alive, host.address()) == cluster.size();
-    }
-    std::string transcript() const {
-        std::string text;
-        for (const events::EventRecord& record : host.records) {
-            const std::string time = std::to_string(record.wallTime.time_since_epoch() / 1ms);
-            if (const auto* notice = std::get_if<events::SessionNotice>(&record.event)) {
-                text += time + " " + std::string(notice->text) + "\n";
-            } else if (const auto* state = std::get_if<events::ConnectionState>(&record.event)) {
-                text += time + " " + state->text.english() + "\n";
-            } else if (const auto* start = std::get_if<events::SessionStarted>(&record.event)) {
-                text += time + " Started at " + start->address.toString() + "\n";
-            }
-        }
-        return text;
-    }
-    bool hasReported(const std::string& text) const {
-        return transcript().find(text) != std::string::npos;
-    }
-
-    sim::Cluster cluster;
-    SimulatedHost host;
-    LiveSettings settings;
-};
 
 TEST(SimulatedSession, RejoinsAfterSixtySecondsOfflineWithoutSpreadingSuspicions) {
     Laptop laptop;
@@ -261,14 +143,8 @@ TEST(SimulatedSession, JoinsServerOnlyClusterOnlyWhenForced) {
     EXPECT_EQ(laptop.state().kind, StateKind::Refused);
     EXPECT_TRUE(laptop.hasReported("only Nomad servers can join"));
     EXPECT_EQ(laptop.host.nodeConnections, 0u);
-    EXPECT_TRUE(laptop.execute(SetModeCommand{AccessMode::Join}).ok);
+    EXPECT_TRUE(laptop.execute(AcceptJoinCommand{}).ok);
     EXPECT_TRUE(laptop.await([&] { return laptop.isJoined(); })) << laptop.transcript();
-}
-
-sim::ClusterOptions serfCluster() {
-    sim::ClusterOptions options = smallCluster();
-    options.simulateSerf = true;
-    return options;
 }
 
 TEST(SimulatedSession, RestartsOnSamePortWhenSerfIsDetected) {
@@ -332,64 +208,16 @@ TEST(SimulatedSession, DiagnosesSeedsOnlyIfNoNodeResponds) {
     EXPECT_EQ(laptop.all<events::EndpointDiagnosed>().size(), 2u);
 }
 
-TEST(SimulatedSession, SuppressesSeedDiagnosisOncePeerHasJoined) {
+TEST(SimulatedSession, AcceptsNoPeerBeforeASeedHasBeenChecked) {
     Laptop laptop;
     laptop.settings.seeds = {"10.8.0.1"};
     laptop.start();
     laptop.cluster.runFor(kPreJoinPollTimeout + 100ms);
     laptop.cluster.sendCommand(1, swim::Join{{"10.9.0.1"}});
     laptop.cluster.runFor(60s);
-    EXPECT_TRUE(laptop.isJoined());
-    EXPECT_TRUE(laptop.all<events::EndpointDiagnosed>().empty());
+    EXPECT_EQ(laptop.countListing(swim::State::Alive), 0u);
+    EXPECT_EQ(laptop.state().kind, StateKind::Connecting);
 }
-
-/// A memberlist program that forms its own cluster. It records all metadata and ack payloads that
-/// its delegates would have to parse.
-struct Program : swim::Delegate {
-    Program(std::string_view metaText, std::string_view ackText)
-        : meta(base::toBytes(metaText)), ack(base::toBytes(ackText)) {}
-
-    void start(sim::Cluster& cluster, const std::string& name = "program") {
-        swim::Options options = swim::Options::preset(swim::Timing::Lan);
-        options.name = name;
-        options.advertise = address;
-        node.emplace(options, wire::Security(), *this, /*seed=*/1);
-        const sim::HostId id = cluster.attach(*node, address, [this] { recordAcks(); });
-        node->start(cluster.now());
-        cluster.drainActions(id);
-    }
-    void recordAcks() {
-        std::vector<swim::Event> events;
-        node->takeEvents(events);
-        for (const swim::Event& event : events) {
-            if (const auto* answered = std::get_if<swim::ProbeAnswered>(&event)) {
-                receivedAcks.emplace(base::asText(answered->payload));
-            }
-        }
-    }
-    base::Bytes nodeMeta(std::size_t) override { return meta; }
-    base::Bytes localState(bool) override { return state; }
-    std::optional<base::Bytes> ackPayload() override { return ack; }
-    bool hasAliveVeto() const override { return true; }
-    std::optional<std::string> vetoAlive(const swim::PeerInfo& peer) override {
-        if (peer.identity->name() != node->options().name) {
-            peerNames.emplace(peer.identity->name());
-            receivedMeta.emplace(base::asText(peer.identity->meta()));
-        }
-        return std::nullopt;
-    }
-
-    const base::Endpoint address{base::IpAddress::v4(10, 8, 0, 1), kDefaultPort};
-    base::Bytes meta;
-    base::Bytes ack;
-    base::Bytes state;
-    std::optional<swim::Node> node;
-    std::set<std::string> peerNames;
-    std::set<std::string> receivedMeta;
-    std::set<std::string> receivedAcks;
-};
-
-using Texts = std::set<std::string>;
 
 std::string swimscopeVersion() {
     Laptop laptop;
@@ -462,17 +290,17 @@ TEST(JoinChecks, EveryWayOfJoiningUsesTheFormatOfThePeers) {
     }
 }
 
-TEST(JoinChecks, WarnsBeforeJoiningAProgramWithAnUnknownFormat) {
+TEST(JoinChecks, NamesAnUnknownFormatAmongTheRisks) {
     for (const bool isAck : {false, true}) {
         Program program(isAck ? "" : "\x08\x01", isAck ? "\x08\x01" : "");
         Laptop laptop;
         program.start(laptop.cluster);
         laptop.settings.seeds = {program.address.toString()};
+        laptop.settings.acceptedRisks.clear();
         laptop.start();
-        laptop.cluster.runFor(kJoinWarningDelay - 1s);
+        laptop.cluster.runFor(60s);
         EXPECT_TRUE(laptop.hasReported(isAck ? "--ack-payload" : "--meta")) << laptop.transcript();
         EXPECT_TRUE(program.peerNames.empty());
-        EXPECT_TRUE(laptop.awaitState(StateKind::Joined));
     }
 }
 
@@ -496,10 +324,12 @@ TEST(JoinChecks, JoinsAlertmanagerOnlyWhenForcedAndWithANameThatSortsLast) {
         replica.state = test::encodeFullState({{"nfl", {}}, {"sil", {}}});
         Laptop laptop;
         laptop.settings.seeds = {replica.address.toString()};
-        laptop.settings.force = hasOption;
+        if (hasOption) {
+            laptop.settings.acceptedRisks.insert(Risk::Application);
+        }
         laptop.start();
         // A request that precedes the refusal does not override it.
-        laptop.execute(SetModeCommand{AccessMode::Join});
+        EXPECT_FALSE(laptop.execute(AcceptJoinCommand{}).ok);
         laptop.cluster.runFor(10s);
         replica.start(laptop.cluster, "replica");
         laptop.cluster.runFor(20s);
@@ -507,7 +337,7 @@ TEST(JoinChecks, JoinsAlertmanagerOnlyWhenForcedAndWithANameThatSortsLast) {
         if (!hasOption) {
             EXPECT_EQ(laptop.state().kind, StateKind::Refused);
             EXPECT_TRUE(replica.peerNames.empty());
-            laptop.execute(SetModeCommand{AccessMode::Join});
+            laptop.execute(AcceptJoinCommand{});
         }
         EXPECT_TRUE(laptop.awaitState(StateKind::Joined)) << laptop.transcript();
         EXPECT_EQ(replica.peerNames, Texts{"~laptop"});
@@ -524,7 +354,7 @@ TEST(JoinChecks, MergesASingleNodeOnlyOnRequest) {
         const std::vector seeds{laptop.settings.seeds.front(), single.address.toString()};
         if (way == "seeds") {
             laptop.settings.seeds = seeds;
-            laptop.settings.force = true;
+            laptop.settings.acceptedRisks.insert(Risk::Application);
             laptop.start();
             EXPECT_TRUE(laptop.awaitState(StateKind::Refused)) << laptop.transcript();
         } else if (way == "join command") {
@@ -575,6 +405,8 @@ protected:
         const std::vector<SessionCommand> choices{
             SetModeCommand{AccessMode::Join},
             SetModeCommand{AccessMode::Join},
+            AcceptJoinCommand{},
+            SendCommand{sim::defaultHostName(peer), base::toBytes("hello")},
             SetModeCommand{AccessMode::Observe},
             SetModeCommand{AccessMode::ObserveTcp},
             JoinCommand{{address}},
@@ -657,8 +489,6 @@ TEST_P(RandomSession, ObserveModeLeavesNoMemberBehind) {
     EXPECT_EQ(laptop.countListing(swim::State::Alive), 0u);
 }
 
-/// The host stays online here, because a node that cannot fetch any member list joins without the
-/// check.
 TEST_P(RandomSession, NeverAnnouncesATakenName) {
     laptop.settings.name = sim::defaultHostName(2);
     laptop.start();

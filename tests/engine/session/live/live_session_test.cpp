@@ -43,7 +43,7 @@ TEST(LiveSession, JoinsAndLeavesWhilePolling) {
     EXPECT_TRUE(awaitState(joiner, Kind::Observing));
     // The collected state is kept and polling continues.
     EXPECT_TRUE(joiner.awaitEvent<poller::FetchSucceeded>());
-    EXPECT_FALSE(joiner.execute(SendCommand{"host", base::toBytes("hello")}).ok);
+    EXPECT_FALSE(joiner.execute(BroadcastCommand{base::toBytes("hello")}).ok);
 }
 
 TEST(LiveSession, ReportsConnectionStateOnRequest) {
@@ -78,7 +78,7 @@ TEST(LiveSession, IsAliveAtNewAddressAfterRejoin) {
     const events::SessionStarted* started = nullptr;
     const events::EventRecord* first = joiner.await([&started](const events::EventRecord& report) {
         const auto* found = SessionHarness::find<events::SessionStarted>(report);
-        started = found ? found : started;
+        started = found && found->app != "auto" ? found : started;
         return started && SessionHarness::find<events::StatusUpdated>(report);
     });
     ASSERT_TRUE(first);

@@ -38,7 +38,7 @@ TEST_F(NameCheckTest, RefusesANameInTheMemberListOfSerfOnly) {
     check.checkView(now, *members);
     EXPECT_FALSE(check.isBlockingJoin());
     EXPECT_FALSE(check.checkView(now, withSerfState(members)));
-    EXPECT_TRUE(check.refusalReason(now));
+    EXPECT_TRUE(check.describeRisk(now));
     EXPECT_TRUE(check.isOwnerAddress(owner));
 }
 
@@ -47,7 +47,7 @@ TEST_F(NameCheckTest, RefusesTheNameOfAReapedAgentUntilConfirmed) {
     EXPECT_FALSE(check.checkView(now, reaped)) << "lookups are rate limited";
     check.handleLookup({"web", owner, /*isSwimscope=*/true});
     check.handleLookup({"db", owner, /*isSwimscope=*/false});
-    EXPECT_TRUE(check.refusalReason(now));
+    EXPECT_TRUE(check.describeRisk(now));
     check.allowName();
     check.reset();
     check.checkView(now, reaped);
@@ -57,9 +57,9 @@ TEST_F(NameCheckTest, RefusesTheNameOfAReapedAgentUntilConfirmed) {
 TEST_F(NameCheckTest, BlocksUntilALookupShowsASwimscopeNode) {
     check.checkView(now, reaped);
     EXPECT_TRUE(check.isBlockingJoin());
-    EXPECT_FALSE(check.refusalReason(now));
+    EXPECT_FALSE(check.describeRisk(now));
     EXPECT_TRUE(check.checkView(now + kPreJoinPollTimeout, reaped));
-    EXPECT_TRUE(check.refusalReason(now + kPreJoinPollTimeout));
+    EXPECT_TRUE(check.describeRisk(now + kPreJoinPollTimeout));
     check.handleLookup({"db", owner, /*isSwimscope=*/true});
     EXPECT_FALSE(check.isBlockingJoin());
 }

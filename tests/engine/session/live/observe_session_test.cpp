@@ -118,7 +118,7 @@ TEST(ObserveSession, RejectsCommandsThatNeedLocalNode) {
     TwoNodes two;
     SessionHarness observing(observerSettings(addressOf(two.a)));
     for (const SessionCommand& command :
-         {SessionCommand(SendCommand{"one", base::toBytes("x")}),
+         {SessionCommand(UserEventCommand{"deploy", base::toBytes("x")}),
           SessionCommand(BroadcastCommand{base::toBytes("x")}), SessionCommand(SetMetaCommand{})}) {
         const swim::CommandResult result = observing.execute(command);
         EXPECT_FALSE(result.ok);

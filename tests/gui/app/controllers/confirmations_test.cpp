@@ -69,20 +69,6 @@ private Q_SLOTS:
         QVERIFY2(detail.contains("gossip the message to the entire cluster"), qPrintable(detail));
     }
 
-    void joinStatesTheEffectsOnAPlainProgram() {
-        for (const QString application : {"auto", "plain", "serf"}) {
-            QString detail;
-            onNextDialog([&detail](QWidget& dialog) {
-                detail = dialog.findChild<QLabel*>("confirmDetail")->text();
-                press(dialog, "confirmCancel");
-            });
-            ConfirmationContext context = cluster("kv", false, 3);
-            context.application = application;
-            QVERIFY(!confirmJoin(context, nullptr));
-            QCOMPARE(detail.contains("retransmissions"), application != "serf");
-        }
-    }
-
     void measurementShowsPacketAndNodeCounts() {
         QString text;
         onNextDialog([&text](QWidget& dialog) {

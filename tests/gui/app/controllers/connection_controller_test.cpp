@@ -113,24 +113,21 @@ private Q_SLOTS:
     }
 
     void asksBeforeJoiningWithTheConsulClientRole() {
-        QString detail;
+        startPeer(anyPort(11));
         onNextDialog("connectionDialog", [&](QWidget& widget) {
             auto& dialog = static_cast<ConnectionDialog&>(widget);
             ClusterProfile cluster;
             cluster.settings.mode = AccessMode::Join;
-            cluster.settings.seeds = {closedAddress(11)};
+            cluster.settings.seeds = {m_peer->status().address()};
+            cluster.settings.bind = anyPort(12);
             cluster.settings.tags = {{"role", "node"}};
             dialog.editProfile(cluster);
-            onNextDialog("confirmDialog", [&](QWidget& question) {
-                detail = question.findChild<QLabel*>("confirmDetail")->text();
-                onNextDialog("connectionDialog", [](QWidget& again) { again.close(); });
-                press(question, "confirmCancel");
-            });
             press(dialog, "connectButton");
         });
         m_fixture->action("actionConnect").trigger();
-        QVERIFY2(detail.contains("serfHealth"), qPrintable(detail));
-        QVERIFY(!m_fixture->bridge->isRunning());
+        QTRY_VERIFY_WITH_TIMEOUT(QApplication::activeModalWidget() != nullptr, kTimeoutMs);
+        QVERIFY2(labelText("joinRisk").contains("serfHealth"), qPrintable(labelText("joinRisk")));
+        QCOMPARE(m_peer->nodes().nodeNames(), QStringList{"peer"});
     }
 
     void createsProfileDiagnosesAndConnects() {

@@ -83,7 +83,7 @@ private Q_SLOTS:
         m_app->action("actionModeObserve").trigger();
         QTRY_VERIFY_WITH_TIMEOUT(m_app->bridge->status().isObserving(), kTimeoutMs);
         QTRY_VERIFY_WITH_TIMEOUT(button("pingButton").isEnabled(), kTimeoutMs);
-        QVERIFY(!button("messageButton").isEnabled());
+        QVERIFY(button("messageButton").isEnabled());
         button("pingButton").click();
         QTRY_VERIFY_WITH_TIMEOUT(label("pingResult").contains("Ack from " + peer), kTimeoutMs);
         m_app->action("actionFetch").trigger();

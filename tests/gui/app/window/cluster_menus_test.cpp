@@ -88,11 +88,17 @@ private Q_SLOTS:
     void singleClickObservesButNeverJoins() {
         save("blue", AccessMode::ObserveTcp);
         save("prod-eu", AccessMode::Join, true);
-        answerDialog("confirmCancel", [this] { choose("savedMenu", 1); });
-        QVERIFY(!m_fixture->bridge->isRunning());
+        SessionBridge peer;
+        ConnectionSettings settings;
+        settings.name = "peer";
+        settings.bind = closedAddress(42);
+        QCOMPARE(peer.start(settings), QString());
         choose("savedMenu", 0);
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->isRunning(), kTimeoutMs);
         QCOMPARE(m_fixture->bridge->status().connectionState().mode, AccessMode::ObserveTcp);
+        choose("savedMenu", 1);
+        QTRY_VERIFY_WITH_TIMEOUT(QApplication::activeModalWidget() != nullptr, kTimeoutMs);
+        QCOMPARE(peer.nodes().nodeNames(), QStringList{"peer"});
     }
 
     void manageOpensSavedProfileAndNewOpensBlank() {

@@ -33,13 +33,6 @@ class MainWindowAccessModeTest : public QObject {
     static void press(QWidget& parent, const char* button) {
         parent.findChild<QAbstractButton*>(QLatin1String(button))->click();
     }
-    /// Accepts the join confirmation, typing the cluster name if required.
-    static void confirm(QWidget& question) {
-        if (auto* name = question.findChild<QLineEdit*>("confirmTyped")) {
-            name->setText("prod-eu");
-        }
-        press(question, "confirmDo");
-    }
     ClusterProfile saveJoinProfile(bool production) {
         ClusterProfile profile;
         profile.name = "prod-eu";
@@ -52,7 +45,6 @@ class MainWindowAccessModeTest : public QObject {
         return profile;
     }
     void startWithoutPeers(bool production) {
-        onNextDialog(confirm);
         m_fixture->window->startProfile(saveJoinProfile(production).id, {});
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().phase(), SessionStatus::Phase::Joined,
                                   kTimeoutMs);
@@ -103,39 +95,21 @@ private Q_SLOTS:
         QVERIFY(m_fixture->find<QAbstractButton>("modeSwitch0").isChecked());
     }
 
-    void joinButtonsRequireConfirmation() {
-        int questions = 0;
-        const auto cancel = [&questions](QWidget& dialog) {
-            ++questions;
-            press(dialog, "confirmCancel");
-        };
-        QTest::keyClicks(&m_fixture->find<QLineEdit>("welcomeSeed"), closedAddress(22));
-        onNextDialog(cancel);
-        press(*m_fixture->window, "welcomeJoin");
-        QVERIFY(!m_fixture->bridge->isRunning());
-        press(*m_fixture->window, "welcomeObserve");
-        onNextDialog(cancel);
-        press(*m_fixture->window, "modeSwitch1");
-        QCOMPARE(questions, 2);
-        QVERIFY(!m_fixture->find<QAbstractButton>("modeSwitch1").isChecked());
-    }
-
-    void unlockInObserveModeOffersJoin() {
-        ConnectionSettings settings;
-        settings.mode = AccessMode::ObserveTcp;
-        settings.seeds = QStringList{closedAddress(22)};
-        QCOMPARE(m_fixture->window->startSession(settings), QString());
-        m_fixture->window->showView(SideBar::Messages);
-        auto& unlockButton = m_fixture->find<QPushButton>("unlockButton");
-        QVERIFY(unlockButton.isVisible());
-        QVERIFY(!unlockButton.accessibleDescription().isEmpty());
-        bool opened = false;
-        onNextDialog([&opened](QWidget& dialog) {
-            opened = qobject_cast<ConfirmDialog*>(&dialog) != nullptr;
-            static_cast<QDialog&>(dialog).reject();
-        });
-        unlockButton.click();
-        QVERIFY(opened);
+    void sendsToProductionInObserveModeAfterUnlocking() {
+        startPeer({});
+        ClusterProfile profile = saveJoinProfile(true);
+        profile.settings.mode = AccessMode::Observe;
+        profile.settings.seeds = QStringList{m_peer->status().address()};
+        m_fixture->profiles->save(profile);
+        m_fixture->window->startProfile(profile.id, {});
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 1, kTimeoutMs);
+        type("send peer locked");
+        onNextDialog([](QWidget& dialog) { press(dialog, "confirmDo"); });
+        press(*m_fixture->window, "unlockButton");
+        type("send peer unlocked");
+        QTRY_COMPARE_WITH_TIMEOUT(rows(m_peer->messages(), {MessageLogModel::Preview}),
+                                  QStringList{"unlocked"}, kTimeoutMs);
+        QVERIFY(m_peer->nodes().record("scope") == nullptr);
     }
 
     void disablesMeasurementForTcpOnlyCluster() {
@@ -155,18 +129,6 @@ private Q_SLOTS:
         QVERIFY2(measure.toolTip().contains("TCP"), qPrintable(measure.toolTip()));
     }
 
-    void joinProfileAlwaysRequiresConfirmation() {
-        const QString profile = saveJoinProfile(true).id;
-        bool typed = false;
-        onNextDialog([&typed](QWidget& dialog) {
-            typed = dialog.findChild<QLineEdit*>("confirmTyped") != nullptr;
-            press(dialog, "confirmCancel");
-        });
-        m_fixture->window->startProfile(profile, {});
-        QVERIFY(typed);
-        QVERIFY(!m_fixture->bridge->isRunning());
-    }
-
     void lastChosenModeWins() {
         const auto level = [this] { return m_fixture->bridge->status().connectionState().mode; };
         startWithoutPeers(false);
@@ -184,13 +146,11 @@ private Q_SLOTS:
         settings.timing = "local";
         settings.seeds = QStringList{closedAddress(22)};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
-        onNextDialog(confirm);
         m_fixture->action("actionModeJoin").trigger();
         QCOMPARE(level(), AccessMode::ObserveTcp);
+        const QSignalSpy results(m_fixture->bridge.get(), &SessionBridge::commandFinished);
         m_fixture->action("actionModeTcpOnly").trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(
-            rows(m_fixture->bridge->events(), {1, 2}).contains(QLatin1String("leave scope")),
-            kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(results.count(), 2, kTimeoutMs);
         QTRY_COMPARE_WITH_TIMEOUT(level(), AccessMode::ObserveTcp, kTimeoutMs);
     }
 
@@ -208,7 +168,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(kind(), Kind::Refused, kTimeoutMs);
         QVERIFY(m_peer->nodes().record("scope") == nullptr);
         QCOMPARE(m_fixture->bannerMessage().title, QStringLiteral("Not joined"));
-        QVERIFY(m_fixture->bannerMessage().text.endsWith("to join anyway."));
+        QVERIFY(m_fixture->bannerMessage().text.endsWith("until the join is confirmed."));
         QVERIFY(!m_fixture->find<QAbstractButton>("modeSwitch1").isChecked());
         QVERIFY(!m_fixture->action("actionModeJoin").isChecked());
         const HistoryModel& history = m_fixture->bridge->history();
@@ -217,16 +177,12 @@ private Q_SLOTS:
             kTimeoutMs);
         QCOMPARE(m_fixture->find<QLabel>("statusLocalNode").text(),
                  QStringLiteral("Not a cluster member"));
-        QString dialogText;
-        onNextDialog([&dialogText](QWidget& question) {
-            for (const QLabel* label : question.findChildren<QLabel*>()) {
-                dialogText += label->text();
-            }
-            confirm(question);
-        });
-        press(*m_fixture->window, "joinAgainButton");
-        QVERIFY2(dialogText.contains("would repeatedly suspect the local node"),
-                 qPrintable(dialogText));
+        QVERIFY(m_fixture->find<QLabel>("joinRisk")
+                    .text()
+                    .contains("would repeatedly suspect the local node"));
+        QVERIFY(!m_fixture->find<QPushButton>("confirmDo").isEnabled());
+        press(*m_fixture->window, "joinOverride");
+        press(*m_fixture->window, "confirmDo");
         QTRY_VERIFY_WITH_TIMEOUT(m_peer->nodes().record("scope") != nullptr, kTimeoutMs);
     }
 
@@ -263,19 +219,48 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->messages().rowCount(), 1, kTimeoutMs);
     }
 
-    void consoleJoinRequiresConfirmation() {
-        startWithPeer(false);
+    void consoleJoinOfProductionRequiresTheName() {
+        startWithPeer(true);
         type("mode observe");
         const SessionStatus& status = m_fixture->bridge->status();
         QTRY_VERIFY_WITH_TIMEOUT(status.isObserving(), kTimeoutMs);
-        int questions = 0;
-        onNextDialog([&questions](QWidget& dialog) {
-            ++questions;
-            press(dialog, "confirmDo");
-        });
         type(qPrintable("join " + m_peer->status().address()));
-        QCOMPARE(questions, 1);
-        QTRY_VERIFY_WITH_TIMEOUT(!status.isObserving(), kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(QApplication::activeModalWidget() != nullptr, kTimeoutMs);
+        QVERIFY(!m_fixture->find<QPushButton>("confirmDo").isEnabled());
+        m_fixture->find<QLineEdit>("confirmTyped").setText("prod-eu");
+        press(*m_fixture->window, "confirmDo");
+        QTRY_COMPARE_WITH_TIMEOUT(kind(), Kind::Joined, kTimeoutMs);
+    }
+
+    void showsEachStateOfTenKillsInTheTableAndTheLane() {
+        using swimscope::recording::LaneState;
+        QCOMPARE(m_fixture->startDemo(16), QString());
+        SessionBridge& bridge = *m_fixture->bridge;
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 17, kTimeoutMs);
+        QStringList victims = bridge.nodes().nodeNames();
+        victims.removeAll("scope");
+        for (const QString& name : victims.last(10)) {
+            const auto listLaneStates = [&] {
+                QList<LaneState> states;
+                for (const auto& lane : bridge.history().summary()->nodes) {
+                    for (const auto& interval : lane.intervals) {
+                        if (lane.name == name.toStdString() &&
+                            interval.state != LaneState::Unknown) {
+                            states << interval.state;
+                        }
+                    }
+                }
+                return states;
+            };
+            bridge.setLabNodeRunning(name, false);
+            QTRY_COMPARE_WITH_TIMEOUT(bridge.nodes().record(name)->state(), MemberState::Suspect,
+                                      kTimeoutMs);
+            QTRY_COMPARE_WITH_TIMEOUT(bridge.nodes().record(name)->state(), MemberState::Dead,
+                                      kTimeoutMs);
+            QTRY_COMPARE_WITH_TIMEOUT(
+                listLaneStates(), (QList{LaneState::Alive, LaneState::Suspect, LaneState::Dead}),
+                kTimeoutMs);
+        }
     }
 
     void asksBeforeALabReplacesTheCluster() {

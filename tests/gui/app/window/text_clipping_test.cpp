@@ -14,6 +14,7 @@
 #include <functional>
 
 #include "engine/apps/tags.h"
+#include "engine/session/live/join/join_planner.h"
 #include "gui/app/controllers/confirmations.h"
 #include "gui/app/controllers/lab_controller.h"
 #include "gui/app/window/help_dialogs.h"
@@ -22,6 +23,7 @@
 #include "gui/lab/lab_page.h"
 #include "gui/lab/runs/new_lab_dialog.h"
 #include "gui/pages/connect/connection_dialog.h"
+#include "gui/pages/connect/join_dialog.h"
 #include "gui/pages/findings/finding_card.h"
 #include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/side_bar.h"
@@ -551,7 +553,10 @@ private Q_SLOTS:
         const ConfirmationContext context(cluster, 240);
         checkDialog(QStringLiteral("allow sending"),
                     [&] { confirmAllowSending(context, &window()); });
-        checkDialog(QStringLiteral("join"), [&] { confirmJoin(context, &window()); });
+        checkDialog(QStringLiteral("join"), [&] {
+            const auto planned = swimscope::session::planJoin({}, {.mergesClusters = true});
+            JoinDialog(planned.plan, context.name, /*isProduction=*/true, &window()).exec();
+        });
         checkDialog(QStringLiteral("broadcast"), [&] { confirmBroadcast(context, &window()); });
         verifyNoViolations();
     }

@@ -66,6 +66,29 @@ private Q_SLOTS:
         m_composer->show();
     }
 
+    void focusesTheFirstRequiredField() {
+        m_composer->activateWindow();
+        m_composer->setFocus();
+        QTRY_VERIFY(editor().hasFocus());
+        QVERIFY(editor().parentWidget()->property("focused").toBool());
+        useSerfLimits();
+        m_composer->setFocus();
+        QVERIFY(eventName().hasFocus());
+        QTest::keyClicks(&eventName(), "deploy");
+        QVERIFY(eventName().hasFocus());
+    }
+
+    void offersANonMemberToJoinForABroadcast() {
+        QSignalSpy joins(m_composer.get(), &MessageComposer::joinRequested);
+        m_composer->setMember(false);
+        editor().setPlainText("hello");
+        QVERIFY(sendButton().isEnabled());
+        selectBroadcast();
+        QVERIFY(!sendButton().isEnabled());
+        m_composer->findChild<QPushButton*>("unlockButton")->click();
+        QCOMPARE(joins.count(), 1);
+    }
+
     void sendsByCtrlEnterInEveryField() {
         QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
         useSerfLimits();

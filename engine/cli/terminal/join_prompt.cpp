@@ -1,0 +1,84 @@
+#include "engine/cli/terminal/join_prompt.h"
+
+#include <utility>
+
+#include "engine/platform/terminal.h"
+
+namespace swimscope::cli {
+
+namespace {
+
+std::string formatPlanBytes(base::BytesView bytes) {
+    if (bytes.empty()) {
+        return "(empty)";
+    }
+    return base::isPrintableUtf8(bytes) ? base::printable(base::asText(bytes))
+                                        : base::toHex(bytes) + " (hex)";
+}
+
+std::string formatJoinPlan(const events::JoinPlan& plan) {
+    std::string text = "\nJoin plan\n  Name         " + base::printable(plan.name) + "\n";
+    if (plan.hasRisk(events::JoinRisk::Kind::UnknownProgram)) {
+        text += "  Metadata     " + formatPlanBytes(plan.meta) + "\n";
+        text += "  Ack payload  " + formatPlanBytes(plan.ackPayload) + "\n";
+    }
+    text += "  Versions     protocol " + std::to_string(plan.protocolVersion) + ", delegate " +
+            std::to_string(plan.delegateVersion) + "\nRisks\n";
+    for (const events::JoinRisk& risk : plan.risks) {
+        text += "  " + base::printable(risk.text.english()) + "\n";
+    }
+    if (plan.hasRisk(events::JoinRisk::Kind::UnknownProgram)) {
+        text +=
+            "Set other payloads with --meta and --ack-payload. The send command needs no join.\n";
+    }
+    return text;
+}
+
+}  // namespace
+
+bool JoinPrompt::handleState(const events::ConnectionState& state, session::Session& session) {
+    m_plan = state.plan;
+    if (state.kind == events::ConnectionState::Kind::Joined) {
+        m_mayAsk = false;
+    }
+    if (m_isOpen && !m_plan.needsConsent()) {
+        m_isOpen = false;
+        m_mayAsk = true;
+        m_loop.setAnswerHandler({});
+        writeText(m_stdio.errors, "\n");
+    }
+    ask(session);
+    return m_isOpen;
+}
+
+void JoinPrompt::handleCommand(const session::SessionCommand& command, session::Session& session) {
+    const auto* set = std::get_if<session::SetModeCommand>(&command);
+    if (set && set->mode == session::AccessMode::Join) {
+        m_mayAsk = true;
+        ask(session);
+    } else if (std::holds_alternative<session::JoinCommand>(command)) {
+        m_mayAsk = true;
+    }
+}
+
+void JoinPrompt::ask(session::Session& session) {
+    if (!m_mayAsk || !m_plan.needsConsent() || !m_loop.isInteractive() ||
+        !platform::isTerminal(m_stdio.errors)) {
+        return;
+    }
+    m_mayAsk = false;
+    m_isOpen = true;
+    writeText(m_stdio.errors, formatJoinPlan(m_plan) + "Join? [y/N] ");
+    m_loop.setAnswerHandler(
+        [this, &session, risks = m_plan.openRisks()](const std::string& answer) {
+            m_isOpen = false;
+            if (answer == "y" || answer == "Y" || answer == "yes") {
+                session.submit(session::AcceptJoinCommand{risks});
+            } else {
+                // Otherwise, the node would join as soon as the risk has ended.
+                session.submit(session::SetModeCommand{session::AccessMode::Observe});
+            }
+        });
+}
+
+}  // namespace swimscope::cli

@@ -1,0 +1,64 @@
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "engine/apps/app_protocol.h"
+#include "engine/events/join_plan.h"
+#include "engine/poller/member_view.h"
+#include "engine/session/settings.h"
+
+namespace swimscope::session {
+
+/// The results of the checks that precede a join.
+struct JoinFacts {
+    /// A peer's complete member list. Null if no seed has returned one.
+    poller::MemberViewRef view = {};
+    /// The format of a peer's ack payload.
+    apps::PayloadFormat ackFormat = apps::PayloadFormat::Empty;
+    /// The local node's advertise address.
+    base::Endpoint address = {};
+    /// See NameCheck::describeRisk().
+    std::optional<base::Phrase> nameRisk = {};
+    bool mergesClusters = false;
+    bool isUdpBlocked = false;
+};
+
+/// The parameters that a local node cannot change while it runs. See events::JoinPlan.
+struct NodeSetup {
+    std::string name;
+    std::string app;
+    std::uint8_t protocolVersion = 0;
+    std::uint8_t delegateVersion = 0;
+    apps::PayloadFormats formats = {};
+
+    bool operator==(const NodeSetup&) const = default;
+};
+/// Returns the setup of a node that has no plan.
+NodeSetup makeDefaultSetup(const LiveSettings& settings);
+/// Returns the options of the node's application protocol, without a random seed.
+apps::AppOptions makeAppOptions(const LiveSettings& settings, const NodeSetup& setup);
+
+struct PlannedJoin {
+    events::JoinPlan plan;
+    NodeSetup setup;
+};
+
+/// Decides how the local node presents itself, and which risks need the user's consent. Pure.
+///
+/// - A plain program passes the metadata and the ack payload of every peer to its own parser. The
+///   local node therefore uses the peers' formats. If only one of the two is JSON or msgpack and
+///   the other is empty, it uses that format for both.
+/// - No guess is safe for every program, so an unknown program needs consent. A cluster that runs
+///   entirely on this host's loopback interface is the user's own experiment, and needs none.
+/// - memberlist rejects a node whose versions are outside any peer's range (protocol.md 4.9).
+/// - An Alertmanager replica delays its notifications by 15 s for each peer whose name sorts before
+///   its own (protocol.md 9). The local node therefore takes a name that sorts last.
+PlannedJoin planJoin(const SessionConfig& config, const JoinFacts& facts);
+
+/// Returns true if `view` lists nodes other than Swimscope's, and their application is unknown.
+bool isUnknownProgram(const poller::MemberView& view, const std::string& self);
+/// Returns the risks that need consent, followed by advice.
+base::Phrase describeOpenRisks(const events::JoinPlan& plan);
+
+}  // namespace swimscope::session

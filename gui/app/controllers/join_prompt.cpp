@@ -1,0 +1,63 @@
+#include "gui/app/controllers/join_prompt.h"
+
+#include <utility>
+
+#include "gui/app/controllers/confirmations.h"
+#include "gui/bridge/session_bridge.h"
+
+namespace swimscope::gui {
+
+JoinPrompt::JoinPrompt(SessionBridge& bridge, const ClusterProfile& cluster, QWidget& window)
+    : m_bridge(bridge), m_cluster(cluster), m_window(window) {
+    connect(&bridge.status(), &SessionStatus::changed, this, [this, wasJoined = false]() mutable {
+        const bool isJoined =
+            m_bridge.status().connectionState().kind == events::ConnectionState::Kind::Joined;
+        if (!std::exchange(wasJoined, isJoined) && isJoined) {
+            m_isRequested = false;
+        }
+        update();
+    });
+    connect(&bridge, &SessionBridge::started, this, &JoinPrompt::request);
+}
+
+void JoinPrompt::request() {
+    m_plan = {};
+    m_isRequested = true;
+    update();
+}
+
+void JoinPrompt::update() {
+    const SessionStatus& status = m_bridge.status();
+    const bool canAccept =
+        m_bridge.isRunning() && status.isJoinRefused() && status.commandBlockReason().isEmpty();
+    const events::JoinPlan plan = canAccept ? *status.connectionState().plan : events::JoinPlan();
+    if (m_dialog && plan != m_plan) {
+        m_dialog->disconnect(this);
+        std::exchange(m_dialog, nullptr)->close();
+    }
+    if (std::exchange(m_plan, plan) == plan || !plan.needsConsent() || !m_isRequested) {
+        return;
+    }
+    m_dialog =
+        new JoinDialog(plan, ConfirmationContext(m_cluster).name, m_cluster.production, &m_window);
+    m_dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(m_dialog, &QDialog::accepted, this, &JoinPrompt::accept);
+    connect(m_dialog, &QDialog::rejected, this, [this] {
+        m_isRequested = false;
+        Q_EMIT declined();
+    });
+    m_dialog->setModal(true);
+    m_dialog->show();
+}
+
+void JoinPrompt::accept() {
+    const JoinConsent edits = m_dialog->edits();
+    if (m_plan.hasRisk(events::JoinRisk::Kind::UnknownProgram)) {
+        Q_EMIT consented(edits);
+    }
+    m_bridge.submit(session::AcceptJoinCommand{m_plan.openRisks(), edits.meta, edits.ackPayload});
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_join_prompt.cpp"

@@ -1,0 +1,43 @@
+#pragma once
+
+#include <QObject>
+#include <QPointer>
+
+#include "gui/models/connection/profile_store.h"
+#include "gui/pages/connect/join_dialog.h"
+
+namespace swimscope::gui {
+
+class SessionBridge;
+
+/// Shows the join plan that the session waits for, once per request to join, and submits the
+/// consent. A plan that arises later, as when UDP becomes blocked, does not interrupt the user.
+class JoinPrompt final : public QObject {
+    Q_OBJECT
+
+public:
+    /// `cluster` is the profile of the current session. All references must outlive the prompt.
+    JoinPrompt(SessionBridge& bridge, const ClusterProfile& cluster, QWidget& window);
+
+    /// Shows the waiting plan, or else the next one that precedes the join.
+    void request();
+
+Q_SIGNALS:
+    /// The user has agreed to join an unknown program.
+    void consented(const JoinConsent& edits);
+    void declined();
+
+private:
+    void update();
+    void accept();
+
+    SessionBridge& m_bridge;
+    const ClusterProfile& m_cluster;
+    QWidget& m_window;
+    bool m_isRequested = false;
+    QPointer<JoinDialog> m_dialog;
+    /// The plan in the open dialog, or the accepted plan until the session withdraws it.
+    events::JoinPlan m_plan;
+};
+
+}  // namespace swimscope::gui

@@ -1,0 +1,280 @@
+// Checks the consent to a join, and that the local node keeps clusters apart.
+
+#include "engine/apps/serf/serf_codec.h"
+#include "tests/engine/session/live/laptop.h"
+
+namespace swimscope::session {
+namespace {
+
+TEST(JoinPlan, EveryWayOfJoiningAnUnknownProgramWaitsForConsent) {
+    for (const std::string way : {"start", "mode join", "join command", "join from Observe"}) {
+        SCOPED_TRACE(way);
+        Program program(R"({"grpc": "a"})", "");
+        Laptop laptop;
+        program.start(laptop.cluster);
+        const std::vector seeds{program.address.toString()};
+        laptop.settings.acceptedRisks.clear();
+        laptop.settings.seeds = way == "join command" ? std::vector<std::string>() : seeds;
+        if (way == "mode join" || way == "join from Observe") {
+            laptop.settings.mode = AccessMode::Observe;
+        }
+        laptop.start();
+        laptop.cluster.runFor(5s);
+        if (way.starts_with("join")) {
+            laptop.execute(JoinCommand{seeds});
+        }
+        for (int repeat = 0; repeat < 2; ++repeat) {
+            laptop.execute(SetModeCommand{AccessMode::Join});
+            laptop.cluster.runFor(30s);
+        }
+        EXPECT_TRUE(program.peerNames.empty());
+        ASSERT_EQ(laptop.state().plan->risks.size(), 3u) << laptop.transcript();
+        EXPECT_EQ(base::asText(laptop.state().plan->meta), "{       }");
+        EXPECT_TRUE(laptop.hasReported("--force") && laptop.hasReported("swimscope-node send"));
+
+        EXPECT_FALSE(laptop.execute(AcceptJoinCommand{.meta = base::Bytes(513)}).ok);
+        EXPECT_TRUE(laptop
+                        .execute(AcceptJoinCommand{.meta = base::toBytes("m"),
+                                                   .ackPayload = base::toBytes("a")})
+                        .ok);
+        EXPECT_TRUE(laptop.awaitState(StateKind::Joined)) << laptop.transcript();
+        laptop.execute(SetModeCommand{AccessMode::Observe});
+        EXPECT_TRUE(laptop.awaitState(StateKind::Observing));
+        laptop.execute(SetModeCommand{AccessMode::Join});
+        EXPECT_TRUE(laptop.awaitState(StateKind::Joined)) << laptop.transcript();
+        laptop.cluster.runFor(5s);
+        EXPECT_EQ(program.receivedMeta, Texts{"m"});
+        EXPECT_EQ(program.receivedAcks, Texts{"a"});
+    }
+}
+
+TEST(JoinPlan, ListsAllRisksAtOnceAndAcceptsOnlyTheGivenOnes) {
+    Program other("", "");
+    Laptop laptop;
+    other.start(laptop.cluster, sim::defaultHostName(1));
+    laptop.settings.seeds.push_back(other.address.toString());
+    laptop.settings.acceptedRisks.clear();
+    laptop.host.setUdpBlocked(true);
+    laptop.start();
+    ASSERT_TRUE(laptop.awaitState(StateKind::Refused));
+    EXPECT_EQ(laptop.state().plan->openRisks(),
+              (std::set{Risk::UnknownProgram, Risk::Merge, Risk::InboundUdp}));
+    laptop.execute(AcceptJoinCommand{std::set{Risk::UnknownProgram, Risk::InboundUdp}});
+    laptop.cluster.runFor(30s);
+    EXPECT_EQ(laptop.state().plan->openRisks(), std::set{Risk::Merge});
+    EXPECT_EQ(laptop.host.nodeConnections, 0u);
+}
+
+TEST(JoinPlan, AsksUnlessTheNodesAreSwimscopeOrOnThisLoopback) {
+    const auto plan = [](const char* address, std::string_view meta, bool isRemote) {
+        SessionConfig config;
+        config.isRemote = isRemote;
+        auto view = std::make_shared<poller::MemberView>();
+        view->rows.edit().push_back(
+            {wire::Identity::create("n1", *base::Endpoint::parse(address), base::asBytes(meta), {}),
+             1, wire::NodeState::Alive});
+        return planJoin(config, {.view = view, .address = *base::Endpoint::parse("10.0.0.9:1")})
+            .plan;
+    };
+    EXPECT_FALSE(plan("127.0.0.1:1", "", /*isRemote=*/false).needsConsent());
+    EXPECT_TRUE(plan("127.0.0.1:1", "", /*isRemote=*/true).needsConsent());
+    EXPECT_TRUE(plan("10.0.0.1:1", "", /*isRemote=*/false).needsConsent());
+    EXPECT_FALSE(plan("10.0.0.1:1", "swimscope=1", /*isRemote=*/true).needsConsent());
+    EXPECT_TRUE(plan("10.0.0.9:2", "", /*isRemote=*/true)
+                    .risks.back()
+                    .text.english()
+                    .starts_with("The local node shares the IP address 10.0.0.9 with n1."));
+}
+
+TEST(JoinPlan, ConfirmsSerfWithoutTheRisksOfAProgram) {
+    Laptop laptop(serfCluster());
+    laptop.settings.joinConfirmation = JoinConfirmation::Products;
+    laptop.start();
+    ASSERT_TRUE(laptop.awaitState(StateKind::Refused));
+    EXPECT_EQ(laptop.state().plan->app, "serf");
+    EXPECT_EQ(laptop.state().plan->risks.size(), 1u);
+    EXPECT_TRUE(laptop.state().plan->hasRisk(Risk::Membership));
+}
+
+TEST(JoinPlan, AdoptsTheVersionsOfThePeersWithoutReportingAChange) {
+    Program program("{}", "");
+    program.versions = {3, 5, 3, 7, 7, 7};
+    Laptop laptop;
+    program.start(laptop.cluster);
+    laptop.settings.seeds = {program.address.toString()};
+    laptop.start();
+    EXPECT_TRUE(laptop.awaitState(StateKind::Joined)) << laptop.transcript();
+    EXPECT_EQ(std::ranges::count(laptop.all<events::SessionStarted>(), "plain",
+                                 &events::SessionStarted::app),
+              1);
+    EXPECT_EQ(std::ranges::count(laptop.all<diagnosis::Change>(),
+                                 diagnosis::Change::Kind::TagsChanged, &diagnosis::Change::kind),
+              0);
+}
+
+/// The parameters are the number of nodes in the first cluster, and the seconds between the joins.
+class SecondCluster : public testing::TestWithParam<std::tuple<int, int>> {};
+
+TEST_P(SecondCluster, StaysApartFromTheFirstDespiteEqualNames) {
+    const auto [nodes, downtime] = GetParam();
+    Program second("", "");
+    sim::ClusterOptions options = smallCluster();
+    options.nodes = static_cast<std::uint32_t>(nodes);
+    Laptop laptop(options);
+    second.start(laptop.cluster, sim::defaultHostName(1));
+    laptop.join();
+    laptop.settings.seeds = {second.address.toString()};
+    laptop.host.crashAndStart(std::chrono::seconds(downtime), laptop.settings);
+    laptop.host.records.clear();
+    for (int redial = 0; redial < 10; ++redial) {
+        laptop.cluster.sendCommand(1, swim::Join{{"10.9.0.1"}});
+        ASSERT_TRUE(laptop.cluster.apply(
+            sim::SetMeta{static_cast<sim::HostId>(nodes), base::toBytes(std::to_string(redial))}));
+        second.submit(laptop.cluster, swim::UpdateNode{});
+        laptop.cluster.runFor(1s);
+    }
+    // The leave has the name of the second cluster's node.
+    ASSERT_TRUE(laptop.cluster.apply(sim::LeaveGracefully{1, /*keepRunning=*/true}));
+    laptop.cluster.runFor(2min);
+    EXPECT_EQ(laptop.state().kind, StateKind::Joined) << laptop.transcript();
+    EXPECT_EQ(second.peerNames, Texts{"laptop"});
+    EXPECT_EQ(laptop.host.status().members.size(), 2u);
+    EXPECT_TRUE(laptop.all<swim::NodeNameConflict>().empty());
+    EXPECT_TRUE(laptop.all<swim::NodeLeft>().empty());
+    EXPECT_FALSE(laptop.all<swim::PeerInputRejected>().empty());
+}
+
+TEST_P(SecondCluster, IsNotDisclosedToTheFirst) {
+    const auto [nodes, downtime] = GetParam();
+    Program first("", "");
+    sim::ClusterOptions options = smallCluster();
+    options.nodes = static_cast<std::uint32_t>(nodes);
+    Laptop laptop(options);
+    first.start(laptop.cluster);
+    const LiveSettings second = laptop.settings;
+    laptop.settings.seeds = {first.address.toString()};
+    laptop.start();
+    ASSERT_TRUE(laptop.awaitState(StateKind::Joined));
+    laptop.host.crashAndStart(std::chrono::seconds(downtime), second);
+    for (int step = 0; step < 200; ++step) {
+        first.submit(laptop.cluster, swim::SendPing{"laptop"});
+        first.submit(laptop.cluster, swim::Join{{"10.9.0.1"}});
+        laptop.cluster.runFor(20ms);
+    }
+    laptop.cluster.runFor(2min);
+    EXPECT_TRUE(laptop.isJoined());
+    EXPECT_EQ(first.peerNames, Texts{"laptop"});
+}
+
+INSTANTIATE_TEST_SUITE_P(NodesAndDowntime, SecondCluster,
+                         testing::Combine(testing::Values(1, 4), testing::Values(0, 1, 15)));
+
+TEST(ClusterFilter, IgnoresAnotherClusterAtTheAddressOfAFormerSeed) {
+    for (const std::string way : {"leave", "outage", "mode join", "replacement"}) {
+        SCOPED_TRACE(way);
+        Program other("", "");
+        Laptop laptop;
+        laptop.join();
+        other.address = laptop.cluster.addressOf(1);
+        for (sim::HostId id = 1; id <= (way == "replacement" ? 4 : 1); ++id) {
+            ASSERT_TRUE(laptop.cluster.apply(sim::Kill{id}));
+        }
+        laptop.cluster.runFor(2min);
+        other.start(laptop.cluster);
+        ASSERT_TRUE(laptop.await([&] { return laptop.host.status().find("program"); }, 5min));
+        if (way == "leave") {
+            EXPECT_EQ(laptop.logOut(), "Left the cluster.");
+        } else if (way == "outage") {
+            laptop.host.setCutOff(true);
+            laptop.cluster.runFor(30s);
+            laptop.host.setCutOff(false);
+        } else if (way == "mode join") {
+            laptop.execute(SetModeCommand{AccessMode::Join});
+        }
+        laptop.cluster.runFor(2min);
+        EXPECT_EQ(other.peerNames, way == "replacement" ? Texts{"laptop"} : Texts())
+            << laptop.transcript();
+        EXPECT_TRUE(way == "leave" || laptop.state().kind == StateKind::Joined);
+    }
+}
+
+TEST(ClusterFilter, SkipsASeedThatRespondsAfterTheChecks) {
+    for (const bool isCommand : {false, true}) {
+        Program slow("", "");
+        Laptop laptop;
+        slow.start(laptop.cluster);
+        ASSERT_TRUE(
+            laptop.cluster.apply(sim::SetLatency{{slow.id}, sim::Latency::constant(1200ms)}));
+        const std::vector seeds{laptop.settings.seeds.front(), slow.address.toString()};
+        laptop.settings.seeds = isCommand ? std::vector<std::string>() : seeds;
+        laptop.start();
+        if (isCommand) {
+            laptop.execute(JoinCommand{seeds});
+        }
+        laptop.cluster.runFor(2min);
+        EXPECT_TRUE(laptop.isJoined()) << laptop.transcript();
+        EXPECT_TRUE(slow.peerNames.empty());
+    }
+}
+
+TEST(ClusterFilter, AdmitsASingleNodeUnlessItsSerfStateNamesTheLocalNode) {
+    for (const std::string named : {"laptop", "other"}) {
+        Program single("", "");
+        apps::SerfPushPull state;
+        state.statusLTimes[named] = 1;
+        single.state = apps::encode(state);
+        Laptop laptop;
+        single.start(laptop.cluster);
+        laptop.join();
+        single.submit(laptop.cluster, swim::Join{{"10.9.0.1"}});
+        laptop.cluster.runFor(60s);
+        EXPECT_EQ(single.peerNames.size(), named == "laptop" ? 0u : 5u);
+    }
+}
+
+TEST(ClusterFilter, AdmitsAClusterOnlyWithoutSeedsOrWithMerge) {
+    for (const std::string way : {"default", "no seeds", "merge"}) {
+        Program program("", "");
+        Laptop laptop;
+        program.start(laptop.cluster);
+        laptop.settings.seeds.assign(way == "no seeds" ? 0 : 1, program.address.toString());
+        laptop.settings.allowMerge = way == "merge";
+        laptop.start();
+        laptop.cluster.runFor(10s);
+        laptop.cluster.sendCommand(1, swim::Join{{"10.9.0.1"}});
+        laptop.cluster.runFor(60s);
+        EXPECT_EQ(laptop.countListing(swim::State::Alive), way == "default" ? 0u : 4u) << way;
+    }
+}
+
+TEST(ClusterFilter, LetsAReapedPartitionHealThroughTheLocalNode) {
+    Laptop laptop;
+    laptop.join();
+    ASSERT_TRUE(laptop.cluster.apply(sim::Partition{{{1, 2}, {3, 4}}}));
+    laptop.host.separateLocalNode({3, 4});
+    laptop.cluster.runFor(3min);
+    ASSERT_EQ(laptop.cluster.node(3)->table().size(), 2u);
+    ASSERT_TRUE(laptop.cluster.apply(sim::Heal{}));
+    laptop.host.separateLocalNode({});
+    laptop.cluster.sendCommand(3, swim::Join{{"10.9.0.1"}});
+    EXPECT_TRUE(laptop.await([&] { return laptop.cluster.node(1)->liveCount() == 5; }));
+}
+
+TEST(ClusterFilter, LearnsTheSourceAddressOfANodeBehindNat) {
+    LiveSettings settings;
+    settings.seeds = {"10.0.0.1"};
+    ClusterFilter filter(settings);
+    filter.activate();
+    const base::Endpoint source = *base::Endpoint::parse("192.0.2.1:30000");
+    const base::Bytes event = apps::encode(apps::SerfUserEvent{});
+    filter.handlePing(source, "n1", *base::Endpoint::parse("10.0.0.2:7946"));
+    EXPECT_FALSE(filter.canGossipWith(source));
+    EXPECT_FALSE(filter.canDeliver(source, event));
+    EXPECT_TRUE(filter.canDeliver(source, base::asBytes("hello")));
+    filter.handlePing(source, "n1", *base::Endpoint::parse("10.0.0.1:7946"));
+    EXPECT_TRUE(filter.canGossipWith(source));
+    EXPECT_TRUE(filter.canDeliver(source, event));
+}
+
+}  // namespace
+}  // namespace swimscope::session

@@ -1,0 +1,112 @@
+#include "gui/app/controllers/join_prompt.h"
+
+#include <QApplication>
+#include <QLineEdit>
+#include <QPushButton>
+
+#include "engine/session/live/join/join_planner.h"
+#include "gui/app/controllers/connection_controller.h"
+#include "gui/bridge/settings_mapping.h"
+#include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/scripted_session.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/window_fixture.h"
+
+namespace swimscope::gui::test {
+
+class JoinPromptTest : public QObject {
+    Q_OBJECT
+
+    Script m_script;
+    std::unique_ptr<WindowFixture> m_fixture;
+    /// The plan of the latest session, for an unknown program.
+    std::optional<events::JoinPlan> m_plan;
+
+    std::unique_ptr<session::Session> startSession(const ConnectionSettings& settings) {
+        m_plan = session::planJoin(*session::checkSettings(*toLiveSettings(settings)), {}).plan;
+        events::ConnectionState state;
+        state.mode = AccessMode::Join;
+        state.kind = events::ConnectionState::Kind::Refused;
+        state.plan = *m_plan;
+        EventBuilder script;
+        script.add(events::SessionStarted{"scope", {}, "auto", {}});
+        script.add(poller::PollerEvent(
+            poller::FetchSucceeded{MemberViewBuilder("n1").add("n1").build(script.instant())}));
+        script.add(state);
+        m_script = {script.take(), {}};
+        return std::make_unique<ScriptedSession>(m_script);
+    }
+    /// Starts the profile in a new run of the application.
+    void start(const QString& id) {
+        m_fixture->close();
+        m_fixture->open();
+        m_fixture->window->startProfile(id, {});
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().isJoinRefused(), kTimeoutMs);
+    }
+    static bool isAsking() { return QApplication::activeModalWidget() != nullptr; }
+    void press(const char* button) { m_fixture->find<QAbstractButton>(button).click(); }
+
+private Q_SLOTS:
+    void init() {
+        m_fixture = std::make_unique<WindowFixture>(
+            [this](const ConnectionSettings& settings) { return startSession(settings); });
+    }
+    void cleanup() { m_fixture.reset(); }
+
+    void cancelSwitchesToObserveAlsoInRecent() {
+        QTest::keyClicks(&m_fixture->find<QLineEdit>("welcomeSeed"), "10.0.0.1");
+        press("welcomeJoin");
+        QTRY_VERIFY_WITH_TIMEOUT(isAsking(), kTimeoutMs);
+        press("confirmCancel");
+        QVERIFY(std::get<session::SetModeCommand>(m_script.commands.at(0)).mode ==
+                AccessMode::Observe);
+        const auto* connections = m_fixture->window->findChild<ConnectionController*>();
+        QCOMPARE(connections->recents().list(1).at(0).settings.mode, AccessMode::Observe);
+    }
+
+    void onlyTheUnchangedProfileRemembersTheConsent() {
+        ClusterProfile profile;
+        profile.name = "kv";
+        profile.settings.seeds = QStringList{"10.0.0.1"};
+        QCOMPARE(m_fixture->profiles->save(profile), QString());
+        start(profile.id);
+        QVERIFY(isAsking());
+        press("joinMetaHex");
+        m_fixture->find<QLineEdit>("joinMeta").setText("08 0");
+        QVERIFY(!m_fixture->find<QPushButton>("confirmDo").isEnabled());
+        m_fixture->find<QLineEdit>("joinMeta").setText("08 01");
+        press("confirmDo");
+        const auto accept = std::get<session::AcceptJoinCommand>(m_script.commands.at(0));
+        QVERIFY(accept.risks == std::set{events::JoinRisk::Kind::UnknownProgram});
+        QVERIFY(accept.meta == (base::Bytes{8, 1}) && !accept.ackPayload);
+
+        start(profile.id);
+        QVERIFY(!isAsking());
+        QVERIFY(m_plan->meta == accept.meta);
+
+        const QTemporaryDir folder;
+        QString imported;
+        QCOMPARE(m_fixture->profiles->exportFile(profile.id, folder.filePath("kv")), QString());
+        QCOMPARE(m_fixture->profiles->importFile(folder.filePath("kv"), imported), QString());
+        start(imported);
+        QVERIFY(isAsking());
+
+        profile.production = true;
+        m_fixture->profiles->save(profile);
+        start(profile.id);
+        QVERIFY(isAsking() && !m_fixture->find<QPushButton>("confirmDo").isEnabled());
+
+        profile.production = false;
+        profile.settings.seeds = QStringList{"10.0.0.2"};
+        m_fixture->profiles->save(profile);
+        start(profile.id);
+        QVERIFY(isAsking());
+    }
+};
+
+}  // namespace swimscope::gui::test
+
+using swimscope::gui::test::JoinPromptTest;
+SWIMSCOPE_GUI_TEST(JoinPromptTest)
+#include "join_prompt_test.moc"
