@@ -29,7 +29,7 @@ test_packages=(
     "${build_packages[@]}" "${window_packages[@]}" "${virtual_display_packages[@]}"
     libgtest-dev libgmock-dev python3 fonts-noto-core
     serf prometheus prometheus-alertmanager golang-go golang-github-hashicorp-memberlist-dev
-    iproute2 nftables dbus-daemon doxygen man-db fish zsh gdb mold
+    iproute2 nftables dbus-daemon doxygen man-db fish zsh gdb mold weston qt6-wayland
 )
 developer_packages=(openssh-server clang clang-tidy clang-format libclang-rt-dev libbenchmark-dev mold)
 
@@ -79,7 +79,7 @@ print_manual_setup() {
    Qt 6.4 or later (Base, SVG and Linguist tools), QtKeychain for Qt 6, standalone Asio,
    pkg-config, c-ares, Protocol Buffers with protoc, OpenSSL, Snappy, zlib, spdlog, CLI11,
    SQLite, zstd, toml++, nlohmann/json and the Boost headers.
-   The tests also need GoogleTest, Python 3.9 or later, Xvfb, and the fonts
+   The tests also need GoogleTest, Python 3.9 or later, Xvfb, Weston, Qt Wayland, and the fonts
    DejaVu Sans, Noto Sans and Noto Sans CJK.
 == On Debian, this command would install: ${*%\?}
 == To build without this script:

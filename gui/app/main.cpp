@@ -4,6 +4,7 @@
 #include <QScopeGuard>
 #include <QSettings>
 #include <QTemporaryDir>
+#include <QThread>
 #include <QTimer>
 #include <algorithm>
 #include <csignal>
@@ -114,6 +115,22 @@ void leaveAtExit() {
     }
 }
 
+/// When the compositor ends, Qt's Wayland plugin logs a warning and calls _exit(), which runs no
+/// atexit handler. That warning is the only notification.
+void leaveWhenWaylandEnds() {
+    static QtMessageHandler next = nullptr;
+    next = qInstallMessageHandler(
+        [](QtMsgType type, const QMessageLogContext& context, const QString& message) {
+            next(type, context, message);
+            if (message.startsWith(QLatin1String("The Wayland connection")) && qApp != nullptr) {
+                const bool isGuiThread = QThread::currentThread() == qApp->thread();
+                QMetaObject::invokeMethod(
+                    qApp, leaveAtExit,
+                    isGuiThread ? Qt::DirectConnection : Qt::BlockingQueuedConnection);
+            }
+        });
+}
+
 /// Shows the main window until it is closed, and returns the exit status.
 int run(const StartOptions& options) {
     bool isRestarting = false;
@@ -133,6 +150,7 @@ int run(const StartOptions& options) {
     const auto screenshotHistory = takesScreenshots ? std::make_unique<QTemporaryDir>() : nullptr;
     SessionBridge bridge;
     std::atexit(leaveAtExit);
+    leaveWhenWaylandEnds();
     sessionAtExit = &bridge;
     const auto guard = qScopeGuard([] { sessionAtExit = nullptr; });
     bridge.recorder().setFolder(
