@@ -8,6 +8,7 @@
 #include "engine/cli/commands/node_program.h"
 #include "engine/cli/commands/poll_program.h"
 #include "engine/cli/commands/recording_program.h"
+#include "engine/cli/commands/send_program.h"
 #include "engine/cli/commands/serve_program.h"
 #include "engine/cli/commands/stream_program.h"
 #include "engine/cli/commands/subcommands.h"
@@ -48,6 +49,10 @@ constexpr std::array<int (*)(Arguments), cli::kSubcommands.size()> kPrograms{
     runPollSubcommand<cli::PollSubcommand::Connectivity>,
     runPollSubcommand<cli::PollSubcommand::Doctor>,
     [](Arguments arguments) {
+        return run(cli::parseSendOptions(std::move(arguments), readEnvironmentKeys()), cli::runSend,
+                   cli::kExitUnreachable);
+    },
+    [](Arguments arguments) {
         return run(cli::parseServeOptions(std::move(arguments)), cli::runServe);
     },
     [](Arguments arguments) {
@@ -78,5 +83,7 @@ int main(int argc, char** argv) {
             return kPrograms[i]({argv + 2, argv + argc});
         }
     }
-    return run(cli::parseNodeOptions({argv + 1, argv + argc}, readEnvironmentKeys()), cli::runNode);
+    // A node without options would open an unencrypted gossip port.
+    const Arguments arguments = argc > 1 ? Arguments(argv + 1, argv + argc) : Arguments{"--help"};
+    return run(cli::parseNodeOptions(arguments, readEnvironmentKeys()), cli::runNode);
 }

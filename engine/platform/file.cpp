@@ -37,21 +37,27 @@ std::error_code readFile(const std::string& path, std::size_t maxBytes, std::str
     }
     std::error_code ignored;
     const bool isPipe = std::filesystem::is_fifo(path, ignored);
-    std::array<char, 16384> chunk;
     text.clear();
-    for (int retries = 0; text.size() <= maxBytes;) {
-        const ssize_t count = ::read(file.get(), chunk.data(), chunk.size());
+    for (int retries = 0; retries <= kPipeRetries; ++retries) {
+        const std::error_code error = readToEnd(file.get(), maxBytes, text);
+        if (error || !isPipe || !text.empty()) {
+            return error;
+        }
+        std::this_thread::sleep_for(kPipeRetryDelay);
+    }
+    return make_error_code(std::errc::broken_pipe);
+}
+
+std::error_code readToEnd(int fd, std::size_t maxBytes, std::string& text) {
+    std::array<char, 16384> chunk;
+    while (text.size() <= maxBytes) {
+        const ssize_t count = ::read(fd, chunk.data(), chunk.size());
         if (count > 0) {
             text.append(chunk.data(), static_cast<std::size_t>(count));
-        } else if (count == 0 && isPipe && text.empty()) {
-            if (++retries > kPipeRetries) {
-                return make_error_code(std::errc::broken_pipe);
-            }
-            std::this_thread::sleep_for(kPipeRetryDelay);
         } else if (count == 0) {
             return {};
         } else if (errno == EAGAIN) {
-            waitReadable({file.get()});
+            waitReadable({fd});
         } else if (errno != EINTR) {
             return lastError();
         }

@@ -13,6 +13,9 @@ namespace swimscope::platform {
 /// Reads a file or a pipe into `text`. Returns std::errc::file_too_large for more than `maxBytes`
 /// bytes, and std::errc::broken_pipe if a pipe has no writer for three seconds.
 std::error_code readFile(const std::string& path, std::size_t maxBytes, std::string& text);
+/// Appends the input of a descriptor to `text` until its end, blocking if necessary. Returns
+/// std::errc::file_too_large for more than `maxBytes` bytes.
+std::error_code readToEnd(int fd, std::size_t maxBytes, std::string& text);
 
 /// Creates the file if necessary and restricts it to its owner. Keeps existing contents.
 std::error_code createPrivateFile(const std::string& path);

@@ -21,6 +21,7 @@ inline constexpr Subcommand kConnectivity{"connectivity",
                                           "Measure connectivity between all pairs of nodes."};
 inline constexpr Subcommand kDoctor{"doctor",
                                     "Diagnose why an address cannot be polled or joined."};
+inline constexpr Subcommand kSend{"send", "Send a message to nodes without joining."};
 inline constexpr Subcommand kServe{"serve",
                                    "Monitor clusters unattended and serve Prometheus metrics."};
 inline constexpr Subcommand kReplay{"replay", "Print the findings and changes in a recording."};
@@ -30,8 +31,8 @@ inline constexpr Subcommand kSimulate{"simulate", "Simulate a cluster in virtual
 inline constexpr Subcommand kStudy{"study", "Reproduce published experiments in simulation."};
 inline constexpr Subcommand kStream{"stream", "Run the engine for a session that uses --via."};
 
-inline constexpr std::array<Subcommand, 11> kSubcommands{kMembers,  kStatus, kConnectivity, kDoctor,
-                                                         kServe,    kReplay, kReport,       kLab,
-                                                         kSimulate, kStudy,  kStream};
+inline constexpr std::array<Subcommand, 12> kSubcommands{
+    kMembers, kStatus, kConnectivity, kDoctor,   kSend,  kServe,
+    kReplay,  kReport, kLab,          kSimulate, kStudy, kStream};
 
 }  // namespace swimscope::cli

@@ -1,0 +1,32 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "engine/cli/terminal/write_text.h"
+#include "engine/command_line/parsed.h"
+#include "engine/session/session.h"
+
+namespace swimscope::cli {
+
+struct SendProgramOptions {
+    /// The only seed is the address from the command line.
+    session::LiveSettings settings;
+    /// Node names. If empty and `toAll` is false, the recipient is the node at the seed.
+    std::vector<std::string> recipients;
+    bool toAll = false;
+    bool useUdp = false;
+    /// The bytes to send, or "-" for the standard input.
+    std::string payload;
+    bool json = false;
+};
+
+/// Parses the arguments that follow the subcommand.
+command_line::Parsed<SendProgramOptions> parseSendOptions(
+    command_line::Arguments arguments, const command_line::EnvironmentKeys& keys);
+
+/// Fetches one member list and sends the payload, without joining. Returns the exit code: 0 if
+/// every message was sent, 1 if any was not, and kExitUnreachable if there is no member list.
+int runSend(const SendProgramOptions& options, const Stdio& stdio);
+
+}  // namespace swimscope::cli

@@ -1,0 +1,97 @@
+"""Sending without joining, and the consent to a join, directly and through --via."""
+# runs: loopback
+
+import base64
+import os
+import pty
+import select
+import signal
+import subprocess
+
+from support.harness import TIMEOUT, Case, JsonProcess, built, wait_until
+from support.peers import GoPeer, SerfAgent, wait_converged
+
+KEY = base64.b64encode(b"sixteen byte key").decode()
+
+
+class SendTest(Case):
+    def setUp(self):
+        self.program = built("SWIMSCOPE_NODE", "swimscope-node")
+        self.via = ["--via", f"env 'PATH={os.path.dirname(self.program)}:/usr/bin:/bin'"]
+
+    def run_program(self, *arguments, stdin=b""):
+        return subprocess.run([self.program, *arguments], input=stdin, capture_output=True,
+                              timeout=TIMEOUT, check=False)
+
+    def test_recipients_receive_the_exact_bytes(self):
+        a = GoPeer("a", self.network.address(), key=KEY)
+        b = GoPeer("b", self.network.address(), [a.address], key=KEY)
+        wait_converged([a, b], {"a", "b"})
+        expected = {a: [], b: []}
+        for options, payload, recipients in ((["[1,2]"], b"[1,2]", [a]),
+                                             (["--to", "b", "--udp", "x y"], b"x y", [b]),
+                                             (["--to", "b", "-"], b"\0\xff\n", [b]),
+                                             (["--all", *self.via, "far"], b"far", [a, b])):
+            done = self.run_program("send", a.address, "--key", KEY, *options, stdin=payload)
+            self.assertEqual(done.returncode, 0, done.stderr)
+            self.assertEqual(done.stdout.count(b"Sent to"), len(recipients))
+            for peer in recipients:
+                peer.wait_event("message", hex=payload.hex())
+                expected[peer].append(payload.hex())
+        for peer, payloads in expected.items():
+            self.assertEqual([event["hex"] for event in peer.events("message")], payloads)
+            self.assertEqual(peer.alive(), {"a", "b"})
+
+    def test_failures_have_an_exit_status_and_a_reason(self):
+        peer = GoPeer("a", self.network.address(), key=KEY)
+        agent = SerfAgent("agent", self.network.address())
+        for arguments, status, reason in (
+                ([peer.address, "--key", KEY, "--to", "a", "--to", "z", "x"], 1, b"Unknown node"),
+                ([peer.address, "--key", KEY, "-"], 1, b"empty"),
+                ([agent.address, "x"], 1, b"only user events"),
+                ([peer.address], 2, b"PAYLOAD"),
+                ([peer.address, "x"], 3, b"key")):
+            done = self.run_program("send", *arguments)
+            self.assertEqual(done.returncode, status, done.stderr)
+            self.assertIn(reason, done.stderr)
+
+    def test_no_arguments_print_the_usage(self):
+        self.assertIn(b"Usage:", self.run_program().stdout)
+
+    def join_command(self, peer, via):
+        return [self.program, "--join", peer.address, "--name", "local",
+                "--bind", self.network.address(), *via]
+
+    def test_a_terminal_is_asked(self):
+        peer = GoPeer("a", self.network.address())
+        terminal, device = pty.openpty()
+        with subprocess.Popen(self.join_command(peer, self.via), stdin=device, stdout=device,
+                              stderr=device) as node:
+            try:
+                output = b""
+                while b"Join? [y/N]" not in output:
+                    self.assertTrue(select.select([terminal], [], [], TIMEOUT)[0], output)
+                    output += os.read(terminal, 4096)
+                self.assertIn(b"may assign work", output)
+                self.assertEqual(peer.alive(), {"a"})
+                os.write(terminal, b"y\n")
+                wait_until(lambda: "local" in peer.alive(), "the join")
+            finally:
+                node.terminate()
+        os.close(terminal)
+        os.close(device)
+
+    def test_a_reconnection_keeps_the_consent(self):
+        peer = GoPeer("a", self.network.address())
+        script = self.scratch / "via"
+        script.write_text(f'echo $$ >"$0.pid"; exec {self.via[1]} "$@"')
+        node = JsonProcess("node", [*self.join_command(peer, ["--via", f"sh {script}"]), "--json"],
+                           None)
+        _, state = node.wait_event("connection", state="refused")
+        self.assertIn("--force", state["text"])
+        node.write_line("accept")
+        node.wait_event("connection", state="joined")
+        since = node.mark()
+        os.kill(int(script.with_suffix(".pid").read_text()), signal.SIGTERM)
+        node.wait_event("connection", state="reconnecting", since=since)
+        node.wait_event("connection", state="joined", since=node.mark())
