@@ -31,7 +31,7 @@ class ManualTest(unittest.TestCase):
         self.assertEqual(pages, ["swimscope", "swimscope-node"] + [
             f"swimscope-node-{subcommand}"
             for subcommand in ("connectivity", "doctor", "lab", "members", "replay", "report",
-                               "serve", "simulate", "status", "stream", "study")])
+                               "send", "serve", "simulate", "status", "stream", "study")])
         for name in pages:
             result = run("man", "--warnings", "--encoding=UTF-8", "--local-file", "-Tutf8", "-Z",
                          str(self.share / f"man/man1/{name}.1"))
