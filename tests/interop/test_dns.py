@@ -23,7 +23,8 @@ class DnsTest(Case):
         seed = [f"seed.example:{port}", "--dns-config", config]
         found = JsonProcess("doctor", [*program, "doctor", *seed, "--json"], home)
         self.assertEqual(found.wait_event("diagnosis")[1]["inboundUdp"], "yes")
-        local = JsonProcess("local", [*program, "--json", "--name", "local", "--join", *seed], home)
+        local = JsonProcess("local", [*program, "--json", "--name", "local", "--force", "--join",
+                                      *seed], home)
         local.wait(lambda e: e["event"] == "connection" and e["state"] == "joined", "joined")
         wait_converged([peer], {"go", "local"})
         self.assertIn("fd99::", peer.members()["local"]["address"])

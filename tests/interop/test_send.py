@@ -3,6 +3,7 @@
 
 import base64
 import os
+import pathlib
 import pty
 import select
 import signal
@@ -25,7 +26,7 @@ class SendTest(Case):
 
     def test_recipients_receive_the_exact_bytes(self):
         a = GoPeer("a", self.network.address(), key=KEY)
-        b = GoPeer("b", self.network.address(), [a.address], key=KEY)
+        b = GoPeer("b", self.network.address(), a.address, key=KEY)
         wait_converged([a, b], {"a", "b"})
         expected = {a: [], b: []}
         for options, payload, recipients in ((["[1,2]"], b"[1,2]", [a]),
@@ -83,7 +84,7 @@ class SendTest(Case):
 
     def test_a_reconnection_keeps_the_consent(self):
         peer = GoPeer("a", self.network.address())
-        script = self.scratch / "via"
+        script = pathlib.Path(self.scratch, "via")
         script.write_text(f'echo $$ >"$0.pid"; exec {self.via[1]} "$@"')
         node = JsonProcess("node", [*self.join_command(peer, ["--via", f"sh {script}"]), "--json"],
                            None)
