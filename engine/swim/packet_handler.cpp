@@ -256,6 +256,11 @@ void PacketHandler::processAlive(const wire::Alive& alive, Slot row) {
             base::phrase("alive message for \"{0}\" dropped: {1} is not in the allowlist",
                          alive.node, ip->toString()));
     }
+    if (row == MemberTable::kNone && m_core.options.peerFilter &&
+        !m_core.options.peerFilter->canAddNode(m_core.source, alive.node,
+                                               {*ip, m_core.effectivePort(alive.port)})) {
+        return;
+    }
     m_updater.handleAlive(row,
                           AliveUpdate{alive.incarnation, alive.node, *ip,
                                       m_core.effectivePort(alive.port), alive.meta, alive.vsn},

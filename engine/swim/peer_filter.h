@@ -22,6 +22,9 @@ public:
     /// Returns true if the node may accept alive, suspect and dead messages from `peer`, and may
     /// piggyback broadcasts on packets to it.
     virtual bool canGossipWith(const base::Endpoint& peer) const = 0;
+    /// Returns true if an alive message from `source` may add the node `name` at `address`.
+    virtual bool canAddNode(const base::Endpoint& source, std::string_view name,
+                            const base::Endpoint& address) const = 0;
     /// Returns true if a UDP user message may be passed to the application.
     virtual bool canDeliver(const base::Endpoint& source, base::BytesView message) const = 0;
     /// Returns the reason to refuse an inbound push/pull, or nullopt to reply and merge.

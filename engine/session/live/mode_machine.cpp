@@ -210,7 +210,8 @@ void ModeMachine::expire(base::Instant now) {
             base::phrase(
                 "Only nodes of another cluster respond. Checking that cluster before joining it."));
         destroyNode(now);
-        expireConsent(m_config.settings);
+        // All consent was given for the previous cluster.
+        m_config.settings.acceptedRisks.clear();
         if (!enterJoinMode(now, std::nullopt)) {
             enterObserveMode(now, AccessMode::Observe);
         }

@@ -129,6 +129,11 @@ bool ClusterFilter::canGossipWith(const base::Endpoint& peer) const {
            (m_acceptsAnyPeer || (m_known.containsAddress(peer) && !isForeignAddress(peer)));
 }
 
+bool ClusterFilter::canAddNode(const base::Endpoint& source, std::string_view name,
+                               const base::Endpoint& address) const {
+    return m_acceptsAnyPeer || !source.isSameAddress(address) || isKnown(name, address);
+}
+
 bool ClusterFilter::canDeliver(const base::Endpoint& source, base::BytesView message) const {
     if (canGossipWith(source)) {
         return true;

@@ -26,7 +26,8 @@ namespace swimscope::session {
 /// 4. A single unknown node may join, unless its list or its Serf state names the local node. Such
 ///    a node is the remainder of an earlier cluster.
 /// 5. Only known addresses exchange gossip. A node behind NAT or with several interfaces sends from
-///    another address, which becomes known with the node's first ping or ack.
+///    another address, which becomes known with the node's first ping or ack. An unknown node
+///    cannot add itself by gossip, because another program may have started at a known address.
 /// 6. Any host may send a user message, except for one that the local node would relay.
 /// 7. A join or a leave sends the whole member list, and an address may have passed to another
 ///    cluster. A join therefore needs a recent poll of the address, and a leave a known node.
@@ -54,6 +55,8 @@ public:
 
     bool isAnsweringProbes() const override { return m_isActive; }
     bool canGossipWith(const base::Endpoint& peer) const override;
+    bool canAddNode(const base::Endpoint& source, std::string_view name,
+                    const base::Endpoint& address) const override;
     bool canDeliver(const base::Endpoint& source, base::BytesView message) const override;
     std::optional<base::Phrase> checkPushPull(std::span<const wire::PushNodeState> rows,
                                               base::BytesView userState) const override;

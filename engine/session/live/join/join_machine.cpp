@@ -446,6 +446,10 @@ void JoinMachine::tickState(const JoinContext& context, bool hasLivePeers) {
         m_state = join::ClusterReplaced{};
     } else if (mustRejoin || m_address.findReplacement()) {
         enterNext(context);
+    } else if (in<join::Announced>() && !m_seeds.isActive()) {
+        if (const auto peers = m_peers.detectRemoval(context, *m_filter); !peers.empty()) {
+            m_seeds.start(context.now, peers, mayMerge());
+        }
     }
 }
 

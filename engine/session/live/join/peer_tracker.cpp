@@ -126,6 +126,30 @@ void PeerTracker::countListings(const JoinContext& context, JoinStateInputs& inp
     }
 }
 
+std::vector<std::string> PeerTracker::detectRemoval(const JoinContext& context,
+                                                    const ClusterFilter& filter) {
+    const diagnosis::ViewMatrix& views = context.status.matrix;
+    const std::string& name = context.node.options().name;
+    const auto own = views.findMember(name);
+    std::vector<std::string> addresses;
+    for (std::size_t i = 0; i < views.observers().size(); ++i) {
+        const diagnosis::MemberStatus* peer = context.status.find(views.observers()[i]);
+        if (!views.isResponding(i) || !peer || peer->name() == name || peer->isSwimscopeNode() ||
+            !filter.isKnown(peer->name(), peer->address())) {
+            continue;
+        }
+        if (own && views.row(*own, i)) {
+            m_wasListed = true;
+            return {};
+        }
+        if (m_wasListed && addresses.size() < kMaxLastKnownPeers) {
+            addresses.push_back(peer->address().toString());
+        }
+    }
+    m_wasListed = m_wasListed && addresses.empty();
+    return addresses;
+}
+
 void PeerTracker::verifyListing(const JoinContext& context, bool isAwaitingListing) {
     if (m_ownEntry.owner) {
         m_actions.emplace_back(NodeCommand{

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/session/live/join/cluster_filter.h"
 #include "engine/session/live/join/join_action.h"
 #include "engine/session/live/join/join_state.h"
 #include "engine/session/live/join/node_address.h"
@@ -40,6 +41,10 @@ public:
     /// Polls early while `isAwaitingListing`, instead of waiting for the next round. If peers list
     /// the local node's name at a different address, checks whether a node responds there.
     void verifyListing(const JoinContext& context, bool isAwaitingListing);
+    /// Returns the addresses of known nodes through which to rejoin, once, when all of them have
+    /// dropped the local node's entry. This happens if the cluster restarts. The local node may
+    /// still have live peers, because probes succeed again or because of other Swimscope nodes.
+    std::vector<std::string> detectRemoval(const JoinContext& context, const ClusterFilter& filter);
 
 private:
     /// What the running node has learned about the peers' entry for its name.
@@ -63,6 +68,7 @@ private:
     std::vector<std::string> m_lastKnown;
     bool m_hadPeers = false;
     bool m_hadRemotePeers = false;
+    bool m_wasListed = false;
     OwnEntry m_ownEntry;
     base::Instant m_nextPoll{};
     base::Duration m_pollDelay{};

@@ -5,6 +5,7 @@
 
 #include "engine/diagnosis/endpoint/admission.h"
 #include "engine/session/limits.h"
+#include "engine/session/live/join/seed_cluster_check.h"
 
 namespace swimscope::session {
 
@@ -14,7 +15,7 @@ void SeedJoiner::start(base::Instant now, const std::vector<std::string>& peers,
     m_allowsMerge = allowsMerge;
     m_targets = m_seeds;
     for (const std::string& peer : peers) {
-        if (std::ranges::find(m_targets, peer) == m_targets.end()) {
+        if (!std::ranges::includes(seedAddresses(m_targets), seedAddresses({peer}))) {
             m_targets.push_back(peer);
         }
     }

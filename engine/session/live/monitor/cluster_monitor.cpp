@@ -205,6 +205,9 @@ bool ClusterMonitor::isFromIgnoredNode(const poller::PollerEvent& event) const {
         const bool mayBeSender = fetched->view->observer == name || fetched->view->rows.size() == 1;
         return mayBeSender && own && own->identity->address().isSameAddress(address);
     }
+    if (const auto* probe = std::get_if<poller::ReverseProbeReceived>(&event)) {
+        return probe->node == name;
+    }
     const auto* pinged = std::get_if<poller::PingCompleted>(&event);
     return pinged && pinged->node == name;
 }

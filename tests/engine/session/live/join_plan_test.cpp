@@ -65,6 +65,24 @@ TEST(JoinPlan, ListsAllRisksAtOnceAndAcceptsOnlyTheGivenOnes) {
     EXPECT_EQ(laptop.host.nodeConnections, 0u);
 }
 
+TEST(JoinPlan, DoesNotShowAFormerLocalNodeAsAliveBeforeTheConsent) {
+    Laptop laptop;
+    laptop.join();
+    laptop.logOut();
+    laptop.settings.acceptedRisks.clear();
+    laptop.settings.mode = AccessMode::Observe;
+    laptop.host.crashAndStart(2s, laptop.settings);
+    laptop.cluster.runFor(7s);
+    laptop.execute(SetModeCommand{AccessMode::Join});
+    EXPECT_FALSE(laptop.await(
+        [&] {
+            const diagnosis::MemberStatus* former = laptop.host.status().find("laptop");
+            return former && former->verdict() == diagnosis::Verdict::Alive;
+        },
+        15s));
+    EXPECT_EQ(laptop.state().kind, StateKind::Refused);
+}
+
 TEST(JoinPlan, AsksUnlessTheNodesAreSwimscopeOrOnThisLoopback) {
     const auto plan = [](const char* address, std::string_view meta, bool isRemote) {
         SessionConfig config;
@@ -192,9 +210,32 @@ TEST(ClusterFilter, IgnoresAnotherClusterAtTheAddressOfAFormerSeed) {
             laptop.execute(SetModeCommand{AccessMode::Join});
         }
         laptop.cluster.runFor(2min);
-        EXPECT_EQ(other.peerNames, way == "replacement" ? Texts{"laptop"} : Texts())
-            << laptop.transcript();
+        EXPECT_TRUE(other.peerNames.empty()) << laptop.transcript();
+        if (way == "replacement") {
+            EXPECT_TRUE(laptop.execute(AcceptJoinCommand{}).ok);
+            laptop.cluster.runFor(30s);
+            EXPECT_EQ(other.peerNames, Texts{"laptop"});
+        }
         EXPECT_TRUE(way == "leave" || laptop.state().kind == StateKind::Joined);
+    }
+}
+
+TEST(ClusterFilter, RejoinsARestartedProgramButNotItsReplacement) {
+    for (const bool isReplaced : {false, true}) {
+        for (int uptime = 20; uptime < 25; ++uptime) {
+            Program next("", "");
+            sim::ClusterOptions options = smallCluster();
+            options.nodes = 1;
+            Laptop laptop(options);
+            laptop.join();
+            laptop.cluster.runFor(std::chrono::seconds(uptime));
+            next.address = laptop.cluster.addressOf(1);
+            ASSERT_TRUE(laptop.cluster.apply(sim::Kill{1}));
+            next.start(laptop.cluster, isReplaced ? "other" : sim::defaultHostName(1));
+            laptop.cluster.runFor(isReplaced ? 120s : 10s);
+            EXPECT_EQ(next.peerNames, isReplaced ? Texts() : Texts{"laptop"})
+                << laptop.transcript();
+        }
     }
 }
 
