@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <span>
 #include <utility>
 
 #include "engine/apps/display_tags.h"
@@ -86,7 +87,7 @@ void NodeStore::apply(const events::EventRecord& report) {
         applyViewpoint(*viewpoint);
     } else if (const auto* started = eventAs<events::SessionStarted>(report)) {
         setLocalName(started->name);
-        setLocalNodeLeft(false);
+        m_hasLeft = false;
     } else if (const auto* state = eventAs<events::ConnectionState>(report)) {
         m_isRefused = state->kind == events::ConnectionState::Kind::Refused;
         if (const int index = find(m_localName); index >= 0) {
@@ -169,6 +170,13 @@ void NodeStore::applyNodeEvent(const events::EventRecord& report) {
             record->suspicionDeadline = deadline;
         }
     };
+    // A local node that has only started may still wait for the consent to join.
+    const auto handleJoins = [this](std::span<const swim::Member> members) {
+        const std::string name = TextFormat::unescapeNodeName(m_localName);
+        if (std::ranges::find(members, name, &swim::Member::name) != members.end()) {
+            setLocalNodeLeft(false);
+        }
+    };
     if (const auto* answered = eventAs<swim::ProbeAnswered>(report)) {
         if (answered->rtt) {
             addSample(answered->node, answered->rtt, &answered->payload);
@@ -187,6 +195,10 @@ void NodeStore::applyNodeEvent(const events::EventRecord& report) {
         setDeadline(refuted->member, std::nullopt);
     } else if (const auto* died = eventAs<swim::NodeDied>(report)) {
         setDeadline(died->member, std::nullopt);
+    } else if (const auto* joined = eventAs<swim::NodeJoined>(report)) {
+        handleJoins({&joined->member, 1});
+    } else if (const auto* batch = eventAs<swim::NodeJoinBatch>(report)) {
+        handleJoins(batch->members);
     } else if (const auto* left = eventAs<swim::NodeLeft>(report)) {
         setDeadline(left->member, std::nullopt);
         if (isLocalName(TextFormat::nodeName(left->member.name()))) {
@@ -253,7 +265,7 @@ void NodeStore::applyStatus(const events::StatusUpdated& event) {
         // Only the local node's own events decide whether it is shown as left, because peers may
         // still list it as left after it has rejoined.
         const bool isLeft = m_hasLeft || status.verdict() == diagnosis::Verdict::Left;
-        if (event.isLabView || !record.isLocal || !isLeft) {
+        if (event.isLabView || !record.isLocal || !isLeft || !record.memberStatus) {
             applyMemberStatus(record, status);
         }
     }

@@ -77,9 +77,11 @@ private Q_SLOTS:
         QVERIFY(node("db").isLocal);
     }
 
-    void restartedLocalNodeIsAlive() {
+    void restartedLocalNodeIsAliveOnceItJoins() {
         EventBuilder events;
         applyEvents(events.started("me").joined("me").left("me").started("me"));
+        QCOMPARE(node("me").state(), MemberState::Left);
+        applyEvents(events.joined("me"));
         QVERIFY(node("me").isLocal);
         QCOMPARE(node("me").state(), MemberState::Alive);
     }
@@ -98,7 +100,7 @@ private Q_SLOTS:
         QCOMPARE(node("me").observerCount(), 0);
         applyEvents(reportByPeer(wire::NodeState::Suspect));
         QCOMPARE(node("me").state(), MemberState::Left);
-        events.started("me");
+        events.started("me").joined("me");
         applyEvents(reportByPeer(wire::NodeState::Left));
         QCOMPARE(node("me").state(), MemberState::Alive);
         applyEvents(reportByPeer(wire::NodeState::Alive));
