@@ -7,8 +7,8 @@
 
 namespace swimscope::swim {
 
-JoinSequence::JoinSequence(std::vector<std::string> seeds, std::uint16_t defaultPort, base::Endpoint self,
-                   bool requireNames)
+JoinSequence::JoinSequence(std::vector<std::string> seeds, std::uint16_t defaultPort,
+                           base::Endpoint self, bool requireNames)
     : m_seeds(std::move(seeds)),
       m_defaultPort(defaultPort),
       m_self(self),
@@ -92,7 +92,7 @@ void JoinSequence::dialFailed(base::LocalizedText reason) {
 }
 
 void JoinSequence::lookupFinished(std::span<const base::Endpoint> addresses,
-                              const base::LocalizedText& reason) {
+                                  const base::LocalizedText& reason) {
     if (addresses.empty()) {
         m_currentError =
             reason.empty() ? base::phrase("the host name did not resolve to an address") : reason;

@@ -32,7 +32,7 @@ public:
     /// `self` is the advertised address, which is never dialed. `requireNames` rejects seeds
     /// without a node name.
     JoinSequence(std::vector<std::string> seeds, std::uint16_t defaultPort, base::Endpoint self,
-             bool requireNames = false);
+                 bool requireNames = false);
 
     Step next();
     /// Report the result of the last Dial step.
