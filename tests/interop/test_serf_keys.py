@@ -138,8 +138,9 @@ class SerfRefusalTest(Case):
     """Key mismatches in both directions. Each must produce an explanatory message."""
 
     CASES = {
-        "other key": ("key mismatch", "No installed keys could decrypt the message"),
-        "no key": ("uses encryption, but no gossip key",
+        "other key": ("none of the configured gossip keys",
+                      "No installed keys could decrypt the message"),
+        "no key": ("is encrypted, but no gossip key",
                    "Encryption is configured but remote state is not encrypted"),
         "key to plain":
         ("does not use encryption", "Remote state is encrypted and encryption is not configured"), }
