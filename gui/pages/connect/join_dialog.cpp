@@ -86,6 +86,8 @@ JoinDialog::JoinDialog(const events::JoinPlan& plan, const QString& cluster, boo
     m_error = makeParagraph(form, QStringLiteral("joinError"), FontRole::Small, "error");
     makeColumnLayout(form, {makeRiskList(plan, form), grid, m_error}, {.spacing = 12});
     addForm(form);
+    // By default, Qt limits a new window to two thirds of the screen and would squeeze the rows.
+    layout()->setSizeConstraint(QLayout::SetFixedSize);
     validate();
 }
 
