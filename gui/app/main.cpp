@@ -198,9 +198,6 @@ int run(const StartOptions& options) {
             if (takesScreenshots) {
                 return 1;
             }
-            if (options.connection->lab) {
-                return command_line::kExitUsage;
-            }
             QTimer::singleShot(0, &window, [&window, &options, error] {
                 // A file manager does not show the standard error stream.
                 window.openConnectionDialog(*options.connection, error);

@@ -15,8 +15,7 @@ void EventFeed::fetchEvents(session::Session& session) {
     m_ended = m_ended ||
               std::any_of(m_fetched.records.begin(), m_fetched.records.end(),
                           [](const events::EventRecord& record) {
-                              return record.observer == 0 &&
-                                     std::holds_alternative<events::SessionEnded>(record.event);
+                              return std::holds_alternative<events::SessionEnded>(record.event);
                           });
     if (isEmpty()) {
         m_next = 0;

@@ -51,7 +51,7 @@ recording::RecordingSettings RecordingBridge::makeSettings(
     }
     settings.clusterName = connection.clusterName.toStdString();
     settings.includePayloads = m_preferences.includePayloads;
-    if (m_preferences.isEnabled && connection.labKind() == LabKind::None) {
+    if (m_preferences.isEnabled && !connection.isDemo) {
         settings.folder = QFile::encodeName(m_folder).toStdString();
         settings.retention = {std::chrono::days(m_preferences.days),
                               static_cast<std::uint64_t>(m_preferences.megabytes) * 1'000'000};

@@ -7,7 +7,6 @@
 
 #include "engine/events/event_description.h"
 #include "engine/session/console.h"
-#include "engine/session/lab.h"
 #include "engine/session/settings.h"
 #include "gui/bridge/background_task.h"
 #include "gui/bridge/member_listing.h"
@@ -46,12 +45,6 @@ QString validateSettings(const ConnectionSettings& settings) {
     if (!settings.recordingFile.isEmpty()) {
         return {};
     }
-    if (settings.lab) {
-        const auto mapped = toLabSettings(*settings.lab);
-        const base::Status usable =
-            mapped ? session::validateLab(*mapped) : base::Status(base::Error{mapped.error()});
-        return usable ? QString() : translatePhrase(usable.error().phrase());
-    }
     const auto mapped = toLiveSettings(settings);
     if (!mapped) {
         return translatePhrase(mapped.error().phrase());
@@ -67,25 +60,10 @@ QString validateSettings(const ConnectionSettings& settings) {
 /// causes no more wake-ups than an idle one.
 void ignoreWakeUp() {}
 
-using SessionResult = base::Result<std::unique_ptr<session::Session>>;
-
-SessionResult toSession(base::Result<std::unique_ptr<session::Lab>> lab) {
-    return lab ? SessionResult(*std::move(lab)) : base::Error{lab.error()};
-}
-
-SessionResult createSession(const ConnectionSettings& settings) {
-    if (settings.lab) {
-        auto mapped = toLabSettings(*settings.lab);
-        return mapped ? toSession(session::startLab(*std::move(mapped), ignoreWakeUp))
-                      : base::Error{mapped.error()};
-    }
+base::Result<std::unique_ptr<session::Session>> createSession(const ConnectionSettings& settings) {
     auto mapped = toLiveSettings(settings);
     if (!mapped) {
         return base::Error{mapped.error()};
-    }
-    if (settings.labNodes > 0) {
-        const auto nodes = static_cast<std::size_t>(settings.labNodes);
-        return toSession(session::startJoinedLab(nodes, *std::move(mapped), ignoreWakeUp));
     }
     return session::startLive(*std::move(mapped), ignoreWakeUp);
 }
@@ -142,15 +120,6 @@ SessionBridge::SessionBridge(SessionFactory factory, QObject* parent)
                 },
                 *this, [done = std::move(done)](bool) { done(); });
         });
-    connect(&m_lab, &LabModel::frameChanged, this, [this] {
-        if (m_status.isLabView() && m_lab.hasNodes()) {
-            m_models.memberViews.applyLabFrame(m_lab.sharedFrame());
-            m_models.nodes.setLabTime(m_lab.frame().now);
-        }
-    });
-    const auto nameOf = [this](events::ObserverId host) { return m_lab.nodeName(host); };
-    m_models.eventLog.setObserverNameResolver(nameOf);
-    m_models.messages.setObserverNameResolver(nameOf);
     connectHistory();
 }
 
@@ -239,19 +208,14 @@ QString SessionBridge::startSession(ConnectionSettings settings) {
     m_session = *std::move(session);
     m_recorder.attach(*m_session, settings);
     m_history.setSource(HistoryModel::Source::RunningSession);
-    m_historyBridge.setGrowing(!m_status.isLabView());
-    if (m_status.hasLab()) {
-        Q_EMIT labStarting();
-        m_labBridge.attach(static_cast<session::Lab&>(*m_session));
-    }
+    m_historyBridge.setGrowing(true);
     m_timer.start(kDrainMilliseconds);
     Q_EMIT started();
     return {};
 }
 
 void SessionBridge::resetModels(const ConnectionSettings& settings) {
-    m_labBridge.reset();
-    m_models.reset(/*isLabView=*/settings.lab.has_value());
+    m_models.reset();
     m_recorder.reset();
     m_historyBridge.open({});
     m_consoleCommands.clear();
@@ -271,7 +235,7 @@ void SessionBridge::stop() {
         return;
     }
     const bool member = m_status.connectionState().mode == AccessMode::Join &&
-                        !m_status.isLabView() && m_status.remote().commandBlockReason().isEmpty();
+                        m_status.remote().commandBlockReason().isEmpty();
     if (!m_leaveRequested && member) {
         submit(session::LeaveCommand{});
     }
@@ -331,12 +295,6 @@ void SessionBridge::setNodesAcknowledged(const QStringList& nodes, bool acknowle
     for (const QString& node : nodes) {
         submit(session::AcknowledgeCommand{TextFormat::unescapeNodeName(node), acknowledged});
     }
-}
-
-void SessionBridge::setLabNodeRunning(const QString& node, bool running) {
-    const std::string name = TextFormat::unescapeNodeName(node);
-    submit(running ? session::SessionCommand(session::RestartNodeCommand{name})
-                   : session::SessionCommand(session::KillNodeCommand{name}));
 }
 
 void SessionBridge::submitLine(const QString& line, const CommandFilter& approve) {
@@ -451,7 +409,7 @@ void SessionBridge::applyEvents(const std::vector<events::EventRecord>& records)
         // The service may have restarted, and its instants are then unrelated to the earlier ones.
         // The earlier events remain available in the downloaded history.
         m_history.goLive();
-        m_models.reset(/*isLabView=*/false);
+        m_models.reset();
         m_models.applyLive({records.begin() + *reattachedAt, records.end()});
     } else {
         m_models.applyLive(records);
@@ -464,11 +422,7 @@ void SessionBridge::applyEvents(const std::vector<events::EventRecord>& records)
 }
 
 void SessionBridge::handleEvent(const events::EventRecord& record) {
-    if (record.observer != 0) {
-        return;
-    }
     if (const auto* result = eventAs<swim::CommandResult>(record)) {
-        m_labBridge.handleResult(*result);
         printResult(*result);
         if (result->final) {
             Q_EMIT commandFinished(*result);
@@ -506,7 +460,6 @@ void SessionBridge::printResult(const swim::CommandResult& result) {
 
 void SessionBridge::shutdownAsync() {
     m_leaveTimer.stop();
-    m_labBridge.detach();
     m_leaving = false;
     fetchEvents();
     m_recorder.detach();

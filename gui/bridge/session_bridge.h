@@ -15,19 +15,17 @@
 #include "engine/session/session.h"
 #include "gui/bridge/event_feed.h"
 #include "gui/bridge/history_bridge.h"
-#include "gui/bridge/lab_bridge.h"
 #include "gui/bridge/recording_bridge.h"
 #include "gui/bridge/session_models.h"
 #include "gui/models/connection/connection_settings.h"
 #include "gui/models/connection/outgoing_message.h"
 #include "gui/models/history/history_model.h"
-#include "gui/models/lab/lab_model.h"
 #include "gui/models/logs/console_model.h"
 #include "gui/models/status/session_status.h"
 
 namespace swimscope::gui {
 
-/// Connects the GUI to a session (see also `LabBridge`). It starts and stops the session, delivers
+/// Connects the GUI to a session. It starts and stops the session, delivers
 /// its events to the models in batches, and turns requests from the views into commands. While the
 /// history has a cursor, the models show that instant, but status() and console() stay live. GUI
 /// thread only.
@@ -58,8 +56,6 @@ public:
     RecordingBridge& recorder() { return m_recorder; }
     /// Returns the headline of the live session, also while the models show a replay.
     const ClusterHeadline& liveHeadline() const { return m_models.liveHeadline(); }
-    LabModel& lab() { return m_lab; }
-    LabBridge& labBridge() { return m_labBridge; }
 
     bool isRunning() const;
     /// Returns true if no session is running or shutting down.
@@ -88,16 +84,12 @@ public:
     void setAccessMode(AccessMode mode);
     /// Marks dead nodes as acknowledged by the user, or removes that mark.
     void setNodesAcknowledged(const QStringList& nodes, bool acknowledged);
-    /// Restarts a lab node, or kills it without a graceful leave.
-    void setLabNodeRunning(const QString& node, bool running);
     /// Executes one console line. The output appears in the console model.
     void submitLine(const QString& line, const CommandFilter& approve = {});
     ConsoleCompletion completionsForLine(const QString& line) const;
 
 Q_SIGNALS:
     void started();
-    /// Emitted when the starting session is a lab, just before the lab model is attached.
-    void labStarting();
     /// Emitted when the session has ended and was destroyed. Its last events may not have reached
     /// the models yet.
     void sessionDestroyed();
@@ -142,8 +134,6 @@ private:
     HistoryModel m_history;
     HistoryBridge m_historyBridge{m_history};
     RecordingBridge m_recorder;
-    LabModel m_lab;
-    LabBridge m_labBridge{m_lab};
     /// Runs the tasks of the models in order. Declared after them, so it is destroyed first.
     QThreadPool m_tasks;
     QTimer m_timer;

@@ -31,11 +31,10 @@ SessionModels::Digests SessionModels::makeDigests() {
     return {{kDigestEvents, kDigestBytes}, {kDigestLinks, kDigestBytes}};
 }
 
-void SessionModels::reset(bool isLabView) {
+void SessionModels::reset() {
     m_digests = makeDigests();
     m_liveHeadline = {};
     m_appliedUntil = m_readUntil = {};
-    m_isLabView = isLabView;
     m_isLive = true;
     m_hasEnded = false;
     clearNodesAndLogs();
@@ -53,19 +52,13 @@ void SessionModels::clearNodesAndLogs() {
 void SessionModels::apply(const std::vector<events::EventRecord>& records) {
     nodes.apply(records);
     eventLog.apply(records);
-    if (!m_isLabView) {
-        // A lab supplies its member views in frames.
-        memberViews.apply(records);
-    }
+    memberViews.apply(records);
     findings.apply(records);
     connectivity.apply(records);
 }
 
 void SessionModels::applyLive(const std::vector<events::EventRecord>& records) {
     for (const events::EventRecord& record : records) {
-        if (m_isLabView || record.observer != 0) {
-            continue;
-        }
         const auto* result = eventAs<swim::CommandResult>(record);
         const bool isLink =
             eventAs<poller::LinkProbed>(record) || (result && result->id == m_digests.measurement);

@@ -19,8 +19,8 @@ class SessionModels {
 public:
     SessionModels();
 
-    /// Clears the models for a new session. A lab view cannot be replayed.
-    void reset(bool isLabView);
+    /// Clears the models for a new session.
+    void reset();
     void applyLive(const std::vector<events::EventRecord>& records);
     /// Starts a connectivity measurement of the live session.
     void beginMeasurement(swim::CommandId id);
@@ -62,7 +62,6 @@ private:
     /// Time of the last live event that the models received, and of the last one that was read.
     base::Instant m_appliedUntil{};
     base::Instant m_readUntil{};
-    bool m_isLabView = false;
     bool m_isLive = true;
     bool m_hasEnded = false;
 };

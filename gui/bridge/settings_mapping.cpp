@@ -34,16 +34,6 @@ std::optional<swim::Timing> parseTiming(const QString& word) {
     return std::nullopt;
 }
 
-sim::Link makeLink(const LabRequest& request) {
-    const std::chrono::milliseconds latency(std::max(0, request.latencyMs));
-    sim::Link link;
-    link.latency = sim::Latency::uniform(latency * 2 / 3, latency * 4 / 3);
-    link.loss = request.lossPercent / 100;
-    link.duplicate = request.duplicatePercent / 100;
-    link.reorder = request.reorderPercent / 100;
-    return link;
-}
-
 base::Error unknownTimingError(const QString& word) {
     return {base::verbatim(Mapping::tr("Invalid timing preset “%1”: expected lan, wan or local")
                                .arg(word)
@@ -175,35 +165,6 @@ QString checkRecordingFile(const QString& path) {
     }
     return info->extent ? QString()
                         : Mapping::tr("Cannot open %1: the recording is empty").arg(path);
-}
-
-base::Result<session::LabSettings> toLabSettings(const LabRequest& request) {
-    const auto timing = parseTiming(request.timing);
-    if (!timing) {
-        return unknownTimingError(request.timing);
-    }
-    session::LabSettings mapped;
-    if (request.nodes > 0) {
-        mapped.nodes = static_cast<std::size_t>(request.nodes);
-    }
-    if (request.seed > 0) {
-        mapped.seed = request.seed;
-    }
-    mapped.timing = *timing;
-    for (auto option = request.options.begin(); option != request.options.end(); ++option) {
-        mapped.options.emplace(option.key().toStdString(), option.value().toStdString());
-    }
-    mapped.link = makeLink(request);
-    mapped.script = request.script.toStdString();
-    mapped.savedRun = request.savedRun.toStdString();
-    mapped.running = request.running;
-    mapped.live = request.live;
-    if (request.live) {
-        mapped.bind = request.bind.toStdString();
-        mapped.label = request.label.toStdString();
-    }
-    mapped.app = request.app.toStdString();
-    return mapped;
 }
 
 QStringList selectStorableLines(QStringList lines, const HistoryPreferences& preferences) {

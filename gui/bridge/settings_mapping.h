@@ -1,7 +1,6 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/session/lab.h"
 #include "engine/session/session.h"
 #include "gui/models/connection/connection_settings.h"
 #include "gui/models/history/history_preferences.h"
@@ -25,7 +24,5 @@ QString checkRecordingFile(const QString& path);
 /// Returns the console lines that `preferences` allow on disk. Unless payloads are stored, this
 /// omits the lines that send a message, and invalid lines, which may be mistyped messages.
 QStringList selectStorableLines(QStringList lines, const HistoryPreferences& preferences);
-/// Converts a lab request to lab settings. The session validates the script.
-base::Result<session::LabSettings> toLabSettings(const LabRequest& request);
 
 }  // namespace swimscope::gui

@@ -19,14 +19,10 @@ public:
         /// The target of Find. Null if the page has no filter.
         FilterBar* filterBar = nullptr;
         NodeInfo nodeInfo = NodeInfo::None;
-        /// False if the page cannot show a past time of the history.
-        bool canReplay = true;
     };
 
     using QFrame::QFrame;
     const Traits& traits() const { return m_traits; }
-    /// Returns the widget that an image export shows.
-    virtual QWidget& currentView() { return *this; }
 
 protected:
     /// Call this in the constructor.

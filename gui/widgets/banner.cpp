@@ -95,7 +95,7 @@ void Banner::setMessage(const Message& message) {
     setStyleProperty(*this, "severity", QLatin1String(severity));
     setStyleProperty(*m_text, "bannerText", QLatin1String(severity));
     m_glyph->setGlyph(bannerGlyph(message.severity));
-    m_glyph->setVisible(message.severity != Severity::Lab && message.severity != Severity::Replay);
+    m_glyph->setVisible(message.severity != Severity::Replay);
     m_dismiss->setVisible(message.isDismissible);
     const bool isTruncated = qMax(message.title.size(), message.text.size()) > kMaxBannerTextLength;
     const QString details =

@@ -20,8 +20,8 @@ class Banner final : public QFrame {
     Q_OBJECT
 
 public:
-    /// Lab and Replay mark data that does not come from a live cluster.
-    enum class Severity { Ok, Info, Warning, Error, Lab, Replay };
+    /// Replay marks data that does not come from a live cluster.
+    enum class Severity { Ok, Info, Warning, Error, Replay };
     Q_ENUM(Severity)
 
     /// All strings are plain text. A message without a title and text is empty.

@@ -125,171 +125,12 @@
         </message>
     </context>
     <context>
-        <name>FaultMenu</name>
-        <message numerus="yes">
-            <source>%n node(s)</source>
-            <translation>
-                <numerusform>%n node</numerusform>
-                <numerusform>%n nodes</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>BranchList</name>
-        <message numerus="yes">
-            <source>and %n more</source>
-            <translation>
-                <numerusform>and %n more</numerusform>
-                <numerusform>and %n more</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>TimeBar</name>
-        <message numerus="yes">
-            <source>%n branch(es)</source>
-            <translation>
-                <numerusform>%n branch</numerusform>
-                <numerusform>%n branches</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
         <name>TimeSlider</name>
         <message numerus="yes">
             <source>and %n more</source>
             <translation>
                 <numerusform>and %n more</numerusform>
                 <numerusform>and %n more</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ComparisonFormatter</name>
-        <message numerus="yes">
-            <source>%n false positive(s) vs. %1 in the other run</source>
-            <translation>
-                <numerusform>%n false positive vs. %1 in the other run</numerusform>
-                <numerusform>%n false positives vs. %1 in the other run</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n suspicion(s) vs. %1 in the other run</source>
-            <translation>
-                <numerusform>%n suspicion vs. %1 in the other run</numerusform>
-                <numerusform>%n suspicions vs. %1 in the other run</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n manual message drop(s) or delay(s) did not apply to the other run.</source>
-            <translation>
-                <numerusform>%n manual message drop or delay did not apply to the other run.</numerusform>
-                <numerusform>%n manual message drops or delays did not apply to the other run.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>DisseminationFormatter</name>
-        <message numerus="yes">
-            <source>Received by %1 of %n node(s)</source>
-            <translation>
-                <numerusform>Received by %1 of %n node</numerusform>
-                <numerusform>Received by %1 of %n nodes</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>DeadlineCard</name>
-        <message numerus="yes">
-            <source>%n confirmation(s)</source>
-            <translation>
-                <numerusform>%n confirmation</numerusform>
-                <numerusform>%n confirmations</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>NodePanel</name>
-        <message numerus="yes">
-            <source>%n node(s)</source>
-            <translation>
-                <numerusform>%n node</numerusform>
-                <numerusform>%n nodes</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>MemberViewsText</name>
-        <message numerus="yes">
-            <source>Live · %n observer(s)</source>
-            <translation>
-                <numerusform>Live · %n observer</numerusform>
-                <numerusform>Live · %n observers</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>TraceText</name>
-        <message numerus="yes">
-            <source>%n node(s) report %1 as dead in this time range.</source>
-            <translation>
-                <numerusform>%n node reports %1 as dead in this time range.</numerusform>
-                <numerusform>%n nodes report %1 as dead in this time range.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Up to %n node(s) suspect %1 in this time range.</source>
-            <translation>
-                <numerusform>%n node suspects %1 in this time range.</numerusform>
-                <numerusform>Up to %n nodes suspect %1 in this time range.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>SpaceTimeView</name>
-        <message numerus="yes">
-            <source>%n message(s)</source>
-            <translation>
-                <numerusform>%n message</numerusform>
-                <numerusform>%n messages</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n more omitted (trace limit reached)</source>
-            <translation>
-                <numerusform>%n more omitted (trace limit reached)</numerusform>
-                <numerusform>%n more omitted (trace limit reached)</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n hidden for readability</source>
-            <translation>
-                <numerusform>%n hidden for readability</numerusform>
-                <numerusform>%n hidden for readability</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>FaultFormatter</name>
-        <message numerus="yes">
-            <source>and %n more</source>
-            <translation>
-                <numerusform>and %n more</numerusform>
-                <numerusform>and %n more</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n link(s) cut</source>
-            <translation>
-                <numerusform>%n link cut</numerusform>
-                <numerusform>%n links cut</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n link override(s)</source>
-            <translation>
-                <numerusform>%n link override</numerusform>
-                <numerusform>%n link overrides</numerusform>
             </translation>
         </message>
     </context>
@@ -340,26 +181,6 @@
             <translation>
                 <numerusform>%1 and %n more</numerusform>
                 <numerusform>%1 and %n more</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>InvitationButton</name>
-        <message numerus="yes">
-            <source>%n external node(s)</source>
-            <translation>
-                <numerusform>%n external node</numerusform>
-                <numerusform>%n external nodes</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>InvitationWindow</name>
-        <message numerus="yes">
-            <source>%n external node(s) joined</source>
-            <translation>
-                <numerusform>%n external node joined</numerusform>
-                <numerusform>%n external nodes joined</numerusform>
             </translation>
         </message>
     </context>
@@ -450,23 +271,6 @@
             <translation>
                 <numerusform>and %n more</numerusform>
                 <numerusform>and %n more</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>BannerController</name>
-        <message numerus="yes">
-            <source>%n node(s) on real sockets of this host. Join address: %1</source>
-            <translation>
-                <numerusform>%n node on real sockets of this host. Join address: %1</numerusform>
-                <numerusform>%n nodes on real sockets of this host. Join address: %1</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n node(s), random seed %1. No network traffic is sent.</source>
-            <translation>
-                <numerusform>%n node, random seed %1. No network traffic is sent.</numerusform>
-                <numerusform>%n nodes, random seed %1. No network traffic is sent.</numerusform>
             </translation>
         </message>
     </context>

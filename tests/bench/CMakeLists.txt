@@ -21,14 +21,6 @@ if(SWIMSCOPE_BENCH)
   target_link_libraries(silent PRIVATE swimscope_options swimscope_cluster)
 endif()
 
-# Lab performance measurements, which run the lab's widgets on a real session.
-if(SWIMSCOPE_BENCH AND TARGET swimscope_lab)
-  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/lab/*.cpp)
-  add_executable(lab_bench ${sources})
-  target_link_libraries(lab_bench PRIVATE swimscope_options swimscope_lab swimscope_bridge
-    swimscope_session)
-endif()
-
 if(SWIMSCOPE_BENCH AND TARGET swimscope_pages)
   add_executable(overview_bench overview/overview_bench.cpp)
   target_link_libraries(overview_bench PRIVATE swimscope_options swimscope_pages)

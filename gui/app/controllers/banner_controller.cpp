@@ -52,7 +52,6 @@ BannerController::BannerController(SessionBridge& bridge, ConnectionController& 
     connect(m_edit, &QAction::triggered, &connections,
             &ConnectionController::editCurrentConnection);
     connect(&m_status, &SessionStatus::changed, this, &BannerController::refresh);
-    connect(&bridge.lab(), &LabModel::nodesChanged, this, &BannerController::refresh);
     connect(&connections, &ConnectionController::diagnosingChanged, this,
             &BannerController::refresh);
     refresh();
@@ -68,16 +67,13 @@ const diagnosis::EndpointDiagnosis* BannerController::findFailure() const {
 }
 
 bool BannerController::canReconnect() const {
-    return m_status.phase() == SessionStatus::Phase::Ended && !m_status.hasLab() &&
+    return m_status.phase() == SessionStatus::Phase::Ended && !m_status.isDemo() &&
            m_bridge.history().source() != HistoryModel::Source::File;
 }
 
 Banner::Message BannerController::describeConnection() const {
     using Phase = SessionStatus::Phase;
     const RemoteStatus& remote = m_status.remote();
-    if (m_status.isLabView() && m_status.phase() != Phase::Ended) {
-        return describeLab();
-    }
     if (!remote.isConnected() && m_status.phase() == Phase::Starting) {
         const QString text = translatePhrase(m_status.connectionState().text);
         if (remote.state() == RemoteStatus::State::Reconnecting) {
@@ -106,21 +102,6 @@ Banner::Message BannerController::describeConnection() const {
                     : tr("No connection was established.")};
     }
     return m_status.isObserving() ? Banner::Message() : describeJoin();
-}
-
-Banner::Message BannerController::describeLab() const {
-    const sim::LabFrame& frame = m_bridge.lab().frame();
-    const auto nodes = static_cast<int>(frame.nodes.size());
-    if (m_status.labKind() == LabKind::Live) {
-        return {Banner::Severity::Lab, tr("Live lab"),
-                tr("%n node(s) on real sockets of this host. Join address: %1", nullptr, nodes)
-                    .arg(m_status.address())};
-    }
-    return {Banner::Severity::Lab, tr("Simulation"),
-            frame.script == nullptr
-                ? QString()
-                : tr("%n node(s), random seed %1. No network traffic is sent.", nullptr, nodes)
-                      .arg(frame.script->cluster.seed)};
 }
 
 Banner::Message BannerController::describeJoin() const {

@@ -30,7 +30,6 @@ private:
     /// Returns the failure that the banner shows, or null if another state takes precedence.
     const diagnosis::EndpointDiagnosis* findFailure() const;
     Banner::Message describeConnection() const;
-    Banner::Message describeLab() const;
     Banner::Message describeJoin() const;
     bool canReconnect() const;
     void refresh();

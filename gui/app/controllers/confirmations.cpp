@@ -96,7 +96,7 @@ bool confirmLeave(const QString& cluster, bool joined, QWidget* window) {
 
 bool confirmEndMonitoring(SessionBridge& bridge, QWidget* window) {
     const SessionStatus& status = bridge.status();
-    if (!bridge.isRunning() || status.hasLab() || !status.hasReachedCluster() ||
+    if (!bridge.isRunning() || status.isDemo() || !status.hasReachedCluster() ||
         status.remote().isAttached()) {
         return true;
     }

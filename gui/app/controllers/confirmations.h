@@ -38,7 +38,7 @@ bool confirmServerRole(const QString& role, QWidget* window);
 /// Asks before ending the session to return to the start page. If `joined` is true, peers will see
 /// the leave.
 bool confirmLeave(const QString& cluster, bool joined, QWidget* window);
-/// Asks before a recording, a lab or the demo replaces the session, if that session monitors a real
+/// Asks before a recording or the demo replaces the session, if that session monitors a real
 /// cluster. Returns true without asking otherwise.
 bool confirmEndMonitoring(SessionBridge& bridge, QWidget* window);
 /// Asks before a broadcast, which cannot be recalled. For a production cluster, the user must type

@@ -125,7 +125,7 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
     const ClusterProfile before = std::exchange(m_cluster, cluster);
     resolveKubeContext(m_cluster.settings);
     const bool isSameCluster =
-        m_bridge.status().hasReachedCluster() && !m_bridge.status().hasLab() &&
+        m_bridge.status().hasReachedCluster() && !m_bridge.status().isDemo() &&
         cluster.settings.hasSeeds() &&
         describeTarget(m_cluster.settings) == describeTarget(before.settings);
     m_cluster.settings.profileId = cluster.id;
@@ -133,8 +133,7 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
     if (!m_cluster.settings.joinConsent) {
         m_cluster.settings.joinConsent = m_store.findJoinConsent(m_cluster);
     }
-    m_cluster.settings.clusterName =
-        cluster.settings.labNodes > 0 ? tr("Demo cluster") : clusterName();
+    m_cluster.settings.clusterName = cluster.settings.isDemo ? tr("Demo cluster") : clusterName();
     m_measurementConfirmed = false;
     QString error = m_bridge.start(m_sessionPrompts.prepare(m_cluster.settings));
     m_cluster.settings.clearPermissions();
@@ -158,7 +157,7 @@ void ConnectionController::rememberCluster() {
         return;
     }
     m_awaitsResponse = false;
-    if (status.hasLab()) {
+    if (status.isDemo()) {
         return;
     }
     m_workingKeys[describeTarget(m_cluster.settings)] = m_cluster.settings.keys;
@@ -262,7 +261,7 @@ void ConnectionController::openDialog() {
 }
 
 void ConnectionController::editCurrentConnection() {
-    ClusterProfile cluster = m_cluster.settings.labNodes > 0 ? makeDefaultProfile() : m_cluster;
+    ClusterProfile cluster = m_cluster.settings.isDemo ? makeDefaultProfile() : m_cluster;
     // Prefer the stored profile, which may have been edited since the session began.
     if (const ClusterProfile* saved = m_store.find(cluster.id)) {
         const auto keys = cluster.settings.keys;
@@ -397,7 +396,7 @@ void ConnectionController::noteAccessMode(AccessMode mode) {
         m_observeMode = mode;
     }
     const SessionStatus& status = m_bridge.status();
-    if (m_bridge.isRunning() && status.hasReachedCluster() && !status.hasLab() &&
+    if (m_bridge.isRunning() && status.hasReachedCluster() && !status.isDemo() &&
         m_cluster.settings.hasSeeds()) {
         addToRecents();
     }

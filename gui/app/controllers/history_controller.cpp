@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "gui/app/controllers/comparison_window.h"
-#include "gui/app/controllers/page_navigator.h"
 #include "gui/app/window/window_layout.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
@@ -50,7 +49,7 @@ QString describeCursor(const HistoryModel& history) {
 
 HistoryController::HistoryController(SessionBridge& bridge, WindowMenus& menus,
                                      const WindowWidgets& widgets, const WindowLayout& layout,
-                                     const PageNavigator& navigator, QObject* parent)
+                                     QObject* parent)
     : QObject(parent),
       m_bridge(bridge),
       m_menus(menus),
@@ -70,12 +69,6 @@ HistoryController::HistoryController(SessionBridge& bridge, WindowMenus& menus,
     connect(&history, &HistoryModel::infoChanged, this, &HistoryController::refresh);
     connect(&history, &HistoryModel::selectionChanged, this, &HistoryController::refresh);
     connect(&layout, &WindowLayout::sessionVisibilityChanged, this, &HistoryController::refresh);
-    connect(&navigator, &PageNavigator::pageShown, this, [this] {
-        if (!m_widgets.pages->currentPage().traits().canReplay) {
-            m_bridge.history().goLive();
-        }
-        refresh();
-    });
     connect(&bridge, &SessionBridge::updated, this, &HistoryController::refreshBanner);
     connect(&bridge.historyBridge(), &HistoryBridge::failed, widgets.status,
             &StatusLine::showTemporaryMessage);
@@ -148,14 +141,9 @@ void HistoryController::togglePlayback() {
     }
 }
 
-bool HistoryController::isLabShown() const {
-    return m_bridge.status().isLabView() || !m_widgets.pages->currentPage().traits().canReplay;
-}
-
 QString HistoryController::unavailableReason() const {
     return firstReason(
         {reasonIf(!m_layout.isSessionVisible(), tr("Connect to a cluster or open a recording")),
-         reasonIf(isLabShown(), tr("Not available in a lab")),
          reasonIf(!m_bridge.history().isAvailable(), tr("Nothing has been recorded yet"))});
 }
 
@@ -185,7 +173,6 @@ void HistoryController::refresh() {
         m_actions.play->setIcon(
             icon(m_showsPause ? QStringLiteral("pause") : QStringLiteral("run")));
     }
-    m_timeBar->setVisible(!isLabShown());
     if (!unavailableReason().isEmpty()) {
         m_player.pause();
     }

@@ -10,7 +10,6 @@ class QLabel;
 namespace swimscope::gui {
 
 class Banner;
-class PageNavigator;
 class SessionBridge;
 class WindowLayout;
 class WindowMenus;
@@ -23,14 +22,13 @@ class HistoryController final : public QObject {
 
 public:
     HistoryController(SessionBridge& bridge, WindowMenus& menus, const WindowWidgets& widgets,
-                      const WindowLayout& layout, const PageNavigator& navigator, QObject* parent);
+                      const WindowLayout& layout, QObject* parent);
 
     /// Returns why the actions on the history are disabled, or an empty string.
     QString unavailableReason() const;
 
 private:
     HistoryActions addActions();
-    bool isLabShown() const;
     /// Returns why the cursor cannot move forward, or an empty string.
     QString atEndReason() const;
     void connectPages();

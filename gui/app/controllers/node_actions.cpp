@@ -73,20 +73,14 @@ NodeActions::NodeActions(SessionBridge& bridge, WindowMenus& menus, const Window
     m_message =
         menus.add(Section::Node, {"actionMessage", tr("Send &message to node…"), "", "messages"},
                   [this] { m_navigator.composeMessage(target()); });
-    m_kill = menus.add(Section::Node, {"actionKill", tr("&Kill node"), "", "kill"},
-                       [this] { m_bridge.setLabNodeRunning(target(), /*running=*/false); });
-    m_restart = menus.add(Section::Node, {"actionRestart", tr("&Restart node"), "", "restart"},
-                          [this] { m_bridge.setLabNodeRunning(target(), /*running=*/true); });
     m_editMetadata =
         menus.add(Section::LocalNode, {"actionEditMetadata", tr("Edit local node &tags…")},
                   [this] { editMetadata(); });
     // Buttons show the icon text.
     m_ping->setIconText(tr("Ping"));
     m_message->setIconText(tr("Message…"));
-    m_kill->setIconText(tr("Kill"));
-    m_restart->setIconText(tr("Restart"));
     m_editMetadata->setIconText(tr("Edit tags…"));
-    widgets.details->setActions({m_ping, m_message, m_kill, m_restart}, *m_editMetadata);
+    widgets.details->setActions({m_ping, m_message}, *m_editMetadata);
 
     connect(&m_widgets.pages->state(), &StatePage::fetchRequested, this,
             [this](const QString& address) {
@@ -96,7 +90,6 @@ NodeActions::NodeActions(SessionBridge& bridge, WindowMenus& menus, const Window
     connect(&navigator, &PageNavigator::nodeSelected, this, &NodeActions::updateActions);
     connect(&bridge.status(), &SessionStatus::changed, this, &NodeActions::updateActions);
     connect(&bridge.nodes(), &NodeTableModel::countsChanged, this, &NodeActions::updateActions);
-    connect(&bridge.lab(), &LabModel::frameChanged, this, &NodeActions::updateActions);
     connect(&bridge, &SessionBridge::started, this, &NodeActions::updateActions);
     connect(&bridge, &SessionBridge::commandFinished, this, &NodeActions::handleResult);
     connect(&bridge, &SessionBridge::stopped, this, [this] {
@@ -139,35 +132,25 @@ void NodeActions::updateActions() {
          reasonIf(node != nullptr && node->isLocal, tr("Not available for the local node"))});
     const QString notPolled = reasonIf(!m_bridge.memberViews().snapshot().containsNode(name),
                                        tr("This node is not in any polled member list"));
-    const QString noFetch = reasonIf(
-        status.isLabView(), tr("Not needed in a lab, where all member lists are always shown"));
     const QString noPing =
-        firstReason({reasonIf(status.labKind() == LabKind::Simulation,
-                              tr("Manual pings are not available in a simulation")),
-                     noPeer,
+        firstReason({noPeer,
                      reasonIf(status.isObserving() && status.cluster().isTcpOnly,
                               tr("Pings require UDP, but this cluster uses only TCP")),
                      reasonIf(status.connectionState().mode == AccessMode::ObserveTcp,
                               tr("Pings require UDP, but the mode is Observe (TCP only)"))});
     const QString notJoined = reasonIf(status.isObserving(), status.nonMemberSendReason());
     const QString noLocalNode =
-        reasonIf(local == nullptr || !local->isLocal || status.isObserving() || status.isLabView(),
+        reasonIf(local == nullptr || !local->isLocal || status.isObserving(),
                  tr("Only Join mode has a local node"));
 
     setDisabledReason(*m_showDetails, noNode);
     setDisabledReason(*m_showInNodes, noNode);
     setDisabledReason(*m_showInMemberViews, firstReason({noNode, notPolled}));
-    setDisabledReason(*m_fetch, firstReason({noNode, noFetch, noAddress, noSession}));
+    setDisabledReason(*m_fetch, firstReason({noNode, noAddress, noSession}));
     setDisabledReason(*m_copyAddress, firstReason({noNode, noAddress}));
     setDisabledReason(*m_ping, noPing);
     setDisabledReason(*m_message, firstReason({noPeer, notJoined}));
-    setDisabledReason(*m_kill, noSession);
-    setDisabledReason(*m_restart, noSession);
     setDisabledReason(*m_editMetadata, firstReason({noSession, noLocalNode}));
-
-    const std::optional<bool> isLabNodeRunning = m_bridge.lab().isNodeRunning(name);
-    m_kill->setVisible(isLabNodeRunning == true);
-    m_restart->setVisible(isLabNodeRunning == false);
 }
 
 void NodeActions::fillRowMenu(QMenu* menu, const TablePage* page) {
@@ -202,7 +185,7 @@ void NodeActions::addToRowMenu(QMenu& menu) {
     }
     menu.addActions({m_fetch, m_copyAddress});
     menu.addSeparator();
-    menu.addActions({m_ping, m_message, m_kill, m_restart});
+    menu.addActions({m_ping, m_message});
 }
 
 void NodeActions::addAcknowledgeActions(QMenu& menu, const QStringList& names) {
@@ -210,7 +193,7 @@ void NodeActions::addAcknowledgeActions(QMenu& menu, const QStringList& names) {
         QStringList nodes = names;
         nodes.removeIf([this, acknowledge](const QString& name) {
             const NodeRecord* node = m_bridge.nodes().record(name);
-            return node == nullptr || !node->memberStatus || node->isLabView ||
+            return node == nullptr || !node->memberStatus ||
                    node->memberStatus->verdict() != diagnosis::Verdict::Dead ||
                    node->isAcknowledged() == acknowledge;
         });

@@ -42,7 +42,7 @@ private:
 
     QString target() const;
     void setMenuTarget(std::optional<QString> node);
-    /// Enables and shows the actions that apply to the target.
+    /// Enables the actions that apply to the target.
     void updateActions();
     void fillRowMenu(QMenu* menu, const TablePage* page);
     void addToRowMenu(QMenu& menu);
@@ -71,8 +71,6 @@ private:
     QAction* m_copyAddress;
     QAction* m_ping;
     QAction* m_message;
-    QAction* m_kill;
-    QAction* m_restart;
     QAction* m_editMetadata;
 
     /// The latest command of each kind. The results of earlier ones are not shown.

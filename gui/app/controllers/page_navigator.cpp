@@ -1,10 +1,11 @@
 #include "gui/app/controllers/page_navigator.h"
 
+#include <utility>
+
 #include "gui/app/window/window_layout.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
 #include "gui/bridge/session_bridge.h"
-#include "gui/lab/lab_page.h"
 #include "gui/pages/connectivity/connectivity_page.h"
 #include "gui/pages/events/events_page.h"
 #include "gui/pages/findings/findings_page.h"
@@ -38,17 +39,11 @@ void PageNavigator::addActions(WindowMenus& menus) {
     using Section = WindowMenus::Section;
     const auto noPages = [this] { return m_layout.noPagesReason(); };
     const auto addPage = [&](int page, const QString& text, const char* iconName) {
-        const QString unavailable =
-            page == SideBar::Lab ? tr("No lab is open") : tr("Not available in a lab");
         menus.add(
             Section::Pages,
             {"actionView" + QByteArray::number(page), text, "Ctrl+" + QByteArray::number(page + 1),
              iconName},
-            [this, page] { showPage(page); },
-            [this, page, unavailable] {
-                return firstReason({m_layout.noPagesReason(),
-                                    reasonIf(!m_widgets.sideBar->isAvailable(page), unavailable)});
-            });
+            [this, page] { showPage(page); }, noPages);
     };
     addPage(SideBar::Overview, tr("Overvie&w"), "overview");
     addPage(SideBar::Nodes, tr("&Nodes"), "nodes");
@@ -58,7 +53,6 @@ void PageNavigator::addActions(WindowMenus& menus) {
     addPage(SideBar::Findings, tr("Find&ings"), "findings");
     addPage(SideBar::Events, tr("&Events"), "events");
     addPage(SideBar::Messages, tr("&Messages"), "messages");
-    addPage(SideBar::Lab, tr("La&b"), "lab");
     const auto filterBar = [this] { return m_widgets.pages->currentPage().traits().filterBar; };
     menus.add(
         Section::Find, {"actionFind", tr("&Find"), "Ctrl+F", "search"},
@@ -92,8 +86,6 @@ void PageNavigator::connectPages() {
     connect(m_widgets.details, &NodeDetailsView::memberViewRequested, this,
             &PageNavigator::showReportedState);
     connect(m_widgets.headline, &HeadlineBar::clicked, this, &PageNavigator::showHeadlinePage);
-    connect(&m_bridge, &SessionBridge::labStarting, this, &PageNavigator::connectLab,
-            Qt::SingleShotConnection);
 }
 
 void PageNavigator::connectOverview() {
@@ -120,17 +112,9 @@ void PageNavigator::connectOverview() {
             });
 }
 
-void PageNavigator::connectLab() {
-    m_widgets.lab->setPresentationMode(m_layout.isProjectorMode());
-}
-
 void PageNavigator::connectSession() {
-    connect(&m_bridge, &SessionBridge::started, this, [this] {
-        m_previousNode = m_bridge.status().hasLab() ? QString() : m_node;
-        m_node.clear();
-        m_widgets.sideBar->setAvailablePages(m_bridge.status().hasLab(),
-                                             !m_bridge.status().isLabView());
-    });
+    connect(&m_bridge, &SessionBridge::started, this,
+            [this] { m_previousNode = std::exchange(m_node, {}); });
     NodeTableModel& nodes = m_bridge.nodes();
     connect(&nodes, &NodeTableModel::countsChanged, this, [this, &nodes] {
         if (m_node.isEmpty() && nodes.rowCount() > 0) {
@@ -148,15 +132,6 @@ void PageNavigator::connectSession() {
     connect(&m_bridge.messages(), &MessageLogModel::unreadChanged, this, [this] {
         m_widgets.sideBar->setBadge(SideBar::Messages, m_bridge.messages().unreadCount());
     });
-    LabModel& lab = m_bridge.lab();
-    connect(&lab, &LabModel::selectionChanged, this, [this, &lab] {
-        // Follow the lab's selection. If the lab has no selection, keep the current node unless
-        // that node no longer exists, for example after an undo.
-        const bool removed = lab.findHost(m_node) == sim::kNoHost;
-        if (const QString name = lab.nodeName(lab.currentHost()); !name.isEmpty() || removed) {
-            selectNode(name);
-        }
-    });
 }
 
 void PageNavigator::showPage(int page) {
@@ -167,18 +142,8 @@ void PageNavigator::showPage(int page) {
     Q_EMIT pageShown();
 }
 
-void PageNavigator::showLabView(int view) {
-    showPage(SideBar::Lab);
-    m_widgets.lab->setView(static_cast<LabPage::View>(view));
-}
-
 void PageNavigator::selectNode(const QString& name) {
     m_node = name;
-    LabModel& lab = m_bridge.lab();
-    if (const sim::HostId host = lab.findHost(name);
-        host != lab.currentHost() && host != sim::kNoHost) {
-        lab.select({host});
-    }
     m_widgets.pages->nodes().table().selectNode(name);
     m_widgets.details->setNode(name);
     m_widgets.pages->selectionSummary().setNode(name);

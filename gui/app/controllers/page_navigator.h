@@ -23,8 +23,6 @@ public:
     const QString& selectedNode() const { return m_node; }
     /// Switches to `page`, a SideBar::View value.
     void showPage(int page);
-    /// Switches to the Lab page and shows `view`, a LabPage::View value.
-    void showLabView(int view);
     void selectNode(const QString& name);
     /// Shows the node's row on the Nodes page, even if a filter hides it.
     void showNode(const QString& name);
@@ -47,7 +45,6 @@ private:
     void addActions(WindowMenus& menus);
     void connectPages();
     void connectOverview();
-    void connectLab();
     void connectSession();
     void moveSelection(int rows);
 

@@ -304,7 +304,7 @@ void RecordingController::refreshStatusItem() {
         reason = translatePhrase(state.error);
     } else if (isAttached) {
         reason = tr("The service saves the history. This window shows a temporary copy.");
-    } else if (m_bridge.status().hasLab()) {
+    } else if (m_bridge.status().isDemo()) {
         reason = tr("The history of a demo cluster stays in memory.");
     } else if (!recorder.preferences().isEnabled || recorder.folder().isEmpty()) {
         reason = tr("Saving is switched off. The history of this session stays in memory.");

@@ -125,7 +125,7 @@ void SendController::refresh() {
 }
 
 bool SendController::isProduction() const {
-    return m_connections.clusterProfile().production && !m_bridge.status().hasLab();
+    return m_connections.clusterProfile().production;
 }
 
 QString SendController::lockReason() const {
@@ -150,7 +150,7 @@ bool SendController::isNonMember() const {
 /// string.
 QString SendController::noRecipientsReason() const {
     const SessionStatus& status = m_bridge.status();
-    if (status.phase() != SessionStatus::Phase::Joined || status.isLabView() || isNonMember()) {
+    if (status.phase() != SessionStatus::Phase::Joined || isNonMember()) {
         return {};
     }
     const events::ConnectionState& state = status.connectionState();

@@ -6,7 +6,6 @@
 #include "engine/base/seed.h"
 #include "engine/command_line/shared_options.h"
 #include "engine/session/settings.h"
-#include "gui/app/controllers/lab_controller.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
@@ -15,11 +14,7 @@ namespace {
 using command_line::reject;
 using command_line::rejectCombination;
 
-constexpr int kDefaultDemoNodes = 5;
-constexpr int kDefaultLabNodes = 20;
-constexpr int kDefaultLiveNodes = 10;
-constexpr int kMaxDemoNodes = 60;
-constexpr int kMaxLabNodes = 10000;
+constexpr int kMaxLabNodes = 100;
 constexpr int kMaxScreenshotDelaySeconds = 600;
 
 /// Option values that select what to connect to.
@@ -27,17 +22,18 @@ struct ConnectionArguments {
     session::LiveSettings settings;
     std::vector<std::string> observe;
     bool tcpOnly = false;
-    bool live = false;
+    bool demo = false;
     std::string profile;
     std::string recording;
     /// Empty if the option is absent or has no value.
-    std::string demo;
     std::string simulate;
+    std::optional<std::uint64_t> seed;
 };
 
 void addConnectionOptions(CLI::App& app, ConnectionArguments& given,
                           const command_line::EnvironmentKeys& keys) {
-    app.add_option("recording", given.recording, "Open this recording instead of connecting")
+    app.add_option("recording", given.recording,
+                   "Open this recording, lesson or lab run instead of connecting")
         ->type_name("FILE");
     app.add_option("--observe", given.observe,
                    "Observe the cluster through this node without joining; repeatable")
@@ -50,15 +46,12 @@ void addConnectionOptions(CLI::App& app, ConnectionArguments& given,
     app.add_option("--profile", given.profile,
                    "Connect with this saved profile and its keys from the system keyring")
         ->type_name("NAME");
-    app.add_option("--demo", given.demo,
-                   "Start a demo cluster of N nodes inside Swimscope (default: 5)")
-        ->type_name("N")
-        ->expected(0, 1);
+    app.add_flag("--demo", given.demo, "Start a demo cluster on this host and join it");
     app.add_option("--simulate", given.simulate,
-                   "Open a lab with N simulated nodes, a lab script or a saved run (default: 20)")
+                   "Open the lab with N simulated nodes, a lesson or a saved run")
         ->type_name("N|FILE")
         ->expected(0, 1);
-    command_line::addLive(app, given.live);
+    command_line::addSeed(app, given.seed);
 }
 
 void addWordOption(CLI::App& app, const std::string& name, const std::vector<std::string>& words,
@@ -89,36 +82,32 @@ QString givenValue(const CLI::App& app, const std::string& option, const QString
     return app.count(option) > 0 ? QString::fromStdString(app[option]->results().back()) : fallback;
 }
 
-int readNodeCount(const std::string& option, const std::string& text, int fallback, int maximum) {
-    const int count = text.empty() ? fallback : QString::fromStdString(text).toInt();
-    command_line::checkRange(option, count, 1, maximum);
-    return count;
+void rejectMissingFile(const std::string& path, const std::string& advice = {}) {
+    if (!QFile::exists(QFile::decodeName(path.c_str()))) {
+        reject("Cannot open " + path + ": no such file" + advice);
+    }
 }
 
-/// Handles --simulate and --live, which exclude most connection options.
-LabRequest readLab(const CLI::App& app, const ConnectionArguments& given) {
-    rejectCombination(app, given.live ? "--live" : "--simulate",
-                      {"--join", "--observe", "--demo", "--name", "--advertise", "--rate-limit",
-                       "--expect", "--tag", "--meta", "--key", "--key-file", "--merge"});
-    if (!given.live) {
-        rejectCombination(app, "--simulate", {"--app", "--bind", "--label"});
-    }
-    LabRequest lab;
-    lab.live = given.live;
-    lab.bind = givenValue(app, "--bind", lab.bind);
-    lab.label = givenValue(app, "--label", lab.label);
-    lab.app = givenValue(app, "--app", lab.app);
-    lab.timing = givenValue(app, "--timing", lab.timing);
-    if (lab.app != QLatin1String("plain") && lab.app != QLatin1String("serf")) {
-        reject("Invalid --app: expected one of plain, serf");
-    }
-    if (given.simulate.find_first_not_of("0123456789") == std::string::npos) {
-        lab.nodes = readNodeCount("--simulate", given.simulate,
-                                  lab.live ? kDefaultLiveNodes : kDefaultLabNodes, kMaxLabNodes);
-    } else if (const QString error =
-                   LabController::loadFile(QFile::decodeName(given.simulate.c_str()), lab);
-               !error.isEmpty()) {
-        reject(error.toStdString());
+bool isLabFile(const std::string& path) {
+    return path.ends_with(".demo") || path.ends_with(".run");
+}
+
+/// Handles --simulate and a positional lab file, which exclude the connection options.
+LabArguments readLab(const CLI::App& app, const ConnectionArguments& given) {
+    const bool isPositional = app.count("--simulate") == 0;
+    rejectCombination(app, isPositional ? "recording" : "--simulate",
+                      {"--join", "--observe", "--demo", "--name", "--bind", "--advertise",
+                       "--label", "--app", "--timing", "--rate-limit", "--expect", "--tag",
+                       "--meta", "--key", "--key-file", "--merge"});
+    const std::string& value = isPositional ? given.recording : given.simulate;
+    LabArguments lab;
+    lab.seed = given.seed;
+    if (value.find_first_not_of("0123456789") != std::string::npos) {
+        rejectMissingFile(value);
+        lab.file = QFile::decodeName(value.c_str());
+    } else if (!value.empty()) {
+        lab.nodes = QString::fromStdString(value).toInt();
+        command_line::checkRange("--simulate", *lab.nodes, 1, kMaxLabNodes);
     }
     return lab;
 }
@@ -174,17 +163,14 @@ ConnectionSettings readCluster(const CLI::App& app, const ConnectionArguments& g
         reject(checked.error());
     }
     ConnectionSettings settings = toConnectionSettings(app, live);
-    if (app.count("--demo") > 0) {
-        settings.labNodes = readNodeCount("--demo", given.demo, kDefaultDemoNodes, kMaxDemoNodes);
-    }
+    settings.isDemo = given.demo;
     return settings;
 }
 
 /// Rejects the options that a remote or attached session would ignore.
 void checkRemoteOptions(const CLI::App& app, const ConnectionArguments& given) {
     for (const char* option : {"--via", "--attach", "--kube"}) {
-        rejectCombination(app, option,
-                          {"--demo", "--simulate", "--live", "--profile", "recording"});
+        rejectCombination(app, option, {"--demo", "--simulate", "--profile", "recording"});
     }
     rejectCombination(
         app, "--attach",
@@ -211,12 +197,21 @@ void readConnection(const CLI::App& app, const ConnectionArguments& given, Start
     rejectCombination(app, "--observe", {"--join"});
     rejectCombination(
         app, "--profile",
-        {"--join", "--observe", "--demo", "--simulate", "--live", "--name", "--bind", "--advertise",
+        {"--join", "--observe", "--demo", "--simulate", "--name", "--bind", "--advertise",
          "--label", "--app", "--timing", "--tag", "--meta", "--merge"});
     if (given.tcpOnly && given.observe.empty() && !given.settings.remote.kube) {
         reject("--tcp-only requires --observe or --kube");
     }
     checkRemoteOptions(app, given);
+    rejectCombination(app, "recording",
+                      {"--join", "--observe", "--demo", "--simulate", "--profile", "--bind"});
+    if (app.count("--simulate") > 0 || isLabFile(given.recording)) {
+        start.lab = readLab(app, given);
+        return;
+    }
+    if (given.seed) {
+        reject("--seed requires --simulate");
+    }
     if (given.settings.remote.attach) {
         start.connection = toConnectionSettings(app, given.settings);
         start.connection->mode = AccessMode::Observe;
@@ -224,19 +219,8 @@ void readConnection(const CLI::App& app, const ConnectionArguments& given, Start
         return;
     }
     if (app.count("recording") > 0) {
-        rejectCombination(
-            app, "recording",
-            {"--join", "--observe", "--demo", "--simulate", "--live", "--profile", "--bind"});
+        rejectMissingFile(given.recording, ". To connect to a cluster, use --observe HOST[:PORT]");
         start.connection.emplace().recordingFile = QFile::decodeName(given.recording.c_str());
-        if (!QFile::exists(start.connection->recordingFile)) {
-            reject("Cannot open " + given.recording +
-                   ": no such file. To connect to a cluster, "
-                   "use --observe HOST[:PORT]");
-        }
-        return;
-    }
-    if (given.live || app.count("--simulate") > 0) {
-        start.connection.emplace().lab = readLab(app, given);
         return;
     }
     const ConnectionSettings settings = readCluster(app, given);
@@ -246,7 +230,7 @@ void readConnection(const CLI::App& app, const ConnectionArguments& given, Start
         if (start.profile.isEmpty()) {
             reject("Invalid --profile: expected a profile name");
         }
-    } else if (settings.labNodes > 0 || settings.hasSeeds() || app.count("--bind") > 0) {
+    } else if (settings.isDemo || settings.hasSeeds() || app.count("--bind") > 0) {
         // --bind without --join starts a new cluster that other nodes can join.
         start.connection = settings;
     }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <QString>
+#include <cstdint>
 #include <optional>
 
 #include "engine/command_line/parsed.h"
@@ -8,10 +9,21 @@
 
 namespace swimscope::gui {
 
+/// Selects what the lab opens.
+struct LabArguments {
+    /// Number of nodes of the free lab. Unset if the user gave no number.
+    std::optional<int> nodes;
+    std::optional<std::uint64_t> seed;
+    /// Path of a lesson, a script or a saved run. Empty for the free lab.
+    QString file;
+};
+
 /// Parsed command-line options.
 struct StartOptions {
     /// Connection to open at startup. If unset, the welcome screen is shown.
     std::optional<ConnectionSettings> connection;
+    /// If set, the lab opens instead of a connection.
+    std::optional<LabArguments> lab;
     /// Name of a saved profile; mutually exclusive with `connection`. `profileKeys` take precedence
     /// over the profile's stored keys.
     QString profile;

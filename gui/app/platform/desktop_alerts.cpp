@@ -57,12 +57,12 @@ DesktopAlerts::DesktopAlerts(const ClusterHeadline& headline, const SessionStatu
 void DesktopAlerts::resetForSession() {
     m_policy.reset();
     m_policy.setMutedKeys({});
-    if (m_persistent && !m_status.hasLab()) {
+    if (m_persistent && !m_status.isDemo()) {
         const QStringList keys =
             QSettings().value(mutedFindingsSettingsKey(m_cluster())).toStringList();
         m_policy.setMutedKeys({keys.begin(), keys.end()});
     }
-    if (m_status.hasLab()) {
+    if (m_status.isDemo()) {
         m_timer.stop();
     } else {
         m_timer.start();
@@ -112,7 +112,7 @@ void DesktopAlerts::evaluateAlerts() {
 }
 
 void DesktopAlerts::updateTray() {
-    if (m_status.hasLab() || !QSystemTrayIcon::isSystemTrayAvailable()) {
+    if (m_status.isDemo() || !QSystemTrayIcon::isSystemTrayAvailable()) {
         delete std::exchange(m_tray, nullptr);
         return;
     }

@@ -19,7 +19,7 @@ class SessionStatus;
 
 /// Alerts the user to serious problems while the window is inactive, using a desktop notification,
 /// the window's urgency hint and a tray icon. Alerts describe the live cluster, also during a
-/// replay. Labs cause none. AlertPolicy decides when to alert.
+/// replay. The demo cluster causes none. AlertPolicy decides when to alert.
 class DesktopAlerts final : public QObject {
     Q_OBJECT
 

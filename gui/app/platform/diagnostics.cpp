@@ -29,11 +29,8 @@ void logQtMessage(QtMsgType type, const QMessageLogContext& context, const QStri
     }
 }
 
-std::string describeConnectionSettings(const ConnectionSettings* settings) {
-    if (settings == nullptr) {
-        return "lab";
-    }
-    const auto mapped = toLiveSettings(*settings);
+std::string describeConnectionSettings(const ConnectionSettings& settings) {
+    const auto mapped = toLiveSettings(settings);
     return mapped ? session::describeSettings(*mapped) : "invalid";
 }
 
@@ -56,7 +53,7 @@ void installQtMessageLogger() {
     previousMessageHandler = qInstallMessageHandler(logQtMessage);
 }
 
-QString collectDiagnostics(const ConnectionSettings* settings,
+QString collectDiagnostics(const ConnectionSettings& settings,
                            const events::ConnectionState& connection,
                            const diagnosis::ClusterStatus* status) {
     const QString versions =

@@ -11,9 +11,8 @@ namespace swimscope::gui {
 void installQtMessageLogger();
 
 /// Returns the English text for a bug report: versions, settings, connection state, active findings
-/// and the recent log. It contains no keys or payloads. `settings` is null for a lab, and `status`
-/// before the first poll.
-QString collectDiagnostics(const ConnectionSettings* settings,
+/// and the recent log. It contains no keys or payloads. `status` is null before the first poll.
+QString collectDiagnostics(const ConnectionSettings& settings,
                            const events::ConnectionState& connection,
                            const diagnosis::ClusterStatus* status);
 

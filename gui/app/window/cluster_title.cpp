@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "gui/app/controllers/connection_controller.h"
-#include "gui/app/controllers/lab_controller.h"
 #include "gui/app/window/help_dialogs.h"
 #include "gui/app/window/main_tool_bar.h"
 #include "gui/app/window/window_layout.h"
@@ -46,18 +45,16 @@ Badge makeFindingsBadge(const FindingsModel& findings) {
 
 ClusterTitle::ClusterTitle(SessionBridge& bridge, const WindowWidgets& parts,
                            const WindowLayout& layout, const ConnectionController& connections,
-                           const LabController& labs, QWidget& window)
+                           QWidget& window)
     : QObject(&window),
       m_bridge(bridge),
       m_widgets(parts),
       m_layout(layout),
       m_connections(connections),
-      m_labs(labs),
       m_window(window) {
     window.setWindowIcon(applicationIcon());
     connect(&bridge.findings(), &FindingsModel::statusUpdated, this,
             &ClusterTitle::onStatusUpdated);
-    connect(&labs, &LabController::started, this, &ClusterTitle::refresh);
 }
 
 QString ClusterTitle::name() const {
@@ -65,13 +62,7 @@ QString ClusterTitle::name() const {
         const QString recorded = TextFormat::nodeName(m_bridge.history().info().clusterName);
         return recorded.isEmpty() ? tr("Recording") : recorded.left(kMaxRecordedNameLength);
     }
-    if (m_bridge.status().isLabView()) {
-        if (const QString title = m_labs.title(); !title.isEmpty()) {
-            return tr("Lab: %1").arg(title);
-        }
-        return m_bridge.status().labKind() == LabKind::Live ? tr("Live lab") : tr("Simulation");
-    }
-    if (m_bridge.status().hasLab()) {
+    if (m_bridge.status().isDemo()) {
         return tr("Demo cluster");
     }
     return m_connections.clusterName().isEmpty() ? tr("Cluster") : m_connections.clusterName();
@@ -81,8 +72,8 @@ void ClusterTitle::refresh() {
     refreshButton();
     const SessionStatus& status = m_bridge.status();
     const ClusterProfile& cluster = m_connections.clusterProfile();
-    const bool production = cluster.production && !status.hasLab() &&
-                            m_bridge.history().source() != HistoryModel::Source::File;
+    const bool production =
+        cluster.production && m_bridge.history().source() != HistoryModel::Source::File;
     m_widgets.toolBar->setProduction(production);
     const QString title = production ? tr("%1 (production)").arg(name()) : name();
     const QString fullTitle = m_bridge.findings().headline().makeTitle(title);
@@ -95,12 +86,9 @@ void ClusterTitle::refresh() {
 void ClusterTitle::refreshButton() {
     const SessionStatus& status = m_bridge.status();
     const QColor color =
-        status.hasLab() ? theme().series3 : clusterColor(m_connections.clusterProfile().color);
+        status.isDemo() ? theme().series3 : clusterColor(m_connections.clusterProfile().color);
     QPushButton& button = m_widgets.toolBar->clusterButton();
-    // The title of a lab is also the caption of exported images, so it is never elided.
-    button.setText(status.isLabView()
-                       ? name()
-                       : elideText(name(), button.font(), scaled(kMaxClusterNameWidth)));
+    button.setText(elideText(name(), button.font(), scaled(kMaxClusterNameWidth)));
     // Setting an icon lays out the whole window again.
     if (std::exchange(m_color, color) != color) {
         button.setIcon(QIcon(clusterSwatch(color, kButtonSwatch)));

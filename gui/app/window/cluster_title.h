@@ -10,7 +10,6 @@ class QWidget;
 namespace swimscope::gui {
 
 class ConnectionController;
-class LabController;
 class SessionBridge;
 class WindowLayout;
 class WindowWidgets;
@@ -22,8 +21,7 @@ class ClusterTitle final : public QObject {
 
 public:
     ClusterTitle(SessionBridge& bridge, const WindowWidgets& parts, const WindowLayout& layout,
-                 const ConnectionController& connections, const LabController& labs,
-                 QWidget& window);
+                 const ConnectionController& connections, QWidget& window);
 
     QString name() const;
     void refresh();
@@ -36,7 +34,6 @@ private:
     const WindowWidgets& m_widgets;
     const WindowLayout& m_layout;
     const ConnectionController& m_connections;
-    const LabController& m_labs;
     QWidget& m_window;
     /// Cluster health status that the window icon currently shows.
     diagnosis::Health m_health = diagnosis::Health::Incomplete;

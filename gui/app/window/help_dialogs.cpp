@@ -62,16 +62,6 @@ void showShortcuts(const WindowMenus& menus, QWidget* parent) {
         lines.append(
             {action->shortcut().toString(QKeySequence::NativeText), stripMnemonic(*action)});
     }
-    lines.append({QStringLiteral("Space"), HelpDialogs::tr("Run or stop the lab")});
-    lines.append({QStringLiteral("Ctrl+Z"), HelpDialogs::tr("Undo the last lab action")});
-    lines.append({QStringLiteral("Ctrl+Shift+Z"), HelpDialogs::tr("Redo the last lab action")});
-    lines.append({QStringLiteral("K, P, R, L"),
-                  HelpDialogs::tr("Selected lab nodes: kill, suspend/resume, restart, leave")});
-    lines.append(
-        {QStringLiteral("X, H"),
-         HelpDialogs::tr("Cut links from selected nodes to the “View from” node, heal all")});
-    lines.append({QStringLiteral("+, -, 0"),
-                  HelpDialogs::tr("Zoom in, zoom out, fit the map to the window")});
     lines.append({QStringLiteral("Ctrl+Enter"), HelpDialogs::tr("Send the message")});
     lines.append({QStringLiteral("Ctrl+C"), HelpDialogs::tr("Copy the selected rows")});
     lines.append({QStringLiteral("Shift+F10"),

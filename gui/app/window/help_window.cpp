@@ -30,8 +30,6 @@ constexpr int kBlockNumberRole = Qt::UserRole;
 int topicForDialog(const QWidget& dialog, int fallback) {
     static const QHash<QString, HelpWindow::Topic> topics{
         {QStringLiteral("connectionDialog"), HelpWindow::Connecting},
-        {QStringLiteral("newLabDialog"), HelpWindow::NewLab},
-        {QStringLiteral("invitationWindow"), HelpWindow::Classroom},
         {QStringLiteral("confirmDialog"), HelpWindow::Confirmations}};
     const auto found = topics.find(dialog.objectName());
     return found != topics.end() ? int(*found) : fallback;

@@ -9,12 +9,13 @@
 #include <QTimer>
 
 #include "gui/app/controllers/banner_controller.h"
+#include "gui/app/controllers/confirmations.h"
 #include "gui/app/controllers/history_controller.h"
-#include "gui/app/controllers/lab_actions.h"
 #include "gui/app/controllers/node_actions.h"
 #include "gui/app/controllers/polling_controller.h"
 #include "gui/app/controllers/recording_controller.h"
 #include "gui/app/controllers/row_export.h"
+#include "gui/app/controllers/task_dialog.h"
 #include "gui/app/platform/desktop_alerts.h"
 #include "gui/app/platform/diagnostics.h"
 #include "gui/app/window/cluster_menus.h"
@@ -39,6 +40,7 @@
 #include "gui/pages/table_page.h"
 #include "gui/widgets/button_key_filter.h"
 #include "gui/widgets/file_dialogs.h"
+#include "gui/widgets/image_export.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -56,13 +58,11 @@ MainWindow::MainWindow(SessionBridge& bridge, const Translator& translator, Prof
       m_persistence(persistence),
       m_menus(*this),
       m_connections(bridge, profiles, keyStore, *this),
-      m_lessons(persistence == Persistence::Disabled ? QString() : LessonLibrary::defaultFolder()),
-      m_labs(bridge, m_lessons, *this),
       m_widgets(*this, bridge, m_connections),
       m_layout(m_widgets, m_menus, *this),
       m_navigator(bridge, m_widgets, m_menus, m_layout, this),
       m_sending(bridge, m_widgets, m_connections, *this),
-      m_title(bridge, m_widgets, m_layout, m_connections, m_labs, *this),
+      m_title(bridge, m_widgets, m_layout, m_connections, *this),
       m_shutdown(bridge, *m_widgets.status, *this),
       m_appearance(m_menus, translator, *this) {
     setObjectName(QStringLiteral("mainWindow"));
@@ -74,12 +74,10 @@ MainWindow::MainWindow(SessionBridge& bridge, const Translator& translator, Prof
     addSessionActions();
     new NodeActions(bridge, m_menus, m_widgets, m_layout, m_navigator, *this);
     new PollingController(bridge, m_menus, m_widgets, this);
-    addRowActions();
-    new LabActions(bridge, m_labs, m_connections, m_lessons, m_widgets, m_layout, m_menus, this);
+    addPageActions();
     connectAlerts(persistence == Persistence::Enabled);
     addHelpActions();
-    const auto* history =
-        new HistoryController(bridge, m_menus, m_widgets, m_layout, m_navigator, this);
+    const auto* history = new HistoryController(bridge, m_menus, m_widgets, m_layout, this);
     m_recordings = new RecordingController(bridge, m_menus, m_widgets, *history, m_title,
                                            persistence == Persistence::Enabled, *this);
     if (persistence == Persistence::Enabled) {
@@ -99,8 +97,6 @@ void MainWindow::connectSession() {
         m_layout.setSessionVisible(true);
         if (m_bridge.history().source() == HistoryModel::Source::File) {
             m_navigator.showPage(SideBar::Overview);
-        } else if (m_bridge.status().isLabView()) {
-            m_navigator.showPage(SideBar::Lab);
         }
     });
     connect(&m_bridge, &SessionBridge::timeChanged, this, &MainWindow::tick);
@@ -167,17 +163,16 @@ void MainWindow::addSessionActions() {
         });
     m_menus.add(Section::Quit, {"actionQuit", tr("&Quit"), "Ctrl+Q"}, [this] { close(); });
 
-    const auto isReal = [this, &status] { return m_bridge.isRunning() && !status.isLabView(); };
     QMenu& modes = m_menus.addSubmenu(Section::Mode, {"modeMenu", tr("M&ode")});
     const auto addMode = [&](const WindowMenus::Label& label, AccessMode mode) {
         m_menus.addChoice(
             modes, label, [this, mode] { m_connections.setAccessMode(mode); },
-            [isReal, &status, mode] {
-                return isReal() && !status.isJoinRefused() && status.connectionState().mode == mode;
+            [this, &status, mode] {
+                return m_bridge.isRunning() && !status.isJoinRefused() &&
+                       status.connectionState().mode == mode;
             },
-            [isReal, &status] {
-                return isReal() ? status.commandBlockReason()
-                                : tr("Available only while connected to a real cluster");
+            [this, &status] {
+                return m_bridge.isRunning() ? status.commandBlockReason() : tr("Not connected");
             });
     };
     addMode({"actionModeObserve", tr("&Observe")}, AccessMode::Observe);
@@ -189,12 +184,12 @@ void MainWindow::addSessionActions() {
         Section::LocalNode, {"actionCopyAddress", tr("Copy join &address"), "", "copy"},
         [&status] { QApplication::clipboard()->setText(status.address()); },
         [&status] {
-            return reasonIf(!status.isMember() || status.labKind() == LabKind::Simulation,
+            return reasonIf(!status.isMember(),
                             tr("Available only while the local node is a cluster member"));
         });
 }
 
-void MainWindow::addRowActions() {
+void MainWindow::addPageActions() {
     using Section = WindowMenus::Section;
     const SessionPages& pages = *m_widgets.pages;
     const auto noTable = [this, &pages] {
@@ -218,6 +213,9 @@ void MainWindow::addRowActions() {
                        });
         },
         noTable);
+    m_menus.add(
+        Section::ExportPage, {"actionExportImage", tr("&Export as image…"), "Ctrl+Shift+E"},
+        [this] { exportImage(); }, [this] { return m_layout.noPagesReason(); });
     m_menus.add(Section::Console, {"actionClearConsole", tr("Clear con&sole")},
                 [this] { m_bridge.console().clear(); });
 }
@@ -252,19 +250,15 @@ void MainWindow::addHelpActions() {
     m_menus.add(section, {"actionShortcuts", tr("&Keyboard shortcuts"), "Ctrl+?"},
                 [this] { showShortcuts(m_menus, this); });
     m_menus.add(section, {"actionCopyDiagnostics", tr("Copy &diagnostics")}, [this] {
-        const bool isLab = m_bridge.status().isLabView();
         QApplication::clipboard()->setText(collectDiagnostics(
-            isLab ? nullptr : &m_connections.clusterProfile().settings,
-            m_bridge.status().connectionState(), m_bridge.findings().status().get()));
+            m_connections.clusterProfile().settings, m_bridge.status().connectionState(),
+            m_bridge.findings().status().get()));
         showDiagnosticsCopied(this);
     });
     m_menus.add(section, {"actionAbout", tr("&About Swimscope")}, [this] { showAbout(this); });
 }
 
 QString MainWindow::startSession(const ConnectionSettings& settings) {
-    if (settings.lab) {
-        return startLab(*settings.lab);
-    }
     if (!settings.recordingFile.isEmpty()) {
         m_recordings->openRecording(settings.recordingFile);
         return {};
@@ -275,23 +269,33 @@ QString MainWindow::startSession(const ConnectionSettings& settings) {
     return m_connections.start(cluster);
 }
 
-QString MainWindow::startLab(const LabRequest& request) {
-    return m_labs.start(request);
-}
-
 void MainWindow::startProfile(const QString& id, const QVector<QByteArray>& keys) {
     m_connections.startSavedProfile(id, keys);
 }
 
 void MainWindow::openFile() {
-    const QString path = chooseFileToOpen(
-        *this, tr("Open"),
-        {tr("Recordings, lab runs and scripts (*.swimscope *.run *.demo)"), tr("All files (*)")});
-    if (RecordingController::isRecordingFile(path)) {
+    const QString path =
+        chooseFileToOpen(*this, tr("Open"), {tr("Recordings (*.swimscope)"), tr("All files (*)")});
+    if (!path.isEmpty()) {
         m_recordings->openRecording(path);
-    } else if (!path.isEmpty()) {
-        m_labs.open(path);
     }
+}
+
+void MainWindow::exportImage() {
+    Page& page = m_widgets.pages->currentPage();
+    const QString path = chooseFileToSave(
+        *this, tr("Export as image"),
+        datedFileName({m_title.name(), page.accessibleName()}) + QStringLiteral(".png"),
+        {tr("PNG images (*.png)"), tr("SVG images (*.svg)")});
+    if (path.isEmpty()) {
+        return;
+    }
+    TaskDialog::start(
+        *this, tr("Exporting to %1…").arg(path), tr("Cannot save file"),
+        [save = prepareImageExport(page, path)](const auto&) { return save(); },
+        [this, path] {
+            m_widgets.status->showTemporaryMessage(tr("Image saved to %1").arg(path));
+        });
 }
 
 void MainWindow::openConnectionDialog(const ConnectionSettings& settings, const QString& failure) {
@@ -301,8 +305,7 @@ void MainWindow::openConnectionDialog(const ConnectionSettings& settings, const 
 }
 
 void MainWindow::goToStartPage() {
-    const bool joined = m_bridge.status().connectionState().mode == AccessMode::Join &&
-                        !m_bridge.status().isLabView();
+    const bool joined = m_bridge.status().connectionState().mode == AccessMode::Join;
     if (m_bridge.isRunning()) {
         // Detaching does not affect the cluster or its history.
         if (m_bridge.status().hasReachedCluster() && !m_bridge.status().remote().isAttached() &&

@@ -4,7 +4,6 @@
 
 #include "gui/app/controllers/connection_controller.h"
 #include "gui/app/controllers/graceful_shutdown.h"
-#include "gui/app/controllers/lab_controller.h"
 #include "gui/app/controllers/page_navigator.h"
 #include "gui/app/controllers/send_controller.h"
 #include "gui/app/window/cluster_title.h"
@@ -12,7 +11,6 @@
 #include "gui/app/window/window_layout.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
-#include "gui/bridge/lesson_library.h"
 
 namespace swimscope::gui {
 
@@ -34,18 +32,12 @@ public:
     /// the caller to show, or an empty string. A recording opens in the background, and the window
     /// shows its errors.
     QString startSession(const ConnectionSettings& settings);
-    /// Starts a lab. Returns an error message, with the line number for a script error, or an empty
-    /// string.
-    QString startLab(const LabRequest& request);
     /// Starts a saved profile with `keys`, or with its stored keys if `keys` is empty. A failure
     /// opens the connection dialog.
     void startProfile(const QString& id, const QVector<QByteArray>& keys);
     void openConnectionDialog(const ConnectionSettings& settings, const QString& failure = {});
     void showView(int view) { m_navigator.showPage(view); }
-    /// Switches to the Lab page and shows `view`, a LabPage::View value.
-    void showLabView(int view) { m_navigator.showLabView(view); }
     void selectNode(const QString& name) { m_navigator.selectNode(name); }
-    void setProjectorMode(bool on) { m_layout.setProjectorMode(on); }
     void setConsoleVisible(bool visible) { m_layout.setConsoleVisible(visible); }
     /// Refreshes all time-dependent text.
     void tick();
@@ -63,11 +55,13 @@ private:
     void connectSession();
     void connectStartPage();
     void addSessionActions();
-    void addRowActions();
+    void addPageActions();
     void connectAlerts(bool persistent);
     void addHelpActions();
-    /// Asks for a recording, a history, a lab run or a lab script, and opens it.
+    /// Asks for a recording or a history, and opens it.
     void openFile();
+    /// Asks for a file and saves an image of the current page to it.
+    void exportImage();
     /// Ends the session after confirmation and shows the start page.
     void goToStartPage();
     void updateRecentClusters();
@@ -78,8 +72,6 @@ private:
     // Declaration order matters: each member depends only on those above it.
     WindowMenus m_menus;
     ConnectionController m_connections;
-    LessonLibrary m_lessons;
-    LabController m_labs;
     WindowWidgets m_widgets;
     WindowLayout m_layout;
     PageNavigator m_navigator;

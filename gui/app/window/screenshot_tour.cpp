@@ -6,16 +6,11 @@
 #include <QTemporaryDir>
 #include <QTextStream>
 #include <QTimer>
-#include <array>
 #include <cstdio>
 #include <utility>
 
 #include "gui/app/window/main_window.h"
 #include "gui/bridge/session_bridge.h"
-#include "gui/lab/lab_page.h"
-#include "gui/lab/lessons/lesson_view.h"
-#include "gui/lab/runs/comparison_formatter.h"
-#include "gui/lab/runs/new_lab_dialog.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/connection/key_store.h"
 #include "gui/models/connection/profile_store.h"
@@ -28,8 +23,6 @@ namespace {
 
 constexpr int kEventLines = 20;
 constexpr int kRetryMilliseconds = 500;
-/// Time allowed for a lab view to load, since it may have to replay part of the run.
-constexpr int kLabViewMilliseconds = 1500;
 /// Limits the wait for the killed node to become suspect. After that, screenshots are taken anyway.
 constexpr int kMaxRetries = 40;
 
@@ -115,57 +108,13 @@ void ScreenshotTour::captureWelcomeScreen(MainWindow& window, const QString& dir
 
 void ScreenshotTour::start() {
     m_directory.mkpath(QStringLiteral("."));
-    if (auto* lesson = m_window.findChild<LessonView*>()) {
-        QTimer::singleShot(m_seconds * 500, lesson, [lesson] { lesson->showStep(3); });
-    }
     QTimer::singleShot(m_seconds * 500, this, &ScreenshotTour::runScenario);
     QTimer::singleShot(m_seconds * 1000, this, &ScreenshotTour::captureAll);
 }
 
-/// Kills one node and slows another, so that the screenshots show failures. A scripted lab has its
-/// own faults and is not changed.
-void ScreenshotTour::injectLabFaults() {
-    LabModel& lab = m_bridge.lab();
-    const auto nodes = static_cast<sim::HostId>(lab.frame().nodes.size());
-    if (nodes < 3 || !lab.frame().script || !lab.frame().script->entries.empty()) {
-        return;
-    }
-    lab.select({nodes / 2});
-    if (!lab.frame().live) {
-        lab.requestCommand(makeComparisonCommand(ComparisonFormatter::presets().front().options));
-        lab.requestCommand(sim::StartBroadcast{nodes / 4 + 1});
-    }
-    lab.requestFault(sim::Kill{nodes - 1});
-    lab.requestFault(sim::Slow{nodes / 2, sim::Latency::constant(std::chrono::seconds(3))});
-}
-
 void ScreenshotTour::runScenario() {
-    if (m_bridge.status().isLabView()) {
-        return injectLabFaults();
-    }
-    QStringList peers;
-    for (const QString& name : m_bridge.nodes().nodeNames()) {
-        if (m_bridge.lab().isNodeRunning(name)) {
-            peers << name;
-        }
-    }
     m_bridge.submitLine(QStringLiteral("members"));
     m_bridge.submitLine(QStringLiteral("health"));
-    // Without lab nodes this is a real cluster, so send nothing to it.
-    if (peers.isEmpty()) {
-        return;
-    }
-    m_killedNode = peers.last();
-    m_bridge.setLabNodeRunning(m_killedNode, /*running=*/false);
-    m_bridge.send(
-        {{peers.first()}, QByteArrayLiteral("{\"cmd\":\"flush\",\"cache\":\"sessions\"}")});
-    m_bridge.send({{peers.first()},
-                   QByteArrayLiteral("\x01\x02\x2a\xff\x10"),
-                   events::Delivery::BestEffort,
-                   /*isText=*/false});
-    m_bridge.ping(peers.first());
-    m_bridge.send({{}, QByteArrayLiteral("deploy v42"), events::Delivery::Broadcast});
-    m_bridge.submitLine(QStringLiteral("send no-such-node hello"));
 }
 
 void ScreenshotTour::captureAll() {
@@ -187,27 +136,6 @@ void ScreenshotTour::captureAll() {
     finish();
 }
 
-void ScreenshotTour::captureLab(const QString& theme) {
-    const std::array<const char*, LabPage::ViewCount> names = {"map", "space-time", "compare",
-                                                               "dissemination"};
-    for (int view = 0; view < LabPage::ViewCount; ++view) {
-        m_window.showLabView(view);
-        processEventsFor(kLabViewMilliseconds);
-        capture(QStringLiteral("lab-%1-%2")
-                    .arg(QLatin1String(names[static_cast<std::size_t>(view)]), theme));
-    }
-    m_window.showLabView(LabPage::Map);
-    m_window.setProjectorMode(true);
-    processEventsFor(kLabViewMilliseconds);
-    capture(QStringLiteral("lab-projector-") + theme);
-    m_window.setProjectorMode(false);
-    processEventsFor(kRetryMilliseconds);
-    NewLabDialog dialog({}, &m_window);
-    dialog.show();
-    processEventsFor();
-    saveScreenshot(dialog, m_directory.filePath(QStringLiteral("lab-new-%1.png").arg(theme)));
-}
-
 void ScreenshotTour::captureTheme(const QString& theme) {
     ThemeNotifier::instance().apply(parseThemeChoice(theme));
     // Move the mouse pointer away, because the table stops sorting while the pointer is over it.
@@ -215,20 +143,14 @@ void ScreenshotTour::captureTheme(const QString& theme) {
     QCursor::setPos(0, 0);
     m_window.activateWindow();
     processEventsFor();
-    if (m_bridge.status().isLabView()) {
-        captureLab(theme);
-    } else {
-        m_window.showView(SideBar::Overview);
-        capture(QStringLiteral("overview-") + theme);
-    }
+    m_window.showView(SideBar::Overview);
+    capture(QStringLiteral("overview-") + theme);
     m_window.showView(SideBar::Nodes);
     capture(QStringLiteral("nodes-") + theme);
-    const bool polling = m_bridge.memberViews().isPolling();
-    if (polling || m_bridge.status().isLabView()) {
+    if (m_bridge.memberViews().isPolling()) {
         m_window.showView(SideBar::MemberViews);
         capture(QStringLiteral("member-views-") + theme);
-    }
-    if (polling) {
+
         m_window.showView(SideBar::Connectivity);
         capture(QStringLiteral("connectivity-") + theme);
         m_window.showView(SideBar::Findings);
@@ -270,7 +192,7 @@ QString ScreenshotTour::summary(SessionBridge& bridge) {
     text += formatField(QStringLiteral("health score"),
                         QString::number(status.metrics().healthScore()));
     text += formatField(
-        status.isLabView() ? QStringLiteral("packets/s") : QStringLiteral("bytes/s"),
+        QStringLiteral("bytes/s"),
         QStringLiteral("in %1, out %2")
             .arg(status.metrics().trafficRate(status.clock().liveTime()).in, 0, 'f', 1)
             .arg(status.metrics().trafficRate(status.clock().liveTime()).out, 0, 'f', 1));

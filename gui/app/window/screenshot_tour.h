@@ -9,7 +9,7 @@ namespace swimscope::gui {
 class MainWindow;
 class SessionBridge;
 
-/// Unattended run for screenshots. It kills a lab node, sends messages, captures every page in
+/// Unattended run for screenshots. It kills a demo node, sends messages, captures every page in
 /// both themes and writes a summary. It then leaves the cluster and exits with status 0.
 class ScreenshotTour final : public QObject {
     Q_OBJECT
@@ -26,8 +26,6 @@ public:
 private:
     void runScenario();
     void captureAll();
-    void injectLabFaults();
-    void captureLab(const QString& theme);
     void captureTheme(const QString& theme);
     void capture(const QString& name);
     void finish();

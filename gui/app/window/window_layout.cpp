@@ -11,7 +11,6 @@
 #include "gui/app/window/main_tool_bar.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
-#include "gui/lab/lab_page.h"
 #include "gui/pages/frame/console_view.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/side_bar.h"
@@ -85,8 +84,7 @@ void WindowLayout::connectDocks() {
 }
 
 QString WindowLayout::noPagesReason() const {
-    return reasonIf(!m_sessionVisible,
-                    tr("Connect to a cluster, or start a demo cluster or a simulation"));
+    return reasonIf(!m_sessionVisible, tr("Connect to a cluster or start the demo cluster"));
 }
 
 void WindowLayout::setSessionVisible(bool visible) {
@@ -162,9 +160,6 @@ void WindowLayout::setProjectorMode(bool on) {
     ThemeNotifier::instance().setHighContrast(on);
     m_window.menuBar()->setVisible(!on);
     m_window.statusBar()->setVisible(!on);
-    if (m_widgets.lab != nullptr) {
-        m_widgets.lab->setPresentationMode(on);
-    }
     m_exitProjectorShortcut->setEnabled(on);
     setSessionVisible(m_sessionVisible);
     setFullScreen(on);

@@ -51,14 +51,13 @@ WindowMenus::WindowMenus(QMainWindow& window) : QObject(&window), m_window(windo
     };
     addMenu({"fileMenu", tr("&File")},
             {Section::Connect, Section::Open, Section::Disconnect, Section::Quit});
-    addMenu({"editMenu", tr("&Edit")},
-            {Section::Undo, Section::Find, Section::Copy, Section::Console});
+    addMenu({"editMenu", tr("&Edit")}, {Section::Find, Section::Copy, Section::Console});
     addMenu({"viewMenu", tr("&View")},
             {Section::Pages, Section::Docks, Section::Appearance, Section::Zoom, Section::Screen});
     addMenu({"clusterMenu", tr("&Cluster")}, {Section::Mode, Section::Polling, Section::Selection,
                                               Section::Node, Section::LocalNode, Section::Alerts});
     addMenu({"historyMenu", tr("Hi&story")}, {Section::Playback, Section::HistorySettings});
-    addMenu({"labMenu", tr("&Lab")}, {Section::LabStart, Section::LabTime, Section::LabFaults});
+    addMenu({"labMenu", tr("&Lab")}, {Section::LabStart});
     addMenu({"helpMenu", tr("&Help")}, {Section::Help});
     QMenu& exports = addSubmenu(Section::Open, {"exportMenu", tr("&Export"), "", "export"});
     addSections(exports, {Section::ExportHistory, Section::ExportPage});

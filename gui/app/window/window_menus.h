@@ -27,7 +27,6 @@ public:
         Disconnect,
         Quit,
         // Edit
-        Undo,
         Find,
         Copy,
         Console,
@@ -49,8 +48,6 @@ public:
         HistorySettings,
         // Lab
         LabStart,
-        LabTime,
-        LabFaults,
         // Help
         Help,
     };

@@ -9,7 +9,6 @@
 
 #include "gui/app/window/main_tool_bar.h"
 #include "gui/bridge/session_bridge.h"
-#include "gui/lab/lab_page.h"
 #include "gui/pages/connect/welcome_page.h"
 #include "gui/pages/frame/console_view.h"
 #include "gui/pages/frame/headline_bar.h"
@@ -98,13 +97,6 @@ void WindowWidgets::makeCentralWidget(QMainWindow& window, SessionBridge& bridge
         {bridge.nodes(), bridge.memberViews(), bridge.connectivity(), bridge.findings(),
          bridge.events(), bridge.messages(), bridge.status(), bridge.history()},
         centralStack);
-    const auto makeLab = [this, &bridge] {
-        lab = new LabPage(bridge.lab(), &pages->pageStack());
-        pages->addPage(lab);
-        setTabOrderFromLayout(*centralStack);
-    };
-    QObject::connect(&bridge, &SessionBridge::labStarting, pages, makeLab,
-                     Qt::SingleShotConnection);
     // The welcome view needs to scroll when the console is open.
     centralStack->addWidget(makeScrollArea(centralStack, QStringLiteral("welcomeScroll"), welcome));
     centralStack->addWidget(pages);

@@ -14,7 +14,6 @@ class Banner;
 class ConnectionController;
 class ConsoleView;
 class HeadlineBar;
-class LabPage;
 class MainToolBar;
 class NodeDetailsView;
 class SessionBridge;
@@ -45,9 +44,6 @@ public:
     QStackedWidget* centralStack;
     WelcomePage* welcome;
     SessionPages* pages;
-    /// Created only when the first lab starts (SessionBridge::labStarting), because this page
-    /// contains half of all the widgets.
-    LabPage* lab = nullptr;
     /// Docks, on the right and at the bottom by default.
     QDockWidget* detailsDock;
     NodeDetailsView* details;

@@ -163,11 +163,6 @@ QString TextFormat::preview(base::BytesView bytes, int maxChars) {
     return line;
 }
 
-QString TextFormat::simulatedTime(base::Instant instant) {
-    return tr("%1 s", "a time in seconds")
-        .arg(QLocale().toString(base::toSeconds(instant.time_since_epoch()), 'f', 3));
-}
-
 QString TextFormat::metadata(base::BytesView meta, int maxChars) {
     return preview(apps::displayableMeta(meta), maxChars);
 }

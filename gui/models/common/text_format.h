@@ -60,8 +60,6 @@ public:
     /// printable UTF-8, otherwise hex.
     static QString preview(base::BytesView bytes, int maxChars);
 
-    /// Formats a simulated time as seconds since the start, as in "12.345 s".
-    static QString simulatedTime(base::Instant instant);
     static QString metadata(base::BytesView meta, int maxChars);
 
     /// Converts untrusted text for display. Invalid UTF-8 and invisible characters are escaped, as

@@ -11,7 +11,6 @@
 #include "engine/recording/recording_settings.h"
 #include "engine/session/remote/remote_settings.h"
 #include "gui/models/connection/remote_command.h"
-#include "gui/models/lab/lab_request.h"
 
 namespace swimscope::gui {
 
@@ -82,11 +81,9 @@ struct ConnectionSettings {
     std::optional<recording::RecordingSettings> recording;
     /// If not empty, shows this recording instead of connecting, and ignores the other settings.
     QString recordingFile;
-    /// If positive, starts a live lab with this many nodes on loopback and connects to it instead
-    /// of `seeds`.
-    int labNodes = 0;
-    /// If set, starts a lab and ignores the other settings.
-    std::optional<LabRequest> lab;
+    /// True for the demo cluster, which is not saved in the history folder or as a recent
+    /// connection and causes no alerts.
+    bool isDemo = false;
 
     bool isRemote() const { return !via.isEmpty() || kube; }
     bool hasSeeds() const { return !seeds.isEmpty() || kube; }
@@ -108,12 +105,6 @@ struct ConnectionSettings {
         encrypted = encrypted || !keys.isEmpty();
         keys.clear();
         keyFile.clear();
-    }
-    LabKind labKind() const {
-        if (lab) {
-            return lab->live ? LabKind::Live : LabKind::Simulation;
-        }
-        return labNodes > 0 ? LabKind::Live : LabKind::None;
     }
 };
 

@@ -377,7 +377,7 @@ QString ProfileStore::save(ClusterProfile& profile) {
         profile.id = QUuid::createUuid().toString(QUuid::WithoutBraces);
     }
     profile.settings.clearKeys();
-    profile.settings.labNodes = 0;
+    profile.settings.isDemo = false;
     QString error = writeProfileFile(profilePath(profile.id), profileToJson(profile));
     if (!error.isEmpty()) {
         if (isNew) {

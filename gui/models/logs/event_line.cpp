@@ -67,8 +67,7 @@ void EventLine::convertToOverflowLine() {
     source = translatePhrase(base::phrase("multiple addresses"));
 }
 
-std::optional<EventLine> makeEventLine(const events::EventRecord& report, const QString& reporter,
-                                       bool showReporter) {
+std::optional<EventLine> makeEventLine(const events::EventRecord& report, const QString& reporter) {
     const auto event = events::describeEvent(report, TextFormat::unescapeNodeName(reporter));
     if (!event || isOmittedFromLog(report.event)) {
         return std::nullopt;
@@ -84,11 +83,6 @@ std::optional<EventLine> makeEventLine(const events::EventRecord& report, const 
     line.isRoutine = pushPull != nullptr && !pushPull->join;
     line.kind = translatePhrase(event->kind);
     line.source = translatePhrase(event->source);
-    if (showReporter && !reporter.isEmpty()) {
-        line.source =
-            EventLine::tr("%1, %2", "event source: reporting node, origin of the information")
-                .arg(reporter, line.source);
-    }
     const auto* change = std::get_if<diagnosis::Change>(&report.event);
     line.detail =
         change != nullptr ? translateCapitalized(event->text()) : translatePhrase(event->text());

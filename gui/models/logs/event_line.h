@@ -51,10 +51,9 @@ public:
 };
 
 /// Converts an event to a log line. `reporter` is the name of the node that reported the event. It
-/// is used to distinguish that node's own probe results from gossip that it received. If
-/// `showReporter` is true, the name is added to the source column. Returns nullopt for events that
-/// are too frequent or shown elsewhere: successful probes, traffic and command replies.
-std::optional<EventLine> makeEventLine(const events::EventRecord& report, const QString& reporter,
-                                       bool showReporter = false);
+/// is used to distinguish that node's own probe results from gossip that it received. Returns
+/// nullopt for events that are too frequent or shown elsewhere: successful probes, traffic and
+/// command replies.
+std::optional<EventLine> makeEventLine(const events::EventRecord& report, const QString& reporter);
 
 }  // namespace swimscope::gui

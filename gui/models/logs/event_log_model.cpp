@@ -42,9 +42,10 @@ std::vector<events::EventRecord> collectRecordedEvents(const recording::Summary&
          event != summary.events.rend() && records.size() < kMaxRecordedChanges; ++event) {
         if (range.contains(event->at)) {
             const base::Instant at = toInstant(event->at);
-            records.push_back(
-                {0, at, event->at,
-                 diagnosis::Change{event->kind, at, event->node, event->severity, event->text}});
+            records.push_back({.instant = at,
+                               .wallTime = event->at,
+                               .event = diagnosis::Change{event->kind, at, event->node,
+                                                          event->severity, event->text}});
         }
     }
     std::ranges::reverse(records);
@@ -54,7 +55,9 @@ std::vector<events::EventRecord> collectRecordedEvents(const recording::Summary&
             if (range.contains(at)) {
                 diagnosis::Finding finding = span.finding;
                 finding.state = state;
-                records.push_back({0, toInstant(at), at, FindingEvent{kind, std::move(finding)}});
+                records.push_back({.instant = toInstant(at),
+                                   .wallTime = at,
+                                   .event = FindingEvent{kind, std::move(finding)}});
             }
         };
         add(span.detectedAt, FindingEvent::Kind::Began, diagnosis::FindingState::Active);
@@ -85,15 +88,9 @@ const char* severityName(EventLogModel::Severity severity) {
     return "error";
 }
 
-/// Returns the exported fields. Simulated time is exported in seconds, as in `swimscope-node
-/// simulate`.
-std::vector<ExportField<EventLine>> eventFields(bool simulated) {
+std::vector<ExportField<EventLine>> eventFields() {
     return {
-        {"at",
-         [simulated](const EventLine& line) {
-             return simulated ? makeNumberCell(base::toSeconds(line.instant.time_since_epoch()))
-                              : makeTimeCell(line.at);
-         }},
+        {"at", [](const EventLine& line) { return makeTimeCell(line.at); }},
         {"severity", [](const EventLine& line) { return severityName(line.severity); }},
         {"kind", [](const EventLine& line) { return line.kind; }},
         {"node", [](const EventLine& line) { return makeTextCell(line.node); }},
@@ -154,7 +151,7 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
             return line.group;
         case Qt::ToolTipRole:
             if (index.column() == Time) {
-                return m_simulated ? formatTime(line) : TextFormat::dateAndTime(line.at);
+                return TextFormat::dateAndTime(line.at);
             }
             return TextFormat::toolTip(index.column() == Node ? line.node : line.detail);
         case FilterRole:
@@ -170,7 +167,8 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
 QString EventLogModel::cellText(const EventLine& line, int column) const {
     switch (column) {
         case Time:
-            return formatTime(line);
+            return TextFormat::dayPrefix(line.at) +
+                   TextFormat::timeOfDay(line.at, /*withMilliseconds=*/true);
         case Kind:
             return line.kind;
         case Node:
@@ -207,34 +205,6 @@ QVariant EventLogModel::headerData(int section, Qt::Orientation orientation, int
     return titles.value(section);
 }
 
-/// Formats the line's time. A simulation uses simulated seconds, like the lab views.
-QString EventLogModel::formatTime(const EventLine& line) const {
-    return m_simulated ? TextFormat::simulatedTime(line.instant)
-                       : TextFormat::dayPrefix(line.at) +
-                             TextFormat::timeOfDay(line.at, /*withMilliseconds=*/true);
-}
-
-void EventLogModel::setObserverNameResolver(ObserverNameResolver names) {
-    m_observerNameResolver = std::move(names);
-}
-
-void EventLogModel::handleViewpointChange(const events::ViewpointChanged& change,
-                                          std::vector<EventLine>& batch) {
-    m_inLab = true;
-    m_simulated = change.simulated;
-    m_localName = change.name.empty() ? QString() : TextFormat::nodeName(change.name);
-    m_repeatGroups.clear();
-    m_log->append(std::exchange(batch, {}));
-    m_log->dropNewest([&](const EventLine& line) { return line.instant >= change.undoneFrom; });
-}
-
-QString EventLogModel::reporterName(const events::EventRecord& report) const {
-    if (report.observer == 0) {
-        return m_localName;
-    }
-    return m_observerNameResolver ? m_observerNameResolver(report.observer) : QString();
-}
-
 void EventLogModel::apply(const std::vector<events::EventRecord>& reports) {
     std::vector<EventLine> lines;
     std::vector<EventLine> late;
@@ -242,16 +212,10 @@ void EventLogModel::apply(const std::vector<events::EventRecord>& reports) {
         return !reports.empty() && !isWithinDuplicateWindow(entry.second, reports.front());
     });
     for (const events::EventRecord& report : reports) {
-        if (const auto* change = std::get_if<events::ViewpointChanged>(&report.event)) {
-            handleViewpointChange(*change, lines);
-        }
         if (const auto* started = std::get_if<events::SessionStarted>(&report.event)) {
-            m_localName = report.observer == 0 ? TextFormat::nodeName(started->name) : m_localName;
+            m_localName = TextFormat::nodeName(started->name);
         }
-        if (report.observer != 0 && !m_inLab) {
-            continue;
-        }
-        auto line = makeEventLine(report, reporterName(report), report.observer != 0);
+        auto line = makeEventLine(report, m_localName);
         m_clock = WallClock::fromEvent(report);
         const auto* update = eventAs<diagnosis::FindingEvent>(report);
         if (line && (update != nullptr || eventAs<diagnosis::Change>(report) != nullptr)) {
@@ -312,9 +276,9 @@ void EventLogModel::setHistory(const HistoryModel& history) {
 }
 
 bool EventLogModel::isDuplicate(const events::EventRecord& report, const EventLine& line) {
-    // The diagnosis reports the same update with the old and new values. A lab has no diagnosis.
+    // The diagnosis reports the same update with the old and new values.
     if (eventAs<swim::NodeUpdated>(report) != nullptr) {
-        return !m_inLab;
+        return true;
     }
     if (!line.state) {
         return false;
@@ -366,8 +330,6 @@ void EventLogModel::emitLineChanged(std::uint64_t number) {
 void EventLogModel::clear() {
     beginResetModel();
     m_log->clear();
-    m_inLab = false;
-    m_simulated = false;
     m_repeatGroups.clear();
     m_localStateTimes.clear();
     m_clock = {};
@@ -422,7 +384,7 @@ ExportTable EventLogModel::exportRows(const QList<int>& rows) const {
     for (const int row : rows) {
         lines.push_back(m_log->at(row));
     }
-    return makeExportTable(QStringLiteral("events"), eventFields(m_simulated), std::move(lines));
+    return makeExportTable(QStringLiteral("events"), eventFields(), std::move(lines));
 }
 
 bool EventLogModel::matches(const EventLine& line) const {
@@ -433,7 +395,7 @@ bool EventLogModel::matches(const EventLine& line) const {
     return m_filter.matches([&](const FilterTerm& term) {
         if (term.field == FilterTerm::kFreeText) {
             return term.matchesAny({line.detail, line.node, line.kind, line.source}) ||
-                   term.matchesText(formatTime(line));
+                   term.matchesText(cellText(line, Time));
         }
         return term.field == Node ? term.matchesAny(line.nodeNames)
                                   : term.matchesText(cellText(line, term.field));

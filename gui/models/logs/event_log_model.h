@@ -18,7 +18,6 @@
 namespace swimscope::gui {
 
 struct EventLine;
-using ObserverNameResolver = std::function<QString(events::ObserverId)>;
 template <typename Line>
 class FilteredLog;
 
@@ -57,9 +56,6 @@ public:
     QVariant data(const QModelIndex& index, int role) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
-    /// Sets the function that maps an observer ID to its name, for labs in which all nodes report
-    /// events.
-    void setObserverNameResolver(ObserverNameResolver names);
     void apply(const std::vector<events::EventRecord>& reports);
     /// Hides the lines outside the range of `history`, and adds its changes and findings from
     /// before the applied events.
@@ -98,14 +94,10 @@ private:
     void reapplyFilter();
     /// Returns true if `line` describes a change that another event reports in more detail.
     bool isDuplicate(const events::EventRecord& report, const EventLine& line);
-    QString formatTime(const EventLine& line) const;
     /// Tries to merge `line` into an earlier line, either in the log or in `batch`. Returns true on
     /// success. Otherwise the caller must append `line` to `batch`.
     bool mergeRepeatedLine(EventLine& line, std::vector<EventLine>& batch);
     void emitLineChanged(std::uint64_t number);
-    void handleViewpointChange(const events::ViewpointChanged& change,
-                               std::vector<EventLine>& batch);
-    QString reporterName(const events::EventRecord& report) const;
 
     std::unique_ptr<FilteredLog<EventLine>> m_log;
     /// Keyed by source and detail text.
@@ -129,10 +121,6 @@ private:
     /// epoch.
     std::map<std::pair<QString, swim::State>, qint64> m_localStateTimes;
     QString m_localName;
-    ObserverNameResolver m_observerNameResolver;
-    /// True in a lab, where each line names the node that reported it.
-    bool m_inLab = false;
-    bool m_simulated = false;
 };
 
 }  // namespace swimscope::gui

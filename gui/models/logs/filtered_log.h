@@ -106,34 +106,6 @@ public:
         }
     }
 
-    /// Removes lines from the end while `shouldDrop` returns true. Their numbers are not reused.
-    template <typename ShouldDrop>
-    void dropNewest(ShouldDrop shouldDrop) {
-        std::size_t retained = m_lines.size();
-        while (retained > 0 && shouldDrop(m_lines[retained - 1].line)) {
-            --retained;
-        }
-        if (retained == m_lines.size()) {
-            return;
-        }
-        const auto last =
-            std::lower_bound(m_matching.begin(), m_matching.end(), m_lines[retained].number);
-        const int rows = rowCount();
-        const int first =
-            m_filter ? static_cast<int>(last - m_matching.begin()) : static_cast<int>(retained);
-        if (first < rows) {
-            m_hooks.beginRemove(first, rows - 1);
-        }
-        for (std::size_t i = retained; i < m_lines.size(); ++i) {
-            m_bytes -= m_lines[i].line.memoryUsage();
-        }
-        m_lines.erase(m_lines.begin() + static_cast<std::ptrdiff_t>(retained), m_lines.end());
-        m_matching.erase(last, m_matching.end());
-        if (first < rows) {
-            m_hooks.endRemove();
-        }
-    }
-
     /// Removes the lines for which `shouldDrop` returns true. The caller must wrap this call in a
     /// layout change.
     void dropIf(const Predicate& shouldDrop) {

@@ -247,7 +247,7 @@ QString LoggedMessage::nodeText() const {
     } else {
         peer = TextFormat::placeholder();
     }
-    return receiver.isEmpty() ? peer : tr("%1 → %2").arg(peer, receiver);
+    return peer;
 }
 
 QString LoggedMessage::deliveryText() const {

@@ -88,8 +88,6 @@ public:
     qsizetype size = 0;
     /// Source address of a received direct message.
     QString address;
-    /// The receiving node, in a lab that shows events from all nodes.
-    QString receiver;
     /// Format of another program's message, such as "Alertmanager silence".
     QString kind;
     /// The result of a gossiped message, or a remark on a received one.

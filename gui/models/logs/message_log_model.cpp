@@ -32,14 +32,10 @@ const char* exportedDeliveryName(events::Delivery delivery) {
     return "query";
 }
 
-std::vector<ExportField<LoggedMessage>> messageExportFields(bool simulated) {
+std::vector<ExportField<LoggedMessage>> messageExportFields() {
     using Message = LoggedMessage;
     return {
-        {"at",
-         [simulated](const Message& m) {
-             return simulated ? makeNumberCell(base::toSeconds(m.instant.time_since_epoch()))
-                              : makeTimeCell(m.at);
-         }},
+        {"at", [](const Message& m) { return makeTimeCell(m.at); }},
         {"direction", [](const Message& m) { return m.outgoing ? "out" : "in"; }},
         {"from",
          [](const Message& m) {
@@ -47,7 +43,7 @@ std::vector<ExportField<LoggedMessage>> messageExportFields(bool simulated) {
          }},
         {"to",
          [](const Message& m) {
-             return makeTextCell(m.outgoing ? m.content.nodes.join(u' ') : m.receiver);
+             return m.outgoing ? makeTextCell(m.content.nodes.join(u' ')) : QVariant();
          }},
         {"via", [](const Message& m) { return exportedDeliveryName(m.content.delivery); }},
         {"kind",
@@ -123,17 +119,9 @@ QVariant MessageLogModel::headerData(int section, Qt::Orientation orientation, i
     return isText ? titles.value(section) : QVariant();
 }
 
-void MessageLogModel::setObserverNameResolver(ObserverNameResolver names) {
-    m_observerNameResolver = std::move(names);
-}
-
 void MessageLogModel::apply(const std::vector<events::EventRecord>& reports) {
     for (const events::EventRecord& report : reports) {
-        if (const auto* change = eventAs<events::ViewpointChanged>(report)) {
-            handleViewpointChange(*change);
-        } else if (report.observer == 0 || m_inLab) {
-            handleEvent(report);
-        }
+        handleEvent(report);
     }
     flush();
 }
@@ -162,9 +150,6 @@ void MessageLogModel::handleEvent(const events::EventRecord& record) {
         if (message && message->copyGroup != 0 && countCopy(*message)) {
             return;
         }
-        if (record.observer != 0 && m_observerNameResolver) {
-            received->receiver = m_observerNameResolver(record.observer);
-        }
         if (received->content.delivery == events::Delivery::BestEffort &&
             !m_lastBroadcast.isEmpty() && received->content.payload == m_lastBroadcast) {
             received->result.text = base::phrase("Copy of the sent broadcast");
@@ -187,16 +172,6 @@ void MessageLogModel::handleSent(const events::EventRecord& record,
     if (sent.delivery == events::Delivery::Broadcast) {
         m_lastBroadcast = m_added.back().content.payload;
     }
-}
-
-void MessageLogModel::handleViewpointChange(const events::ViewpointChanged& change) {
-    flush();
-    m_inLab = true;
-    m_simulated = change.simulated;
-    m_log.dropNewest(
-        [&change](const LoggedMessage& logged) { return logged.instant >= change.undoneFrom; });
-    m_unread = std::min(m_unread, static_cast<int>(m_log.size()));
-    Q_EMIT unreadChanged();
 }
 
 void MessageLogModel::updateSent(swim::CommandId id,
@@ -261,8 +236,6 @@ void MessageLogModel::markPendingAsUnknown() {
 void MessageLogModel::clear() {
     beginResetModel();
     m_log.clear();
-    m_inLab = false;
-    m_simulated = false;
     m_pending.clear();
     m_lastGroup = {};
     m_lastBroadcast.clear();
@@ -295,8 +268,7 @@ ExportTable MessageLogModel::exportRows(const QList<int>& rows) const {
     for (const int row : rows) {
         messages.push_back(m_log.at(row));
     }
-    return makeExportTable(QStringLiteral("messages"), messageExportFields(m_simulated),
-                           std::move(messages));
+    return makeExportTable(QStringLiteral("messages"), messageExportFields(), std::move(messages));
 }
 
 int MessageLogModel::unreadCount() const {
@@ -313,8 +285,7 @@ void MessageLogModel::markRead() {
 QString MessageLogModel::displayText(const LoggedMessage& logged, int column) const {
     switch (column) {
         case Time:
-            return m_simulated ? TextFormat::simulatedTime(logged.instant)
-                               : TextFormat::timeOfDay(logged.at, /*withMilliseconds=*/true);
+            return TextFormat::timeOfDay(logged.at, /*withMilliseconds=*/true);
         case Direction:
             return logged.outgoing ? tr("out") : tr("in");
         case Peer:
@@ -339,7 +310,7 @@ bool MessageLogModel::matches(const LoggedMessage& logged, const FilterTerm& ter
         const bool isFrom =
             !logged.outgoing &&
             (isPeer || term.matchesAny({logged.address, logged.address.section(u':', 0, -2)}));
-        const bool isTo = logged.outgoing ? isPeer : term.matchesText(logged.receiver);
+        const bool isTo = logged.outgoing && isPeer;
         return (isFrom && term.field != ToField) || (isTo && term.field != FromField);
     }
     for (int column = 0; column < ColumnCount; ++column) {

@@ -15,8 +15,6 @@
 
 namespace swimscope::gui {
 
-using ObserverNameResolver = std::function<QString(events::ObserverId)>;
-
 /// Table of sent and received messages, oldest first, derived only from session events. A send to
 /// several nodes is one row, and so are the copies of a broadcast. The Result column shows the last
 /// known status of a sent message and does not assume that the message was delivered.
@@ -42,9 +40,6 @@ public:
     /// Returns the message of a valid row. The next change of the model invalidates the reference.
     const LoggedMessage& message(int row) const { return m_log.at(row); }
 
-    /// Sets the function that maps an observer ID to its name, for labs in which all nodes report
-    /// events.
-    void setObserverNameResolver(ObserverNameResolver names);
     void apply(const std::vector<events::EventRecord>& reports);
     /// Marks the result of all pending messages as unknown. Call when the session ends.
     void markPendingAsUnknown();
@@ -73,7 +68,6 @@ private:
 
     void handleEvent(const events::EventRecord& record);
     void handleSent(const events::EventRecord& record, const events::MessageSent& sent);
-    void handleViewpointChange(const events::ViewpointChanged& change);
     /// Calls `update` for the message that the command `id` sent, if the command is pending.
     void updateSent(swim::CommandId id, const std::function<void(LoggedMessage&)>& update);
     void updateLine(std::uint64_t number, const std::function<void(LoggedMessage&)>& update);
@@ -97,9 +91,6 @@ private:
     /// Line numbers by apps::AppMessage::copyGroup, for the latest kMaxRows groups.
     std::map<std::uint64_t, std::uint64_t> m_copyLines;
     int m_unread = 0;
-    ObserverNameResolver m_observerNameResolver;
-    bool m_inLab = false;
-    bool m_simulated = false;
 };
 
 }  // namespace swimscope::gui

@@ -17,18 +17,6 @@ namespace {
 /// kIdleToWorkRatio times as long as that refresh took, which limits the CPU load.
 constexpr int kMinRefreshIntervalMs = 100;
 constexpr int kIdleToWorkRatio = 9;
-/// Minimum interval between refreshes in a lab, which produces many frames per second.
-constexpr int kLabRefreshIntervalMs = 250;
-
-bool hasSameViews(const sim::LabFrame& a, const sim::LabFrame& b) {
-    const auto same = [&](const sim::LabNode& item, const sim::LabNode& other) {
-        return LabMemberViews::isObserver(a, item) == LabMemberViews::isObserver(b, other) &&
-               item.incarnation == other.incarnation && item.verdict == other.verdict;
-    };
-    return a.reportedStates == b.reportedStates && a.externalNodes == b.externalNodes &&
-           a.identities == b.identities && a.branch == b.branch &&
-           std::equal(a.nodes.begin(), a.nodes.end(), b.nodes.begin(), b.nodes.end(), same);
-}
 
 /// One cell of the matrix, prepared for export.
 struct MemberViewExportRow {
@@ -77,9 +65,7 @@ std::vector<ExportField<MemberViewExportRow>> cellExportFields(const WallClock& 
 }  // namespace
 
 MemberViewsModel::MemberViewsModel(QObject* parent)
-    : MatrixModel(parent),
-      m_snapshot(std::make_shared<const MemberViewsSnapshot>()),
-      m_labViews(std::make_shared<LabMemberViews>()) {
+    : MatrixModel(parent), m_snapshot(std::make_shared<const MemberViewsSnapshot>()) {
     m_timer.setSingleShot(true);
     m_timer.setInterval(kMinRefreshIntervalMs);
     connect(&m_timer, &QTimer::timeout, this, &MemberViewsModel::startPendingBuild);
@@ -90,11 +76,9 @@ void MemberViewsModel::apply(const std::vector<events::EventRecord>& reports) {
     bool polling = m_polling;
     for (const events::EventRecord& report : reports) {
         if (const auto* update = std::get_if<events::StatusUpdated>(&report.event)) {
-            scheduleBuild(
-                [status = update->status, clock = WallClock::fromEvent(report)] {
-                    return buildMemberViewsSnapshot(status, clock);
-                },
-                kMinRefreshIntervalMs);
+            scheduleBuild([status = update->status, clock = WallClock::fromEvent(report)] {
+                return buildMemberViewsSnapshot(status, clock);
+            });
         } else if (const auto* suspected = std::get_if<diagnosis::SuspectedNode>(&report.event)) {
             m_suspicions[suspected->node] = suspected->suspicions;
         } else if (const auto* event = std::get_if<poller::PollerEvent>(&report.event)) {
@@ -114,35 +98,17 @@ void MemberViewsModel::apply(const std::vector<events::EventRecord>& reports) {
     }
 }
 
-void MemberViewsModel::applyLabFrame(const std::shared_ptr<const sim::LabFrame>& frame) {
-    if (frame->nodes.empty() ||
-        (m_lastLabFrame != nullptr && hasSameViews(*frame, *m_lastLabFrame))) {
-        return;
-    }
-    m_lastLabFrame = frame;
-    scheduleBuild([lab = m_labViews,
-                   frame] { return lab->buildSnapshot(*frame, std::chrono::system_clock::now()); },
-                  kLabRefreshIntervalMs);
-}
-
-void MemberViewsModel::scheduleBuild(std::function<SnapshotPtr()> build, int delayMs) {
-    m_pending = {std::move(build), delayMs};
+void MemberViewsModel::scheduleBuild(std::function<SnapshotPtr()> build) {
+    m_pendingBuild = std::move(build);
     if (!m_timer.isActive() && !m_building) {
-        m_timer.start(std::max(delayMs, m_timer.interval()));
+        m_timer.start();
     }
 }
 
 void MemberViewsModel::clear() {
     // Free the previous session's data on the worker thread, because it may be large.
-    m_runTask(
-        [lab = std::exchange(m_labViews, std::make_shared<LabMemberViews>()),
-         next = std::exchange(m_pending, {})]() mutable {
-            lab.reset();
-            next = {};
-        },
-        [] {});
+    m_runTask([build = std::exchange(m_pendingBuild, {})]() mutable { build = nullptr; }, [] {});
     ++m_session;
-    m_lastLabFrame = nullptr;
     m_suspicions.clear();
     m_timer.stop();
     m_timer.setInterval(kMinRefreshIntervalMs);
@@ -157,38 +123,39 @@ void MemberViewsModel::clear() {
 void MemberViewsModel::beginJump() {
     m_suspicions.clear();
     m_pollProgress = {};
-    scheduleBuild([] { return std::make_shared<const MemberViewsSnapshot>(); },
-                  kMinRefreshIntervalMs);
+    scheduleBuild([] { return std::make_shared<const MemberViewsSnapshot>(); });
     Q_EMIT pollProgressChanged();
 }
 
 void MemberViewsModel::startPendingBuild() {
     m_timer.stop();
-    if (!m_pending.build || m_building) {
+    if (!m_pendingBuild || m_building) {
         return;
     }
     m_building = true;
     struct BuildJob {
-        PendingBuild next;
+        std::function<SnapshotPtr()> build;
         SnapshotPtr snapshot;
+        /// Minimum delay before the following build.
+        int delayMs = 0;
     };
     auto work = std::make_shared<BuildJob>();
-    work->next = std::exchange(m_pending, {});
+    work->build = std::exchange(m_pendingBuild, {});
     m_runTask(
         [work] {
             QElapsedTimer timer;
             timer.start();
-            work->snapshot = work->next.build();
-            work->next.build = nullptr;
-            work->next.delayMs =
-                std::max(work->next.delayMs, kIdleToWorkRatio * static_cast<int>(timer.elapsed()));
+            work->snapshot = work->build();
+            work->build = nullptr;
+            work->delayMs = std::max(kMinRefreshIntervalMs,
+                                     kIdleToWorkRatio * static_cast<int>(timer.elapsed()));
         },
         [this, work, session = m_session] {
             // Discard the result if a new session has started in the meantime.
             if (session == m_session) {
                 m_building = false;
-                m_timer.setInterval(work->next.delayMs);
-                if (m_pending.build) {
+                m_timer.setInterval(work->delayMs);
+                if (m_pendingBuild) {
                     m_timer.start();
                 }
                 setSnapshot(std::move(work->snapshot));
@@ -227,7 +194,7 @@ int MemberViewsModel::findRow(const QString& name) const {
 }
 
 qint64 MemberViewsModel::referenceTime(qint64 wall) const {
-    qint64 latest = isFromLab() ? 0 : wall;
+    qint64 latest = wall;
     for (int column = 0; column < columnCount(); ++column) {
         latest = std::max(latest, m_snapshot->responseTime(column));
     }
@@ -244,7 +211,7 @@ ViewCellDetails MemberViewsModel::cellDetails(int row, int column) const {
     details.isSelf = m_snapshot->isSelf(row, column);
     details.since = m_snapshot->clock.toWallTime(details.cell.since);
     details.responseTime = m_snapshot->responseTime(column);
-    details.isStale = !isFromLab() && m_snapshot->isStale(column);
+    details.isStale = m_snapshot->isStale(column);
     if (const auto selfIndex = m_snapshot->matrix().findObserver(raw)) {
         details.selfReported = m_snapshot->matrix().cell(observed, *selfIndex);
     }

@@ -15,7 +15,6 @@
 #include "gui/models/common/matrix_model.h"
 #include "gui/models/common/task_executor.h"
 #include "gui/models/export/export_table.h"
-#include "gui/models/lab/lab_member_views.h"
 #include "gui/models/member_views/member_views_snapshot.h"
 
 namespace swimscope::gui {
@@ -60,13 +59,6 @@ public:
     /// Sets the executor that builds snapshots. By default they are built synchronously.
     void setTaskExecutor(TaskExecutor executor) { m_runTask = std::move(executor); }
     void apply(const std::vector<events::EventRecord>& reports);
-    /// Updates the model from a lab frame. A frame with unchanged member views is ignored.
-    void applyLabFrame(const std::shared_ptr<const sim::LabFrame>& frame);
-    /// Returns true if the data comes from a lab.
-    bool isFromLab() const { return m_snapshot->nodes > 0; }
-    /// Returns true if the lab has so many nodes that only the disputed ones are shown.
-    bool isTruncated() const { return m_snapshot->isTruncated; }
-    int labNodeCount() const { return static_cast<int>(m_snapshot->nodes); }
     void clear();
     /// Like clear(), but shows the current cells until the next build, so that the page does not
     /// flicker.
@@ -88,7 +80,7 @@ public:
     /// Returns the displayed cells. The reference is valid until the next layoutChanged().
     const MemberViewsSnapshot& snapshot() const { return *m_snapshot; }
     /// Returns the time from which ages are measured, which is the later of `wall` and the
-    /// latest member view. A lab has its own clock, so `wall` is ignored there.
+    /// latest member view.
     qint64 referenceTime(qint64 wall) const;
     ViewCellDetails cellDetails(int row, int column) const;
     /// Returns how many observers responded. The cluster summary (ClusterHeadline) uses the same
@@ -111,23 +103,14 @@ private:
     using SnapshotPtr = std::shared_ptr<const MemberViewsSnapshot>;
 
     /// Schedules a snapshot build, replacing any pending one.
-    void scheduleBuild(std::function<SnapshotPtr()> build, int delayMs);
+    void scheduleBuild(std::function<SnapshotPtr()> build);
     void setSnapshot(SnapshotPtr snapshot);
     void findFirstReport(std::size_t member, ViewCellDetails& details) const;
 
     TaskExecutor m_runTask = runSynchronously;
     SnapshotPtr m_snapshot;
-    struct PendingBuild {
-        /// Runs on the executor's thread. Null if no build is pending.
-        std::function<SnapshotPtr()> build;
-        /// Minimum delay before the following build, in milliseconds.
-        int delayMs = 0;
-    };
-    PendingBuild m_pending;
-    /// Accessed only from background tasks.
-    std::shared_ptr<LabMemberViews> m_labViews;
-    /// Most recent lab frame for which a build was scheduled.
-    std::shared_ptr<const sim::LabFrame> m_lastLabFrame;
+    /// Runs on the executor's thread. Null if no build is pending.
+    std::function<SnapshotPtr()> m_pendingBuild;
     /// Suspicions received through gossip, by suspected node.
     std::map<std::string, std::vector<diagnosis::SuspicionRecord>, std::less<>> m_suspicions;
     QTimer m_timer;

@@ -170,24 +170,17 @@ void computePartitionBlocks(MemberViewsSnapshot& snapshot,
 
 }  // namespace
 
-std::shared_ptr<MemberViewsSnapshot> buildMemberViewsSnapshot(MemberViews views,
-                                                              const WallClock& clock) {
+std::shared_ptr<MemberViewsSnapshot> buildMemberViewsSnapshot(
+    const diagnosis::ClusterStatusRef& status, const WallClock& clock) {
     auto snapshot = std::make_shared<MemberViewsSnapshot>();
-    snapshot->views = std::move(views);
+    snapshot->views = {status->matrix, status->members, status->partitions};
+    snapshot->responses = diagnosis::countResponses(*status);
     snapshot->clock = clock;
     const std::vector<DisputedNode> disputed = findDisputedNodes(*snapshot);
     const std::vector<std::size_t> groupIndices = mapObserversToGroups(snapshot->views);
     arrangeColumns(*snapshot, disputed, groupIndices);
     arrangeRows(*snapshot, disputed);
     computePartitionBlocks(*snapshot, groupIndices);
-    return snapshot;
-}
-
-std::shared_ptr<MemberViewsSnapshot> buildMemberViewsSnapshot(
-    const diagnosis::ClusterStatusRef& status, const WallClock& clock) {
-    auto snapshot = buildMemberViewsSnapshot(
-        MemberViews{status->matrix, status->members, status->partitions}, clock);
-    snapshot->responses = diagnosis::countResponses(*status);
     return snapshot;
 }
 

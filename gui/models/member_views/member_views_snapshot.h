@@ -36,7 +36,6 @@ struct MemberViews {
 /// one while the GUI thread shows the current one.
 struct MemberViewsSnapshot {
     MemberViews views;
-    /// Zero in a lab, which is not polled.
     diagnosis::ResponseCount responses;
     /// Indices into the view matrix. `rows` contains the node index of each row, and
     /// `columns` contains the observer index of each column. Every observer is also a node, and
@@ -49,9 +48,6 @@ struct MemberViewsSnapshot {
     std::vector<PartitionBlock> groups;
     /// Number of leading rows that are disputed or belong to a partition group.
     int disputedRowCount = 0;
-    /// Lab only: the total number of nodes, and whether there are too many to show them all.
-    std::size_t nodes = 0;
-    bool isTruncated = false;
     WallClock clock;
 
     const diagnosis::ViewMatrix& matrix() const { return views.matrix; }
@@ -81,10 +77,8 @@ struct MemberViewsSnapshot {
     qint64 responseTime(int column) const;
 };
 
-/// Sorts the rows and columns of `views` for display. This visits every cell of the disputed rows,
+/// Sorts the rows and columns for display. This visits every cell of the disputed rows,
 /// which is too slow for the GUI thread with thousands of nodes.
-std::shared_ptr<MemberViewsSnapshot> buildMemberViewsSnapshot(MemberViews views,
-                                                              const WallClock& clock);
 std::shared_ptr<MemberViewsSnapshot> buildMemberViewsSnapshot(
     const diagnosis::ClusterStatusRef& status, const WallClock& clock);
 

@@ -87,14 +87,6 @@ QString MemberViewsText::pollSummary(const diagnosis::ResponseCount& responses,
     return tr("%1 · polled in %2 s").arg(answered, QLocale().toString(seconds, 'f', 1));
 }
 
-QString MemberViewsText::labSummary(const MemberViewsModel& model) {
-    if (model.isTruncated()) {
-        return tr("Large lab (%1 nodes): showing only disputed nodes")
-            .arg(QLocale().toString(model.labNodeCount()));
-    }
-    return tr("Live · %n observer(s)", nullptr, model.columnCount());
-}
-
 QString MemberViewsText::formatShortAge(qint64 milliseconds) {
     const qint64 age = std::max<qint64>(milliseconds, 0);
     if (age < 10000) {

@@ -23,8 +23,6 @@ public:
     /// Returns how many observers responded and how long the poll round took.
     static QString pollSummary(const diagnosis::ResponseCount& responses,
                                const poller::PollProgress& progress);
-    /// Returns the number of observers in the lab, or a note that only part of the matrix is shown.
-    static QString labSummary(const MemberViewsModel& model);
     /// Formats an age to fit above a narrow column: "1.8", "45", "12m", "3h".
     static QString formatShortAge(qint64 milliseconds);
     /// Dates a member view that does not count toward the verdicts. `responseTime` is in

@@ -46,16 +46,10 @@ std::optional<double> NodeRecord::currentRtt() const {
 }
 
 std::optional<double> NodeRecord::lossPercent() const {
-    if (memberStatus && !isLabView) {
-        return memberStatus->lossRate() ? std::optional(100 * *memberStatus->lossRate())
-                                        : std::nullopt;
-    }
-    if (rtt.empty()) {
+    if (!memberStatus || !memberStatus->lossRate()) {
         return std::nullopt;
     }
-    const auto lost = std::count_if(rtt.begin(), rtt.end(),
-                                    [](const RttSample& sample) { return sample.rttMs < 0; });
-    return 100.0 * static_cast<double>(lost) / static_cast<double>(rtt.size());
+    return 100 * *memberStatus->lossRate();
 }
 
 std::optional<double> NodeRecord::agreementPercent() const {
@@ -106,29 +100,6 @@ void NodeRecord::addSample(RttSample sample) {
         rtt.erase(rtt.begin());
     }
     rtt.push_back(sample);
-}
-
-void NodeRecord::rewindHistory(qint64 at) {
-    std::erase_if(rtt, [at](const RttSample& sample) { return sample.at >= at; });
-    std::erase_if(history, [at](const StateSpan& span) { return span.at >= at; });
-    if (!history.empty()) {
-        verdict = history.back().verdict;
-        since = history.back().at;
-    }
-    if (lastSeen && *lastSeen >= at) {
-        const auto answered = std::find_if(rtt.rbegin(), rtt.rend(), isAnswered);
-        lastSeen = answered != rtt.rend() ? std::optional(answered->at) : std::nullopt;
-    }
-    clearSuspecters();
-    suspicionDeadline.reset();
-}
-
-void NodeRecord::clearViewpointData() {
-    rtt.clear();
-    history.clear();
-    lastSeen.reset();
-    clearSuspecters();
-    suspicionDeadline.reset();
 }
 
 void NodeRecord::addStateSpan(StateSpan span) {

@@ -99,8 +99,6 @@ struct NodeRecord {
     std::optional<diagnosis::MemberStatus> memberStatus;
     /// True if the record comes from a session in Observe mode.
     bool isPolled = false;
-    /// True if the record describes the member list of a lab's viewpoint, which is not polled.
-    bool isLabView = false;
     /// Time since which no member list contains the node, in milliseconds since the epoch.
     std::optional<qint64> reapedAt;
     bool isReapTimeEstimated = false;
@@ -155,11 +153,6 @@ struct NodeRecord {
     void clearSuspecters();
     void addSample(RttSample sample);
     void addStateSpan(StateSpan span);
-    /// Discards everything recorded at or after `at` (milliseconds since the epoch).
-    void rewindHistory(qint64 at);
-    /// Clears the data that came from the previous viewpoint (the lab node whose member list is
-    /// displayed).
-    void clearViewpointData();
 };
 
 }  // namespace swimscope::gui

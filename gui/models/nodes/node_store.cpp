@@ -76,15 +76,10 @@ bool isOnlyNewResponse(const NodeRecord& record, const diagnosis::MemberStatus& 
 void NodeStore::apply(const events::EventRecord& report) {
     m_clock = WallClock::fromEvent(report);
     m_now = std::max(m_now, m_clock.wall);
-    if (report.observer != 0) {
-        return;
-    }
     if (const auto* update = eventAs<events::StatusUpdated>(report)) {
         applyStatus(*update);
     } else if (const auto* suspected = eventAs<diagnosis::SuspectedNode>(report)) {
         applySuspicions(*suspected);
-    } else if (const auto* viewpoint = eventAs<events::ViewpointChanged>(report)) {
-        applyViewpoint(*viewpoint);
     } else if (const auto* started = eventAs<events::SessionStarted>(report)) {
         setLocalName(started->name);
         m_hasLeft = false;
@@ -207,23 +202,6 @@ void NodeStore::applyNodeEvent(const events::EventRecord& report) {
     }
 }
 
-void NodeStore::applyViewpoint(const events::ViewpointChanged& event) {
-    setLocalName(event.name);
-    m_now = m_clock.wall;
-    m_suspicions.clear();
-    for (int i = 0; i < size(); ++i) {
-        NodeRecord& record = m_records[static_cast<std::size_t>(i)];
-        if (event.reason == events::ViewpointChanged::Reason::OtherView) {
-            record.clearViewpointData();
-        } else if (event.undoneFrom != base::Instant::max()) {
-            record.rewindHistory(toWallTime(event.undoneFrom));
-        }
-        markTouched(i);
-    }
-    m_changes.rttsChanged = true;
-    m_changes.statesChanged = true;
-}
-
 /// Compares the new status with the previous one in a single pass, which is possible because both
 /// member lists are sorted by name. An unchanged member is the same object in both lists, so a
 /// pointer comparison is enough to skip it.
@@ -261,11 +239,10 @@ void NodeStore::applyStatus(const events::StatusUpdated& event) {
         old += old < recordIndices.size() && before->members[old].name() == status.name() ? 1 : 0;
         m_recordIndices.push_back(findOrCreate(status));
         NodeRecord& record = m_records[static_cast<std::size_t>(m_recordIndices.back())];
-        record.isLabView = event.isLabView;
         // Only the local node's own events decide whether it is shown as left, because peers may
         // still list it as left after it has rejoined.
         const bool isLeft = m_hasLeft || status.verdict() == diagnosis::Verdict::Left;
-        if (event.isLabView || !record.isLocal || !isLeft || !record.memberStatus) {
+        if (!record.isLocal || !isLeft || !record.memberStatus) {
             applyMemberStatus(record, status);
         }
     }
@@ -309,7 +286,7 @@ void NodeStore::updatePodNames() {
 void NodeStore::applyMemberStatus(NodeRecord& record, const diagnosis::MemberStatus& status) {
     const std::optional<diagnosis::MemberStatus> before =
         std::exchange(record.memberStatus, status);
-    record.isPolled = m_localName.isEmpty() && !record.isLabView;
+    record.isPolled = m_localName.isEmpty();
     record.isLocal = isLocalNode(record);
     record.serfStatus = TextFormat::escapeForDisplay(std::string(status.serfStatus()));
     const bool hasNewRingTags = before && !(status.ringTags() == before->ringTags());

@@ -17,7 +17,7 @@ namespace swimscope::gui {
 
 /// Stores the records behind the node table, applies events to them and tracks what changed. Nodes
 /// and their states come from the engine's status updates. Round-trip times and suspicion deadlines
-/// come from the events of the local node, or of a lab's viewpoint.
+/// come from the events of the local node.
 class NodeStore {
 public:
     /// Flags for the fields whose changes are highlighted in the table.
@@ -48,8 +48,7 @@ public:
     /// Returns the changes since the last call and resets them.
     Changes takeChanges();
 
-    /// Returns the name of the local node. In a lab, returns the name of the node whose member list
-    /// is displayed. Empty if there is no such node.
+    /// Returns the name of the local node, or an empty string if there is none.
     const QString& localName() const { return m_localName; }
     /// Returns true if `name` is the local node's name. In Observe mode there is no local node, so
     /// the result is false even for an empty name.
@@ -66,8 +65,7 @@ public:
     /// Returns each record's rank in natural name order, by record index. Recomputed lazily after
     /// records are added or removed.
     const std::vector<int>& nameRanks() const;
-    /// Returns the latest event time in milliseconds since the epoch. After a lab is rewound, this
-    /// is the time that it was rewound to.
+    /// Returns the latest event time in milliseconds since the epoch.
     qint64 now() const { return m_now; }
     /// Converts a monotonic instant to milliseconds since the epoch. Returns 0 before the first
     /// event.
@@ -84,7 +82,6 @@ public:
 
 private:
     void applyNodeEvent(const events::EventRecord& report);
-    void applyViewpoint(const events::ViewpointChanged& event);
     void applyStatus(const events::StatusUpdated& event);
     void updatePodNames();
     void applyMemberStatus(NodeRecord& record, const diagnosis::MemberStatus& status);

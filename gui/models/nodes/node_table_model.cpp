@@ -77,14 +77,13 @@ void NodeTableModel::apply(const std::vector<events::EventRecord>& reports) {
     for (const events::EventRecord& report : reports) {
         m_store.apply(report);
     }
-    m_now = m_labTime ? referenceTime() : std::max(m_now, m_store.now());
+    m_now = std::max(m_now, m_store.now());
     applyStoreChanges();
 }
 
 void NodeTableModel::clear() {
     beginResetModel();
     m_store.clear();
-    m_labTime.reset();
     m_order.clear();
     m_rows.clear();
     m_highlighted.clear();
@@ -143,20 +142,8 @@ void NodeTableModel::emitHighlightsChanged(const ChangedCells& cells) {
     }
 }
 
-void NodeTableModel::setLabTime(base::Instant instant) {
-    m_labTime = m_store.toWallTime(instant);
-}
-
-QString NodeTableModel::stoppedViewpointName() const {
-    return m_labTime && totalCount() == 0 ? m_store.localName() : QString();
-}
-
-qint64 NodeTableModel::referenceTime() const {
-    return m_labTime.value_or(m_now);
-}
-
 void NodeTableModel::tick(qint64 now) {
-    m_now = m_labTime ? referenceTime() : std::max(now, m_store.now());
+    m_now = std::max(now, m_store.now());
     const bool hasNewSamples = std::exchange(m_scaleStale, false);
     if (hasNewSamples) {
         m_scale = computeSparklineScale(m_store).value_or(m_scale);

@@ -81,14 +81,8 @@ public:
     /// Re-sorts the rows and refreshes the time columns. Called from the window's coarse timer with
     /// the current time in milliseconds since the epoch.
     void tick(qint64 now);
-    /// Sets the lab's current time, from which ages are measured until clear() is called.
-    void setLabTime(base::Instant instant);
-    /// Returns the time from which ages are measured, in milliseconds since the epoch: the lab
-    /// time, or else the time of the last tick.
-    qint64 referenceTime() const;
-    /// In a lab, the table shows the member list of one selected node. Returns that node's name if
-    /// its list is empty because the node is not running. Otherwise returns an empty string.
-    QString stoppedViewpointName() const;
+    /// Returns the time from which ages are measured, in milliseconds since the epoch.
+    qint64 referenceTime() const { return m_now; }
     /// Advances the fading of highlighted cells. Call at a fixed interval while hasHighlights() is
     /// true.
     void fadeHighlights();
@@ -163,7 +157,6 @@ private:
     ChangedCells m_highlighted;
     ChangedCells m_fading;
     qint64 m_now = 0;
-    std::optional<qint64> m_labTime;
     struct Counts {
         std::array<int, kMemberStates.size()> states{};
         std::array<int, kMemberStates.size()> verdicts{};

@@ -108,10 +108,8 @@ QString accessibleSummary(const NodeRecord& record, qint64 now) {
         text += NodeRow::tr(", reported by peers only");
     }
     if (record.reapedAt) {
-        text += !record.isLabView
-                    ? NodeRow::tr(", reaped from all member lists (%1)")
-                          .arg(TextFormat::startTime(*record.reapedAt, record.isReapTimeEstimated))
-                    : NodeRow::tr(", reaped by the local node");
+        text += NodeRow::tr(", reaped from all member lists (%1)")
+                    .arg(TextFormat::startTime(*record.reapedAt, record.isReapTimeEstimated));
     }
     if (record.isAcknowledged()) {
         text += NodeRow::tr(", acknowledged");

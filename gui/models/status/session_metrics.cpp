@@ -28,25 +28,18 @@ SessionMetrics::TrafficRate SessionMetrics::trafficRate(qint64 now) const {
                        : TrafficRate();
 }
 
-bool SessionMetrics::apply(const events::EventRecord& report, bool isLabView) {
+bool SessionMetrics::apply(const events::EventRecord& report) {
     if (const auto* node = eventAs<events::NodeMetrics>(report)) {
-        if (isLabView) {
-            addTrafficSample(
-                {wallTime(report), node->counters->packetsIn, node->counters->packetsOut});
-        }
         m_droppedEventCount = node->dropped;
         m_rejectedByNode = node->counters->rejected;
         m_health = node->counters->health;
-    } else if (const auto* polls = eventAs<events::PollerMetrics>(report); polls && !isLabView) {
+    } else if (const auto* polls = eventAs<events::PollerMetrics>(report)) {
         addTrafficSample({wallTime(report), polls->totalBytesReceived, polls->totalBytesSent});
         m_rejectedByPoller = polls->rejected;
-    } else if (const auto* polling = eventAs<events::PollingState>(report); polling && !isLabView) {
+    } else if (const auto* polling = eventAs<events::PollingState>(report)) {
         m_pollingState = *polling;
     } else if (const auto* health = eventAs<swim::HealthChanged>(report)) {
         m_health = health->score;
-    } else if (eventAs<events::ViewpointChanged>(report)) {
-        m_traffic.clear();
-        m_health = 0;
     } else {
         const auto* update = eventAs<events::StatusUpdated>(report);
         return update != nullptr && applyStatus(report, *update->status);
@@ -74,7 +67,7 @@ bool SessionMetrics::applyStatus(const events::EventRecord& report,
 }
 
 void SessionMetrics::addTrafficSample(TrafficSample point) {
-    // A restarted node's counters begin at zero again.
+    // The counters of a restarted engine begin at zero again.
     if (!m_traffic.empty() && (point.at < m_traffic.back().at || point.in < m_traffic.back().in ||
                                point.out < m_traffic.back().out)) {
         m_traffic.clear();

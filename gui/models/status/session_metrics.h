@@ -18,14 +18,13 @@ public:
         double out = 0;
     };
 
-    /// Returns the rate in the seconds before `now`. For a real cluster, this is all traffic of the
-    /// session in bytes per second. For a lab, it is the viewpoint's packets per second.
+    /// Returns the traffic of the session in the seconds before `now`, in bytes per second.
     TrafficRate trafficRate(qint64 now) const;
     std::uint32_t healthScore() const { return m_health; }
     /// Returns the number of events dropped before they reached the GUI.
     std::uint64_t droppedEventCount() const { return m_droppedEventCount; }
     std::uint64_t rejectedPacketCount() const { return m_rejectedByNode + m_rejectedByPoller; }
-    /// Returns how the session polls, or nullopt in a lab and without a session.
+    /// Returns how the session polls, or nullopt without a session.
     const std::optional<events::PollingState>& pollingState() const { return m_pollingState; }
     bool isPaused() const { return m_pollingState && m_pollingState->isPaused; }
     /// Returns the number of nodes whose member view is current.
@@ -36,7 +35,7 @@ public:
     qint64 connectionLostSince() const { return m_connectionLostSince; }
 
     /// Returns true if the event has changed a metric.
-    bool apply(const events::EventRecord& report, bool isLabView);
+    bool apply(const events::EventRecord& report);
     /// Discards the traffic samples and the polling state.
     void markEnded();
 

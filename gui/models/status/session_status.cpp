@@ -49,7 +49,7 @@ SessionStatus::SessionStatus(QObject* parent) : QObject(parent) {
 bool SessionStatus::isMember() const {
     using Kind = events::ConnectionState::Kind;
     const Kind kind = m_connectionState.kind;
-    return m_phase == Phase::Joined && (m_isLabView || kind == Kind::Joined || kind == Kind::Alone);
+    return m_phase == Phase::Joined && (kind == Kind::Joined || kind == Kind::Alone);
 }
 
 bool SessionStatus::isJoinRefused() const {
@@ -83,19 +83,18 @@ MessageSizeLimits SessionStatus::envelopePayloadLimits() const {
 }
 
 void SessionStatus::setStarting(const ConnectionSettings& settings) {
-    m_labKind = settings.labKind();
-    m_isLabView = settings.lab.has_value();
+    m_isDemo = settings.isDemo;
     m_remote = RemoteStatus(settings);
     m_connectionState = {};
     const bool isFile = !settings.recordingFile.isEmpty();
     m_connectionState.mode = isFile ? AccessMode::Observe : settings.mode;
-    if (!isObserving() && !m_isLabView) {
+    if (!isObserving()) {
         m_connectionState.kind = events::ConnectionState::Kind::Connecting;
     }
     m_connectionStateStartTime = 0;
     m_clock.start();
     m_phase = isFile ? Phase::Offline : Phase::Starting;
-    m_hasReachedCluster = isFile || hasLab();
+    m_hasReachedCluster = isFile;
     m_name = settings.name;
     m_address.clear();
     m_cluster = {};
@@ -118,12 +117,10 @@ void SessionStatus::setEnded(const QString& reason) {
 void SessionStatus::apply(const std::vector<events::EventRecord>& reports) {
     bool hasChanged = false;
     for (const events::EventRecord& report : reports) {
-        if (report.observer == 0) {
-            m_remote.apply(report);
-            hasChanged |= applyEvent(report);
-            hasChanged |= m_metrics.apply(report, m_isLabView);
-            hasChanged |= m_notices.apply(report);
-        }
+        m_remote.apply(report);
+        hasChanged |= applyEvent(report);
+        hasChanged |= m_metrics.apply(report);
+        hasChanged |= m_notices.apply(report);
     }
     if (hasChanged) {
         Q_EMIT changed();
@@ -161,11 +158,6 @@ bool SessionStatus::applyEvent(const events::EventRecord& report) {
     } else if (const auto* metrics = eventAs<events::NodeMetrics>(report)) {
         m_cluster.isEncrypted = metrics->encrypted;
         m_payloadLimits = metrics->payloadLimits;
-    } else if (const auto* viewpoint = eventAs<events::ViewpointChanged>(report)) {
-        const bool isNode = !viewpoint->name.empty();
-        m_name = isNode ? TextFormat::nodeName(viewpoint->name) : QString();
-        m_address =
-            isNode ? TextFormat::escapeForDisplay(viewpoint->address.toString()) : QString();
     } else if (const auto* ended = eventAs<events::SessionEnded>(report);
                ended != nullptr && m_phase != Phase::Leaving) {
         // After a leave that the user requested, the bridge calls setEnded() without a notice.

@@ -8,7 +8,6 @@
 #include "engine/events/event_record.h"
 #include "gui/models/connection/connection_settings.h"
 #include "gui/models/connection/message_size_limits.h"
-#include "gui/models/lab/lab_request.h"
 #include "gui/models/status/remote_status.h"
 #include "gui/models/status/session_clock.h"
 #include "gui/models/status/session_metrics.h"
@@ -48,10 +47,10 @@ public:
     /// or after a refused join.
     bool isMember() const;
     bool isJoinRefused() const;
-    /// Returns true once a node has responded, or if the session needs no response: a lab, a
+    /// Returns true once a node has responded, or if the session needs no response: a
     /// recording, an attached service or the first node of a new cluster.
     bool hasReachedCluster() const { return m_hasReachedCluster; }
-    /// Returns the state of the connection to a real cluster.
+    /// Returns the state of the connection to the cluster.
     const events::ConnectionState& connectionState() const { return m_connectionState; }
     /// Returns when the current connection state began, in milliseconds since the epoch, or 0
     /// before the first state.
@@ -59,12 +58,8 @@ public:
     QString nodeName() const { return m_name; }
     QString address() const { return m_address; }
     const ClusterProperties& cluster() const { return m_cluster; }
-    LabKind labKind() const { return m_labKind; }
-    /// Returns true if the cluster is a lab that this process runs.
-    bool hasLab() const { return m_labKind != LabKind::None; }
-    /// Returns true if the pages show a lab from the viewpoint of its own nodes. Returns false if
-    /// the session polls or joins the cluster, which may also be a lab.
-    bool isLabView() const { return m_isLabView; }
+    /// See ConnectionSettings::isDemo.
+    bool isDemo() const { return m_isDemo; }
     /// Payload size limits for an outgoing message, without and with the envelope (Swimscope's
     /// optional message wrapper).
     MessageSizeLimits rawPayloadLimits() const;
@@ -103,14 +98,12 @@ private:
     void markEnded();
 
     Phase m_phase = Phase::Offline;
-    /// Defaults to Join mode, which also applies to a lab.
     events::ConnectionState m_connectionState{AccessMode::Join, {}, {}, 0, 0, 0, {}};
     qint64 m_connectionStateStartTime = 0;
     QString m_name;
     QString m_address;
     ClusterProperties m_cluster;
-    LabKind m_labKind = LabKind::None;
-    bool m_isLabView = false;
+    bool m_isDemo = false;
     bool m_hasReachedCluster = false;
     RemoteStatus m_remote;
     SessionClock m_clock;

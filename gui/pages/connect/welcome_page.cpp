@@ -299,9 +299,6 @@ QWidget* WelcomePage::makeLabCard() {
     m_lessons = new QGridLayout;
     m_lessons->setHorizontalSpacing(12);
     m_lessons->setVerticalSpacing(0);
-    QPushButton* newLab = makeButton(card, QStringLiteral("welcomeNewLab"), "link");
-    newLab->setText(tr("New lab…"));
-    connect(newLab, &QPushButton::clicked, this, &WelcomePage::newLabRequested);
     QPushButton* open = makeButton(card, QStringLiteral("welcomeOpen"), "link");
     open->setText(tr("Open file…"));
     connect(open, &QPushButton::clicked, this, &WelcomePage::openFileRequested);
@@ -309,7 +306,7 @@ QWidget* WelcomePage::makeLabCard() {
         card,
         {makeTitleRow(makeCardIcon(card, QStringLiteral("lab")), title), Spacing{4},
          makeRowLayout(nullptr, {{demo, 1}, {simulation, 1}}, {.spacing = 12}), Spacing{4},
-         m_lessons, makeRowLayout(nullptr, {newLab, open, Stretch{}}, {.spacing = 16}), Stretch{}},
+         m_lessons, makeRowLayout(nullptr, {open, Stretch{}}, {.spacing = 16}), Stretch{}},
         {.margins = {20, 16, 20, 16}, .spacing = 8});
     return card;
 }

@@ -40,7 +40,6 @@ Q_SIGNALS:
     /// `lesson` is a zero-based index into the titles passed to setLessons().
     void lessonRequested(int lesson);
     void openFileRequested();
-    void newLabRequested();
 
 private:
     QWidget* makeHeader();

@@ -50,7 +50,7 @@ void ModeSwitch::refresh() {
             button->setToolTip(blockReason);
         }
     }
-    setVisible(!m_status.isLabView() && !m_status.remote().isAttached() &&
+    setVisible(!m_status.remote().isAttached() &&
                m_status.phase() != SessionStatus::Phase::Offline &&
                m_status.phase() != SessionStatus::Phase::Ended);
 }

@@ -68,10 +68,6 @@ OverviewPage& SessionPages::overview() {
     return *static_cast<OverviewPage*>(m_stack->widget(SideBar::Overview));
 }
 
-void SessionPages::addPage(Page* view) {
-    m_stack->addWidget(view);
-}
-
 void SessionPages::addTimeBar(QWidget* bar) {
     layout()->addWidget(bar);
     setTabOrderFromLayout(*this);

@@ -57,11 +57,6 @@ public:
     MessagesPage& messages() { return *m_messages; }
     SelectionSummary& selectionSummary() { return *m_selectionSummary; }
     RowMenu& rowMenu() { return *m_rowMenu; }
-    /// Returns the parent for additional pages. Create pages directly under it, because reparenting
-    /// restyles the whole widget tree and slows down startup.
-    QStackedWidget& pageStack() { return *m_stack; }
-    /// Appends a page. Its index must be the next value of SideBar::View.
-    void addPage(Page* view);
     /// Inserts the time bar below the pages.
     void addTimeBar(QWidget* bar);
     /// Shows a page. `view` is a value of SideBar::View.

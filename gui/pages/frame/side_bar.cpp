@@ -122,12 +122,9 @@ SideBar::SideBar(QWidget* parent) : QFrame(parent) {
     m_activityTitle =
         makeLabel(this, QStringLiteral("sideBarActivity"), FontRole::TinyStrong, "secondary");
     m_activityTitle->setText(tr("Activity"));
-    m_learnTitle =
-        makeLabel(this, QStringLiteral("sideBarLearn"), FontRole::TinyStrong, "secondary");
-    m_learnTitle->setText(tr("Learn"));
     // Use setIndent() instead of contents margins, because a hidden label loses its margins when
     // the style sheet changes.
-    for (QLabel* title : {m_clusterTitle, m_activityTitle, m_learnTitle}) {
+    for (QLabel* title : {m_clusterTitle, m_activityTitle}) {
         title->setIndent(16);
         title->setMinimumHeight(scaled(kSectionTitleHeight));
         title->setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
@@ -141,45 +138,26 @@ SideBar::SideBar(QWidget* parent) : QFrame(parent) {
             << new SideBarItem(QStringLiteral("sideBarState"), QStringLiteral("state"), this)
             << new SideBarItem(QStringLiteral("sideBarFindings"), QStringLiteral("findings"), this)
             << new SideBarItem(QStringLiteral("sideBarEvents"), QStringLiteral("events"), this)
-            << new SideBarItem(QStringLiteral("sideBarMessages"), QStringLiteral("messages"), this)
-            << new SideBarItem(QStringLiteral("sideBarLab"), QStringLiteral("lab"), this);
-    makeColumnLayout(
-        this,
-        {m_clusterTitle, m_items[Overview], m_items[Nodes], m_items[MemberViews],
-         m_items[Connectivity], m_items[State], m_items[Findings], Spacing{8}, m_activityTitle,
-         m_items[Events], m_items[Messages], Spacing{8}, m_learnTitle, m_items[Lab], Stretch{}},
-        {.margins = {0, 8, 0, 8}, .spacing = 1});
+            << new SideBarItem(QStringLiteral("sideBarMessages"), QStringLiteral("messages"), this);
+    makeColumnLayout(this,
+                     {m_clusterTitle, m_items[Overview], m_items[Nodes], m_items[MemberViews],
+                      m_items[Connectivity], m_items[State], m_items[Findings], Spacing{8},
+                      m_activityTitle, m_items[Events], m_items[Messages], Stretch{}},
+                     {.margins = {0, 8, 0, 8}, .spacing = 1});
     connect(&Zoom::instance(), &Zoom::changed, this, [this] { setCompact(m_compact); });
     for (int i = 0; i < m_items.size(); ++i) {
         connect(m_items[i], &QAbstractButton::clicked, this, [this, i] { Q_EMIT viewSelected(i); });
     }
     setView(Overview);
     setCompact(false);
-    setAvailablePages(/*hasLab=*/false, /*isPolling=*/true);
     setAccessibleName(tr("Pages"));
-    const QStringList names{tr("Overview"),     tr("Nodes"),    tr("Member views"),
-                            tr("Connectivity"), tr("State"),    tr("Findings"),
-                            tr("Events"),       tr("Messages"), tr("Lab")};
+    const QStringList names{tr("Overview"), tr("Nodes"),    tr("Member views"), tr("Connectivity"),
+                            tr("State"),    tr("Findings"), tr("Events"),       tr("Messages")};
     for (int i = 0; i < m_items.size(); ++i) {
         m_items[i]->setText(names[i]);
         m_items[i]->setAccessibleName(names[i]);
         m_items[i]->setToolTip(QStringLiteral("%1 (Ctrl+%2)").arg(names[i]).arg(i + 1));
     }
-}
-
-void SideBar::setAvailablePages(bool hasLab, bool isPolling) {
-    m_hasLab = hasLab;
-    m_isPolling = isPolling;
-    for (int view = 0; view < ViewCount; ++view) {
-        m_items[view]->setVisible(isAvailable(view));
-    }
-    setCompact(m_compact);
-}
-
-bool SideBar::isAvailable(int view) const {
-    const bool needsPolling =
-        view == Overview || view == Connectivity || view == State || view == Findings;
-    return view == Lab ? m_hasLab : m_isPolling || !needsPolling;
 }
 
 void SideBar::setView(int view) {
@@ -204,7 +182,6 @@ void SideBar::setCompact(bool compact) {
     setFixedWidth(compact ? kCompactWidth : scaled(kWideWidth));
     m_clusterTitle->setVisible(!compact);
     m_activityTitle->setVisible(!compact);
-    m_learnTitle->setVisible(!compact && m_hasLab);
     for (SideBarItem* item : std::as_const(m_items)) {
         item->setCompact(compact);
     }

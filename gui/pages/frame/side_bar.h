@@ -51,7 +51,6 @@ public:
         Findings,
         Events,
         Messages,
-        Lab,
         ViewCount
     };
 
@@ -59,10 +58,6 @@ public:
     void setView(int view);
     int view() const;
     void setBadge(int view, int count, std::optional<Glyph> mark = {});
-    /// Shows the Lab page if `hasLab` is set. Shows the Overview, Connectivity and Findings pages
-    /// if `isPolling` is set, because their data comes from polls.
-    void setAvailablePages(bool hasLab, bool isPolling);
-    bool isAvailable(int view) const;
     void setCompact(bool compact);
     bool isCompact() const { return m_compact; }
 
@@ -73,10 +68,7 @@ private:
     QList<SideBarItem*> m_items;
     QLabel* m_clusterTitle;
     QLabel* m_activityTitle;
-    QLabel* m_learnTitle;
     bool m_compact = false;
-    bool m_hasLab = false;
-    bool m_isPolling = true;
 };
 
 }  // namespace swimscope::gui

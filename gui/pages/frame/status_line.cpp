@@ -76,11 +76,6 @@ QString StatusLine::connectionText() const {
     if (!m_progress.isEmpty()) {
         return m_progress;
     }
-    if (m_status.labKind() == LabKind::Simulation && m_status.phase() == Phase::Joined) {
-        return m_status.nodeName().isEmpty()
-                   ? tr("Simulation, combined view")
-                   : tr("Simulation, view from %1").arg(m_status.nodeName());
-    }
     const RemoteStatus& remote = m_status.remote();
     if (!remote.isConnected() && m_status.phase() == Phase::Starting) {
         return remote.state() == RemoteStatus::State::Connecting
@@ -130,7 +125,7 @@ QString StatusLine::connectionToolTip() const {
                         "cluster's gossip.")
                    : tr("Swimscope polls the nodes and pings a node only if its poll fails.");
     }
-    if (!m_status.isMember() || m_status.isLabView()) {
+    if (!m_status.isMember()) {
         return {};
     }
     const QString since = TextFormat::shortTime(m_status.connectionStateStartTime());
@@ -213,9 +208,6 @@ QString StatusLine::applicationText() const {
 }
 
 QString StatusLine::clusterText() const {
-    if (m_status.labKind() == LabKind::Simulation) {
-        return tr("The same random seed reproduces this run");
-    }
     if (!m_status.hasReachedCluster()) {
         // Whether the cluster is encrypted is not known yet.
         return m_status.isObserving() ? QString() : tr("No response yet");
@@ -234,13 +226,9 @@ QString StatusLine::clusterText() const {
 QString StatusLine::trafficText() const {
     const SessionMetrics::TrafficRate flow =
         m_status.metrics().trafficRate(m_status.clock().liveTime());
-    if (!m_status.isLabView()) {
-        return tr("In %1/s, out %2/s")
-            .arg(TextFormat::byteSize(qRound64(flow.in)), TextFormat::byteSize(qRound64(flow.out)));
-    }
-    const QLocale locale;
-    return tr("Packets/s: %1 in, %2 out")
-        .arg(locale.toString(qRound(flow.in)), locale.toString(qRound(flow.out)));
+
+    return tr("In %1/s, out %2/s")
+        .arg(TextFormat::byteSize(qRound64(flow.in)), TextFormat::byteSize(qRound64(flow.out)));
 }
 
 void StatusLine::refresh() {
@@ -251,7 +239,7 @@ void StatusLine::refresh() {
     const bool isRunning = known && phase != Phase::Ended && remote.isConnected();
     const bool isLost =
         phase == Phase::Starting && remote.state() == RemoteStatus::State::Reconnecting;
-    const bool isMember = m_status.isMember() && !m_status.isLabView();
+    const bool isMember = m_status.isMember();
     const QLocale locale;
     m_connection->setText(connectionText());
     setStyleProperty(*m_connection, "tone", QLatin1String(isLost ? "error" : "secondary"));

@@ -88,7 +88,7 @@ QString MemberViewsMatrix::cellText(int row, int column) const {
     QString text = tr("%2 as reported by %1: %3")
                        .arg(m_model.snapshot().columnName(column), m_model.snapshot().rowName(row),
                             MemberViewsText::describeCell(m_model.snapshot().cell(row, column)));
-    if (!m_model.isFromLab() && m_model.snapshot().isStale(column)) {
+    if (m_model.snapshot().isStale(column)) {
         text += QLatin1Char('\n') +
                 MemberViewsText::describeOldView(m_model.snapshot().responseTime(column));
     }

@@ -156,11 +156,9 @@ void MemberViewsPage::refresh() {
     m_now = m_model.referenceTime(m_now);
     const bool any = m_model.columnCount() > 0;
     m_stack->setCurrentIndex(any ? 1 : 0);
-    m_progress->setText(m_model.isFromLab() ? MemberViewsText::labSummary(m_model)
-                                            : MemberViewsText::pollSummary(m_model.responseCounts(),
-                                                                           m_model.pollProgress()));
+    m_progress->setText(
+        MemberViewsText::pollSummary(m_model.responseCounts(), m_model.pollProgress()));
     m_progress->parentWidget()->setVisible(any);
-    m_pollButton->setVisible(!m_model.isFromLab());
     m_matrix->syncWithModel();
     m_matrix->tick(m_now);
     showCellDetails();

@@ -173,7 +173,6 @@ TablePage::RowContext MessagesPage::rowContext() const {
     if (cell.isValid()) {
         const LoggedMessage& message = m_model.message(cell.row());
         members = message.content.nodes.size() == 1 ? message.content.nodes : QStringList();
-        members << message.receiver;
     }
     members.removeAll(QString());
     if (cell.column() == MessageLogModel::Peer && !members.isEmpty()) {

@@ -112,7 +112,7 @@ void NodeDetailsView::tick(qint64 now) {
         m_body->showNode(m_model, *record,
                          m_history ? NodeHistory::ofFocusedNode(*m_history, *record) : std::nullopt,
                          now);
-        m_editMetadata->setVisible(record->isLocal && !record->isLabView);
+        m_editMetadata->setVisible(record->isLocal);
     }
 }
 

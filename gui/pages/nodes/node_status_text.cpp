@@ -55,14 +55,7 @@ QString describeDisputedNode(const NodeRecord& record, qint64 now) {
                           .arg(TextFormat::stateLabel(toMemberState({record.verdict.verdict}))));
 }
 
-QString describeDeadNode(const NodeRecord& record, qint64 now) {
-    // A lab may use simulated time, so show a duration instead of a time of day.
-    if (record.isLabView) {
-        return bold(NodeStatusText::tr("Dead for %1.")
-                        .arg(TextFormat::age(now - record.since, record.isStartTimeEstimated))) +
-               NodeStatusText::tr(
-                   "The node did not respond to probes or refute the suspicion in time.");
-    }
+QString describeDeadNode(const NodeRecord& record) {
     const QString since =
         bold(NodeStatusText::tr("Dead since %1.")
                  .arg(TextFormat::startTime(record.since, record.isStartTimeEstimated)));
@@ -77,7 +70,7 @@ QString describeState(const NodeRecord& record, qint64 now) {
         case MemberState::Suspect:
             return describeSuspectNode(record, now);
         case MemberState::Dead:
-            return describeDeadNode(record, now);
+            return describeDeadNode(record);
         case MemberState::Left:
             return bold(
                        NodeStatusText::tr("Left %1 ago.")
@@ -116,9 +109,7 @@ QString nodeStatusText(const NodeRecord& record, qint64 now) {
         return TextFormat::startTime(*record.reapedAt, record.isReapTimeEstimated);
     };
     QString reaped;
-    if (record.isLabView) {
-        reaped = NodeStatusText::tr("Reaped from the local node's member list.");
-    } else if (record.serfStatus.isEmpty()) {
+    if (record.serfStatus.isEmpty()) {
         reaped = NodeStatusText::tr("Reaped from all member lists as of %1.").arg(since());
     } else {
         reaped = NodeStatusText::tr(

@@ -7,7 +7,7 @@
 namespace swimscope::gui {
 
 /// Returns one or two sentences of rich text about an unhealthy node, or an empty string for a
-/// healthy one. `now` is in milliseconds since the epoch, or in simulated time in a lab.
+/// healthy one. `now` is in milliseconds since the epoch.
 QString nodeStatusText(const NodeRecord& record, qint64 now);
 
 }  // namespace swimscope::gui

@@ -111,15 +111,8 @@ void NodesPage::refresh() {
                             ? tr("Disputed or not alive (%1)").arg(notAlive)
                             : tr("Not alive (%1)").arg(notAlive));
     m_suspects->setText(tr("Suspect (%1)").arg(suspects));
-    const QString stoppedViewpoint = m_model.stoppedViewpointName();
-    if (!stoppedViewpoint.isEmpty()) {
-        m_emptyText->setText(
-            tr("%1 is not running, so it has no member list.").arg(stoppedViewpoint));
-    } else {
-        m_emptyText->setText(total == 0
-                                 ? tr("No nodes yet. Waiting for a response from the cluster.")
-                                 : tr("0 of %n node(s) match the filter.", nullptr, total));
-    }
+    m_emptyText->setText(total == 0 ? tr("No nodes yet. Waiting for a response from the cluster.")
+                                    : tr("0 of %n node(s) match the filter.", nullptr, total));
     m_clearFilter->setVisible(total > 0);
     m_empty->setVisible(visibleCount == 0);
 }

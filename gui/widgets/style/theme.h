@@ -65,9 +65,6 @@ struct Theme {
     QColor ok;
     QColor okTint;
     QColor danger;
-    QColor labTint;
-    QColor labBorder;
-    QColor labText;
     QColor replayTint;
     QColor replayBorder;
     QColor replayText;

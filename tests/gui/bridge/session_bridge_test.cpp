@@ -24,7 +24,7 @@ class SessionBridgeTest : public QObject {
         settings.name = "scope";
         settings.bind = test::anyPort();
         settings.timing = "local";
-        settings.labNodes = nodes;
+        settings.isDemo = nodes > 0;
         return settings;
     }
     /// Returns the number of alive nodes, or 0 until the local node has joined.
@@ -49,7 +49,7 @@ class SessionBridgeTest : public QObject {
         const auto& console = m_bridge->console();
         return console.index(console.rowCount() - 1, 0).data(ConsoleModel::KindRole).toInt();
     }
-    /// Returns the rows of the sent messages. The log also contains the lab's echoes.
+    /// Returns the rows of the sent messages. The log also contains the demo's echoes.
     QModelIndexList sentMessages() {
         const auto& log = m_bridge->messages();
         return log.match(log.index(0, MessageLogModel::Result), MessageLogModel::OutgoingRole, true,
@@ -74,23 +74,8 @@ private Q_SLOTS:
         QVERIFY(updated.count() > 0);
         QCOMPARE(m_bridge->status().phase(), SessionStatus::Phase::Joined);
         QCOMPARE(m_bridge->status().nodeName(), QStringLiteral("scope"));
-        QVERIFY(m_bridge->status().hasLab());
         QVERIFY(m_bridge->nodes().record("scope")->isLocal);
-        QVERIFY(m_bridge->lab().isNodeRunning(peer()) == true);
         QVERIFY(m_bridge->events().totalCount() >= 4);
-    }
-
-    void tracksKilledAndRestartedNode() {
-        QCOMPARE(m_bridge->start(demo(3)), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 4, kTimeoutMs);
-        const QString target = peer();
-        m_bridge->setLabNodeRunning(target, /*running=*/false);
-        QTRY_COMPARE_WITH_TIMEOUT(m_bridge->nodes().countByState(MemberState::Dead), 1, kTimeoutMs);
-        QCOMPARE(m_bridge->nodes().record(target)->state(), MemberState::Dead);
-        QVERIFY(m_bridge->lab().isNodeRunning(target) == false);
-        m_bridge->setLabNodeRunning(target, /*running=*/true);
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 4, kTimeoutMs);
-        QVERIFY(m_bridge->lab().isNodeRunning(target) == true);
     }
 
     void tracksMessageResults() {

@@ -266,14 +266,8 @@ void RandomUser::triggerMenuAction() {
 void RandomUser::startSession() {
     ConnectionSettings settings;
     settings.mode = draw(QList{AccessMode::ObserveTcp, AccessMode::Observe, AccessMode::Join});
-    QString kind = QLatin1String(events::accessModeName(settings.mode));
-    if (draw(3) == 0) {
-        settings.lab.emplace().nodes = 1 + draw(8);
-        kind = QStringLiteral("lab");
-    } else {
-        settings.seeds = QStringList{QStringLiteral("10.0.0.1")};
-    }
-    log(QStringLiteral("start ") + kind);
+    settings.seeds = QStringList{QStringLiteral("10.0.0.1")};
+    log(QStringLiteral("start ") + QLatin1String(events::accessModeName(settings.mode)));
     m_fixture.window->startSession(settings);
 }
 

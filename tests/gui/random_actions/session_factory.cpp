@@ -8,7 +8,6 @@
 
 #include "engine/apps/tags.h"
 #include "engine/recording/session_writer.h"
-#include "engine/session/lab.h"
 #include "gui/bridge/settings_mapping.h"
 #include "tests/support/simulated_host.h"
 
@@ -17,8 +16,6 @@ namespace {
 
 using namespace std::chrono_literals;
 using WallTime = std::chrono::system_clock::time_point;
-
-constexpr int kMaxLabNodes = 12;
 
 sim::ClusterOptions drawCluster(base::Random& random, const session::LiveSettings& settings) {
     sim::ClusterOptions options;
@@ -122,82 +119,14 @@ private:
     session::SimulatedHost m_host{m_cluster};
 };
 
-template <typename... Commands>
-bool isOneOf(const session::SessionCommand& command) {
-    return (std::holds_alternative<Commands>(command) || ...);
-}
-
-/// Returns true only for commands that are known to contain no address.
-bool staysInCluster(const session::SessionCommand& command) {
-    using namespace session;
-    if (const auto* ping = std::get_if<PingCommand>(&command)) {
-        return ping->address.empty();
-    }
-    return isOneOf<LeaveCommand, MembersCommand, SendCommand, BroadcastCommand, UserEventCommand,
-                   QueryCommand, SetMetaCommand, SetTagsCommand, KeysCommand, SetModeCommand,
-                   KillNodeCommand, RestartNodeCommand, AcknowledgeCommand, ConnectivityCommand,
-                   SetPollingCommand, RefreshCommand>(command);
-}
-
-/// Wraps a lab that may have real sockets, and replaces commands that could name another host.
-class ConfinedLab final : public session::Lab {
-public:
-    explicit ConfinedLab(std::unique_ptr<session::Lab> lab) : m_lab(std::move(lab)) {}
-
-    swim::CommandId submit(session::SessionCommand command) override {
-        if (!staysInCluster(command)) {
-            return m_lab->submit(session::HealthCommand{});
-        }
-        return m_lab->submit(std::move(command));
-    }
-    bool takeEvents(events::EventBatch& batch) override { return m_lab->takeEvents(batch); }
-    recording::RecordingState recordingState() const override { return m_lab->recordingState(); }
-    void configureRecording(const recording::RecordingSettings& settings, bool clear) override {
-        m_lab->configureRecording(settings, clear);
-    }
-    swim::CommandId submitLabCommand(session::LabCommand command) override {
-        return m_lab->submitLabCommand(std::move(command));
-    }
-    std::shared_ptr<const session::LabFrame> frame() const override { return m_lab->frame(); }
-
-private:
-    const std::unique_ptr<session::Lab> m_lab;
-};
-
-SessionFactory::Result confine(base::Result<std::unique_ptr<session::Lab>> lab) {
-    if (!lab) {
-        return base::Error{lab.error()};
-    }
-    return std::unique_ptr<session::Session>(std::make_unique<ConfinedLab>(*std::move(lab)));
-}
-
 }  // namespace
 
 SessionFactory::Result SessionFactory::start(ConnectionSettings settings) {
-    if (settings.lab) {
-        LabRequest& request = *settings.lab;
-        request.bind = QStringLiteral("127.0.0.1");
-        if (request.nodes > kMaxLabNodes || (request.nodes == 0 && request.script.isEmpty())) {
-            request.nodes = kMaxLabNodes;
-        }
-        auto lab = toLabSettings(request);
-        if (!lab) {
-            return base::Error{lab.error()};
-        }
-        return confine(session::startLab(*std::move(lab), [] {}));
-    }
     auto live = toLiveSettings(settings);
     if (!live) {
         return base::Error{live.error()};
     }
-    if (settings.labNodes == 0) {
-        return startSimulated(*std::move(live));
-    }
-    session::LiveSettings demo;
-    demo.mode = live->mode;
-    demo.recording = live->recording;
-    const auto nodes = static_cast<std::size_t>(std::min(settings.labNodes, kMaxLabNodes));
-    return confine(session::startJoinedLab(nodes, std::move(demo), [] {}));
+    return startSimulated(*std::move(live));
 }
 
 SessionFactory::Result SessionFactory::startSimulated(session::LiveSettings settings) {

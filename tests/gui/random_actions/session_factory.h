@@ -11,7 +11,7 @@ namespace swimscope::gui::test {
 
 /// Creates sessions that start no process and send nothing beyond loopback, whatever their settings
 /// and commands are. A live or remote session connects to a new simulated cluster with random
-/// faults, which runs at about ten times the real speed. Labs and demos are real, but small.
+/// faults, which runs at about ten times the real speed.
 class SessionFactory {
 public:
     using Result = base::Result<std::unique_ptr<session::Session>>;

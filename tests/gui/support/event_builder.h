@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "engine/events/event_record.h"
-#include "engine/sim/tracking/lab_status_tracker.h"
+#include "tests/gui/support/member_list_status.h"
 
 namespace swimscope::gui::test {
 
@@ -29,15 +29,11 @@ inline swim::Member member(const std::string& name, swim::State state = swim::St
 
 /// Fluent builder for a sequence of event records, for example
 /// builder.joined("web-1").after(500).suspected("web-1", "db-1").
-/// Membership events are followed by status updates as in a lab, until a test adds its own status.
+/// Membership events are followed by matching status updates, until a test adds its own status.
 class EventBuilder {
 public:
     EventBuilder& after(qint64 milliseconds) {
         m_now += milliseconds;
-        return *this;
-    }
-    EventBuilder& seenBy(events::ObserverId observer) {
-        m_observer = observer;
         return *this;
     }
 
@@ -134,16 +130,16 @@ public:
         }
         m_hasOwnStatus = m_hasOwnStatus || std::holds_alternative<events::StatusUpdated>(event);
         append(event);
-        if (m_hasOwnStatus || m_observer != 0) {
+        if (m_hasOwnStatus) {
             return *this;
         }
         if (nodeEvent != nullptr) {
-            if (auto suspected = m_tracker.handleEvent(instant(), m_localName, *nodeEvent)) {
+            if (auto suspected = m_members.handleEvent(instant(), m_localName, *nodeEvent)) {
                 append(*std::move(suspected));
             }
         } else if (const auto* serf =
                        std::get_if<apps::StatusChanged>(std::get_if<apps::AppEvent>(&event))) {
-            m_tracker.setSerfStatus(*serf);
+            m_members.setSerfStatus(*serf);
         }
         return *this;
     }
@@ -162,21 +158,19 @@ public:
 private:
     void append(events::SessionEvent event) {
         const std::chrono::system_clock::time_point wall(std::chrono::milliseconds{now()});
-        m_records.push_back({m_observer, instant(), wall, std::move(event)});
+        m_records.push_back({.instant = instant(), .wallTime = wall, .event = std::move(event)});
     }
     void appendStatus() {
-        if (auto status = m_tracker.takeStatus(instant()); status && !status->members.empty()) {
-            append(events::StatusUpdated{std::move(status), /*isLabView=*/true});
-            m_records.back().observer = 0;
+        if (auto status = m_members.takeStatus(instant())) {
+            append(events::StatusUpdated{std::move(status)});
         }
     }
 
-    sim::LabStatusTracker m_tracker;
+    MemberListStatus m_members;
     bool m_hasOwnStatus = false;
     std::string m_localName;
     std::vector<events::EventRecord> m_records;
     qint64 m_now = 0;
-    events::ObserverId m_observer = 0;
 };
 
 /// Returns one line per model row with the display text of the given columns, for example "web-1

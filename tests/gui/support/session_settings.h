@@ -11,10 +11,4 @@ inline ConnectionSettings sessionSettings(const QString& name, AccessMode mode =
     return settings;
 }
 
-inline ConnectionSettings simulationSettings() {
-    ConnectionSettings settings;
-    settings.lab.emplace();
-    return settings;
-}
-
 }  // namespace swimscope::gui::test

@@ -24,7 +24,7 @@ namespace swimscope::gui::test {
 /// Number of pixels by which a glyph may extend past its clip rectangle.
 constexpr double kOverflowTolerance = 1.5;
 
-/// Returns the widget's path in the object tree, such as "mainWindow/labPage/labHead/labTab0".
+/// Returns the widget's path in the object tree, such as "mainWindow/middle/sessionPages".
 inline QString widgetPath(const QWidget& widget) {
     QStringList names;
     for (const QWidget* at = &widget; at != nullptr; at = at->parentWidget()) {

@@ -60,7 +60,7 @@ public:
         settings.name = QStringLiteral("scope");
         settings.bind = anyPort();
         settings.timing = QStringLiteral("local");
-        settings.labNodes = nodes;
+        settings.isDemo = nodes > 0;
         QString error = window->startSession(settings);
         window->showView(SideBar::Nodes);
         return error;

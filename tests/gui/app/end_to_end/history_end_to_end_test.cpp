@@ -79,7 +79,6 @@ class HistoryEndToEndTest : public QObject {
     }
     void recordIncident() {
         recordHealthyDemo();
-        bridge().setLabNodeRunning(m_killed, /*running=*/false);
         WAIT_FOR_HISTORY(deadCount() == 1 && bridge().findings().activeCount() > 0);
         const WallTime detected = now();
         WAIT_FOR_HISTORY(isRecorded(detected));
@@ -100,7 +99,7 @@ class HistoryEndToEndTest : public QObject {
             m_cluster = std::make_unique<SessionBridge>();
             ConnectionSettings demo;
             demo.bind = anyPort();
-            demo.labNodes = 2;
+            demo.isDemo = true;
             QCOMPARE(m_cluster->start(demo), QString());
             WAIT_FOR_HISTORY(m_cluster->nodes().countByState(MemberState::Alive) == 3 &&
                              m_cluster->status().isMember());
@@ -369,7 +368,6 @@ private Q_SLOTS:
         WAIT_FOR_HISTORY(m_fixture->aliveCount() == 3);
         QStringList peers = m_cluster->nodes().nodeNames();
         peers.removeAll(m_cluster->status().nodeName());
-        m_cluster->setLabNodeRunning(peers.first(), /*running=*/false);
         WAIT_FOR_HISTORY(deadCount() == 1 && bridge().findings().headline().isAlarm());
         const QString id = bridge().findings().keyAt(0);
         const auto countDeaths = [this] {

@@ -34,30 +34,24 @@ private Q_SLOTS:
         QCOMPARE(start.screenshotDelaySeconds, 20);
     }
 
-    void demoDefaultsToFiveNodes() {
-        QCOMPARE(parse({"--demo"}).connection->labNodes, 5);
-        QCOMPARE(parse({"--demo", "--theme", "dark"}).connection->labNodes, 5);
-        QCOMPARE(parse({"--demo", "12"}).connection->labNodes, 12);
-        QCOMPARE(parse({"--demo=7"}).connection->labNodes, 7);
+    void startsTheDemo() {
+        QVERIFY(parse({"--demo"}).connection->isDemo);
+        QCOMPARE(parse({"--demo", "--timing", "local"}).connection->timing,
+                 QStringLiteral("local"));
     }
 
-    void opensALab() {
-        QCOMPARE(parse({"--simulate"}).connection->lab->nodes, 20);
-        QCOMPARE(parse({"--simulate", "300", "--timing", "wan"}).connection->lab->timing,
-                 QStringLiteral("wan"));
-        const Start live = parse({"--live", "--app", "serf"});
-        QCOMPARE(live.error, QString());
-        QVERIFY(live.connection->lab->live);
-        QCOMPARE(live.connection->lab->nodes, 10);
-        QCOMPARE(live.connection->lab->app, QStringLiteral("serf"));
-        QCOMPARE(parse({"--live", "--simulate", "3"}).connection->lab->nodes, 3);
-        const Start open = parse({"--live", "--bind", "10.0.0.5", "--label", "class"});
-        QCOMPARE(open.connection->lab->bind, QStringLiteral("10.0.0.5"));
-        QCOMPARE(open.connection->lab->label, QStringLiteral("class"));
+    void opensTheLab() {
+        const Start free = parse({"--simulate"});
+        QVERIFY(free.lab && !free.lab->nodes && !free.lab->seed && !free.connection);
+        const Start seeded = parse({"--simulate", "30", "--seed", "7"});
+        QCOMPARE(*seeded.lab->nodes, 30);
+        QCOMPARE(*seeded.lab->seed, std::uint64_t(7));
+        QTemporaryFile run(QDir::temp().filePath("XXXXXX.run"));
+        QVERIFY(run.open());
+        QCOMPARE(parse({"--simulate", run.fileName()}).lab->file, run.fileName());
+        QCOMPARE(parse({run.fileName()}).lab->file, run.fileName());
         QVERIFY(parse({"--simulate", "3", "--bind", "10.0.0.5"}).error.contains("--bind"));
         QVERIFY(parse({"--simulate", "--app", "serf"}).error.contains("--app"));
-        QVERIFY(parse({"--live", "--join", "a:1"}).error.contains("--live with --join"));
-        QVERIFY(parse({"--live", "--app", "auto"}).error.contains("plain, serf"));
         QVERIFY(parse({"--simulate", "absent.demo"}).error.contains("absent.demo"));
     }
 
@@ -96,8 +90,7 @@ private Q_SLOTS:
 
     void rejectsRemoteOptionsWithOtherSources() {
         for (const QString option : {"--via", "--attach"}) {
-            for (const QString other :
-                 {"--demo", "--simulate", "--live", "--profile=p", "a.swimscope"}) {
+            for (const QString other : {"--demo", "--simulate", "--profile=p", "a.swimscope"}) {
                 QVERIFY2(parse({option, "x", other}).error.contains("Cannot combine " + option),
                          qPrintable(other));
             }
@@ -189,8 +182,9 @@ private Q_SLOTS:
         QTest::addColumn<QStringList>("arguments");
         QTest::newRow("unknown option") << QStringList{"--nonsense"};
         QTest::newRow("positional argument") << QStringList{"nonsense"};
-        QTest::newRow("demo with zero nodes") << QStringList{"--demo", "0"};
-        QTest::newRow("demo too large") << QStringList{"--demo", "100000"};
+        QTest::newRow("lab with zero nodes") << QStringList{"--simulate", "0"};
+        QTest::newRow("lab too large") << QStringList{"--simulate", "101"};
+        QTest::newRow("seed without the lab") << QStringList{"--seed", "7"};
         QTest::newRow("demo and join") << QStringList{"--demo", "--join", "a:1"};
         QTest::newRow("port") << QStringList{"--join", "a:x"};
         QTest::newRow("bind") << QStringList{"--bind", "1.2.3.4:99999"};
@@ -205,7 +199,6 @@ private Q_SLOTS:
         QTest::newRow("profile without a name") << QStringList{"--profile", " "};
         QTest::newRow("timing") << QStringList{"--join", "a:1", "--timing", "soon"};
         QTest::newRow("timing of a simulation") << QStringList{"--simulate", "--timing", "soon"};
-        QTest::newRow("timing of a live lab") << QStringList{"--live", "--timing", "soon"};
         QTest::newRow("theme") << QStringList{"--theme", "purple"};
         QTest::newRow("language") << QStringList{"--lang", "tlh"};
         QTest::newRow("seconds") << QStringList{"--screenshot", "x", "--screenshot-after", "never"};

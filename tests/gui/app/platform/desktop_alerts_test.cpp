@@ -65,9 +65,9 @@ class DesktopAlertsTest : public QObject {
     DesktopAlerts* m_alerts = nullptr;
     EventBuilder m_events;
 
-    static ConnectionSettings joinedLab() {
+    static ConnectionSettings demoSettings() {
         ConnectionSettings settings;
-        settings.labNodes = 3;
+        settings.isDemo = true;
         return settings;
     }
     void startSession(const ConnectionSettings& settings = {}) {
@@ -116,14 +116,9 @@ private Q_SLOTS:
         const StatusBuilder unhealthy =
             StatusBuilder()
                 .headline(diagnosis::Health::Critical, base::phrase("node failure detected"))
-                .dead("<b>in-a-lab</b>");
-        ConnectionSettings liveLab = swimscope::gui::test::simulationSettings();
-        liveLab.lab->live = true;
-        for (const auto& settings :
-             {joinedLab(), swimscope::gui::test::simulationSettings(), liveLab}) {
-            startSession(settings);
-            applyStatus(unhealthy);
-        }
+                .dead("<b>in-the-demo</b>");
+        startSession(demoSettings());
+        applyStatus(unhealthy);
         startSession();
         applyStatus(
             StatusBuilder()
@@ -162,7 +157,7 @@ private Q_SLOTS:
     void persistsMutesPerCluster() {
         startSession();
         m_alerts->setMuted(QStringLiteral("dead db-3"), /*muted=*/true);
-        startSession(joinedLab());
+        startSession(demoSettings());
         QVERIFY(!m_alerts->isMuted(QStringLiteral("dead db-3")));
         startSession();
         QVERIFY(m_alerts->isMuted(QStringLiteral("dead db-3")));

@@ -17,7 +17,7 @@ private Q_SLOTS:
         swimscope::gui::test::WindowFixture fixture;
         const QByteArray key("0123456789abcdef");
         ConnectionSettings settings;
-        settings.labNodes = 2;
+        settings.isDemo = true;
         settings.bind = swimscope::gui::test::anyPort();
         settings.mode = AccessMode::Join;
         settings.keys = {key};
@@ -47,7 +47,7 @@ private Q_SLOTS:
         diagnosis::ClusterStatus status;
         diagnosis::Finding& finding = status.findings.emplace_back();
         finding.text = swimscope::base::phrase("{0} nodes use {1}", 3, std::string("tag-value"));
-        QVERIFY(collectDiagnostics(nullptr, {}, &status)
+        QVERIFY(collectDiagnostics({}, {}, &status)
                     .contains("Active findings:\nwarning suspected: 3 nodes use [redacted]\n"));
     }
 
@@ -57,8 +57,7 @@ private Q_SLOTS:
         installQtMessageLogger();
         qWarning("first\nsecond");
         qInstallMessageHandler(original);
-        QVERIFY(
-            collectDiagnostics(nullptr, {}, nullptr).contains("warning qt: first\\x0asecond\n"));
+        QVERIFY(collectDiagnostics({}, {}, nullptr).contains("warning qt: first\\x0asecond\n"));
     }
 };
 

@@ -3,8 +3,6 @@
 #include <QMenuBar>
 
 #include "gui/app/window/main_window.h"
-#include "gui/lab/lab_page.h"
-#include "gui/lab/runs/new_lab_dialog.h"
 #include "gui/pages/connect/connection_dialog.h"
 #include "gui/pages/frame/side_bar.h"
 #include "tests/gui/support/addresses.h"
@@ -102,26 +100,10 @@ private Q_SLOTS:
         }
     }
 
-    void inTheLab() {
-        LabRequest request;
-        request.nodes = 3;
-        QCOMPARE(m_fixture->window->startLab(request), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->lab().hasNodes(), kTimeoutMs);
-        checkEveryPage();
-        for (const int view :
-             {LabPage::Map, LabPage::SpaceTime, LabPage::Compare, LabPage::DisseminationRun}) {
-            m_fixture->window->showLabView(view);
-            QCOMPARE(buttonsWithoutReason(*m_fixture->window), QString());
-        }
-    }
-
     void inTheDialogs() {
         ConnectionDialog connection(*m_fixture->profiles, *m_fixture->vault);
         connection.show();
         QCOMPARE(buttonsWithoutReason(connection), QString());
-        NewLabDialog lab;
-        lab.show();
-        QCOMPARE(buttonsWithoutReason(lab), QString());
     }
 };
 

@@ -2,10 +2,7 @@
 #include <QClipboard>
 #include <QMimeData>
 #include <QPlainTextEdit>
-#include <QToolTip>
 
-#include "gui/lab/lab_page.h"
-#include "gui/lab/map/lab_map.h"
 #include "gui/pages/connectivity/connectivity_page.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/nodes/metadata_dialog.h"
@@ -33,15 +30,6 @@ class FeatureInteractionTest : public QObject {
     void openDemo(int nodes) {
         QCOMPARE(m_fixture->startDemo(nodes), QString());
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), nodes + 1, kTimeoutMs);
-    }
-    void openLab() {
-        LabRequest request;
-        request.nodes = 3;
-        request.running = false;
-        QCOMPARE(window().startLab(request), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(
-            m_fixture->bridge->status().isLabView() && m_fixture->bridge->lab().hasNodes(),
-            kTimeoutMs);
     }
     static QStringList listSelectedNodes(const NodeTableView& table) {
         QStringList names;
@@ -91,8 +79,9 @@ private Q_SLOTS:
     }
 
     void showsTheSliderHandleAtEveryZoom() {
-        openLab();
-        auto& slider = m_fixture->find<TimeSlider>("labTimeSlider");
+        openDemo(1);
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->history().isAvailable(), kTimeoutMs);
+        auto& slider = m_fixture->find<TimeSlider>("historySlider");
         const auto measureHandle = [&slider] {
             return countPixels(grabImage(slider), theme().accent);
         };
@@ -143,31 +132,8 @@ private Q_SLOTS:
         pages().connectivity().selectPair(matrix.rowName(0), matrix.rowName(1));
         QCOMPARE(matrix.selectedColumn(), 1);
         window().showView(SideBar::Nodes);
-        openLab();
-        QCOMPARE(matrix.selectedColumn(), -1);
-    }
-
-    void opensTheFirstLabDuringALiveSession() {
-        ConnectionSettings settings;
-        settings.mode = AccessMode::ObserveTcp;
-        settings.seeds = QStringList{closedAddress(201)};
-        QCOMPARE(window().startSession(settings), QString());
-        openLab();
-        QVERIFY(qobject_cast<LabPage*>(&pages().currentPage()) != nullptr);
-    }
-
-    void showsNoToolTipOnTheEmptyPartOfTheMap() {
-        openLab();
-        auto& map = m_fixture->find<LabMap>("labMap");
-        const auto requestToolTip = [&map](QPoint point) {
-            QHelpEvent help(QEvent::ToolTip, point, map.mapToGlobal(point));
-            QCoreApplication::sendEvent(&map, &help);
-        };
-        requestToolTip({0, 0});
-        QVERIFY(!QToolTip::isVisible());
-        requestToolTip(map.scene().nodeRect(0).center());
-        QVERIFY(QToolTip::text().contains(m_fixture->bridge->lab().nodeName(1)));
-        QToolTip::hideText();
+        QCOMPARE(m_fixture->startDemo(1), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(matrix.selectedColumn(), -1, kTimeoutMs);
     }
 
     void drawsNoIconInAnEmptyArea() {

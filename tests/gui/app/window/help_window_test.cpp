@@ -82,8 +82,6 @@ private Q_SLOTS:
             return first;
         };
         QCOMPARE(firstTopic("connectionDialog"), QStringLiteral("Connecting to a cluster"));
-        QCOMPARE(firstTopic("newLabDialog"), QStringLiteral("Creating a lab"));
-        QCOMPARE(firstTopic("invitationWindow"), QStringLiteral("Inviting external nodes"));
         QCOMPARE(firstTopic("confirmDialog"), QStringLiteral("Confirmations"));
         QCOMPARE(firstTopic("anyOther"), QStringLiteral("Events"));
     }

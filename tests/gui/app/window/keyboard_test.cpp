@@ -2,8 +2,6 @@
 #include <QAbstractItemView>
 
 #include "gui/app/window/main_window.h"
-#include "gui/lab/lab_page.h"
-#include "gui/lab/runs/new_lab_dialog.h"
 #include "gui/pages/connect/connection_dialog.h"
 #include "gui/pages/frame/side_bar.h"
 #include "gui/widgets/style/eliding_proxy_style.h"
@@ -11,7 +9,6 @@
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
 #include "tests/gui/support/images.h"
-#include "tests/gui/support/lab_frames.h"
 #include "tests/gui/support/member_view_builder.h"
 #include "tests/gui/support/session_settings.h"
 #include "tests/gui/support/status_builder.h"
@@ -153,34 +150,11 @@ private Q_SLOTS:
 
     void reachesTheWelcomeScreen() { verifyNoViolations(checkTabChain("start page", window())); }
 
-    void reachesTheLab() {
-        SessionBridge& bridge = *m_fixture->bridge;
-        bridge.status().setStarting(swimscope::gui::test::simulationSettings());
-        Q_EMIT bridge.labStarting();
-        bridge.lab().setFrame(labFrame(6));
-        Q_EMIT bridge.started();
-        processEvents();
-        bridge.lab().select({2});
-        QStringList violations;
-        for (int view = 0; view < LabPage::ViewCount; ++view) {
-            window().showLabView(view);
-            processEvents();
-            violations << checkTabChain(QStringLiteral("lab %1").arg(view), window());
-        }
-        verifyNoViolations(violations);
-    }
-
     void reachesTheConnectionDialog() {
         ConnectionDialog dialog(*m_fixture->profiles, *m_fixture->vault);
         dialog.show();
         dialog.findChild<QAbstractButton*>("advancedButton")->click();
         verifyNoViolations(checkTabChain("connection", dialog));
-    }
-
-    void reachesTheNewLabDialog() {
-        NewLabDialog dialog;
-        dialog.show();
-        verifyNoViolations(checkTabChain("new lab", dialog));
     }
 };
 

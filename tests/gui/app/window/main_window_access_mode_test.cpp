@@ -252,7 +252,6 @@ private Q_SLOTS:
                 }
                 return states;
             };
-            bridge.setLabNodeRunning(name, false);
             QTRY_COMPARE_WITH_TIMEOUT(bridge.nodes().record(name)->state(), MemberState::Suspect,
                                       kTimeoutMs);
             QTRY_COMPARE_WITH_TIMEOUT(bridge.nodes().record(name)->state(), MemberState::Dead,
@@ -263,9 +262,9 @@ private Q_SLOTS:
         }
     }
 
-    void asksBeforeALabReplacesTheCluster() {
+    void asksBeforeTheDemoReplacesTheCluster() {
         startWithPeer(false);
-        for (const char* action : {"actionSimulation", "actionDemo"}) {
+        for (const char* action : {"actionDemo"}) {
             QString question;
             onNextDialog([&question](QWidget& dialog) {
                 question = dialog.findChild<QLabel*>("confirmMessage")->text();

@@ -215,13 +215,6 @@ private Q_SLOTS:
             this, [&](const swimscope::base::Status&) { open("incident"); });
         QTRY_COMPARE_WITH_TIMEOUT(bridge.history().source(), HistoryModel::Source::File,
                                   kTimeoutMs);
-
-        QFile script(directory.filePath("small.demo"));
-        QVERIFY(script.open(QIODevice::WriteOnly));
-        script.write("nodes 3\n");
-        script.close();
-        open("small.demo");
-        QTRY_COMPARE_WITH_TIMEOUT(bridge.lab().frame().nodes.size(), std::size_t(3), kTimeoutMs);
     }
 
     void stepsThroughTheNodes() {

@@ -33,26 +33,6 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(!fixture.window->isVisible(), kTimeoutMs);
     }
 
-    void capturesEveryLabView() {
-        WindowFixture fixture;
-        QTemporaryDir directory;
-        LabRequest request;
-        request.nodes = 8;
-        QCOMPARE(fixture.window->startLab(request), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.bridge->lab().hasNodes(), kTimeoutMs);
-        ScreenshotTour tour(*fixture.window, *fixture.bridge, directory.filePath("shots"), 2);
-        tour.start();
-        const QDir shots(directory.filePath("shots"));
-        QTRY_VERIFY_WITH_TIMEOUT(shots.exists("summary.txt"), kTimeoutMs);
-        for (const char* name : {"lab-map", "lab-space-time", "lab-compare", "lab-dissemination",
-                                 "lab-projector", "lab-new", "member-views"}) {
-            for (const char* theme : {"light", "dark"}) {
-                const QImage image(shots.filePath(QString("%1-%2.png").arg(name, theme)));
-                QVERIFY2(image.width() > 400, name);
-            }
-        }
-    }
-
     void sendsNothingToRealCluster() {
         SessionBridge peer;
         ConnectionSettings peerSettings;

@@ -16,32 +16,26 @@
 #include "engine/apps/tags.h"
 #include "engine/session/live/join/join_planner.h"
 #include "gui/app/controllers/confirmations.h"
-#include "gui/app/controllers/lab_controller.h"
 #include "gui/app/window/help_dialogs.h"
 #include "gui/app/window/main_window.h"
 #include "gui/app/window/window_menus.h"
-#include "gui/lab/lab_page.h"
-#include "gui/lab/runs/new_lab_dialog.h"
 #include "gui/pages/connect/connection_dialog.h"
 #include "gui/pages/connect/join_dialog.h"
 #include "gui/pages/findings/finding_card.h"
 #include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/nodes/node_details_view.h"
+#include "gui/widgets/confirm_dialog.h"
 #include "gui/widgets/style/eliding_proxy_style.h"
 #include "gui/widgets/style/motion_settings.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
 #include "gui/widgets/style/zoom.h"
-#include "tests/gui/support/lab_comparisons.h"
-#include "tests/gui/support/lab_disseminations.h"
-#include "tests/gui/support/lab_frames.h"
 #include "tests/gui/support/member_view_builder.h"
 #include "tests/gui/support/session_settings.h"
 #include "tests/gui/support/status_builder.h"
 #include "tests/gui/support/test_language.h"
 #include "tests/gui/support/test_program.h"
-#include "tests/gui/support/traces.h"
 #include "tests/gui/support/truncated_text.h"
 #include "tests/gui/support/window_fixture.h"
 #include "tests/support/diagnosis_builder.h"
@@ -183,37 +177,6 @@ class TextClippingTest : public QObject {
         Q_EMIT bridge.started();
         processEvents();
         window().selectNode(QString::fromStdString(nodeName(3)));
-    }
-
-    std::shared_ptr<sim::LabFrame> makeFrameWithLongNames(int nodes) {
-        auto frame = labFrame(nodes);
-        auto identities = std::make_shared<std::vector<sim::LabIdentity>>();
-        for (int node = 1; node <= nodes; ++node) {
-            identities->push_back({nodeName(node), {base::IpAddress::v4(127, 0, 0, 1), 7946}});
-        }
-        frame->identities = identities;
-        frame->now = labSecond(5.5);
-        frame->end = labSecond(15);
-        frame->dissemination = labDissemination();
-        frame->comparison = labComparison(2, 12);
-        frame->trace = suspicionAndRefutation();
-        frame->options = std::make_shared<const sim::LabOptions>(labOptions());
-        return frame;
-    }
-
-    void populateLab() {
-        SessionBridge& bridge = *m_fixture->bridge;
-        bridge.status().setStarting(swimscope::gui::test::simulationSettings());
-        Q_EMIT bridge.labStarting();
-        EventBuilder events;
-        for (int node = 1; node <= 6; ++node) {
-            events.joined(nodeName(node));
-        }
-        applyEvents(events);
-        bridge.lab().setFrame(makeFrameWithLongNames(12));
-        Q_EMIT bridge.started();
-        processEvents();
-        bridge.lab().select({2});
     }
 
     void checkDialog(const QString& context, const std::function<void()>& open) {
@@ -460,39 +423,7 @@ private Q_SLOTS:
         auto& details = m_fixture->find<NodeDetailsView>("nodeDetails");
         details.parentWidget()->show();
         window().resizeDocks({&m_fixture->find<QDockWidget>("detailsDock")}, {1}, Qt::Horizontal);
-        m_fixture->action("actionRestart").setVisible(true);
         checkWidget(QStringLiteral("narrowest details"), details);
-        verifyNoViolations();
-    }
-
-    void labViewsFit() {
-        populateLab();
-        for (int view = 0; view < LabPage::ViewCount; ++view) {
-            window().showLabView(view);
-            checkWidget(QStringLiteral("lab %1").arg(view), window());
-            checkComboBoxes(QStringLiteral("lab %1").arg(view), window());
-        }
-        window().showLabView(LabPage::Map);
-        checkContextMenu(m_fixture->find<QWidget>("labMap"));
-        verifyNoViolations();
-    }
-
-    void messagePanelFits() {
-        populateLab();
-        window().showLabView(LabPage::Map);
-        const auto frame = makeFrameWithLongNames(12);
-        auto inspection = std::make_shared<sim::LabInspection>();
-        inspection->serial = 88;
-        inspection->message = {88,  sim::MessageKind::Ping, 1, 2, labSecond(5.4), labSecond(5.9),
-                               1234};
-        inspection->parts = {{base::verbatim("ping"),
-                              {{base::verbatim("seqNo"), base::verbatim("88")},
-                               {base::verbatim("node"), base::verbatim(nodeName(2))}}}};
-        frame->inspection = inspection;
-        frame->messages.push_back(inspection->message);
-        m_fixture->bridge->lab().setFrame(frame);
-        QVERIFY(m_fixture->find<QWidget>("messagePanel").isVisible());
-        checkWidget(QStringLiteral("lab message panel"), window());
         verifyNoViolations();
     }
 
@@ -516,8 +447,8 @@ private Q_SLOTS:
 
     void messageBoxesFit() {
         const QString path = QStringLiteral("/nowhere/") + QString::fromStdString(nodeName(1));
-        checkDialog(QStringLiteral("cannot open lab"),
-                    [&] { window().findChild<LabController*>()->open(path); });
+        checkDialog(QStringLiteral("error"),
+                    [&] { ConfirmDialog::showError(window(), QStringLiteral("Error"), path); });
         verifyNoViolations();
     }
 
@@ -537,10 +468,6 @@ private Q_SLOTS:
         connection.findChild<QPushButton*>("advancedButton")->click();
         checkDialog(QStringLiteral("connection, advanced"), connection);
         connection.hide();
-        NewLabDialog lab({}, &window());
-        lab.show();
-        checkDialog(QStringLiteral("new lab"), lab);
-        lab.hide();
         checkDialog(QStringLiteral("shortcuts"),
                     [this] { m_fixture->action("actionShortcuts").trigger(); });
         checkDialog(QStringLiteral("diagnostics"),

@@ -325,37 +325,6 @@ private Q_SLOTS:
         QVERIFY2(last.data().toString().contains("(150 times"), qPrintable(last.data().toString()));
     }
 
-    void logsOtherNodesOnlyInLab() {
-        m_model->setObserverNameResolver(
-            [](events::ObserverId id) { return QString("n-%1").arg(id); });
-        EventBuilder events;
-        applyEvents(events.seenBy(2).joined("a"));
-        QCOMPARE(m_model->rowCount(), 0);
-        applyEvents(
-            events.seenBy(0).add(events::ViewpointChanged{}).seenBy(2).suspected("a", "n-2"));
-        QCOMPARE(log(), (QStringList{"lab ", "suspect a"}));
-        QCOMPARE(m_model->index(1, EventLogModel::Source).data().toString(),
-                 QStringLiteral("n-2, local probe"));
-        m_model->clear();
-        applyEvents(events.joined("b"));
-        QCOMPARE(m_model->rowCount(), 0);
-    }
-
-    void rewindDropsLinesWhileFiltered() {
-        EventBuilder events;
-        applyEvents(events.joined("a").after(1000).joined("b").after(1000).joined("c"));
-        m_model->setFilter("join");
-        events::ViewpointChanged back;
-        back.reason = events::ViewpointChanged::Reason::Jump;
-        back.undoneFrom = swimscope::base::Instant(std::chrono::milliseconds(1000));
-        applyEvents(events.add(back));
-        QCOMPARE(log(), QStringList{"join a"});
-        m_model->setFilter({});
-        QCOMPARE(log(), (QStringList{"join a", "lab "}));
-        applyEvents(events.joined("d"));
-        QCOMPARE(log().last(), QStringLiteral("join d"));
-    }
-
     void clears() {
         EventBuilder events;
         applyEvents(events.joined("a"));

@@ -192,12 +192,6 @@ private Q_SLOTS:
         QCOMPARE(unread.count(), 2);
     }
 
-    void ignoresEventsOfOtherNodes() {
-        EventBuilder events;
-        applyEvents(events.seenBy(3).message("a", "1"));
-        QCOMPARE(m_model->rowCount(), 0);
-    }
-
     void updatesResultsWhileFiltered() {
         addSent(1, "web-1", "first");
         addSent(2, "db-1", "second");

@@ -203,13 +203,6 @@ private Q_SLOTS:
         QCOMPARE(node("a").state(), MemberState::Alive);
     }
 
-    void ignoresEventsOfOtherNodes() {
-        EventBuilder events;
-        applyEvents(events.joined("web-1").seenBy(1).suspected("web-1", "db-1").joined("other"));
-        QCOMPARE(m_store.size(), 1);
-        QCOMPARE(node("web-1").state(), MemberState::Alive);
-    }
-
     void storesSerfStatus() {
         EventBuilder events;
         applyEvents(events.joined("web-1").status("web-1", "leaving"));

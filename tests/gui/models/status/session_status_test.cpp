@@ -194,10 +194,10 @@ private Q_SLOTS:
         QSignalSpy changed(&status, &SessionStatus::changed);
         QCOMPARE(status.phase(), Phase::Offline);
         ConnectionSettings settings = swimscope::gui::test::sessionSettings("me");
-        settings.labNodes = 3;
+        settings.isDemo = true;
         status.setStarting(settings);
         QCOMPARE(status.phase(), Phase::Starting);
-        QVERIFY(status.hasLab() && !status.isLabView());
+        QVERIFY(status.isDemo());
         events::SessionStarted started;
         started.name = "me-2";
         started.address = {base::IpAddress::v4(127, 0, 0, 1), 7946};
@@ -248,21 +248,9 @@ private Q_SLOTS:
         QCOMPARE(status.metrics().trafficRate(now + 60'000).in, 0.0);
     }
 
-    void computesRecentPacketRateOfALab() {
+    void reportsNodeMetrics() {
         SessionStatus status;
-        ConnectionSettings settings;
-        settings.lab.emplace();
-        status.setStarting(settings);
-        EventBuilder events;
-        status.apply(events.add(traffic(1000, 500)).take());
-        QCOMPARE(status.metrics().trafficRate(swimscope::gui::test::kStart).in, 0.0);
-        status.apply(events.after(1000).add(traffic(1040, 510)).take());
-        QCOMPARE(status.metrics().trafficRate(swimscope::gui::test::kStart).in, 40.0);
-        QCOMPARE(status.metrics().trafficRate(swimscope::gui::test::kStart).out, 10.0);
-        for (int i = 0; i < 10; ++i) {
-            status.apply(events.after(1000).add(traffic(1040, 510)).take());
-        }
-        QCOMPARE(status.metrics().trafficRate(swimscope::gui::test::kStart).in, 0.0);
+        status.apply(EventBuilder().add(traffic(1040, 510)).take());
         QCOMPARE(status.metrics().droppedEventCount(), std::uint64_t(7));
         QCOMPARE(status.metrics().rejectedPacketCount(), std::uint64_t(3));
         QCOMPARE(status.metrics().healthScore(), 2u);
@@ -302,7 +290,7 @@ private Q_SLOTS:
         SessionStatus status;
         QSignalSpy changed(&status, &SessionStatus::changed);
         EventBuilder events;
-        status.apply(events.joined("a").probeAcked("a", 1).seenBy(1).started("n-0001").take());
+        status.apply(events.joined("a").probeAcked("a", 1).take());
         QCOMPARE(changed.count(), 0);
         QCOMPARE(status.phase(), Phase::Offline);
     }

@@ -121,7 +121,7 @@ private Q_SLOTS:
         QCOMPARE(settings.tags.value("role"), QStringLiteral("scope"));
         QCOMPARE(settings.app, QStringLiteral("serf"));
         QCOMPARE(settings.timing, QStringLiteral("local"));
-        QCOMPARE(settings.labNodes, 0);
+        QVERIFY(!settings.isDemo);
     }
 
     void savingRestoredDraftKeepsKeysInLockedKeyring() {

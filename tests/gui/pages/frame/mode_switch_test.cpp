@@ -35,11 +35,10 @@ private Q_SLOTS:
         QCOMPARE(requests, (QList{AccessMode::Join, AccessMode::ObserveTcp}));
     }
 
-    void isVisibleOnlyForARealCluster() {
+    void isVisibleOnlyDuringASession() {
         SessionStatus status;
         QWidget page;
         ModeSwitch modes(status, &page);
-        status.setStarting(simulationSettings());
         QVERIFY(modes.isHidden());
         status.setStarting(sessionSettings("scope"));
         QVERIFY(!modes.isHidden());

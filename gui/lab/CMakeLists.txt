@@ -1,2 +1,0 @@
-swimscope_add_gui_layer(lab LINKS swimscope_pages)
-swimscope_use_light_optimization(swimscope_lab)
