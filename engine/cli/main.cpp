@@ -13,7 +13,6 @@
 #include "engine/cli/commands/stream_program.h"
 #include "engine/cli/commands/subcommands.h"
 #include "engine/cli/simulation/simulate_program.h"
-#include "engine/cli/simulation/study_program.h"
 
 using namespace swimscope;
 
@@ -66,9 +65,6 @@ constexpr std::array<int (*)(Arguments), cli::kSubcommands.size()> kPrograms{
     },
     [](Arguments arguments) {
         return run(cli::parseSimulateOptions(std::move(arguments)), cli::runSimulation);
-    },
-    [](Arguments arguments) {
-        return run(cli::parseStudyCommand(std::move(arguments)), cli::runStudy);
     },
     [](Arguments arguments) {
         return run(cli::parseStreamOptions(std::move(arguments)), cli::runStream);

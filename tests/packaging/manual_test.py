@@ -31,7 +31,7 @@ class ManualTest(unittest.TestCase):
         self.assertEqual(pages, ["swimscope", "swimscope-node"] + [
             f"swimscope-node-{subcommand}"
             for subcommand in ("connectivity", "doctor", "lab", "members", "replay", "report",
-                               "send", "serve", "simulate", "status", "stream", "study")])
+                               "send", "serve", "simulate", "status", "stream")])
         for name in pages:
             result = run("man", "--warnings", "--encoding=UTF-8", "--local-file", "-Tutf8", "-Z",
                          str(self.share / f"man/man1/{name}.1"))
@@ -71,7 +71,7 @@ class ManualTest(unittest.TestCase):
                               ["--rate", "--rate-limit"])
         self.assertEqual(self.bash("swimscope-node", "--ra"), ["--rate-limit"])
         self.assertEqual(self.bash("swimscope-node", "replay", "--a"), ["--at", "--all"])
-        self.assertEqual(self.bash("swimscope-node", "study", "l"), ["lifeguard"])
+        self.assertEqual(self.bash("swimscope-node", "status", "--app", "s"), ["serf"])
         self.assertEqual(self.bash("swimscope", "--timing", "l"), ["lan", "local"])
 
     def test_zsh_completes_subcommands_options_and_values(self):
@@ -86,7 +86,7 @@ class ManualTest(unittest.TestCase):
         self.assertEqual(self.fish("swimscope-node status --rate-"), ["--rate-limit"])
         self.assertIn("--rate", self.fish("swimscope-node status --ra"))
         self.assertNotIn("--rate", self.fish("swimscope-node --ra"))
-        self.assertEqual(self.fish("swimscope-node study l"), ["lifeguard"])
+        self.assertEqual(self.fish("swimscope-node status --app se"), ["serf"])
         self.assertEqual(self.fish("swimscope --timing l"), ["lan", "local"])
 
 

@@ -1,11 +1,12 @@
-# The invariant checks, the chaos test and the diagnosis study (docs/simulator.md). Nothing in this
-# folder is installed.
+# The invariant checks, the chaos test, the diagnosis study and the experiments from the papers
+# (docs/simulator.md). Nothing in this folder is installed.
 find_package(CLI11 REQUIRED CONFIG)
 
 add_library(swimscope_studies STATIC chaos_runner.cpp diagnosis_study.cpp incident.cpp
   incident_environment.cpp incident_oracle.cpp scenario.cpp checks/invariant_checker.cpp
   checks/invariant_listener.cpp checks/row_invariants.cpp checks/row_tracker.cpp
-  checks/run_invariants.cpp)
+  checks/run_invariants.cpp papers/study.cpp papers/study_dissemination.cpp
+  papers/study_lifeguard.cpp papers/study_report.cpp papers/study_swim.cpp)
 target_link_libraries(swimscope_studies PUBLIC swimscope_session)
 if(SWIMSCOPE_FAST_ENGINE)
   # The scoring runs for every node in every simulated second.
@@ -19,7 +20,9 @@ target_link_libraries(swimscope-study PRIVATE swimscope_studies CLI11::CLI11)
 add_executable(studies_test chaos_runner_test.cpp incident_test.cpp replay_test.cpp
   partition_series_test.cpp
   checks/invariant_checker_test.cpp checks/row_invariants_test.cpp checks/row_tracker_test.cpp
-  checks/run_invariants_test.cpp)
+  checks/run_invariants_test.cpp papers/study_dissemination_test.cpp
+  papers/study_lifeguard_test.cpp papers/study_report_test.cpp papers/study_swim_test.cpp
+  papers/study_test.cpp)
 target_link_libraries(studies_test PRIVATE swimscope_studies GTest::gtest_main)
 gtest_discover_tests(studies_test TEST_PREFIX "studies." DISCOVERY_TIMEOUT 60
   PROPERTIES LABELS unit TIMEOUT 900)

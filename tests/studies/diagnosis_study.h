@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "engine/diagnosis/cause_code.h"
-#include "engine/sim/studies/study.h"
 #include "tests/studies/incident.h"
+#include "tests/studies/papers/study.h"
 
 namespace swimscope::sim {
 

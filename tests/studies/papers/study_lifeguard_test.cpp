@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/sim/studies/study.h"
+#include "tests/studies/papers/study.h"
 
 namespace swimscope::sim {
 namespace {

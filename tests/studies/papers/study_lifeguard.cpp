@@ -3,7 +3,7 @@
 #include <string>
 
 #include "engine/sim/cluster/cluster.h"
-#include "engine/sim/studies/study.h"
+#include "tests/studies/papers/study.h"
 
 namespace swimscope::sim {
 

@@ -1,6 +1,6 @@
 #include <gtest/gtest.h>
 
-#include "engine/sim/studies/study.h"
+#include "tests/studies/papers/study.h"
 
 namespace swimscope::sim {
 namespace {

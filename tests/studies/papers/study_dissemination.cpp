@@ -4,8 +4,8 @@
 #include <string>
 
 #include "engine/sim/cluster/cluster.h"
-#include "engine/sim/studies/study.h"
 #include "engine/sim/tracking/dissemination_model.h"
+#include "tests/studies/papers/study.h"
 
 namespace swimscope::sim {
 

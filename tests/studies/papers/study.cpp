@@ -1,4 +1,4 @@
-#include "engine/sim/studies/study.h"
+#include "tests/studies/papers/study.h"
 
 #include <algorithm>
 #include <cmath>

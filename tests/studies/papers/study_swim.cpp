@@ -3,7 +3,7 @@
 #include <optional>
 
 #include "engine/sim/cluster/cluster.h"
-#include "engine/sim/studies/study.h"
+#include "tests/studies/papers/study.h"
 
 namespace swimscope::sim {
 
