@@ -1,7 +1,8 @@
-// swimscope-study, the developer program for the invariant checks, the chaos test and the diagnosis
-// study. See docs/simulator.md.
+// swimscope-study, the developer program for the invariant checks, the chaos test, the diagnosis
+// study and the experiments from the papers. See docs/simulator.md.
 #include <cstdint>
 #include <iostream>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -12,6 +13,7 @@
 #include "tests/studies/chaos_runner.h"
 #include "tests/studies/checks/invariant_listener.h"
 #include "tests/studies/diagnosis_report.h"
+#include "tests/studies/papers/study_report.h"
 #include "tests/studies/scenario.h"
 
 using namespace swimscope;
@@ -96,15 +98,18 @@ int explainIncidents(const sim::DiagnosisStudyOptions& options) {
     return failed ? kExitFailed : 0;
 }
 
+/// Returns a callback that prints the progress in steps of 10%.
+sim::StudyProgress makeProgressPrinter() {
+    return [reportedTenths = 0](double fraction, const std::string&) mutable {
+        if (const int tenths = static_cast<int>(fraction * 10); tenths > reportedTenths) {
+            reportedTenths = tenths;
+            std::cerr << tenths * 10 << "% done\n";
+        }
+    };
+}
+
 int scoreDiagnosis(const DiagnosisOptions& options) {
-    int reportedTenths = 0;
-    const sim::DiagnosisStudy study =
-        sim::runDiagnosisStudy(options.study, [&](double fraction, const std::string&) {
-            if (const int tenths = static_cast<int>(fraction * 10); tenths > reportedTenths) {
-                reportedTenths = tenths;
-                std::cerr << tenths * 10 << "% done\n";
-            }
-        });
+    const sim::DiagnosisStudy study = sim::runDiagnosisStudy(options.study, makeProgressPrinter());
     std::cout << (options.json ? sim::diagnosisJson(study) : sim::diagnosisText(study));
     return study.hasPassed() ? 0 : kExitFailed;
 }
@@ -120,6 +125,17 @@ CLI::App* addChaosCommand(CLI::App& app, ChaosOptions& options) {
     command->add_option("--runs", options.runs, "Run this many consecutive seeds (default: 1)")
         ->check(CLI::PositiveNumber);
     return command;
+}
+
+/// Adds a command that runs an experiment from a paper as soon as the arguments are parsed.
+void addPaperCommand(CLI::App& app, const char* name, const char* description,
+                     sim::StudyResult (*run)(const sim::StudyOptions&, const sim::StudyProgress&)) {
+    const auto options = std::make_shared<sim::StudyOptions>();
+    CLI::App* command = app.add_subcommand(name, description);
+    command->add_option("--seed", options->seed, "Set the random seed (default: 1)");
+    command->add_flag("--quick", options->quick, "Run a reduced version that finishes in seconds");
+    command->callback(
+        [options, run] { std::cout << sim::studyText(run(*options, makeProgressPrinter())); });
 }
 
 void selectCause(const std::string& name, sim::Incident& incident) {
@@ -181,23 +197,35 @@ int main(int argc, char** argv) {
     ChaosOptions chaosOptions;
     DiagnosisOptions diagnosisOptions;
     const CLI::App* chaos = addChaosCommand(app, chaosOptions);
-    addDiagnosisOptions(
-        app.add_subcommand("diagnosis", "Score the diagnosis on simulated incidents"),
-        diagnosisOptions);
+    CLI::App* diagnosis =
+        app.add_subcommand("diagnosis", "Score the diagnosis on simulated incidents");
+    addDiagnosisOptions(diagnosis, diagnosisOptions);
     DiagnosisOptions ablationOptions;
     ablationOptions.study.first.isAblation = true;
     CLI::App* ablation = app.add_subcommand(
         "ablation", "Score the diagnosis with the rule for the injected cause disabled");
     addDiagnosisOptions(ablation, ablationOptions);
+    addPaperCommand(app, "swim", "Measure the detection time and load, as in the SWIM paper",
+                    sim::runSwimStudy);
+    addPaperCommand(app, "dissemination", "Compare the spread of an update with the model",
+                    sim::runDisseminationStudy);
+    addPaperCommand(app, "lifeguard", "Count false positives, as in the Lifeguard paper",
+                    sim::runLifeguardStudy);
     try {
         app.parse(argc, argv);
     } catch (const CLI::ParseError& error) {
         return app.exit(error) == 0 ? 0 : kExitError;
     }
-    const int status = check->parsed() ? checkScript(script)
-                       : chaos->parsed()
-                           ? runChaos(chaosOptions)
-                           : runDiagnosis(ablation->parsed() ? ablationOptions : diagnosisOptions);
+    int status = 0;
+    if (check->parsed()) {
+        status = checkScript(script);
+    } else if (chaos->parsed()) {
+        status = runChaos(chaosOptions);
+    } else if (diagnosis->parsed()) {
+        status = runDiagnosis(diagnosisOptions);
+    } else if (ablation->parsed()) {
+        status = runDiagnosis(ablationOptions);
+    }
     if (!std::cout.flush()) {
         std::cerr << "swimscope-study: Cannot write output\n";
         return kExitError;

@@ -48,6 +48,16 @@ class StudyProgramTest(unittest.TestCase):
     def test_explain_prints_one_incident_by_default(self):
         self.assertEqual(run("diagnosis --explain --cause dead").stdout.count("False findings:"), 1)
 
+    def test_paper_experiments_print_their_tables(self):
+        for name, title in (("swim", "Time to first detection"),
+                            ("dissemination", "Effect of the retransmit limit"),
+                            ("lifeguard", "falsePositiveRatio: ")):
+            with self.subTest(name):
+                result = run(f"{name} --quick --seed 3")
+                self.assertEqual(result.returncode, 0, result.stderr)
+                self.assertIn("seed: 3\n", result.stdout)
+                self.assertIn(title, result.stdout)
+
     def test_write_error_is_reported(self):
         with open("/dev/full", "w", encoding="ascii") as full:
             result = run("diagnosis --explain --cause dead", stdout=full)

@@ -19,28 +19,10 @@ struct StudyTable {
     std::vector<std::string> labels = {};
 };
 
-/// A line chart with a shared x axis.
-struct StudyChart {
-    struct Line {
-        std::string name;
-        /// True for a theoretical curve, false for measured data.
-        bool theoretical = false;
-        std::vector<std::pair<double, double>> points;
-    };
-    std::string title;
-    std::string xLabel;
-    std::string yLabel;
-    bool logarithmicX = false;
-    bool logarithmicY = false;
-    std::vector<Line> lines;
-};
-
 /// The result of reproducing an experiment from a paper, with the settings needed to repeat it.
 struct StudyResult {
-    std::string name;
     std::vector<std::pair<std::string, std::string>> settings;
     std::vector<StudyTable> tables;
-    std::vector<StudyChart> charts;
     /// Named summary metrics.
     std::vector<std::pair<std::string, double>> metrics;
 };

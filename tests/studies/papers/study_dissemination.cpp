@@ -131,7 +131,6 @@ StudyResult runDisseminationStudy(const StudyOptions& options, const StudyProgre
     double done = 0;
 
     StudyResult result;
-    result.name = "dissemination";
     result.settings = {{"timing", "lan, 3 peers every 200 ms, no push/pull, no probes"},
                        {"model", "1 / (1 + (n - 1) exp(-3 (1 - loss) t / 0.2 s))"},
                        {"updates per row", std::to_string(times) + " (times are medians)"},
@@ -140,12 +139,6 @@ StudyResult runDisseminationStudy(const StudyOptions& options, const StudyProgre
                      {"nodes", "loss %", "50 %", "50 % (model)", "99 %", "99 % (model)",
                       "final coverage %", "messages per node", "99 % (fastest)", "99 % (slowest)"},
                      {}};
-    StudyChart curves{"Coverage over time without packet loss",
-                      "time (s)",
-                      "fraction of nodes",
-                      false,
-                      false,
-                      {}};
     const auto formulaTime = [&](std::size_t n, double loss, double share) {
         return DisseminationModel{n, fanOut, interval, loss}.secondsToCoverage(share);
     };
@@ -161,18 +154,6 @@ StudyResult runDisseminationStudy(const StudyOptions& options, const StudyProgre
                                   formulaTime(nodes, loss, 0.99), 100 * trials.coverage(1e9),
                                   trials.meanMessageCount(), std::ranges::min(most),
                                   std::ranges::max(most)});
-            if (loss > 0) {
-                continue;
-            }
-            StudyChart::Line measured{std::to_string(nodes), false, {}};
-            StudyChart::Line formula{std::to_string(nodes) + " (model)", true, {}};
-            for (double t = 0; t <= 2.5; t += 0.05) {
-                measured.points.emplace_back(t, trials.coverage(t));
-                formula.points.emplace_back(
-                    t, DisseminationModel{nodes, fanOut, interval, loss}.coverage(t));
-            }
-            curves.lines.push_back(std::move(measured));
-            curves.lines.push_back(std::move(formula));
         }
     }
     StudyTable limits{"Effect of the retransmit limit with " + std::to_string(middle) + " nodes",
@@ -191,7 +172,6 @@ StudyResult runDisseminationStudy(const StudyOptions& options, const StudyProgre
     const auto& last = table.rows[table.rows.size() - losses.size()];
     result.metrics = {{"secondsTo99OfLargest", last[4]}, {"formulaSecondsTo99OfLargest", last[5]}};
     result.tables = {std::move(table), std::move(limits)};
-    result.charts = {std::move(curves)};
     return result;
 }
 

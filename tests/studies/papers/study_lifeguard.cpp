@@ -167,34 +167,26 @@ StudyResult runLifeguardStudy(const StudyOptions& options, const StudyProgress& 
     const double steps = static_cast<double>(std::size(kVariants) * repeats *
                                              (intervals.size() + thresholds.size()));
     double done = 0;
-    std::map<std::size_t, std::vector<double>> bySlow;
     std::vector<SlowNodeResult> totals;
     std::vector<SlowNodeResult> latencies;
     for (const LifeguardVariant& variant : kVariants) {
         SlowNodeResult total;
         SlowNodeResult latency;
-        std::map<std::size_t, double> slowCounts;
         for (std::uint64_t repeat = 0; repeat < repeats; ++repeat) {
             for (const SlowNodeConfig& setting : intervals) {
                 progress(done++ / steps, variant.name);
-                const SlowNodeResult item = runExperiment(variant, setting, options.seed + repeat);
-                accumulate(total, item);
-                slowCounts[setting.slow] += item.falsePositives;
+                accumulate(total, runExperiment(variant, setting, options.seed + repeat));
             }
             for (const SlowNodeConfig& setting : thresholds) {
                 progress(done++ / steps, variant.name);
                 accumulate(latency, runExperiment(variant, setting, options.seed + repeat));
             }
         }
-        for (const auto& [slow, count] : slowCounts) {
-            bySlow[slow].push_back(count);
-        }
         totals.push_back(std::move(total));
         latencies.push_back(std::move(latency));
     }
 
     StudyResult result;
-    result.name = "lifeguard";
     result.settings = {
         {"nodes", std::to_string(intervals.front().members)},
         {"timing",
@@ -217,8 +209,6 @@ StudyResult runLifeguardStudy(const StudyOptions& options, const StudyProgress& 
                        {"component", "first node (median)", "first node (p99)",
                         "all nodes (median)", "all nodes (p99)"},
                        {}};
-    StudyChart chart{
-        "False positives by number of slow nodes", "slow nodes", "false positives", true, true, {}};
     for (std::size_t i = 0; i < std::size(kVariants); ++i) {
         const SlowNodeResult& item = totals[i];
         const SlowNodeResult& swim = totals.front();
@@ -232,11 +222,6 @@ StudyResult runLifeguardStudy(const StudyOptions& options, const StudyProgress& 
                                 computeQuantile(latencies[i].firstSeconds, 0.99),
                                 computeQuantile(latencies[i].lastSeconds, 0.5),
                                 computeQuantile(latencies[i].lastSeconds, 0.99)});
-        StudyChart::Line line{kVariants[i].name, false, {}};
-        for (const auto& [slow, counts] : bySlow) {
-            line.points.emplace_back(static_cast<double>(slow), counts[i]);
-        }
-        chart.lines.push_back(std::move(line));
         positives.labels.emplace_back(kVariants[i].name);
         latency.labels.emplace_back(kVariants[i].name);
     }
@@ -248,7 +233,6 @@ StudyResult runLifeguardStudy(const StudyOptions& options, const StudyProgress& 
         {"medianFirstDetectionSwim", computeQuantile(latencies.front().firstSeconds, 0.5)},
         {"medianFirstDetectionLifeguard", computeQuantile(latencies.back().firstSeconds, 0.5)}};
     result.tables = {std::move(positives), std::move(latency)};
-    result.charts = {std::move(chart)};
     return result;
 }
 

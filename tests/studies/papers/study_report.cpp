@@ -63,6 +63,10 @@ std::string studyText(const StudyResult& result) {
     for (const StudyTable& table : result.tables) {
         text += "\n" + alignedTable(table);
     }
+    text += "\n";
+    for (const auto& [name, value] : result.metrics) {
+        text += name + ": " + formatCompactNumber(value) + "\n";
+    }
     return text;
 }
 

@@ -9,7 +9,6 @@ namespace {
 
 StudyResult example() {
     StudyResult result;
-    result.name = "swim";
     result.settings = {{"timing", "lan, period 1 s"}};
     result.tables = {
         {"First, \"detection\"", {"part", "a, b"}, {{0, 1.5}, {1, 123456.7}}, {"x", "y"}}};
@@ -24,7 +23,9 @@ TEST(StudyReport, TextAlignsColumns) {
               "First, \"detection\"\n"
               "  part    a, b\n"
               "     x     1.5\n"
-              "     y  123457\n");
+              "     y  123457\n"
+              "\n"
+              "falsePositiveRatio: 61.25\n");
 }
 
 TEST(StudyReport, FormatsShortNumbers) {

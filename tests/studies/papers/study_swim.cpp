@@ -96,7 +96,6 @@ StudyResult runSwimStudy(const StudyOptions& options, const StudyProgress& progr
     const std::size_t target = options.quick ? 20 : 200;
     const double expected = std::exp(1.0) / (std::exp(1.0) - 1.0);
     StudyResult result;
-    result.name = "swim";
     result.settings = {{"timing", "lan, period 1 s"},
                        {"trials per size", std::to_string(target)},
                        {"seed", std::to_string(options.seed)}};
@@ -104,11 +103,6 @@ StudyResult runSwimStudy(const StudyOptions& options, const StudyProgress& progr
                      {"nodes", "mean", "e/(e-1)", "p99", "maximum", "bound 2n-1",
                       "messages per node per period"},
                      {}};
-    StudyChart detection{"Time to first detection", "nodes", "protocol periods", true, false, {}};
-    detection.lines = {{"measured", false, {}}, {"e/(e-1)", true, {}}};
-    StudyChart traffic{
-        "Messages per node per protocol period", "nodes", "messages", true, false, {}};
-    traffic.lines = {{"measured", false, {}}, {"ping and ack", true, {}}};
     double done = 0;
     for (const std::size_t nodes : sizes) {
         // Kill only a few hosts per cluster, so that its size stays nearly constant.
@@ -127,17 +121,12 @@ StudyResult runSwimStudy(const StudyOptions& options, const StudyProgress& progr
         const auto members = static_cast<double>(nodes);
         table.rows.push_back({members, mean, expected, computeQuantile(periods, 0.99),
                               computeQuantile(periods, 1), 2 * members - 1, messages});
-        detection.lines[0].points.emplace_back(members, mean);
-        detection.lines[1].points.emplace_back(members, expected);
-        traffic.lines[0].points.emplace_back(members, messages);
-        traffic.lines[1].points.emplace_back(members, 2.0);
     }
     result.metrics = {{"meanPeriodsOfLargest", table.rows.back()[1]},
                       {"expectedPeriods", expected},
                       {"messagesOfSmallest", table.rows.front()[6]},
                       {"messagesOfLargest", table.rows.back()[6]}};
     result.tables.push_back(std::move(table));
-    result.charts = {std::move(detection), std::move(traffic)};
     return result;
 }
 
