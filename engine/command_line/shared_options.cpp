@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <memory>
 
+#include "engine/base/duration_parser.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/session/key_sources.h"
 #include "engine/session/remote/kube/kube_target.h"
 #include "engine/session/settings.h"
-#include "engine/sim/script/script_values.h"
 
 namespace swimscope::command_line {
 
@@ -20,7 +20,7 @@ namespace {
 }
 
 base::Duration parsePositiveDuration(const std::string& option, const std::string& text) {
-    const auto duration = sim::parseScriptDuration(text);
+    const auto duration = base::parseDuration(text);
     if (!duration || *duration <= base::Duration{}) {
         rejectValue(option, text, "a duration such as 500ms, 5s or 1m");
     }

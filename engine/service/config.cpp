@@ -14,6 +14,7 @@
 #define TOML_ENABLE_FORMATTERS 0
 #include <toml++/toml.h>
 
+#include "engine/base/duration_parser.h"
 #include "engine/base/key_parser.h"
 #include "engine/base/seed.h"
 #include "engine/base/text_file.h"
@@ -22,7 +23,6 @@
 #include "engine/service/limits.h"
 #include "engine/session/key_sources.h"
 #include "engine/session/settings.h"
-#include "engine/sim/script/script_values.h"
 
 namespace swimscope::service {
 
@@ -136,7 +136,7 @@ bool isValidClusterName(const std::string& name) {
 }
 
 std::optional<base::Duration> parseInterval(const std::string& text) {
-    const auto interval = sim::parseScriptDuration(text);
+    const auto interval = base::parseDuration(text);
     return interval >= std::chrono::seconds(1) && interval <= std::chrono::minutes(1)
                ? interval
                : std::nullopt;

@@ -5,12 +5,12 @@
 #include <map>
 #include <utility>
 
+#include "engine/base/duration_parser.h"
 #include "engine/base/key_parser.h"
 #include "engine/base/seed.h"
 #include "engine/session/console_tokenizer.h"
 #include "engine/session/limits.h"
 #include "engine/session/settings.h"
-#include "engine/sim/script/script_values.h"
 
 namespace swimscope::session {
 
@@ -190,7 +190,7 @@ ParseResult parseQuery(Arguments& arguments) {
             }
             query.tags[pair.substr(0, equals)] = pair.substr(equals + 1);
         } else if (arguments.takeIf("--timeout")) {
-            const auto timeout = sim::parseScriptDuration(arguments.takeNext());
+            const auto timeout = base::parseDuration(arguments.takeNext());
             if (!timeout) {
                 return usage;
             }
@@ -327,7 +327,7 @@ ParseResult parseRefresh(Arguments& arguments) {
 
 ParseResult parseInterval(Arguments& arguments) {
     const auto interval =
-        arguments.remaining() == 1 ? sim::parseScriptDuration(arguments.takeNext()) : std::nullopt;
+        arguments.remaining() == 1 ? base::parseDuration(arguments.takeNext()) : std::nullopt;
     if (!interval) {
         return base::Error{base::phrase("Usage: interval TIME, such as 500ms, 5s or 1m")};
     }

@@ -2,8 +2,8 @@
 
 #include <string_view>
 
+#include "engine/base/duration_parser.h"
 #include "engine/recording/local_time.h"
-#include "engine/sim/script/script_values.h"
 
 namespace swimscope::cli {
 
@@ -85,7 +85,7 @@ recording::WallTime fromLocalTime(recording::WallTime local) {
 
 std::optional<TimeArgument> TimeArgument::parse(const std::string& text) {
     if (text.starts_with('+') || text.starts_with('-')) {
-        const auto duration = sim::parseScriptDuration(text.substr(1));
+        const auto duration = base::parseDuration(text.substr(1));
         if (!duration) {
             return std::nullopt;
         }

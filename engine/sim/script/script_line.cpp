@@ -3,6 +3,7 @@
 #include <cmath>
 #include <utility>
 
+#include "engine/base/duration_parser.h"
 #include "engine/base/key_parser.h"
 #include "engine/sim/script/script_values.h"
 
@@ -78,7 +79,7 @@ std::string TokenReader::readRest() {
 
 base::Duration TokenReader::readDuration() {
     const std::string_view text = readToken(base::phrase("a duration"));
-    const auto read = parseScriptDuration(text);
+    const auto read = base::parseDuration(text);
     if (!read) {
         fail(base::phrase("invalid duration \"{0}\": expected a value such as 500ms, 90s or 5m",
                           text));
@@ -109,19 +110,19 @@ Latency TokenReader::readLatency() {
     const auto dots = text.find("..");
     const auto tilde = text.find('~');
     if (dots != std::string_view::npos) {
-        const auto from = parseScriptDuration(text.substr(0, dots));
-        const auto to = parseScriptDuration(text.substr(dots + 2));
+        const auto from = base::parseDuration(text.substr(0, dots));
+        const auto to = base::parseDuration(text.substr(dots + 2));
         if (from && to) {
             return Latency::uniform(*from, *to);
         }
     } else if (tilde != std::string_view::npos) {
-        const auto median = parseScriptDuration(text.substr(0, tilde));
+        const auto median = base::parseDuration(text.substr(0, tilde));
         const auto sigma = parseProbability(text.substr(tilde + 1));
         if (median && sigma) {
             return Latency::lognormal(*median,
                                       static_cast<std::uint32_t>(std::lround(*sigma * 100)));
         }
-    } else if (const auto value = parseScriptDuration(text)) {
+    } else if (const auto value = base::parseDuration(text)) {
         return Latency::constant(*value);
     }
     fail(base::phrase("invalid latency \"{0}\": expected a value such as 5ms, 1ms..5ms or 5ms~40%",

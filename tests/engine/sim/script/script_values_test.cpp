@@ -5,24 +5,6 @@
 namespace swimscope::sim {
 namespace {
 
-using namespace std::chrono_literals;
-
-TEST(ScriptValues, ParsesDurations) {
-    EXPECT_EQ(parseScriptDuration("90s"), 90s);
-    EXPECT_EQ(parseScriptDuration("1.5s"), 1500ms);
-    EXPECT_EQ(parseScriptDuration("1.5m"), 90s);
-    EXPECT_EQ(parseScriptDuration("0.75h"), 45min);
-    EXPECT_EQ(parseScriptDuration("500ms"), 500ms);
-    EXPECT_EQ(parseScriptDuration("20us"), 20us);
-    EXPECT_EQ(parseScriptDuration("0.1ms"), 100us);
-    EXPECT_EQ(parseScriptDuration("5m"), 5min);
-    EXPECT_EQ(parseScriptDuration("2h"), 2h);
-    EXPECT_EQ(parseScriptDuration("0"), 0s);
-    for (const char* wrong : {"", "s", "5", "-1s", "1 s", "1.2.3s", "9999999h", "abc", "1e3s"}) {
-        EXPECT_FALSE(parseScriptDuration(wrong)) << wrong;
-    }
-}
-
 TEST(ScriptValues, ParsesProbabilities) {
     EXPECT_DOUBLE_EQ(*parseProbability("5%"), 0.05);
     EXPECT_DOUBLE_EQ(*parseProbability("0.25"), 0.25);
