@@ -37,10 +37,11 @@ foreach(layer platform base wire io swim poller apps diagnosis events net cluste
   endif()
 endforeach()
 
-# The poller and diagnosis tests run against simulated clusters.
+# These tests run against simulated clusters.
 target_link_libraries(poller_test PRIVATE swimscope_sim)
-target_link_libraries(diagnosis_test PRIVATE swimscope_session)
-target_link_libraries(recording_test PRIVATE swimscope_session)
+foreach(test diagnosis_test recording_test session_test)
+  target_link_libraries(${test} PRIVATE swimscope_session swimscope_sim)
+endforeach()
 # The store tests inspect and damage files with plain SQL.
 find_package(SQLite3 REQUIRED)
 target_link_libraries(recording_test PRIVATE SQLite::SQLite3)

@@ -4,7 +4,6 @@
 #include <system_error>
 #include <utility>
 
-#include "engine/cli/commands/lab_program.h"
 #include "engine/cli/commands/node_program.h"
 #include "engine/cli/commands/poll_program.h"
 #include "engine/cli/commands/recording_program.h"
@@ -59,9 +58,6 @@ constexpr std::array<int (*)(Arguments), cli::kSubcommands.size()> kPrograms{
     },
     [](Arguments arguments) {
         return run(cli::parseReportOptions(std::move(arguments)), cli::runReport);
-    },
-    [](Arguments arguments) {
-        return run(cli::parseLabOptions(std::move(arguments), readEnvironmentKeys()), cli::runLab);
     },
     [](Arguments arguments) {
         return run(cli::parseSimulateOptions(std::move(arguments)), cli::runSimulation);

@@ -56,9 +56,35 @@ void addKeys(CLI::App& app, std::vector<base::Bytes>& keys, EnvironmentKeys envi
     });
 }
 
-/// `Settings` is LiveSettings or LabSettings. The session validates the values.
-template <typename Settings>
-void addCommonOptions(CLI::App& app, Settings& settings, EnvironmentKeys environment) {
+void addTiming(CLI::App& app, std::optional<swim::Timing>& timing) {
+    static constexpr swim::Timing kPresets[] = {swim::Timing::Lan, swim::Timing::Wan,
+                                                swim::Timing::Local};
+    addChoice(
+        app, "--timing", {"lan", "wan", "local"},
+        [&timing](std::size_t index) { timing = kPresets[index]; },
+        "Set the timing preset, which should match the cluster's (default: as measured in Observe "
+        "mode, otherwise lan)");
+}
+
+void addTags(CLI::App& app, apps::Tags& tags) {
+    const auto store = [&tags](const std::vector<std::string>& values) {
+        for (const std::string& pair : values) {
+            const std::size_t equals = pair.find('=');
+            if (equals == std::string::npos || equals == 0) {
+                rejectValue("--tag", pair, "KEY=VALUE");
+            }
+            tags[pair.substr(0, equals)] = pair.substr(equals + 1);
+        }
+    };
+    app.add_option_function<std::vector<std::string>>(
+           "--tag", store, "Add a tag; repeatable. The tag swimscope=VERSION is always added")
+        ->type_name("KEY=VALUE");
+}
+
+}  // namespace
+
+void addClusterOptions(CLI::App& app, session::LiveSettings& settings,
+                       EnvironmentKeys environment) {
     addKeys(app, settings.keys, std::move(environment));
     app.add_option("--label", settings.label, "Set the cluster label (default: none)")
         ->type_name("TEXT");
@@ -71,23 +97,6 @@ void addCommonOptions(CLI::App& app, Settings& settings, EnvironmentKeys environ
                    "(default: 0.0.0.0:7946 for a node, otherwise any address and port)")
         ->type_name("IP:PORT")
         ->join(' ');
-}
-
-template <typename Target>
-void addTiming(CLI::App& app, Target& timing, const std::string& defaultText) {
-    static constexpr swim::Timing kPresets[] = {swim::Timing::Lan, swim::Timing::Wan,
-                                                swim::Timing::Local};
-    addChoice(
-        app, "--timing", {"lan", "wan", "local"},
-        [&timing](std::size_t index) { timing = kPresets[index]; },
-        "Set the timing preset, which should match the cluster's (default: " + defaultText + ")");
-}
-
-}  // namespace
-
-void addClusterOptions(CLI::App& app, session::LiveSettings& settings,
-                       EnvironmentKeys environment) {
-    addCommonOptions(app, settings, std::move(environment));
     app.get_option("--key-file")->each([&settings](const std::string& path) {
         settings.keyFile = path;
     });
@@ -204,20 +213,6 @@ void addAttachOptions(CLI::App& app, session::RemoteSettings& settings) {
         ->needs("--attach");
 }
 
-void addLabOptions(CLI::App& app, session::LabSettings& settings, EnvironmentKeys environment) {
-    addCommonOptions(app, settings, std::move(environment));
-    app.get_option("--app")
-        ->description("Set the application of a live lab (default: plain)")
-        ->type_name("plain|serf");
-    app.get_option("--bind")
-        ->description(
-            "Run a live lab on this address; any host that can reach it can join "
-            "(default: 127.0.0.1)")
-        ->type_name("IP");
-    addTiming(app, settings.timing, "lan");
-    addLive(app, settings.live);
-}
-
 void addJoinOptions(CLI::App& app, session::LiveSettings& settings) {
     app.add_option("--join", settings.seeds,
                    "Join through this seed, or through the DNS SRV records of "
@@ -227,9 +222,8 @@ void addJoinOptions(CLI::App& app, session::LiveSettings& settings) {
                  "Join even if the seeds belong to separate clusters, which merges them");
     app.add_option("--name", settings.name, "Set the local node's name (default: swimscope-HOST)")
         ->type_name("NODE");
-    addTiming(app, settings.timing, "as measured in Observe mode, otherwise lan");
-    addPairs(app, "--tag", settings.tags,
-             "Add a tag; repeatable. The tag swimscope=VERSION is always added");
+    addTiming(app, settings.timing);
+    addTags(app, settings.tags);
     app.add_option_function<std::string>(
         "--meta",
         [&settings](const std::string& text) {
@@ -252,28 +246,8 @@ void addAdvancedOptions(CLI::App& app, session::LiveSettings& settings) {
         ->type_name("FILE");
 }
 
-void addScriptOptions(CLI::App& app, std::optional<std::size_t>& nodes,
-                      std::optional<std::uint64_t>& seed, std::string& script) {
-    app.add_option("--nodes", nodes,
-                   "Set the number of nodes (default: the script's value, or 50; 10 in a live lab)")
-        ->type_name("N");
-    addSeed(app, seed);
-    app.add_option("--script", script, "Load the cluster setup and faults from a .demo script")
-        ->type_name("FILE");
-}
-
 void addJson(CLI::App& app, bool& json) {
     app.add_flag("--json", json, "Print one JSON object per line");
-}
-
-void addLive(CLI::App& app, bool& live) {
-    app.add_flag("--live", live,
-                 "Run the lab in real time on real sockets, so that external nodes can join");
-}
-
-void addSeed(CLI::App& app, std::optional<std::uint64_t>& seed) {
-    app.add_option("--seed", seed, "Set the random seed (default: 1, unless a script sets it)")
-        ->type_name("N");
 }
 
 void addShowAll(CLI::App& app, bool& showAll) {
@@ -294,20 +268,6 @@ void addDuration(CLI::App& app, const std::string& name, std::optional<base::Dur
         duration = parsePositiveDuration(name, text);
     };
     app.add_option_function<std::string>(name, store, help)->type_name("TIME");
-}
-
-void addPairs(CLI::App& app, const std::string& name, std::map<std::string, std::string>& pairs,
-              const std::string& help) {
-    const auto store = [name, &pairs](const std::vector<std::string>& values) {
-        for (const std::string& pair : values) {
-            const std::size_t equals = pair.find('=');
-            if (equals == std::string::npos || equals == 0) {
-                rejectValue(name, pair, "KEY=VALUE");
-            }
-            pairs[pair.substr(0, equals)] = pair.substr(equals + 1);
-        }
-    };
-    app.add_option_function<std::vector<std::string>>(name, store, help)->type_name("KEY=VALUE");
 }
 
 CLI::Option* addChoice(CLI::App& app, const std::string& name, std::vector<std::string> choices,

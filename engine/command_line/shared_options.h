@@ -1,12 +1,10 @@
 #pragma once
 
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "engine/command_line/parser.h"
-#include "engine/session/lab.h"
 #include "engine/session/session.h"
 
 /// Declarations of the options that several commands or both programs accept. Each function adds
@@ -25,21 +23,12 @@ void addClusterOptions(CLI::App& app, session::LiveSettings& settings, Environme
 void addRemoteOptions(CLI::App& app, session::RemoteSettings& settings);
 /// Adds --attach, --socket and --history.
 void addAttachOptions(CLI::App& app, session::RemoteSettings& settings);
-/// Adds the options of addClusterOptions() for a lab except --advertise and --rate-limit, and also
-/// --timing and
-/// --live.
-void addLabOptions(CLI::App& app, session::LabSettings& settings, EnvironmentKeys environment);
 /// Adds the options of a local node that the GUI's connection dialog also has, such as --join.
 void addJoinOptions(CLI::App& app, session::LiveSettings& settings);
 /// Adds the connection options that only the CLI has, such as --protocol.
 void addAdvancedOptions(CLI::App& app, session::LiveSettings& settings);
-/// Adds --nodes, --seed and --script.
-void addScriptOptions(CLI::App& app, std::optional<std::size_t>& nodes,
-                      std::optional<std::uint64_t>& seed, std::string& script);
 
 void addJson(CLI::App& app, bool& json);
-void addLive(CLI::App& app, bool& live);
-void addSeed(CLI::App& app, std::optional<std::uint64_t>& seed);
 void addTcpOnly(CLI::App& app, bool& tcpOnly);
 void addShowAll(CLI::App& app, bool& showAll);
 void addVersion(CLI::App& app);
@@ -47,9 +36,6 @@ void addVersion(CLI::App& app);
 /// Adds an option whose value is a positive duration with a unit, such as "500ms".
 void addDuration(CLI::App& app, const std::string& name, std::optional<base::Duration>& duration,
                  const std::string& help);
-/// Adds a repeatable option whose values have the form KEY=VALUE.
-void addPairs(CLI::App& app, const std::string& name, std::map<std::string, std::string>& pairs,
-              const std::string& help);
 /// Adds an option that accepts one of `choices`, and calls `store` with the index of the choice.
 CLI::Option* addChoice(CLI::App& app, const std::string& name, std::vector<std::string> choices,
                        std::function<void(std::size_t)> store, const std::string& help);

@@ -1,7 +1,5 @@
 #include "engine/events/event_description.h"
 
-#include <cstdio>
-
 #include "engine/apps/app_protocol.h"
 #include "engine/diagnosis/displayed_culprits.h"
 #include "engine/swim/membership/transition.h"
@@ -474,21 +472,6 @@ Description describe(const MemberListing& event, const Context&) {
     return sessionEvent(phrase("resync"), Severity::Warning,
                         phrase("Some events were dropped before they could be displayed; the "
                                "member list was reloaded"));
-}
-
-Description describe(const ViewpointChanged& event, const Context& context) {
-    if (event.reason == ViewpointChanged::Reason::Jump) {
-        char seconds[32];
-        std::snprintf(seconds, sizeof(seconds), "%.3f",
-                      base::toSeconds(context.now.time_since_epoch()));
-        return sessionEvent(phrase("lab"), Severity::Info,
-                            phrase("Jumped to lab time {0} s; the log continues from this point",
-                                   std::string(seconds)));
-    }
-    return nodeEvent(phrase("lab"), Severity::Info, event.name,
-                     event.name.empty() ? phrase("Now showing events from all nodes")
-                                        : phrase("Now showing events as seen by {0}", event.name),
-                     base::verbatim("Swimscope"));
 }
 
 Description describe(const SessionEnded& event, const Context&) {

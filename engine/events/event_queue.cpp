@@ -142,10 +142,6 @@ std::uint64_t EventQueue::droppedCount() {
 
 /// Stores a StatusUpdated event, replacing any pending one. Returns false for other events.
 bool EventQueue::replaceStatus(EventRecord& record) {
-    if (std::holds_alternative<ViewpointChanged>(record.event)) {
-        // The status of the new viewpoint must not move ahead of this event.
-        m_status.reset();
-    }
     if (!std::holds_alternative<StatusUpdated>(record.event)) {
         return false;
     }
@@ -214,8 +210,7 @@ bool EventQueue::mergeRttSample(EventRecord& record) {
     if (!sample) {
         return false;
     }
-    const auto [slot, fresh] =
-        m_samples.emplace(SampleKey{record.observer, sample->node}, m_pending.records.size());
+    const auto [slot, fresh] = m_samples.emplace(sample->node, m_pending.records.size());
     if (fresh) {
         return false;
     }
@@ -236,8 +231,6 @@ void EventQueue::dropNonessentialEvents() {
         m_bytes += estimateSize(record);
         if (std::holds_alternative<StatusUpdated>(record.event)) {
             m_status = i;
-        } else if (std::holds_alternative<ViewpointChanged>(record.event)) {
-            m_status.reset();
         }
     }
     m_samples.clear();

@@ -44,8 +44,6 @@ public:
     std::uint64_t droppedCount();
 
 private:
-    using SampleKey = std::pair<ObserverId, std::string>;
-
     void putLocked(EventRecord record);
     bool mergeRttSample(EventRecord& record);
     bool replaceStatus(EventRecord& record);
@@ -63,7 +61,7 @@ private:
     /// Total size of the pending events according to estimateSize().
     std::size_t m_bytes = 0;
     /// Index of each node's pending RTT sample. Maintained once the queue is half full.
-    std::map<SampleKey, std::size_t> m_samples;
+    std::map<std::string, std::size_t> m_samples;
     /// Index of the pending StatusUpdated event, which the next one replaces.
     std::optional<std::size_t> m_status;
     std::uint64_t m_droppedBefore = 0;

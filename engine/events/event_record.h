@@ -23,7 +23,7 @@
 
 namespace swimscope::events {
 
-/// Identifies the node that an event comes from. 0 is the local node. The nodes of a lab
+/// Identifies the node that an event comes from. 0 is the local node of a session. Simulated nodes
 /// are numbered from 1.
 using ObserverId = std::uint32_t;
 
@@ -81,33 +81,14 @@ struct MemberListing {
     /// True if the listing replaces events that were dropped.
     bool lost = false;
 };
-/// The lab (Swimscope's practice cluster) now shows the cluster as another node sees it, or has
-/// jumped to another point in time. A new cluster status follows.
-struct ViewpointChanged {
-    enum class Reason : std::uint8_t { OtherView, Jump };
-    Reason reason = Reason::OtherView;
-    /// Name of the node whose events follow. Empty if the events of all nodes follow, each marked
-    /// with its node's ObserverId.
-    std::string name;
-    base::Endpoint address;
-    /// If the simulation was rewound, the time to which it returned. Events already emitted for
-    /// this time or later are no longer valid.
-    base::Instant undoneFrom = base::Instant::max();
-    /// True if times are simulated and count from the start of the lab.
-    bool simulated = false;
-};
 /// The session has ended after a leave or a failure.
 struct SessionEnded {
     base::LocalizedText reason;
 };
 
-/// The current cluster status, emitted on every change. The event queue keeps only the latest one
-/// since the last ViewpointChanged.
+/// The current cluster status, emitted on every change. The event queue keeps only the latest one.
 struct StatusUpdated {
     diagnosis::ClusterStatusRef status;
-    /// True if the status describes the member list of a lab's viewpoint instead of polled member
-    /// views. See sim::LabStatusTracker.
-    bool isLabView = false;
 };
 /// Diagnosis from an endpoint check. `id` is the ID of the requesting command.
 struct EndpointDiagnosed {
@@ -164,8 +145,8 @@ struct MessageSent {
 using SessionEvent =
     std::variant<swim::Event, apps::AppEvent, SessionStarted, SessionNotice, NodeMetrics,
                  MemberListing, SessionEnded, poller::PollerEvent, StatusUpdated, diagnosis::Change,
-                 diagnosis::SuspectedNode, EndpointDiagnosed, PollerMetrics, ViewpointChanged,
-                 ConnectionState, PollingState, MessageSent, diagnosis::FindingEvent>;
+                 diagnosis::SuspectedNode, EndpointDiagnosed, PollerMetrics, ConnectionState,
+                 PollingState, MessageSent, diagnosis::FindingEvent>;
 
 /// An event with its timestamp and the ID of the node that it comes from. Thousands may be queued,
 /// so large, rare payloads are stored out of line (base::Shared).

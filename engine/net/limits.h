@@ -54,16 +54,6 @@ inline constexpr std::chrono::milliseconds kDnsSearchTimeout{3000};
 inline constexpr int kDnsSearchTries = 2;
 inline constexpr std::size_t kMaxHostName = 253;
 
-/// Queue limits of GatedStateMachine, the fault injection wrapper: the number of delayed packets
-/// per direction, and the bytes of queued input. Excess packets are dropped.
-inline constexpr std::size_t kMaxDelayedPackets = 8192;
-inline constexpr std::size_t kMaxBufferedBytes = 4u << 20;
-/// Maximum number of stream bytes that fault injection buffers, for one stream and for a whole
-/// GatedStateMachine. A stream that exceeds the limit is reset.
-inline constexpr std::size_t kMaxBufferedStreamBytes = 32u << 20;
-/// Interval at which a stream segment is retried while fault injection (TrafficGate) blocks it.
-inline constexpr base::Duration kGateRetry = std::chrono::milliseconds(200);
-
 /// Handling a state machine's events can produce new actions. The driver repeats that cycle at most
 /// this many times per input before it yields to the event loop.
 inline constexpr int kMaxDrainRounds = 16;

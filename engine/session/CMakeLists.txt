@@ -1,16 +1,6 @@
 swimscope_add_layer(session LINKS swimscope_net swimscope_events swimscope_apps swimscope_poller
-                swimscope_recording swimscope_sim swimscope_logging)
+                swimscope_recording swimscope_logging)
 find_package(nlohmann_json 3.9 REQUIRED)
 target_link_libraries(swimscope_session PRIVATE nlohmann_json::nlohmann_json)
 swimscope_use_light_optimization(swimscope_session)
 target_compile_definitions(swimscope_session PRIVATE SWIMSCOPE_VERSION="${PROJECT_VERSION}")
-
-# Embed the example programs that the live lab offers for external nodes. The tests run the same
-# files.
-foreach(language py go cpp)
-  set(source ${PROJECT_SOURCE_DIR}/engine/examples/external_node/external_node.${language})
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})
-  file(READ ${source} external_node_${language})
-endforeach()
-configure_file(lab/example_sources.cpp.in example_sources.cpp @ONLY)
-target_sources(swimscope_session PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/example_sources.cpp)

@@ -106,14 +106,6 @@ struct SetVerificationCommand {
     std::optional<bool> incoming = std::nullopt;
     std::optional<bool> outgoing = std::nullopt;
 };
-/// Commands that kill a lab node without a graceful leave, or restart it with the same name
-/// and address.
-struct KillNodeCommand {
-    std::string node;
-};
-struct RestartNodeCommand {
-    std::string node;
-};
 /// Marks a dead node as acknowledged, which means that the user knows about the failure, or clears
 /// that mark. See diagnosis::NodeAcknowledged.
 struct AcknowledgeCommand {
@@ -147,8 +139,7 @@ using SessionCommand =
     std::variant<JoinCommand, LeaveCommand, MembersCommand, SendCommand, BroadcastCommand,
                  UserEventCommand, QueryCommand, PingCommand, SetMetaCommand, SetTagsCommand,
                  HealthCommand, KeysCommand, SetVerificationCommand, SetModeCommand,
-                 KillNodeCommand, RestartNodeCommand, AcknowledgeCommand, ConnectivityCommand,
-                 SetPollingCommand, RefreshCommand, ApproveCommand, AcceptJoinCommand,
-                 poller::PollerCommand>;
+                 AcknowledgeCommand, ConnectivityCommand, SetPollingCommand, RefreshCommand,
+                 ApproveCommand, AcceptJoinCommand, poller::PollerCommand>;
 
 }  // namespace swimscope::session

@@ -75,14 +75,6 @@ ParseResult parseWithoutArguments(Arguments& arguments, base::Phrase usage) {
     return toConsoleLine(Command{});
 }
 
-template <typename Command>
-ParseResult parseWithOneArgument(Arguments& arguments, base::Phrase usage) {
-    if (arguments.remaining() != 1) {
-        return base::Error{std::move(usage)};
-    }
-    return toConsoleLine(Command{arguments.takeNext()});
-}
-
 ParseResult parseMembers(Arguments& arguments) {
     return parseWithoutArguments<MembersCommand>(arguments, base::phrase("Usage: members"));
 }
@@ -217,14 +209,6 @@ ParseResult parsePing(Arguments& arguments) {
     ping.node = arguments.takeNext();
     ping.address = arguments.empty() ? "" : arguments.takeNext();
     return toConsoleLine(std::move(ping));
-}
-
-ParseResult parseKill(Arguments& arguments) {
-    return parseWithOneArgument<KillNodeCommand>(arguments, base::phrase("Usage: kill NODE"));
-}
-
-ParseResult parseRestart(Arguments& arguments) {
-    return parseWithOneArgument<RestartNodeCommand>(arguments, base::phrase("Usage: restart NODE"));
 }
 
 ParseResult parseAcknowledge(Arguments& arguments) {
@@ -405,8 +389,6 @@ constexpr auto kCommandSpecs = std::to_array<CommandSpec>({
      "Show or set whether incoming and outgoing traffic must be encrypted. Turn both off while "
      "enabling encryption on a running cluster.",
      parseVerify},
-    {"kill", "kill NODE", "Stop a lab node without a graceful leave.", parseKill, true},
-    {"restart", "restart NODE", "Restart a killed lab node.", parseRestart, true},
     {"acknowledge", "acknowledge [--undo] NODE",
      "Acknowledge a dead node. Its state and its finding do not change.", parseAcknowledge, true},
     {"refresh", "refresh", "Poll every node once, even while polling is paused.", parseRefresh},

@@ -5,7 +5,6 @@
 #include <memory>
 #include <stdexcept>
 #include <thread>
-#include <type_traits>
 #include <utility>
 
 #include "engine/events/event_queue.h"
@@ -13,16 +12,17 @@
 #include "engine/platform/process.h"
 #include "engine/session/descriptors.h"
 #include "engine/session/limits.h"
+#include "engine/session/live/recorder.h"
 #include "engine/session/session.h"
 #include "engine/session/session_log.h"
 
 namespace swimscope::session {
 
 /// Session implementation that runs an engine on its own thread, assigns command IDs and queues
-/// events for the caller. `Engine` must provide the same lifecycle, command and member listing
-/// methods as LiveDriver.
-template <typename Engine, typename Settings, typename Facade = Session>
-class EngineSession : public Facade {
+/// events for the caller. `Engine` must provide the same lifecycle, command, history and member
+/// listing methods as LiveDriver.
+template <typename Engine, typename Settings>
+class EngineSession : public Session {
 public:
     EngineSession(Settings settings, std::function<void()> onWake)
         : m_engine(m_loop, std::move(settings),
@@ -49,31 +49,7 @@ public:
         m_log.logStep("stopped");
     }
 
-    swim::CommandId submit(SessionCommand command) override { return post(std::move(command)); }
-
-    bool takeEvents(events::EventBatch& batch) override { return m_queue.take(batch); }
-
-    /// Creates a session of type `Self`, binds its sockets and starts its thread. Fails if an
-    /// address cannot be bound or the system lacks file descriptors, threads or entropy.
-    template <typename Self = EngineSession>
-    static base::Result<std::unique_ptr<Facade>> run(Settings settings,
-                                                     std::function<void()> onWake) {
-        try {
-            auto session = std::make_unique<Self>(std::move(settings), std::move(onWake));
-            if (const base::Status status = session->start(); !status) {
-                return base::Error{status.error()};
-            }
-            return std::unique_ptr<Facade>(std::move(session));
-        } catch (const std::runtime_error& error) {
-            return base::Error{
-                base::phrase("Cannot start the session: {0}", std::string(error.what()))};
-        }
-    }
-
-protected:
-    /// Posts a command of any type that the engine accepts to the engine thread and returns its ID.
-    template <typename AnyCommand>
-    swim::CommandId post(AnyCommand command) {
+    swim::CommandId submit(SessionCommand command) override {
         const swim::CommandId id = ++m_lastId;
         m_loop.post([this, id, command = std::move(command)]() mutable {
             m_log.logCommand(id, command);
@@ -81,7 +57,35 @@ protected:
         });
         return id;
     }
-    const Engine& engine() const { return m_engine; }
+
+    bool takeEvents(events::EventBatch& batch) override { return m_queue.take(batch); }
+
+    recording::RecordingState recordingState() const override {
+        const Recorder* recorder = m_engine.history();
+        return recorder ? recorder->state() : recording::RecordingState();
+    }
+    void configureRecording(const recording::RecordingSettings& settings, bool clear) override {
+        if (Recorder* recorder = m_engine.history()) {
+            recorder->reconfigure(settings, clear);
+        }
+    }
+
+    /// Creates a session of type `Self`, binds its sockets and starts its thread. Fails if an
+    /// address cannot be bound or the system lacks file descriptors, threads or entropy.
+    template <typename Self = EngineSession>
+    static base::Result<std::unique_ptr<Session>> run(Settings settings,
+                                                      std::function<void()> onWake) {
+        try {
+            auto session = std::make_unique<Self>(std::move(settings), std::move(onWake));
+            if (const base::Status status = session->start(); !status) {
+                return base::Error{status.error()};
+            }
+            return std::unique_ptr<Session>(std::move(session));
+        } catch (const std::runtime_error& error) {
+            return base::Error{
+                base::phrase("Cannot start the session: {0}", std::string(error.what()))};
+        }
+    }
 
 private:
     /// Number of spare file descriptors required to start. A session that cannot open connections
@@ -105,7 +109,7 @@ private:
         return status;
     }
 
-    SessionLog m_log{std::is_same_v<Facade, Session> ? "session" : "lab"};
+    SessionLog m_log;
     net::Loop m_loop;
     Engine m_engine;
     events::EventQueue m_queue;

@@ -15,8 +15,6 @@ inline constexpr std::size_t kMaxKeyFile = 65536;
 /// Initial and maximum interval between the reads of a key file after a decryption failure.
 inline constexpr base::Duration kKeyReloadMin = std::chrono::seconds(1);
 inline constexpr base::Duration kKeyReloadMax = std::chrono::seconds(15);
-/// Maximum size of a lab script or saved run in bytes.
-inline constexpr std::size_t kMaxScriptFile = 16u << 20;
 /// Maximum length of user input that is quoted in an error message.
 inline constexpr std::size_t kMaxQuotedLength = 80;
 /// If the event queue grows beyond this many events, periodic measurement events are merged or
@@ -147,66 +145,5 @@ inline constexpr base::Duration kExitTimeout = std::chrono::seconds(6);
 /// Time allowed after a leave for TCP connections to flush their remaining data.
 inline constexpr base::Duration kExitDrain = std::chrono::seconds(2);
 inline constexpr base::Duration kExitPoll = std::chrono::milliseconds(10);
-
-/// Time slice of a lab run. The engine thread handles commands between slices.
-inline constexpr base::Duration kLabSlice = std::chrono::milliseconds(8);
-/// Time slice that an auxiliary simulation, such as a comparison run, gets after each slice of the
-/// lab's main simulation.
-inline constexpr base::Duration kBackgroundSlice = std::chrono::milliseconds(4);
-/// Number of events that an auxiliary simulation, such as a comparison run, processes before it
-/// checks whether its time slice has ended. Each event may decode several packets.
-inline constexpr std::uint64_t kBackgroundBudget = 16;
-/// Minimum interval between updates of the displayed results of an auxiliary simulation, such as a
-/// comparison run.
-inline constexpr base::Duration kBackgroundInterval = std::chrono::milliseconds(100);
-/// Number of events that the main run processes before it checks whether its time slice has ended.
-inline constexpr std::uint64_t kLabBudget = 64;
-/// Minimum interval between lab frames (snapshots for display), including those that show the
-/// progress of a seek.
-inline constexpr base::Duration kFrameInterval = std::chrono::milliseconds(16);
-/// The next frame is delayed by at least this multiple of the last frame's build time.
-inline constexpr int kFrameDelayFactor = 4;
-/// Maximum number of steps in one step command.
-inline constexpr std::uint32_t kMaxSteps = 1'000'000;
-/// Maximum numbers of in-flight messages and of non-alive member list entries in one lab frame
-/// (snapshot for display).
-inline constexpr std::size_t kMaxFrameMessages = 20'000;
-inline constexpr std::size_t kMaxFrameStates = 200'000;
-/// Time allowed for gossip to propagate in a lab. Member views that disagree for longer are
-/// reported as inconsistent.
-inline constexpr base::Duration kLabPropagationTime = std::chrono::seconds(5);
-/// Maximum number of explained protocol decisions in one frame.
-inline constexpr std::size_t kMaxFrameDecisions = 100;
-inline constexpr std::size_t kMaxMessageParts = 256;
-inline constexpr std::size_t kMaxFrameProblems = 100;
-/// Maximum number of nodes in a lab.
-inline constexpr std::size_t kMaxLabNodes = 10'000;
-
-/// Maximum number of nodes in a live lab. They share one thread, and each has its own sockets.
-inline constexpr std::size_t kMaxLiveNodes = 60;
-inline constexpr std::size_t kDefaultLiveNodes = 10;
-/// Maximum time that startJoinedLab() waits for the lab's nodes to join each other.
-inline constexpr base::Duration kLabFormTimeout = std::chrono::seconds(5);
-/// Maximum number of messages that a live lab echoes per frame. Further messages get no echo.
-inline constexpr std::size_t kMaxQueuedEchoes = 256;
-/// Number of recent broadcasts that the nodes of the demo relay and deduplicate.
-inline constexpr std::size_t kMaxDemoBroadcasts = 256;
-/// First port that a live lab tries on loopback. It avoids memberlist's default port and the
-/// ephemeral range. A lab that is open to a network starts at memberlist's default port instead,
-/// because joining nodes use that port when none is given.
-inline constexpr std::uint16_t kLivePort = 17946;
-inline constexpr int kLivePortTries = 2000;
-/// Maximum number of external nodes that a live lab displays.
-inline constexpr std::size_t kMaxExternalNodes = 200;
-/// External nodes (user programs that joined the lab) are polled for their member lists every
-/// kExternalPollInterval. If a node does not respond for kExternalTimeout, its last member list is
-/// discarded. The node is then polled only once per kExternalTimeout.
-inline constexpr base::Duration kExternalPollInterval = std::chrono::seconds(2);
-inline constexpr base::Duration kExternalTimeout = std::chrono::seconds(10);
-/// Interval between connectivity measurements among external nodes. A new node also triggers one.
-inline constexpr base::Duration kExternalMeasureInterval = std::chrono::minutes(1);
-/// Minimum time for which a live lab displays a message in flight.
-inline constexpr base::Duration kMinDisplayTime = std::chrono::milliseconds(150);
-inline constexpr std::size_t kMaxLiveMessages = 4096;
 
 }  // namespace swimscope::session

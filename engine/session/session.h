@@ -21,7 +21,7 @@ class EntrySink;
 
 namespace swimscope::session {
 
-/// A connection to a cluster or lab. It runs its own engine thread, accepts commands and produces
+/// A connection to a cluster. It runs its own engine thread, accepts commands and produces
 /// events. Any thread may call its methods, but only one thread may use a given session. Only the
 /// destructor blocks.
 class Session {

@@ -16,6 +16,8 @@ namespace swimscope::session {
 
 namespace {
 
+constexpr const char* kLogComponent = "session";
+
 using events::EventDescription;
 using logging::Level;
 
@@ -126,7 +128,7 @@ void SessionLog::logCommandType(swim::CommandId id, const std::type_info& type) 
     const std::unique_ptr<char, void (*)(void*)> demangled(
         abi::__cxa_demangle(type.name(), nullptr, nullptr, nullptr), std::free);
     const std::string name = demangled ? demangled.get() : type.name();
-    logging::write(Level::Info, m_component,
+    logging::write(Level::Info, kLogComponent,
                    "command #" + std::to_string(id) + " " + name.substr(name.rfind(':') + 1));
 }
 
@@ -138,16 +140,12 @@ void SessionLog::logResult(const Result& result) const {
         word = result.final ? " done: " : " in progress: ";
         level = result.final ? Level::Info : Level::Debug;
     }
-    logging::write(level, m_component,
+    logging::write(level, kLogComponent,
                    "command #" + std::to_string(result.id) + word +
                        redact(result.text.phrase(), m_status.get()));
 }
 
 void SessionLog::logEvent(const events::EventRecord& record) {
-    // A lab can report the events of thousands of nodes.
-    if (record.observer != 0) {
-        return;
-    }
     const auto* nodeEvent = std::get_if<swim::Event>(&record.event);
     const auto* pollerEvent = std::get_if<poller::PollerEvent>(&record.event);
     if (const auto* update = std::get_if<events::StatusUpdated>(&record.event)) {
@@ -160,12 +158,12 @@ void SessionLog::logEvent(const events::EventRecord& record) {
         logDescription(record, *std::move(description));
     } else if (logging::isEnabled(Level::Debug)) {
         if (const std::string text = MeasurementFormatter()(record.event); !text.empty()) {
-            logging::write(Level::Debug, m_component, text);
+            logging::write(Level::Debug, kLogComponent, text);
         }
     }
     if (const auto* event = std::get_if<diagnosis::FindingEvent>(&record.event)) {
         for (const std::string& line : event->trace) {
-            logging::write(Level::Debug, m_component,
+            logging::write(Level::Debug, kLogComponent,
                            base::printable("finding " + event->finding->id + ": " + line));
         }
     }
@@ -194,15 +192,15 @@ void SessionLog::logDescription(const events::EventRecord& record, EventDescript
          {description.summary.english(), redact(description.message, m_status.get())}) {
         line += part.empty() ? "" : ": " + part;
     }
-    logging::write(level, m_component, line);
+    logging::write(level, kLogComponent, line);
 }
 
 void SessionLog::logStartError(const base::Phrase& error) const {
-    logging::write(Level::Error, m_component, redact(error, nullptr));
+    logging::write(Level::Error, kLogComponent, redact(error, nullptr));
 }
 
 void SessionLog::logStep(std::string_view step) const {
-    logging::write(Level::Info, m_component, step);
+    logging::write(Level::Info, kLogComponent, step);
 }
 
 std::string redact(const base::Phrase& phrase, const diagnosis::ClusterStatus* status) {

@@ -16,9 +16,6 @@ namespace swimscope::session {
 /// and the message after redact().
 class SessionLog {
 public:
-    /// `component` prefixes each line and must be a string literal.
-    explicit SessionLog(const char* component) : m_component(component) {}
-
     template <typename... Commands>
     void logCommand(swim::CommandId id, const std::variant<Commands...>& command) const {
         std::visit([&](const auto& inner) { this->logCommand(id, inner); }, command);
@@ -38,7 +35,6 @@ private:
     void logResult(const Result& result) const;
     void logDescription(const events::EventRecord& record, events::EventDescription description);
 
-    const char* m_component;
     /// Provides the node names that redact() keeps.
     diagnosis::ClusterStatusRef m_status;
     /// Earliest time at which the next repeatable event is logged above the debug level.

@@ -73,8 +73,4 @@ inline constexpr std::size_t kMaxDecisionsPerNode = 100;
 /// Maximum size of a saved run.
 inline constexpr std::size_t kMaxRunBytes = 4u << 20;
 
-/// Maximum number of reaped members in a lab's cluster status. External nodes can introduce any
-/// number of names.
-inline constexpr std::size_t kMaxReapedMembers = 5000;
-
 }  // namespace swimscope::sim

@@ -19,8 +19,9 @@ def write(path, text):
 
 
 def console_help(path):
-    """Returns the console's help text. JSON output separates it from the lab's event lines."""
-    output = run(path, "lab", "--nodes", "1", "--json", stdin="help\nquit\n")
+    """Returns the console's help text from a node without peers on loopback. JSON output separates
+    it from the node's event lines."""
+    output = run(path, "--bind", "127.0.0.1:0", "--json", stdin="help\nquit\n")
     records = map(json.loads, output.splitlines())
     return next(record["text"] for record in records if record["event"] == "help")
 

@@ -22,8 +22,7 @@ set(default_tests
   service.reports_a_dead_node_with_a_hostile_name service.reload_changes_only_what_differs
   service.reload_reads_a_changed_key_file service.a_failed_session_is_retried
   service.malformed_requests_get_an_error service.slow_clients_cannot_block_a_scrape
-  fd_limits.a_node_starts_or_reports_the_limit fd_limits.a_lab_starts_or_reports_the_limit
-  fd_limits.a_poll_succeeds_or_reports_the_limit)
+  fd_limits.a_node_starts_or_reports_the_limit fd_limits.a_poll_succeeds_or_reports_the_limit)
 
 find_program(SWIMSCOPE_PYTHON NAMES python3 HINTS /usr/bin REQUIRED)
 file(GLOB gopeer_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/gopeer/*)

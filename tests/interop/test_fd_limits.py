@@ -25,9 +25,6 @@ class FdLimitsTest(Case):
     def test_a_node_starts_or_reports_the_limit(self):
         self.check_every_limit("--bind", self.network.address())
 
-    def test_a_lab_starts_or_reports_the_limit(self):
-        self.check_every_limit("lab", "--nodes", "3")
-
     def test_a_poll_succeeds_or_reports_the_limit(self):
         peer = GoPeer("a", self.network.address())
         # `doctor` reports a node without peers as isolated.

@@ -132,9 +132,8 @@ class HostileTest(Case):
             file.write(b"\x7fELF\0secret")
         for path, description in (("/dev/zero", b"device"), ("/", b"directory"),
                                   (binary, b"not a text file")):
-            for subcommand in ("simulate", "lab"):
-                refused = self.run_program(subcommand, "--script", path)
-                self.assertNotEqual(refused.returncode, 0)
-                self.assertIn(description, refused.stderr)
-                self.assertNotIn(b"secret", refused.stderr)
-                self.assertEqual(len(refused.stderr.splitlines()), 1)
+            refused = self.run_program("simulate", "--script", path)
+            self.assertNotEqual(refused.returncode, 0)
+            self.assertIn(description, refused.stderr)
+            self.assertNotIn(b"secret", refused.stderr)
+            self.assertEqual(len(refused.stderr.splitlines()), 1)

@@ -22,11 +22,11 @@ LAYERS = {
     "sim": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis", "events"},
     "logging": {"base"},
     "session": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis",
-                "events", "recording", "net", "sim", "logging"},
+                "events", "recording", "net", "logging"},
 }
 LAYERS["command_line"] = LAYERS["session"] | {"session"}
 LAYERS["service"] = LAYERS["session"] | {"session"}
-LAYERS["cli"] = LAYERS["command_line"] | {"command_line", "service"}
+LAYERS["cli"] = LAYERS["command_line"] | {"command_line", "service", "sim"}
 LAYERS["cluster"] = {"base", "wire", "io", "swim", "net"}
 # Every layer may use the system call wrappers.
 LAYERS = {layer: allowed | {"platform"} for layer, allowed in LAYERS.items()}

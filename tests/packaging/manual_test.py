@@ -30,7 +30,7 @@ class ManualTest(unittest.TestCase):
         pages = sorted(path.stem for path in (self.share / "man/man1").iterdir())
         self.assertEqual(pages, ["swimscope", "swimscope-node"] + [
             f"swimscope-node-{subcommand}"
-            for subcommand in ("connectivity", "doctor", "lab", "members", "replay", "report",
+            for subcommand in ("connectivity", "doctor", "members", "replay", "report",
                                "send", "serve", "simulate", "status", "stream")])
         for name in pages:
             result = run("man", "--warnings", "--encoding=UTF-8", "--local-file", "-Tutf8", "-Z",

@@ -7,7 +7,7 @@ add_library(swimscope_studies STATIC chaos_runner.cpp diagnosis_study.cpp incide
   checks/invariant_listener.cpp checks/row_invariants.cpp checks/row_tracker.cpp
   checks/run_invariants.cpp papers/study.cpp papers/study_dissemination.cpp
   papers/study_lifeguard.cpp papers/study_report.cpp papers/study_swim.cpp)
-target_link_libraries(swimscope_studies PUBLIC swimscope_session)
+target_link_libraries(swimscope_studies PUBLIC swimscope_session swimscope_sim)
 if(SWIMSCOPE_FAST_ENGINE)
   # The scoring runs for every node in every simulated second.
   target_compile_options(swimscope_studies PRIVATE -O1

@@ -26,12 +26,10 @@ inline constexpr Subcommand kServe{"serve",
                                    "Monitor clusters unattended and serve Prometheus metrics."};
 inline constexpr Subcommand kReplay{"replay", "Print the findings and changes in a recording."};
 inline constexpr Subcommand kReport{"report", "Write an HTML incident report from a recording."};
-inline constexpr Subcommand kLab{"lab", "Run a lab cluster, either simulated or live on loopback."};
 inline constexpr Subcommand kSimulate{"simulate", "Simulate a cluster in virtual time."};
 inline constexpr Subcommand kStream{"stream", "Run the engine for a session that uses --via."};
 
-inline constexpr std::array<Subcommand, 11> kSubcommands{
-    kMembers, kStatus, kConnectivity, kDoctor,   kSend,  kServe,
-    kReplay,  kReport, kLab,          kSimulate, kStream};
+inline constexpr std::array<Subcommand, 10> kSubcommands{
+    kMembers, kStatus, kConnectivity, kDoctor, kSend, kServe, kReplay, kReport, kSimulate, kStream};
 
 }  // namespace swimscope::cli

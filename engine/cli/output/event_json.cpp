@@ -278,15 +278,6 @@ public:
         }
         return lines;
     }
-    std::string operator()(const events::ViewpointChanged& e) {
-        JsonLine line = beginLine("viewpointChanged");
-        line.add("viewpoint", e.name)
-            .add("jumped", e.reason == events::ViewpointChanged::Reason::Jump);
-        if (e.undoneFrom != base::Instant::max()) {
-            line.add("undoneFrom", base::toSeconds(e.undoneFrom.time_since_epoch()));
-        }
-        return line.finish();
-    }
     std::string operator()(const events::SessionEnded& e) {
         return beginLine("ended").add("reason", e.reason).finish();
     }

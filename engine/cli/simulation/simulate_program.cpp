@@ -10,7 +10,6 @@
 #include "engine/cli/terminal/progress_bar.h"
 #include "engine/command_line/shared_options.h"
 #include "engine/platform/resource_usage.h"
-#include "engine/session/limits.h"
 #include "engine/sim/lesson/lesson_stage.h"
 #include "engine/sim/limits.h"
 #include "engine/sim/script/script.h"
@@ -36,7 +35,7 @@ base::Result<sim::Script> loadScript(const SimulateOptions& options) {
         script.cluster.converged = options.converged;
         return script;
     }
-    const auto text = base::readTextFile(options.script, session::kMaxScriptFile);
+    const auto text = base::readTextFile(options.script, sim::kMaxScriptBytes);
     if (!text) {
         return base::Error{text.error()};
     }
@@ -112,7 +111,7 @@ int runScript(const SimulateOptions& options, int output, int errors) {
 }
 
 base::Result<sim::SavedRun> loadSavedRun(const std::string& path) {
-    const auto text = base::readTextFile(path, session::kMaxScriptFile);
+    const auto text = base::readTextFile(path, sim::kMaxRunBytes);
     if (!text) {
         return base::Error{text.error()};
     }
@@ -163,7 +162,15 @@ int replay(const SimulateOptions& options, int output, int errors) {
 command_line::Parsed<SimulateOptions> parseSimulateOptions(command_line::Arguments arguments) {
     CLI::App app(kSimulate.description, kSimulate.programName());
     SimulateOptions options;
-    command_line::addScriptOptions(app, options.nodes, options.seed, options.script);
+    app.add_option("--nodes", options.nodes,
+                   "Set the number of nodes (default: the script's value, or 50)")
+        ->type_name("N");
+    app.add_option("--seed", options.seed,
+                   "Set the random seed (default: 1, unless a script sets it)")
+        ->type_name("N");
+    app.add_option("--script", options.script,
+                   "Load the cluster setup and faults from a .demo script")
+        ->type_name("FILE");
     app.add_option("--replay", options.run, "Replay a saved lab run and verify its trace hash")
         ->type_name("FILE");
     command_line::addDuration(

@@ -507,14 +507,6 @@ void CommandRunner::listKeys() {
     }
 }
 
-void CommandRunner::operator()(const KillNodeCommand&) {
-    reply(false, base::phrase("Only lab nodes can be killed or restarted"));
-}
-
-void CommandRunner::operator()(const RestartNodeCommand&) {
-    reply(false, base::phrase("Only lab nodes can be killed or restarted"));
-}
-
 void CommandRunner::operator()(const AcknowledgeCommand& command) {
     const std::string& name = command.node;
     const bool ok = m_monitor.analyzer().acknowledge(m_now, name, command.acknowledged);

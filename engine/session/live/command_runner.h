@@ -40,8 +40,6 @@ public:
     void operator()(const KeysCommand& keys);
     void operator()(const SetVerificationCommand& verify);
     void operator()(const SetModeCommand& set);
-    void operator()(const KillNodeCommand& kill);
-    void operator()(const RestartNodeCommand& restart);
     void operator()(const AcknowledgeCommand& command);
     void operator()(const ConnectivityCommand& measure);
     void operator()(const SetPollingCommand& set);

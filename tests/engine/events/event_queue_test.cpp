@@ -255,18 +255,6 @@ TEST(EventQueue, RetainsOnlyLatestStatus) {
     EXPECT_EQ(aliveCounts(batch), std::vector<std::size_t>{3});
 }
 
-TEST(EventQueue, StatusStaysBehindViewpointChange) {
-    EventQueue queue(100, kBytes, makeListing, [] {});
-    queue.put(status(1));
-    queue.put({0, {}, {}, ViewpointChanged{}});
-    queue.put(status(2));
-    queue.put(status(3));
-    EventBatch batch;
-    ASSERT_TRUE(queue.take(batch));
-    EXPECT_EQ(aliveCounts(batch), (std::vector<std::size_t>{1, 3}));
-    EXPECT_TRUE(std::holds_alternative<ViewpointChanged>(batch.records[1].event));
-}
-
 TEST(EventQueue, StatusSurvivesOverflow) {
     EventQueue queue(4, kBytes, makeListing, [] {});
     queue.put(status(7));

@@ -97,7 +97,7 @@ std::size_t measureGrowth(Entries entries, Entry next) {
 /// The session events that are deliberately not recorded, in addition to those that are inputs.
 using OmittedEvents = std::tuple<swim::MessageReceived, poller::PollerResult, events::MemberListing,
                                  events::StatusUpdated, diagnosis::Change, diagnosis::SuspectedNode,
-                                 diagnosis::FindingEvent, events::ViewpointChanged>;
+                                 diagnosis::FindingEvent>;
 
 template <typename Event, typename... Omitted>
 constexpr bool isOmitted(std::tuple<Omitted...>*) {

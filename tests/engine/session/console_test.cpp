@@ -28,8 +28,6 @@ TEST(Console, ParsesEveryCommand) {
     EXPECT_EQ(parseAs<PingCommand>("ping n1 10.0.0.1:9").address, "10.0.0.1:9");
     EXPECT_EQ(text(parseAs<SetMetaCommand>("meta a  b").meta), "a  b");
     EXPECT_TRUE(parseAs<SetMetaCommand>("meta").meta.empty());
-    EXPECT_EQ(parseAs<KillNodeCommand>("kill demo-1").node, "demo-1");
-    EXPECT_EQ(parseAs<RestartNodeCommand>("restart demo-1").node, "demo-1");
     EXPECT_EQ(parseAs<AcknowledgeCommand>("acknowledge db-1").node, "db-1");
     EXPECT_FALSE(parseAs<AcknowledgeCommand>("acknowledge --undo db-1").acknowledged);
     EXPECT_EQ(parseAs<SetTagsCommand>("tag a=1 b= c=x=y").tags,
@@ -142,26 +140,9 @@ TEST(Console, ParsesPollingCommands) {
 }
 
 TEST(Console, RejectsInvalidLineWithUsage) {
-    for (const char* bad : {"",
-                            "   ",
-                            "frob",
-                            "join",
-                            "send n",
-                            "send",
-                            "broadcast",
-                            "event",
-                            "ping",
-                            "ping a b c",
-                            "tag",
-                            "tag a",
-                            "tag =b",
-                            "members x",
-                            "leave x",
-                            "health x",
-                            "send --hex n zz",
-                            "kill",
-                            "restart",
-                            "acknowledge"}) {
+    for (const char* bad : {"", "   ", "frob", "join", "send n", "send", "broadcast", "event",
+                            "ping", "ping a b c", "tag", "tag a", "tag =b", "members x", "leave x",
+                            "health x", "send --hex n zz", "acknowledge"}) {
         const auto result = parseConsoleLine(bad);
         ASSERT_FALSE(result) << bad;
         EXPECT_FALSE(result.error().empty());
@@ -189,9 +170,9 @@ TEST(Console, ParsesModeCommand) {
 
 TEST(Console, HelpListsEveryCommand) {
     const std::string help = "\n" + helpText();
-    for (const char* name : {"members", "join", "leave", "send", "broadcast", "event", "ping",
-                             "meta", "tag", "health", "keys", "kill", "restart", "connectivity",
-                             "doctor", "help", "quit", "acknowledge", "mode"}) {
+    for (const char* name :
+         {"members", "join", "leave", "send", "broadcast", "event", "ping", "meta", "tag", "health",
+          "keys", "connectivity", "doctor", "help", "quit", "acknowledge", "mode"}) {
         EXPECT_NE(help.find(std::string("\n") + name), std::string::npos) << name;
     }
 }
@@ -206,7 +187,7 @@ TEST(Console, CompletesCommandsOptionsAndNodes) {
     EXPECT_EQ(completeConsoleLine("send d", nodes).candidates, (Candidates{"db"}));
     EXPECT_EQ(completeConsoleLine("keys a", nodes).candidates, (Candidates{"add"}));
     EXPECT_TRUE(completeConsoleLine("members ", nodes).candidates.empty());
-    EXPECT_EQ(completeConsoleLine("", nodes).candidates.size(), 27u);
+    EXPECT_EQ(completeConsoleLine("", nodes).candidates.size(), 25u);
 }
 
 TEST(Console, QuotesCompletionsWithSpecialCharacters) {

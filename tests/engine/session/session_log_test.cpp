@@ -26,7 +26,7 @@ protected:
         m_log.logEvent({0, base::Instant(at), {}, std::move(event)});
     }
 
-    SessionLog m_log{"session"};
+    SessionLog m_log;
 };
 
 TEST_F(SessionLogTest, LogsOnlyTheTypeOfACommand) {

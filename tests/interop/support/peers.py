@@ -85,44 +85,6 @@ class SwimscopeNode(JsonProcess):
                              (names is None or e.get("node") in names), since)
 
 
-class LiveLab(JsonProcess):
-    """A live lab: several Swimscope nodes on real sockets in one process. External nodes join at
-    `address`."""
-
-    def __init__(self, nodes, app="plain", timing="local", more=(), on="127.0.0.1", host=None):
-        command = [built("SWIMSCOPE_NODE", "swimscope-node"), "lab", "--live", "--json", "--nodes",
-                   str(nodes), "--timing", timing, "--app", app, "--bind", on]
-        super().__init__("the live lab", [*command, *more], host or on)
-        self.address = self.wait_event("started")[1]["address"]
-        self.names = [f"n-{number + 1:04}" for number in range(nodes)]
-        for name in self.names[1:]:
-            self.wait_node(name, reportedState="alive")
-
-    def wait_node(self, name, timeout=TIMEOUT, since=0, **fields):
-        """Waits until the lab reports the node with these fields."""
-        return self.wait(lambda e: e["event"] == "labNode" and e["node"] == name and
-                         all(e.get(k) == v for k, v in fields.items()),
-                         f"{name} as {fields}", timeout, since)
-
-    def program(self, language):
-        """Returns the source of the example program that joins this lab."""
-        since = self.mark()
-        self.write_line(f"program {language}")
-        return self.wait_event("program", since=since)[1]["text"]
-
-    def try_command(self, line):
-        """Sends a console command and returns its final result."""
-        since = self.mark()
-        self.write_line(line)
-        return self.wait(lambda e: e["event"] == "result" and e.get("final", True),
-                         f"the result of '{line}'", since=since)[1]
-
-    def execute(self, line):
-        result = self.try_command(line)
-        if not result.get("ok"):
-            raise AssertionError(f"the live lab refused '{line}': {result}")
-
-
 class SerfAgent(Process):
     """A Serf agent of either generation. Its output is its log."""
 

@@ -6,7 +6,6 @@
 #include <gtest/gtest.h>
 #include <unistd.h>
 
-#include "engine/cli/commands/lab_program.h"
 #include "engine/cli/commands/node_program.h"
 #include "engine/cli/commands/poll_program.h"
 #include "engine/logging/log.h"
@@ -38,10 +37,6 @@ const std::vector<KeyParser> kKeyParsers{
     {"node",
      [](Arguments arguments) {
          return summarize(parseNodeOptions(std::move(arguments), std::nullopt));
-     }},
-    {"lab",
-     [](Arguments arguments) {
-         return summarize(parseLabOptions(std::move(arguments), std::nullopt));
      }},
     {"members", parseSubcommand<PollSubcommand::Members>},
     {"status", parseSubcommand<PollSubcommand::Status>},

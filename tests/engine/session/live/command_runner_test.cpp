@@ -73,10 +73,8 @@ TEST_F(Commands, JoinFailsForUnreachableSeed) {
     EXPECT_FALSE(session.execute(JoinCommand{{"127.0.0.1:1"}}).ok);
 }
 
-TEST_F(Commands, RejectsUserEventAndLabCommandsInPlainSession) {
+TEST_F(Commands, RejectsUserEventInPlainSession) {
     EXPECT_FALSE(session.execute(UserEventCommand{"deploy", {}}).ok);
-    EXPECT_FALSE(session.execute(KillNodeCommand{"n-0001"}).ok);
-    EXPECT_FALSE(session.execute(RestartNodeCommand{"n-0001"}).ok);
 }
 
 /// Fixture with a Swimscope node that uses Serf, and a second node that poses as a regular Serf

@@ -11,7 +11,7 @@
 #include <variant>
 #include <vector>
 
-#include "engine/session/lab.h"
+#include "engine/session/session.h"
 #include "tests/support/loopback_address.h"
 
 namespace swimscope::session {
@@ -20,11 +20,12 @@ namespace swimscope::session {
 class SessionHarness {
 public:
     explicit SessionHarness(LiveSettings settings) {
-        adopt(startLive(std::move(settings), makeWakeHandler()));
-    }
-    /// Starts a live lab with `labNodes` nodes and connects to it.
-    SessionHarness(std::size_t labNodes, LiveSettings settings) {
-        adopt(startJoinedLab(labNodes, std::move(settings), makeWakeHandler()));
+        auto started = startLive(std::move(settings), makeWakeHandler());
+        if (started) {
+            m_session = *std::move(started);
+        } else {
+            error = started.error();
+        }
     }
 
     Session& operator*() { return *m_session; }
@@ -116,14 +117,6 @@ private:
             m_woken = true;
             m_wake.notify_one();
         };
-    }
-    template <typename Result>
-    void adopt(Result started) {
-        if (started) {
-            m_session = *std::move(started);
-        } else {
-            error = started.error();
-        }
     }
 
     template <typename Event, typename Variant>
