@@ -4,3 +4,12 @@ find_package(nlohmann_json 3.9 REQUIRED)
 target_link_libraries(swimscope_session PRIVATE nlohmann_json::nlohmann_json)
 swimscope_use_light_optimization(swimscope_session)
 target_compile_definitions(swimscope_session PRIVATE SWIMSCOPE_VERSION="${PROJECT_VERSION}")
+
+# Embed the example programs that can join the demo cluster.
+foreach(language py go)
+  set(source ${PROJECT_SOURCE_DIR}/engine/examples/external_node/external_node.${language})
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})
+  file(READ ${source} external_node_${language})
+endforeach()
+configure_file(demo/example_sources.cpp.in example_sources.cpp @ONLY)
+target_sources(swimscope_session PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/example_sources.cpp)

@@ -146,4 +146,15 @@ inline constexpr base::Duration kExitTimeout = std::chrono::seconds(6);
 inline constexpr base::Duration kExitDrain = std::chrono::seconds(2);
 inline constexpr base::Duration kExitPoll = std::chrono::milliseconds(10);
 
+/// The ports that the demo cluster tries before ephemeral ones. They avoid memberlist's default
+/// port and the ephemeral range. The example programs contain the first one.
+inline constexpr std::uint16_t kFirstDemoPort = 17946;
+inline constexpr int kDemoPortCount = 100;
+/// Maximum time for the nodes of the demo cluster to join each other.
+inline constexpr base::Duration kDemoStartTimeout = std::chrono::seconds(5);
+/// Number of recent UDP messages whose copies the demo cluster recognizes.
+inline constexpr std::size_t kMaxDemoMessages = 256;
+/// Number of gossip intervals in which a node of a small cluster sends all copies of a broadcast.
+inline constexpr int kDemoCopyIntervals = 5;
+
 }  // namespace swimscope::session

@@ -1418,14 +1418,6 @@
             <translation>消息过长</translation>
         </message>
         <message>
-            <source>receive buffer full (the process is not reading)</source>
-            <translation>接收缓冲区已满（进程未读取数据）</translation>
-        </message>
-        <message>
-            <source>too much data buffered on the connection</source>
-            <translation>连接上缓冲的数据过多</translation>
-        </message>
-        <message>
             <source>cannot resolve {0}: {1}</source>
             <translation>无法解析 {0}：{1}</translation>
         </message>
@@ -1792,14 +1784,6 @@
             <translation>用法：ping NODE [IP[:PORT]]</translation>
         </message>
         <message>
-            <source>Usage: kill NODE</source>
-            <translation>用法：kill NODE</translation>
-        </message>
-        <message>
-            <source>Usage: restart NODE</source>
-            <translation>用法：restart NODE</translation>
-        </message>
-        <message>
             <source>Usage: acknowledge [--undo] NODE</source>
             <translation>用法：acknowledge [--undo] NODE</translation>
         </message>
@@ -1860,276 +1844,28 @@
             <translation>SWIMSCOPE_KEYS 无效：{0}</translation>
         </message>
         <message>
-            <source>the options are identical to those of the current run</source>
-            <translation>这些选项与当前运行的选项相同</translation>
-        </message>
-        <message>
-            <source>This network blocks traffic between its hosts (client isolation), so healthy external nodes may suspect each other. Use a wired network or a phone hotspot, or make this host the access point.</source>
-            <translation>此网络阻断了主机之间的通信（客户端隔离），正常运行的外部节点可能会互相怀疑。请改用有线网络、手机热点，或将本机用作接入点。</translation>
-        </message>
-        <message>
-            <source>The external nodes can reach each other.</source>
-            <translation>外部节点之间可以互相连通。</translation>
-        </message>
-        <message>
-            <source>{0} of {1} pairs of external nodes cannot reach each other. Check the firewalls on their hosts.</source>
-            <translation>{1} 对外部节点中有 {0} 对互不连通。请检查其所在主机的防火墙。</translation>
-        </message>
-        <message>
-            <source>Cannot send: simulated nodes do not support envelopes.</source>
-            <translation>无法发送：模拟节点不支持信封。</translation>
-        </message>
-        <message>
-            <source>this command is not supported in a live lab</source>
-            <translation>实时实验室不支持此命令</translation>
-        </message>
-        <message>
-            <source>this command is not supported in a simulation</source>
-            <translation>模拟不支持此命令</translation>
-        </message>
-        <message>
             <source>node {0} does not exist</source>
             <translation>节点 {0} 不存在</translation>
-        </message>
-        <message>
-            <source>{0} is an external node; its member list is on the Member views page</source>
-            <translation>{0} 是外部节点，其成员表请见“成员视图”页</translation>
-        </message>
-        <message>
-            <source>viewpoint set to all nodes</source>
-            <translation>视角节点已设为所有节点</translation>
-        </message>
-        <message>
-            <source>viewpoint set to {0}</source>
-            <translation>视角节点已设为 {0}</translation>
-        </message>
-        <message>
-            <source>packet selection cleared</source>
-            <translation>已取消选择数据包</translation>
-        </message>
-        <message>
-            <source>the packet is no longer in flight</source>
-            <translation>数据包已不在传输中</translation>
-        </message>
-        <message>
-            <source>packet selected</source>
-            <translation>已选择数据包</translation>
         </message>
         <message>
             <source>{0} is not running</source>
             <translation>{0} 未运行</translation>
         </message>
         <message>
-            <source>health score {0}</source>
-            <translation>健康扣分 {0}</translation>
-        </message>
-        <message>
-            <source>this command requires a single node as the viewpoint</source>
-            <translation>此命令需要先选择一个视角节点</translation>
-        </message>
-        <message>
             <source>unknown node &quot;{0}&quot;</source>
             <translation>未知节点“{0}”</translation>
-        </message>
-        <message>
-            <source>the lab was closed</source>
-            <translation>实验室已关闭</translation>
-        </message>
-        <message>
-            <source>a saved run can be replayed only in a simulation, not in a live lab</source>
-            <translation>保存的运行只能在模拟中重放，不能用于实时实验室</translation>
-        </message>
-        <message>
-            <source>invalid application &quot;{0}&quot;: a live lab supports plain or serf</source>
-            <translation>应用“{0}”无效：实时实验室支持 plain 或 serf</translation>
-        </message>
-        <message>
-            <source>invalid bind address &quot;{0}&quot;: expected a specific IP address of this host, such as 10.0.0.5</source>
-            <translation>绑定地址“{0}”无效：应为本机的某个具体 IP 地址，如 10.0.0.5</translation>
-        </message>
-        <message>
-            <source>a live lab script can contain only setup statements; timed statements and assertions require a simulation</source>
-            <translation>实时实验室的脚本只能包含设置语句；定时语句和断言只能用于模拟</translation>
-        </message>
-        <message>
-            <source>a live lab supports at most {0} nodes, excluding external nodes</source>
-            <translation>实时实验室最多支持 {0} 个节点（不含外部节点）</translation>
-        </message>
-        <message>
-            <source>a lab supports at most {0} nodes</source>
-            <translation>实验室最多支持 {0} 个节点</translation>
-        </message>
-        <message>
-            <source>this action is available only in a simulation</source>
-            <translation>此操作仅在模拟中可用</translation>
-        </message>
-        <message>
-            <source>the packet has already been delivered; add link latency to intercept packets in a live lab</source>
-            <translation>数据包已送达；如需在实时实验室中拦截数据包，请增加链路延迟</translation>
-        </message>
-        <message>
-            <source>Live lab started at {0}. The lab is open: any host on this network can join it and send messages. To join, run: {1}</source>
-            <translation>实时实验室已在 {0} 启动。实验室是开放的：本网络中的任何主机都可以加入并发送消息。要加入，请运行：{1}</translation>
-        </message>
-        <message>
-            <source>Live lab started at {0}. To add an external node, run: {1}</source>
-            <translation>实时实验室已在 {0} 启动。要添加外部节点，请运行：{1}</translation>
-        </message>
-        <message>
-            <source>the lab is running in real time</source>
-            <translation>实验室正在实时运行</translation>
-        </message>
-        <message>
-            <source>a live lab cannot be paused; pause individual nodes instead</source>
-            <translation>实时实验室无法暂停，只能暂停单个节点</translation>
-        </message>
-        <message>
-            <source>stepping, rewinding, speed control, branching, comparing and saving are available only in a simulation</source>
-            <translation>单步、回退、调速、分支、对比和保存仅在模拟中可用</translation>
-        </message>
-        <message>
-            <source>sequence number</source>
-            <translation>序号</translation>
-        </message>
-        <message>
-            <source>node</source>
-            <translation>节点</translation>
-        </message>
-        <message>
-            <source>from</source>
-            <translation>来自</translation>
-        </message>
-        <message>
-            <source>address</source>
-            <translation>地址</translation>
-        </message>
-        <message>
-            <source>nack requested</source>
-            <translation>请求否定应答</translation>
         </message>
         <message>
             <source>yes</source>
             <translation>是</translation>
         </message>
         <message>
-            <source>no</source>
-            <translation>否</translation>
-        </message>
-        <message>
-            <source>payload</source>
-            <translation>载荷</translation>
-        </message>
-        <message>
-            <source>incarnation</source>
-            <translation>Incarnation</translation>
-        </message>
-        <message>
             <source>metadata</source>
             <translation>元数据</translation>
         </message>
         <message>
-            <source>malformed</source>
-            <translation>格式错误</translation>
-        </message>
-        <message>
-            <source>reason</source>
-            <translation>原因</translation>
-        </message>
-        <message>
-            <source>playback resumed</source>
-            <translation>已继续播放</translation>
-        </message>
-        <message>
-            <source>playback paused at {0}</source>
-            <translation>播放已暂停于 {0}</translation>
-        </message>
-        <message>
-            <source>step completed</source>
-            <translation>单步已完成</translation>
-        </message>
-        <message>
-            <source>the speed must be between 0.1 and 100</source>
-            <translation>速度必须在 0.1 到 100 之间</translation>
-        </message>
-        <message>
-            <source>speed changed</source>
-            <translation>速度已更改</translation>
-        </message>
-        <message>
-            <source>jumped to {0}</source>
-            <translation>已跳转到 {0}</translation>
-        </message>
-        <message>
-            <source>jumped to event {0}</source>
-            <translation>已跳转到第 {0} 个事件</translation>
-        </message>
-        <message>
-            <source>seek canceled</source>
-            <translation>已取消跳转</translation>
-        </message>
-        <message>
             <source>branch {0} does not exist</source>
             <translation>分支 {0} 不存在</translation>
-        </message>
-        <message>
-            <source>switched to branch &quot;{0}&quot;</source>
-            <translation>已切换到分支“{0}”</translation>
-        </message>
-        <message>
-            <source>branch renamed to &quot;{0}&quot;</source>
-            <translation>分支已重命名为“{0}”</translation>
-        </message>
-        <message>
-            <source>action undone</source>
-            <translation>操作已撤销</translation>
-        </message>
-        <message>
-            <source>action redone</source>
-            <translation>操作已重做</translation>
-        </message>
-        <message>
-            <source>run saved up to {0}</source>
-            <translation>已保存截至 {0} 的运行</translation>
-        </message>
-        <message>
-            <source>comparison started</source>
-            <translation>已开始对比</translation>
-        </message>
-        <message>
-            <source>comparison stopped</source>
-            <translation>已停止对比</translation>
-        </message>
-        <message>
-            <source>dissemination tracking started</source>
-            <translation>已开始跟踪传播</translation>
-        </message>
-        <message>
-            <source>started broadcasting &quot;{0}&quot;</source>
-            <translation>已开始广播“{0}”</translation>
-        </message>
-        <message>
-            <source>invalid node or time range</source>
-            <translation>节点或时间范围无效</translation>
-        </message>
-        <message>
-            <source>message trace started</source>
-            <translation>已开始记录消息轨迹</translation>
-        </message>
-        <message>
-            <source>message trace stopped</source>
-            <translation>已停止记录消息轨迹</translation>
-        </message>
-        <message>
-            <source>The replay differs from the saved run: expected trace hash {0}, got {1}.</source>
-            <translation>重放结果与保存的运行不一致：轨迹哈希应为 {0}，实际为 {1}。</translation>
-        </message>
-        <message>
-            <source>The replay matches the saved run (trace hash {0}).</source>
-            <translation>重放结果与保存的运行一致（轨迹哈希 {0}）。</translation>
-        </message>
-        <message>
-            <source>canceled before completion</source>
-            <translation>未完成即被取消</translation>
         </message>
         <message>
             <source>Listening on all interfaces and advertising {0}. To advertise a different address, set the advertise address. Other addresses of this host: {1}.</source>
@@ -3654,10 +3390,6 @@
             <translation>用户状态短于其声明的长度</translation>
         </message>
         <message>
-            <source>Only lab nodes can be killed or restarted</source>
-            <translation>只能终止或重启实验室中的节点</translation>
-        </message>
-        <message>
             <source>Cannot open log file {0}: {1}</source>
             <translation>无法打开日志文件 {0}：{1}</translation>
         </message>
@@ -3952,22 +3684,6 @@
         <message>
             <source>Some events were dropped before they could be displayed; the member list was reloaded</source>
             <translation>部分事件在显示前被丢弃；已重新加载成员表</translation>
-        </message>
-        <message>
-            <source>lab</source>
-            <translation>实验室</translation>
-        </message>
-        <message>
-            <source>Jumped to lab time {0} s; the log continues from this point</source>
-            <translation>已跳转到实验室时间 {0} 秒；日志从此处继续</translation>
-        </message>
-        <message>
-            <source>Now showing events from all nodes</source>
-            <translation>现在显示所有节点的事件</translation>
-        </message>
-        <message>
-            <source>Now showing events as seen by {0}</source>
-            <translation>现在显示 {0} 视角下的事件</translation>
         </message>
         <message>
             <source>Session ended</source>
@@ -7344,6 +7060,34 @@
         <message>
             <source>Only nodes of another cluster respond. Checking that cluster before joining it.</source>
             <translation>只有另一个集群的节点在响应。加入前将先检查该集群。</translation>
+        </message>
+        <message>
+            <source>The demo cluster has no node named {0}</source>
+            <translation>演示集群中没有名为 {0} 的节点</translation>
+        </message>
+        <message>
+            <source>Cannot start the demo cluster: the nodes did not join</source>
+            <translation>无法启动演示集群：节点未能相互加入</translation>
+        </message>
+        <message>
+            <source>Cannot start the demo cluster: {0}</source>
+            <translation>无法启动演示集群：{0}</translation>
+        </message>
+        <message>
+            <source>Cannot kill {0}: the node is not running</source>
+            <translation>无法终止 {0}：该节点未在运行</translation>
+        </message>
+        <message>
+            <source>Cannot restart {0}: the node is still running</source>
+            <translation>无法重启 {0}：该节点仍在运行</translation>
+        </message>
+        <message>
+            <source>Cannot isolate {0}: the node is killed or already isolated</source>
+            <translation>无法隔离 {0}：该节点已被终止或已被隔离</translation>
+        </message>
+        <message>
+            <source>Cannot heal {0}: the node is not isolated</source>
+            <translation>无法恢复 {0}：该节点未被隔离</translation>
         </message>
     </context>
     <context>

@@ -78,7 +78,7 @@ endif()
 if(TARGET swimscope_app)
   add_executable(gui_random_actions_test random_actions/main.cpp random_actions/random_user.cpp
     random_actions/session_factory.cpp)
-  target_link_libraries(gui_random_actions_test PRIVATE swimscope_app Qt6::Test)
+  target_link_libraries(gui_random_actions_test PRIVATE swimscope_app swimscope_sim Qt6::Test)
   foreach(seed 1 2 3 4)
     add_test(NAME gui.random_actions.seed_${seed} COMMAND gui_random_actions_test ${seed} 150)
     set_tests_properties(gui.random_actions.seed_${seed} PROPERTIES LABELS gui TIMEOUT 300)

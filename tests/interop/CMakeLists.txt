@@ -22,6 +22,7 @@ set(default_tests
   service.reports_a_dead_node_with_a_hostile_name service.reload_changes_only_what_differs
   service.reload_reads_a_changed_key_file service.a_failed_session_is_retried
   service.malformed_requests_get_an_error service.slow_clients_cannot_block_a_scrape
+  demo.the_python_example_joins_and_detects_a_killed_node
   fd_limits.a_node_starts_or_reports_the_limit fd_limits.a_poll_succeeds_or_reports_the_limit)
 
 find_program(SWIMSCOPE_PYTHON NAMES python3 HINTS /usr/bin REQUIRED)
@@ -74,6 +75,9 @@ add_custom_target(swimscope_new_peers
   DEPENDS ${gopeer_new} ${serf_new} ${external_node_go} ${dskitpeer})
 
 set(environment "SWIMSCOPE_NODE=$<TARGET_FILE:swimscope-node>;SWIMSCOPE_GOPEER=${gopeer};SWIMSCOPE_GOPEER_NEW=${gopeer_new};SWIMSCOPE_SERF_NEW=${serf_new};SWIMSCOPE_DSKITPEER=${dskitpeer};SWIMSCOPE_HELLO_GO=${hello_go};SWIMSCOPE_EXTERNAL_NODE_GO=${external_node_go};SWIMSCOPE_EXAMPLES=${PROJECT_BINARY_DIR}/tests/library/examples;PYTHONUNBUFFERED=1;PYTHONDONTWRITEBYTECODE=1")
+add_executable(demo_host demo_host/demo_host.cpp)
+target_link_libraries(demo_host PRIVATE swimscope_session)
+list(APPEND environment SWIMSCOPE_DEMO_HOST=$<TARGET_FILE:demo_host>)
 if(TARGET swimscope-node-static)
   list(APPEND environment SWIMSCOPE_NODE_STATIC=$<TARGET_FILE:swimscope-node-static>)
 endif()

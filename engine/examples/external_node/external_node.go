@@ -15,7 +15,7 @@ import (
 	"github.com/hashicorp/memberlist"
 )
 
-const lab, label = "127.0.0.1:17946", ""
+const seed, label = "127.0.0.1:17946", ""
 
 type eventLogger struct{}
 
@@ -24,7 +24,7 @@ func (eventLogger) NotifyLeave(node *memberlist.Node)  { fmt.Println(node.Name, 
 func (eventLogger) NotifyUpdate(node *memberlist.Node) {}
 
 func main() {
-	conn, err := net.Dial("udp", lab) // Finds the local address that routes to the lab; sends nothing.
+	conn, err := net.Dial("udp", seed) // Finds the local address that routes to the seed. Sends nothing.
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -45,7 +45,7 @@ func main() {
 	go func() {
 		for ; ; time.Sleep(time.Second) {
 			if list.NumMembers() == 1 {
-				list.Join([]string{lab})
+				list.Join([]string{seed})
 			}
 		}
 	}()

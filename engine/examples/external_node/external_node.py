@@ -2,7 +2,7 @@
 """A gossip node in plain Python. Usage: python3 external_node.py [NAME] (Ctrl+C to leave)."""
 import io, itertools, random, select, socket, sys, time
 
-LAB = "127.0.0.1:17946"
+SEED = "127.0.0.1:17946"
 LABEL = ""
 # The first byte of a message is its type.
 PING, INDIRECT_PING, ACK, SUSPECT, ALIVE, DEAD, PUSH_PULL, COMPOUND, USER, COMPRESS = range(10)
@@ -69,7 +69,7 @@ def probe():  # Probes one node per second: direct ping, then indirect pings, th
 
 def push_pull():
     schedule(10, push_pull)
-    handle_stream(socket.create_connection(lab), label_header + encode(*local_state()))
+    handle_stream(socket.create_connection(seed), label_header + encode(*local_state()))
 
 
 def schedule(seconds, callback):
@@ -139,10 +139,10 @@ def decompress(data):  # LZW, GIF variant
 
 ignore = lambda *args: None
 socket.setdefaulttimeout(5)
-host, port = LAB.rsplit(":", 1)
-lab = host.strip("[]"), int(port)
+host, port = SEED.rsplit(":", 1)
+seed = host.strip("[]"), int(port)
 label_header = bytes([0xF4, len(LABEL.encode())]) + LABEL.encode() if LABEL else b""
-with socket.create_connection(lab) as connection:  # Finds the local address that routes to the lab.
+with socket.create_connection(seed) as connection:  # Finds the local address for the seed.
     tcp = socket.create_server((connection.getsockname()[0], 0), family=connection.family)
 udp = socket.socket(tcp.family, socket.SOCK_DGRAM)
 udp.bind(tcp.getsockname())

@@ -85,6 +85,24 @@ class SwimscopeNode(JsonProcess):
                              (names is None or e.get("node") in names), since)
 
 
+class DemoCluster(Process):
+    """The demo cluster. Other programs join at `address`. `directory` receives the example
+    programs that it offers."""
+
+    names = ("web-1", "web-2", "api-1", "db-1", "cache-1")
+
+    def __init__(self, directory, app="plain", timing="local", label="", host="127.0.0.1"):
+        command = [built("SWIMSCOPE_DEMO_HOST", "demo_host"), app, timing, label, directory]
+        super().__init__("the demo cluster", command, host)
+        _, line = self.wait(lambda line: line.startswith("address "), "the join address")
+        self.address = line.split()[1]
+
+    def execute(self, line):
+        since = self.mark()
+        self.write_line(line)
+        self.wait(lambda result: result == "ok", f"the result of '{line}'", since=since)
+
+
 class SerfAgent(Process):
     """A Serf agent of either generation. Its output is its log."""
 

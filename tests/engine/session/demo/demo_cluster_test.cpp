@@ -1,0 +1,175 @@
+#include "engine/session/demo/demo_cluster.h"
+
+#include <optional>
+#include <set>
+
+#include <gtest/gtest.h>
+
+#include "engine/apps/app_protocol.h"
+#include "tests/engine/session/live/session_harness.h"
+
+namespace swimscope::session {
+namespace {
+
+class DemoClusterTest : public testing::Test {
+protected:
+    using Names = std::multiset<std::string>;
+
+    /// Starts the demo and a session, and waits until all six nodes are alive.
+    void start(LiveSettings settings = memberSettings("me")) {
+        settings.bind.clear();
+        auto started = DemoCluster::start(settings);
+        ASSERT_TRUE(started) << started.error().text();
+        demo = *std::move(started);
+        session.emplace(demo->sessionSettings(std::move(settings)));
+        ASSERT_EQ(session->error, "");
+        ASSERT_TRUE(session->awaitEvent<events::ConnectionState>(
+            [](const auto& state) { return state.kind == events::ConnectionState::Kind::Joined; }));
+        ASSERT_TRUE(awaitAllAlive());
+    }
+    /// Starts with LAN timing, whose retransmit limit includes a full gossip round.
+    void startForMessages() {
+        LiveSettings settings = memberSettings("me");
+        settings.timing = swim::Timing::Lan;
+        start(settings);
+    }
+
+    const events::StatusUpdated* awaitAllAlive() {
+        return session->awaitEvent<events::StatusUpdated>(
+            [](const auto& event) { return event.status->counts.alive == 6; });
+    }
+    bool awaitFinding(const std::string& title) {
+        return session->awaitEvent<diagnosis::FindingEvent>(
+            [&](const auto& event) { return event.finding->text.english().starts_with(title); });
+    }
+    bool awaitEcho(const std::string& text, const std::string& sender) {
+        return session->awaitEvent<apps::AppMessage>([&](const apps::AppMessage& message) {
+            return base::asText(message.bytes) == "echo: " + text && message.sender == sender;
+        });
+    }
+
+    /// Executes a command that sends `text`, and returns the sender of each echo. Waits for the
+    /// `expected` echoes, and then for a round trip to each running node, which any surplus echo
+    /// precedes.
+    Names collectEchoes(SessionCommand command, const std::string& text, const Names& expected) {
+        session->clearEvents();
+        EXPECT_TRUE(session->execute(std::move(command)).ok);
+        for (const std::string& name : expected) {
+            EXPECT_TRUE(awaitEcho(text, name)) << name;
+        }
+        for (const DemoNode& node : demo->nodes()) {
+            if (node.state == DemoNode::State::Running) {
+                session->submit(SendCommand{node.name, payload("last")});
+                EXPECT_TRUE(awaitEcho("last", node.name)) << node.name;
+            }
+        }
+        Names senders;
+        for (const events::EventRecord& record : session->reports) {
+            const auto* message = SessionHarness::find<apps::AppMessage>(record);
+            if (message != nullptr && base::asText(message->bytes) == "echo: " + text) {
+                senders.insert(message->sender);
+            }
+        }
+        return senders;
+    }
+    static base::Bytes payload(std::string_view text) { return base::toBytes(text); }
+
+    std::unique_ptr<DemoCluster> demo;
+    std::optional<SessionHarness> session;
+};
+
+TEST_F(DemoClusterTest, StartsAsOneClusterWithTags) {
+    ASSERT_NO_FATAL_FAILURE(start());
+    for (const diagnosis::Finding& finding : awaitAllAlive()->status->findings) {
+        EXPECT_NE(finding.cause, diagnosis::CauseCode::Merged) << finding.text.english();
+    }
+    const auto* joined = session->awaitEvent<swim::NodeJoined>(
+        [](const swim::NodeJoined& event) { return event.member.name() == "db-1"; });
+    ASSERT_TRUE(joined);
+    EXPECT_EQ(apps::readTags(joined->member.identity->meta()),
+              (apps::Tags{{"role", "db"}, {"version", "16.3"}, {"zone", "us-east-1c"}}));
+}
+
+TEST_F(DemoClusterTest, UsesKeysLabelAndApplication) {
+    LiveSettings settings = memberSettings("me");
+    settings.keys = {base::Bytes(16, 7)};
+    settings.label = "demo";
+    settings.app = "serf";
+    ASSERT_NO_FATAL_FAILURE(start(settings));
+    session->submit(QueryCommand{{"uptime"}});
+    EXPECT_TRUE(session->awaitEvent<apps::QueryResponse>(
+        [](const apps::QueryResponse& response) { return response.node != "me"; }));
+}
+
+TEST_F(DemoClusterTest, RejectsAnInvalidKey) {
+    LiveSettings settings;
+    settings.keys = {base::Bytes(3, 7)};
+    const auto started = DemoCluster::start(settings);
+    ASSERT_FALSE(started);
+    EXPECT_EQ(started.error(), "Invalid gossip key: expected 16, 24 or 32 bytes, got 3");
+}
+
+TEST_F(DemoClusterTest, KilledNodeIsDownUntilItRestartsAtTheSameAddress) {
+    ASSERT_NO_FATAL_FAILURE(start());
+    const base::Endpoint address = demo->joinAddress();
+    ASSERT_TRUE(demo->kill("web-1"));
+    EXPECT_EQ(demo->nodes()[0].state, DemoNode::State::Killed);
+    EXPECT_EQ(demo->joinAddress(), demo->nodes()[1].address);
+    EXPECT_TRUE(session->awaitNode<swim::NodeDied>("web-1"));
+    EXPECT_TRUE(awaitFinding("Node down: web-1 (connection refused"));
+    session->clearEvents();
+    ASSERT_TRUE(demo->restart("web-1"));
+    EXPECT_TRUE(awaitAllAlive());
+    EXPECT_EQ(demo->joinAddress(), address);
+}
+
+TEST_F(DemoClusterTest, IsolatedNodeIsUnreachableUntilHealed) {
+    ASSERT_NO_FATAL_FAILURE(start());
+    ASSERT_TRUE(demo->isolate("api-1"));
+    EXPECT_EQ(demo->nodes()[2].state, DemoNode::State::Isolated);
+    EXPECT_TRUE(session->awaitNode<swim::NodeDied>("api-1"));
+    EXPECT_TRUE(awaitFinding("Node down: api-1 (host down or unreachable)"));
+    session->clearEvents();
+    ASSERT_TRUE(demo->heal("api-1"));
+    EXPECT_TRUE(awaitAllAlive());
+}
+
+TEST_F(DemoClusterTest, RejectsChangesThatDoNotApply) {
+    ASSERT_NO_FATAL_FAILURE(start());
+    EXPECT_EQ(demo->kill("me").error(), "The demo cluster has no node named me");
+    EXPECT_FALSE(demo->restart("db-1"));
+    EXPECT_FALSE(demo->heal("db-1"));
+    EXPECT_TRUE(demo->isolate("db-1"));
+    EXPECT_FALSE(demo->isolate("db-1"));
+    EXPECT_TRUE(demo->kill("db-1"));
+    EXPECT_FALSE(demo->kill("db-1"));
+    EXPECT_FALSE(demo->heal("db-1"));
+    EXPECT_TRUE(demo->restart("db-1"));
+}
+
+TEST_F(DemoClusterTest, DirectMessageGetsOneEcho) {
+    ASSERT_NO_FATAL_FAILURE(startForMessages());
+    const Names receiver{"db-1"};
+    for (const bool reliable : {true, false}) {
+        for (const bool envelope : {false, true}) {
+            const SendCommand send{"db-1", payload("hello"), "text/plain", reliable, envelope};
+            EXPECT_EQ(collectEchoes(send, "hello", receiver), receiver);
+        }
+    }
+    const std::string large(5000, 'x');
+    EXPECT_EQ(collectEchoes(SendCommand{"db-1", payload(large)}, large, receiver), receiver);
+}
+
+TEST_F(DemoClusterTest, BroadcastGetsOneEchoPerRunningNode) {
+    ASSERT_NO_FATAL_FAILURE(startForMessages());
+    Names running{"web-1", "web-2", "api-1", "db-1", "cache-1"};
+    EXPECT_EQ(collectEchoes(BroadcastCommand{payload("raw")}, "raw", running), running);
+    const BroadcastCommand wrapped{payload("wrapped"), "text/plain", /*envelope=*/true};
+    EXPECT_EQ(collectEchoes(wrapped, "wrapped", running), running);
+    ASSERT_TRUE(demo->isolate("web-2"));
+    running.erase("web-2");
+    EXPECT_EQ(collectEchoes(wrapped, "wrapped", running), running);
+}
+
+}  // namespace
+}  // namespace swimscope::session

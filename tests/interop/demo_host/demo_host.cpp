@@ -1,0 +1,43 @@
+// Runs the demo cluster for the interoperability tests until the input ends.
+// Usage: demo_host APP lan|local LABEL DIRECTORY. DIRECTORY receives the example programs.
+// Prints the join address, and then "ok" or an error for each input line such as "kill web-1".
+#include <fstream>
+#include <iostream>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "engine/session/demo/demo_cluster.h"
+
+using namespace swimscope;
+using session::DemoCluster;
+
+int main(int argc, char** argv) {
+    const std::vector<std::string> arguments(argv + 1, argv + argc);
+    session::LiveSettings settings;
+    settings.app = arguments.at(0);
+    settings.timing = arguments.at(1) == "lan" ? swim::Timing::Lan : swim::Timing::Local;
+    settings.label = arguments.at(2);
+    const auto started = DemoCluster::start(settings);
+    if (!started) {
+        std::cerr << started.error().text() << '\n';
+        return 1;
+    }
+    DemoCluster& demo = **started;
+    for (const session::ExampleProgram& program : demo.examplePrograms()) {
+        if (!program.fileName.empty()) {
+            std::ofstream(arguments.at(3) + "/" + program.fileName) << program.source;
+        }
+    }
+    std::cout << "address " << demo.joinAddress().toString() << std::endl;
+    const std::map<std::string, base::Status (DemoCluster::*)(const std::string&)> actions{
+        {"kill", &DemoCluster::kill},
+        {"restart", &DemoCluster::restart},
+        {"isolate", &DemoCluster::isolate},
+        {"heal", &DemoCluster::heal}};
+    for (std::string action, name; std::cin >> action >> name;) {
+        const base::Status status = (demo.*actions.at(action))(name);
+        std::cout << (status ? std::string("ok") : status.error().text()) << std::endl;
+    }
+    return 0;
+}
