@@ -68,6 +68,24 @@ base::Result<std::unique_ptr<session::Session>> createSession(const ConnectionSe
     return session::startLive(*std::move(mapped), ignoreWakeUp);
 }
 
+/// Starts the demo cluster and points `settings` to it.
+base::Result<std::unique_ptr<session::DemoCluster>> startDemoCluster(ConnectionSettings& settings) {
+    const auto mapped = toLiveSettings(settings);
+    if (!mapped) {
+        return base::Error{mapped.error()};
+    }
+    auto cluster = session::DemoCluster::start(*mapped);
+    if (cluster) {
+        const session::LiveSettings joined = (*cluster)->sessionSettings(*mapped);
+        settings.bind = QString::fromStdString(joined.bind);
+        settings.seeds.clear();
+        for (const std::string& seed : joined.seeds) {
+            settings.seeds << QString::fromStdString(seed);
+        }
+    }
+    return cluster;
+}
+
 /// Returns true if `command` neither acts on the cluster nor depends on what the pages show.
 bool isAllowedDuringReplay(const session::SessionCommand& command) {
     return std::holds_alternative<session::LeaveCommand>(command) ||
@@ -197,6 +215,14 @@ QString SessionBridge::startSession(ConnectionSettings settings) {
         Q_EMIT started();
         return {};
     }
+    std::unique_ptr<session::DemoCluster> demo;
+    if (settings.isDemo) {
+        auto cluster = startDemoCluster(settings);
+        if (!cluster) {
+            return translatePhrase(cluster.error().phrase());
+        }
+        demo = *std::move(cluster);
+    }
     settings.recording = m_recorder.makeSettings(settings);
     auto session = m_factory(settings);
     if (!session) {
@@ -205,6 +231,7 @@ QString SessionBridge::startSession(ConnectionSettings settings) {
     resetModels(settings);
     m_active = true;
     m_leaveRequested = false;
+    m_demoCluster = std::move(demo);
     m_session = *std::move(session);
     m_recorder.attach(*m_session, settings);
     m_history.setSource(HistoryModel::Source::RunningSession);
@@ -483,6 +510,7 @@ void SessionBridge::onShutdownFinished() {
     if (m_shutdownThread.joinable()) {
         m_shutdownThread.join();
     }
+    m_demoCluster.reset();
     m_historyBridge.setGrowing(false);
     m_historyBridge.refresh();
     m_history.setSource(HistoryModel::Source::EndedSession);

@@ -12,6 +12,7 @@
 #include <thread>
 
 #include "engine/base/result.h"
+#include "engine/session/demo/demo_cluster.h"
 #include "engine/session/session.h"
 #include "gui/bridge/event_feed.h"
 #include "gui/bridge/history_bridge.h"
@@ -56,6 +57,10 @@ public:
     RecordingBridge& recorder() { return m_recorder; }
     /// Returns the headline of the live session, also while the models show a replay.
     const ClusterHeadline& liveHeadline() const { return m_models.liveHeadline(); }
+
+    /// Returns the nodes of a demo session, or null. They run from started() until
+    /// sessionDestroyed().
+    session::DemoCluster* demoCluster() { return m_demoCluster.get(); }
 
     bool isRunning() const;
     /// Returns true if no session is running or shutting down.
@@ -140,6 +145,8 @@ private:
     /// Forces the shutdown if a leave takes too long.
     QTimer m_leaveTimer;
     const SessionFactory m_factory;
+    /// Outlives the session, so that the local node can leave gracefully.
+    std::unique_ptr<session::DemoCluster> m_demoCluster;
     std::unique_ptr<session::Session> m_session;
     EventFeed m_feed;
     /// Console commands that are still waiting for their final result.

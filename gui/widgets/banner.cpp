@@ -19,6 +19,8 @@ namespace {
 constexpr qsizetype kMaxBannerTextLength = 500;
 constexpr int kBannerDetailsHeight = 112;
 constexpr int kBannerLineHeight = 24;
+/// Allowance for the margins, the glyph, the dismiss button and the bold title.
+constexpr int kBannerFrameWidth = 120;
 
 Glyph bannerGlyph(Banner::Severity severity) {
     switch (severity) {
@@ -139,8 +141,11 @@ void Banner::setDetailsVisible(bool visible) {
 
 void Banner::arrangeButtons() {
     m_buttons->invalidate();
-    const bool isWide = 3 * m_buttons->sizeHint().width() > width();
-    m_body->setDirection(isWide ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    const int buttonsWidth = m_buttons->sizeHint().width();
+    const int textWidth = fontMetrics().horizontalAdvance(m_text->accessibleName());
+    const bool fitsOnOneLine = textWidth + buttonsWidth + scaled(kBannerFrameWidth) <= width();
+    const bool isStacked = 3 * buttonsWidth > width() && !fitsOnOneLine;
+    m_body->setDirection(isStacked ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
 }
 
 }  // namespace swimscope::gui

@@ -52,7 +52,8 @@ protected:
 
 private:
     void setDetailsVisible(bool visible);
-    /// Moves the buttons below the text if they would take more than a third of the width.
+    /// Moves the buttons below the text if they would take more than a third of the width and make
+    /// the text wrap.
     void arrangeButtons();
 
     Message m_message;

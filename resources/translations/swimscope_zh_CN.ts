@@ -12949,4 +12949,99 @@ Samples: %4 (latest %5 ago)</source>
             <translation>尚无节点响应。</translation>
         </message>
     </context>
+    <context>
+        <name>DemoController</name>
+        <message>
+            <source>Start &amp;demo cluster</source>
+            <translation>启动演示集群(&amp;D)</translation>
+        </message>
+        <message>
+            <source>Kill a node</source>
+            <translation>终止一个节点</translation>
+        </message>
+        <message>
+            <source>Restart</source>
+            <translation>重启</translation>
+        </message>
+        <message>
+            <source>Isolate</source>
+            <translation>隔离</translation>
+        </message>
+        <message>
+            <source>Send a message</source>
+            <translation>发送一条消息</translation>
+        </message>
+        <message>
+            <source>Killed %1</source>
+            <translation>已终止 %1</translation>
+        </message>
+        <message>
+            <source>Restarted %1</source>
+            <translation>已重启 %1</translation>
+        </message>
+        <message>
+            <source>Copy example</source>
+            <translation>复制示例</translation>
+        </message>
+        <message>
+            <source>Copy a program that joins the demo cluster</source>
+            <translation>复制一个可加入演示集群的程序</translation>
+        </message>
+        <message>
+            <source>Isolated %1</source>
+            <translation>已隔离 %1</translation>
+        </message>
+        <message>
+            <source>Reconnected %1</source>
+            <translation>已恢复 %1 的连通</translation>
+        </message>
+        <message>
+            <source>Command copied to the clipboard.</source>
+            <translation>命令已复制到剪贴板。</translation>
+        </message>
+        <message>
+            <source>Program copied. Save it as %1 and follow the instructions at its top.</source>
+            <translation>已复制程序。请将其保存为 %1，并按文件开头的说明操作。</translation>
+        </message>
+        <message>
+            <source>Demo cluster</source>
+            <translation>演示集群</translation>
+        </message>
+        <message>
+            <source>Your own program can join at %1.</source>
+            <translation>你自己的程序可通过 %1 加入。</translation>
+        </message>
+        <message>
+            <source>Not connected</source>
+            <translation>未连接</translation>
+        </message>
+        <message>
+            <source>No node has been killed</source>
+            <translation>没有已终止的节点</translation>
+        </message>
+        <message>
+            <source>No node is running</source>
+            <translation>没有正在运行的节点</translation>
+        </message>
+        <message>
+            <source>Stop %1 without a graceful leave</source>
+            <translation>直接停止 %1，不发送离开通知</translation>
+        </message>
+        <message>
+            <source>Start %1 again</source>
+            <translation>重新启动 %1</translation>
+        </message>
+        <message>
+            <source>Drop all traffic to and from %1</source>
+            <translation>丢弃 %1 收发的所有流量</translation>
+        </message>
+        <message>
+            <source>Heal</source>
+            <translation>恢复连通</translation>
+        </message>
+        <message>
+            <source>Restore the traffic of %1 and join again</source>
+            <translation>恢复 %1 的流量并重新加入集群</translation>
+        </message>
+    </context>
 </TS>

@@ -67,7 +67,7 @@ const diagnosis::EndpointDiagnosis* BannerController::findFailure() const {
 }
 
 bool BannerController::canReconnect() const {
-    return m_status.phase() == SessionStatus::Phase::Ended && !m_status.isDemo() &&
+    return m_status.phase() == SessionStatus::Phase::Ended &&
            m_bridge.history().source() != HistoryModel::Source::File;
 }
 
@@ -139,7 +139,7 @@ void BannerController::refresh() {
     m_widgets.pages->overview().setContentVisible(!isEmpty);
 
     m_retry->setVisible(failure != nullptr);
-    m_diagnose->setVisible(failure != nullptr);
+    m_diagnose->setVisible(failure != nullptr && !m_status.isDemo());
     m_join->setVisible(isRefused && m_status.connectionState().plan->needsConsent());
     m_observe->setVisible(isRefused);
     m_reconnect->setVisible(canReconnect());

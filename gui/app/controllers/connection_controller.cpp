@@ -125,8 +125,7 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
     const ClusterProfile before = std::exchange(m_cluster, cluster);
     resolveKubeContext(m_cluster.settings);
     const bool isSameCluster =
-        m_bridge.status().hasReachedCluster() && !m_bridge.status().isDemo() &&
-        cluster.settings.hasSeeds() &&
+        m_bridge.status().hasReachedCluster() && cluster.settings.hasSeeds() &&
         describeTarget(m_cluster.settings) == describeTarget(before.settings);
     m_cluster.settings.profileId = cluster.id;
     m_cluster.settings.isProduction = cluster.production;
@@ -157,9 +156,6 @@ void ConnectionController::rememberCluster() {
         return;
     }
     m_awaitsResponse = false;
-    if (status.isDemo()) {
-        return;
-    }
     m_workingKeys[describeTarget(m_cluster.settings)] = m_cluster.settings.keys;
     addToRecents();
 }
@@ -396,8 +392,7 @@ void ConnectionController::noteAccessMode(AccessMode mode) {
         m_observeMode = mode;
     }
     const SessionStatus& status = m_bridge.status();
-    if (m_bridge.isRunning() && status.hasReachedCluster() && !status.isDemo() &&
-        m_cluster.settings.hasSeeds()) {
+    if (m_bridge.isRunning() && status.hasReachedCluster() && m_cluster.settings.hasSeeds()) {
         addToRecents();
     }
 }

@@ -10,6 +10,7 @@
 
 #include "gui/app/controllers/banner_controller.h"
 #include "gui/app/controllers/confirmations.h"
+#include "gui/app/controllers/demo_controller.h"
 #include "gui/app/controllers/history_controller.h"
 #include "gui/app/controllers/node_actions.h"
 #include "gui/app/controllers/polling_controller.h"
@@ -117,7 +118,7 @@ void MainWindow::connectSession() {
     ticker->start(kTickMilliseconds);
 }
 
-/// Connects the start page and the banner of a failed connection.
+/// Connects the start page, the demo bar and the banner of a failed connection.
 void MainWindow::connectStartPage() {
     const WelcomePage* welcome = m_widgets.welcome;
     connect(welcome, &WelcomePage::sessionRequested, this,
@@ -138,6 +139,7 @@ void MainWindow::connectStartPage() {
     connect(welcome, &WelcomePage::openFileRequested, this, &MainWindow::openFile);
     connect(&m_connections.recents(), &RecentClusters::changed, this,
             &MainWindow::updateRecentClusters);
+    new DemoController(m_bridge, m_connections, m_menus, m_widgets, m_navigator, this);
     new BannerController(m_bridge, m_connections, m_widgets, this);
 }
 

@@ -115,6 +115,24 @@ void ScreenshotTour::start() {
 void ScreenshotTour::runScenario() {
     m_bridge.submitLine(QStringLiteral("members"));
     m_bridge.submitLine(QStringLiteral("health"));
+    session::DemoCluster* demo = m_bridge.demoCluster();
+    // Send nothing to a real cluster.
+    if (demo == nullptr) {
+        return;
+    }
+    const std::vector<session::DemoNode> nodes = demo->nodes();
+    const QString peer = QString::fromStdString(nodes.front().name);
+    if (demo->kill(nodes.back().name)) {
+        m_killedNode = QString::fromStdString(nodes.back().name);
+    }
+    m_bridge.send({{peer}, QByteArrayLiteral("{\"cmd\":\"flush\",\"cache\":\"sessions\"}")});
+    m_bridge.send({{peer},
+                   QByteArrayLiteral("\x01\x02\x2a\xff\x10"),
+                   events::Delivery::BestEffort,
+                   /*isText=*/false});
+    m_bridge.ping(peer);
+    m_bridge.send({{}, QByteArrayLiteral("deploy v42"), events::Delivery::Broadcast});
+    m_bridge.submitLine(QStringLiteral("send no-such-node hello"));
 }
 
 void ScreenshotTour::captureAll() {

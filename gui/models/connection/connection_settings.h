@@ -81,8 +81,8 @@ struct ConnectionSettings {
     std::optional<recording::RecordingSettings> recording;
     /// If not empty, shows this recording instead of connecting, and ignores the other settings.
     QString recordingFile;
-    /// True for the demo cluster, which is not saved in the history folder or as a recent
-    /// connection and causes no alerts.
+    /// If true, the bridge starts the demo cluster and connects to it instead of `seeds`. The
+    /// session is not saved in the history folder or as a recent connection, and causes no alerts.
     bool isDemo = false;
 
     bool isRemote() const { return !via.isEmpty() || kube; }

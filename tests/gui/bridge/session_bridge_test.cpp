@@ -13,18 +13,20 @@ namespace swim = swimscope::swim;
 
 /// Generous timeout that only a hang reaches.
 constexpr int kTimeoutMs = 60000;
+/// The nodes of the demo cluster and the local node.
+constexpr int kDemoMembers = 6;
 
 class SessionBridgeTest : public QObject {
     Q_OBJECT
 
     std::unique_ptr<SessionBridge> m_bridge;
 
-    static ConnectionSettings demo(int nodes) {
+    static ConnectionSettings demo() {
         ConnectionSettings settings;
         settings.name = "scope";
         settings.bind = test::anyPort();
         settings.timing = "local";
-        settings.isDemo = nodes > 0;
+        settings.isDemo = true;
         return settings;
     }
     /// Returns the number of alive nodes, or 0 until the local node has joined.
@@ -67,10 +69,10 @@ private Q_SLOTS:
     void joinsDemoCluster() {
         QSignalSpy started(m_bridge.get(), &SessionBridge::started);
         QSignalSpy updated(m_bridge.get(), &SessionBridge::updated);
-        QCOMPARE(m_bridge->start(demo(3)), QString());
+        QCOMPARE(m_bridge->start(demo()), QString());
         QCOMPARE(started.count(), 1);
         QVERIFY(m_bridge->isRunning());
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 4, kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), kDemoMembers, kTimeoutMs);
         QVERIFY(updated.count() > 0);
         QCOMPARE(m_bridge->status().phase(), SessionStatus::Phase::Joined);
         QCOMPARE(m_bridge->status().nodeName(), QStringLiteral("scope"));
@@ -79,8 +81,8 @@ private Q_SLOTS:
     }
 
     void tracksMessageResults() {
-        QCOMPARE(m_bridge->start(demo(2)), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 3, kTimeoutMs);
+        QCOMPARE(m_bridge->start(demo()), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), kDemoMembers, kTimeoutMs);
         m_bridge->send({{peer()}, "hello"});
         QTRY_VERIFY_WITH_TIMEOUT(lastResult().startsWith("Sent"), kTimeoutMs);
         m_bridge->send({{}, "to all nodes", swimscope::events::Delivery::Broadcast});
@@ -96,16 +98,16 @@ private Q_SLOTS:
     }
 
     void measuresPing() {
-        QCOMPARE(m_bridge->start(demo(1)), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
+        QCOMPARE(m_bridge->start(demo()), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), kDemoMembers, kTimeoutMs);
         m_bridge->ping(peer());
         QTRY_VERIFY_WITH_TIMEOUT(m_bridge->nodes().record(peer())->lastRtt().has_value(),
                                  kTimeoutMs);
     }
 
     void runsConsoleCommands() {
-        QCOMPARE(m_bridge->start(demo(1)), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
+        QCOMPARE(m_bridge->start(demo()), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), kDemoMembers, kTimeoutMs);
         m_bridge->submitLine("members");
         QTRY_VERIFY_WITH_TIMEOUT(consoleContains(peer() + " "), kTimeoutMs);
         m_bridge->submitLine("health");
@@ -140,8 +142,8 @@ private Q_SLOTS:
 
     void deliversAllEventsDuringLeave() {
         QSignalSpy stopped(m_bridge.get(), &SessionBridge::stopped);
-        QCOMPARE(m_bridge->start(demo(1)), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
+        QCOMPARE(m_bridge->start(demo()), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), kDemoMembers, kTimeoutMs);
         const QString other = peer();
         m_bridge->send({{other}, "final message"});
         m_bridge->stop();
@@ -158,14 +160,14 @@ private Q_SLOTS:
     }
 
     void invalidSettingsKeepRunningSession() {
-        QCOMPARE(m_bridge->start(demo(1)), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
-        ConnectionSettings wrong = demo(1);
+        QCOMPARE(m_bridge->start(demo()), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), kDemoMembers, kTimeoutMs);
+        ConnectionSettings wrong = demo();
         wrong.bind = "not an address";
         QVERIFY(!m_bridge->start(wrong).isEmpty());
         QVERIFY(m_bridge->isRunning());
         QCOMPARE(m_bridge->status().phase(), SessionStatus::Phase::Joined);
-        QCOMPARE(aliveCount(), 2);
+        QCOMPARE(aliveCount(), kDemoMembers);
     }
 
     void parseErrorDoesNotRevealKey() {
@@ -178,10 +180,10 @@ private Q_SLOTS:
     }
 
     void completesNamesWithSpaces() {
-        ConnectionSettings settings = demo(1);
+        ConnectionSettings settings = demo();
         settings.name = "my scope";
         QCOMPARE(m_bridge->start(settings), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), kDemoMembers, kTimeoutMs);
         const ConsoleCompletion found =
             m_bridge->completionsForLine(QString::fromUtf8("ping \"my"));
         QCOMPARE(found.from, 5);
@@ -191,7 +193,8 @@ private Q_SLOTS:
     void reportsPayloadLimits() {
         // Only another Swimscope node accepts messages in a Serf cluster.
         SessionBridge other;
-        ConnectionSettings serf = demo(0);
+        ConnectionSettings serf = demo();
+        serf.isDemo = false;
         serf.app = "serf";
         serf.name = "other";
         QCOMPARE(other.start(serf), QString());
@@ -217,8 +220,8 @@ private Q_SLOTS:
 
     void leavesInTheBackground() {
         QSignalSpy stopped(m_bridge.get(), &SessionBridge::stopped);
-        QCOMPARE(m_bridge->start(demo(1)), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
+        QCOMPARE(m_bridge->start(demo()), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), kDemoMembers, kTimeoutMs);
         m_bridge->stop();
         QVERIFY(!m_bridge->isRunning());
         QCOMPARE(stopped.count(), 0);
@@ -230,8 +233,8 @@ private Q_SLOTS:
 
     void endsWhenLeaveIsTyped() {
         QSignalSpy stopped(m_bridge.get(), &SessionBridge::stopped);
-        QCOMPARE(m_bridge->start(demo(1)), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
+        QCOMPARE(m_bridge->start(demo()), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), kDemoMembers, kTimeoutMs);
         m_bridge->submitLine("leave");
         QTRY_COMPARE_WITH_TIMEOUT(stopped.count(), 1, kTimeoutMs);
         QVERIFY(!m_bridge->isRunning());
@@ -239,22 +242,22 @@ private Q_SLOTS:
     }
 
     void restartsOnSamePort() {
-        QCOMPARE(m_bridge->start(demo(1)), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
-        ConnectionSettings again = demo(1);
+        QCOMPARE(m_bridge->start(demo()), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), kDemoMembers, kTimeoutMs);
+        ConnectionSettings again = demo();
         again.name = "second";
         again.bind = m_bridge->status().address();
         QSignalSpy started(m_bridge.get(), &SessionBridge::started);
         QCOMPARE(m_bridge->start(again), QString());
         QTRY_COMPARE_WITH_TIMEOUT(started.count(), 1, kTimeoutMs);
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), kDemoMembers, kTimeoutMs);
         QCOMPARE(m_bridge->status().nodeName(), QStringLiteral("second"));
         QCOMPARE(m_bridge->status().address(), again.bind);
         QVERIFY(m_bridge->nodes().record("scope") == nullptr);
     }
 
     void returnsSingleLineStartError() {
-        ConnectionSettings settings = demo(1);
+        ConnectionSettings settings = demo();
         settings.bind = "not an address";
         const QString error = m_bridge->start(settings);
         QVERIFY(!error.isEmpty());

@@ -266,8 +266,14 @@ void RandomUser::triggerMenuAction() {
 void RandomUser::startSession() {
     ConnectionSettings settings;
     settings.mode = draw(QList{AccessMode::ObserveTcp, AccessMode::Observe, AccessMode::Join});
-    settings.seeds = QStringList{QStringLiteral("10.0.0.1")};
-    log(QStringLiteral("start ") + QLatin1String(events::accessModeName(settings.mode)));
+    QString kind = QLatin1String(events::accessModeName(settings.mode));
+    if (draw(4) == 0) {
+        settings.isDemo = true;
+        kind = QStringLiteral("demo");
+    } else {
+        settings.seeds = QStringList{QStringLiteral("10.0.0.1")};
+    }
+    log(QStringLiteral("start ") + kind);
     m_fixture.window->startSession(settings);
 }
 

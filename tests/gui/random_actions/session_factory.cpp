@@ -46,6 +46,8 @@ public:
     base::Status start(session::LiveSettings settings) {
         settings.seeds = {m_cluster.addressOf(1).toString()};
         settings.remote = {};
+        // The loopback address of a demo session cannot reach the simulated nodes.
+        settings.bind.clear();
         return m_host.start(std::move(settings));
     }
     swim::CommandId submit(session::SessionCommand command) override {

@@ -11,7 +11,8 @@ namespace swimscope::gui::test {
 
 /// Creates sessions that start no process and send nothing beyond loopback, whatever their settings
 /// and commands are. A live or remote session connects to a new simulated cluster with random
-/// faults, which runs at about ten times the real speed.
+/// faults, which runs at about ten times the real speed. The nodes of the demo cluster are real,
+/// but its session is simulated too.
 class SessionFactory {
 public:
     using Result = base::Result<std::unique_ptr<session::Session>>;

@@ -19,6 +19,8 @@ namespace swimscope::gui::test {
 
 /// Timeout for waits in GUI tests. It is long enough that only a hang reaches it.
 constexpr int kTimeoutMs = 60000;
+/// The nodes of the demo cluster and the local node.
+constexpr int kDemoMembers = 6;
 
 /// Fixture that creates a complete main window with its settings in a temporary directory.
 class WindowFixture {
@@ -55,12 +57,12 @@ public:
     }
 
     /// Starts a demo cluster and opens the Nodes page.
-    QString startDemo(int nodes) {
+    QString startDemo(const QString& timing = QStringLiteral("local")) {
         ConnectionSettings settings;
         settings.name = QStringLiteral("scope");
         settings.bind = anyPort();
-        settings.timing = QStringLiteral("local");
-        settings.isDemo = nodes > 0;
+        settings.timing = timing;
+        settings.isDemo = true;
         QString error = window->startSession(settings);
         window->showView(SideBar::Nodes);
         return error;

@@ -46,8 +46,8 @@ class NodeActionsTest : public QObject {
 private Q_SLOTS:
     void init() {
         m_app = std::make_unique<WindowFixture>();
-        QCOMPARE(m_app->startDemo(2), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_app->aliveCount(), 3, kTimeoutMs);
+        QCOMPARE(m_app->startDemo(), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_app->aliveCount(), kDemoMembers, kTimeoutMs);
     }
     void cleanup() { m_app.reset(); }
 
@@ -57,10 +57,7 @@ private Q_SLOTS:
         button("pingButton").click();
         QTRY_VERIFY_WITH_TIMEOUT(label("pingResult").contains("Ack from " + peer + " (RTT "),
                                  kTimeoutMs);
-        QVERIFY(button("restartButton").isHidden());
-        button("killButton").click();
-        QTRY_VERIFY_WITH_TIMEOUT(!button("restartButton").isHidden(), kTimeoutMs);
-        QVERIFY(button("killButton").isHidden());
+        QVERIFY(m_app->bridge->demoCluster()->kill(peer.toStdString()));
         button("pingButton").click();
         QTRY_VERIFY_WITH_TIMEOUT(label("pingResult").contains("No response from " + peer),
                                  kTimeoutMs);

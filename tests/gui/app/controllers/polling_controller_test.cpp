@@ -23,7 +23,7 @@ private Q_SLOTS:
         WindowFixture fixture;
         const SessionStatus& status = fixture.bridge->status();
         QVERIFY(!fixture.action("actionRefresh").isEnabled());
-        QCOMPARE(fixture.startDemo(2), QString());
+        QCOMPARE(fixture.startDemo(), QString());
         QTRY_VERIFY_WITH_TIMEOUT(fixture.find<QWidget>("pollingControls").isVisible(), kTimeoutMs);
         QVERIFY(fixture.action("rateLimitMenu256000").isChecked());
 

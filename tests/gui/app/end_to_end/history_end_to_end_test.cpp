@@ -71,14 +71,15 @@ class HistoryEndToEndTest : public QObject {
         }
     }
     void recordHealthyDemo() {
-        QCOMPARE(m_fixture->startDemo(3), QString());
-        WAIT_FOR_HISTORY(m_fixture->aliveCount() == 4);
+        QCOMPARE(m_fixture->startDemo(), QString());
+        WAIT_FOR_HISTORY(m_fixture->aliveCount() == kDemoMembers);
         m_healthy = now();
         m_killed = m_fixture->peer();
         WAIT_FOR_HISTORY(isRecorded(m_healthy));
     }
     void recordIncident() {
         recordHealthyDemo();
+        QVERIFY(bridge().demoCluster()->kill(m_killed.toStdString()));
         WAIT_FOR_HISTORY(deadCount() == 1 && bridge().findings().activeCount() > 0);
         const WallTime detected = now();
         WAIT_FOR_HISTORY(isRecorded(detected));
@@ -101,7 +102,7 @@ class HistoryEndToEndTest : public QObject {
             demo.bind = anyPort();
             demo.isDemo = true;
             QCOMPARE(m_cluster->start(demo), QString());
-            WAIT_FOR_HISTORY(m_cluster->nodes().countByState(MemberState::Alive) == 3 &&
+            WAIT_FOR_HISTORY(m_cluster->nodes().countByState(MemberState::Alive) == kDemoMembers &&
                              m_cluster->status().isMember());
         }
         ConnectionSettings settings;
@@ -272,13 +273,13 @@ private Q_SLOTS:
         QCOMPARE(parsed.options->connection->recordingFile, path);
         QVERIFY(!parseCommandLine({path.toStdString(), "--observe", "a"}, {}).options);
 
-        QCOMPARE(m_fixture->startDemo(1), QString());
+        QCOMPARE(m_fixture->startDemo(), QString());
         QVERIFY(!bridge().status().clock().isReplaying());
-        WAIT_FOR_HISTORY(m_fixture->aliveCount() == 2);
+        WAIT_FOR_HISTORY(m_fixture->aliveCount() == kDemoMembers);
     }
 
     void invalidFileDoesNotEndSession() {
-        QCOMPARE(m_fixture->startDemo(1), QString());
+        QCOMPARE(m_fixture->startDemo(), QString());
         QFile file(m_folder->filePath("text.swimscope"));
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write("text") == 4 && file.flush());
         ConnectionSettings settings;
@@ -353,21 +354,20 @@ private Q_SLOTS:
 
     void reconnectKeepsSelectedNode() {
         observeCluster();
-        WAIT_FOR_HISTORY(m_fixture->aliveCount() == 3);
+        WAIT_FOR_HISTORY(m_fixture->aliveCount() == kDemoMembers);
         auto& table = m_fixture->find<NodeTableView>("nodeTable");
         table.selectRow(2);
         const QString selected = table.selectedNode();
         disconnectAndWait();
         m_fixture->find<QAbstractButton>("reconnectButton").click();
-        WAIT_FOR_HISTORY(bridge().isRunning() && m_fixture->aliveCount() == 3);
+        WAIT_FOR_HISTORY(bridge().isRunning() && m_fixture->aliveCount() == kDemoMembers);
         QCOMPARE(table.selectedNode(), selected);
     }
 
     void findingsAndEventsContinueAcrossARestart() {
         observeCluster();
-        WAIT_FOR_HISTORY(m_fixture->aliveCount() == 3);
-        QStringList peers = m_cluster->nodes().nodeNames();
-        peers.removeAll(m_cluster->status().nodeName());
+        WAIT_FOR_HISTORY(m_fixture->aliveCount() == kDemoMembers);
+        QVERIFY(m_cluster->demoCluster()->kill("db-1"));
         WAIT_FOR_HISTORY(deadCount() == 1 && bridge().findings().headline().isAlarm());
         const QString id = bridge().findings().keyAt(0);
         const auto countDeaths = [this] {

@@ -119,8 +119,8 @@ private Q_SLOTS:
 
     void startPageLeavesGracefully() {
         QVERIFY(onStartPage());
-        QCOMPARE(m_fixture->startDemo(1), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
+        QCOMPARE(m_fixture->startDemo(), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
         QVERIFY(!onStartPage());
         auto& start = m_fixture->action("actionStartPage");
         answerDialog("confirmCancel", [&start] { start.trigger(); });

@@ -92,8 +92,8 @@ private Q_SLOTS:
     }
 
     void inTheDemo() {
-        QCOMPARE(m_fixture->startDemo(2), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 3, kTimeoutMs);
+        QCOMPARE(m_fixture->startDemo(), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
         for (const QString& node : {m_fixture->peer(), m_fixture->bridge->status().nodeName()}) {
             m_fixture->window->selectNode(node);
             checkEveryPage();

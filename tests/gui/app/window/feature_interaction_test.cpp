@@ -27,9 +27,9 @@ class FeatureInteractionTest : public QObject {
 
     MainWindow& window() { return *m_fixture->window; }
     SessionPages& pages() { return m_fixture->find<SessionPages>("sessionPages"); }
-    void openDemo(int nodes) {
-        QCOMPARE(m_fixture->startDemo(nodes), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), nodes + 1, kTimeoutMs);
+    void openDemo() {
+        QCOMPARE(m_fixture->startDemo(), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
     }
     static QStringList listSelectedNodes(const NodeTableView& table) {
         QStringList names;
@@ -64,7 +64,7 @@ private Q_SLOTS:
 
     void detailsLeaveRoomForTheMetadataAndTheTimeBar() {
         window().resize(1280, 800);
-        openDemo(5);
+        openDemo();
         auto& table = m_fixture->find<NodeTableView>("nodeTable");
         table.selectRow(m_fixture->bridge->nodes().findRow(m_fixture->peer()));
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->find<QWidget>("rttChart").isVisible() &&
@@ -79,7 +79,7 @@ private Q_SLOTS:
     }
 
     void showsTheSliderHandleAtEveryZoom() {
-        openDemo(1);
+        openDemo();
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->history().isAvailable(), kTimeoutMs);
         auto& slider = m_fixture->find<TimeSlider>("historySlider");
         const auto measureHandle = [&slider] {
@@ -93,7 +93,7 @@ private Q_SLOTS:
     }
 
     void keepsSeveralSelectedNodesWhenTheOrderChanges() {
-        openDemo(4);
+        openDemo();
         auto& table = m_fixture->find<NodeTableView>("nodeTable");
         table.sortByColumn(NodeTableModel::Name, Qt::AscendingOrder);
         const auto click = [&table](int row, Qt::KeyboardModifier modifier) {
@@ -112,19 +112,19 @@ private Q_SLOTS:
     }
 
     void keepsAFilteredOutNodeWhenTheTableGetsTheFocus() {
-        openDemo(3);
+        openDemo();
         auto& table = m_fixture->find<NodeTableView>("nodeTable");
-        window().selectNode("n-0001");
+        window().selectNode("api-1");
         m_fixture->action("actionFind").trigger();
-        QTest::keyClicks(window().focusWidget(), "0003");
+        QTest::keyClicks(window().focusWidget(), "cache");
         QTRY_COMPARE_WITH_TIMEOUT(table.model()->rowCount(), 1, kTimeoutMs);
         QFocusEvent menuClosed(QEvent::FocusIn, Qt::PopupFocusReason);
         QCoreApplication::sendEvent(&table, &menuClosed);
-        QCOMPARE(m_fixture->find<QLabel>("nodeName").text(), QString("n-0001"));
+        QCOMPARE(m_fixture->find<QLabel>("nodeName").text(), QString("api-1"));
     }
 
     void dropsTheSelectedCellOfAHiddenMatrix() {
-        openDemo(2);
+        openDemo();
         window().showView(SideBar::Connectivity);
         m_fixture->bridge->submitLine("connectivity");
         auto& matrix = m_fixture->find<MatrixView>("linksMatrix");
@@ -132,7 +132,7 @@ private Q_SLOTS:
         pages().connectivity().selectPair(matrix.rowName(0), matrix.rowName(1));
         QCOMPARE(matrix.selectedColumn(), 1);
         window().showView(SideBar::Nodes);
-        QCOMPARE(m_fixture->startDemo(1), QString());
+        QCOMPARE(m_fixture->startDemo(), QString());
         QTRY_COMPARE_WITH_TIMEOUT(matrix.selectedColumn(), -1, kTimeoutMs);
     }
 

@@ -150,6 +150,12 @@ private Q_SLOTS:
 
     void reachesTheWelcomeScreen() { verifyNoViolations(checkTabChain("start page", window())); }
 
+    void reachesTheDemoBar() {
+        QCOMPARE(m_fixture->startDemo(), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+        verifyNoViolations(checkTabChain("demo", window()));
+    }
+
     void reachesTheConnectionDialog() {
         ConnectionDialog dialog(*m_fixture->profiles, *m_fixture->vault);
         dialog.show();

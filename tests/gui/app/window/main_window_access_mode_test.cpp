@@ -234,12 +234,12 @@ private Q_SLOTS:
 
     void showsEachStateOfTenKillsInTheTableAndTheLane() {
         using swimscope::recording::LaneState;
-        QCOMPARE(m_fixture->startDemo(16), QString());
+        QCOMPARE(m_fixture->startDemo(), QString());
         SessionBridge& bridge = *m_fixture->bridge;
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 17, kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
         QStringList victims = bridge.nodes().nodeNames();
         victims.removeAll("scope");
-        for (const QString& name : victims.last(10)) {
+        for (const QString& name : victims + victims) {
             const auto listLaneStates = [&] {
                 QList<LaneState> states;
                 for (const auto& lane : bridge.history().summary()->nodes) {
@@ -250,8 +250,9 @@ private Q_SLOTS:
                         }
                     }
                 }
-                return states;
+                return states.last(qMin(states.size(), qsizetype(3)));
             };
+            QVERIFY(bridge.demoCluster()->kill(name.toStdString()));
             QTRY_COMPARE_WITH_TIMEOUT(bridge.nodes().record(name)->state(), MemberState::Suspect,
                                       kTimeoutMs);
             QTRY_COMPARE_WITH_TIMEOUT(bridge.nodes().record(name)->state(), MemberState::Dead,
@@ -259,21 +260,22 @@ private Q_SLOTS:
             QTRY_COMPARE_WITH_TIMEOUT(
                 listLaneStates(), (QList{LaneState::Alive, LaneState::Suspect, LaneState::Dead}),
                 kTimeoutMs);
+            QVERIFY(bridge.demoCluster()->restart(name.toStdString()));
+            QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
         }
     }
 
     void asksBeforeTheDemoReplacesTheCluster() {
         startWithPeer(false);
-        for (const char* action : {"actionDemo"}) {
-            QString question;
-            onNextDialog([&question](QWidget& dialog) {
-                question = dialog.findChild<QLabel*>("confirmMessage")->text();
-                press(dialog, "confirmCancel");
-            });
-            m_fixture->action(action).trigger();
-            QCOMPARE(question, QString("Disconnect from the cluster?"));
-            QCOMPARE(kind(), Kind::Joined);
-        }
+
+        QString question;
+        onNextDialog([&question](QWidget& dialog) {
+            question = dialog.findChild<QLabel*>("confirmMessage")->text();
+            press(dialog, "confirmCancel");
+        });
+        m_fixture->action("actionDemo").trigger();
+        QCOMPARE(question, QString("Disconnect from the cluster?"));
+        QCOMPARE(kind(), Kind::Joined);
     }
 
     void broadcastOutsideProductionNeedsNoConfirmation() {

@@ -44,9 +44,9 @@ private Q_SLOTS:
 
     void nodeTableAndRowMenuOpenDetails() {
         m_fixture->window->resize(1280, 800);
-        QCOMPARE(m_fixture->startDemo(1), QString());
+        QCOMPARE(m_fixture->startDemo(), QString());
         QAction& details = m_fixture->action("actionDetails");
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
         QVERIFY(details.isChecked());
         details.trigger();
         QVERIFY(!details.isChecked());
@@ -60,7 +60,7 @@ private Q_SLOTS:
 
     void restoresAppearance() {
         m_fixture->window->resize(1280, 800);
-        QCOMPARE(m_fixture->startDemo(1), QString());
+        QCOMPARE(m_fixture->startDemo(), QString());
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->action("actionDetails").isChecked(), kTimeoutMs);
         auto* header = m_fixture->find<NodeTableView>("nodeTable").horizontalHeader();
         header->resizeSection(NodeTableModel::Name, 222);
@@ -85,7 +85,7 @@ private Q_SLOTS:
         QCOMPARE(header->sectionSize(NodeTableModel::Name), 222);
         QVERIFY(header->isSectionHidden(NodeTableModel::Loss));
         m_fixture->window->resize(1280, 800);
-        QCOMPARE(m_fixture->startDemo(1), QString());
+        QCOMPARE(m_fixture->startDemo(), QString());
         QVERIFY(!m_fixture->find<QDockWidget>("detailsDock").isVisible());
     }
 
@@ -114,8 +114,8 @@ private Q_SLOTS:
     }
 
     void repeatedCloseWaitsForLeave() {
-        QCOMPARE(m_fixture->startDemo(1), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
+        QCOMPARE(m_fixture->startDemo(), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
         auto* leaveTicker = m_fixture->window->findChild<QTimer*>("leaveTicker");
         QVERIFY(leaveTicker != nullptr);
         m_fixture->window->close();
@@ -128,8 +128,8 @@ private Q_SLOTS:
     }
 
     void leavesGracefullyBeforeClosing() {
-        QCOMPARE(m_fixture->startDemo(1), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
+        QCOMPARE(m_fixture->startDemo(), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
         m_fixture->window->close();
         QVERIFY(m_fixture->window->isVisible());
         QCOMPARE(m_fixture->bridge->status().phase(), SessionStatus::Phase::Leaving);
@@ -137,8 +137,8 @@ private Q_SLOTS:
     }
 
     void copiesRowsAndJoinAddress() {
-        QCOMPARE(m_fixture->startDemo(1), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
+        QCOMPARE(m_fixture->startDemo(), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
         m_fixture->window->selectNode(m_fixture->peer());
         m_fixture->action("actionCopyRows").trigger();
         QVERIFY(QApplication::clipboard()->text().contains(m_fixture->peer()));
@@ -150,8 +150,8 @@ private Q_SLOTS:
 
     void exportsVisibleRows() {
         QVERIFY(!m_fixture->action("actionExportRows").isEnabled());
-        QCOMPARE(m_fixture->startDemo(2), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 3, kTimeoutMs);
+        QCOMPARE(m_fixture->startDemo(), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
         m_fixture->find<NodesPage>("nodesView").setFilter("name:" + m_fixture->peer());
         const QTemporaryDir directory;
         const QString path = directory.filePath("peers.json");
@@ -182,9 +182,23 @@ private Q_SLOTS:
         QCOMPARE(name, "Demo-cluster-nodes-" + QDate::currentDate().toString(Qt::ISODate) + ".csv");
     }
 
+    void exportsThePageAsAnImage() {
+        QVERIFY(!m_fixture->action("actionExportImage").isEnabled());
+        QCOMPARE(m_fixture->startDemo(), QString());
+        const QTemporaryDir directory;
+        const QString path = directory.filePath("nodes.png");
+        QTimer::singleShot(0, m_fixture->window.get(), [&] {
+            auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
+            dialog->selectFile(path);
+            QMetaObject::invokeMethod(dialog, "accept");
+        });
+        m_fixture->action("actionExportImage").trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(!QImage(path).isNull(), kTimeoutMs);
+    }
+
     void showsANodeThatTheFilterHides() {
-        QCOMPARE(m_fixture->startDemo(1), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
+        QCOMPARE(m_fixture->startDemo(), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
         m_fixture->find<NodesPage>("nodesView").setFilter("name:no-such-node");
         QCOMPARE(m_fixture->bridge->nodes().rowCount(), 0);
         m_fixture->window->selectNode(m_fixture->peer());
@@ -193,7 +207,7 @@ private Q_SLOTS:
         QVERIFY(m_fixture->bridge->nodes().findRow(m_fixture->peer()) >= 0);
     }
 
-    void opensRecordingsAndScriptsWithOneAction() {
+    void opensARecordingWithAnyName() {
         const QTemporaryDir directory;
         const auto open = [&](const QString& name) {
             QTimer::singleShot(0, m_fixture->window.get(), [&] {
@@ -204,7 +218,7 @@ private Q_SLOTS:
             m_fixture->action("actionOpen").trigger();
         };
         SessionBridge& bridge = *m_fixture->bridge;
-        QCOMPARE(m_fixture->startDemo(1), QString());
+        QCOMPARE(m_fixture->startDemo(), QString());
         QTRY_VERIFY_WITH_TIMEOUT(bridge.history().isAvailable(), kTimeoutMs);
         // The name does not reveal the type of the file.
         bridge.historyBridge().read(
@@ -218,8 +232,8 @@ private Q_SLOTS:
     }
 
     void stepsThroughTheNodes() {
-        QCOMPARE(m_fixture->startDemo(2), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 3, kTimeoutMs);
+        QCOMPARE(m_fixture->startDemo(), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
         auto& table = m_fixture->find<NodeTableView>("nodeTable");
         auto& nodes = m_fixture->bridge->nodes();
         const auto nameAt = [&](int row) {

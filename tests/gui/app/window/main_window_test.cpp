@@ -54,11 +54,11 @@ private Q_SLOTS:
     }
 
     void showsALiveDemo() {
-        QCOMPARE(m_fixture->startDemo(3), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 4, kTimeoutMs);
+        QCOMPARE(m_fixture->startDemo(), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
         auto& table = m_fixture->find<NodeTableView>("nodeTable");
         QVERIFY(table.isVisible());
-        QCOMPARE(table.model()->rowCount(), 4);
+        QCOMPARE(table.model()->rowCount(), kDemoMembers);
         QVERIFY(window().windowTitle().contains("Demo"));
         QTRY_VERIFY_WITH_TIMEOUT(!table.selectedNode().isEmpty(), kTimeoutMs);
         for (int number = 0; number < SideBar::ViewCount; ++number) {
@@ -67,24 +67,8 @@ private Q_SLOTS:
         }
     }
 
-    void showsKilledNodeAsDead() {
-        QCOMPARE(m_fixture->startDemo(3), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 4, kTimeoutMs);
-        const QString killed = m_fixture->peer();
-        window().selectNode(killed);
-        QVERIFY(m_fixture->action("actionKill").isEnabled());
-        m_fixture->action("actionKill").trigger();
-        auto& nodes = m_fixture->bridge->nodes();
-        QTRY_COMPARE_WITH_TIMEOUT(nodes.record(killed)->state(), MemberState::Dead, kTimeoutMs);
-        const QModelIndex state = nodes.index(nodes.findRow(killed), NodeTableModel::StateColumn);
-        QCOMPARE(state.data().toString(), QStringLiteral("dead"));
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->action("actionRestart").isEnabled(), kTimeoutMs);
-        m_fixture->action("actionRestart").trigger();
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 4, kTimeoutMs);
-    }
-
     void switchesViewsByKey() {
-        QCOMPARE(m_fixture->startDemo(1), QString());
+        QCOMPARE(m_fixture->startDemo(), QString());
         press(Qt::Key_3, Qt::ControlModifier);
         QCOMPARE(view(), int(SideBar::MemberViews));
         press(Qt::Key_7, Qt::ControlModifier);
@@ -100,7 +84,7 @@ private Q_SLOTS:
 
     void togglesTheDetailsByF9() {
         window().resize(1280, 800);
-        QCOMPARE(m_fixture->startDemo(1), QString());
+        QCOMPARE(m_fixture->startDemo(), QString());
         auto& dock = m_fixture->find<QDockWidget>("detailsDock");
         QTRY_VERIFY_WITH_TIMEOUT(dock.isVisible(), kTimeoutMs);
         press(Qt::Key_F9);

@@ -16,8 +16,8 @@ private Q_SLOTS:
     void capturesEveryPageAndWritesSummary() {
         WindowFixture fixture;
         QTemporaryDir directory;
-        QCOMPARE(fixture.startDemo(2), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.aliveCount(), 3, kTimeoutMs);
+        QCOMPARE(fixture.startDemo(), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.aliveCount(), kDemoMembers, kTimeoutMs);
         ScreenshotTour::captureWelcomeScreen(*fixture.window, directory.filePath("shots"));
         ScreenshotTour tour(*fixture.window, *fixture.bridge, directory.filePath("shots"), 1);
         tour.start();
@@ -59,11 +59,11 @@ private Q_SLOTS:
 
     void summarizesSession() {
         WindowFixture fixture;
-        QCOMPARE(fixture.startDemo(1), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.aliveCount(), 2, kTimeoutMs);
+        QCOMPARE(fixture.startDemo(), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.aliveCount(), kDemoMembers, kTimeoutMs);
         const QString summary = ScreenshotTour::summary(*fixture.bridge);
         QVERIFY(summary.contains("scope at " + ownHost(1) + ":"));
-        QVERIFY(summary.contains("2 alive, 0 suspect, 0 dead, 0 left"));
+        QVERIFY(summary.contains("6 alive, 0 suspect, 0 dead, 0 left"));
         QVERIFY(summary.contains(fixture.peer()));
     }
 };

@@ -342,6 +342,13 @@ private Q_SLOTS:
         verifyNoViolations();
     }
 
+    void demoBarFits() {
+        m_tooltips = Tooltips::NotAllowed;
+        QCOMPARE(m_fixture->startDemo(), QString());
+        checkWidget(QStringLiteral("demo bar"), m_fixture->find<QWidget>("demoBar"));
+        verifyNoViolations();
+    }
+
     void connectionFailureFits() {
         m_tooltips = Tooltips::NotAllowed;
         populateCluster(AccessMode::ObserveTcp);

@@ -1,0 +1,145 @@
+#include <QApplication>
+#include <QClipboard>
+#include <QMenu>
+#include <QToolButton>
+
+#include "gui/pages/nodes/node_table_view.h"
+#include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/window_fixture.h"
+
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class DemoEndToEndTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<WindowFixture> m_fixture;
+
+    SessionBridge& bridge() const { return *m_fixture->bridge; }
+    QToolButton& button(const char* name) const { return m_fixture->find<QToolButton>(name); }
+    /// Returns the text of the node's State cell.
+    QString shownState(const QString& node) const {
+        const NodeTableModel& nodes = bridge().nodes();
+        return nodes.index(nodes.findRow(node), NodeTableModel::StateColumn).data().toString();
+    }
+    QString joinAddress() const {
+        const QString text = m_fixture->bannerMessage("demoBar").text;
+        return QRegularExpression("[0-9.]+:[0-9]+").match(text).captured();
+    }
+    /// Returns the Node column of the echoes of `text`, sorted.
+    QStringList listEchoSenders(const QString& text) const {
+        QStringList senders;
+        for (const QString& row :
+             rows(bridge().messages(), {MessageLogModel::Peer, MessageLogModel::Preview})) {
+            if (row.endsWith(" echo: " + text)) {
+                senders << row.section(' ', 0, 0);
+            }
+        }
+        senders.sort();
+        return senders;
+    }
+    void startDemo() {
+        QCOMPARE(m_fixture->startDemo(), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+    }
+
+private Q_SLOTS:
+    void init() { m_fixture = std::make_unique<WindowFixture>(); }
+    void cleanup() { m_fixture.reset(); }
+
+    void startsFromTheStartPageAndEndsWithItsSession() {
+        m_fixture->find<QAbstractButton>("welcomeDemo").click();
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+        QVERIFY(m_fixture->find<QWidget>("demoBar").isVisible());
+        QVERIFY(m_fixture->window->windowTitle().contains("Demo cluster"));
+        QVERIFY(QApplication::activeModalWidget() == nullptr);
+
+        m_fixture->action("actionDisconnect").trigger();
+        QVERIFY(!button("demoKillButton").isEnabled());
+        QTRY_VERIFY_WITH_TIMEOUT(button("reconnectButton").isVisible(), kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!m_fixture->find<QWidget>("demoBar").isVisible(), kTimeoutMs);
+        QVERIFY(bridge().demoCluster() == nullptr);
+        QVERIFY(m_fixture->window->findChild<ConnectionController*>()->recents().list(1).isEmpty());
+
+        button("reconnectButton").click();
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->find<QWidget>("demoBar").isVisible(), kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+    }
+
+    void killsAndRestartsTheSelectedNode() {
+        startDemo();
+        QVERIFY(!button("demoRestartButton").isEnabled());
+        const QString firstAddress = joinAddress();
+        m_fixture->window->selectNode("web-1");
+        button("demoKillButton").click();
+        QVERIFY(joinAddress() != firstAddress);
+        QTRY_COMPARE_WITH_TIMEOUT(shownState("web-1"), QString("dead"), kTimeoutMs);
+        // Restart does not apply to the selected node, so it acts on the killed one.
+        m_fixture->window->selectNode("db-1");
+        button("demoRestartButton").click();
+        QCOMPARE(m_fixture->find<NodeTableView>("nodeTable").selectedNode(), QString("web-1"));
+        QTRY_COMPARE_WITH_TIMEOUT(shownState("web-1"), QString("alive"), kTimeoutMs);
+        QVERIFY(!button("demoRestartButton").isEnabled());
+    }
+
+    void isolatesAndHealsANode() {
+        startDemo();
+        m_fixture->window->selectNode("db-1");
+        button("demoIsolateButton").click();
+        QCOMPARE(button("demoIsolateButton").text(), QString("Heal"));
+        QTRY_COMPARE_WITH_TIMEOUT(shownState("db-1"), QString("dead"), kTimeoutMs);
+        button("demoIsolateButton").click();
+        QCOMPARE(button("demoIsolateButton").text(), QString("Isolate"));
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+    }
+
+    void getsOneEchoPerNodeForABroadcast() {
+        QCOMPARE(m_fixture->startDemo("lan"), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+        const QStringList nodes{"api-1", "cache-1", "db-1", "web-1", "web-2"};
+        button("demoSendButton").click();
+        QCOMPARE(m_fixture->find<SideBar>("sideBar").view(), int(SideBar::Messages));
+        QTRY_COMPARE_WITH_TIMEOUT(listEchoSenders("hello"), nodes, kTimeoutMs);
+        // A surplus echo would arrive before these replies.
+        QTRY_VERIFY_WITH_TIMEOUT(bridge().messages().message(0).status() == SendStatus::Done,
+                                 kTimeoutMs);
+        bridge().send({.nodes = nodes, .payload = "last", .envelope = true});
+        QTRY_COMPARE_WITH_TIMEOUT(listEchoSenders("last"), nodes, kTimeoutMs);
+        QCOMPARE(listEchoSenders("hello"), nodes);
+    }
+
+    void continuesAcrossAModeSwitch() {
+        startDemo();
+        m_fixture->action("actionModeObserve").trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(bridge().status().isObserving(), kTimeoutMs);
+        m_fixture->window->selectNode("db-1");
+        button("demoKillButton").click();
+        QTRY_COMPARE_WITH_TIMEOUT(shownState("db-1"), QString("dead"), kTimeoutMs);
+        button("demoRestartButton").click();
+        m_fixture->action("actionModeJoin").trigger();
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+    }
+
+    void acceptsAnotherProgramAtTheShownAddress() {
+        startDemo();
+        QStringList languages;
+        for (QAction* example : button("demoExamplesButton").menu()->actions()) {
+            languages << example->text();
+            example->trigger();
+            QVERIFY(QApplication::clipboard()->text().contains(joinAddress()));
+        }
+        QCOMPARE(languages, (QStringList{"Python", "Go"}));
+
+        SessionBridge program;
+        ConnectionSettings settings;
+        settings.name = "my-program";
+        settings.bind = anyPort(2);
+        settings.seeds = QStringList{joinAddress()};
+        QCOMPARE(program.start(settings), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(shownState("my-program"), QString("alive"), kTimeoutMs);
+    }
+};
+
+SWIMSCOPE_GUI_TEST(DemoEndToEndTest)
+#include "demo_end_to_end_test.moc"
