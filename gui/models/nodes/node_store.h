@@ -48,8 +48,6 @@ public:
     /// Returns the changes since the last call and resets them.
     Changes takeChanges();
 
-    /// Returns the name of the local node, or an empty string if there is none.
-    const QString& localName() const { return m_localName; }
     /// Returns true if `name` is the local node's name. In Observe mode there is no local node, so
     /// the result is false even for an empty name.
     bool isLocalName(const QString& name) const {

@@ -85,8 +85,6 @@ QFont fontForRole(FontRole role) {
             return fontOfSize(15, QFont::DemiBold);
         case FontRole::Page:
             return fontOfSize(20, QFont::DemiBold);
-        case FontRole::Poster:
-            return fontOfSize(44, QFont::DemiBold);
         case FontRole::Mono:
             return monoFont();
     }

@@ -16,8 +16,6 @@ enum class FontRole {
     Heading,
     Title,
     Page,
-    /// Very large text for presentations.
-    Poster,
     Mono
 };
 

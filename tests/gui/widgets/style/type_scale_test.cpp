@@ -32,7 +32,6 @@ private Q_SLOTS:
         QVERIFY(size(FontRole::Small) < size(FontRole::Body));
         QVERIFY(size(FontRole::Body) < size(FontRole::Title));
         QVERIFY(size(FontRole::Title) < size(FontRole::Page));
-        QVERIFY(size(FontRole::Page) < size(FontRole::Poster));
         QVERIFY(fontForRole(FontRole::Heading).weight() > fontForRole(FontRole::Body).weight());
     }
 
