@@ -51,7 +51,7 @@ void addConnectionOptions(CLI::App& app, ConnectionArguments& given,
                    "Open the lab with N simulated nodes, a lesson or a saved run")
         ->type_name("N|FILE")
         ->expected(0, 1);
-    command_line::addSeed(app, given.seed);
+    app.add_option("--seed", given.seed, "Set the random seed of the lab")->type_name("N");
 }
 
 void addWordOption(CLI::App& app, const std::string& name, const std::vector<std::string>& words,
