@@ -1,4 +1,4 @@
-swimscope_add_layer(cli LINKS swimscope_command_line swimscope_service swimscope_session swimscope_sim)
+swimscope_add_layer(cli LINKS swimscope_command_line swimscope_service swimscope_session swimscope_lab)
 swimscope_use_light_optimization(swimscope_cli)
 
 add_executable(swimscope-node main.cpp)

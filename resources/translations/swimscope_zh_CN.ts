@@ -1864,10 +1864,6 @@
             <translation>元数据</translation>
         </message>
         <message>
-            <source>branch {0} does not exist</source>
-            <translation>分支 {0} 不存在</translation>
-        </message>
-        <message>
             <source>Listening on all interfaces and advertising {0}. To advertise a different address, set the advertise address. Other addresses of this host: {1}.</source>
             <translation>正在监听所有网络接口，通告地址为 {0}。如需通告其他地址，请设置通告地址。本机的其他地址：{1}。</translation>
         </message>
@@ -2258,10 +2254,6 @@
             <translation>Consul 会把带有 role=node 标签的节点注册到服务目录中。如果 Swimscope 崩溃，该条目会保留，其 serfHealth 检查为 critical。如果没有匹配的 dc 标签，Consul 会拒绝该节点及其标签更新。加入 Consul 不需要 role 标签。</translation>
         </message>
         <message>
-            <source>the delay must be greater than 0</source>
-            <translation>延迟必须大于 0</translation>
-        </message>
-        <message>
             <source>{0} is an external node, which the lab cannot control; only its links to lab nodes can be cut</source>
             <translation>{0} 是外部节点，实验室无法控制它，只能切断它与实验室节点之间的链路</translation>
         </message>
@@ -2538,32 +2530,8 @@
             <translation>应为“yes”或“no”</translation>
         </message>
         <message>
-            <source>option names and values cannot contain whitespace or &quot;#&quot;</source>
-            <translation>选项名称和值不能包含空白字符或“#”</translation>
-        </message>
-        <message>
-            <source>specify at least one option to compare</source>
-            <translation>请至少指定一个要对比的选项</translation>
-        </message>
-        <message>
             <source>&quot;{0}&quot;: {1}</source>
             <translation>“{0}”：{1}</translation>
-        </message>
-        <message>
-            <source>the message text must be a single line</source>
-            <translation>消息文本必须为单行</translation>
-        </message>
-        <message>
-            <source>cannot record the action &quot;{0}&quot;: {1}</source>
-            <translation>无法记录操作“{0}”：{1}</translation>
-        </message>
-        <message>
-            <source>it cannot be represented exactly in script syntax</source>
-            <translation>脚本语法无法准确表示该操作</translation>
-        </message>
-        <message>
-            <source>cannot replay &quot;{0}&quot;: its recorded position does not exist in this run</source>
-            <translation>无法重放“{0}”：本次运行中不存在所记录的位置</translation>
         </message>
         <message>
             <source>a run supports at most {0} actions</source>
@@ -2578,20 +2546,12 @@
             <translation>数据包编号</translation>
         </message>
         <message>
-            <source>an event count</source>
-            <translation>事件数</translation>
-        </message>
-        <message>
             <source>a trace hash</source>
             <translation>轨迹哈希</translation>
         </message>
         <message>
             <source>invalid trace hash: expected 16 hexadecimal digits</source>
             <translation>轨迹哈希无效：应为 16 位十六进制数字</translation>
-        </message>
-        <message>
-            <source>the saved run exceeds the size limit of 4 MiB</source>
-            <translation>保存的运行超过 4 MiB 的大小限制</translation>
         </message>
         <message>
             <source>not a saved run: expected &quot;{0}&quot; as the first line</source>
@@ -2612,22 +2572,6 @@
         <message>
             <source>missing &quot;end&quot; line before the script</source>
             <translation>脚本之前缺少“end”行</translation>
-        </message>
-        <message>
-            <source>a lab supports at most {0} branches</source>
-            <translation>实验室最多支持 {0} 个分支</translation>
-        </message>
-        <message>
-            <source>nothing to undo</source>
-            <translation>没有可撤销的操作</translation>
-        </message>
-        <message>
-            <source>nothing to redo</source>
-            <translation>没有可重做的操作</translation>
-        </message>
-        <message>
-            <source>the branch name must be a single non-empty line</source>
-            <translation>分支名称必须为单行且不能为空</translation>
         </message>
         <message>
             <source>Without a refutation, the suspect will be declared dead in {0}.</source>
@@ -7088,6 +7032,38 @@
         <message>
             <source>Cannot heal {0}: the node is not isolated</source>
             <translation>无法恢复 {0}：该节点未被隔离</translation>
+        </message>
+        <message>
+            <source>an explanation must follow &quot;question&quot;, &quot;wrong&quot;, &quot;fail&quot; or &quot;done&quot;</source>
+            <translation>explanation 必须跟在 &quot;question&quot;、&quot;wrong&quot;、&quot;fail&quot; 或 &quot;done&quot; 之后</translation>
+        </message>
+        <message>
+            <source>invalid speed: expected 1, 5 or 20</source>
+            <translation>速度无效：应为 1、5 或 20</translation>
+        </message>
+        <message>
+            <source>the lab supports at most {0} nodes</source>
+            <translation>实验室最多支持 {0} 个节点</translation>
+        </message>
+        <message>
+            <source>another version of Swimscope saved this run</source>
+            <translation>该运行记录由其他版本的 Swimscope 保存</translation>
+        </message>
+        <message>
+            <source>a run lasts at most {0}</source>
+            <translation>一次运行最长为 {0}</translation>
+        </message>
+        <message>
+            <source>{0} received no ack from {1}, directly or through a helper, before the probe ended.</source>
+            <translation>探测结束前，{0} 既没有直接收到 {1} 的应答，也没有通过协助节点收到。</translation>
+        </message>
+        <message>
+            <source>{0} does not store &quot;{1}&quot;</source>
+            <translation>{0} 没有存储“{1}”</translation>
+        </message>
+        <message>
+            <source>invalid protocol: expected swim, memberlist or lifeguard</source>
+            <translation>协议无效：应为 swim、memberlist 或 lifeguard</translation>
         </message>
     </context>
     <context>

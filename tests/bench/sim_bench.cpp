@@ -4,8 +4,8 @@
 #include <malloc.h>
 
 #include "engine/base/random.h"
+#include "engine/lab/run/run.h"
 #include "engine/sim/cluster/cluster.h"
-#include "engine/sim/timeline/timeline.h"
 #include "tests/studies/chaos_runner.h"
 #include "tests/studies/checks/invariant_listener.h"
 
@@ -60,30 +60,17 @@ void idle(benchmark::State& state) {
 }
 BENCHMARK(idle)->Arg(1'000)->Arg(10'000)->Unit(benchmark::kSecond)->Iterations(1);
 
-/// Replays five minutes of a 50-node cluster with one failure. This is the worst-case delay after
-/// dragging the timeline back.
+/// Replays five minutes of the largest lab with one failure, as dragging the time slider back does.
 void rewind(benchmark::State& state) {
-    auto script = std::make_shared<sim::Script>();
-    script->cluster.nodes = 50;
-    script->cluster.converged = true;
-    sim::Timeline timeline(script);
-    timeline.advance({base::Instant{60s}}, UINT64_MAX);
-    if (!timeline.applyAction(sim::Fault(sim::Kill{7}))) {
-        state.SkipWithError("cannot kill the node");
-    }
-    timeline.advance({base::Instant{300s}}, UINT64_MAX);
-    const std::uint64_t hash = timeline.run().cluster().traceHash();
-    const sim::RunGoal goal{base::Instant{300s}};
+    lab::Lesson lesson;
+    lesson.script.cluster.nodes = 100;
+    lesson.script.cluster.converged = true;
     for (auto unused : state) {
-        // Execute from the start without using any cached state.
-        sim::Execution again(script, timeline.branch().actions);
-        again.advance(goal, UINT64_MAX);
-        if (again.cluster().traceHash() != hash) {
-            state.SkipWithError("the replay differs from the original run");
-        }
+        lab::Run run(lesson, sim::Protocol::Lifeguard, {{base::Instant{60s}, sim::Kill{7}}});
+        run.advance(base::Instant{300s});
+        state.counters["events"] = static_cast<double>(run.cluster().stepCount());
         benchmark::DoNotOptimize(unused);
     }
-    state.counters["events"] = static_cast<double>(timeline.run().cluster().stepCount());
 }
 BENCHMARK(rewind)->Unit(benchmark::kMillisecond);
 

@@ -1,8 +1,8 @@
 #include "engine/base/bytes.h"
 #include "engine/base/key_parser.h"
+#include "engine/lab/lesson/lesson_reader.h"
+#include "engine/lab/run/saved_run.h"
 #include "engine/session/console.h"
-#include "engine/sim/script/script.h"
-#include "engine/sim/timeline/run_text.h"
 #include "tests/fuzz/fuzz_security.h"
 #include "tests/support/loaded_state.h"
 
@@ -22,8 +22,8 @@ void requireValueOrError(const Read& read) {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace swimscope;
     const std::string_view text = base::asText({data, size});
-    fuzz::requireValueOrError(sim::readScript(text));
-    fuzz::requireValueOrError(sim::readRun(text));
+    fuzz::requireValueOrError(lab::readLesson(text));
+    fuzz::requireValueOrError(lab::readRun(text));
     fuzz::requireValueOrError(base::parseKeys(text));
     fuzz::requireValueOrError(session::parseConsoleLine(text.substr(0, text.find('\n'))));
     // The input follows the current layout hash, so that a seed outlasts small layout changes.

@@ -24,9 +24,10 @@ LAYERS = {
     "session": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis",
                 "events", "recording", "net", "logging"},
 }
+LAYERS["lab"] = LAYERS["sim"] | {"sim"}
 LAYERS["command_line"] = LAYERS["session"] | {"session"}
 LAYERS["service"] = LAYERS["session"] | {"session"}
-LAYERS["cli"] = LAYERS["command_line"] | {"command_line", "service", "sim"}
+LAYERS["cli"] = LAYERS["command_line"] | {"command_line", "service", "sim", "lab"}
 LAYERS["cluster"] = {"base", "wire", "io", "swim", "net"}
 # Every layer may use the system call wrappers.
 LAYERS = {layer: allowed | {"platform"} for layer, allowed in LAYERS.items()}
@@ -91,7 +92,7 @@ CLOCK_READ = re.compile(
     r"|\b(?:clock_gettime|gettimeofday|ftime)\b"
     r"|(?<![\w.>])(?:std::|::)?(?:time\s*\(\s*(?:nullptr|NULL|0|&)|clock\s*\(\s*\))")
 
-ORDERED_LAYERS = {"swim", "poller", "sim"}
+ORDERED_LAYERS = {"swim", "poller", "sim", "lab"}
 
 STATEMENT_EXPRESSION = re.compile(r"[?:]\s*void\(\)|\breturn\s+Q_EMIT\b")
 # A statement that starts with a condition. The condition contains no assignment or open bracket.

@@ -3,11 +3,12 @@
 find_package(CLI11 REQUIRED CONFIG)
 
 add_library(swimscope_studies STATIC chaos_runner.cpp diagnosis_study.cpp incident.cpp
-  incident_environment.cpp incident_oracle.cpp scenario.cpp checks/invariant_checker.cpp
-  checks/invariant_listener.cpp checks/row_invariants.cpp checks/row_tracker.cpp
-  checks/run_invariants.cpp papers/study.cpp papers/study_dissemination.cpp
-  papers/study_lifeguard.cpp papers/study_report.cpp papers/study_swim.cpp)
-target_link_libraries(swimscope_studies PUBLIC swimscope_session swimscope_sim)
+  incident_environment.cpp incident_oracle.cpp scenario.cpp state_tally.cpp
+  checks/invariant_checker.cpp checks/invariant_listener.cpp checks/row_invariants.cpp
+  checks/row_tracker.cpp checks/run_invariants.cpp papers/study.cpp papers/dissemination_model.cpp
+  papers/study_dissemination.cpp papers/study_lifeguard.cpp
+  papers/study_report.cpp papers/study_swim.cpp)
+target_link_libraries(swimscope_studies PUBLIC swimscope_lab swimscope_session)
 if(SWIMSCOPE_FAST_ENGINE)
   # The scoring runs for every node in every simulated second.
   target_compile_options(swimscope_studies PRIVATE -O1
@@ -22,7 +23,7 @@ add_executable(studies_test chaos_runner_test.cpp incident_test.cpp replay_test.
   checks/invariant_checker_test.cpp checks/row_invariants_test.cpp checks/row_tracker_test.cpp
   checks/run_invariants_test.cpp papers/study_dissemination_test.cpp
   papers/study_lifeguard_test.cpp papers/study_report_test.cpp papers/study_swim_test.cpp
-  papers/study_test.cpp)
+  papers/study_test.cpp papers/dissemination_model_test.cpp)
 target_link_libraries(studies_test PRIVATE swimscope_studies GTest::gtest_main)
 gtest_discover_tests(studies_test TEST_PREFIX "studies." DISCOVERY_TIMEOUT 60
   PROPERTIES LABELS unit TIMEOUT 900)

@@ -18,7 +18,7 @@ bool contains(const std::vector<HostId>& hosts, HostId host) {
 IncidentEnvironment::IncidentEnvironment(ClusterOptions options, std::uint64_t seed)
     : m_cluster(std::move(options)),
       m_observer(m_cluster, seed),
-      m_log(m_cluster),
+      m_stateTally(m_cluster),
       m_random(seed) {}
 
 void IncidentEnvironment::logFault(const Fault& fault) const {

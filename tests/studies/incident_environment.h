@@ -9,7 +9,7 @@
 #include "engine/base/random.h"
 #include "engine/diagnosis/cause_code.h"
 #include "engine/sim/cluster/cluster.h"
-#include "engine/sim/tracking/run_log.h"
+#include "tests/studies/state_tally.h"
 #include "tests/support/simulated_host.h"
 
 namespace swimscope::sim {
@@ -41,8 +41,8 @@ public:
     /// Returns the host that runs the session.
     session::SimulatedHost& observer() { return m_observer; }
     base::Random& random() { return m_random; }
-    const RunLog& log() const { return m_log; }
-    RunLog& log() { return m_log; }
+    StateTally& stateTally() { return m_stateTally; }
+    const StateTally& stateTally() const { return m_stateTally; }
     /// Returns the host's name, or "this-host" for an attached machine.
     std::string name(HostId host) const {
         return isAttachedMachine(host) ? "this-host" : m_cluster.host(host).name();
@@ -105,7 +105,7 @@ private:
 
     Cluster m_cluster;
     session::SimulatedHost m_observer;
-    RunLog m_log;
+    StateTally m_stateTally;
     base::Random m_random;
     std::vector<HostId> m_reserved;
     std::vector<HostId> m_affected;

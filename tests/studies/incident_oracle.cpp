@@ -98,9 +98,7 @@ IncidentOracle::ActualState IncidentOracle::actualState(HostId id) const {
 }
 
 bool IncidentOracle::isSuspected(HostId host) const {
-    const StateTally& tally = m_env.log().stateTally();
-    const auto& counts = tally.stateCounts(host);
-    return counts[1] + counts[2] + counts[3] + tally.unlistedCount(host) > 0;
+    return !m_env.stateTally().isAliveEverywhere(host);
 }
 
 bool IncidentOracle::isReportedAlive(HostId subject) const {

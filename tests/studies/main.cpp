@@ -9,6 +9,7 @@
 #include <CLI/CLI.hpp>
 
 #include "engine/base/text_file.h"
+#include "engine/lab/lesson/lesson_reader.h"
 #include "engine/sim/script/script_player.h"
 #include "tests/studies/chaos_runner.h"
 #include "tests/studies/checks/invariant_listener.h"
@@ -39,15 +40,15 @@ struct DiagnosisOptions {
 int checkScript(const std::string& path) {
     constexpr std::size_t kMaxScriptBytes = 1 << 20;
     const auto text = base::readTextFile(path, kMaxScriptBytes);
-    const auto script = text ? sim::readScript(*text) : base::Error{text.error()};
-    if (!script) {
-        std::cerr << "swimscope-study: " << script.error().phrase().english() << '\n';
+    const auto lesson = text ? lab::readLesson(*text) : base::Error{text.error()};
+    if (!lesson) {
+        std::cerr << "swimscope-study: " << lesson.error().phrase().english() << '\n';
         return kExitError;
     }
-    sim::Cluster cluster(script->cluster);
+    sim::Cluster cluster(lesson->script.cluster);
     sim::InvariantListener invariants(cluster);
-    sim::ScriptPlayer player(cluster, *script);
-    cluster.runFor(script->duration);
+    sim::ScriptPlayer player(cluster, lesson->script);
+    cluster.runFor(lesson->script.duration);
     player.finish();
     std::vector<std::string> problems = invariants.finish();
     for (const base::Phrase& failure : player.failures()) {

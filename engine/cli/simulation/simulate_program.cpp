@@ -9,13 +9,14 @@
 #include "engine/cli/simulation/simulate_report.h"
 #include "engine/cli/terminal/progress_bar.h"
 #include "engine/command_line/shared_options.h"
+#include "engine/lab/lesson/lesson_reader.h"
+#include "engine/lab/lesson/lesson_stage.h"
+#include "engine/lab/limits.h"
+#include "engine/lab/run/saved_run.h"
 #include "engine/platform/resource_usage.h"
-#include "engine/sim/lesson/lesson_stage.h"
 #include "engine/sim/limits.h"
 #include "engine/sim/script/script.h"
 #include "engine/sim/script/script_player.h"
-#include "engine/sim/timeline/execution.h"
-#include "engine/sim/timeline/run_text.h"
 
 namespace swimscope::cli {
 
@@ -27,23 +28,24 @@ constexpr int kSlices = 500;
 constexpr base::Duration kMaxColdStart = std::chrono::minutes(10);
 
 /// Loads the script file, or builds a script from the options if no file is given.
-base::Result<sim::Script> loadScript(const SimulateOptions& options) {
+base::Result<lab::Lesson> loadScript(const SimulateOptions& options) {
     if (options.script.empty()) {
-        sim::Script script;
-        script.cluster.nodes = options.nodes.value_or(script.cluster.nodes);
-        script.cluster.seed = options.seed.value_or(script.cluster.seed);
-        script.cluster.converged = options.converged;
-        return script;
+        lab::Lesson lesson;
+        sim::ClusterOptions& cluster = lesson.script.cluster;
+        cluster.nodes = options.nodes.value_or(cluster.nodes);
+        cluster.seed = options.seed.value_or(cluster.seed);
+        cluster.converged = options.converged;
+        return lesson;
     }
-    const auto text = base::readTextFile(options.script, sim::kMaxScriptBytes);
+    const auto text = base::readTextFile(options.script, lab::kMaxFileBytes);
     if (!text) {
         return base::Error{text.error()};
     }
-    auto script = sim::readScript(*text, {options.nodes, options.seed});
-    if (!script) {
-        return base::Error{base::verbatim(options.script + ", " + script.error())};
+    auto lesson = lab::readLesson(*text, {options.nodes, options.seed});
+    if (!lesson) {
+        return base::Error{base::verbatim(options.script + ", " + lesson.error())};
     }
-    return script;
+    return lesson;
 }
 
 void runWithProgress(sim::Cluster& cluster, base::Duration duration, int errors) {
@@ -83,17 +85,18 @@ void runUntilConverged(sim::Cluster& cluster, int errors) {
 }
 
 int runScript(const SimulateOptions& options, int output, int errors) {
-    auto script = loadScript(options);
-    if (!script) {
-        printError(errors, script.error().phrase().english());
+    auto lesson = loadScript(options);
+    if (!lesson) {
+        printError(errors, lesson.error().phrase().english());
         return 2;
     }
-    script->duration = options.duration.value_or(script->duration);
+    sim::Script& script = lesson->script;
+    script.duration = options.duration.value_or(script.duration);
     const double cpuBefore = platform::cpuSeconds();
-    sim::Cluster cluster(script->cluster);
-    sim::ScriptPlayer player(cluster, *script);
+    sim::Cluster cluster(script.cluster);
+    sim::ScriptPlayer player(cluster, script);
     if (options.duration || options.converged || !options.script.empty()) {
-        runWithProgress(cluster, script->duration, errors);
+        runWithProgress(cluster, script.duration, errors);
     } else {
         runUntilConverged(cluster, errors);
     }
@@ -102,7 +105,7 @@ int runScript(const SimulateOptions& options, int output, int errors) {
     result.cpuSeconds = platform::cpuSeconds() - cpuBefore;
     result.peakBytes = platform::peakMemoryBytes();
     result.problems = base::english(player.failures());
-    if (const auto staged = sim::stageLesson(*script); !staged && result.problems.empty()) {
+    if (const auto staged = lab::stageLesson(*lesson); !staged && result.problems.empty()) {
         result.problems.push_back(staged.error().phrase().english());
     }
     return exitCodeAfterWrite(
@@ -110,12 +113,12 @@ int runScript(const SimulateOptions& options, int output, int errors) {
         result.problems.empty() ? 0 : 1);
 }
 
-base::Result<sim::SavedRun> loadSavedRun(const std::string& path) {
-    const auto text = base::readTextFile(path, sim::kMaxRunBytes);
+base::Result<lab::SavedRun> loadSavedRun(const std::string& path) {
+    const auto text = base::readTextFile(path, lab::kMaxFileBytes);
     if (!text) {
         return base::Error{text.error()};
     }
-    auto run = sim::readRun(*text);
+    auto run = lab::readRun(*text);
     if (!run) {
         return base::Error{base::verbatim(path + ", " + run.error())};
     }
@@ -126,28 +129,27 @@ base::Result<sim::SavedRun> loadSavedRun(const std::string& path) {
 /// both runs are identical.
 int replay(const SimulateOptions& options, int output, int errors) {
     const auto saved = loadSavedRun(options.run);
-    const auto script = saved ? sim::parseSavedScript(*saved) : base::Error{saved.error()};
-    if (!script) {
-        printError(errors, script.error().phrase().english());
+    if (!saved) {
+        printError(errors, saved.error().phrase().english());
         return 2;
     }
     const double cpuBefore = platform::cpuSeconds();
-    sim::Execution execution(*script, saved->actions);
+    lab::Run run(saved->lesson, saved->protocol, saved->actions);
     ProgressBar bar(errors);
-    const double total = std::max(base::toSeconds(saved->end.at.time_since_epoch()), 1e-9);
+    const double total = std::max(base::toSeconds(saved->end.time_since_epoch()), 1e-9);
     constexpr std::uint64_t kEventsPerUpdate = 20'000;
-    while (!execution.advance(sim::RunGoal::fromPosition(saved->end), kEventsPerUpdate)) {
-        const double now = base::toSeconds(execution.position().at.time_since_epoch());
+    while (!run.advance(saved->end, kEventsPerUpdate)) {
+        const double now = base::toSeconds(run.now().time_since_epoch());
         char text[48];
         std::snprintf(text, sizeof text, "%.1f of %.1f virtual seconds", now, total);
         bar.show(now / total, text);
     }
     bar.finish();
-    SimulationResult result = collectResult(execution.cluster());
+    SimulationResult result = collectResult(run.cluster());
     result.cpuSeconds = platform::cpuSeconds() - cpuBefore;
     result.peakBytes = platform::peakMemoryBytes();
-    result.problems = base::english(execution.problems());
-    const bool same = result.hash == saved->hash && execution.position() == saved->end;
+    result.problems = base::english(run.problems());
+    const bool same = result.hash == saved->hash;
     if (!same) {
         result.problems.push_back("the replay differs from the saved run (saved trace hash: " +
                                   hashText(saved->hash) + ")");

@@ -66,18 +66,15 @@ void Cluster::dispatch(const ScheduledEvent& event) {
 }
 
 void Cluster::handleArrival(const ScheduledEvent& event) {
-    auto packet = m_transport.takeArrivedPacket(event);
-    if (!packet) {
-        return;
+    InFlightPacket packet = m_transport.takeArrivedPacket(event);
+    if (!isAttachedMachine(packet.to)) {
+        Host& receiver = m_hosts.at(packet.to);
+        return m_hosts.runner().handleArrival(receiver, std::move(packet));
     }
-    if (!isAttachedMachine(packet->to)) {
-        Host& receiver = m_hosts.at(packet->to);
-        return m_hosts.runner().handleArrival(receiver, *std::move(packet));
+    if (packet.dropped) {
+        return m_transport.recordLoss(packet);
     }
-    if (packet->dropped) {
-        return m_transport.recordLoss(*packet);
-    }
-    m_attached.deliver(packet->to, DatagramInput{packet->source, std::move(packet->bytes)});
+    m_attached.deliver(packet.to, DatagramInput{packet.source, std::move(packet.bytes)});
 }
 
 const Host* Cluster::targetHost(const ScheduledEvent& event) const {
@@ -114,6 +111,14 @@ swim::CommandId Cluster::sendCommand(HostId host, swim::Command command) {
 HostId Cluster::findSender(const base::Endpoint& from) const {
     const HostId host = network().hostAt({from.ip, kSimPort});
     return isAttachedMachine(host) ? kNoHost : host;
+}
+
+HostId Cluster::findMember(std::string_view name, const base::Endpoint& address) const {
+    const HostId sender = findSender(address);
+    if (sender != kNoHost && m_truth.host(sender).nodeName == name) {
+        return sender;
+    }
+    return find(name);
 }
 
 void Cluster::deliver(HostId to, Input input) {

@@ -46,7 +46,6 @@ public:
 
     /// Applies a fault immediately. On error, the cluster is unchanged.
     base::Status apply(const Fault& fault) { return m_faults.apply(fault); }
-    base::Status applyAction(const LabAction& action) { return m_faults.applyAction(action); }
     /// Schedules `callback` for the time `when`. The callback must not run or step the cluster.
     void scheduleAt(base::Instant when, std::function<void()> callback) {
         m_clock.scheduleAt(when, std::move(callback));
@@ -57,6 +56,9 @@ public:
     std::size_t size() const { return m_hosts.size(); }
     const Host& host(HostId id) const { return m_hosts.at(id); }
     HostId find(std::string_view name) const { return m_truth.find(name); }
+    /// Returns the host that a member list entry refers to, or kNoHost. The address distinguishes
+    /// hosts that share a name.
+    HostId findMember(std::string_view name, const base::Endpoint& address) const;
     const swim::Node* node(HostId id) const override {
         return host(id).isRunning() ? &host(id).node() : nullptr;
     }
@@ -71,10 +73,6 @@ public:
     /// Returns a hash of all events reported so far.
     std::uint64_t traceHash() const { return m_monitor.trace().value(); }
     std::uint64_t reportedEventCount() const { return m_monitor.trace().eventCount(); }
-    /// Visits all messages in flight, in an arbitrary but deterministic order.
-    void forEachMessage(const std::function<void(const MessageView&)>& visitor) const override {
-        m_transport.forEachMessage(visitor);
-    }
 
     /// Attaches a state machine that is not a cluster host, such as a poller. It shares the clock
     /// and the network, has perfect links unless configured otherwise, and is unaffected by

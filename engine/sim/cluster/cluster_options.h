@@ -7,6 +7,7 @@
 #include <string>
 
 #include "engine/sim/cluster/host.h"
+#include "engine/sim/cluster/protocol.h"
 #include "engine/sim/network/link.h"
 
 namespace swimscope::sim {
@@ -23,6 +24,8 @@ struct ClusterOptions {
     swim::Options node = defaultNodeOptions(swim::Timing::Lan);
     /// Per-host replacements for `node`.
     std::map<HostId, swim::Options> nodeOverrides;
+    /// Switches off mechanisms in the options of every node.
+    Protocol protocol = Protocol::Lifeguard;
     SecurityConfig security;
     Link link;
     /// If true, all nodes start with a complete member list. Otherwise the nodes join the first

@@ -153,6 +153,11 @@ struct SetRateLimit {
     std::uint64_t bytesPerSecond = 0;
 };
 
+/// Drops a UDP packet in flight. See MessageView::serial.
+struct DropPacket {
+    std::uint64_t serial = 0;
+};
+
 /// Adds a host whose node joins through any running host.
 struct AddHost {
     /// If empty, the next default name is used, such as "n-0051".
@@ -201,6 +206,6 @@ struct RotateKey {
 using Fault = std::variant<Kill, Pause, Resume, Restart, LeaveGracefully, Slow, Stutter, Stall, Cut,
                            RestoreLink, Partition, Heal, Block, Disable, SetLoss, SetLatency,
                            SetDuplicate, SetReorder, SetMtu, SetRateLimit, AddHost, JoinHosts,
-                           BroadcastText, SendText, SetMeta, RotateKey>;
+                           BroadcastText, SendText, SetMeta, RotateKey, DropPacket>;
 
 }  // namespace swimscope::sim

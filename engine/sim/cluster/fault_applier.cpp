@@ -16,20 +16,6 @@ base::Status FaultApplier::apply(const Fault& fault) {
     return status;
 }
 
-base::Status FaultApplier::applyAction(const LabAction& action) {
-    if (const auto* fault = std::get_if<Fault>(&action)) {
-        return apply(*fault);
-    }
-    if (const auto* drop = std::get_if<DropMessage>(&action)) {
-        return m_hosts.dropMessage(drop->serial);
-    }
-    const auto& delay = std::get<DelayMessage>(action);
-    if (delay.delay <= base::Duration{}) {
-        return base::Error{base::phrase("the delay must be greater than 0")};
-    }
-    return m_hosts.delayMessage(delay.serial, delay.delay);
-}
-
 base::Status FaultApplier::requireKnownHost(HostId id) const {
     if (id == kNoHost || id > m_truth.size()) {
         return base::Error{base::phrase("node {0} does not exist", id)};
@@ -336,6 +322,10 @@ base::Status FaultApplier::operator()(const SetMtu& fault) {
 base::Status FaultApplier::operator()(const SetRateLimit& fault) {
     return changeLinks(fault.links,
                        [&fault](Link& link) { link.rateLimit = fault.bytesPerSecond; });
+}
+
+base::Status FaultApplier::operator()(const DropPacket& fault) {
+    return m_hosts.dropMessage(fault.serial);
 }
 
 base::Status FaultApplier::operator()(const AddHost& fault) {

@@ -6,7 +6,6 @@
 
 #include "engine/sim/cluster/host_control.h"
 #include "engine/sim/cluster/lab_world.h"
-#include "engine/sim/timeline/lab_action.h"
 
 namespace swimscope::sim {
 
@@ -21,7 +20,6 @@ public:
 
     /// Applies a fault. On error, nothing is changed.
     base::Status apply(const Fault& fault);
-    base::Status applyAction(const LabAction& action);
 
 private:
     /// The current Stutter or Stall fault of a host.
@@ -53,6 +51,7 @@ private:
     base::Status operator()(const SetReorder& fault);
     base::Status operator()(const SetMtu& fault);
     base::Status operator()(const SetRateLimit& fault);
+    base::Status operator()(const DropPacket& fault);
     base::Status operator()(const AddHost& fault);
     base::Status operator()(const JoinHosts& fault);
     base::Status operator()(const BroadcastText& fault);

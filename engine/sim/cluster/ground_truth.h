@@ -71,9 +71,6 @@ public:
         return found == m_byName.end() ? kNoHost : found->second;
     }
 
-    /// True if some node uses a memberlist name other than the name of the simulated host that runs
-    /// it. Host names are unique, but node names may then be duplicated.
-    bool hasRenamedNodes = false;
     /// True if a process or link was ever paused, slowed, cut or otherwise degraded. Nodes may then
     /// gossip incorrect states. The flag is never reset.
     bool degraded = false;

@@ -126,7 +126,7 @@ std::optional<base::Bytes> SimulatedApplication::ackPayload() {
     if (!store) {
         return std::nullopt;
     }
-    const std::string text = "entries=" + std::to_string(store->listPairs().size());
+    const std::string text = "entries=" + std::to_string(store->listRecords().size());
     return base::Bytes(text.begin(), text.end());
 }
 

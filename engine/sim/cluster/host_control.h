@@ -58,9 +58,8 @@ public:
     /// Returns true if the host runs a KeyValueStore, which has queued the broadcast itself.
     virtual bool writeToStore(const BroadcastText&) { return false; }
 
-    /// Drops or delays a packet in flight.
+    /// Drops a packet in flight.
     virtual base::Status dropMessage(std::uint64_t serial) = 0;
-    virtual base::Status delayMessage(std::uint64_t serial, base::Duration delay) = 0;
 
     /// Runs `callback` after `delay`, unless the lab has been destroyed by then.
     virtual void schedule(base::Duration delay, std::function<void()> callback) = 0;

@@ -50,7 +50,6 @@ Host& HostManager::createProcess(HostId id) {
     host.boot(deriveProcessSeed(m_options.seed, id, host.generation() + 1), m_pools);
     m_truth.host(id).markStarted();
     m_truth.host(id).nodeName = host.config().nodeName;
-    m_truth.hasRenamedNodes = m_truth.hasRenamedNodes || !host.config().nodeName.empty();
     return host;
 }
 
@@ -101,7 +100,7 @@ base::Result<HostId> HostManager::addHost(const std::string& name, const std::st
     HostConfig plan;
     plan.name = name.empty() ? m_options.hostName(id) : name;
     plan.nodeName = nodeName;
-    plan.options = m_options.optionsFor(id);
+    plan.options = restrictToProtocol(m_options.optionsFor(id), m_options.protocol);
     plan.security = m_options.security;
     plan.agent = m_options.simulateSerf;
     if (m_options.hasKeyValueStore) {
@@ -250,10 +249,6 @@ base::Result<swim::Broadcast> HostManager::encodeBroadcast(const BroadcastText& 
 
 base::Status HostManager::dropMessage(std::uint64_t serial) {
     return m_transport.dropMessage(serial);
-}
-
-base::Status HostManager::delayMessage(std::uint64_t serial, base::Duration delay) {
-    return m_transport.delayMessage(serial, delay);
 }
 
 void HostManager::schedule(base::Duration delay, std::function<void()> callback) {

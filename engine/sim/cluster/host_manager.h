@@ -51,7 +51,6 @@ public:
     base::Result<swim::Broadcast> encodeBroadcast(const BroadcastText& broadcast) override;
     bool writeToStore(const BroadcastText& broadcast) override;
     base::Status dropMessage(std::uint64_t serial) override;
-    base::Status delayMessage(std::uint64_t serial, base::Duration delay) override;
     void schedule(base::Duration delay, std::function<void()> callback) override;
 
 private:

@@ -15,10 +15,20 @@ void KeyValueStore::write(std::string_view pair) {
     record = {std::string(pair), record.version + 1, m_transmitLimit};
 }
 
+KeyValueStore::Record KeyValueStore::Record::decode(std::string_view message) {
+    Record record{std::string(message.substr(0, message.rfind('@')))};
+    const std::string_view version =
+        message.substr(std::min(record.pair.size() + 1, message.size()));
+    std::from_chars(version.data(), version.data() + version.size(), record.version);
+    if (record.version == 0) {
+        record.pair = message;
+    }
+    return record;
+}
+
 void KeyValueStore::merge(std::string_view message, std::uint32_t transmissions) {
-    Record received{std::string(stripVersion(message)), 0, transmissions};
-    message.remove_prefix(std::min(received.pair.size() + 1, message.size()));
-    std::from_chars(message.data(), message.data() + message.size(), received.version);
+    Record received = Record::decode(message);
+    received.transmissions = transmissions;
     if (received.version == 0) {
         return;
     }
@@ -61,12 +71,17 @@ void KeyValueStore::mergeState(std::string_view state) {
     }
 }
 
-std::map<std::string, std::uint32_t> KeyValueStore::listPairs() const {
-    std::map<std::string, std::uint32_t> pairs;
+std::vector<KeyValueStore::Record> KeyValueStore::listRecords() const {
+    std::vector<Record> records;
     for (const auto& [key, record] : m_records) {
-        pairs.emplace(record.pair, record.transmissions);
+        records.push_back(record);
     }
-    return pairs;
+    return records;
+}
+
+bool KeyValueStore::contains(std::string_view pair) const {
+    return std::ranges::any_of(m_records,
+                               [pair](const auto& entry) { return entry.second.pair == pair; });
 }
 
 }  // namespace swimscope::sim

@@ -14,6 +14,18 @@ namespace swimscope::sim {
 /// key wins. A message is "KEY=VALUE@VERSION", and the state has one such line per key.
 class KeyValueStore {
 public:
+    struct Record {
+        /// "KEY=VALUE".
+        std::string pair;
+        std::uint64_t version = 0;
+        /// The number of times that the node will still send this version.
+        std::uint32_t transmissions = 0;
+
+        std::string encode() const { return pair + "@" + std::to_string(version); }
+        /// A message of another application becomes `pair`, with version 0.
+        static Record decode(std::string_view message);
+    };
+
     /// `transmitLimit` is the number of times that a node sends each new version.
     explicit KeyValueStore(std::uint32_t transmitLimit) : m_transmitLimit(transmitLimit) {}
 
@@ -28,21 +40,11 @@ public:
     base::Bytes encodeState() const;
     void mergeState(std::string_view state);
 
-    /// Returns each "KEY=VALUE" with its remaining transmissions.
-    std::map<std::string, std::uint32_t> listPairs() const;
-    static std::string_view stripVersion(std::string_view message) {
-        return message.substr(0, message.rfind('@'));
-    }
+    /// Returns the records, sorted by key.
+    std::vector<Record> listRecords() const;
+    bool contains(std::string_view pair) const;
 
 private:
-    struct Record {
-        std::string pair;
-        std::uint64_t version = 0;
-        std::uint32_t transmissions = 0;
-
-        std::string encode() const { return pair + "@" + std::to_string(version); }
-    };
-
     Record& findRecord(std::string_view pair);
     void merge(std::string_view message, std::uint32_t transmissions);
 

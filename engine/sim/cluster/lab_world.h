@@ -46,8 +46,6 @@ public:
     /// Returns the current link settings, cuts and partitions.
     virtual const Network& network() const = 0;
     virtual Traffic traffic() const = 0;
-    /// Visits all messages in flight, in no particular order.
-    virtual void forEachMessage(const std::function<void(const MessageView&)>& visitor) const = 0;
 
     virtual const Statistics& statistics() const = 0;
 };

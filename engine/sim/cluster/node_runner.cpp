@@ -12,7 +12,6 @@ void NodeRunner::handleArrival(Host& host, InFlightPacket packet) {
         host.disabled == Disable::Subsystem::Gossip) {
         return m_transport.recordLoss(packet);
     }
-    m_transport.recordArrival(packet);
     if (host.mustQueueInput()) {
         return deliver(host, DatagramInput{packet.source, std::move(packet.bytes)});
     }

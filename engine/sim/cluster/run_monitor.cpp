@@ -4,6 +4,18 @@
 
 namespace swimscope::sim {
 
+void RunMonitor::onMessageSent(const MessageView& message) {
+    for (RunListener* listener : m_listeners) {
+        listener->onMessageSent(message);
+    }
+}
+
+void RunMonitor::onMessageLost(const MessageView& message) {
+    for (RunListener* listener : m_listeners) {
+        listener->onMessageLost(message);
+    }
+}
+
 void RunMonitor::onFaultApplied(base::Instant now, const Fault& fault) {
     for (RunListener* listener : m_listeners) {
         listener->onFaultApplied(now, fault);

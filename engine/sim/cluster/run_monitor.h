@@ -11,7 +11,7 @@
 namespace swimscope::sim {
 
 /// Distributes the events of a simulation to the trace hash, the statistics and the listeners.
-class RunMonitor {
+class RunMonitor final : public MessageListener {
 public:
     explicit RunMonitor(const GroundTruth& truth) : m_truth(truth) {}
 
@@ -21,10 +21,11 @@ public:
     const TraceHash& trace() const { return m_trace; }
 
     /// Listeners must outlive the simulation or be removed first.
-    const std::vector<RunListener*>& listeners() const { return m_listeners; }
     void addListener(RunListener* listener) { m_listeners.push_back(listener); }
     void removeListener(RunListener* listener) { std::erase(m_listeners, listener); }
 
+    void onMessageSent(const MessageView& message) override;
+    void onMessageLost(const MessageView& message) override;
     void onFaultApplied(base::Instant now, const Fault& fault);
     /// Adds a node event to the hash and statistics of the run. This does not notify listeners. The
     /// caller does that with publishEvent(), except for results of commands that the simulation

@@ -36,10 +36,7 @@ public:
     InFlightPacket take(std::uint32_t slot);
     /// Returns the packet with the given serial number, or null. Uses a linear search, so it is
     /// meant for interactive use.
-    const InFlightPacket* find(std::uint64_t serial) const;
-    std::uint32_t slotOf(const InFlightPacket& packet) const {
-        return static_cast<std::uint32_t>(&packet - m_slots.data());
-    }
+    InFlightPacket* find(std::uint64_t serial);
     /// Returns all slots. Free slots have serial number 0.
     const std::vector<InFlightPacket>& slots() const { return m_slots; }
     std::size_t inFlightCount() const { return m_slots.size() - m_free.size(); }
@@ -49,25 +46,5 @@ private:
     std::vector<std::uint32_t> m_free;
     std::uint64_t m_serial = 0;
 };
-
-/// Message category for display, derived from the first bytes of a packet without decoding it.
-enum class MessageKind : std::uint8_t {
-    Ping,
-    IndirectPing,
-    Ack,
-    Nack,
-    Suspect,
-    Alive,
-    Dead,
-    User,
-    /// A compound message, unless it is a ping or ack with piggybacked gossip.
-    Gossip,
-    /// TCP data: a push/pull, a TCP ping or a reliable message.
-    Stream,
-    /// Encrypted or compressed.
-    Opaque,
-};
-const char* messageKindName(MessageKind kind);
-MessageKind classifyPacket(base::BytesView bytes);
 
 }  // namespace swimscope::sim

@@ -118,6 +118,11 @@ void TcpSimulator::dial(base::Instant now, std::uint32_t index) {
     if (const auto synAck = syn ? admitPacket(now, to, from, 0) : std::nullopt) {
         return scheduleStep(index, now + *syn + *synAck + latency(from, to), SynArrives);
     }
+    m_listener.onMessageLost({.transport = Transport::Stream,
+                              .from = from,
+                              .to = to,
+                              .sent = now,
+                              .isRetransmission = connection.dialTries > 0});
     const base::Instant next = now + kFirstRedial * (std::int64_t{1} << connection.dialTries++);
     if (next < connection.dialDeadline) {
         scheduleStep(index, next, Redial);
@@ -239,6 +244,10 @@ void TcpSimulator::transmit(base::Instant now, std::uint32_t index, std::uint8_t
         const std::size_t remaining = payloadSize(next.data) - next.admittedBytes;
         const auto queued = admitPacket(now, end.host, peer.host, std::min(remaining, kMss));
         if (!queued) {
+            if (remaining > 0) {
+                m_listener.onMessageLost(describeSegment(now, end.host, peer.host, next));
+            }
+            next.wasLost = true;
             return stall(now, index, side);
         }
         end.tries = 0;
@@ -263,6 +272,17 @@ void TcpSimulator::stall(base::Instant now, std::uint32_t index, std::uint8_t si
                  side == 0 ? RetransmitDialer : RetransmitAcceptor);
 }
 
+MessageView TcpSimulator::describeSegment(base::Instant now, HostId from, HostId to,
+                                          const PendingSegment& segment) {
+    return {.transport = Transport::Stream,
+            .from = from,
+            .to = to,
+            .sent = now,
+            .size = payloadSize(segment.data),
+            .bytes = segment.data.bytes,
+            .isRetransmission = segment.wasLost};
+}
+
 void TcpSimulator::sendSegment(base::Instant now, std::uint32_t index, std::uint8_t side,
                                PendingSegment pending, base::Duration queued) {
     Connection& connection = m_connections[index];
@@ -280,8 +300,11 @@ void TcpSimulator::sendSegment(base::Instant now, std::uint32_t index, std::uint
         slot = m_freeSegments.back();
         m_freeSegments.pop_back();
     }
-    m_segments[slot] = Segment{index,         side, pending.end, pending.reset,
-                               /*used=*/true, now,  arrival,     std::move(pending.data)};
+    if (MessageView message = describeSegment(now, end.host, to, pending); message.size > 0) {
+        message.arrival = arrival;
+        m_listener.onMessageSent(message);
+    }
+    m_segments[slot] = Segment{index, side, pending.end, pending.reset, std::move(pending.data)};
     ++connection.scheduledEvents;
     m_scheduler.schedule(arrival, ScheduledEventKind::Segment, slot);
 }

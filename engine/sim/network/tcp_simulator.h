@@ -14,6 +14,7 @@
 #include "engine/io/failure.h"
 #include "engine/sim/cluster/scheduler.h"
 #include "engine/sim/ids.h"
+#include "engine/sim/network/message_view.h"
 #include "engine/sim/network/network.h"
 
 namespace swimscope::sim {
@@ -60,21 +61,14 @@ public:
         std::uint64_t segments = 0;
         std::uint64_t bytes = 0;
     };
-    /// A TCP segment in flight.
-    struct Segment {
-        std::uint32_t connection = 0;
-        std::uint8_t side = 0;
-        bool end = false;
-        bool reset = false;
-        bool used = false;
-        base::Instant sent{};
-        base::Instant arrival{};
-        io::SendOnStream data;
-    };
 
     TcpSimulator(Scheduler& scheduler, Network& network, base::Random& random,
-                 StreamHandler& handler)
-        : m_scheduler(scheduler), m_network(network), m_random(random), m_handler(handler) {}
+                 StreamHandler& handler, MessageListener& listener)
+        : m_scheduler(scheduler),
+          m_network(network),
+          m_random(random),
+          m_handler(handler),
+          m_listener(listener) {}
 
     void open(base::Instant now, HostId from, const io::OpenStream& action);
     void send(base::Instant now, HostId from, io::SendOnStream action);
@@ -87,14 +81,6 @@ public:
     void handleConnectionTimer(base::Instant now, std::uint32_t index, std::uint32_t step);
 
     const Totals& totals() const { return m_totals; }
-    /// Returns all segment slots. Slots that are not `used` are free.
-    const std::vector<Segment>& segments() const { return m_segments; }
-    HostId sender(const Segment& segment) const {
-        return m_connections[segment.connection].ends[segment.side].host;
-    }
-    HostId receiver(const Segment& segment) const {
-        return m_connections[segment.connection].ends[1u - segment.side].host;
-    }
     /// Returns the number of connections that are not yet released.
     std::size_t open() const { return m_connections.size() - m_free.size(); }
 
@@ -108,12 +94,21 @@ private:
         RetransmitDialer,
         RetransmitAcceptor
     };
+    /// A TCP segment in flight.
+    struct Segment {
+        std::uint32_t connection = 0;
+        std::uint8_t side = 0;
+        bool end = false;
+        bool reset = false;
+        io::SendOnStream data;
+    };
     struct PendingSegment {
         io::SendOnStream data;
         bool end = false;
         bool reset = false;
         /// The part of `data` that has already entered a rate-limited link.
         std::size_t admittedBytes = 0;
+        bool wasLost = false;
     };
     struct End {
         HostId host = kNoHost;
@@ -163,6 +158,8 @@ private:
     /// `queued` is the time that the segment spends at rate-limited links.
     void sendSegment(base::Instant now, std::uint32_t index, std::uint8_t side,
                      PendingSegment pending, base::Duration queued = {});
+    static MessageView describeSegment(base::Instant now, HostId from, HostId to,
+                                       const PendingSegment& segment);
     void reset(base::Instant now, std::uint32_t index, std::uint8_t side);
     void detachEnd(End& end);
     bool isProcessRunning(const End& end) const {
@@ -176,6 +173,7 @@ private:
     /// simulation then does not change the random numbers that the cluster's hosts get.
     base::Random m_attachedRandom{0x0075};
     StreamHandler& m_handler;
+    MessageListener& m_listener;
     std::vector<Connection> m_connections;
     std::vector<std::uint32_t> m_free;
     std::vector<Segment> m_segments;

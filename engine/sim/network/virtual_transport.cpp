@@ -9,12 +9,14 @@ namespace {
 constexpr base::Duration kResolveTime = std::chrono::milliseconds(1);
 
 MessageView makeMessageView(const InFlightPacket& packet) {
-    return {packet.serial,  classifyPacket(packet.bytes), packet.from, packet.to, packet.sent,
-            packet.arrival, packet.bytes.size(),          packet.bytes};
-}
-
-base::Error notInFlightError(std::uint64_t serial) {
-    return {base::phrase("packet {0} is no longer in flight", serial)};
+    return {.transport = Transport::Datagram,
+            .serial = packet.serial,
+            .from = packet.from,
+            .to = packet.to,
+            .sent = packet.sent,
+            .arrival = packet.arrival,
+            .size = packet.bytes.size(),
+            .bytes = packet.bytes};
 }
 
 }  // namespace
@@ -28,7 +30,7 @@ VirtualTransport::VirtualTransport(VirtualClock& clock, const GroundTruth& truth
       m_monitor(monitor),
       m_handler(handler),
       m_network(defaultLink),
-      m_streams(clock.scheduler(), m_network, random, handler) {}
+      m_streams(clock.scheduler(), m_network, random, handler, monitor) {}
 
 void VirtualTransport::performAction(HostId from, io::Action& action) {
     if (checkCanSend(from, action)) {
@@ -72,35 +74,13 @@ void VirtualTransport::schedulePacket(InFlightPacket packet) {
     const base::Instant arrival = packet.arrival;
     const std::uint32_t slot = m_packets.insert(std::move(packet));
     const InFlightPacket& launched = m_packets.at(slot);
-    m_clock.scheduler().schedule(arrival, ScheduledEventKind::Datagram, slot,
-                                 static_cast<std::uint32_t>(launched.serial));
-    for (RunListener* listener : m_monitor.listeners()) {
-        listener->onMessageSent(makeMessageView(launched));
-    }
-}
-
-std::optional<InFlightPacket> VirtualTransport::takeArrivedPacket(const ScheduledEvent& event) {
-    const InFlightPacket& waiting = m_packets.at(event.index);
-    // The event may be stale. When a packet is delayed, its original arrival event stays scheduled.
-    // The packet's slot may also have been reused since then.
-    if (static_cast<std::uint32_t>(waiting.serial) != event.detail ||
-        waiting.arrival != m_clock.now()) {
-        return std::nullopt;
-    }
-    return m_packets.take(event.index);
-}
-
-void VirtualTransport::recordArrival(const InFlightPacket& packet) {
-    for (RunListener* listener : m_monitor.listeners()) {
-        listener->onMessageArrived(makeMessageView(packet));
-    }
+    m_clock.scheduler().schedule(arrival, ScheduledEventKind::Datagram, slot);
+    m_monitor.onMessageSent(makeMessageView(launched));
 }
 
 void VirtualTransport::recordLoss(const InFlightPacket& packet) {
     ++m_traffic.datagramsLost;
-    for (RunListener* listener : m_monitor.listeners()) {
-        listener->onMessageLost(makeMessageView(packet));
-    }
+    m_monitor.onMessageLost(makeMessageView(packet));
 }
 
 void VirtualTransport::operator()(HostId from, io::OpenStream& action) {
@@ -163,39 +143,12 @@ Traffic VirtualTransport::traffic() const {
     return traffic;
 }
 
-void VirtualTransport::forEachMessage(
-    const std::function<void(const MessageView&)>& visitor) const {
-    for (const InFlightPacket& packet : m_packets.slots()) {
-        if (packet.serial != 0 && !packet.dropped) {
-            visitor(makeMessageView(packet));
-        }
-    }
-    for (const TcpSimulator::Segment& segment : m_streams.segments()) {
-        if (segment.used) {
-            visitor({0, MessageKind::Stream, m_streams.sender(segment), m_streams.receiver(segment),
-                     segment.sent, segment.arrival, payloadSize(segment.data), segment.data.bytes});
-        }
-    }
-}
-
 base::Status VirtualTransport::dropMessage(std::uint64_t serial) {
-    const InFlightPacket* packet = m_packets.find(serial);
+    InFlightPacket* packet = m_packets.find(serial);
     if (packet == nullptr || packet->dropped) {
-        return notInFlightError(serial);
+        return base::Error{base::phrase("packet {0} is no longer in flight", serial)};
     }
-    m_packets.at(m_packets.slotOf(*packet)).dropped = true;
-    return {};
-}
-
-base::Status VirtualTransport::delayMessage(std::uint64_t serial, base::Duration delay) {
-    const InFlightPacket* packet = m_packets.find(serial);
-    if (packet == nullptr || packet->dropped) {
-        return notInFlightError(serial);
-    }
-    const std::uint32_t slot = m_packets.slotOf(*packet);
-    m_packets.at(slot).arrival += delay;
-    m_clock.scheduler().schedule(packet->arrival, ScheduledEventKind::Datagram, slot,
-                                 static_cast<std::uint32_t>(serial));
+    packet->dropped = true;
     return {};
 }
 

@@ -33,7 +33,7 @@ public:
 };
 
 /// Carries all simulated traffic from sender to receiver: UDP packets, TCP streams and name
-/// lookups. It also lets the user drop or delay a packet in flight.
+/// lookups. It also lets the user drop a packet in flight.
 class VirtualTransport {
 public:
     /// All references must outlive the transport. `truth` is used to resolve host names.
@@ -47,21 +47,18 @@ public:
 
     void performAction(HostId from, io::Action& action);
 
-    /// Removes and returns the packet of an arrival event. Returns nullopt if the packet was
-    /// dropped or delayed after the event was scheduled.
-    std::optional<InFlightPacket> takeArrivedPacket(const ScheduledEvent& event);
+    /// Removes and returns the packet of an arrival event.
+    InFlightPacket takeArrivedPacket(const ScheduledEvent& event) {
+        return m_packets.take(event.index);
+    }
     /// Returns the destination host of an arrival event.
     HostId receiver(const ScheduledEvent& event) const { return m_packets.slots()[event.index].to; }
-    void recordArrival(const InFlightPacket& packet);
     void recordLoss(const InFlightPacket& packet);
     /// Counts a packet dropped because the receive buffer was full.
     void recordOverflow() { ++m_traffic.datagramsLost; }
 
-    /// Visits all messages in flight, in an arbitrary but deterministic order.
-    void forEachMessage(const std::function<void(const MessageView&)>& visitor) const;
-    /// Both return an error if the packet is no longer in flight.
+    /// Returns an error if the packet is no longer in flight.
     base::Status dropMessage(std::uint64_t serial);
-    base::Status delayMessage(std::uint64_t serial, base::Duration delay);
 
 private:
     void operator()(HostId from, io::SendDatagram& action);

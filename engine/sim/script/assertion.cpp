@@ -1,5 +1,7 @@
 #include "engine/sim/script/assertion.h"
 
+#include <algorithm>
+
 #include "engine/diagnosis/formatting.h"
 
 namespace swimscope::sim {
@@ -180,6 +182,31 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory& history,
     return std::nullopt;
 }
 
+AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
+                       const StoredAssertion& assertion) {
+    const Host& host = cluster.host(assertion.subject);
+    const auto& store = host.application().store;
+    if (host.isRunning() && store && store->contains(assertion.pair)) {
+        return std::nullopt;
+    }
+    return base::phrase("{0} does not store \"{1}\"", host.name(), assertion.pair);
+}
+
+/// Returns the highest host ID that an assertion names.
+template <typename Assertion>
+HostId findLastHost(const Assertion& assertion) {
+    std::vector<HostId> hosts;
+    if constexpr (requires { assertion.observers; }) {
+        hosts = assertion.observers;
+    } else if constexpr (requires { assertion.hosts; }) {
+        hosts = assertion.hosts;
+    }
+    if constexpr (requires { assertion.subject; }) {
+        hosts.push_back(assertion.subject);
+    }
+    return hosts.empty() ? kNoHost : std::ranges::max(hosts);
+}
+
 }  // namespace
 
 void AssertionHistory::onEvent(const events::EventRecord& report) {
@@ -203,13 +230,6 @@ void AssertionHistory::onEvent(const events::EventRecord& report) {
     }
 }
 
-void AssertionHistory::clear() {
-    m_reportedStates.clear();
-    m_received.clear();
-    m_firstSuspectingHosts.clear();
-    m_failures.clear();
-}
-
 HostId AssertionHistory::firstSuspectingHost(const std::string& subject) const {
     const auto found = m_firstSuspectingHosts.find(subject);
     return found == m_firstSuspectingHosts.end() ? kNoHost : found->second;
@@ -229,6 +249,11 @@ bool needsHistory(const ScriptAssertion& assertion) {
 
 std::optional<base::Phrase> checkAssertion(const Cluster& cluster, const AssertionHistory& history,
                                            const ScriptAssertion& assertion) {
+    // A script can name a node before the line that adds it.
+    const HostId last = std::visit([](const auto& item) { return findLastHost(item); }, assertion);
+    if (last > cluster.size()) {
+        return base::phrase("node {0} does not exist", last);
+    }
     return std::visit([&](const auto& item) { return check(cluster, history, item); }, assertion);
 }
 

@@ -80,12 +80,17 @@ struct ReceivedAssertion {
     std::string text;
     std::vector<HostId> hosts;
 };
+/// Asserts that the key-value store of a host contains "KEY=VALUE".
+struct StoredAssertion {
+    HostId subject = kNoHost;
+    std::string pair;
+};
 
 using ScriptAssertion =
     std::variant<ConvergedAssertion, StateAssertion, PastStateAssertion, MetaAssertion,
                  MaxFalseDeathsAssertion, MinFalseDeathsAssertion, IncarnationAssertion,
                  FirstSuspicionAssertion, NackCountAssertion, HealthScoreAssertion,
-                 RunningAssertion, ReceivedAssertion>;
+                 RunningAssertion, ReceivedAssertion, StoredAssertion>;
 
 /// Returns true if checking the assertion requires an AssertionHistory.
 bool needsHistory(const ScriptAssertion& assertion);
@@ -94,8 +99,6 @@ bool needsHistory(const ScriptAssertion& assertion);
 class AssertionHistory : public RunListener {
 public:
     void onEvent(const events::EventRecord& report) override;
-
-    void clear();
 
     bool wasEverReported(HostId observer, const std::string& subject, swim::State state) const {
         return m_reportedStates.contains({observer, subject, state});

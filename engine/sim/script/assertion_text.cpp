@@ -27,6 +27,9 @@ ScriptAssertion readHostAssertion(TokenReader& reader) {
         return MetaAssertion{subject, std::string(reader.readToken(base::phrase("metadata"))),
                              readObservers(reader)};
     }
+    if (reader.tryConsume("stores")) {
+        return StoredAssertion{subject, reader.readRest()};
+    }
     if (reader.tryConsume("running")) {
         return RunningAssertion{subject};
     }

@@ -234,6 +234,8 @@ Faults readOtherFault(std::string_view keyword, TokenReader& reader) {
     } else if (keyword == "rate-limit") {
         const std::uint64_t rate = reader.readNumber(base::phrase("a number of bytes per second"));
         return {SetRateLimit{readLinkSelector(reader), rate}};
+    } else if (keyword == "drop") {
+        return {DropPacket{reader.readNumber(base::phrase("a packet ID"))}};
     } else if (keyword == "add") {
         return readAddHost(reader);
     } else if (keyword == "join") {
@@ -361,6 +363,9 @@ struct FaultWriter {
     std::string operator()(const SendText& fault) const {
         return std::string(fault.reliable ? "send " : "send-udp ") + nameOf(fault.host) + " " +
                nameOf(fault.to) + " " + formatText(fault.bytes);
+    }
+    std::string operator()(const DropPacket& fault) const {
+        return "drop " + std::to_string(fault.serial);
     }
     std::string operator()(const SetMeta& fault) const {
         return "meta " + nameOf(fault.host) + " " + formatText(fault.meta);

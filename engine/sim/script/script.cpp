@@ -4,7 +4,6 @@
 #include <functional>
 #include <utility>
 
-#include "engine/sim/lesson/lesson_reader.h"
 #include "engine/sim/limits.h"
 #include "engine/sim/script/assertion_text.h"
 #include "engine/sim/script/fault_text.h"
@@ -20,24 +19,10 @@ struct SourceLine {
     std::string_view text;
 };
 
-/// A keyword and its optional language tag, as in "caption[zh_CN]".
-struct TaggedKeyword {
-    std::string_view word;
-    std::string language;
-};
-
-TaggedKeyword splitLanguageTag(std::string_view word) {
-    const auto bracket = word.find('[');
-    if (bracket == std::string_view::npos || !word.ends_with(']')) {
-        return {word, ""};
-    }
-    return {word.substr(0, bracket),
-            std::string(word.substr(bracket + 1, word.size() - bracket - 2))};
-}
-
 class ScriptParser {
 public:
-    explicit ScriptParser(const ScriptOverrides& overrides) : m_overrides(overrides) {
+    ScriptParser(const ScriptOverrides& overrides, const StatementReader& extension)
+        : m_overrides(overrides), m_extension(extension) {
         m_script.cluster.node = ClusterOptions::defaultNodeOptions(swim::Timing::Lan);
     }
 
@@ -118,29 +103,29 @@ private:
     }
 
     void readHeader(const SourceLine&, TokenReader& reader) {
-        const TaggedKeyword first = splitLanguageTag(reader.readToken(base::phrase("a keyword")));
-        if (first.word == "nodes") {
+        const std::string_view keyword = reader.readToken(base::phrase("a keyword"));
+        if (keyword == "nodes") {
             const std::uint64_t count = reader.readNumber(base::phrase("a node count"));
             if (count < 1 || count > kMaxHosts) {
                 reader.fail(base::phrase("the node count must be between 1 and {0}", kMaxHosts));
             }
             m_script.cluster.nodes = count;
-        } else if (first.word == "seed") {
+        } else if (keyword == "seed") {
             m_script.cluster.seed = reader.readNumber(base::phrase("a random seed"));
-        } else if (first.word == "timing") {
+        } else if (keyword == "timing") {
             readTiming(reader);
-        } else if (first.word == "title") {
-            m_script.title[first.language] = reader.readRest();
-        } else if (first.word == "start") {
+        } else if (keyword == "protocol") {
+            m_script.cluster.protocol = readProtocol(reader);
+        } else if (keyword == "start") {
             m_script.cluster.converged = reader.tryConsume("converged");
             if (!m_script.cluster.converged && !reader.tryConsume("cold")) {
                 reader.fail(base::phrase("expected \"cold\" or \"converged\" after \"start\""));
             }
-        } else if (first.word == "short-names") {
+        } else if (keyword == "short-names") {
             m_script.cluster.hasShortNames = true;
-        } else if (first.word == "key-value-store") {
+        } else if (keyword == "key-value-store") {
             m_script.cluster.hasKeyValueStore = true;
-        } else if (first.word == "run") {
+        } else if (keyword == "run") {
             m_script.duration = reader.readDuration();
         } else {
             return;
@@ -185,39 +170,28 @@ private:
     }
 
     void readBody(const SourceLine& line, TokenReader& reader) {
-        const TaggedKeyword first = splitLanguageTag(reader.readToken(base::phrase("a keyword")));
+        const std::string_view keyword = reader.readToken(base::phrase("a keyword"));
         static constexpr std::string_view kHeaderKeywords[] = {
-            "nodes", "seed", "timing", "title", "start", "run", "short-names", "key-value-store"};
-        if (std::ranges::count(kHeaderKeywords, first.word) > 0) {
+            "nodes", "seed", "timing",      "protocol",
+            "start", "run",  "short-names", "key-value-store"};
+        if (std::ranges::count(kHeaderKeywords, keyword) > 0) {
             return;
         }
-        if (first.word == "at") {
+        if (keyword == "at") {
             readTimedEntry(line, reader);
-        } else if (first.word == "part") {
-            m_script.part[first.language] = reader.readRest();
-        } else if (first.word == "hint") {
-            if (Task* task = currentTask(reader)) {
-                task->hint[first.language] = reader.readRest();
-            }
-        } else if (first.word == "task") {
-            readTask(reader, first.language);
-        } else if (first.word == "done") {
-            readTaskCondition(reader);
-        } else if (first.word == "solve") {
-            readSolution(line, reader);
-        } else if (first.word == "expect") {
+        } else if (keyword == "expect") {
             readExpect(line, reader);
-        } else if (first.word == "option") {
+        } else if (keyword == "option") {
             readOption(line, reader);
-        } else if (first.word == "link") {
+        } else if (keyword == "link") {
             readLink(reader);
-        } else if (first.word == "gossip-key") {
+        } else if (keyword == "gossip-key") {
             m_script.cluster.security.keys.push_back(reader.readHex());
             reader.expectEnd();
-        } else if (first.word == "label") {
+        } else if (keyword == "label") {
             m_script.cluster.security.label = reader.readRest();
-        } else if (!m_lesson.read(first.word, first.language, line.number, reader)) {
-            reader.fail(base::phrase("unknown keyword \"{0}\"", first.word));
+        } else if (!m_extension || !m_extension(keyword, line.number, reader)) {
+            reader.fail(base::phrase("unknown keyword \"{0}\"", keyword));
         }
     }
 
@@ -225,40 +199,6 @@ private:
         const base::Instant at{reader.readDuration()};
         for (Fault& fault : readFaults(reader)) {
             m_script.entries.push_back({at, line.number, std::move(fault)});
-        }
-    }
-
-    Task* currentTask(TokenReader& reader) {
-        if (!m_script.task) {
-            reader.fail(base::phrase("this statement must follow a \"task\" statement"));
-            return nullptr;
-        }
-        return &*m_script.task;
-    }
-
-    void readTask(TokenReader& reader, const std::string& language) {
-        if (!m_script.task) {
-            m_script.task.emplace();
-        }
-        m_script.task->text[language] = reader.readRest();
-    }
-
-    void readTaskCondition(TokenReader& reader) {
-        if (Task* task = currentTask(reader)) {
-            task->conditions.push_back(readAssertion(reader));
-            reader.expectEnd();
-        }
-    }
-
-    void readSolution(const SourceLine& line, TokenReader& reader) {
-        Task* task = currentTask(reader);
-        if (task == nullptr || !reader.tryConsume("at")) {
-            return reader.fail(base::phrase(
-                "expected \"solve at TIME ACTION\", such as \"solve at 5s kill n-0003\""));
-        }
-        const base::Instant at{reader.readDuration()};
-        for (Fault& fault : readFaults(reader)) {
-            task->solution.push_back({at, line.number, std::move(fault)});
         }
     }
 
@@ -315,19 +255,20 @@ private:
     }
 
     ScriptOverrides m_overrides;
+    const StatementReader& m_extension;
     Script m_script;
     HostNames m_names{0};
     std::vector<SourceLine> m_lines;
     std::vector<std::pair<base::Duration, std::string>> m_addedHosts;
     std::size_t m_optionLine = 0;
-    LessonReader m_lesson{m_script.steps};
     base::Phrase m_error;
 };
 
 }  // namespace
 
-base::Result<Script> readScript(std::string_view text, const ScriptOverrides& overrides) {
-    return ScriptParser(overrides).read(text);
+base::Result<Script> readScript(std::string_view text, const ScriptOverrides& overrides,
+                                const StatementReader& extension) {
+    return ScriptParser(overrides, extension).read(text);
 }
 
 }  // namespace swimscope::sim

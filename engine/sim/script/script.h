@@ -1,7 +1,7 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -12,8 +12,8 @@
 #include "engine/base/time.h"
 #include "engine/sim/cluster/cluster.h"
 #include "engine/sim/cluster/fault.h"
-#include "engine/sim/lesson/lesson.h"
 #include "engine/sim/script/assertion.h"
+#include "engine/sim/script/script_line.h"
 
 /// The simulation script format. Its grammar is documented in docs/simulator.md.
 namespace swimscope::sim {
@@ -26,19 +26,7 @@ struct ScriptEntry {
     std::variant<Fault, ScriptAssertion> content;
 };
 
-/// An exercise for the user after the scripted run has ended.
-struct Task {
-    Translations text;
-    Translations hint;
-    /// The task is complete when all of these assertions hold. Assertions about past events ("was"
-    /// and "never") consider only events since the task started.
-    std::vector<ScriptAssertion> conditions;
-    /// A sample solution, with times relative to the end of the run.
-    std::vector<ScriptEntry> solution;
-};
-
 struct Script {
-    Translations title;
     /// Initial cluster configuration: nodes, seed, options, links and start mode.
     ClusterOptions cluster;
     base::Duration duration = std::chrono::seconds(60);
@@ -46,10 +34,6 @@ struct Script {
     std::vector<ScriptEntry> entries;
     /// Assertions checked at the end of the run.
     std::vector<ScriptEntry> finalAssertions;
-    std::optional<Task> task = std::nullopt;
-    /// The steps of a lesson, and the part of the course that it belongs to.
-    std::vector<LessonStep> steps = {};
-    Translations part = {};
 };
 
 /// Caller-supplied values that override those in the script.
@@ -58,7 +42,14 @@ struct ScriptOverrides {
     std::optional<std::uint64_t> seed;
 };
 
-/// Parses a script. Error messages start with "line N: ".
-base::Result<Script> readScript(std::string_view text, const ScriptOverrides& overrides = {});
+/// Parses the rest of a statement that extends the script format. Returns false if `keyword` is
+/// unknown, and reports other errors through `reader`. `line` is one-based.
+using StatementReader =
+    std::function<bool(std::string_view keyword, std::size_t line, TokenReader& reader)>;
+
+/// Parses a script, and passes unknown statements to `extension`. Error messages start with "line
+/// N: ".
+base::Result<Script> readScript(std::string_view text, const ScriptOverrides& overrides = {},
+                                const StatementReader& extension = {});
 
 }  // namespace swimscope::sim

@@ -12,17 +12,11 @@ namespace swimscope::sim {
 namespace {
 
 constexpr char kBlanks[] = " \t\r";
-constexpr char kAtLine[] = "line {0}: {1}";
 
 }  // namespace
 
 base::Phrase addLinePrefix(std::size_t line, const base::Phrase& description) {
     return base::phrase("line {0}: {1}", line, description);
-}
-
-base::Phrase stripLinePrefix(const base::Phrase& error) {
-    return !error.empty() && std::string_view(error.key()) == kAtLine ? error.arguments()[1].nested
-                                                                      : error;
 }
 
 HostId HostNames::find(std::string_view name) const {

@@ -31,9 +31,6 @@ private:
 
 /// Prefixes an error with its line number, as in "line 12: there is no node "n-0900"".
 base::Phrase addLinePrefix(std::size_t line, const base::Phrase& description);
-/// Removes the "line N: " prefix from an error. Use this when the input is a single command rather
-/// than a script.
-base::Phrase stripLinePrefix(const base::Phrase& error);
 
 /// Tokenizes one script line and parses it from left to right. A failed read records an error and
 /// returns a harmless default, so callers can check once at the end. Only the first error is

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/sim/script/fault_text.h"
-
 namespace swimscope::sim {
 
 namespace {
@@ -60,18 +58,14 @@ bool readOptionValue(swim::Options& options, std::string_view name, TokenReader&
     return false;
 }
 
-std::vector<std::pair<std::string, std::string>> optionValues(const swim::Options& options) {
-    std::vector<std::pair<std::string, std::string>> values;
-    for (const auto& [name, member] : kDurationOptions) {
-        values.emplace_back(name, formatScriptDuration(options.*member));
+Protocol readProtocol(TokenReader& reader) {
+    for (const Protocol protocol : kProtocols) {
+        if (reader.tryConsume(protocolKeyword(protocol))) {
+            return protocol;
+        }
     }
-    for (const auto& [name, member] : kNumberOptions) {
-        values.emplace_back(name, std::to_string(options.*member));
-    }
-    for (const auto& [name, member] : kSwitchOptions) {
-        values.emplace_back(name, options.*member ? "yes" : "no");
-    }
-    return values;
+    reader.fail(base::phrase("invalid protocol: expected swim, memberlist or lifeguard"));
+    return Protocol::Lifeguard;
 }
 
 }  // namespace swimscope::sim

@@ -1,10 +1,8 @@
 #pragma once
 
-#include <string>
 #include <string_view>
-#include <utility>
-#include <vector>
 
+#include "engine/sim/cluster/protocol.h"
 #include "engine/sim/script/script_line.h"
 #include "engine/swim/options.h"
 
@@ -14,7 +12,7 @@ namespace swimscope::sim {
 /// false if there is no such option.
 bool readOptionValue(swim::Options& options, std::string_view name, TokenReader& reader);
 
-/// Returns the name and value of every script option, in script syntax.
-std::vector<std::pair<std::string, std::string>> optionValues(const swim::Options& options);
+/// Parses the output of protocolKeyword(). Errors are stored in `reader`.
+Protocol readProtocol(TokenReader& reader);
 
 }  // namespace swimscope::sim

@@ -12,10 +12,6 @@ ScriptPlayer::ScriptPlayer(Cluster& cluster, const Script& script)
     if (usesHistory()) {
         m_cluster.addListener(&m_history);
     }
-    if (m_script.task) {
-        m_cluster.addListener(&m_taskHistory);
-        m_cluster.scheduleAt(base::Instant(m_script.duration), [this] { m_taskHistory.clear(); });
-    }
     for (const ScriptEntry& entry : m_script.entries) {
         m_cluster.scheduleAt(entry.at, [this, &entry] { execute(entry); });
     }
@@ -23,15 +19,6 @@ ScriptPlayer::ScriptPlayer(Cluster& cluster, const Script& script)
 
 ScriptPlayer::~ScriptPlayer() {
     m_cluster.removeListener(&m_history);
-    m_cluster.removeListener(&m_taskHistory);
-}
-
-bool ScriptPlayer::isTaskDone() const {
-    return m_script.task && m_cluster.now() > base::Instant(m_script.duration) &&
-           std::none_of(m_script.task->conditions.begin(), m_script.task->conditions.end(),
-                        [this](const ScriptAssertion& assertion) {
-                            return checkAssertion(m_cluster, m_taskHistory, assertion).has_value();
-                        });
 }
 
 bool ScriptPlayer::usesHistory() const {

@@ -25,8 +25,6 @@ public:
     /// Returns the assertions that failed and the faults that could not be applied, each as "line
     /// 12: ...".
     const std::vector<base::Phrase>& failures() const { return m_failures; }
-    /// Returns true if the scripted run has ended and all conditions of its task now hold.
-    bool isTaskDone() const;
 
 private:
     /// Returns true if any assertion refers to the past. History is recorded only in that case
@@ -38,8 +36,6 @@ private:
     Cluster& m_cluster;
     const Script& m_script;
     AssertionHistory m_history;
-    /// Events since the task started.
-    AssertionHistory m_taskHistory;
     std::vector<base::Phrase> m_failures;
 };
 

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "engine/sim/cluster/cluster.h"
-#include "engine/sim/tracking/dissemination_model.h"
+#include "tests/studies/papers/dissemination_model.h"
 #include "tests/studies/papers/study.h"
 
 namespace swimscope::sim {

@@ -8,8 +8,8 @@
 #include <gtest/gtest.h>
 #include <unistd.h>
 
-#include "engine/sim/timeline/execution.h"
-#include "engine/sim/timeline/run_text.h"
+#include "engine/lab/lesson/lesson_reader.h"
+#include "engine/lab/run/saved_run.h"
 
 namespace swimscope::cli {
 namespace {
@@ -133,15 +133,12 @@ TEST(SimulateProgram, InvalidScriptExitsWithTwo) {
 
 /// Returns a saved ten-second run of four nodes. One node is killed after three seconds.
 std::string makeSavedRun() {
-    sim::SavedRun saved;
-    saved.script = "nodes 4\ntiming local\nstart converged\n";
-    const auto script = sim::parseSavedScript(saved);
-    EXPECT_TRUE(script);
-    sim::Execution execution(*script, {});
-    execution.advance({base::Instant{3s}}, UINT64_MAX);
-    EXPECT_TRUE(execution.applyAction(sim::Fault(sim::Kill{3})));
-    execution.advance({base::Instant{10s}}, UINT64_MAX);
-    return sim::writeRun(sim::makeSavedRun(execution, "a kill", saved.script, {}));
+    const lab::Lesson lesson = *lab::readLesson("nodes 4\ntiming local\nstart converged\n");
+    lab::Run run(lesson, sim::Protocol::Memberlist);
+    run.advance(base::Instant{3s});
+    EXPECT_TRUE(run.apply(sim::Kill{3}));
+    run.advance(base::Instant{10s});
+    return lab::writeRun(run);
 }
 
 RunOutput replayRun(const std::string& text) {
@@ -166,7 +163,7 @@ TEST(SimulateProgram, ReplayVerifiesSavedHash) {
     EXPECT_EQ(other.code, 1) << other.output;
     EXPECT_NE(other.output.find("the replay differs from the saved run"), std::string::npos);
 
-    const RunOutput unreadable = replayRun("swimscope run 1\nsing\n");
+    const RunOutput unreadable = replayRun("swimscope run 2\nsing\n");
     EXPECT_EQ(unreadable.code, 2);
     EXPECT_NE(unreadable.errors.find("line 2: "), std::string::npos) << unreadable.errors;
 }

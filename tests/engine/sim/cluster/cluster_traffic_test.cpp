@@ -24,14 +24,15 @@ public:
         ++reports;
         last = report;
     }
-    void onMessageSent(const MessageView& message) override { kinds.push_back(message.kind); }
+    void onMessageSent(const MessageView& message) override {
+        sent.push_back(message);
+        sent.back().bytes = {};
+    }
     void onMessageLost(const MessageView&) override { ++lostCount; }
-    void onMessageArrived(const MessageView&) override { ++arrivals; }
 
     int reports = 0;
     int lostCount = 0;
-    int arrivals = 0;
-    std::vector<MessageKind> kinds;
+    std::vector<MessageView> sent;
     events::EventRecord last;
 };
 
@@ -41,10 +42,10 @@ TEST(ClusterTraffic, ListenersReceiveEventsAndMessages) {
     cluster.addListener(&listener);
     cluster.runFor(10s);
     EXPECT_GT(listener.reports, 25);
-    EXPECT_GT(listener.arrivals, 50);
     EXPECT_EQ(listener.lostCount, 0);
-    EXPECT_NE(std::find(listener.kinds.begin(), listener.kinds.end(), MessageKind::Ping),
-              listener.kinds.end());
+    EXPECT_GT(std::ranges::count(listener.sent, Transport::Datagram, &MessageView::transport), 50);
+    // Each of the four joins is a push/pull in both directions.
+    EXPECT_GE(std::ranges::count(listener.sent, Transport::Stream, &MessageView::transport), 8);
     EXPECT_GE(listener.last.observer, 1u);
     EXPECT_LE(listener.last.instant, cluster.now());
     cluster.removeListener(&listener);
@@ -53,47 +54,18 @@ TEST(ClusterTraffic, ListenersReceiveEventsAndMessages) {
     EXPECT_EQ(listener.reports, before);
 }
 
-/// Steps the cluster until a UDP packet is in flight, and returns that packet.
-MessageView runUntilPacketInFlight(Cluster& cluster) {
-    MessageView found;
-    while (found.serial == 0) {
-        cluster.step();
-        cluster.forEachMessage([&](const MessageView& message) {
-            if (message.serial != 0) {
-                found = message;
-            }
-        });
-    }
-    found.bytes = {};
-    return found;
-}
-
 TEST(ClusterTraffic, DropsPacketInFlight) {
     Cluster cluster(trafficOptions(5));
-    const MessageView message = runUntilPacketInFlight(cluster);
-    EXPECT_TRUE(cluster.applyAction(DropMessage{message.serial}));
-    EXPECT_FALSE(cluster.applyAction(DropMessage{message.serial}));
-    const auto before = cluster.traffic().datagramsLost;
-    cluster.runUntil(message.arrival);
-    EXPECT_EQ(cluster.traffic().datagramsLost, before + 1);
-}
-
-TEST(ClusterTraffic, DelaysPacketInFlight) {
-    Cluster cluster(trafficOptions(5));
     CountingListener listener;
-    const MessageView message = runUntilPacketInFlight(cluster);
-    EXPECT_TRUE(cluster.applyAction(DelayMessage{message.serial, 3s}));
-    const auto stillThere = [&] {
-        bool there = false;
-        cluster.forEachMessage(
-            [&](const MessageView& other) { there = there || other.serial == message.serial; });
-        return there;
-    };
-    cluster.runUntil(message.arrival + 2s);
-    EXPECT_TRUE(stillThere());
-    cluster.runUntil(message.arrival + 3s);
-    EXPECT_FALSE(stillThere());
-    EXPECT_FALSE(cluster.applyAction(DelayMessage{message.serial, 1s}));
+    cluster.addListener(&listener);
+    ASSERT_TRUE(cluster.runUntil(
+        [&] { return !listener.sent.empty() && listener.sent.back().serial != 0; }, 10s));
+    const MessageView message = listener.sent.back();
+    EXPECT_TRUE(cluster.apply(DropPacket{message.serial}));
+    EXPECT_FALSE(cluster.apply(DropPacket{message.serial}));
+    cluster.runUntil(message.arrival);
+    EXPECT_EQ(cluster.traffic().datagramsLost, 1u);
+    EXPECT_EQ(listener.lostCount, 1);
 }
 
 TEST(ClusterTraffic, CommandResultCarriesCommandId) {

@@ -76,7 +76,8 @@ protected:
     io::ExchangeId m_accepted;
     std::vector<std::string> m_log;
     std::vector<base::Instant> m_times;
-    TcpSimulator m_streams{m_scheduler, m_network, m_random, *this};
+    MessageListener m_listener;
+    TcpSimulator m_streams{m_scheduler, m_network, m_random, *this, m_listener};
 };
 
 TEST_F(TcpSimulatorTest, BuffersUntilConnectedAndDeliversInOrder) {

@@ -46,6 +46,13 @@ at 4s kill n-0002
     EXPECT_EQ(failures[1], "line 8: n-0002 is not running");
 }
 
+TEST(ScriptPlayer, ReportsAssertionAboutNodeThatIsAddedLater) {
+    EXPECT_EQ(runScript("nodes 2\nrun 5s\nat 3s add late\nexpect at 1s late alive\n"
+                        "expect at 1s n-0001 alive for late\n"),
+              (std::vector<std::string>{"line 4: node 3 does not exist",
+                                        "line 5: node 3 does not exist"}));
+}
+
 TEST(ScriptPlayer, SameScriptGivesSameHash) {
     const auto hash = [] {
         auto script = readScript("nodes 6\ntiming local\nat 3s partition n-0001 | n-0002\n");

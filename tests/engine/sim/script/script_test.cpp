@@ -20,8 +20,7 @@ std::string errorOf(std::string_view text) {
 
 TEST(Script, ParsesHeader) {
     const Script script = mustRead(R"(# A lesson.
-title A short partition
-title[zh_CN] 短暂分区
+protocol memberlist
 nodes 8
 seed 7
 timing local
@@ -35,8 +34,7 @@ link reorder 1% by 30ms
 gossip-key 00112233445566778899aabbccddeeff
 label blue
 )");
-    EXPECT_EQ(script.title.at(""), "A short partition");
-    EXPECT_EQ(script.title.at("zh_CN"), "短暂分区");
+    EXPECT_EQ(script.cluster.protocol, Protocol::Memberlist);
     EXPECT_EQ(script.cluster.nodes, 8u);
     EXPECT_EQ(script.cluster.seed, 7u);
     EXPECT_TRUE(script.cluster.converged);
@@ -118,10 +116,8 @@ TEST(Script, ErrorsIncludeLineNumber) {
               "line 1: invalid duration \"noon\": expected a value such as 500ms, 90s or 5m");
     EXPECT_EQ(errorOf("at 1s"), "line 1: unexpected end of line: expected an action");
     EXPECT_EQ(errorOf("start warm"), "line 1: expected \"cold\" or \"converged\" after \"start\"");
-    EXPECT_EQ(errorOf("choice x"), "line 1: this statement must follow a caption or a question");
-    EXPECT_EQ(errorOf("done converged"), "line 1: this statement must follow a \"task\" statement");
-    EXPECT_EQ(errorOf("caption at 5s Hello"),
-              "line 1: expected a colon before the text, as in \"caption at 5s : TEXT\"");
+    EXPECT_EQ(errorOf("protocol raft"),
+              "line 1: invalid protocol: expected swim, memberlist or lifeguard");
     EXPECT_EQ(errorOf("option size 3"), "line 1: unknown option \"size\"");
     EXPECT_EQ(errorOf("\noption suspicionMult 0"),
               "line 2: the suspicion multipliers must be 1 to 100");

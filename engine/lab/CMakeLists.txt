@@ -1,0 +1,2 @@
+swimscope_add_layer(lab LINKS swimscope_sim)
+swimscope_use_light_optimization(swimscope_lab)

@@ -1,0 +1,64 @@
+#include "engine/lab/run/exercise_judge.h"
+
+#include <algorithm>
+
+#include "engine/sim/script/fault_text.h"
+
+namespace swimscope::lab {
+
+ExerciseJudge::ExerciseJudge(sim::Cluster& cluster, const Exercise& exercise, base::Instant start)
+    : m_cluster(cluster), m_exercise(exercise), m_start(start) {
+    cluster.addListener(this);
+}
+
+ExerciseJudge::~ExerciseJudge() {
+    m_cluster.removeListener(this);
+}
+
+void ExerciseJudge::onEvent(const events::EventRecord& record) {
+    if (record.instant >= m_start && !m_result) {
+        m_history.onEvent(record);
+    }
+}
+
+void ExerciseJudge::handleAction(const sim::Fault& fault) {
+    if (m_cluster.now() < m_start) {
+        return;
+    }
+    m_hasAction = true;
+    const std::string text = sim::formatFault(fault, sim::defaultHostName);
+    for (const Exercise::Offer& offer : m_exercise.offers) {
+        if (!m_mistake && offer.rejectAfter &&
+            sim::formatFault(offer.fault, sim::defaultHostName) == text) {
+            m_mistake = &offer;
+            m_rejectAt = m_cluster.now() + *offer.rejectAfter;
+        }
+    }
+}
+
+bool ExerciseJudge::isTrue(const sim::ScriptAssertion& assertion) const {
+    return !sim::checkAssertion(m_cluster, m_history, assertion);
+}
+
+void ExerciseJudge::update() {
+    if (m_result || !m_hasAction) {
+        return;
+    }
+    if (m_mistake) {
+        if (m_cluster.now() >= m_rejectAt) {
+            m_result = ExerciseResult{/*isSolved=*/false, m_mistake->explanation};
+        }
+        return;
+    }
+    for (const Exercise::Failure& failure : m_exercise.failures) {
+        if (isTrue(failure.condition)) {
+            m_result = ExerciseResult{/*isSolved=*/false, failure.explanation};
+            return;
+        }
+    }
+    if (std::ranges::all_of(m_exercise.goals, [this](const auto& goal) { return isTrue(goal); })) {
+        m_result = ExerciseResult{/*isSolved=*/true, m_exercise.explanation};
+    }
+}
+
+}  // namespace swimscope::lab

@@ -1,0 +1,52 @@
+#pragma once
+
+#include <optional>
+
+#include "engine/lab/lesson/lesson.h"
+#include "engine/sim/cluster/cluster.h"
+#include "engine/sim/script/assertion.h"
+
+namespace swimscope::lab {
+
+struct ExerciseResult {
+    bool isSolved = false;
+    Translations explanation;
+};
+
+/// Decides the result of an exercise.
+///
+/// - The exercise starts at the end of the script. Assertions about the past ignore earlier events.
+/// - There is no result before the student's first action, and the first result is final.
+/// - A wrong action is rejected after its delay, whatever happens in between. The student can
+///   therefore neither repair it nor succeed by luck.
+/// - Otherwise, a failure condition rejects the answer, and the exercise is solved when all goals
+///   are true at the same instant.
+class ExerciseJudge final : private sim::RunListener {
+public:
+    /// Both references must outlive the judge.
+    ExerciseJudge(sim::Cluster& cluster, const Exercise& exercise, base::Instant start);
+    ~ExerciseJudge() override;
+    ExerciseJudge(const ExerciseJudge&) = delete;
+    ExerciseJudge& operator=(const ExerciseJudge&) = delete;
+
+    void handleAction(const sim::Fault& fault);
+    /// Call this after all events of an instant, and after each action.
+    void update();
+    const std::optional<ExerciseResult>& result() const { return m_result; }
+
+private:
+    void onEvent(const events::EventRecord& record) override;
+    bool isTrue(const sim::ScriptAssertion& assertion) const;
+
+    sim::Cluster& m_cluster;
+    const Exercise& m_exercise;
+    const base::Instant m_start;
+    sim::AssertionHistory m_history;
+    bool m_hasAction = false;
+    /// The first wrong action, and the time of its rejection.
+    const Exercise::Offer* m_mistake = nullptr;
+    base::Instant m_rejectAt{};
+    std::optional<ExerciseResult> m_result;
+};
+
+}  // namespace swimscope::lab

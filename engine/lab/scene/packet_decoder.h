@@ -1,0 +1,11 @@
+#pragma once
+
+#include "engine/lab/scene/scene.h"
+#include "engine/sim/cluster/cluster.h"
+
+namespace swimscope::lab {
+
+/// Decodes a message that a running node is sending. Does not set `id`, `lostAt` and `key`.
+Packet decodePacket(const sim::Cluster& cluster, const sim::MessageView& message);
+
+}  // namespace swimscope::lab

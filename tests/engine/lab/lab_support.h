@@ -1,0 +1,33 @@
+#pragma once
+
+#include <string_view>
+
+#include <gtest/gtest.h>
+
+#include "engine/lab/lesson/lesson_reader.h"
+#include "engine/lab/run/run.h"
+
+namespace swimscope::lab {
+
+using namespace std::chrono_literals;
+
+/// Five converged nodes, n1 to n5, on the network of the lessons.
+inline constexpr std::string_view kSmallLab =
+    "nodes 5\nshort-names\nstart converged\nlink latency 50ms\noption probeTimeout 200ms\nrun 0s\n";
+
+inline Lesson mustReadLesson(std::string_view text = kSmallLab,
+                             const sim::ScriptOverrides& overrides = {}) {
+    auto lesson = readLesson(text, overrides);
+    if (!lesson) {
+        ADD_FAILURE() << lesson.error();
+        return {};
+    }
+    return *std::move(lesson);
+}
+
+inline base::Instant atSecond(double seconds) {
+    return base::Instant(
+        std::chrono::round<base::Duration>(std::chrono::duration<double>(seconds)));
+}
+
+}  // namespace swimscope::lab

@@ -1,0 +1,160 @@
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <map>
+#include <sstream>
+
+#include <gtest/gtest.h>
+
+#include "engine/lab/lesson/lesson_stage.h"
+#include "engine/sim/script/fault_text.h"
+#include "tests/engine/lab/lab_support.h"
+
+// Checks that every lesson opens, that its assertions hold, and that its task
+// can be solved. The sim.demo.NAME tests also check the protocol invariants on the lessons.
+namespace swimscope::lab {
+namespace {
+
+std::string readFile(const std::filesystem::path& path) {
+    std::ifstream file(path);
+    std::stringstream text;
+    text << file.rdbuf();
+    return text.str();
+}
+
+std::vector<std::filesystem::path> lessonFiles() {
+    std::vector<std::filesystem::path> found;
+    for (const auto& entry : std::filesystem::directory_iterator(SWIMSCOPE_DEMOS)) {
+        if (entry.path().extension() == ".demo") {
+            found.push_back(entry.path());
+        }
+    }
+    std::sort(found.begin(), found.end());
+    return found;
+}
+
+void expectBothLanguages(const Translations& texts) {
+    for (const char* language : {"", "zh_CN"}) {
+        const auto found = texts.find(language);
+        ASSERT_NE(found, texts.end()) << "no text in language \"" << language << '"';
+        EXPECT_FALSE(found->second.empty());
+    }
+}
+
+class CourseLesson : public testing::TestWithParam<std::filesystem::path> {
+protected:
+    void SetUp() override {
+        lesson = mustReadLesson(readFile(GetParam()));
+        const base::Status staged = stageLesson(lesson);
+        ASSERT_TRUE(staged) << staged.error();
+    }
+    base::Instant exerciseStart() const { return base::Instant(lesson.script.duration); }
+    /// Returns the result after two minutes, if the student starts `actions` with a delay.
+    std::optional<ExerciseResult> attempt(std::vector<Action> actions, base::Duration delay) const {
+        for (Action& action : actions) {
+            action.at += delay;
+        }
+        lab::Run run(lesson, lesson.script.cluster.protocol, std::move(actions));
+        run.advance(exerciseStart() + delay + 120s);
+        EXPECT_EQ(base::english(run.problems()), std::vector<std::string>());
+        return run.exerciseResult();
+    }
+
+    /// The clock runs while the student reads the task.
+    static constexpr base::Duration kDelays[] = {0ms, 350ms, 1700ms, 4250ms, 9900ms, 31s};
+    Lesson lesson;
+};
+
+TEST_P(CourseLesson, HasShortStepsInBothLanguages) {
+    expectBothLanguages(lesson.title);
+    expectBothLanguages(lesson.part);
+    for (const Step& step : lesson.steps) {
+        const std::string& text = step.text.at("");
+        SCOPED_TRACE(text);
+        expectBothLanguages(step.text);
+        EXPECT_EQ(text.find(". "), text.rfind(". ")) << "more than two sentences";
+        for (const Step::Choice& choice : step.choices) {
+            expectBothLanguages(choice.text);
+            expectBothLanguages(step.explanation);
+        }
+        EXPECT_EQ(std::ranges::count(step.choices, true, &Step::Choice::isCorrect),
+                  step.choices.empty() ? 0 : 1);
+    }
+}
+
+TEST_P(CourseLesson, SolutionUsesOfferedActionsAndWorksAtAnyTime) {
+    if (!lesson.exercise) {
+        return;
+    }
+    const Exercise& exercise = *lesson.exercise;
+    expectBothLanguages(exercise.text);
+    expectBothLanguages(exercise.hint);
+    const auto format = [](const auto& item) {
+        return sim::formatFault(item.fault, sim::defaultHostName);
+    };
+    for (const Action& action : exercise.solution) {
+        EXPECT_EQ(std::ranges::count(exercise.offers, format(action), format), 1) << format(action);
+    }
+    EXPECT_FALSE(attempt({}, 0s));
+    for (const base::Duration delay : kDelays) {
+        const auto result = attempt(exercise.solution, delay);
+        EXPECT_TRUE(result && result->isSolved) << base::toSeconds(delay) << " s";
+    }
+}
+
+TEST_P(CourseLesson, FirstPartShowsOnlyThePacketsOfThePaper) {
+    for (const Step& step : lesson.steps) {
+        for (const Packet& packet : step.scene.packets) {
+            const bool isInPaper = !packet.isTcp && packet.kind <= Packet::Kind::Ack;
+            EXPECT_TRUE(isInPaper || lesson.part.at("") != "SWIM") << step.line;
+        }
+    }
+}
+
+INSTANTIATE_TEST_SUITE_P(Demos, CourseLesson, testing::ValuesIn(lessonFiles()),
+                         [](const auto& file) {
+                             std::string name = file.param.stem().string();
+                             std::replace_if(
+                                 name.begin(), name.end(), [](char c) { return c == '-'; }, '_');
+                             return name;
+                         });
+
+TEST(Lessons, RefuseToOpenIfTheRunContradictsThem) {
+    const auto stage = [](const std::string& lines) {
+        Lesson lesson = mustReadLesson("nodes 3\nshort-names\nstart converged\n" + lines);
+        const base::Status status = stageLesson(lesson);
+        return status ? std::string() : status.error().phrase().english();
+    };
+    EXPECT_EQ(stage("caption on ping n1 n2 : a\ncaption reply ack n2 n1 : b"), "");
+    EXPECT_TRUE(stage("caption on ping n1 n2 : a\ncaption reply ack n3 n1 : b")
+                    .starts_with("line 5: this moment"));
+    EXPECT_TRUE(stage("caption at 5s : a\ncaption at 4s : b").starts_with("line 5: this moment"));
+    EXPECT_TRUE(stage("caption when n2 dead for n1 : a").starts_with("line 4: this moment"));
+    EXPECT_TRUE(stage("caption : a\nexpect n2 dead").starts_with("line 5: "));
+    EXPECT_TRUE(stage("caption : a\nrun 600m").starts_with("line 1: a lesson supports at most"));
+}
+
+TEST(Lessons, ErrorsNameTheMisplacedStatement) {
+    const auto read = [](std::string_view text) { return readLesson(text).error().text(); };
+    EXPECT_EQ(read("choice x"), "line 1: this statement must follow a caption or a question");
+    EXPECT_EQ(read("done converged"), "line 1: this statement must follow a \"task\" statement");
+    EXPECT_EQ(read("caption at 5s Hello"),
+              "line 1: expected a colon before the text, as in \"caption at 5s : TEXT\"");
+    EXPECT_EQ(read("task x\noffer kill n-0001 n-0002"),
+              "line 2: an action can target only one node");
+    EXPECT_TRUE(read("task x\noffer heal\nexplanation y").starts_with("line 3: an explanation"));
+}
+
+TEST(Lessons, ReplayRunsTheSameScriptWithAnotherProtocol) {
+    Lesson lesson =
+        mustReadLesson(std::string(kSmallLab) +
+                       "at 1s kill n3\nreplay swim\ncaption on each ping-req any any : a\n"
+                       "replay lifeguard\ncaption on nack any any : b\nrun 20s\n");
+    ASSERT_TRUE(stageLesson(lesson));
+    EXPECT_EQ(lesson.steps[0].scene.protocol, sim::Protocol::Swim);
+    EXPECT_EQ(lesson.steps[0].scene.focus.size(), 3u);
+    EXPECT_EQ(lesson.steps[1].scene.protocol, sim::Protocol::Lifeguard);
+}
+
+}  // namespace
+}  // namespace swimscope::lab

@@ -1,0 +1,31 @@
+#include "engine/sim/cluster/key_value_store.h"
+
+#include <gtest/gtest.h>
+
+namespace swimscope::sim {
+namespace {
+
+TEST(KeyValueStore, InvalidatesQueuesAgainAndMerges) {
+    KeyValueStore origin(2);
+    origin.write("color=red");
+    origin.write("color=blue");
+    std::vector<base::Bytes> sent;
+    for (int packet = 0; packet < 3; ++packet) {
+        origin.takeBroadcasts(2, 100, sent);
+    }
+    ASSERT_EQ(sent.size(), 2u);
+    KeyValueStore relay(2);
+    relay.handleMessage(base::asText(sent[0]));
+    relay.handleMessage("color=red@1");
+    relay.handleMessage("hello");
+    ASSERT_EQ(relay.listRecords().size(), 1u);
+    EXPECT_EQ(relay.listRecords()[0].encode(), "color=blue@2");
+    EXPECT_EQ(relay.listRecords()[0].transmissions, 2u);
+    KeyValueStore late(2);
+    late.mergeState(base::asText(origin.encodeState()));
+    EXPECT_TRUE(late.contains("color=blue"));
+    EXPECT_FALSE(late.hasBroadcasts());
+}
+
+}  // namespace
+}  // namespace swimscope::sim
