@@ -1205,7 +1205,7 @@
         </message>
         <message>
             <source>Check the node&apos;s load and timing settings. Either its probe interval differs, or a poor health score is slowing its probes.</source>
-            <translation>请检查该节点的负载和时间参数。可能是其探测间隔不同，也可能是健康扣分较差导致探测变慢。</translation>
+            <translation>请检查该节点的负载和时间参数。可能是其探测间隔不同，也可能是本地健康系数偏高导致探测变慢。</translation>
         </message>
         <message>
             <source>Plaintext</source>
@@ -1953,11 +1953,11 @@
         </message>
         <message>
             <source>Health score: 0 (healthy)</source>
-            <translation>健康扣分：0（健康）</translation>
+            <translation>本地健康系数：0（健康）</translation>
         </message>
         <message>
             <source>Health score: {0} of {1} (degraded: the local node is missing acks and has increased its timeouts)</source>
-            <translation>健康扣分：{0}/{1}（降级：本地节点漏收应答，已延长超时时间）</translation>
+            <translation>本地健康系数：{0}/{1}（降级：本地节点漏收应答，已延长超时时间）</translation>
         </message>
         <message>
             <source>No keys installed. Traffic is not encrypted.</source>
@@ -2335,7 +2335,7 @@
         </message>
         <message>
             <source>the health score of {0} is {1}</source>
-            <translation>{0} 的健康扣分是 {1}</translation>
+            <translation>{0} 的本地健康系数是 {1}</translation>
         </message>
         <message>
             <source>{0} did not receive &quot;{1}&quot;</source>
@@ -2695,7 +2695,7 @@
         </message>
         <message>
             <source>The health score of {0} changed to {1}. Its probe interval is now {2}.</source>
-            <translation>{0} 的健康扣分变为 {1}，探测间隔现为 {2}。</translation>
+            <translation>{0} 的本地健康系数变为 {1}，探测间隔现为 {2}。</translation>
         </message>
         <message numerus="yes">
             <source>Without a refutation, the suspect will be declared dead in {0}, or in {1} if the suspicion gets {2} confirmations.</source>
@@ -3487,11 +3487,11 @@
         </message>
         <message>
             <source>Local health score is 0 (healthy)</source>
-            <translation>本地健康扣分为 0（健康）</translation>
+            <translation>本地健康系数为 0（健康）</translation>
         </message>
         <message>
             <source>Local health score is {0} (degraded); probing is less frequent</source>
-            <translation>本地健康扣分为 {0}（已降级）；探测已放缓</translation>
+            <translation>本地健康系数为 {0}（已降级）；探测已放缓</translation>
         </message>
         <message>
             <source>Join push/pull with {0} completed ({1} received)</source>
@@ -8275,7 +8275,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
         <message>
             <source>Local health degraded (score %1)</source>
-            <translation>本地健康状况下降（健康扣分 %1）</translation>
+            <translation>本地健康状况下降（本地健康系数 %1）</translation>
         </message>
         <message>
             <source>Listed by %1 of %2 nodes</source>
@@ -8287,7 +8287,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
         <message>
             <source>The health score of the local node rises above 0 when its probes are acknowledged late or not at all.</source>
-            <translation>本地节点的探测应答迟到或缺失时，其健康扣分会升至 0 以上。</translation>
+            <translation>本地节点的探测应答迟到或缺失时，本地健康系数会升至 0 以上。</translation>
         </message>
         <message>
             <source>Number of nodes whose member list is current, and time since the latest poll</source>
