@@ -80,7 +80,7 @@ NodeActions::NodeActions(SessionBridge& bridge, WindowMenus& menus, const Window
     m_ping->setIconText(tr("Ping"));
     m_message->setIconText(tr("Message…"));
     m_editMetadata->setIconText(tr("Edit tags…"));
-    widgets.details->setActions({m_ping, m_message}, *m_editMetadata);
+    widgets.details->setActions(*m_ping, *m_message, *m_editMetadata);
 
     connect(&m_widgets.pages->state(), &StatePage::fetchRequested, this,
             [this](const QString& address) {

@@ -48,12 +48,9 @@ QWidget* NodeDetailsView::makeFooter() {
     m_pingResult->hide();
     m_editMetadata =
         makeToolButton(footer, QStringLiteral("editMetadataButton"), Qt::ToolButtonTextOnly);
-    auto* row = makeRowLayout(nullptr, {}, {.spacing = 6});
-    for (const char* name : {"pingButton", "messageButton", "killButton", "restartButton"}) {
-        m_buttons << makeToolButton(footer, QLatin1String(name), Qt::ToolButtonTextOnly);
-        row->addWidget(m_buttons.last());
-    }
-    row->addStretch();
+    m_ping = makeToolButton(footer, QStringLiteral("pingButton"), Qt::ToolButtonTextOnly);
+    m_message = makeToolButton(footer, QStringLiteral("messageButton"), Qt::ToolButtonTextOnly);
+    auto* row = makeRowLayout(nullptr, {m_ping, m_message, Stretch{}}, {.spacing = 6});
     m_disabledReason =
         makeParagraph(footer, QStringLiteral("nodeFooterHint"), FontRole::Small, "secondary");
     makeColumnLayout(footer,
@@ -62,17 +59,12 @@ QWidget* NodeDetailsView::makeFooter() {
     return footer;
 }
 
-void NodeDetailsView::setActions(const std::array<QAction*, 4>& actions, QAction& editMetadata) {
+void NodeDetailsView::setActions(QAction& ping, QAction& message, QAction& editMetadata) {
+    bindButton(*m_ping, ping);
+    bindButton(*m_message, message);
     bindButton(*m_editMetadata, editMetadata);
-    for (int i = 0; QAction * action : actions) {
-        QToolButton* button = m_buttons[i++];
-        bindButton(*button, *action);
-        connect(action, &QAction::visibleChanged, button,
-                [button, action] { button->setVisible(action->isVisible()); });
-    }
-    const QAction* ping = actions.front();
-    connect(ping, &QAction::changed, this,
-            [this, ping] { setTextOrHide(*m_disabledReason, ping->statusTip()); });
+    connect(&ping, &QAction::changed, this,
+            [this, &ping] { setTextOrHide(*m_disabledReason, ping.statusTip()); });
 }
 
 void NodeDetailsView::setHistory(HistoryModel& history) {

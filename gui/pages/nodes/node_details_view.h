@@ -2,7 +2,6 @@
 
 #include <QFrame>
 #include <QLabel>
-#include <array>
 
 class QToolButton;
 
@@ -23,9 +22,8 @@ public:
     void setHistory(HistoryModel& history);
     void setNode(const QString& name);
     QString node() const { return m_node; }
-    /// Binds the buttons. `actions` are Ping, Message, Kill and Restart. The button of
-    /// `editMetadata` appears only for the local node.
-    void setActions(const std::array<QAction*, 4>& actions, QAction& editMetadata);
+    /// Binds the buttons. The button of `editMetadata` appears only for the local node.
+    void setActions(QAction& ping, QAction& message, QAction& editMetadata);
     /// Shows `text` above the Ping button until another node is selected.
     void showPingResult(const QString& text, bool failed);
     /// Refreshes the view. `now` is in milliseconds since the epoch.
@@ -52,7 +50,8 @@ private:
     QLabel* m_disabledReason;
     QLabel* m_pingResult;
     QToolButton* m_editMetadata;
-    QList<QToolButton*> m_buttons;
+    QToolButton* m_ping;
+    QToolButton* m_message;
 };
 
 }  // namespace swimscope::gui

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <memory>
 #include <optional>
@@ -39,9 +40,12 @@ public:
             const auto source =
                 suspecter == localName ? SuspicionSource::Direct : SuspicionSource::Relayed;
             const bool isDead = member->state == swim::State::Dead;
-            std::erase_if(suspicions,
-                          [&name = suspecter](const auto& old) { return old.suspecter == name; });
-            suspicions.push_back({suspecter, member->incarnation, source, isDead, {}, now});
+            auto record =
+                std::ranges::find(suspicions, suspecter, &diagnosis::SuspicionRecord::suspecter);
+            if (record == suspicions.end()) {
+                record = suspicions.emplace(record);
+            }
+            *record = {suspecter, member->incarnation, source, isDead, {}, now};
         }
         return diagnosis::SuspectedNode{std::string(member->name()), suspicions};
     }

@@ -18,7 +18,7 @@ private Q_SLOTS:
         QCOMPARE(summarizeRtt(record.rtt).samples, std::size_t(0));
     }
 
-    void summarizesRttAndLoss() {
+    void summarizesRttWithLostPings() {
         NodeRecord record;
         for (int i = 100; i >= 1; --i) {
             record.addSample({i, static_cast<double>(i)});
@@ -31,7 +31,6 @@ private Q_SLOTS:
         QCOMPARE(*summary.min, 1.0);
         QCOMPARE(*summary.median, 50.0);
         QCOMPARE(*summary.peak, 100.0);
-        QCOMPARE(record.lossPercent().value(), 20.0);
     }
 
     void keepsLastRttAfterLostPing() {

@@ -31,6 +31,9 @@ private Q_SLOTS:
     void showsLiveNode() {
         NodeRecord record = makeWebNode();
         record.addSample({1, 0.84});
+        swimscope::diagnosis::NodeEvaluation status;
+        status.lossRate = 0;
+        record.memberStatus.emplace(swimscope::wire::Identity::create({}), status);
         record.tags = {{"role", "web"}};
         QCOMPARE(cellText(record, NodeTableModel::StateColumn), QStringLiteral("alive"));
         QCOMPARE(cellText(record, NodeTableModel::Name), QStringLiteral("web-07"));

@@ -183,8 +183,8 @@ private Q_SLOTS:
         m_view->setNode("web-1");
         applyEvents(m_builder.suspected("web-1", "db-7").died("web-1").after(4000));
         m_view->tick(m_builder.now());
-        QVERIFY2(bannerText().contains("Dead for 4.0 s"), qPrintable(bannerText()));
-        QVERIFY(bannerText().contains("did not respond to probes"));
+        QVERIFY2(bannerText().contains("Dead since"), qPrintable(bannerText()));
+        QVERIFY(bannerText().contains("Declared dead by db-7, db-1."));
     }
 
     void distinguishesLeftFromDead() {
