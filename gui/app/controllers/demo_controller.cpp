@@ -116,6 +116,9 @@ void DemoController::sendMessage() {
     if (m_bridge.status().rawPayloadLimits().broadcastIsUserEvent) {
         message.delivery = events::Delivery::UserEvent;
         message.name = QStringLiteral("greeting");
+    } else {
+        // Raw echoes are identical and name no sender, so the log would merge them into one row.
+        message.envelope = true;
     }
     m_navigator.showPage(SideBar::Messages);
     // If the message cannot be sent, for example in Observe mode, the form shows the reason.

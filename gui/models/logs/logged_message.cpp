@@ -235,19 +235,16 @@ QString LoggedMessage::nodeText() const {
     if (nodes.size() > 1) {
         return tr("%n node(s)", nullptr, static_cast<int>(nodes.size()));
     }
-    QString peer;
     if (!nodes.isEmpty()) {
-        peer = nodes.first();
-    } else if (!content.tags.empty()) {
-        peer = TextFormat::tags(content.tags);
-    } else if (outgoing) {
-        peer = tr("all nodes");
-    } else if (!address.isEmpty()) {
-        peer = address;
-    } else {
-        peer = TextFormat::placeholder();
+        return nodes.first();
     }
-    return peer;
+    if (!content.tags.empty()) {
+        return TextFormat::tags(content.tags);
+    }
+    if (outgoing) {
+        return tr("all nodes");
+    }
+    return address.isEmpty() ? TextFormat::placeholder() : address;
 }
 
 QString LoggedMessage::deliveryText() const {

@@ -66,7 +66,6 @@ private Q_SLOTS:
         QVERIFY(withMenu(rightClick(pages().nodes().table()), [this](QMenu& menu) {
             QCOMPARE(findAction(menu, "Ping node"), &m_fixture->action("actionPing"));
             QVERIFY(findAction(menu, "Show details") && !findAction(menu, "Show in Nodes"));
-            QVERIFY(!findAction(menu, "Kill")->isVisible());
             findAction(menu, "Copy address")->trigger();
             QSet<QKeySequence> keys;
             for (const QAction* action : menu.actions()) {

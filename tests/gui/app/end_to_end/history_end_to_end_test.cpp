@@ -186,7 +186,7 @@ private Q_SLOTS:
         history().goLive();
         history().seek(m_healthy);
         WAIT_FOR_HISTORY(moved.count() == 3);
-        QCOMPARE(bridge().nodes().countByState(MemberState::Alive), 4);
+        QCOMPARE(bridge().nodes().countByState(MemberState::Alive), kDemoMembers);
     }
 
     void refusesCommandsButLeavesGracefullyDuringReplay() {
@@ -211,7 +211,7 @@ private Q_SLOTS:
         disconnectAndWait();
         QVERIFY(history().cursor());
         seek(m_healthy);
-        QCOMPARE(bridge().nodes().countByState(MemberState::Alive), 4);
+        QCOMPARE(bridge().nodes().countByState(MemberState::Alive), kDemoMembers);
         history().goLive();
         QCOMPARE(bridge().nodes().record("scope")->state(), MemberState::Left);
     }
