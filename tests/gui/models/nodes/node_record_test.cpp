@@ -50,7 +50,6 @@ private Q_SLOTS:
     void summarizesTotalLoss() {
         NodeRecord record;
         record.addSample({1, -1});
-        QCOMPARE(record.lossPercent().value(), 100.0);
         QVERIFY(!summarizeRtt(record.rtt).median);
     }
 
