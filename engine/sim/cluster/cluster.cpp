@@ -12,7 +12,7 @@ Cluster::Cluster(ClusterOptions options)
       m_transport(m_clock, m_truth, m_options.link, m_random, m_monitor, *this),
       m_attached(m_clock, m_transport),
       m_hosts(m_options, m_clock, m_transport, m_monitor, m_truth, m_random),
-      m_faults(*this, m_hosts, m_transport.network(), m_truth) {
+      m_faults(m_hosts, m_transport.network(), m_truth) {
     m_hosts.start();
 }
 

@@ -12,7 +12,6 @@
 #include "engine/sim/cluster/cluster_options.h"
 #include "engine/sim/cluster/fault_applier.h"
 #include "engine/sim/cluster/host_manager.h"
-#include "engine/sim/cluster/lab_world.h"
 #include "engine/sim/cluster/run_monitor.h"
 #include "engine/sim/cluster/virtual_clock.h"
 #include "engine/sim/network/virtual_transport.h"
@@ -22,15 +21,15 @@ namespace swimscope::sim {
 /// A simulated cluster of real nodes under one virtual clock that starts at 0. Runs are
 /// deterministic: the same options and the same calls at the same instants produce the same trace.
 /// It is single-threaded and uses no system clock or sockets.
-class Cluster final : public LabWorld, private TransportHandler {
+class Cluster final : private TransportHandler {
 public:
     explicit Cluster(ClusterOptions options);
     ~Cluster() override;
     Cluster(const Cluster&) = delete;
     Cluster& operator=(const Cluster&) = delete;
 
-    base::Instant now() const override { return m_clock.now(); }
-    const ClusterOptions& options() const override { return m_options; }
+    base::Instant now() const { return m_clock.now(); }
+    const ClusterOptions& options() const { return m_options; }
     /// Returns the time of the next event, or nullopt if none is scheduled.
     std::optional<base::Instant> nextEventTime() const { return m_clock.nextEventTime(); }
     /// Processes one event. Returns false if none is scheduled.
@@ -42,7 +41,7 @@ public:
     /// expires first.
     bool runUntil(const std::function<bool()>& done, base::Duration timeout);
     /// Returns the number of events processed so far.
-    std::uint64_t stepCount() const override { return m_clock.stepCount(); }
+    std::uint64_t stepCount() const { return m_clock.stepCount(); }
 
     /// Applies a fault immediately. On error, the cluster is unchanged.
     base::Status apply(const Fault& fault) { return m_faults.apply(fault); }
@@ -59,17 +58,19 @@ public:
     /// Returns the host that a member list entry refers to, or kNoHost. The address distinguishes
     /// hosts that share a name.
     HostId findMember(std::string_view name, const base::Endpoint& address) const;
-    const swim::Node* node(HostId id) const override {
+    /// Returns null if the host is not running.
+    const swim::Node* node(HostId id) const {
         return host(id).isRunning() ? &host(id).node() : nullptr;
     }
     const base::Endpoint& addressOf(HostId id) const override;
-    HostId findSender(const base::Endpoint& from) const override;
-    bool isDelayed(HostId id) const override { return host(id).isSlow() || host(id).isBlocked(); }
-    const GroundTruth& truth() const override { return m_truth; }
-    const Network& network() const override { return m_transport.network(); }
+    /// Returns the host with the IP address of `from`, or kNoHost. TCP connections use other ports.
+    HostId findSender(const base::Endpoint& from) const;
+    bool isDelayed(HostId id) const { return host(id).isSlow() || host(id).isBlocked(); }
+    const GroundTruth& truth() const { return m_truth; }
+    const Network& network() const { return m_transport.network(); }
     const ConvergenceTracker& convergence() const { return m_monitor.convergence(); }
-    const Statistics& statistics() const override { return m_monitor.statistics(); }
-    Traffic traffic() const override { return m_transport.traffic(); }
+    const Statistics& statistics() const { return m_monitor.statistics(); }
+    Traffic traffic() const { return m_transport.traffic(); }
     /// Returns a hash of all events reported so far.
     std::uint64_t traceHash() const { return m_monitor.trace().value(); }
     std::uint64_t reportedEventCount() const { return m_monitor.trace().eventCount(); }

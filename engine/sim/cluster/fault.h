@@ -176,10 +176,6 @@ struct JoinHosts {
 struct BroadcastText {
     HostId host = kNoHost;
     base::Bytes bytes;
-    /// If true, the payload is wrapped in Swimscope's message envelope, which adds the sender, a
-    /// timestamp and the content type. Supported only by a lab cluster on real sockets, not by a
-    /// simulation.
-    bool envelope = false;
 };
 /// Sends a user message to one node over TCP (`reliable`) or UDP.
 struct SendText {
@@ -187,10 +183,6 @@ struct SendText {
     HostId to = kNoHost;
     base::Bytes bytes;
     bool reliable = true;
-    /// If true, the payload is wrapped in Swimscope's message envelope, which adds the sender, a
-    /// timestamp and the content type. Supported only by a lab cluster on real sockets, not by a
-    /// simulation.
-    bool envelope = false;
 };
 struct SetMeta {
     HostId host = kNoHost;

@@ -6,9 +6,6 @@
 namespace swimscope::sim {
 
 base::Status FaultApplier::apply(const Fault& fault) {
-    if (auto status = m_hosts.checkSupported(fault); !status) {
-        return status;
-    }
     base::Status status = std::visit([this](const auto& item) { return (*this)(item); }, fault);
     if (status) {
         m_hosts.onFaultApplied(fault);
@@ -23,21 +20,8 @@ base::Status FaultApplier::requireKnownHost(HostId id) const {
     return {};
 }
 
-base::Status FaultApplier::requireManagedHost(HostId id) const {
-    if (auto status = requireKnownHost(id); !status) {
-        return status;
-    }
-    if (m_truth.host(id).external) {
-        return base::Error{
-            base::phrase("{0} is an external node, which the lab cannot control; only its links to "
-                         "lab nodes can be cut",
-                         m_truth.host(id).name)};
-    }
-    return {};
-}
-
 base::Status FaultApplier::requireRunningHost(HostId id) const {
-    if (auto status = requireManagedHost(id); !status) {
+    if (auto status = requireKnownHost(id); !status) {
         return status;
     }
     if (!m_truth.host(id).running) {
@@ -94,16 +78,14 @@ base::Status FaultApplier::operator()(const Resume& fault) {
 }
 
 base::Status FaultApplier::operator()(const Restart& fault) {
-    if (auto status = requireManagedHost(fault.host); !status) {
+    if (auto status = requireKnownHost(fault.host); !status) {
         return status;
     }
     markAffected(fault.host);
     if (m_truth.host(fault.host).running) {
         m_hosts.terminate(fault.host);
     }
-    if (auto status = m_hosts.prepareRestart(fault); !status) {
-        return status;
-    }
+    m_hosts.prepareRestart(fault);
     m_hosts.boot(fault.host);
     m_hosts.joinAnyPeer(fault.host);
     return {};
@@ -121,7 +103,7 @@ base::Status FaultApplier::operator()(const LeaveGracefully& fault) {
 }
 
 base::Status FaultApplier::operator()(const Slow& fault) {
-    if (auto status = requireManagedHost(fault.host); !status) {
+    if (auto status = requireKnownHost(fault.host); !status) {
         return status;
     }
     markAffected(fault.host);
@@ -143,7 +125,7 @@ base::Status FaultApplier::operator()(const Stall& fault) {
 }
 
 base::Status FaultApplier::startCycle(HostId host, Cycle cycle) {
-    if (auto status = requireManagedHost(host); !status) {
+    if (auto status = requireKnownHost(host); !status) {
         return status;
     }
     markAffected(host);
@@ -160,11 +142,10 @@ base::Status FaultApplier::startCycle(HostId host, Cycle cycle) {
     return {};
 }
 
-/// Starts the next phase of a cycle. The cycle ends if a newer one has replaced it, or if the host
-/// has stopped in a lab on real sockets.
+/// Starts the next phase of a cycle. The cycle ends if a newer one has replaced it.
 void FaultApplier::advanceCycle(HostId host, std::uint64_t id, bool isStopped) {
     const Cycle cycle = m_cycles[host];
-    if (cycle.id != id || !m_hosts.checkSupported(Stutter{host})) {
+    if (cycle.id != id) {
         return;
     }
     if (!cycle.pausesProcess) {
@@ -183,11 +164,6 @@ base::Status FaultApplier::operator()(const Cut& fault) {
         if (auto status = requireKnownHost(id); !status) {
             return status;
         }
-    }
-    if (m_truth.host(fault.from).external && m_truth.host(fault.to).external) {
-        return base::Error{base::phrase(
-            "traffic between the external nodes {0} and {1} does not pass through the lab",
-            m_truth.host(fault.from).name, m_truth.host(fault.to).name)};
     }
     markAffected(fault.from);
     markAffected(fault.to);
@@ -256,15 +232,13 @@ base::Status FaultApplier::operator()(const Disable& fault) {
 }
 
 base::Status FaultApplier::operator()(const Heal&) {
-    const Link& initial = m_world.options().link;
+    const Link& initial = m_hosts.options().link;
     m_network.healAll();
     m_network.resetLinks();
     m_network.setDefaultLink(initial);
     for (HostId id = 1; id <= m_truth.size(); ++id) {
-        if (!m_truth.host(id).external) {
-            m_cycles[id] = {.id = m_cycles[id].id + 1};
-            m_hosts.heal(id);
-        }
+        m_cycles[id] = {.id = m_cycles[id].id + 1};
+        m_hosts.heal(id);
     }
     return {};
 }
@@ -364,12 +338,12 @@ base::Status FaultApplier::operator()(const JoinHosts& fault) {
         if (auto status = requireKnownHost(seed); !status) {
             return status;
         }
-        join.seeds.push_back(m_world.addressOf(seed).toString());
+        join.seeds.push_back(m_hosts.at(seed).address().toString());
     }
     for (std::size_t i = 0; fault.seeds.empty() && i < m_truth.size(); ++i) {
         const auto other = static_cast<HostId>(i + 1);
         if (other != fault.host && m_truth.host(other).isActive()) {
-            join.seeds.push_back(m_world.addressOf(other).toString());
+            join.seeds.push_back(m_hosts.at(other).address().toString());
         }
     }
     m_hosts.sendCommand(fault.host, std::move(join), kInternalCommandId);
@@ -380,14 +354,7 @@ base::Status FaultApplier::operator()(const BroadcastText& fault) {
     if (auto status = requireUnpausedHost(fault.host); !status) {
         return status;
     }
-    if (m_hosts.writeToStore(fault)) {
-        return {};
-    }
-    auto broadcast = m_hosts.encodeBroadcast(fault);
-    if (!broadcast) {
-        return base::Error{broadcast.error()};
-    }
-    m_hosts.sendCommand(fault.host, *std::move(broadcast), kInternalCommandId);
+    m_hosts.broadcast(fault);
     return {};
 }
 
@@ -398,17 +365,11 @@ base::Status FaultApplier::operator()(const SendText& fault) {
     if (auto status = requireKnownHost(fault.to); !status) {
         return status;
     }
-    auto bytes = m_hosts.encodeMessage(fault);
-    if (!bytes) {
-        return base::Error{bytes.error()};
-    }
     const std::string& to = m_truth.host(fault.to).name;
     if (fault.reliable) {
-        m_hosts.sendCommand(fault.host, swim::SendReliable{to, *std::move(bytes)},
-                            kInternalCommandId);
+        m_hosts.sendCommand(fault.host, swim::SendReliable{to, fault.bytes}, kInternalCommandId);
     } else {
-        m_hosts.sendCommand(fault.host, swim::SendBestEffort{to, *std::move(bytes)},
-                            kInternalCommandId);
+        m_hosts.sendCommand(fault.host, swim::SendBestEffort{to, fault.bytes}, kInternalCommandId);
     }
     return {};
 }
@@ -417,9 +378,7 @@ base::Status FaultApplier::operator()(const SetMeta& fault) {
     if (auto status = requireUnpausedHost(fault.host); !status) {
         return status;
     }
-    if (auto status = m_hosts.setMeta(fault.host, fault.meta); !status) {
-        return status;
-    }
+    m_hosts.at(fault.host).application().meta = fault.meta;
     m_hosts.sendCommand(fault.host, swim::UpdateNode{}, kInternalCommandId);
     return {};
 }
@@ -449,11 +408,14 @@ void FaultApplier::markAffectedIfKeysMismatch(HostId id) {
         return std::ranges::any_of(
             keys, [key](const base::Bytes& item) { return std::ranges::equal(item, key); });
     };
-    const swim::Node& changed = *m_world.node(id);
-    for (std::size_t i = 0; i < m_truth.size(); ++i) {
-        const swim::Node* other = m_world.node(static_cast<HostId>(i + 1));
-        if (other != nullptr && (!hasKey(*other, changed.security().keyring.primary()) ||
-                                 !hasKey(changed, other->security().keyring.primary()))) {
+    const swim::Node& changed = m_hosts.at(id).node();
+    for (HostId peer = 1; peer <= m_hosts.size(); ++peer) {
+        if (!m_hosts.at(peer).isRunning()) {
+            continue;
+        }
+        const swim::Node& other = m_hosts.at(peer).node();
+        if (!hasKey(other, changed.security().keyring.primary()) ||
+            !hasKey(changed, other.security().keyring.primary())) {
             markAffected(id);
             m_truth.degraded = true;
             return;

@@ -4,19 +4,17 @@
 #include <functional>
 #include <map>
 
-#include "engine/sim/cluster/host_control.h"
-#include "engine/sim/cluster/lab_world.h"
+#include "engine/sim/cluster/host_manager.h"
 
 namespace swimscope::sim {
 
-/// Applies faults and other user actions to a lab cluster, either simulated or on real sockets. It
-/// validates each action, updates the network, delegates host operations to HostControl, and
-/// records in GroundTruth which hosts a fault has affected.
+/// Applies faults to a simulated cluster. It validates each fault, updates the network, delegates
+/// host operations to HostManager, and records in GroundTruth which hosts a fault has affected.
 class FaultApplier {
 public:
-    /// All arguments must outlive the applier. `network` and `truth` must belong to `world`.
-    FaultApplier(const LabWorld& world, HostControl& hosts, Network& network, GroundTruth& truth)
-        : m_world(world), m_hosts(hosts), m_network(network), m_truth(truth) {}
+    /// All arguments must outlive the applier.
+    FaultApplier(HostManager& hosts, Network& network, GroundTruth& truth)
+        : m_hosts(hosts), m_network(network), m_truth(truth) {}
 
     /// Applies a fault. On error, nothing is changed.
     base::Status apply(const Fault& fault);
@@ -60,11 +58,8 @@ private:
     base::Status operator()(const RotateKey& fault);
 
     base::Status requireKnownHost(HostId id) const;
-    /// Returns an error if the host is an external node (a user's own program), which the lab
-    /// cannot control.
-    base::Status requireManagedHost(HostId id) const;
     base::Status requireRunningHost(HostId id) const;
-    /// Like checkRunning(), but also fails if the process is paused, because a paused process
+    /// Like requireRunningHost(), but also fails if the process is paused, because a paused process
     /// cannot handle commands.
     base::Status requireUnpausedHost(HostId id) const;
 
@@ -80,8 +75,7 @@ private:
     /// never causes one.
     void markAffectedIfKeysMismatch(HostId id);
 
-    const LabWorld& m_world;
-    HostControl& m_hosts;
+    HostManager& m_hosts;
     Network& m_network;
     GroundTruth& m_truth;
     std::map<HostId, Cycle> m_cycles;

@@ -25,9 +25,6 @@ struct ActualHostState {
     bool affected = false;
     /// Number of processes started on the host so far.
     std::uint32_t generation = 0;
-    /// True for a user's own program that has joined a lab cluster over real sockets. The lab can
-    /// neither control nor inspect such a node.
-    bool external = false;
     /// Time at which the process terminated. Valid only while `running` is false.
     base::Instant diedAt{};
 

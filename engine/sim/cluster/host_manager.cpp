@@ -116,7 +116,7 @@ base::Result<HostId> HostManager::addHost(const std::string& name, const std::st
     return id;
 }
 
-base::Status HostManager::prepareRestart(const Restart& restart) {
+void HostManager::prepareRestart(const Restart& restart) {
     Host& host = at(restart.host);
     if (restart.newAddress) {
         m_transport.network().detach(host.address());
@@ -126,7 +126,6 @@ base::Status HostManager::prepareRestart(const Restart& restart) {
         host.application().meta = *restart.meta;
     }
     host.setIdentity(restart.nodeName, restart.advertiseAddress);
-    return {};
 }
 
 void HostManager::boot(HostId id) {
@@ -225,26 +224,17 @@ void HostManager::heal(HostId id) {
     }
 }
 
-base::Status HostManager::setMeta(HostId id, const base::Bytes& meta) {
-    at(id).application().meta = meta;
-    return {};
-}
-
-bool HostManager::writeToStore(const BroadcastText& broadcast) {
-    Host& host = at(broadcast.host);
+void HostManager::broadcast(const BroadcastText& message) {
+    Host& host = at(message.host);
     auto& store = host.application().store;
-    if (store) {
-        // An idle node skips its gossip ticks, and would otherwise send at once for a past tick.
-        m_runner.runExpiredTimers(host);
-        store->write(base::asText(broadcast.bytes));
-        m_runner.drainOutput(host);
+    if (!store) {
+        m_broadcastRelays[message.bytes] = {message.host};
+        return sendCommand(message.host, swim::Broadcast{message.bytes}, kInternalCommandId);
     }
-    return store.has_value();
-}
-
-base::Result<swim::Broadcast> HostManager::encodeBroadcast(const BroadcastText& broadcast) {
-    m_broadcastRelays[broadcast.bytes] = {broadcast.host};
-    return swim::Broadcast{broadcast.bytes};
+    // An idle node skips its gossip ticks, and would otherwise send at once for a past tick.
+    m_runner.runExpiredTimers(host);
+    store->write(base::asText(message.bytes));
+    m_runner.drainOutput(host);
 }
 
 base::Status HostManager::dropMessage(std::uint64_t serial) {

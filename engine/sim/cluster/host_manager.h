@@ -7,16 +7,22 @@
 #include <vector>
 
 #include "engine/sim/cluster/cluster_options.h"
+#include "engine/sim/cluster/fault.h"
 #include "engine/sim/cluster/host.h"
-#include "engine/sim/cluster/host_control.h"
 #include "engine/sim/cluster/node_runner.h"
 
 namespace swimscope::sim {
 
+/// IDs of node commands that the simulator issues by itself. Results with an ID of
+/// kInternalCommandId or higher are not passed to listeners.
+inline constexpr swim::CommandId kInternalCommandId = swim::CommandId{1} << 63;
+inline constexpr swim::CommandId kInternalJoinId = kInternalCommandId + 1;
+inline constexpr swim::CommandId kInternalLeaveId = kInternalCommandId + 2;
+
 /// Owns and controls the hosts of a simulation and keeps their ground truth up to date. It also
 /// implements their application behavior: relaying broadcasts, retrying failed joins, and exiting
 /// after a graceful leave.
-class HostManager final : public HostControl, private NodeListener {
+class HostManager final : private NodeListener {
 public:
     /// All arguments must outlive this object.
     HostManager(const ClusterOptions& options, VirtualClock& clock, VirtualTransport& transport,
@@ -33,25 +39,33 @@ public:
         return at(id).isRunning() ? at(id).generation() : 0;
     }
 
-    // Implementation of HostControl.
-    void onFaultApplied(const Fault& fault) override;
-    base::Result<HostId> addHost(const std::string& name, const std::string& nodeName) override;
-    base::Status prepareRestart(const Restart& restart) override;
-    void boot(HostId id) override;
-    void terminate(HostId id) override;
-    void joinAnyPeer(HostId id) override;
-    void sendCommand(HostId id, swim::Command command, swim::CommandId commandId) override;
-    void setPaused(HostId id, bool paused) override;
-    void setInputDelay(HostId id, const Latency& delay) override;
-    void setBlocked(HostId id, bool blocked) override;
-    void setLeaving(HostId id) override;
-    void disable(HostId id, Disable::Subsystem part) override;
-    void heal(HostId id) override;
-    base::Status setMeta(HostId id, const base::Bytes& meta) override;
-    base::Result<swim::Broadcast> encodeBroadcast(const BroadcastText& broadcast) override;
-    bool writeToStore(const BroadcastText& broadcast) override;
-    base::Status dropMessage(std::uint64_t serial) override;
-    void schedule(base::Duration delay, std::function<void()> callback) override;
+    const ClusterOptions& options() const { return m_options; }
+    /// Notifies listeners that a fault was applied.
+    void onFaultApplied(const Fault& fault);
+
+    /// Adds a host without starting a process on it. `nodeName` is empty unless the node's name
+    /// differs from the host name.
+    base::Result<HostId> addHost(const std::string& name, const std::string& nodeName);
+    /// Configures the next process of a host that is not running.
+    void prepareRestart(const Restart& restart);
+    /// Starts a new process on the host.
+    void boot(HostId id);
+    /// Terminates the process immediately and discards its queued input.
+    void terminate(HostId id);
+    /// Joins the host through one of its peers, retrying until the join succeeds.
+    void joinAnyPeer(HostId id);
+    void sendCommand(HostId id, swim::Command command, swim::CommandId commandId);
+    void setPaused(HostId id, bool paused);
+    void setInputDelay(HostId id, const Latency& delay);
+    void setBlocked(HostId id, bool blocked);
+    void setLeaving(HostId id);
+    void disable(HostId id, Disable::Subsystem part);
+    /// Clears all reversible faults on the host. A leave in progress continues.
+    void heal(HostId id);
+    /// Writes to the host's KeyValueStore, or else queues a broadcast that each receiver relays.
+    void broadcast(const BroadcastText& message);
+    base::Status dropMessage(std::uint64_t serial);
+    void schedule(base::Duration delay, std::function<void()> callback);
 
 private:
     /// Creates the host's process without starting its node.
