@@ -102,6 +102,31 @@ TEST_P(CourseLesson, SolutionUsesOfferedActionsAndWorksAtAnyTime) {
     }
 }
 
+TEST_P(CourseLesson, WrongAnswersAreRejectedWithTheirReason) {
+    if (!lesson.exercise) {
+        return;
+    }
+    const Exercise& exercise = *lesson.exercise;
+    expectBothLanguages(exercise.explanation);
+    for (const Exercise::Failure& failure : exercise.failures) {
+        expectBothLanguages(failure.explanation);
+    }
+    int wrongAnswers = 0;
+    for (const Exercise::Offer& offer : exercise.offers) {
+        if (!offer.rejectAfter) {
+            continue;
+        }
+        ++wrongAnswers;
+        expectBothLanguages(offer.explanation);
+        for (const base::Duration delay : kDelays) {
+            const auto result = attempt({{exerciseStart(), offer.fault}}, delay);
+            ASSERT_TRUE(result && !result->isSolved);
+            EXPECT_EQ(result->explanation, offer.explanation);
+        }
+    }
+    EXPECT_GT(wrongAnswers, 0);
+}
+
 TEST_P(CourseLesson, FirstPartShowsOnlyThePacketsOfThePaper) {
     for (const Step& step : lesson.steps) {
         for (const Packet& packet : step.scene.packets) {
