@@ -1,4 +1,4 @@
-swimscope_add_gui_layer(app LINKS swimscope_pages swimscope_bridge
+swimscope_add_gui_layer(app LINKS swimscope_gui_lab swimscope_pages swimscope_bridge
   swimscope_command_line Qt6::DBus)
 swimscope_use_light_optimization(swimscope_app)
 

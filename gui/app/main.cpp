@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "engine/session/descriptors.h"
+#include "gui/app/controllers/lab_controller.h"
 #include "gui/app/platform/command_line.h"
 #include "gui/app/platform/diagnostics.h"
 #include "gui/app/platform/termination_signals.h"
@@ -131,7 +132,18 @@ void leaveWhenWaylandEnds() {
         });
 }
 
-/// Shows the main window until it is closed, and returns the exit status.
+/// Returns the exit status.
+int exportCourse(const QString& directory) {
+    Translator translator;
+    const QString error = LabController::exportCourse(LessonLibrary(LessonLibrary::defaultFolder()),
+                                                      translator, directory);
+    if (!error.isEmpty()) {
+        std::fprintf(stderr, "swimscope: %s\n", qPrintable(error));
+    }
+    return error.isEmpty() ? EXIT_SUCCESS : EXIT_FAILURE;
+}
+
+/// Shows the main window or the lab until it is closed, and returns the exit status.
 int run(const StartOptions& options) {
     bool isRestarting = false;
     // Declared first, so that the new process starts after the session has released its files.
@@ -174,8 +186,16 @@ int run(const StartOptions& options) {
         isRestarting = true;
         window.close();
     });
-    window.show();
-    if (takesScreenshots) {
+    if (options.lab) {
+        if (const QString error = window.lab().open(*options.lab); !error.isEmpty()) {
+            std::fprintf(stderr, "swimscope: %s\n", qPrintable(error));
+            return command_line::kExitUsage;
+        }
+        QObject::connect(&window.lab(), &LabController::windowClosed, &window, &QWidget::close);
+    } else {
+        window.show();
+    }
+    if (takesScreenshots && !options.lab) {
         ScreenshotTour::captureWelcomeScreen(window, options.screenshotDirectory);
     }
     if (!profileId.isEmpty()) {
@@ -234,6 +254,11 @@ int main(int argc, char** argv) {
     }
     const bool styleChosen = hasStyleOverride(argc, argv);
     std::vector<std::string> texts = protectNameOption(argc, argv);
+    // The export needs fonts, but no display.
+    if (std::ranges::any_of(
+            texts, [](const std::string& text) { return text.starts_with("--export-course"); })) {
+        qputenv("QT_QPA_PLATFORM", "offscreen");
+    }
     std::vector<char*> arguments(texts.size() + 1);
     std::transform(texts.begin(), texts.end(), arguments.begin(),
                    [](std::string& text) { return text.data(); });
@@ -253,6 +278,9 @@ int main(int argc, char** argv) {
     ElidingProxyStyle::install(styleChosen ? QString() : QStringLiteral("Fusion"));
     applyBodyFont();
     installWheelGuard();
+    if (!parsed.options->courseDirectory.isEmpty()) {
+        return exportCourse(parsed.options->courseDirectory);
+    }
     try {
         return run(*parsed.options);
     } catch (const std::system_error& error) {

@@ -1,9 +1,11 @@
 #include "gui/widgets/file_dialogs.h"
 
+#include <QCoreApplication>
 #include <QDate>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QRegularExpression>
+#include <QSaveFile>
 #include <QSettings>
 #include <QStorageInfo>
 
@@ -76,6 +78,15 @@ QString chooseFileToOpen(QWidget& parent, const QString& title, const QStringLis
     QFileDialog dialog(&parent, title);
     dialog.setFileMode(QFileDialog::ExistingFile);
     return runFileDialog(dialog, filters);
+}
+
+QString writeFile(const QString& path, const QByteArray& bytes) {
+    QSaveFile file(path);
+    if (!file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size() || !file.commit()) {
+        return QCoreApplication::translate("FileDialogs", "Cannot write %1: %2")
+            .arg(path, file.errorString());
+    }
+    return {};
 }
 
 QString datedFileName(const QStringList& components) {

@@ -4,9 +4,10 @@
 #include <QCoreApplication>
 #include <QFileInfo>
 #include <QImage>
-#include <QSaveFile>
 #include <QSvgGenerator>
 #include <QWidget>
+
+#include "gui/widgets/file_dialogs.h"
 
 namespace swimscope::gui {
 
@@ -46,24 +47,15 @@ QByteArray encodePng(const QImage& image) {
     return buffer.data();
 }
 
-QString writeImageFile(const QString& path, const QByteArray& bytes) {
-    QSaveFile file(path);
-    if (!file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size() || !file.commit()) {
-        return ImageExport::tr("Cannot write %1: %2").arg(path, file.errorString());
-    }
-    return {};
-}
-
 }  // namespace
 
 std::function<QString()> prepareImageExport(QWidget& widget, const QString& path) {
     const QString kind = QFileInfo(path).suffix().toLower();
     if (kind == QLatin1String("svg")) {
-        return [path, svg = renderSvg(widget)] { return writeImageFile(path, svg); };
+        return [path, svg = renderSvg(widget)] { return writeFile(path, svg); };
     }
     if (kind == QLatin1String("png")) {
-        return
-            [path, image = renderImage(widget)] { return writeImageFile(path, encodePng(image)); };
+        return [path, image = renderImage(widget)] { return writeFile(path, encodePng(image)); };
     }
     return [] {
         return ImageExport::tr("Invalid image file name: expected a .png or .svg extension");

@@ -1205,7 +1205,7 @@
         </message>
         <message>
             <source>Check the node&apos;s load and timing settings. Either its probe interval differs, or a poor health score is slowing its probes.</source>
-            <translation>请检查该节点的负载和时间参数。可能是其探测间隔不同，也可能是本地健康系数偏高导致探测变慢。</translation>
+            <translation>请检查该节点的负载和时间参数。可能是其探测间隔不同，也可能是本地健康系数较差导致探测变慢。</translation>
         </message>
         <message>
             <source>Plaintext</source>
@@ -2254,16 +2254,8 @@
             <translation>Consul 会把带有 role=node 标签的节点注册到服务目录中。如果 Swimscope 崩溃，该条目会保留，其 serfHealth 检查为 critical。如果没有匹配的 dc 标签，Consul 会拒绝该节点及其标签更新。加入 Consul 不需要 role 标签。</translation>
         </message>
         <message>
-            <source>{0} is an external node, which the lab cannot control; only its links to lab nodes can be cut</source>
-            <translation>{0} 是外部节点，实验室无法控制它，只能切断它与实验室节点之间的链路</translation>
-        </message>
-        <message>
             <source>{0} is paused</source>
             <translation>{0} 已暂停</translation>
-        </message>
-        <message>
-            <source>traffic between the external nodes {0} and {1} does not pass through the lab</source>
-            <translation>外部节点 {0} 与 {1} 之间的流量不经过实验室</translation>
         </message>
         <message>
             <source>a node named {0} already exists</source>
@@ -3487,11 +3479,11 @@
         </message>
         <message>
             <source>Local health score is 0 (healthy)</source>
-            <translation>本地健康系数为 0（健康）</translation>
+            <translation>本地本地健康系数为 0（健康）</translation>
         </message>
         <message>
             <source>Local health score is {0} (degraded); probing is less frequent</source>
-            <translation>本地健康系数为 {0}（已降级）；探测已放缓</translation>
+            <translation>本地本地健康系数为 {0}（已降级）；探测已放缓</translation>
         </message>
         <message>
             <source>Join push/pull with {0} completed ({1} received)</source>
@@ -7602,10 +7594,6 @@
             <translation>导出为图片(&amp;E)…</translation>
         </message>
         <message>
-            <source>Recordings (*.swimscope)</source>
-            <translation>录制文件 (*.swimscope)</translation>
-        </message>
-        <message>
             <source>Export as image</source>
             <translation>导出为图片</translation>
         </message>
@@ -7628,6 +7616,10 @@
         <message>
             <source>Image saved to %1</source>
             <translation>图片已保存到 %1</translation>
+        </message>
+        <message>
+            <source>Recordings, lab runs and scripts (*.swimscope *.run *.demo)</source>
+            <translation>录制文件、实验室运行记录和脚本 (*.swimscope *.run *.demo)</translation>
         </message>
     </context>
     <context>
@@ -8287,7 +8279,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
         <message>
             <source>The health score of the local node rises above 0 when its probes are acknowledged late or not at all.</source>
-            <translation>本地节点的探测应答迟到或缺失时，本地健康系数会升至 0 以上。</translation>
+            <translation>本地节点的探测应答迟到或缺失时，其本地健康系数会升至 0 以上。</translation>
         </message>
         <message>
             <source>Number of nodes whose member list is current, and time since the latest poll</source>
@@ -8563,10 +8555,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>监控本机上的真实节点。</translation>
         </message>
         <message>
-            <source>Start simulation</source>
-            <translation>启动模拟</translation>
-        </message>
-        <message>
             <source>Step through the protocol in virtual time.</source>
             <translation>按虚拟时间单步执行协议。</translation>
         </message>
@@ -8577,6 +8565,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Lessons: %1</source>
             <translation>课程：%1</translation>
+        </message>
+        <message>
+            <source>Open free lab</source>
+            <translation>打开自由实验</translation>
         </message>
     </context>
     <context>
@@ -9582,10 +9574,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Invalid image file name: expected a .png or .svg extension</source>
             <translation>图片文件名无效：扩展名应为 .png 或 .svg</translation>
-        </message>
-        <message>
-            <source>Cannot write %1: %2</source>
-            <translation>无法写入 %1：%2</translation>
         </message>
     </context>
     <context>
@@ -12768,10 +12756,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>二进制文件 (*.bin)</translation>
         </message>
         <message>
-            <source>Cannot write %1: %2</source>
-            <translation>无法写入 %1：%2</translation>
-        </message>
-        <message>
             <source>Compare with…</source>
             <translation>比较对象…</translation>
         </message>
@@ -13018,6 +13002,986 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Restore the traffic of %1 and join again</source>
             <translation>恢复 %1 的流量并重新加入集群</translation>
+        </message>
+    </context>
+    <context>
+        <name>ActionMenu</name>
+        <message>
+            <source>Slow down</source>
+            <translation>减速</translation>
+        </message>
+        <message>
+            <source>Join</source>
+            <translation>加入</translation>
+        </message>
+        <message>
+            <source>Cut a link</source>
+            <translation>切断链路</translation>
+        </message>
+        <message>
+            <source>Partition</source>
+            <translation>分区</translation>
+        </message>
+        <message>
+            <source>Packet loss</source>
+            <translation>丢包</translation>
+        </message>
+        <message>
+            <source>Latency</source>
+            <translation>延迟</translation>
+        </message>
+        <message>
+            <source>Send over UDP</source>
+            <translation>通过 UDP 发送</translation>
+        </message>
+        <message>
+            <source>Send over TCP</source>
+            <translation>通过 TCP 发送</translation>
+        </message>
+    </context>
+    <context>
+        <name>ActionText</name>
+        <message>
+            <source>Kill %1</source>
+            <translation>终止 %1</translation>
+        </message>
+        <message>
+            <source>Make %1 leave</source>
+            <translation>让 %1 离开</translation>
+        </message>
+        <message>
+            <source>Restart %1 with the name %2</source>
+            <translation>以名称 %2 重启 %1</translation>
+        </message>
+        <message>
+            <source>Restart %1 at a new address</source>
+            <translation>在新地址上重启 %1</translation>
+        </message>
+        <message>
+            <source>Restart %1</source>
+            <translation>重启 %1</translation>
+        </message>
+        <message>
+            <source>Suspend %1</source>
+            <translation>挂起 %1</translation>
+        </message>
+        <message>
+            <source>Resume %1</source>
+            <translation>恢复 %1</translation>
+        </message>
+        <message>
+            <source>Restore the speed of %1</source>
+            <translation>恢复 %1 的速度</translation>
+        </message>
+        <message>
+            <source>Slow %1 down by %2</source>
+            <translation>让 %1 变慢 %2</translation>
+        </message>
+        <message>
+            <source>Add a node</source>
+            <translation>添加节点</translation>
+        </message>
+        <message>
+            <source>Join %1 through %2</source>
+            <translation>让 %1 通过 %2 加入</translation>
+        </message>
+        <message>
+            <source>Cut link %1–%2</source>
+            <translation>切断链路 %1–%2</translation>
+        </message>
+        <message>
+            <source>Restore link %1–%2</source>
+            <translation>恢复链路 %1–%2</translation>
+        </message>
+        <message>
+            <source>Partition %1 from the rest</source>
+            <translation>用分区隔离 %1</translation>
+        </message>
+        <message>
+            <source>Heal</source>
+            <translation>恢复连通</translation>
+        </message>
+        <message>
+            <source>Set packet loss to %1</source>
+            <translation>将丢包率设为 %1</translation>
+        </message>
+        <message>
+            <source>Set packet loss of %1 to %2</source>
+            <translation>将 %1 的丢包率设为 %2</translation>
+        </message>
+        <message>
+            <source>Set latency to %1</source>
+            <translation>将延迟设为 %1</translation>
+        </message>
+        <message>
+            <source>Set latency of %1 to %2</source>
+            <translation>将 %1 的延迟设为 %2</translation>
+        </message>
+        <message>
+            <source>Drop the packet</source>
+            <translation>丢弃数据包</translation>
+        </message>
+        <message>
+            <source>Broadcast “%1” from %2</source>
+            <translation>从 %2 广播“%1”</translation>
+        </message>
+        <message>
+            <source>Send “%1” from %2 to %3 over TCP</source>
+            <translation>%2 通过 TCP 向 %3 发送“%1”</translation>
+        </message>
+        <message>
+            <source>Send “%1” from %2 to %3 over UDP</source>
+            <translation>%2 通过 UDP 向 %3 发送“%1”</translation>
+        </message>
+        <message>
+            <source>Set metadata of %1 to “%2”</source>
+            <translation>将 %1 的元数据设为“%2”</translation>
+        </message>
+    </context>
+    <context>
+        <name>CoursePage</name>
+        <message>
+            <source>SWIM and memberlist, step by step</source>
+            <translation>一步步学习 SWIM 与 memberlist</translation>
+        </message>
+        <message>
+            <source>Each picture is one moment of a simulated cluster. Use the buttons or the arrow keys to move between steps. The exercises and the free lab are in the Swimscope application.</source>
+            <translation>每张图都是模拟集群的一个瞬间。用按钮或方向键切换步骤。练习和自由实验在 Swimscope 应用程序中。</translation>
+        </message>
+        <message>
+            <source>Start</source>
+            <translation>起点</translation>
+        </message>
+        <message>
+            <source>Contents</source>
+            <translation>目录</translation>
+        </message>
+        <message>
+            <source>Continue</source>
+            <translation>继续</translation>
+        </message>
+        <message>
+            <source>Next lesson</source>
+            <translation>下一课</translation>
+        </message>
+        <message>
+            <source>Step %1 of %2</source>
+            <translation>第 %1 步，共 %2 步</translation>
+        </message>
+        <message>
+            <source>Back</source>
+            <translation>上一步</translation>
+        </message>
+        <message>
+            <source>Correct.</source>
+            <translation>正确。</translation>
+        </message>
+        <message>
+            <source>Incorrect.</source>
+            <translation>不正确。</translation>
+        </message>
+    </context>
+    <context>
+        <name>ExerciseBar</name>
+        <message>
+            <source>Show hint</source>
+            <translation>显示提示</translation>
+        </message>
+        <message>
+            <source>Play solution</source>
+            <translation>播放解答</translation>
+        </message>
+        <message>
+            <source>Try again</source>
+            <translation>重试</translation>
+        </message>
+        <message>
+            <source>Back</source>
+            <translation>上一步</translation>
+        </message>
+        <message>
+            <source>Open in free lab</source>
+            <translation>在自由实验中打开</translation>
+        </message>
+        <message>
+            <source>Next lesson</source>
+            <translation>下一课</translation>
+        </message>
+        <message>
+            <source>The lesson is complete. You can experiment with its cluster in the free lab.</source>
+            <translation>本课已结束。你可以在自由实验中继续操作这个集群。</translation>
+        </message>
+        <message>
+            <source>Exercise: %1</source>
+            <translation>练习：%1</translation>
+        </message>
+        <message>
+            <source>Solved. %1</source>
+            <translation>已完成。%1</translation>
+        </message>
+        <message>
+            <source>Not solved. %1</source>
+            <translation>未完成。%1</translation>
+        </message>
+        <message>
+            <source>Hint: %1</source>
+            <translation>提示：%1</translation>
+        </message>
+        <message>
+            <source>No action has been applied yet</source>
+            <translation>尚未执行任何操作</translation>
+        </message>
+    </context>
+    <context>
+        <name>FileDialogs</name>
+        <message>
+            <source>Cannot write %1: %2</source>
+            <translation>无法写入 %1：%2</translation>
+        </message>
+    </context>
+    <context>
+        <name>FreeLabBar</name>
+        <message>
+            <source>Actions</source>
+            <translation>操作</translation>
+        </message>
+        <message>
+            <source>Repair all links, and resume all slow and suspended nodes</source>
+            <translation>修复所有链路，并恢复所有变慢和挂起的节点</translation>
+        </message>
+        <message>
+            <source>Undo</source>
+            <translation>撤销</translation>
+        </message>
+        <message>
+            <source>Compare protocols…</source>
+            <translation>比较协议…</translation>
+        </message>
+        <message>
+            <source>Time</source>
+            <translation>时间</translation>
+        </message>
+        <message>
+            <source>Actions on %1</source>
+            <translation>对 %1 的操作</translation>
+        </message>
+        <message>
+            <source>No action to undo</source>
+            <translation>没有可撤销的操作</translation>
+        </message>
+    </context>
+    <context>
+        <name>LabController</name>
+        <message>
+            <source>Open free &amp;lab</source>
+            <translation>打开自由实验(&amp;L)</translation>
+        </message>
+        <message>
+            <source>L&amp;essons</source>
+            <translation>课程(&amp;E)</translation>
+        </message>
+        <message>
+            <source>Cannot open lab</source>
+            <translation>无法打开实验室</translation>
+        </message>
+        <message>
+            <source>Export course</source>
+            <translation>导出课程</translation>
+        </message>
+        <message>
+            <source>Course exported</source>
+            <translation>课程已导出</translation>
+        </message>
+        <message>
+            <source>%1 now has one HTML file per language. Students need only a browser.</source>
+            <translation>%1 中现在每种语言各有一个 HTML 文件。学生只需要浏览器。</translation>
+        </message>
+        <message>
+            <source>Cannot export course</source>
+            <translation>无法导出课程</translation>
+        </message>
+        <message>
+            <source>Invalid lesson “%1”: %2</source>
+            <translation>课程“%1”无效：%2</translation>
+        </message>
+    </context>
+    <context>
+        <name>LabWindow</name>
+        <message>
+            <source>Lab</source>
+            <translation>实验室</translation>
+        </message>
+        <message>
+            <source>&amp;File</source>
+            <translation>文件(&amp;F)</translation>
+        </message>
+        <message>
+            <source>&amp;New free lab…</source>
+            <translation>新建自由实验(&amp;N)…</translation>
+        </message>
+        <message>
+            <source>&amp;Open…</source>
+            <translation>打开(&amp;O)…</translation>
+        </message>
+        <message>
+            <source>Open</source>
+            <translation>打开</translation>
+        </message>
+        <message>
+            <source>Lab runs and scripts (*.run *.demo)</source>
+            <translation>实验运行记录和脚本 (*.run *.demo)</translation>
+        </message>
+        <message>
+            <source>All files (*)</source>
+            <translation>所有文件 (*)</translation>
+        </message>
+        <message>
+            <source>&amp;Save run…</source>
+            <translation>保存运行记录(&amp;S)…</translation>
+        </message>
+        <message>
+            <source>&amp;Export as image…</source>
+            <translation>导出为图片(&amp;E)…</translation>
+        </message>
+        <message>
+            <source>Export co&amp;urse…</source>
+            <translation>导出课程(&amp;U)…</translation>
+        </message>
+        <message>
+            <source>Save a &amp;copy of this lesson…</source>
+            <translation>保存本课程的副本(&amp;C)…</translation>
+        </message>
+        <message>
+            <source>Open custom lessons &amp;folder</source>
+            <translation>打开自定义课程文件夹(&amp;F)</translation>
+        </message>
+        <message>
+            <source>C&amp;lose</source>
+            <translation>关闭(&amp;L)</translation>
+        </message>
+        <message>
+            <source>&amp;View</source>
+            <translation>视图(&amp;V)</translation>
+        </message>
+        <message>
+            <source>&amp;Projector mode</source>
+            <translation>投影模式(&amp;P)</translation>
+        </message>
+        <message>
+            <source>&amp;Help</source>
+            <translation>帮助(&amp;H)</translation>
+        </message>
+        <message>
+            <source>Swimscope &amp;help</source>
+            <translation>Swimscope 帮助(&amp;H)</translation>
+        </message>
+        <message>
+            <source>Free lab</source>
+            <translation>自由实验</translation>
+        </message>
+        <message>
+            <source>Available in an exercise and in the free lab</source>
+            <translation>仅在练习和自由实验中可用</translation>
+        </message>
+        <message>
+            <source>No lesson is open</source>
+            <translation>没有打开的课程</translation>
+        </message>
+        <message>
+            <source>The lab shows at most %1 nodes. Run larger clusters with “swimscope-node simulate”.</source>
+            <translation>实验室最多显示 %1 个节点。更大的集群请使用“swimscope-node simulate”运行。</translation>
+        </message>
+        <message>
+            <source>The lesson no longer exists.</source>
+            <translation>该课程已不存在。</translation>
+        </message>
+        <message>
+            <source>Cannot open %1: %2</source>
+            <translation>无法打开 %1：%2</translation>
+        </message>
+        <message>
+            <source>Cannot open lab</source>
+            <translation>无法打开实验室</translation>
+        </message>
+        <message>
+            <source>New free lab</source>
+            <translation>新建自由实验</translation>
+        </message>
+        <message>
+            <source>Start</source>
+            <translation>起点</translation>
+        </message>
+        <message>
+            <source>Nodes</source>
+            <translation>节点</translation>
+        </message>
+        <message>
+            <source>Random seed</source>
+            <translation>随机种子</translation>
+        </message>
+        <message>
+            <source>Timing</source>
+            <translation>时间参数</translation>
+        </message>
+        <message>
+            <source>Cannot save file</source>
+            <translation>无法保存文件</translation>
+        </message>
+        <message>
+            <source>Save run</source>
+            <translation>保存运行记录</translation>
+        </message>
+        <message>
+            <source>lab</source>
+            <translation>实验室</translation>
+        </message>
+        <message>
+            <source>Lab runs (*.run)</source>
+            <translation>实验室运行记录 (*.run)</translation>
+        </message>
+        <message>
+            <source>Save lesson copy</source>
+            <translation>保存课程副本</translation>
+        </message>
+        <message>
+            <source>Lessons (*.demo)</source>
+            <translation>课程 (*.demo)</translation>
+        </message>
+        <message>
+            <source>Export as image</source>
+            <translation>导出为图片</translation>
+        </message>
+        <message>
+            <source>PNG images (*.png)</source>
+            <translation>PNG 图像 (*.png)</translation>
+        </message>
+        <message>
+            <source>SVG images (*.svg)</source>
+            <translation>SVG 图像 (*.svg)</translation>
+        </message>
+        <message>
+            <source>Cannot open folder</source>
+            <translation>无法打开文件夹</translation>
+        </message>
+        <message>
+            <source>Custom lessons folder: %1</source>
+            <translation>自定义课程文件夹：%1</translation>
+        </message>
+    </context>
+    <context>
+        <name>LabWorkspace</name>
+        <message>
+            <source>Lesson</source>
+            <translation>课程</translation>
+        </message>
+        <message>
+            <source>Protocol</source>
+            <translation>协议</translation>
+        </message>
+        <message>
+            <source>Repeat this run with another protocol</source>
+            <translation>用另一种协议重复本次运行</translation>
+        </message>
+        <message>
+            <source>Free lab</source>
+            <translation>自由实验</translation>
+        </message>
+        <message>
+            <source>Step %1 of %2</source>
+            <translation>第 %1 步，共 %2 步</translation>
+        </message>
+        <message>
+            <source>The run differs from its script: %1</source>
+            <translation>运行结果与脚本不符：%1</translation>
+        </message>
+        <message>
+            <source>The replay differs from the saved run.</source>
+            <translation>回放与保存的运行记录不一致。</translation>
+        </message>
+    </context>
+    <context>
+        <name>LessonLibrary</name>
+        <message>
+            <source>Custom</source>
+            <translation>自定义</translation>
+        </message>
+    </context>
+    <context>
+        <name>LessonProgress</name>
+        <message>
+            <source>Lesson steps</source>
+            <translation>课程步骤</translation>
+        </message>
+        <message>
+            <source>Click a step to jump to it</source>
+            <translation>点击步骤即可跳转</translation>
+        </message>
+    </context>
+    <context>
+        <name>LessonText</name>
+        <message>
+            <source>%1 (%2 min)</source>
+            <translation>%1（%2 分钟）</translation>
+        </message>
+    </context>
+    <context>
+        <name>Playback</name>
+        <message>
+            <source>Cannot apply the action: the lab has not reached the selected time yet</source>
+            <translation>无法执行操作：实验室尚未到达所选时间</translation>
+        </message>
+        <message>
+            <source>Cannot apply the action: %1</source>
+            <translation>无法执行操作：%1</translation>
+        </message>
+    </context>
+    <context>
+        <name>PlaybackControls</name>
+        <message>
+            <source>Pause</source>
+            <translation>暂停</translation>
+        </message>
+        <message>
+            <source>Play or pause the simulation (F5)</source>
+            <translation>播放或暂停模拟 (F5)</translation>
+        </message>
+        <message>
+            <source>Step</source>
+            <translation>单步</translation>
+        </message>
+        <message>
+            <source>Advance to the next packet or decision (F6)</source>
+            <translation>前进到下一个数据包或决策 (F6)</translation>
+        </message>
+        <message>
+            <source>Speed</source>
+            <translation>速度</translation>
+        </message>
+        <message>
+            <source>Slow motion follows the packets of the selected node</source>
+            <translation>慢动作会跟随所选节点的数据包</translation>
+        </message>
+        <message>
+            <source>Slow motion</source>
+            <translation>慢动作</translation>
+        </message>
+        <message>
+            <source>%1× speed</source>
+            <translation>%1× 速度</translation>
+        </message>
+        <message>
+            <source>Play</source>
+            <translation>播放</translation>
+        </message>
+    </context>
+    <context>
+        <name>SceneLabels</name>
+        <message>
+            <source>SWIM paper</source>
+            <translation>SWIM 论文</translation>
+        </message>
+        <message>
+            <source>memberlist</source>
+            <translation>memberlist</translation>
+        </message>
+        <message>
+            <source>memberlist with Lifeguard</source>
+            <translation>memberlist + Lifeguard</translation>
+        </message>
+        <message>
+            <source>%1 s</source>
+            <translation>%1 秒</translation>
+        </message>
+        <message>
+            <source>%1 ms</source>
+            <translation>%1 毫秒</translation>
+        </message>
+        <message>
+            <source>%1: %2</source>
+            <translation>%1：%2</translation>
+        </message>
+        <message>
+            <source>incarnation %1</source>
+            <translation>Incarnation %1</translation>
+        </message>
+        <message>
+            <source>timer: %1</source>
+            <translation>计时器：%1</translation>
+        </message>
+        <message>
+            <source>sent %1 of %2 times</source>
+            <translation>已发送 %1 次，共 %2 次</translation>
+        </message>
+        <message>
+            <source>%1 (version %2)</source>
+            <translation>%1（版本 %2）</translation>
+        </message>
+        <message>
+            <source>transmissions left: %1</source>
+            <translation>剩余发送次数：%1</translation>
+        </message>
+        <message>
+            <source>queue empty</source>
+            <translation>队列已空</translation>
+        </message>
+        <message>
+            <source>no data</source>
+            <translation>无数据</translation>
+        </message>
+        <message>
+            <source>%1: not listed</source>
+            <translation>%1：未列出</translation>
+        </message>
+        <message>
+            <source>health score %1</source>
+            <translation>本地健康系数 %1</translation>
+        </message>
+        <message>
+            <source>key %1 (primary)</source>
+            <translation>密钥 %1（主密钥）</translation>
+        </message>
+        <message>
+            <source>key %1</source>
+            <translation>密钥 %1</translation>
+        </message>
+        <message>
+            <source>received: %1</source>
+            <translation>已收到：%1</translation>
+        </message>
+        <message>
+            <source>packet loss %1</source>
+            <translation>丢包率 %1</translation>
+        </message>
+        <message>
+            <source>latency %1</source>
+            <translation>延迟 %1</translation>
+        </message>
+        <message>
+            <source>ping</source>
+            <translation>ping</translation>
+        </message>
+        <message>
+            <source>ping-req for %1</source>
+            <translation>ping-req（目标 %1）</translation>
+        </message>
+        <message>
+            <source>ack</source>
+            <translation>应答 ack</translation>
+        </message>
+        <message>
+            <source>ack from %1</source>
+            <translation>来自 %1 的应答</translation>
+        </message>
+        <message>
+            <source>nack</source>
+            <translation>否定应答 nack</translation>
+        </message>
+        <message>
+            <source>gossip</source>
+            <translation>Gossip</translation>
+        </message>
+        <message>
+            <source>message</source>
+            <translation>消息</translation>
+        </message>
+        <message>
+            <source>message (UDP)</source>
+            <translation>消息（UDP）</translation>
+        </message>
+        <message>
+            <source>connect</source>
+            <translation>连接</translation>
+        </message>
+        <message>
+            <source>push/pull</source>
+            <translation>推拉同步</translation>
+        </message>
+        <message>
+            <source>%1 (TCP)</source>
+            <translation>%1（TCP）</translation>
+        </message>
+        <message>
+            <source>%1 (lost)</source>
+            <translation>%1（丢失）</translation>
+        </message>
+        <message>
+            <source>retransmitted</source>
+            <translation>重传</translation>
+        </message>
+        <message>
+            <source>member list</source>
+            <translation>成员表</translation>
+        </message>
+        <message>
+            <source>unknown to %1</source>
+            <translation>%1 没有此密钥</translation>
+        </message>
+        <message>
+            <source>crashed</source>
+            <translation>已崩溃</translation>
+        </message>
+        <message>
+            <source>stopped</source>
+            <translation>已停止</translation>
+        </message>
+        <message>
+            <source>suspended</source>
+            <translation>已挂起</translation>
+        </message>
+        <message>
+            <source>slow</source>
+            <translation>缓慢</translation>
+        </message>
+        <message>
+            <source>named %1</source>
+            <translation>名称为 %1</translation>
+        </message>
+        <message>
+            <source>%1 probes %2: waiting for the ack</source>
+            <translation>%1 探测 %2：等待应答</translation>
+        </message>
+        <message>
+            <source>%1 probes %2: ack received after the timeout</source>
+            <translation>%1 探测 %2：超时后收到应答</translation>
+        </message>
+        <message>
+            <source>%1 probes %2: ack received</source>
+            <translation>%1 探测 %2：已收到应答</translation>
+        </message>
+        <message>
+            <source>%1 probes %2: no ack in time</source>
+            <translation>%1 探测 %2：未及时收到应答</translation>
+        </message>
+        <message>
+            <source>%1 probes %2: timeout, ping-req sent</source>
+            <translation>%1 探测 %2：超时，已发送 ping-req</translation>
+        </message>
+        <message>
+            <source>%1 probes %2: timeout</source>
+            <translation>%1 探测 %2：超时</translation>
+        </message>
+        <message>
+            <source>Entries for %1</source>
+            <translation>%1 的条目</translation>
+        </message>
+        <message>
+            <source>not listed</source>
+            <translation>未列出</translation>
+        </message>
+        <message>
+            <source>Time: %1</source>
+            <translation>时间：%1</translation>
+        </message>
+        <message>
+            <source>Heartbeats per second: %1</source>
+            <translation>每秒心跳数：%1</translation>
+        </message>
+        <message>
+            <source>Probes per second: %1</source>
+            <translation>每秒探测数：%1</translation>
+        </message>
+        <message>
+            <source>Arrows: failed probes</source>
+            <translation>箭头：失败的探测</translation>
+        </message>
+        <message>
+            <source>Arrows: deliveries</source>
+            <translation>箭头：更新的传递</translation>
+        </message>
+        <message>
+            <source>Packet loss: %1</source>
+            <translation>丢包率：%1</translation>
+        </message>
+        <message>
+            <source>From %1 to %2</source>
+            <translation>从 %1 到 %2</translation>
+        </message>
+    </context>
+    <context>
+        <name>ScenePainter</name>
+        <message>
+            <source>period: %1</source>
+            <translation>周期：%1</translation>
+        </message>
+        <message>
+            <source>timeout: %1</source>
+            <translation>超时：%1</translation>
+        </message>
+        <message>
+            <source>ping</source>
+            <translation>ping</translation>
+        </message>
+    </context>
+    <context>
+        <name>SceneView</name>
+        <message>
+            <source>Cluster</source>
+            <translation>集群</translation>
+        </message>
+        <message>
+            <source>Press the arrow keys to select a node or a packet.</source>
+            <translation>按方向键选择节点或数据包。</translation>
+        </message>
+    </context>
+    <context>
+        <name>SidePanel</name>
+        <message>
+            <source>Node</source>
+            <translation>节点</translation>
+        </message>
+        <message>
+            <source>State</source>
+            <translation>状态</translation>
+        </message>
+        <message>
+            <source>Incarnation</source>
+            <translation>Incarnation</translation>
+        </message>
+        <message>
+            <source>Timer</source>
+            <translation>计时器</translation>
+        </message>
+        <message>
+            <source>Decision log</source>
+            <translation>决策日志</translation>
+        </message>
+        <message>
+            <source>Spread of the latest update</source>
+            <translation>最新更新的传播</translation>
+        </message>
+        <message>
+            <source>No selection</source>
+            <translation>未选择</translation>
+        </message>
+        <message>
+            <source>Click a node to see its member list and decisions, or click a packet to see its contents.</source>
+            <translation>单击节点可查看它的成员表和决策，单击数据包可查看其内容。</translation>
+        </message>
+        <message>
+            <source>Member list of %1</source>
+            <translation>%1 的成员表</translation>
+        </message>
+        <message>
+            <source>The node is not running.</source>
+            <translation>该节点未运行。</translation>
+        </message>
+        <message>
+            <source>Health score: %1</source>
+            <translation>本地健康系数：%1</translation>
+        </message>
+        <message>
+            <source>%1, from %2 to %3</source>
+            <translation>%1，从 %2 到 %3</translation>
+        </message>
+        <message>
+            <source>Updates in the packet</source>
+            <translation>数据包中的更新</translation>
+        </message>
+        <message>
+            <source>Sent: %1</source>
+            <translation>发送：%1</translation>
+        </message>
+        <message>
+            <source>Arrival: %1</source>
+            <translation>到达：%1</translation>
+        </message>
+        <message>
+            <source>lost</source>
+            <translation>已丢失</translation>
+        </message>
+        <message>
+            <source>Size: %1</source>
+            <translation>大小：%1</translation>
+        </message>
+        <message>
+            <source>Data: %1</source>
+            <translation>数据：%1</translation>
+        </message>
+        <message>
+            <source>Payload: %1</source>
+            <translation>载荷：%1</translation>
+        </message>
+        <message>
+            <source>Updates: %1</source>
+            <translation>更新：%1</translation>
+        </message>
+        <message>
+            <source>%1: %2</source>
+            <translation>%1：%2</translation>
+        </message>
+        <message>
+            <source>Nodes</source>
+            <translation>节点</translation>
+        </message>
+        <message>
+            <source>“%1” reached %2 of %3 nodes in %4</source>
+            <translation>“%1”在 %4 内到达了 %3 个节点中的 %2 个</translation>
+        </message>
+    </context>
+    <context>
+        <name>StepBar</name>
+        <message>
+            <source>Back</source>
+            <translation>上一步</translation>
+        </message>
+        <message>
+            <source>Continue</source>
+            <translation>继续</translation>
+        </message>
+        <message>
+            <source>This is the first step</source>
+            <translation>这已是第一步</translation>
+        </message>
+        <message>
+            <source>Answer: %1</source>
+            <translation>答案：%1</translation>
+        </message>
+        <message>
+            <source>Correct: %1</source>
+            <translation>回答正确：%1</translation>
+        </message>
+        <message>
+            <source>Incorrect. Answer: %1</source>
+            <translation>回答错误。答案：%1</translation>
+        </message>
+    </context>
+    <context>
+        <name>ProtocolComparisonDialog</name>
+        <message>
+            <source>Compare protocols</source>
+            <translation>比较协议</translation>
+        </message>
+        <message>
+            <source>Repeating the run with each protocol…</source>
+            <translation>正在用每种协议重复本次运行…</translation>
+        </message>
+        <message>
+            <source>Suspicions</source>
+            <translation>怀疑</translation>
+        </message>
+        <message>
+            <source>Running nodes declared dead</source>
+            <translation>运行中的节点被判定失效</translation>
+        </message>
+        <message>
+            <source>Of these, nodes without a fault</source>
+            <translation>其中没有故障的节点</translation>
+        </message>
+        <message>
+            <source>Time from crash to dead (median)</source>
+            <translation>从崩溃到失效的用时（中位数）</translation>
+        </message>
+        <message>
+            <source>Packets</source>
+            <translation>数据包</translation>
+        </message>
+        <message>
+            <source>A suspicion or death counts once for each node that lists it. A dropped packet applies only to the current protocol.</source>
+            <translation>每个记录了怀疑或失效的节点各计一次。手动丢弃的数据包只适用于当前协议。</translation>
+        </message>
+        <message>
+            <source>The first %1 of this run, with the same faults at the same times:</source>
+            <translation>本次运行的前 %1，故障及其发生时间均相同：</translation>
         </message>
     </context>
 </TS>

@@ -24,12 +24,16 @@ set_tests_properties(gui.window_without_screen PROPERTIES
 foreach(folder models bridge widgets pages lab app)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS
     ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*_test.cpp)
-  if(NOT TARGET swimscope_${folder} OR NOT sources)
+  set(library swimscope_${folder})
+  if(folder STREQUAL lab)
+    set(library swimscope_gui_lab)
+  endif()
+  if(NOT TARGET ${library} OR NOT sources)
     continue()
   endif()
   set(program gui_${folder}_test)
   add_executable(${program} ${sources} support/test_program.cpp)
-  target_link_libraries(${program} PRIVATE swimscope_${folder} Qt6::Test)
+  target_link_libraries(${program} PRIVATE ${library} Qt6::Test)
   # Qt headers dominate the compile time of a small test, so all files share one unity unit.
   set_target_properties(${program} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
   target_compile_definitions(${program} PRIVATE

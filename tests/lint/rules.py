@@ -48,7 +48,7 @@ GUI_LAYERS = {
     "models": {"models"},
     "widgets": {"widgets", "models"},
     "pages": {"pages", "widgets", "models"},
-    "lab": {"lab", "pages", "widgets", "models"},
+    "lab": {"lab", "widgets", "models"},
     "bridge": {"bridge", "models"},
     "app": {"app", "lab", "pages", "widgets", "bridge", "models"},
 }
@@ -142,7 +142,7 @@ def layers(tree):
 
 def gui_layers(tree):
     """Models include engine value types, views include models, and only the bridge includes the
-    session."""
+    session. The lab runs the simulator by itself."""
     for source in tree.gui():
         for include in source.includes:
             if not _gui_may_include(source.layer, include.target):
@@ -364,6 +364,8 @@ def _gui_may_include(layer, target):
         return True
     if parts[0] == "gui":
         return parts[1] in GUI_LAYERS.get(layer, {layer})
+    if layer == "lab" and parts[1] in ("lab", "sim"):
+        return True
     if layer == "bridge":
         return parts[1] not in ("cli", "command_line")
     return target in VALUE_HEADERS or (parts[1] in VALUE_LAYERS and target not in STATEFUL_HEADERS)

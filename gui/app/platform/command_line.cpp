@@ -5,6 +5,7 @@
 
 #include "engine/base/seed.h"
 #include "engine/command_line/shared_options.h"
+#include "engine/lab/limits.h"
 #include "engine/session/settings.h"
 #include "gui/models/common/text_format.h"
 
@@ -14,7 +15,6 @@ namespace {
 using command_line::reject;
 using command_line::rejectCombination;
 
-constexpr int kMaxLabNodes = 100;
 constexpr int kMaxScreenshotDelaySeconds = 600;
 
 /// Option values that select what to connect to.
@@ -72,6 +72,13 @@ void addWindowOptions(CLI::App& app, StartOptions& start) {
            },
            "Save screenshots and a summary to this directory, then exit")
         ->type_name("DIRECTORY");
+    app.add_option_function<std::string>(
+           "--export-course",
+           [&start](const std::string& path) {
+               start.courseDirectory = QFile::decodeName(path.c_str());
+           },
+           "Save the lessons as HTML to this directory, then exit")
+        ->type_name("DIRECTORY");
     app.add_option("--screenshot-after", start.screenshotDelaySeconds,
                    "Wait this long before taking the screenshots (default: 20)")
         ->type_name("SECONDS");
@@ -88,10 +95,6 @@ void rejectMissingFile(const std::string& path, const std::string& advice = {}) 
     }
 }
 
-bool isLabFile(const std::string& path) {
-    return path.ends_with(".demo") || path.ends_with(".run");
-}
-
 /// Handles --simulate and a positional lab file, which exclude the connection options.
 LabArguments readLab(const CLI::App& app, const ConnectionArguments& given) {
     const bool isPositional = app.count("--simulate") == 0;
@@ -100,16 +103,16 @@ LabArguments readLab(const CLI::App& app, const ConnectionArguments& given) {
                        "--label", "--app", "--timing", "--rate-limit", "--expect", "--tag",
                        "--meta", "--key", "--key-file", "--merge"});
     const std::string& value = isPositional ? given.recording : given.simulate;
-    LabArguments lab;
-    lab.seed = given.seed;
+    LabArguments arguments;
+    arguments.seed = given.seed;
     if (value.find_first_not_of("0123456789") != std::string::npos) {
         rejectMissingFile(value);
-        lab.file = QFile::decodeName(value.c_str());
+        arguments.file = QFile::decodeName(value.c_str());
     } else if (!value.empty()) {
-        lab.nodes = QString::fromStdString(value).toInt();
-        command_line::checkRange("--simulate", *lab.nodes, 1, kMaxLabNodes);
+        arguments.nodes = QString::fromStdString(value).toInt();
+        command_line::checkRange("--simulate", *arguments.nodes, 1, lab::kMaxNodes);
     }
-    return lab;
+    return arguments;
 }
 
 /// Copies the values of the shared options into the settings of the connection dialog.
@@ -237,6 +240,10 @@ void readConnection(const CLI::App& app, const ConnectionArguments& given, Start
 }
 
 }  // namespace
+
+bool isLabFile(const std::string& path) {
+    return path.ends_with(".demo") || path.ends_with(".run");
+}
 
 command_line::Parsed<StartOptions> parseCommandLine(command_line::Arguments arguments,
                                                     const command_line::EnvironmentKeys& keys) {

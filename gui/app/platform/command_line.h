@@ -35,7 +35,12 @@ struct StartOptions {
     /// Output directory for the screenshot tour. Empty for a normal run.
     QString screenshotDirectory;
     int screenshotDelaySeconds = 20;
+    /// Output directory for the course. Empty for a normal run.
+    QString courseDirectory;
 };
+
+/// Returns true if the name is that of a lesson, a script or a saved run.
+bool isLabFile(const std::string& path);
 
 /// Parses the arguments that follow the program name. Keys come from --key, --key-file and then
 /// `keys`. A key source that is specified but empty is an error, to prevent joining without

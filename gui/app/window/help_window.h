@@ -20,7 +20,7 @@ class HelpWindow final : public QDialog {
 
 public:
     /// Additional topics, numbered after the values of SideBar::View.
-    enum Topic { StartPage = SideBar::ViewCount, Connecting, Confirmations };
+    enum Topic { StartPage = SideBar::ViewCount, Connecting, Confirmations, Demo, Lab };
 
     explicit HelpWindow(QWidget* parent);
     /// Returns the help window of `window`, creating it on first use.

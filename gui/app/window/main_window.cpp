@@ -53,7 +53,7 @@ constexpr int kMaxRecent = 5;
 
 }  // namespace
 
-MainWindow::MainWindow(SessionBridge& bridge, const Translator& translator, ProfileStore& profiles,
+MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileStore& profiles,
                        KeyStore& keyStore, Persistence persistence)
     : m_bridge(bridge),
       m_persistence(persistence),
@@ -65,7 +65,10 @@ MainWindow::MainWindow(SessionBridge& bridge, const Translator& translator, Prof
       m_sending(bridge, m_widgets, m_connections, *this),
       m_title(bridge, m_widgets, m_layout, m_connections, *this),
       m_shutdown(bridge, *m_widgets.status, *this),
-      m_appearance(m_menus, translator, *this) {
+      m_appearance(m_menus, translator, *this),
+      m_lab(m_menus, *m_widgets.welcome, translator,
+            persistence == Persistence::Enabled ? LessonLibrary::defaultFolder() : QString(),
+            *this) {
     setObjectName(QStringLiteral("mainWindow"));
     setAccessibleName(QStringLiteral("Swimscope"));
     setContextMenuPolicy(Qt::PreventContextMenu);
@@ -276,9 +279,12 @@ void MainWindow::startProfile(const QString& id, const QVector<QByteArray>& keys
 }
 
 void MainWindow::openFile() {
-    const QString path =
-        chooseFileToOpen(*this, tr("Open"), {tr("Recordings (*.swimscope)"), tr("All files (*)")});
-    if (!path.isEmpty()) {
+    const QString path = chooseFileToOpen(
+        *this, tr("Open"),
+        {tr("Recordings, lab runs and scripts (*.swimscope *.run *.demo)"), tr("All files (*)")});
+    if (isLabFile(path.toStdString())) {
+        m_lab.openFile(path);
+    } else if (!path.isEmpty()) {
         m_recordings->openRecording(path);
     }
 }

@@ -4,6 +4,7 @@
 
 #include "gui/app/controllers/connection_controller.h"
 #include "gui/app/controllers/graceful_shutdown.h"
+#include "gui/app/controllers/lab_controller.h"
 #include "gui/app/controllers/page_navigator.h"
 #include "gui/app/controllers/send_controller.h"
 #include "gui/app/window/cluster_title.h"
@@ -25,7 +26,7 @@ public:
     enum class Persistence { Enabled, Disabled };
 
     /// With Persistence::Disabled, settings are neither loaded nor saved.
-    MainWindow(SessionBridge& bridge, const Translator& translator, ProfileStore& profiles,
+    MainWindow(SessionBridge& bridge, Translator& translator, ProfileStore& profiles,
                KeyStore& keyStore, Persistence persistence);
 
     /// Starts a session without a saved profile, or opens a recording. Returns an error message for
@@ -36,6 +37,7 @@ public:
     /// opens the connection dialog.
     void startProfile(const QString& id, const QVector<QByteArray>& keys);
     void openConnectionDialog(const ConnectionSettings& settings, const QString& failure = {});
+    LabController& lab() { return m_lab; }
     void showView(int view) { m_navigator.showPage(view); }
     void selectNode(const QString& name) { m_navigator.selectNode(name); }
     void setConsoleVisible(bool visible) { m_layout.setConsoleVisible(visible); }
@@ -58,7 +60,7 @@ private:
     void addPageActions();
     void connectAlerts(bool persistent);
     void addHelpActions();
-    /// Asks for a recording or a history, and opens it.
+    /// Asks for a recording, a history or a lab file, and opens it.
     void openFile();
     /// Asks for a file and saves an image of the current page to it.
     void exportImage();
@@ -79,6 +81,7 @@ private:
     ClusterTitle m_title;
     GracefulShutdown m_shutdown;
     WindowAppearance m_appearance;
+    LabController m_lab;
     RecordingController* m_recordings = nullptr;
 };
 

@@ -11,6 +11,7 @@
 
 #include "gui/app/window/main_window.h"
 #include "gui/bridge/session_bridge.h"
+#include "gui/lab/lab_window.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/connection/key_store.h"
 #include "gui/models/connection/profile_store.h"
@@ -156,6 +157,10 @@ void ScreenshotTour::captureAll() {
 
 void ScreenshotTour::captureTheme(const QString& theme) {
     ThemeNotifier::instance().apply(parseThemeChoice(theme));
+    if (LabWindow* lab = m_window.lab().window()) {
+        processEventsFor();
+        return saveScreenshot(*lab, m_directory.filePath(QStringLiteral("lab-%1.png").arg(theme)));
+    }
     // Move the mouse pointer away, because the table stops sorting while the pointer is over it.
     // Activate the window, because an inactive window shows the selection in a muted color.
     QCursor::setPos(0, 0);

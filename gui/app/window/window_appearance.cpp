@@ -17,6 +17,7 @@
 #include "gui/pages/nodes/nodes_page.h"
 #include "gui/widgets/confirm_dialog.h"
 #include "gui/widgets/style/motion_settings.h"
+#include "gui/widgets/style/projector_style.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/filter_bar.h"
@@ -177,7 +178,7 @@ void WindowAppearance::save(const WindowLayout& layout, NodesPage& nodes,
                       restrictToOwner(settings)
                           ? selectStorableLines(console.history(), HistoryPreferences::load())
                           : QStringList());
-    settings.setValue(QStringLiteral("zoom"), layout.zoom());
+    settings.setValue(QStringLiteral("zoom"), zoomWithoutProjector());
     settings.setValue(QStringLiteral("motion"),
                       MotionSettings::preferenceName(MotionSettings::instance().preference()));
 }

@@ -18,7 +18,7 @@
 #include "gui/pages/nodes/nodes_page.h"
 #include "gui/pages/nodes/selection_summary.h"
 #include "gui/pages/page.h"
-#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/projector_style.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -28,7 +28,6 @@ namespace {
 /// Window width, in pixels at normal zoom, below which the layout hides the details dock and long
 /// labels.
 constexpr int kCompactWidth = 1100;
-constexpr int kProjectorZoom = 150;
 
 }  // namespace
 
@@ -91,8 +90,8 @@ void WindowLayout::setSessionVisible(bool visible) {
     m_sessionVisible = visible;
     m_widgets.centralStack->setCurrentIndex(visible ? 1 : 0);
     m_widgets.bannerBar->setVisible(visible);
-    m_widgets.toolBar->setVisible(visible && !m_zoomBeforeProjector);
-    m_widgets.sideToolBar->setVisible(visible && !m_zoomBeforeProjector);
+    m_widgets.toolBar->setVisible(visible && !m_isProjectorMode);
+    m_widgets.sideToolBar->setVisible(visible && !m_isProjectorMode);
     updateDocks();
     Q_EMIT sessionVisibilityChanged();
 }
@@ -103,8 +102,7 @@ void WindowLayout::updateDocks() {
 }
 
 bool WindowLayout::shouldShowDetails() const {
-    return m_detailsEnabled && !m_zoomBeforeProjector &&
-           m_window.width() >= scaled(kCompactWidth) &&
+    return m_detailsEnabled && !m_isProjectorMode && m_window.width() >= scaled(kCompactWidth) &&
            m_widgets.pages->currentPage().traits().nodeInfo == Page::NodeInfo::Details;
 }
 
@@ -113,7 +111,7 @@ void WindowLayout::updateSelectionSummary() {
     const bool pageHasSummary =
         m_widgets.pages->currentPage().traits().nodeInfo != Page::NodeInfo::None;
     m_widgets.pages->selectionSummary().setDetailsOpen(
-        m_zoomBeforeProjector || m_widgets.detailsDock->isVisible() || !pageHasSummary);
+        m_isProjectorMode || m_widgets.detailsDock->isVisible() || !pageHasSummary);
 }
 
 void WindowLayout::fitToWidth() {
@@ -146,18 +144,11 @@ void WindowLayout::reset() {
     setConsoleVisible(false);
 }
 
-int WindowLayout::zoom() const {
-    return m_zoomBeforeProjector.value_or(Zoom::instance().percent());
-}
-
 void WindowLayout::setProjectorMode(bool on) {
-    if (on == m_zoomBeforeProjector.has_value()) {
+    if (std::exchange(m_isProjectorMode, on) == on) {
         return;
     }
-    const int before = zoom();
-    m_zoomBeforeProjector = on ? std::optional(before) : std::nullopt;
-    Zoom::instance().setPercent(on ? kProjectorZoom : before);
-    ThemeNotifier::instance().setHighContrast(on);
+    setProjectorStyle(on);
     m_window.menuBar()->setVisible(!on);
     m_window.statusBar()->setVisible(!on);
     m_exitProjectorShortcut->setEnabled(on);

@@ -39,9 +39,7 @@ public:
     /// Toggles projector mode: large text, high contrast, and only the page, the connection banner
     /// and the time controls.
     void setProjectorMode(bool on);
-    bool isProjectorMode() const { return m_zoomBeforeProjector.has_value(); }
-    /// Returns the zoom in percent, ignoring projector mode.
-    int zoom() const;
+    bool isProjectorMode() const { return m_isProjectorMode; }
 
 Q_SIGNALS:
     /// Emitted by every call to setSessionVisible().
@@ -60,8 +58,7 @@ private:
     QMainWindow& m_window;
     bool m_sessionVisible = false;
     bool m_detailsEnabled = true;
-    /// Zoom to restore. Set only while projector mode is on.
-    std::optional<int> m_zoomBeforeProjector;
+    bool m_isProjectorMode = false;
     QShortcut* m_exitProjectorShortcut;
 };
 

@@ -293,7 +293,7 @@ QWidget* WelcomePage::makeLabCard() {
     QLayout* demo =
         makeOffer(QStringLiteral("welcomeDemo"), tr("Start demo cluster"),
                   tr("Monitor real nodes that run on this host."), &WelcomePage::demoRequested);
-    QLayout* simulation = makeOffer(QStringLiteral("welcomeSimulation"), tr("Start simulation"),
+    QLayout* simulation = makeOffer(QStringLiteral("welcomeSimulation"), tr("Open free lab"),
                                     tr("Step through the protocol in virtual time."),
                                     &WelcomePage::simulationRequested);
     m_lessons = new QGridLayout;

@@ -6,7 +6,6 @@
 #include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QSaveFile>
 #include <QSplitter>
 #include <QTabBar>
 #include <QTableView>
@@ -330,11 +329,11 @@ void StatePage::save() {
     const QString path =
         chooseFileToSave(*this, tr("Save state"), name + QLatin1String(isJson ? ".json" : ".bin"),
                          {isJson ? tr("JSON files (*.json)") : tr("Binary files (*.bin)")});
-    QSaveFile file(path);
-    if (!path.isEmpty() &&
-        !(file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit())) {
-        QMessageBox::warning(this, tr("Save state"),
-                             tr("Cannot write %1: %2").arg(path, file.errorString()));
+    if (path.isEmpty()) {
+        return;
+    }
+    if (const QString error = writeFile(path, bytes); !error.isEmpty()) {
+        QMessageBox::warning(this, tr("Save state"), error);
     }
 }
 

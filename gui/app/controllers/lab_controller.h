@@ -1,0 +1,60 @@
+#pragma once
+
+#include <QObject>
+#include <QString>
+#include <functional>
+#include <memory>
+
+#include "gui/app/platform/command_line.h"
+#include "gui/lab/lessons/lesson_library.h"
+
+class QMenu;
+
+namespace swimscope::gui {
+
+class LabWindow;
+class Translator;
+class WelcomePage;
+class WindowMenus;
+
+/// Offers the lab in the main window's menu and on its start page, and owns the lab's window.
+class LabController final : public QObject {
+    Q_OBJECT
+
+public:
+    /// `userLessons` is the folder of the custom lessons, or empty.
+    LabController(WindowMenus& menus, WelcomePage& welcome, Translator& translator,
+                  const QString& userLessons, QWidget& mainWindow);
+    ~LabController() override;
+
+    /// Shows the lab's window. Returns an error message instead, or an empty string.
+    QString open(const LabArguments& arguments);
+    /// Like open(), but shows the error.
+    void openFile(const QString& path);
+    /// Returns null until the lab has been opened.
+    LabWindow* window() const { return m_window.get(); }
+
+    /// Writes swimscope-course-LANGUAGE.html for each language into `folder`, which is created if
+    /// necessary. Returns an error message, or an empty string. Restores the translator's language.
+    static QString exportCourse(const LessonLibrary& library, Translator& translator,
+                                const QString& folder);
+
+Q_SIGNALS:
+    void windowClosed();
+
+private:
+    QString showWindow(const std::function<QString(LabWindow&)>& load);
+    void showError(const QString& error);
+    void openLesson(int index);
+    void listLessons();
+    void askToExportCourse();
+
+    WelcomePage& m_welcome;
+    Translator& m_translator;
+    QWidget& m_mainWindow;
+    QMenu* m_lessonsMenu;
+    LessonLibrary m_library;
+    std::unique_ptr<LabWindow> m_window;
+};
+
+}  // namespace swimscope::gui

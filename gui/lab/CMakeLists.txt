@@ -1,0 +1,11 @@
+# The engine has a layer with the same name.
+swimscope_add_gui_layer(gui_lab LINKS swimscope_widgets swimscope_lab)
+swimscope_use_light_optimization(swimscope_gui_lab)
+
+# The engine's tests run the same lessons.
+file(GLOB lessons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/demos/*.demo)
+qt_add_resources(swimscope_gui_lab "swimscope_lessons"
+  PREFIX "/swimscope"
+  BASE ${CMAKE_SOURCE_DIR}/resources
+  FILES ${lessons} ${CMAKE_SOURCE_DIR}/resources/course/course.css
+    ${CMAKE_SOURCE_DIR}/resources/course/course.js)

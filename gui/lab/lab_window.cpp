@@ -1,0 +1,260 @@
+#include "gui/lab/lab_window.h"
+
+#include <QComboBox>
+#include <QDesktopServices>
+#include <QDialogButtonBox>
+#include <QFileDialog>
+#include <QFormLayout>
+#include <QMenuBar>
+#include <QScreen>
+#include <QShortcut>
+#include <QSpinBox>
+#include <QUrl>
+
+#include "engine/base/text_file.h"
+#include "engine/lab/lesson/lesson_reader.h"
+#include "engine/lab/lesson/lesson_stage.h"
+#include "engine/lab/limits.h"
+#include "gui/lab/lab_workspace.h"
+#include "gui/lab/lessons/lesson_library.h"
+#include "gui/lab/lessons/lesson_text.h"
+#include "gui/lab/picture/scene_view.h"
+#include "gui/models/common/engine_text.h"
+#include "gui/widgets/confirm_dialog.h"
+#include "gui/widgets/file_dialogs.h"
+#include "gui/widgets/image_export.h"
+#include "gui/widgets/style/projector_style.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+constexpr int kFreeLabNodes = 5;
+
+/// The free lab starts with the protocol and the latency of the first lessons.
+std::string makeFreeLabScript(const QString& timing) {
+    return "nodes " + std::to_string(kFreeLabNodes) + "\ntiming " + timing.toStdString() +
+           "\nprotocol swim\nshort-names\nstart converged\nlink latency 50ms\nrun 0s\n";
+}
+
+}  // namespace
+
+LabWindow::LabWindow(LessonLibrary& library)
+    : m_library(library), m_workspace(new LabWorkspace(library, this)) {
+    setObjectName(QStringLiteral("labWindow"));
+    setAccessibleName(tr("Lab"));
+    setWindowIcon(applicationIcon());
+    setCentralWidget(m_workspace);
+    resize(QSize(1280, 760).boundedTo(screen()->availableSize()));
+    addMenus();
+    connect(m_workspace, &LabWorkspace::modeChanged, this, &LabWindow::refresh);
+    connect(m_workspace, &LabWorkspace::lessonRequested, this,
+            [this](int index) { showOpenError(index < 0 ? openFreeLab() : openLesson(index)); });
+    connect(new QShortcut(Qt::Key_Escape, this), &QShortcut::activated, this,
+            [this] { setProjectorMode(false); });
+}
+
+QAction* LabWindow::addMenuAction(QMenu& menu, const char* name, const QString& text,
+                                  const char* shortcut, const std::function<void()>& run) {
+    QAction* action = menu.addAction(text, this, run);
+    action->setObjectName(QLatin1String(name));
+    action->setShortcut(QKeySequence(QLatin1String(shortcut)));
+    // The shortcut must also work while projector mode hides the menu bar.
+    addAction(action);
+    return action;
+}
+
+void LabWindow::addMenus() {
+    QMenu& file = *menuBar()->addMenu(tr("&File"));
+    file.setToolTipsVisible(true);
+    addMenuAction(file, "actionNewLab", tr("&New free lab…"), "Ctrl+N",
+                  [this] { askForFreeLab(); });
+    addMenuAction(file, "actionOpenRun", tr("&Open…"), "Ctrl+O", [this] {
+        const QString path = chooseFileToOpen(
+            *this, tr("Open"), {tr("Lab runs and scripts (*.run *.demo)"), tr("All files (*)")});
+        showOpenError(path.isEmpty() ? QString() : openFile(path));
+    });
+    m_saveRun =
+        addMenuAction(file, "actionSaveRun", tr("&Save run…"), "Ctrl+S", [this] { saveRun(); });
+    file.addSeparator();
+    addMenuAction(file, "actionExportLabImage", tr("&Export as image…"), "Ctrl+Shift+E",
+                  [this] { exportImage(); });
+    addMenuAction(file, "actionExportCourse", tr("Export co&urse…"), "",
+                  [this] { Q_EMIT exportCourseRequested(); });
+    file.addSeparator();
+    m_copyLesson = addMenuAction(file, "actionCopyLesson", tr("Save a &copy of this lesson…"), "",
+                                 [this] { saveLessonCopy(); });
+    addMenuAction(file, "actionCustomLessons", tr("Open custom lessons &folder"), "",
+                  [this] { openUserLessonsFolder(); });
+    file.addSeparator();
+    addMenuAction(file, "actionCloseLab", tr("C&lose"), "Ctrl+W", [this] { close(); });
+
+    QMenu& view = *menuBar()->addMenu(tr("&View"));
+    m_projector = addMenuAction(view, "actionLabProjector", tr("&Projector mode"), "Shift+F11",
+                                [this] { setProjectorMode(!m_isProjectorMode); });
+    m_projector->setCheckable(true);
+    QMenu& help = *menuBar()->addMenu(tr("&Help"));
+    addMenuAction(help, "actionLabHelp", tr("Swimscope &help"), "F1",
+                  [this] { Q_EMIT helpRequested(); });
+}
+
+void LabWindow::refresh() {
+    const LabWorkspace::Mode mode = m_workspace->mode();
+    const QString title = mode == LabWorkspace::Mode::FreeLab
+                              ? tr("Free lab")
+                              : LessonText::localize(m_workspace->lesson().title);
+    setWindowTitle(title.isEmpty() ? QStringLiteral("Swimscope")
+                                   : title + QStringLiteral(" – Swimscope"));
+    setDisabledReason(*m_saveRun, reasonIf(mode == LabWorkspace::Mode::Steps,
+                                           tr("Available in an exercise and in the free lab")));
+    setDisabledReason(*m_copyLesson,
+                      reasonIf(m_workspace->lesson().steps.empty(), tr("No lesson is open")));
+}
+
+QString LabWindow::openScript(const std::string& text, const sim::ScriptOverrides& overrides) {
+    auto lesson = lab::readLesson(text, overrides);
+    if (!lesson) {
+        return translatePhrase(lesson.error());
+    }
+    if (lab::countNodes(lesson->script) > lab::kMaxNodes) {
+        return tr("The lab shows at most %1 nodes. Run larger clusters with “swimscope-node "
+                  "simulate”.")
+            .arg(lab::kMaxNodes);
+    }
+    if (const base::Status staged = lab::stageLesson(*lesson); !staged) {
+        return translatePhrase(staged.error());
+    }
+    m_workspace->openLesson(*std::move(lesson));
+    return {};
+}
+
+QString LabWindow::openFreeLab(const sim::ScriptOverrides& overrides) {
+    return openScript(makeFreeLabScript(QStringLiteral("lan")), overrides);
+}
+
+QString LabWindow::openLesson(int index) {
+    if (index < 0 || index >= std::ssize(m_library.lessons())) {
+        return tr("The lesson no longer exists.");
+    }
+    return openScript(m_library.lessons()[static_cast<std::size_t>(index)].lesson.source, {});
+}
+
+QString LabWindow::openFile(const QString& path, const sim::ScriptOverrides& overrides) {
+    const auto text = base::readTextFile(QFile::encodeName(path).toStdString(), lab::kMaxFileBytes);
+    if (!text) {
+        return translatePhrase(text.error());
+    }
+    QString error;
+    if (!lab::isSavedRun(*text)) {
+        error = openScript(*text, overrides);
+    } else if (auto saved = lab::readRun(*text)) {
+        m_workspace->openRun(*std::move(saved));
+    } else {
+        error = translatePhrase(saved.error());
+    }
+    return error.isEmpty() ? error : tr("Cannot open %1: %2").arg(path, error);
+}
+
+void LabWindow::showOpenError(const QString& error) {
+    if (!error.isEmpty()) {
+        ConfirmDialog::showError(*this, tr("Cannot open lab"), error);
+    }
+}
+
+void LabWindow::askForFreeLab() {
+    QDialog dialog(this);
+    dialog.setObjectName(QStringLiteral("newLabDialog"));
+    dialog.setWindowTitle(tr("New free lab"));
+    auto* nodes = makeWidget<QSpinBox>(&dialog, QStringLiteral("newLabNodes"));
+    nodes->setRange(2, lab::kMaxNodes);
+    nodes->setValue(kFreeLabNodes);
+    auto* seed = makeWidget<QSpinBox>(&dialog, QStringLiteral("newLabSeed"));
+    seed->setRange(1, 999'999);
+    auto* timing = makeWidget<QComboBox>(&dialog, QStringLiteral("newLabTiming"));
+    timing->addItems({QStringLiteral("lan"), QStringLiteral("wan"), QStringLiteral("local")});
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, &dialog);
+    buttons->addButton(tr("Start"), QDialogButtonBox::AcceptRole);
+    auto* form = new QFormLayout(&dialog);
+    form->addRow(tr("Nodes"), nodes);
+    form->addRow(tr("Random seed"), seed);
+    form->addRow(tr("Timing"), timing);
+    form->addRow(buttons);
+    connect(buttons, &QDialogButtonBox::accepted, &dialog, &QDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, &dialog, &QDialog::reject);
+    if (dialog.exec() == QDialog::Accepted) {
+        showOpenError(
+            openScript(makeFreeLabScript(timing->currentText()), {nodes->value(), seed->value()}));
+    }
+}
+
+void LabWindow::saveFile(const QString& path, const std::string& text) {
+    if (const QString error = writeFile(path, QByteArray::fromStdString(text)); !error.isEmpty()) {
+        ConfirmDialog::showError(*this, tr("Cannot save file"), error);
+    }
+}
+
+void LabWindow::saveRun() {
+    m_workspace->playback().setPlaying(false);
+    const QString path =
+        chooseFileToSave(*this, tr("Save run"), datedFileName({tr("lab")}) + QStringLiteral(".run"),
+                         {tr("Lab runs (*.run)")});
+    if (!path.isEmpty()) {
+        saveFile(path, lab::writeRun(m_workspace->playback().run()));
+    }
+}
+
+void LabWindow::saveLessonCopy() {
+    m_library.createUserFolder();
+    const lab::Lesson& lesson = m_workspace->lesson();
+    const QString name =
+        datedFileName({LessonText::localize(lesson.title)}) + QStringLiteral(".demo");
+    const QString path = QFileDialog::getSaveFileName(this, tr("Save lesson copy"),
+                                                      QDir(m_library.userFolder()).filePath(name),
+                                                      tr("Lessons (*.demo)"));
+    if (!path.isEmpty()) {
+        saveFile(path, lesson.source);
+    }
+}
+
+void LabWindow::exportImage() {
+    m_workspace->playback().setPlaying(false);
+    const QString path = chooseFileToSave(*this, tr("Export as image"),
+                                          datedFileName({tr("lab")}) + QStringLiteral(".png"),
+                                          {tr("PNG images (*.png)"), tr("SVG images (*.svg)")});
+    if (path.isEmpty()) {
+        return;
+    }
+    if (const QString error = prepareImageExport(m_workspace->view(), path)(); !error.isEmpty()) {
+        ConfirmDialog::showError(*this, tr("Cannot save file"), error);
+    }
+}
+
+void LabWindow::openUserLessonsFolder() {
+    const QString folder = m_library.userFolder();
+    if (!m_library.createUserFolder() || !QDesktopServices::openUrl(QUrl::fromLocalFile(folder))) {
+        ConfirmDialog::showError(*this, tr("Cannot open folder"),
+                                 tr("Custom lessons folder: %1").arg(folder));
+    }
+}
+
+void LabWindow::setProjectorMode(bool isOn) {
+    if (std::exchange(m_isProjectorMode, isOn) == isOn) {
+        return;
+    }
+    m_projector->setChecked(isOn);
+    setProjectorStyle(isOn);
+    menuBar()->setVisible(!isOn);
+    setWindowState(windowState().setFlag(Qt::WindowFullScreen, isOn));
+}
+
+void LabWindow::closeEvent(QCloseEvent* event) {
+    setProjectorMode(false);
+    m_workspace->playback().setPlaying(false);
+    QMainWindow::closeEvent(event);
+    Q_EMIT closed();
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_lab_window.cpp"

@@ -1,0 +1,68 @@
+#pragma once
+
+#include <QMainWindow>
+#include <QString>
+#include <functional>
+#include <string>
+
+#include "engine/sim/script/script.h"
+
+class QMenu;
+
+namespace swimscope::gui {
+
+class LabWorkspace;
+class LessonLibrary;
+
+/// The window of the lessons and the free lab. It runs the simulator by itself, so it needs no
+/// session and does not disturb one.
+///
+/// The open functions return an error message and change nothing, or return an empty string.
+class LabWindow final : public QMainWindow {
+    Q_OBJECT
+
+public:
+    /// `library` must outlive the window. Call one of the open functions before showing it.
+    explicit LabWindow(LessonLibrary& library);
+
+    /// The overrides replace the five nodes and the seed 1.
+    QString openFreeLab(const sim::ScriptOverrides& overrides = {});
+    /// `index` is a position in the library.
+    QString openLesson(int index);
+    /// Opens a lesson, a script or a saved run. The overrides do not apply to a saved run.
+    QString openFile(const QString& path, const sim::ScriptOverrides& overrides = {});
+
+    LabWorkspace& workspace() const { return *m_workspace; }
+    void setProjectorMode(bool isOn);
+
+Q_SIGNALS:
+    void exportCourseRequested();
+    void helpRequested();
+    void closed();
+
+protected:
+    void closeEvent(QCloseEvent* event) override;
+
+private:
+    void addMenus();
+    QAction* addMenuAction(QMenu& menu, const char* name, const QString& text, const char* shortcut,
+                           const std::function<void()>& run);
+    QString openScript(const std::string& text, const sim::ScriptOverrides& overrides);
+    void showOpenError(const QString& error);
+    void askForFreeLab();
+    void saveRun();
+    void saveLessonCopy();
+    void exportImage();
+    void openUserLessonsFolder();
+    void saveFile(const QString& path, const std::string& text);
+    void refresh();
+
+    LessonLibrary& m_library;
+    LabWorkspace* m_workspace;
+    QAction* m_saveRun = nullptr;
+    QAction* m_copyLesson = nullptr;
+    QAction* m_projector = nullptr;
+    bool m_isProjectorMode = false;
+};
+
+}  // namespace swimscope::gui

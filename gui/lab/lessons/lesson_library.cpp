@@ -1,0 +1,109 @@
+#include "gui/lab/lessons/lesson_library.h"
+
+#include <QDir>
+#include <QFile>
+#include <QFileInfo>
+#include <QStandardPaths>
+#include <utility>
+
+#include "engine/lab/lesson/lesson_reader.h"
+#include "engine/lab/limits.h"
+#include "gui/lab/lessons/lesson_text.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+constexpr int kMaxUserLessons = 200;
+
+QFileInfoList listScripts(const QString& folder) {
+    if (folder.isEmpty()) {
+        return {};
+    }
+    return QDir(folder).entryInfoList({QStringLiteral("*.demo")}, QDir::Files | QDir::Readable,
+                                      QDir::Name);
+}
+
+LibraryLesson readLessonFile(const QFileInfo& info) {
+    LibraryLesson entry;
+    QFile file(info.filePath());
+    if (file.open(QIODevice::ReadOnly)) {
+        entry.lesson.source =
+            file.read(std::min<qint64>(file.size(), lab::kMaxFileBytes)).toStdString();
+    }
+    if (auto lesson = lab::readLesson(entry.lesson.source)) {
+        entry.lesson = *std::move(lesson);
+    }
+    if (entry.lesson.title.empty()) {
+        entry.lesson.title[""] = info.completeBaseName().toStdString();
+    }
+    return entry;
+}
+
+}  // namespace
+
+LessonLibrary::LessonLibrary(const QString& userFolder, QObject* parent)
+    : QObject(parent), m_userFolder(userFolder) {
+    const auto onChanged = [this] {
+        reload();
+        watchFiles();
+        Q_EMIT changed();
+    };
+    connect(&m_watcher, &QFileSystemWatcher::directoryChanged, this, onChanged);
+    connect(&m_watcher, &QFileSystemWatcher::fileChanged, this, onChanged);
+    reload();
+    watchFiles();
+}
+
+QString LessonLibrary::formatEntry(std::size_t index) const {
+    return QString::number(index + 1) + QLatin1String("  ") +
+           LessonText::formatTitle(m_lessons[index].lesson);
+}
+
+QString LessonLibrary::formatPart(std::size_t index) const {
+    const LibraryLesson& entry = m_lessons[index];
+    return entry.isUserLesson ? tr("Custom") : LessonText::localize(entry.lesson.part);
+}
+
+QString LessonLibrary::defaultFolder() {
+    return QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation) +
+           QStringLiteral("/lessons");
+}
+
+bool LessonLibrary::createUserFolder() {
+    const bool exists = !m_userFolder.isEmpty() && QDir().mkpath(m_userFolder);
+    watchFiles();
+    return exists;
+}
+
+void LessonLibrary::reload() {
+    m_lessons.clear();
+    for (const QFileInfo& file : listScripts(QStringLiteral(":/swimscope/demos"))) {
+        m_lessons.push_back(readLessonFile(file));
+    }
+    for (const QFileInfo& file : listScripts(m_userFolder).mid(0, kMaxUserLessons)) {
+        m_lessons.push_back(readLessonFile(file));
+        m_lessons.back().isUserLesson = true;
+    }
+}
+
+/// Adds any missing watches. Editors often replace a file instead of modifying it, which removes
+/// its watch.
+void LessonLibrary::watchFiles() {
+    QStringList paths;
+    if (QFileInfo(m_userFolder).isDir()) {
+        paths << m_userFolder;
+    }
+    for (const QFileInfo& file : listScripts(m_userFolder).mid(0, kMaxUserLessons)) {
+        paths << file.filePath();
+    }
+    for (const QString& path : std::as_const(paths)) {
+        if (!m_watcher.files().contains(path) && !m_watcher.directories().contains(path)) {
+            m_watcher.addPath(path);
+        }
+    }
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_lesson_library.cpp"

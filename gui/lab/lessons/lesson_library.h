@@ -1,0 +1,53 @@
+#pragma once
+
+#include <QFileSystemWatcher>
+#include <QObject>
+#include <QString>
+#include <vector>
+
+#include "engine/lab/lesson/lesson.h"
+
+namespace swimscope::gui {
+
+struct LibraryLesson {
+    /// Not staged. An invalid lesson has only its source, and reports its error when it is opened.
+    /// The file name replaces a missing title.
+    lab::Lesson lesson;
+    /// True if the lesson comes from the user's folder.
+    bool isUserLesson = false;
+};
+
+/// Lists the built-in lessons in teaching order, followed by the user's lessons sorted by file
+/// name. GUI thread only.
+class LessonLibrary final : public QObject {
+    Q_OBJECT
+
+public:
+    /// `userFolder` does not have to exist yet. An empty path disables user lessons.
+    explicit LessonLibrary(const QString& userFolder, QObject* parent = nullptr);
+
+    const std::vector<LibraryLesson>& lessons() const { return m_lessons; }
+    /// Returns the title of a lesson with its number and duration, such as "2  The probe (3 min)".
+    QString formatEntry(std::size_t index) const;
+    /// Returns the part of the course that a lesson belongs to.
+    QString formatPart(std::size_t index) const;
+    const QString& userFolder() const { return m_userFolder; }
+    /// Creates the user folder if it does not exist. Returns false on failure.
+    bool createUserFolder();
+    /// Returns the `lessons` subfolder of the application's configuration folder.
+    static QString defaultFolder();
+
+Q_SIGNALS:
+    /// Emitted when a lesson is added, removed or edited.
+    void changed();
+
+private:
+    void reload();
+    void watchFiles();
+
+    QString m_userFolder;
+    std::vector<LibraryLesson> m_lessons;
+    QFileSystemWatcher m_watcher;
+};
+
+}  // namespace swimscope::gui

@@ -1,0 +1,77 @@
+#pragma once
+
+#include <QCoreApplication>
+#include <QList>
+#include <QString>
+#include <optional>
+
+#include "engine/lab/scene/scene.h"
+
+namespace swimscope::gui {
+
+/// The words of a picture. Both arguments must outlive this object.
+class SceneLabels {
+    Q_DECLARE_TR_FUNCTIONS(SceneLabels)
+
+public:
+    struct Line {
+        QString text;
+        /// Selects the color. Empty for a line that is not about a member's state.
+        std::optional<swim::State> state = {};
+        /// True if the line explains the color of the nodes.
+        bool isLegend = false;
+    };
+    using Lines = QList<Line>;
+
+    SceneLabels(const lab::Scene& scene, const lab::Display& display)
+        : m_scene(scene), m_display(display) {}
+
+    /// Returns "SWIM paper", "memberlist" or "memberlist with Lifeguard".
+    static QString nameProtocol(sim::Protocol protocol);
+    /// Returns a time or a duration, such as "2.5 s".
+    static QString formatSeconds(base::Duration time, int decimals = 1);
+    static QString formatPercent(double share);
+    static QString formatLatency(const sim::Latency& latency);
+
+    QString nameOf(lab::HostId host) const;
+    /// Returns the time until a suspect entry becomes dead, or an empty string for another entry.
+    QString formatTimer(const lab::Entry& entry) const;
+    /// Returns the values that are drawn beside a node.
+    Lines describeNode(lab::HostId host) const;
+    /// Returns a word such as "crashed", or an empty string for a running node.
+    QString describeStatus(lab::HostId host) const;
+    /// Returns how a link differs from the default one.
+    QStringList describeLink(const sim::Link& link) const;
+    /// Returns the kind of the packet, such as "ping (TCP)".
+    QString describeKind(const lab::Packet& packet) const;
+    /// Returns the kind of the packet, followed by what it carries.
+    Lines describePacket(const lab::Packet& packet) const;
+    /// Returns the state of the displayed protocol period at `now`, or an empty string.
+    QString describeProbe(base::Instant now) const;
+    /// Returns the time and the counts that concern the whole picture.
+    Lines describeCluster() const;
+
+    /// These return one line of text for screen readers.
+    QString summarizeNode(lab::HostId host) const;
+    QString summarizePacket(const lab::Packet& packet) const;
+    QString summarizePicture() const;
+
+    /// Returns true if the nodes are too many for values beside them. Their color is then the state
+    /// that findListedState() returns.
+    bool isCrowded() const;
+    /// Returns the state in which a node lists the first subject.
+    std::optional<swim::State> findListedState(const lab::Node& node) const;
+
+private:
+    QString nameKind(const lab::Packet& packet) const;
+    void addEntry(const lab::Entry& entry, Lines& lines) const;
+    void addTransmissions(lab::HostId host, lab::HostId subject, Lines& lines) const;
+    void addData(const lab::Node& node, Lines& lines) const;
+    Line describeRecord(const lab::DataRecord& record) const;
+    void addLegend(Lines& lines) const;
+
+    const lab::Scene& m_scene;
+    const lab::Display& m_display;
+};
+
+}  // namespace swimscope::gui

@@ -1,0 +1,51 @@
+#pragma once
+
+#include <QLineF>
+#include <QPolygonF>
+#include <QRectF>
+
+#include "engine/lab/scene/scene.h"
+
+namespace swimscope::gui {
+
+/// The shape of a picture. Tall is for a phone.
+enum class Canvas { Wide, Tall };
+
+/// The positions of the nodes, which depend only on their number. Coordinates are those of the
+/// canvas, before it is scaled to the available space.
+class SceneLayout {
+public:
+    /// Maximum number of nodes that have their values beside them, and that have names.
+    static constexpr std::size_t kMaxNodesWithValues = 6;
+    static constexpr std::size_t kMaxNodesWithNames = 40;
+
+    SceneLayout(Canvas canvas, std::size_t nodeCount);
+
+    QSizeF size() const { return m_size; }
+    /// Returns the part of the canvas without the strip at the bottom for the protocol period.
+    QRectF clusterArea() const;
+    double radius() const { return m_radius; }
+    QPointF position(lab::HostId host) const { return m_positions.value(host - 1); }
+    QPointF center() const { return m_center; }
+    /// Returns the line between the edges of two nodes.
+    QLineF findPath(lab::HostId from, lab::HostId to) const;
+
+    /// Returns the height that the values of one node may use.
+    double maxValuesHeight() const;
+    /// Return the places of a node's values and of its status, on sides that have no arrows.
+    QRectF placeValues(lab::HostId host, const QSizeF& size) const;
+    QRectF placeStatus(lab::HostId host, const QSizeF& size) const;
+
+private:
+    QRectF placeBeside(lab::HostId host, const QSizeF& size, double gap) const;
+    QRectF placeAboveOrBelow(lab::HostId host, const QSizeF& size, double gap) const;
+    QRectF moveIntoArea(QRectF rect) const;
+
+    Canvas m_canvas;
+    QSizeF m_size;
+    QPolygonF m_positions;
+    QPointF m_center;
+    double m_radius = 0;
+};
+
+}  // namespace swimscope::gui

@@ -1,0 +1,498 @@
+#include "gui/lab/picture/scene_painter.h"
+
+#include <QPainter>
+#include <algorithm>
+#include <cmath>
+
+#include "gui/lab/picture/scene_labels.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/type_scale.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+class ScenePainter {
+    Q_DECLARE_TR_FUNCTIONS(ScenePainter)
+
+public:
+    ScenePainter(QPainter& painter, const Theme& colors, const SceneLayout& layout,
+                 const lab::Scene& scene, const lab::Display& display,
+                 const ScenePaintOptions& options)
+        : m_painter(painter),
+          m_colors(colors),
+          m_layout(layout),
+          m_scene(scene),
+          m_display(display),
+          m_options(options),
+          m_labels(scene, display) {}
+
+    PaintedScene paint() {
+        paintCuts();
+        paintPartition();
+        paintRelations();
+        paintSources();
+        for (const lab::Packet& packet : m_scene.packets) {
+            paintFlight(packet);
+        }
+        paintClusterText();
+        paintPeriod();
+        for (lab::HostId host = 1; host <= m_scene.nodes.size(); ++host) {
+            paintNode(host);
+        }
+        for (lab::HostId host = 1; host <= m_scene.nodes.size(); ++host) {
+            paintStatus(host);
+        }
+        paintLinks();
+        for (const std::uint64_t id : m_scene.focus) {
+            paintPacketLabel(*m_scene.findPacket(id));
+        }
+        return m_painted;
+    }
+
+private:
+    using Lines = SceneLabels::Lines;
+    using Item = lab::Display::Item;
+    static constexpr int kTextSize = 17;
+    static constexpr double kLineHeight = 26;
+
+    struct NodeColors {
+        QColor fill;
+        QColor outline;
+        QColor text;
+    };
+
+    double measure(const QString& text) const {
+        return QFontMetricsF(m_font).horizontalAdvance(text);
+    }
+
+    void setFont(int pixels, QFont::Weight weight) {
+        m_font.setPixelSize(pixels);
+        m_font.setWeight(weight);
+        m_font.setHintingPreference(QFont::PreferNoHinting);
+    }
+
+    void paintText(const QRectF& rect, const QString& text, const QColor& color) {
+        m_painted.labels << PaintedLabel{text, rect, color, m_font.pixelSize(), m_font.weight()};
+        if (m_options.drawsText) {
+            m_painter.setFont(m_font);
+            m_painter.setPen(color);
+            m_painter.drawText(rect, Qt::AlignCenter | Qt::TextDontClip, text);
+        }
+    }
+
+    bool isFree(const QRectF& rect) const {
+        return std::ranges::none_of(m_painted.labels, [&rect](const PaintedLabel& label) {
+            return label.rect.intersects(rect);
+        });
+    }
+
+    void paintArrow(const QLineF& line, const QColor& color, double width) {
+        QPolygonF head{line.p2()};
+        for (const double turn : {160, 200}) {
+            head << line.p2() + QLineF::fromPolar(8 + 4 * width, line.angle() + turn).p2();
+        }
+        m_painter.setPen(QPen(color, width));
+        m_painter.drawLine(line.p1(), (head[1] + head[2]) / 2);
+        m_painter.setPen(Qt::NoPen);
+        m_painter.setBrush(color);
+        m_painter.drawPolygon(head);
+    }
+
+    void paintCross(const QPointF& center, double size) {
+        m_painter.setPen(QPen(m_colors.error, size / 2, Qt::SolidLine, Qt::RoundCap));
+        for (const QPointF arm : {QPointF(size, size), QPointF(size, -size)}) {
+            m_painter.drawLine(center - arm, center + arm);
+        }
+    }
+
+    void paintCuts() {
+        const auto& cuts = m_scene.network.cuts();
+        for (const auto& [from, to] : cuts) {
+            if (from < to || !cuts.contains({to, from})) {
+                m_painter.setPen(QPen(m_colors.error, 2, Qt::DotLine));
+                m_painter.drawLine(m_layout.findPath(from, to));
+                paintCross(m_layout.findPath(from, to).center(), 9);
+            }
+        }
+    }
+
+    /// Draws a line from the center outward between neighbors that are in different groups.
+    void paintPartition() {
+        std::vector<std::uint32_t> groups = m_scene.network.groups();
+        groups.resize(m_scene.nodes.size());
+        m_painter.setPen(QPen(m_colors.error, 3, Qt::DashLine));
+        for (lab::HostId host = 1; host <= groups.size(); ++host) {
+            const auto next = static_cast<lab::HostId>(host % groups.size() + 1);
+            if (groups[host - 1] == groups[next - 1]) {
+                continue;
+            }
+            const QLineF path = m_layout.findPath(host, next);
+            QLineF border(m_layout.center(), path.center());
+            if (groups.size() == 2) {
+                border.setP2(border.p1() + path.normalVector().p2() - path.p1());
+                border.setLength(60);
+            }
+            border.setLength(border.length() + m_layout.radius() + 16);
+            m_painter.drawLine(border);
+        }
+    }
+
+    void paintLinks() {
+        setFont(kTextSize, QFont::Medium);
+        for (const auto& [hosts, link] : m_scene.network.pairLinks()) {
+            const QString text = m_labels.describeLink(link).join(QLatin1String(", "));
+            if (hosts.first > hosts.second || text.isEmpty()) {
+                continue;
+            }
+            // The label is beside the line, because packets travel along it.
+            const QLineF path = m_layout.findPath(hosts.first, hosts.second);
+            QRectF rect(0, 0, measure(text), kLineHeight);
+            rect.moveCenter(QLineF(m_layout.center(), path.center()).pointAt(1.1));
+            rect.translate(
+                0, std::copysign(2 * kLineHeight, path.center().y() - m_layout.center().y()));
+            paintText(rect, text, m_colors.error);
+        }
+    }
+
+    void paintRelations() {
+        for (const auto& [hosts, link] : m_scene.network.pairLinks()) {
+            if (hosts.first < hosts.second && !m_labels.describeLink(link).isEmpty()) {
+                m_painter.setPen(QPen(m_colors.error, 2, Qt::DotLine));
+                m_painter.drawLine(m_layout.findPath(hosts.first, hosts.second));
+            }
+        }
+        for (lab::HostId from = 1; from <= m_scene.nodes.size(); ++from) {
+            const lab::Node& node = m_scene.node(from);
+            for (lab::HostId to = 1; m_display.has(Item::Heartbeats) && to <= m_scene.nodes.size();
+                 ++to) {
+                if (from != to) {
+                    paintArrow(m_layout.findPath(from, to), m_colors.accent, 1.5);
+                }
+            }
+            if (m_display.has(Item::Probes) && node.probe) {
+                paintArrow(m_layout.findPath(from, node.probe->target), m_colors.accent, 1.5);
+            }
+            if (m_display.has(Item::Suspicions)) {
+                for (const lab::HostId to : node.failedProbes) {
+                    paintArrow(m_layout.findPath(from, to), m_colors.suspectOutline, 3);
+                }
+            }
+        }
+    }
+
+    /// Draws which node has delivered the subject's update to which. The deliveries of the last
+    /// protocol period stand out.
+    void paintSources() {
+        if (!m_display.has(Item::Sources) || m_display.subjects.empty()) {
+            return;
+        }
+        const std::optional<lab::Spread>& spread = m_scene.node(*m_display.subjects.begin()).spread;
+        if (!spread) {
+            return;
+        }
+        for (const auto& [host, receipt] : spread->receipts) {
+            const bool isRecent = receipt.at > m_scene.at - m_scene.period;
+            if (receipt.from != lab::kNoHost) {
+                paintArrow(m_layout.findPath(receipt.from, host),
+                           isRecent ? m_colors.aliveText : m_colors.borderStrong, isRecent ? 2 : 1);
+            }
+        }
+    }
+
+    bool isInFlight(const lab::Packet& packet) const {
+        return m_options.now >= packet.sent && m_options.now <= packet.arrival;
+    }
+    bool isLost(const lab::Packet& packet) const {
+        return packet.lostAt && m_options.now >= *packet.lostAt;
+    }
+
+    /// Returns a number from 0 at the sender to 1 at the receiver.
+    double measureProgress(const lab::Packet& packet) const {
+        if (packet.arrival == packet.sent) {
+            return 0.5;
+        }
+        const base::Instant now = std::min(m_options.now, packet.lostAt.value_or(packet.arrival));
+        return base::toSeconds(now - packet.sent) / base::toSeconds(packet.arrival - packet.sent);
+    }
+
+    QColor findPacketColor(const lab::Packet& packet) const {
+        return isLost(packet) ? m_colors.error : m_colors.accent;
+    }
+
+    /// Draws a dot, and an arrow if the packet is in the focus.
+    void paintFlight(const lab::Packet& packet) {
+        if (!isInFlight(packet) || packet.from == packet.to) {
+            return;
+        }
+        QLineF path = m_layout.findPath(packet.from, packet.to);
+        const QPointF position = path.pointAt(measureProgress(packet));
+        m_painted.packets[packet.id] = QRectF(position - QPointF(10, 10), QSizeF(20, 20));
+        const bool isInFocus = std::ranges::count(m_scene.focus, packet.id) > 0;
+        if (isInFocus) {
+            if (isLost(packet)) {
+                path.setLength(std::max(QLineF(path.p1(), position).length() - 12, 1.0));
+            }
+            paintArrow(path, findPacketColor(packet), 3);
+        }
+        if (isLost(packet)) {
+            return paintCross(position, isInFocus ? 9 : 4);
+        }
+        m_painter.setPen(Qt::NoPen);
+        m_painter.setBrush(isInFocus ? m_colors.accent : m_colors.borderStrong);
+        const double radius = isInFocus ? 7 : 4;
+        m_painter.drawEllipse(position, radius, radius);
+    }
+
+    void paintPacketLabel(const lab::Packet& packet) {
+        if (!m_painted.packets.contains(packet.id)) {
+            return;
+        }
+        lab::Packet visible = packet;
+        if (!isLost(packet)) {
+            visible.lostAt.reset();
+        }
+        const Lines lines = m_labels.describePacket(visible);
+        const QLineF path = m_layout.findPath(packet.from, packet.to);
+        // The label covers a shorter distance than the packet, so that it stays clear of the nodes.
+        const double progress = 0.5 + (measureProgress(packet) - 0.5) / 2;
+        QRectF box({}, measureBox(lines, kTextSize));
+        QList<QPointF> centers;
+        if (isLost(packet)) {
+            const QPointF cross = m_painted.packets[packet.id].center();
+            const QPointF offset(0, 16 + box.height() / 2);
+            centers << cross - offset << cross + offset;
+        } else {
+            centers << path.pointAt(progress) << path.pointAt(progress + 0.2)
+                    << path.pointAt(progress - 0.2);
+        }
+        const auto fits = [&](const QPointF& center) {
+            box.moveCenter(center);
+            return isFree(box) && m_layout.clusterArea().contains(box);
+        };
+        if (std::ranges::none_of(centers, fits)) {
+            if (packet.id != m_scene.focus.front()) {
+                return;
+            }
+            box.moveCenter(centers.front());
+        }
+        paintBox(box, lines, findPacketColor(packet));
+        m_painted.packets[packet.id] = box;
+        if (packet.id == m_options.selection.packet) {
+            m_painter.setPen(QPen(m_colors.text, 3));
+            m_painter.drawRoundedRect(box.adjusted(-4, -4, 4, 4), 9, 9);
+        }
+    }
+
+    /// Returns the background and the text color.
+    std::pair<QColor, QColor> findLineColors(std::optional<swim::State> state) const {
+        if (state == swim::State::Alive) {
+            return {m_colors.aliveTint, m_colors.aliveText};
+        }
+        if (state == swim::State::Suspect) {
+            return {m_colors.suspectTint, m_colors.suspectText};
+        }
+        if (state == swim::State::Dead) {
+            return {m_colors.deadTint, m_colors.deadText};
+        }
+        return {m_colors.sunken, m_colors.text};
+    }
+
+    /// Alive is dark and the other states are light, so the colors differ not only in hue.
+    NodeColors findNodeColors(std::optional<swim::State> state) const {
+        if (!state) {
+            return {m_colors.raised, m_colors.text2, m_colors.text2};
+        }
+        const auto [tint, text] = findLineColors(state);
+        if (state == swim::State::Alive) {
+            return {text, text, m_colors.surface};
+        }
+        if (state == swim::State::Suspect) {
+            return {m_colors.suspectFill, text, Theme::light().text};
+        }
+        return {state == swim::State::Dead ? tint : m_colors.borderStrong, text, text};
+    }
+
+    /// Also sets the font for paintBox().
+    QSizeF measureBox(const Lines& lines, int pixels) {
+        setFont(pixels, QFont::Medium);
+        double width = 0;
+        for (const SceneLabels::Line& line : lines) {
+            width = std::max(width, measure(line.text));
+        }
+        return {width + 20, kLineHeight * pixels / kTextSize * static_cast<double>(lines.size())};
+    }
+
+    /// A valid `header` is the color of the frame and of the first line. Does not clip, because Qt
+    /// 6.4 cannot write a clip path to SVG.
+    void paintBox(const QRectF& box, const Lines& lines, const QColor& header = {}) {
+        constexpr double kRadius = 6;
+        const double height = box.height() / static_cast<double>(lines.size());
+        QRectF row(box.topLeft(), QSizeF(box.width(), height));
+        for (qsizetype i = 0; i < lines.size(); ++i, row.translate(0, height)) {
+            const auto [background, color] = header.isValid() && i == 0
+                                                 ? std::pair(header, m_colors.onAccent)
+                                                 : findLineColors(lines[i].state);
+            m_painter.setPen(Qt::NoPen);
+            m_painter.setBrush(background);
+            m_painter.drawRoundedRect(QRectF(row.topLeft(), box.bottomRight()), kRadius, kRadius);
+            if (i > 0) {
+                m_painter.drawRect(QRectF(row.topLeft(), QSizeF(row.width(), kRadius)));
+            }
+            paintText(row.adjusted(0, 1, 0, -1), lines[i].text, color);
+        }
+        m_painter.setPen(QPen(header.isValid() ? header : m_colors.borderStrong, 1.5));
+        m_painter.setBrush(Qt::NoBrush);
+        m_painter.drawRoundedRect(box, kRadius, kRadius);
+    }
+
+    void paintNode(lab::HostId host) {
+        const lab::Node& node = m_scene.node(host);
+        if (node.process == lab::ProcessState::NotStarted) {
+            return;
+        }
+        const QPointF center = m_layout.position(host);
+        const double radius = m_layout.radius();
+        if (m_options.selection == SceneSelection{host}) {
+            m_painter.setPen(QPen(m_colors.accent, 3));
+            m_painter.setBrush(Qt::NoBrush);
+            m_painter.drawEllipse(center, radius + 4, radius + 4);
+        }
+        const bool isCrowded = m_labels.isCrowded();
+        const bool isRunning = node.hasProcess() && node.process != lab::ProcessState::Suspended;
+        const NodeColors colors =
+            findNodeColors(isCrowded ? m_labels.findListedState(node) : std::nullopt);
+        m_painter.setPen(QPen(colors.outline, 2, isRunning ? Qt::SolidLine : Qt::DashLine));
+        m_painter.setBrush(colors.fill);
+        m_painter.drawEllipse(center, radius, radius);
+        if (m_scene.nodes.size() <= SceneLayout::kMaxNodesWithNames) {
+            const QString name = QString::fromStdString(node.name);
+            QRectF rect(0, 0, 1.6 * radius, radius);
+            rect.moveCenter(center);
+            const int pixels = isCrowded ? 13 : 20;
+            setFont(pixels, QFont::DemiBold);
+            setFont(
+                std::clamp(static_cast<int>(pixels * 1.85 * radius / std::max(measure(name), 1.0)),
+                           7, pixels),
+                QFont::DemiBold);
+            paintText(rect, name, colors.text);
+        }
+        if (const Lines lines = isCrowded ? Lines() : m_labels.describeNode(host);
+            !lines.isEmpty()) {
+            const double room =
+                m_layout.maxValuesHeight() / (kLineHeight * static_cast<double>(lines.size()));
+            const QSizeF size =
+                measureBox(lines, std::clamp(static_cast<int>(kTextSize * room), 6, kTextSize));
+            paintBox(m_layout.placeValues(host, size), lines);
+        }
+    }
+
+    void paintStatus(lab::HostId host) {
+        QString text = m_labels.describeStatus(host);
+        const bool isNamed = m_scene.nodes.size() <= SceneLayout::kMaxNodesWithNames;
+        const QColor color = text.isEmpty() ? m_colors.text : m_colors.error;
+        if (!isNamed && (!text.isEmpty() || host == m_options.selection.node)) {
+            text = (m_labels.nameOf(host) + QLatin1Char(' ') + text).trimmed();
+        }
+        if (text.isEmpty()) {
+            return;
+        }
+        setFont(m_labels.isCrowded() ? 14 : kTextSize, QFont::Medium);
+        QRectF rect = m_layout.placeStatus(host, {measure(text), 20});
+        if (m_labels.isCrowded()) {
+            // The neighbors are close, so only the inside of the ring has room.
+            const QPointF node = m_layout.position(host);
+            const QPointF inward = QLineF(node, m_layout.center()).unitVector().p2() - node;
+            const double gap = m_layout.radius() + 6;
+            rect.moveCenter(node + QPointF(inward.x() * (gap + rect.width() / 2),
+                                           inward.y() * (gap + rect.height() / 2)));
+        }
+        if (!m_labels.isCrowded() || isFree(rect)) {
+            paintText(rect, text, color);
+        }
+    }
+
+    void paintClusterText() {
+        setFont(kTextSize, QFont::Normal);
+        double top = 4;
+        for (const SceneLabels::Line& line : m_labels.describeCluster()) {
+            QRectF rect(10, top, measure(line.text), kLineHeight - 2);
+            if (line.isLegend) {
+                const NodeColors colors = findNodeColors(line.state);
+                m_painter.setPen(QPen(colors.outline, 2));
+                m_painter.setBrush(colors.fill);
+                m_painter.drawEllipse(QPointF(18, rect.center().y()), 7, 7);
+                rect.translate(24, 0);
+            }
+            paintText(rect, line.text, m_colors.text2);
+            top += rect.height();
+        }
+    }
+
+    /// Draws a bar from the ping to the end of the protocol period, filled up to the current time.
+    void paintPeriod() {
+        const QString text = m_labels.describeProbe(m_options.now);
+        if (text.isEmpty()) {
+            return;
+        }
+        const lab::Probe& probe = *m_scene.node(m_display.prober).probe;
+        const QRectF bar(m_layout.size().width() / 2 - 220, m_layout.clusterArea().bottom() + 28,
+                         440, 10);
+        const auto findX = [&](base::Instant time) {
+            const double share =
+                base::toSeconds(time - probe.start) / base::toSeconds(probe.end - probe.start);
+            return bar.left() + bar.width() * std::clamp(share, 0.0, 1.0);
+        };
+        const bool isAcked = probe.ackedAt && m_options.now >= *probe.ackedAt;
+        QColor color = m_options.now < probe.timeout ? m_colors.accent : m_colors.error;
+        if (isAcked) {
+            color = m_colors.aliveText;
+        }
+        setFont(kTextSize, QFont::Medium);
+        paintText({bar.left(), bar.top() - 28, bar.width(), 24}, text, color);
+        m_painter.fillRect(bar, m_colors.border);
+        m_painter.fillRect(QRectF(bar.topLeft(), QPointF(findX(m_options.now), bar.bottom())),
+                           color);
+
+        setFont(14, QFont::Normal);
+        const auto paintTick = [&](base::Instant time, const QString& label, double anchor) {
+            const double x = findX(time);
+            m_painter.setPen(QPen(m_colors.text2, 2));
+            m_painter.drawLine(QLineF(x, bar.top() - 2, x, bar.bottom() + 4));
+            const QRectF rect(x - anchor * measure(label), bar.bottom() + 5, measure(label), 18);
+            if (isFree(rect)) {
+                paintText(rect, label, m_colors.text2);
+            }
+        };
+        paintTick(probe.end,
+                  tr("period: %1").arg(SceneLabels::formatSeconds(probe.end - probe.start)), 0.7);
+        paintTick(probe.timeout,
+                  tr("timeout: %1").arg(SceneLabels::formatSeconds(probe.timeout - probe.start)),
+                  0.5);
+        paintTick(probe.start, tr("ping"), 0.5);
+    }
+
+    QPainter& m_painter;
+    const Theme& m_colors;
+    const SceneLayout& m_layout;
+    const lab::Scene& m_scene;
+    const lab::Display& m_display;
+    const ScenePaintOptions& m_options;
+    const SceneLabels m_labels;
+    QFont m_font = fontForRole(FontRole::Body);
+    PaintedScene m_painted;
+};
+
+}  // namespace
+
+PaintedScene paintScene(QPainter& painter, const Theme& colors, const SceneLayout& layout,
+                        const lab::Scene& scene, const lab::Display& display,
+                        const ScenePaintOptions& options) {
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    PaintedScene painted = ScenePainter(painter, colors, layout, scene, display, options).paint();
+    painter.restore();
+    return painted;
+}
+
+}  // namespace swimscope::gui

@@ -1,0 +1,14 @@
+#pragma once
+
+#include <QString>
+
+#include "engine/lab/scene/scene.h"
+#include "gui/lab/picture/scene_layout.h"
+
+namespace swimscope::gui {
+
+/// Returns the picture as an svg element for an HTML page, in the light theme. Its class is "wide"
+/// or "tall". The text stays centered if the browser substitutes the font.
+QString renderSceneAsSvg(const lab::Scene& scene, const lab::Display& display, Canvas canvas);
+
+}  // namespace swimscope::gui

@@ -1,0 +1,245 @@
+#include "gui/lab/picture/scene_view.h"
+
+#include <QKeyEvent>
+#include <QPainter>
+#include <QToolTip>
+#include <algorithm>
+
+#include "gui/lab/picture/scene_labels.h"
+#include "gui/models/common/text_format.h"
+#include "gui/widgets/accessible_items.h"
+#include "gui/widgets/style/motion_settings.h"
+#include "gui/widgets/style/theme.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+struct AccessibleSceneItems {
+    using Widget = SceneView;
+    using Key = int;
+    static constexpr QAccessible::Role kRole = QAccessible::ListItem;
+
+    static int count(const SceneView& view) { return view.itemCount(); }
+    static int current(const SceneView& view) { return view.currentItem(); }
+    static int at(const SceneView& view, const QPoint& position) { return view.itemAt(position); }
+    static bool contains(const SceneView& view, int index) { return index < view.itemCount(); }
+    static QString text(const SceneView& view, int index) { return view.itemText(index); }
+    static QRect rect(const SceneView& view, int index) {
+        return view.itemRect(index).translated(view.mapToGlobal(QPoint()));
+    }
+    static void fillState(const SceneView& view, int index, QAccessible::State& state) {
+        state.selected = view.currentItem() == index;
+        state.focused = state.selected && view.hasFocus();
+    }
+};
+
+const lab::Packet* findFocusPacket(const lab::Scene& scene) {
+    return scene.focus.empty() ? nullptr : scene.findPacket(scene.focus.front());
+}
+
+}  // namespace
+
+SceneView::SceneView(QWidget* parent) : QWidget(parent) {
+    installAccessible<SceneView, AccessibleList<AccessibleSceneItems>>();
+    setObjectName(QStringLiteral("sceneView"));
+    setAccessibleName(tr("Cluster"));
+    connect(&m_animation, &QVariantAnimation::valueChanged, this, [this] { update(); });
+}
+
+void SceneView::showStep(const lab::Step& step, const lab::Step* previous) {
+    constexpr int kHalfFlightMs = 600;
+    showScene(step.scene, step.display, {});
+    setFocusPolicy(Qt::NoFocus);
+    setAccessibleDescription(SceneLabels(step.scene, step.display).summarizePicture());
+    if (!previous || step.replay || isMotionReduced()) {
+        return;
+    }
+    m_previous = {previous->scene, previous->display};
+    const lab::Packet* last = findFocusPacket(previous->scene);
+    // The new caption is already visible, so the old packet flies on only if the step results from
+    // it.
+    const bool isResult = last && !last->lostAt && last->arrival <= step.scene.at &&
+                          step.scene.at - last->arrival <= last->arrival - last->sent;
+    const int from = isResult ? -1 : 0;
+    const int to = step.scene.focus.empty() ? 0 : 1;
+    m_animation.setStartValue(double(from));
+    m_animation.setEndValue(double(to));
+    m_animation.setDuration((to - from) * kHalfFlightMs);
+    m_animation.start();
+}
+
+void SceneView::showScene(lab::Scene scene, lab::Display display, SceneSelection selection) {
+    m_animation.stop();
+    if (scene.nodes.size() != m_frame.scene.nodes.size()) {
+        m_layout = SceneLayout(Canvas::Wide, scene.nodes.size());
+    }
+    m_frame = {std::move(scene), std::move(display)};
+    if (!isInteractive()) {
+        setFocusPolicy(Qt::StrongFocus);
+        setAccessibleDescription(tr("Press the arrow keys to select a node or a packet."));
+    }
+    if (std::exchange(m_selection, selection) != selection && hasFocus() && currentItem() >= 0) {
+        QAccessibleEvent event(this, QAccessible::Focus);
+        event.setChild(currentItem());
+        QAccessible::updateAccessibility(&event);
+    }
+    update();
+}
+
+QTransform SceneView::canvasTransform() const {
+    const QSizeF canvas = m_layout.size();
+    const double scale = std::min(width() / canvas.width(), height() / canvas.height());
+    return QTransform::fromTranslate(width() / 2.0, height() / 2.0)
+        .scale(scale, scale)
+        .translate(-canvas.width() / 2, -canvas.height() / 2);
+}
+
+void SceneView::paintEvent(QPaintEvent*) {
+    const bool isAnimated = m_animation.state() == QVariantAnimation::Running;
+    const double phase = isAnimated ? m_animation.currentValue().toDouble() : 1;
+    const Frame& frame = phase < 0 ? m_previous : m_frame;
+    m_paintedTime = frame.scene.at;
+    if (const lab::Packet* packet = findFocusPacket(frame.scene)) {
+        const base::Duration half = packet->halfway() - packet->sent;
+        m_paintedTime +=
+            std::chrono::duration_cast<base::Duration>(half * (phase < 0 ? phase + 1 : phase - 1));
+    }
+    QPainter painter(this);
+    painter.fillRect(rect(), theme().surface);
+    if (hasFocus() && window()->testAttribute(Qt::WA_KeyboardFocusChange)) {
+        painter.setPen(QPen(theme().focus, 2));
+        painter.drawRect(rect().adjusted(1, 1, -1, -1));
+    }
+    painter.setTransform(canvasTransform(), /*combine=*/true);
+    m_painted = paintScene(painter, theme(), m_layout, frame.scene, frame.display,
+                           {m_paintedTime, m_selection});
+}
+
+int SceneView::itemCount() const {
+    return static_cast<int>(scene().nodes.size() + scene().focus.size());
+}
+
+/// The packets are in the order of their IDs, because the order of the focus follows the selection.
+SceneSelection SceneView::selectionOf(int index) const {
+    const auto nodeCount = static_cast<int>(scene().nodes.size());
+    if (index < nodeCount) {
+        return {static_cast<lab::HostId>(index + 1)};
+    }
+    std::vector<std::uint64_t> packets = scene().focus;
+    std::ranges::sort(packets);
+    return {m_selection.node, packets[static_cast<std::size_t>(index - nodeCount)]};
+}
+
+SceneSelection SceneView::selectionAt(const QPoint& position) const {
+    const QPointF point = canvasTransform().inverted().map(QPointF(position));
+    for (lab::HostId host = 1; host <= scene().nodes.size(); ++host) {
+        if (QLineF(point, m_layout.position(host)).length() <= m_layout.radius() + 2) {
+            return {host};
+        }
+    }
+    for (const auto& [id, rect] : m_painted.packets) {
+        if (rect.contains(point) && scene().findPacket(id)) {
+            return {m_selection.node, id};
+        }
+    }
+    return {};
+}
+
+int SceneView::currentItem() const {
+    for (int index = 0; index < itemCount(); ++index) {
+        if (selectionOf(index) == m_selection) {
+            return index;
+        }
+    }
+    return -1;
+}
+
+int SceneView::itemAt(const QPoint& position) const {
+    for (int index = 0; index < itemCount(); ++index) {
+        if (itemRect(index).contains(position)) {
+            return index;
+        }
+    }
+    return -1;
+}
+
+QString SceneView::itemText(int index) const {
+    const SceneLabels labels(m_frame.scene, m_frame.display);
+    const SceneSelection item = selectionOf(index);
+    return item.packet == 0 ? labels.summarizeNode(item.node)
+                            : labels.summarizePacket(*scene().findPacket(item.packet));
+}
+
+QRect SceneView::itemRect(int index) const {
+    const SceneSelection item = selectionOf(index);
+    QRectF rect;
+    if (item.packet == 0) {
+        rect.setSize(2 * m_layout.radius() * QSizeF(1, 1));
+        rect.moveCenter(m_layout.position(item.node));
+    } else if (const auto painted = m_painted.packets.find(item.packet);
+               painted != m_painted.packets.end()) {
+        rect = painted->second;
+    }
+    return canvasTransform().mapRect(rect).toRect();
+}
+
+bool SceneView::event(QEvent* event) {
+    if (event->type() != QEvent::ToolTip) {
+        return QWidget::event(event);
+    }
+    const auto* help = static_cast<QHelpEvent*>(event);
+    const int index = itemAt(help->pos());
+    QToolTip::showText(help->globalPos(),
+                       index < 0 ? QString() : TextFormat::toolTip(itemText(index)), this);
+    return true;
+}
+
+void SceneView::mousePressEvent(QMouseEvent* event) {
+    if (isInteractive()) {
+        Q_EMIT selectionRequested(selectionAt(event->pos()));
+    }
+}
+
+QPoint SceneView::menuPosition() const {
+    const int current = currentItem();
+    return mapToGlobal(current < 0 ? rect().center() : itemRect(current).center());
+}
+
+void SceneView::contextMenuEvent(QContextMenuEvent* event) {
+    if (isInteractive()) {
+        Q_EMIT menuRequested(event->reason() == QContextMenuEvent::Mouse ? event->globalPos()
+                                                                         : menuPosition());
+    }
+}
+
+/// Wraps around at both ends.
+void SceneView::selectItem(int index) {
+    if (itemCount() > 0) {
+        Q_EMIT selectionRequested(selectionOf((index + itemCount()) % itemCount()));
+    }
+}
+
+void SceneView::keyPressEvent(QKeyEvent* event) {
+    switch (event->key()) {
+        case Qt::Key_Right:
+        case Qt::Key_Down:
+            return selectItem(currentItem() + 1);
+        case Qt::Key_Left:
+        case Qt::Key_Up:
+            return selectItem(std::max(currentItem(), 0) - 1);
+        case Qt::Key_Return:
+        case Qt::Key_Enter:
+            Q_EMIT menuRequested(menuPosition());
+            return;
+        case Qt::Key_Space:
+            Q_EMIT playRequested();
+            return;
+        default:
+            QWidget::keyPressEvent(event);
+    }
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_scene_view.cpp"

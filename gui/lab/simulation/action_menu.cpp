@@ -1,0 +1,128 @@
+#include "gui/lab/simulation/action_menu.h"
+
+#include <algorithm>
+#include <numeric>
+
+#include "gui/lab/simulation/action_text.h"
+#include "gui/lab/simulation/playback.h"
+
+namespace swimscope::gui {
+
+ActionMenu::ActionMenu(Playback& playback, QWidget* parent) : QMenu(parent), m_playback(playback) {
+    setObjectName(QStringLiteral("labActionMenu"));
+    connect(this, &QMenu::aboutToShow, this, &ActionMenu::rebuild);
+}
+
+void ActionMenu::addFault(QMenu& menu, const sim::Fault& fault) {
+    const QString text = ActionText::describe(fault, m_playback.scene());
+    menu.addAction(text, &m_playback, [this, fault] { m_playback.apply(fault); });
+}
+
+void ActionMenu::addPeerMenu(const QString& title, sim::HostId host,
+                             const std::function<sim::Fault(sim::HostId)>& makeFault) {
+    QMenu& menu = *addMenu(title);
+    for (sim::HostId peer = 1; peer <= m_playback.scene().nodes.size(); ++peer) {
+        if (peer != host) {
+            addFault(menu, makeFault(peer));
+        }
+    }
+    menu.setEnabled(!menu.isEmpty());
+}
+
+void ActionMenu::rebuild() {
+    qDeleteAll(findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
+    clear();
+    const lab::Scene& scene = m_playback.scene();
+    const SceneSelection selection = m_playback.selection();
+    if (const lab::Packet* packet = scene.findPacket(selection.packet);
+        packet && packet->serial != 0) {
+        return addFault(*this, sim::DropPacket{packet->serial});
+    }
+    if (selection.node == lab::kNoHost || selection.node > scene.nodes.size()) {
+        addFault(*this, sim::AddHost{});
+        return addFault(*this, sim::Heal{});
+    }
+    addProcessActions(selection.node);
+    addSeparator();
+    addNetworkActions(selection.node);
+    const lab::Node& node = scene.node(selection.node);
+    if (node.hasProcess() && node.process != lab::ProcessState::Suspended) {
+        addSeparator();
+        addMessageActions(selection.node);
+    }
+}
+
+void ActionMenu::addProcessActions(sim::HostId host) {
+    using namespace std::chrono_literals;
+    const lab::Node& node = m_playback.scene().node(host);
+    if (!node.hasProcess()) {
+        return addFault(*this, sim::Restart{host});
+    }
+    addFault(*this, sim::Kill{host});
+    addFault(*this, sim::Restart{host});
+    if (node.process == lab::ProcessState::Suspended) {
+        return addFault(*this, sim::Resume{host});
+    }
+    addFault(*this, sim::LeaveGracefully{host});
+    addFault(*this, sim::Pause{host});
+    QMenu& slow = *addMenu(tr("Slow down"));
+    for (const base::Duration delay : {300ms, 3000ms, 10000ms}) {
+        addFault(slow, sim::Slow{host, sim::Latency::constant(delay)});
+    }
+    if (node.process == lab::ProcessState::Slow) {
+        addFault(slow, sim::Slow{host, {}});
+    }
+    addPeerMenu(tr("Join"), host, [host](sim::HostId seed) {
+        return sim::JoinHosts{host, {seed}};
+    });
+}
+
+void ActionMenu::addNetworkActions(sim::HostId host) {
+    using namespace std::chrono_literals;
+    const lab::Scene& scene = m_playback.scene();
+    addPeerMenu(tr("Cut a link"), host, [&scene, host](sim::HostId peer) -> sim::Fault {
+        if (scene.network.cuts().contains({host, peer})) {
+            return sim::RestoreLink{host, peer};
+        }
+        return sim::Cut{host, peer};
+    });
+    QMenu& partition = *addMenu(tr("Partition"));
+    addFault(partition, sim::Partition{{{host}}});
+    if (host > 1 && host < scene.nodes.size()) {
+        std::vector<sim::HostId> group(host);
+        std::iota(group.begin(), group.end(), 1);
+        addFault(partition, sim::Partition{{group}});
+    }
+    QMenu& loss = *addMenu(tr("Packet loss"));
+    for (const double share : {0.0, 0.1, 0.3, 0.6}) {
+        addFault(loss, sim::SetLoss{{host}, share});
+    }
+    QMenu& latency = *addMenu(tr("Latency"));
+    addFault(latency, sim::SetLatency{{host}, scene.network.defaultLink().latency});
+    for (const base::Duration delay : {150ms, 400ms, 1000ms}) {
+        addFault(latency, sim::SetLatency{{host}, sim::Latency::constant(delay)});
+    }
+}
+
+/// Each message has its own text, so that its receivers can be told from those of earlier ones.
+void ActionMenu::addMessageActions(sim::HostId host) {
+    const lab::Run& run = m_playback.run();
+    const auto earlier = std::ranges::count_if(run.appliedActions(), [](const lab::Action& action) {
+        return std::holds_alternative<sim::BroadcastText>(action.fault) ||
+               std::holds_alternative<sim::SendText>(action.fault);
+    });
+    const std::string number = std::to_string(earlier + 1);
+    const base::Bytes text = base::toBytes("hi " + number);
+    const bool hasStore = run.cluster().options().hasKeyValueStore;
+    addFault(*this, sim::BroadcastText{host, hasStore ? base::toBytes("price=1" + number) : text});
+    addPeerMenu(tr("Send over UDP"), host, [&](sim::HostId to) {
+        return sim::SendText{host, to, text, /*reliable=*/false};
+    });
+    addPeerMenu(tr("Send over TCP"), host, [&](sim::HostId to) {
+        return sim::SendText{host, to, text, /*reliable=*/true};
+    });
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_action_menu.cpp"

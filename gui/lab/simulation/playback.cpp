@@ -1,0 +1,187 @@
+#include "gui/lab/simulation/playback.h"
+
+#include <QDeadlineTimer>
+#include <algorithm>
+
+#include "engine/lab/limits.h"
+#include "engine/lab/run/comparison.h"
+#include "engine/lab/run/pacing.h"
+#include "gui/lab/picture/scene_layout.h"
+#include "gui/models/common/engine_text.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+constexpr std::chrono::milliseconds kFrameInterval(16);
+/// Maximum time that one slice blocks the GUI thread, and the events between checks of the clock.
+constexpr std::chrono::milliseconds kSliceTime(25);
+constexpr std::uint64_t kEventsPerCheck = 500;
+/// On a loaded host, the run slows down instead of skipping packets.
+constexpr base::Duration kMaxFrameTime = std::chrono::milliseconds(100);
+/// Maximum number of packets with an arrow and a label.
+constexpr std::size_t kMaxFocusPackets = 8;
+constexpr base::Instant kLastRunInstant(lab::kMaxRunTime);
+
+}  // namespace
+
+Playback::Playback(QObject* parent) : QObject(parent) {
+    m_timer.setInterval(kFrameInterval);
+    m_timer.setTimerType(Qt::PreciseTimer);
+    connect(&m_timer, &QTimer::timeout, this, &Playback::tick);
+    auto lesson = std::make_shared<lab::Lesson>();
+    lesson->script.cluster.nodes = 1;
+    open(std::move(lesson), sim::Protocol::Swim, {}, {});
+}
+
+void Playback::open(std::shared_ptr<const lab::Lesson> lesson, sim::Protocol protocol,
+                    std::vector<lab::Action> actions, base::Instant at) {
+    m_run.reset();
+    m_lesson = std::move(lesson);
+    m_isPlaying = false;
+    m_end = {};
+    restart(protocol, std::move(actions), at);
+}
+
+void Playback::restart(sim::Protocol protocol, std::vector<lab::Action> actions, base::Instant at) {
+    m_selection.packet = 0;
+    m_run = std::make_unique<lab::Run>(*m_lesson, protocol, std::move(actions));
+    seek(at);
+}
+
+void Playback::seek(base::Instant time) {
+    time = std::clamp(time, base::Instant(), kLastRunInstant);
+    if (time < m_run->now()) {
+        return restart(m_run->protocol(), m_run->actions(), time);
+    }
+    m_seekTarget = time;
+    continueSeek();
+    publish();
+}
+
+void Playback::select(const SceneSelection& selection) {
+    m_selection = selection;
+    m_isPlaying = m_isPlaying && selection.packet == 0;
+    publish();
+}
+
+void Playback::setPlaying(bool isPlaying) {
+    m_isPlaying = isPlaying;
+    m_sinceTick.start();
+    publish();
+}
+
+void Playback::setSpeed(std::uint32_t speed) {
+    m_speed = speed;
+    publish();
+}
+
+void Playback::step() {
+    m_isPlaying = false;
+    if (!isSeeking()) {
+        lab::advanceOneStep(*m_run, m_selection.node);
+    }
+    publish();
+}
+
+void Playback::apply(const sim::Fault& fault) {
+    if (isSeeking()) {
+        Q_EMIT failed(tr("Cannot apply the action: the lab has not reached the selected time yet"));
+        return;
+    }
+    if (const base::Status status = m_run->apply(fault); !status) {
+        Q_EMIT failed(tr("Cannot apply the action: %1").arg(translatePhrase(status.error())));
+        return;
+    }
+    m_end = m_run->now();
+    publish();
+}
+
+void Playback::undo() {
+    const std::span<const lab::Action> applied = m_run->appliedActions();
+    if (applied.empty() || isSeeking()) {
+        return;
+    }
+    m_isPlaying = false;
+    m_end = applied.back().at;
+    restart(m_run->protocol(), {applied.begin(), applied.end() - 1}, m_end);
+}
+
+void Playback::setProtocol(sim::Protocol protocol) {
+    restart(protocol, lab::selectActionsFor(*m_run, protocol), targetTime());
+}
+
+bool Playback::advanceSlice(base::Instant time) {
+    const QDeadlineTimer deadline(kSliceTime);
+    while (!m_run->advance(time, kEventsPerCheck)) {
+        if (deadline.hasExpired()) {
+            return false;
+        }
+    }
+    return true;
+}
+
+void Playback::continueSeek() {
+    if (advanceSlice(*m_seekTarget)) {
+        m_seekTarget.reset();
+    }
+    m_sinceTick.start();
+}
+
+void Playback::tick() {
+    const base::Duration elapsed =
+        std::min(base::Duration(m_sinceTick.nsecsElapsed()), kMaxFrameTime);
+    m_sinceTick.start();
+    if (isSeeking()) {
+        continueSeek();
+    } else if (m_speed == kSlowMotion) {
+        lab::advanceInSlowMotion(*m_run, m_selection.node, elapsed);
+    } else {
+        advanceSlice(std::min(m_run->now() + elapsed * m_speed, kLastRunInstant));
+    }
+    publish();
+}
+
+void Playback::publish() {
+    m_scene = m_run->recorder().captureScene();
+    m_end = std::max(m_end, targetTime());
+    m_isPlaying = m_isPlaying && m_run->now() < kLastRunInstant;
+    if (!m_scene.findPacket(m_selection.packet)) {
+        m_selection.packet = 0;
+    }
+    if (m_selection.node > m_scene.nodes.size() && !isSeeking()) {
+        m_selection.node = lab::kNoHost;
+    }
+    chooseFocus();
+    if (!m_isPlaying && !isSeeking()) {
+        m_timer.stop();
+    } else if (!m_timer.isActive()) {
+        m_timer.start();
+    }
+    Q_EMIT changed();
+}
+
+/// At full speed, a label would be visible for only a few frames.
+void Playback::chooseFocus() {
+    if (isSeeking() || (m_isPlaying && m_speed != kSlowMotion)) {
+        return;
+    }
+    const auto addPackets = [this](const auto& isWanted) {
+        for (const lab::Packet& packet : m_scene.packets) {
+            if (m_scene.focus.size() < kMaxFocusPackets && isWanted(packet) &&
+                std::ranges::count(m_scene.focus, packet.id) == 0) {
+                m_scene.focus.push_back(packet.id);
+            }
+        }
+    };
+    addPackets([this](const lab::Packet& packet) { return packet.id == m_selection.packet; });
+    addPackets(
+        [this](const lab::Packet& packet) { return lab::concernsNode(packet, m_selection.node); });
+    if (!m_isPlaying && m_scene.nodes.size() <= SceneLayout::kMaxNodesWithValues) {
+        addPackets([](const lab::Packet&) { return true; });
+    }
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_playback.cpp"

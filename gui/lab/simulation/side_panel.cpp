@@ -1,0 +1,220 @@
+#include "gui/lab/simulation/side_panel.h"
+
+#include <QHeaderView>
+#include <QLabel>
+#include <QListWidget>
+#include <QPushButton>
+#include <QTreeWidget>
+#include <algorithm>
+#include <ranges>
+
+#include "gui/lab/picture/scene_labels.h"
+#include "gui/lab/simulation/action_text.h"
+#include "gui/lab/simulation/playback.h"
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
+#include "gui/widgets/charts/time_series_chart.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+
+SidePanel::SidePanel(Playback& playback, QWidget* parent) : QFrame(parent), m_playback(playback) {
+    setObjectName(QStringLiteral("labSidePanel"));
+    setProperty("panel", QStringLiteral("side"));
+    m_title = makeParagraph(this, QStringLiteral("labPanelTitle"), FontRole::BodyStrong);
+    m_summary = makeParagraph(this, QStringLiteral("labPanelSummary"), FontRole::Body, "secondary");
+    m_entries = makeWidget<QTreeWidget>(this, QStringLiteral("labEntries"));
+    m_entries->setHeaderLabels({tr("Node"), tr("State"), tr("Incarnation"), tr("Timer")});
+    m_entries->setRootIsDecorated(false);
+    m_entries->setUniformRowHeights(true);
+    m_entries->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    m_entries->header()->setMinimumSectionSize(0);
+    m_decisionsTitle = makeLabel(this, QStringLiteral("labDecisionsTitle"), FontRole::BodyStrong);
+    m_decisionsTitle->setText(tr("Decision log"));
+    m_decisions = makeWidget<QListWidget>(this, QStringLiteral("labDecisions"));
+    m_decisions->setAccessibleName(m_decisionsTitle->text());
+    m_decisions->setFrameShape(QFrame::NoFrame);
+    m_decisions->setWordWrap(true);
+    m_decisions->setSpacing(2);
+    m_decisions->setTextElideMode(Qt::ElideNone);
+    m_decisions->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_decisions->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
+    for (QWidget* view : std::initializer_list<QWidget*>{m_entries, m_decisions}) {
+        view->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    }
+    m_spreadText = makeParagraph(this, QStringLiteral("labSpreadText"), FontRole::BodyStrong);
+    m_spread = makeWidget<TimeSeriesChart>(this, QStringLiteral("labSpread"));
+    m_spread->setAccessibleName(tr("Spread of the latest update"));
+    m_spread->setFixedHeight(m_spread->minimumSizeHint().height());
+    m_drop = makeButton(this, QStringLiteral("labDrop"));
+    m_drop->setText(ActionText::describe(sim::DropPacket{}, {}));
+    makeColumnLayout(this,
+                     {m_title,
+                      m_summary,
+                      {m_drop, 0, Qt::AlignLeft},
+                      {m_entries, 100},
+                      m_decisionsTitle,
+                      {m_decisions, 100},
+                      m_spreadText,
+                      m_spread,
+                      {Stretch{}, 1}},
+                     {.margins = {12, 8, 8, 4}, .spacing = 4});
+
+    connect(m_drop, &QPushButton::clicked, this, [this] {
+        if (const lab::Packet* packet =
+                m_playback.scene().findPacket(m_playback.selection().packet)) {
+            m_playback.apply(sim::DropPacket{packet->serial});
+        }
+    });
+    connect(&playback, &Playback::changed, this, &SidePanel::refresh);
+}
+
+void SidePanel::refresh() {
+    if (!isVisible()) {
+        return;
+    }
+    const lab::Scene& scene = m_playback.scene();
+    const lab::HostId host = m_playback.selection().node;
+    const lab::Packet* packet = scene.findPacket(m_playback.selection().packet);
+    const lab::Node* node =
+        !packet && host != lab::kNoHost && host <= scene.nodes.size() ? &scene.node(host) : nullptr;
+    if (packet) {
+        showPacket(*packet);
+    } else if (node) {
+        showNode(host);
+    } else {
+        m_title->setText(tr("No selection"));
+        m_summary->setText(
+            tr("Click a node to see its member list and decisions, or click a packet to see its "
+               "contents."));
+        showEntries({});
+    }
+    m_drop->setVisible(packet && packet->serial != 0);
+    m_decisionsTitle->setVisible(node);
+    m_decisions->setVisible(node);
+    m_spreadText->setVisible(node && node->spread);
+    m_spread->setVisible(node && node->spread);
+}
+
+void SidePanel::showNode(lab::HostId host) {
+    const lab::Scene& scene = m_playback.scene();
+    const lab::Node& node = scene.node(host);
+    m_title->setText(tr("Member list of %1").arg(QString::fromStdString(node.name)));
+    m_entries->setAccessibleName(m_title->text());
+    QString summary;
+    if (!node.hasProcess()) {
+        summary = tr("The node is not running.");
+    } else if (scene.protocol == sim::Protocol::Lifeguard) {
+        summary = tr("Health score: %1").arg(node.health);
+    }
+    setTextOrHide(*m_summary, summary);
+    const auto entries = std::views::values(node.entries);
+    showEntries({entries.begin(), entries.end()});
+    showDecisions(host);
+    if (node.spread) {
+        showSpread(*node.spread);
+    }
+}
+
+void SidePanel::showPacket(const lab::Packet& packet) {
+    const lab::Display display;
+    const SceneLabels labels(m_playback.scene(), display);
+    m_title->setText(tr("%1, from %2 to %3")
+                         .arg(labels.describeKind(packet), labels.nameOf(packet.from),
+                              labels.nameOf(packet.to)));
+    m_entries->setAccessibleName(tr("Updates in the packet"));
+    QStringList lines{
+        tr("Sent: %1").arg(SceneLabels::formatSeconds(packet.sent.time_since_epoch(), 3)),
+        tr("Arrival: %1")
+            .arg(packet.lostAt ? tr("lost")
+                               : SceneLabels::formatSeconds(packet.arrival.time_since_epoch(), 3)),
+        tr("Size: %1").arg(TextFormat::byteSize(static_cast<qint64>(packet.size)))};
+    for (const lab::DataRecord& record : packet.data) {
+        lines << tr("Data: %1").arg(QString::fromStdString(record.pair));
+    }
+    if (!packet.ackPayload.empty()) {
+        lines << tr("Payload: %1").arg(QString::fromStdString(packet.ackPayload));
+    }
+    if (!packet.isTcp) {
+        lines << tr("Updates: %1").arg(packet.updates.size());
+    }
+    setTextOrHide(*m_summary, lines.join(QLatin1Char('\n')));
+    showEntries(packet.updates);
+}
+
+void SidePanel::showEntries(const std::vector<lab::Entry>& entries) {
+    const lab::Display display;
+    const SceneLabels labels(m_playback.scene(), display);
+    m_entries->setVisible(!entries.empty());
+    while (m_entries->topLevelItemCount() > std::ssize(entries)) {
+        delete m_entries->topLevelItem(m_entries->topLevelItemCount() - 1);
+    }
+    int row = 0;
+    for (const lab::Entry& entry : entries) {
+        QTreeWidgetItem* item = m_entries->topLevelItem(row++);
+        if (!item) {
+            item = new QTreeWidgetItem(m_entries);
+        }
+        item->setText(0, labels.nameOf(entry.subject));
+        item->setText(1, TextFormat::stateLabel(entry.state));
+        item->setText(2, QString::number(entry.incarnation));
+        item->setText(3, labels.formatTimer(entry));
+    }
+}
+
+void SidePanel::showDecisions(lab::HostId host) {
+    const auto& decisions = m_playback.run().recorder().decisions(host);
+    std::string key;
+    for (const lab::Decision& decision : decisions) {
+        key += std::to_string(decision.at.time_since_epoch().count()) + decision.text.english();
+    }
+    if (std::exchange(m_decisionsKey, key) == key) {
+        return;
+    }
+    // The items are reused, so that the list keeps its scroll position.
+    while (m_decisions->count() > std::ssize(decisions)) {
+        delete m_decisions->item(m_decisions->count() - 1);
+    }
+    int row = 0;
+    for (const lab::Decision& decision : std::views::reverse(decisions)) {
+        QListWidgetItem* item = m_decisions->item(row++);
+        if (!item) {
+            item = new QListWidgetItem(m_decisions);
+        }
+        item->setText(tr("%1: %2").arg(SceneLabels::formatSeconds(decision.at.time_since_epoch()),
+                                       translatePhrase(decision.text)));
+    }
+    m_decisions->doItemsLayout();
+}
+
+void SidePanel::showSpread(const lab::Spread& spread) {
+    std::vector<base::Duration> delays;
+    for (const auto& [host, receipt] : spread.receipts) {
+        delays.push_back(receipt.at - spread.start);
+    }
+    std::ranges::sort(delays);
+    TimeSeries series{.name = tr("Nodes"), .kind = TimeSeries::Kind::Steps};
+    for (const base::Duration delay : delays) {
+        series.points.push_back(
+            {base::toSeconds(delay), static_cast<double>(series.points.size() + 1)});
+    }
+    const base::Duration last = delays.empty() ? base::Duration() : delays.back();
+    QString update = QString::fromStdString(spread.text);
+    if (spread.entry) {
+        const lab::Display display;
+        update =
+            tr("%1: %2").arg(SceneLabels(m_playback.scene(), display).nameOf(spread.entry->subject),
+                             TextFormat::stateLabel(spread.entry->state));
+    }
+    m_spreadText->setText(tr("“%1” reached %2 of %3 nodes in %4")
+                              .arg(update, QString::number(delays.size()),
+                                   QString::number(spread.nodeCount),
+                                   SceneLabels::formatSeconds(last, 2)));
+    m_spread->setValueAxis([](double value) { return QLocale().toString(value); },
+                           static_cast<double>(spread.nodeCount));
+    m_spread->setSeries({std::move(series)}, 0, std::ceil(base::toSeconds(last) + 0.01));
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_side_panel.cpp"

@@ -1,0 +1,372 @@
+// Operates the free lab and compares the window with the simulator.
+
+#include <QAccessible>
+#include <QListWidget>
+#include <QTableWidget>
+#include <QTemporaryDir>
+#include <QTreeWidget>
+
+#include "gui/lab/picture/scene_labels.h"
+#include "gui/lab/simulation/protocol_comparison.h"
+#include "gui/models/common/text_format.h"
+#include "gui/widgets/charts/time_series_chart.h"
+#include "gui/widgets/charts/time_slider.h"
+#include "gui/widgets/file_dialogs.h"
+#include "tests/gui/lab/lab_fixture.h"
+#include "tests/gui/support/test_program.h"
+
+namespace swimscope::gui {
+namespace {
+
+using namespace std::chrono_literals;
+
+class FreeLabTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<test::LabFixture> m_lab;
+
+    const sim::Cluster& cluster() const { return m_lab->playback().run().cluster(); }
+
+    /// Checks the member list in the side panel against the node's own.
+    void checkMemberList(sim::HostId host) {
+        QStringList expected;
+        for (const swim::Member& member :
+             cluster().node(host) ? cluster().node(host)->members() : std::vector<swim::Member>()) {
+            expected << QStringLiteral("%1 %2 %3")
+                            .arg(TextFormat::nodeName(member.name()),
+                                 TextFormat::stateLabel(member.state))
+                            .arg(member.incarnation);
+        }
+        QStringList shown;
+        const auto& table = m_lab->find<QTreeWidget>("labEntries");
+        for (int row = 0; row < table.topLevelItemCount(); ++row) {
+            const QTreeWidgetItem& item = *table.topLevelItem(row);
+            shown << QStringLiteral("%1 %2 %3")
+                         .arg(item.text(0).section(' ', 0, 0), item.text(1), item.text(2));
+        }
+        shown.sort();
+        expected.sort();
+        QCOMPARE(shown, expected);
+    }
+
+    /// Checks the spread against the member lists and stores. A reaped entry has had the update.
+    void checkSpread(sim::HostId host) {
+        const std::optional<lab::Spread>& spread = m_lab->playback().scene().node(host).spread;
+        QCOMPARE(m_lab->find<TimeSeriesChart>("labSpread").isVisible(), spread.has_value());
+        if (!spread) {
+            return;
+        }
+        const sim::HostConfig& subject = cluster().host(host).config();
+        const bool isAlive = !spread->entry || spread->entry->state == swim::State::Alive;
+        int reached = 0;
+        int running = 0;
+        for (sim::HostId id = 1; id <= cluster().size(); ++id) {
+            if (!cluster().node(id) || (id == host && !isAlive)) {
+                continue;
+            }
+            ++running;
+            const auto member = cluster().node(id)->find(
+                subject.nodeName.empty() ? subject.name : subject.nodeName);
+            if (!spread->entry) {
+                reached += cluster().host(id).application().store->contains(spread->text);
+            } else if (!member || member->identity->address() != cluster().addressOf(host)) {
+                reached += !isAlive && spread->receipts.contains(id);
+            } else {
+                reached += member->state == spread->entry->state &&
+                           member->incarnation == spread->entry->incarnation;
+            }
+        }
+        const QString text = m_lab->text("labSpreadText");
+        QVERIFY2(text.contains(QStringLiteral(" reached %1 of %2 nodes").arg(reached).arg(running)),
+                 qPrintable(text + QStringLiteral(", expected %1").arg(reached)));
+        QVERIFY(!m_lab->find<TimeSeriesChart>("labSpread").accessibleValue().contains("nan"));
+    }
+
+    /// Checks the column of the current protocol against the run's own statistics.
+    void checkComparison() {
+        ProtocolComparisonDialog dialog(m_lab->playback(), &m_lab->window);
+        const auto& table = *dialog.findChild<QTableWidget*>();
+        QTRY_VERIFY_WITH_TIMEOUT(table.item(0, 0), 60'000);
+        const int column = static_cast<int>(cluster().options().protocol);
+        const auto count = [&](int row) {
+            return QLocale().toULongLong(table.item(row, column)->text());
+        };
+        const sim::Statistics& truth = cluster().statistics();
+        QCOMPARE(count(0), truth.suspicions());
+        QCOMPARE(count(1), truth.falseDeaths());
+        QCOMPARE(count(2), truth.healthyNodeFalseDeaths());
+        const auto detection = truth.detectionQuantile(0.5);
+        QCOMPARE(table.item(3, column)->text(),
+                 detection ? SceneLabels::formatSeconds(*detection) : TextFormat::placeholder());
+        QCOMPARE(count(4), cluster().traffic().messages());
+    }
+
+    /// Selects the first packet of the next step.
+    const lab::Packet& selectNextPacket() {
+        for (int i = 0; i < 50; ++i) {
+            m_lab->click("labStep");
+            if (!m_lab->playback().scene().focus.empty()) {
+                break;
+            }
+        }
+        const lab::Scene& scene = m_lab->playback().scene();
+        m_lab->playback().select({m_lab->playback().selection().node, scene.focus.at(0)});
+        return *scene.findPacket(scene.focus.at(0));
+    }
+
+private Q_SLOTS:
+    void init() {
+        m_lab = std::make_unique<test::LabFixture>();
+        m_lab->playback().setPlaying(false);
+    }
+    void cleanup() { m_lab.reset(); }
+
+    void everyPanelMatchesTheSimulator_data() {
+        QTest::addColumn<int>("lesson");
+        for (int i = 0; i < std::ssize(LessonLibrary(QString()).lessons()); ++i) {
+            QTest::addRow("lesson %d", i + 1) << i;
+        }
+    }
+    void everyPanelMatchesTheSimulator() {
+        QFETCH(int, lesson);
+        QCOMPARE(m_lab->window.openLesson(lesson), QString());
+        m_lab->workspace().showExercise();
+        m_lab->playback().setPlaying(false);
+        m_lab->click("exerciseExplore");
+        QVERIFY(m_lab->waitForSeek());
+        QCOMPARE(m_lab->find<QComboBox>("labProtocol").currentText(),
+                 SceneLabels::nameProtocol(m_lab->workspace().lesson().script.cluster.protocol));
+        for (sim::HostId host = 1; host <= cluster().size(); ++host) {
+            m_lab->clickItem(static_cast<int>(host) - 1);
+            QCOMPARE(m_lab->text("labPanelTitle"),
+                     QString::fromStdString("Member list of " + cluster().host(host).name()));
+            checkMemberList(host);
+            checkSpread(host);
+            const auto& decisions = m_lab->playback().run().recorder().decisions(host);
+            const auto& log = m_lab->find<QListWidget>("labDecisions");
+            QCOMPARE(log.count(), std::ssize(decisions));
+            QVERIFY(decisions.empty() || log.item(0)->text().endsWith(QString::fromStdString(
+                                             decisions.back().text.english())));
+        }
+        checkComparison();
+        m_lab->playback().select({});
+        const lab::Packet packet = selectNextPacket();
+        QVERIFY(m_lab->text("labPanelTitle")
+                    .contains(QString::fromStdString(cluster().host(packet.from).name())));
+        QCOMPARE(m_lab->find<QTreeWidget>("labEntries").topLevelItemCount(),
+                 std::ssize(packet.updates));
+    }
+
+    void killShowsSuspicionTimersAndThenDeath() {
+        m_lab->clickItem(2);
+        QCOMPARE(m_lab->labels().count("n3: alive"), 5);
+        QVERIFY(m_lab->act("Kill n3"));
+        QVERIFY(m_lab->labels().contains("crashed"));
+        for (int i = 0; i < 100 && !m_lab->labels().contains("n3: suspect"); ++i) {
+            m_lab->click("labStep");
+        }
+        QVERIFY(m_lab->labels().contains("timer: 4.0 s"));
+        QVERIFY(m_lab->runFor(15s));
+        QCOMPARE(m_lab->labels().count("n3: dead"), 4);
+        QVERIFY(m_lab->text("labSpreadText").startsWith("“n3: dead” reached 4 of 4 nodes"));
+        QVERIFY(!m_lab->act("Kill n3"));
+        QVERIFY(m_lab->act("Restart n3"));
+        QVERIFY(m_lab->runFor(15s));
+        QCOMPARE(m_lab->labels().count("n3: alive"), 5);
+    }
+
+    void actionsAppearInThePicture_data() {
+        QTest::addColumn<QString>("action");
+        QTest::addColumn<QString>("label");
+        QTest::addColumn<int>("count");
+        QTest::newRow("leave") << "Make n1 leave"
+                               << "n1: left" << 4;
+        QTest::newRow("suspend") << "Suspend n1"
+                                 << "suspended" << 1;
+        QTest::newRow("slow") << "Slow n1 down by 0.3 s"
+                              << "slow" << 1;
+        QTest::newRow("partition") << "Partition n1 from the rest"
+                                   << "n1: dead" << 4;
+        QTest::newRow("loss") << "Set packet loss of n1 to 30%"
+                              << "packet loss 30%" << 1;
+        QTest::newRow("latency") << "Set latency of n1 to 150 ms"
+                                 << "latency 150 ms" << 1;
+        QTest::newRow("broadcast") << "Broadcast “hi 1” from n1"
+                                   << "received: hi 1" << 5;
+        QTest::newRow("UDP") << "Send “hi 1” from n1 to n2 over UDP"
+                             << "received: hi 1" << 1;
+        QTest::newRow("TCP") << "Send “hi 1” from n1 to n2 over TCP"
+                             << "received: hi 1" << 1;
+    }
+    void actionsAppearInThePicture() {
+        QFETCH(QString, action);
+        QFETCH(QString, label);
+        QFETCH(int, count);
+        QVERIFY(m_lab->act(action));
+        QVERIFY(m_lab->runFor(15s));
+        QCOMPARE(m_lab->labels().count(label), count);
+        m_lab->click("labUndo");
+        QVERIFY(m_lab->runFor(15s));
+        QCOMPARE(m_lab->labels().count(label), 0);
+    }
+
+    void partitionNeedsHealAndJoin() {
+        m_lab->click("labAdd");
+        QVERIFY(m_lab->runFor(10s));
+        m_lab->clickItem(2);
+        QVERIFY(m_lab->act("Partition n1, n2, n3 from the rest"));
+        QVERIFY(m_lab->runFor(90s));
+        m_lab->click("labHeal");
+        QVERIFY(m_lab->runFor(20s));
+        QCOMPARE(m_lab->labels().count("n3: not listed"), 3);
+        QVERIFY(m_lab->act("Join n3 through n6"));
+        QVERIFY(m_lab->runFor(20s));
+        QCOMPARE(m_lab->labels().count("n3: alive"), 6);
+    }
+
+    void cutLinkShowsSeveralPingReqsAtOnce() {
+        QVERIFY(m_lab->act("Cut link n1–n2"));
+        for (int i = 0; i < 200 && !m_lab->labels().contains("ping-req for n2"); ++i) {
+            m_lab->click("labStep");
+        }
+        QCOMPARE(m_lab->labels().count("ping-req for n2"), 3);
+        QVERIFY(m_lab->labels().contains("n1 probes n2: timeout, ping-req sent"));
+        QVERIFY(m_lab->act("Restore link n1–n2"));
+    }
+
+    void clickedPacketCanBeDropped() {
+        m_lab->click("labStep");
+        m_lab->clickItem(5);
+        QVERIFY(m_lab->text("labPanelTitle").startsWith("ping, from n"));
+        m_lab->click("labDrop");
+        QVERIFY(m_lab->labels().contains("ping (lost)"));
+        QVERIFY(!m_lab->find<QPushButton>("labDrop").isVisible());
+        QVERIFY(m_lab->runFor(1s));
+        QCOMPARE(cluster().traffic().datagramsLost, 1u);
+    }
+
+    void rewindKeepsLaterActionsUntilANewOne() {
+        QVERIFY(m_lab->runFor(5s));
+        QVERIFY(m_lab->act("Kill n1"));
+        QVERIFY(m_lab->runFor(15s));
+        const std::uint64_t hash = cluster().traceHash();
+        auto& slider = m_lab->find<TimeSlider>("labTime");
+        slider.setValue(2000);
+        QVERIFY(m_lab->waitForSeek());
+        QVERIFY(!m_lab->labels().contains("crashed"));
+        QTest::keyClick(&slider, Qt::Key_End);
+        QVERIFY(m_lab->waitForSeek());
+        QCOMPARE(cluster().traceHash(), hash);
+        slider.setValue(2000);
+        QVERIFY(m_lab->waitForSeek());
+        m_lab->click("labHeal");
+        QVERIFY(m_lab->runFor(10s));
+        QVERIFY(!m_lab->labels().contains("crashed"));
+    }
+
+    void protocolChoiceRepeatsTheRun() {
+        QCOMPARE(m_lab->find<QComboBox>("labProtocol").currentText(), "SWIM paper");
+        QVERIFY(m_lab->act("Slow n1 down by 3.0 s"));
+        QVERIFY(m_lab->runFor(20s));
+        const base::Instant now = cluster().now();
+        QCOMPARE(m_lab->text("labPanelSummary"), QString());
+        m_lab->choose("labProtocol", 2);
+        QVERIFY(m_lab->waitForSeek());
+        QCOMPARE(cluster().now(), now);
+        QVERIFY(cluster().node(1)->timerSnapshot().health > 0);
+        QCOMPARE(m_lab->text("labPanelSummary"),
+                 QStringLiteral("Health score: %1").arg(cluster().node(1)->timerSnapshot().health));
+    }
+
+    void playsAndPauses() {
+        m_lab->choose("labSpeed", 3);
+        m_lab->click("labPlay");
+        QTRY_VERIFY_WITH_TIMEOUT(cluster().now() > base::Instant(5s), 60'000);
+        m_lab->click("labPlay");
+        QVERIFY(!m_lab->playback().isPlaying());
+    }
+
+    void savedRunOpensAtItsEndAndIsVerified() {
+        QVERIFY(m_lab->act("Kill n1"));
+        m_lab->choose("labProtocol", 1);
+        QVERIFY(m_lab->runFor(12s));
+        const QStringList labels = m_lab->labels();
+        const QTemporaryDir folder;
+        const QString path = folder.filePath("a.run");
+        QByteArray text = QByteArray::fromStdString(lab::writeRun(m_lab->playback().run()));
+        QCOMPARE(writeFile(path, text), QString());
+        QCOMPARE(m_lab->window.openLesson(0), QString());
+        QCOMPARE(m_lab->window.openFile(path), QString());
+        QVERIFY(m_lab->waitForSeek());
+        QCOMPARE(m_lab->labels(), labels);
+        QCOMPARE(m_lab->text("labError"), QString());
+
+        QCOMPARE(writeFile(path, text.replace("kill n-0001", "kill n-0002")), QString());
+        QCOMPARE(m_lab->window.openFile(path), QString());
+        QVERIFY(m_lab->waitForSeek());
+        QCOMPARE(m_lab->text("labError"), "The replay differs from the saved run.");
+    }
+
+    void invalidFileLeavesTheLabUnchanged() {
+        QVERIFY(m_lab->act("Kill n1"));
+        const QTemporaryDir folder;
+        const QString path = folder.filePath("a.demo");
+        QVERIFY(!m_lab->window.openFile(path).isEmpty());
+        for (const auto& [text, error] : {std::pair("dance", "line 1: unknown keyword"),
+                                          {"nodes 101", "at most 100 nodes"},
+                                          {"swimscope run 1\n", "another version"}}) {
+            QCOMPARE(writeFile(path, text), QString());
+            QVERIFY(m_lab->window.openFile(path).contains(error));
+        }
+        QVERIFY(m_lab->labels().contains("crashed"));
+    }
+
+    void labelsGiveWayAsTheClusterGrows_data() {
+        QTest::addColumn<int>("nodes");
+        for (const int nodes : {1, 2, 6, 7, 40, 41, 100}) {
+            QTest::addRow("%d nodes", nodes) << nodes;
+        }
+    }
+    void labelsGiveWayAsTheClusterGrows() {
+        QFETCH(int, nodes);
+        QCOMPARE(m_lab->window.openFreeLab({nodes, {}}), QString());
+        QVERIFY(m_lab->runFor(2s));
+        const QStringList labels = m_lab->labels();
+        QCOMPARE(labels.count("n1: alive"), nodes <= 6 ? nodes : 0);
+        QCOMPARE(labels.contains(QStringLiteral("alive: %1").arg(nodes)), nodes > 6);
+        QCOMPARE(labels.contains(QStringLiteral("n%1").arg(nodes)), nodes <= 40);
+        for (int index = 0; index < nodes; ++index) {
+            QTest::mouseClick(&m_lab->view(), Qt::LeftButton, {},
+                              m_lab->view().itemRect(index).center());
+            QCOMPARE(m_lab->view().currentItem(), index);
+        }
+        m_lab->click("labAdd");
+        QCOMPARE(m_lab->text("labError").contains("at most 100 nodes"), nodes == 100);
+    }
+
+    void keyboardReachesNodesPacketsAndActions() {
+        m_lab->click("labStep");
+        QAccessibleInterface& picture = *QAccessible::queryAccessibleInterface(&m_lab->view());
+        QVERIFY(picture.childCount() > 5);
+        QTest::keyClick(&m_lab->view(), Qt::Key_Right);
+        QCOMPARE(picture.child(0)->text(QAccessible::Name), "n1, n2: alive, incarnation 1");
+        QVERIFY(picture.child(1)->state().selected);
+        for (int i = 0; i < 4; ++i) {
+            QTest::keyClick(&m_lab->view(), Qt::Key_Right);
+        }
+        QVERIFY(picture.child(5)->state().selected);
+        QVERIFY(picture.child(5)->text(QAccessible::Name).startsWith("From n"));
+        QTest::keyClick(&m_lab->view(), Qt::Key_Return);
+        QMenu& menu = m_lab->find<QMenu>("labActionMenu");
+        QVERIFY(menu.isVisible());
+        QCOMPARE(menu.actions().first()->text(), "Drop the packet");
+        menu.close();
+    }
+};
+
+}  // namespace
+}  // namespace swimscope::gui
+
+using swimscope::gui::FreeLabTest;
+SWIMSCOPE_GUI_TEST(FreeLabTest)
+#include "free_lab_test.moc"

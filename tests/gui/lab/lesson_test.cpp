@@ -1,0 +1,139 @@
+// Plays lessons and their exercises in the lab's window.
+
+#include <QTemporaryDir>
+
+#include "gui/lab/lessons/course_page.h"
+#include "gui/widgets/file_dialogs.h"
+#include "tests/gui/lab/lab_fixture.h"
+#include "tests/gui/support/test_program.h"
+
+namespace swimscope::gui {
+namespace {
+
+using namespace std::chrono_literals;
+
+class LessonTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<test::LabFixture> m_lab;
+
+    const lab::Lesson& lesson() const { return m_lab->workspace().lesson(); }
+    QList<QRect> nodeRects() const {
+        QCoreApplication::sendPostedEvents();
+        QList<QRect> rects;
+        for (int i = 0; i < std::ssize(m_lab->view().scene().nodes); ++i) {
+            rects << m_lab->view().itemRect(i);
+        }
+        return rects;
+    }
+
+private Q_SLOTS:
+    void init() { m_lab = std::make_unique<test::LabFixture>(); }
+    void cleanup() { m_lab.reset(); }
+
+    void arrowAndPageKeysActAtOnce() {
+        QCOMPARE(m_lab->window.openLesson(0), QString());
+        m_lab->window.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&m_lab->window));
+        for (const auto& [next, back] :
+             {std::pair(Qt::Key_Right, Qt::Key_Left), {Qt::Key_PageDown, Qt::Key_PageUp}}) {
+            QTest::keyClick(&m_lab->window, next);
+            QVERIFY(m_lab->text("lessonStep").startsWith("Step 2 of"));
+            QTest::keyClick(&m_lab->window, back);
+            QVERIFY(m_lab->text("lessonStep").startsWith("Step 1 of"));
+        }
+        for (int presses = 0;
+             presses < 30 && m_lab->workspace().mode() == LabWorkspace::Mode::Steps; ++presses) {
+            QTest::keyClick(&m_lab->window, Qt::Key_Right);
+        }
+        QTest::keyClick(&m_lab->window, Qt::Key_PageDown);
+        QCOMPARE(lesson().title, m_lab->library.lessons()[1].lesson.title);
+    }
+
+    void answerKeepsTheQuestion() {
+        QCOMPARE(m_lab->window.openLesson(0), QString());
+        const auto question = std::ranges::find_if(
+            lesson().steps, [](const lab::Step& step) { return !step.choices.empty(); });
+        m_lab->workspace().showStep(static_cast<int>(question - lesson().steps.begin()));
+        m_lab->click(question->choices[0].isCorrect ? "lessonChoice1" : "lessonChoice0");
+        QCOMPARE(m_lab->text("lessonCaption").toStdString(), question->text.at(""));
+        QCOMPARE(m_lab->text("lessonExplanation").toStdString(), question->explanation.at(""));
+        QVERIFY(m_lab->text("lessonResult").startsWith("Incorrect"));
+    }
+
+    void projectorModeHasTheLessonList() {
+        m_lab->find<QAction>("actionLabProjector").trigger();
+        QComboBox& list = m_lab->find<QComboBox>("labLessonList");
+        QVERIFY(list.isVisible());
+        m_lab->choose("labLessonList", list.findData(2));
+        QCOMPARE(lesson().title, m_lab->library.lessons()[2].lesson.title);
+        QCOMPARE(m_lab->text("labProtocolLabel"), "SWIM paper");
+    }
+
+    void exercisesContinueThePictureAndJudgeAnswers() {
+        for (int index = 0; index < m_lab->lessonCount(); ++index) {
+            QCOMPARE(m_lab->window.openLesson(index), QString());
+            if (!lesson().exercise) {
+                continue;
+            }
+            m_lab->workspace().showStep(static_cast<int>(lesson().steps.size()) - 1);
+            const QList<QRect> positions = nodeRects();
+            m_lab->workspace().showExercise();
+            QVERIFY(m_lab->waitForSeek());
+            QVERIFY(m_lab->playback().isPlaying());
+            QCOMPARE(nodeRects(), positions);
+            const std::vector<lab::Exercise::Offer>& offers = lesson().exercise->offers;
+            for (std::size_t i = 0; i < offers.size(); ++i) {
+                if (!offers[i].rejectAfter) {
+                    continue;
+                }
+                m_lab->click(QStringLiteral("exerciseAction%1").arg(i));
+                QVERIFY(m_lab->runFor(*offers[i].rejectAfter));
+                QCOMPARE(m_lab->text("exerciseFeedback").toStdString(),
+                         "Not solved. " + offers[i].explanation.at(""));
+                m_lab->click("exerciseRetry");
+                QVERIFY(m_lab->waitForSeek());
+                QCOMPARE(m_lab->text("exerciseFeedback"), QString());
+            }
+            m_lab->click("exerciseSolve");
+            QVERIFY(m_lab->runFor(120s));
+            QVERIFY2(m_lab->text("exerciseFeedback").startsWith("Solved."),
+                     qPrintable(m_lab->text("exerciseTask")));
+        }
+    }
+
+    void customLessonsAreListedAndReloaded() {
+        const QTemporaryDir folder;
+        QCOMPARE(writeFile(folder.filePath("mine.demo"), "nodes x"), QString());
+        LessonLibrary library(folder.path());
+        LabWindow window(library);
+        const int index = m_lab->lessonCount();
+        QCOMPARE(library.formatEntry(index), QStringLiteral("%1  mine").arg(index + 1));
+        QVERIFY(window.openLesson(index).startsWith("line 1: "));
+        QCOMPARE(writeFile(folder.filePath("mine.demo"), "title Mine\nnodes 3\ncaption : Hello"),
+                 QString());
+        QTRY_VERIFY_WITH_TIMEOUT(library.formatEntry(index).contains("Mine"), 60'000);
+        QCOMPARE(window.openLesson(index), QString());
+    }
+
+    void courseEscapesItsText() {
+        QCOMPARE(m_lab->window.openLesson(1), QString());
+        lab::Lesson hostile = lesson();
+        hostile.title[""] = "<img>%1";
+        hostile.steps[0].text[""] = "<img>%2";
+        hostile.steps[0].scene.nodes[0].name = "\"><img>%3";
+        const QString html = CoursePage::toHtml({hostile});
+        QVERIFY(!html.contains("<img"));
+        for (const char* text :
+             {"&lt;img&gt;%1", "&lt;img&gt;%2", "&quot;&gt;&lt;img&gt;%3</text>"}) {
+            QVERIFY2(html.contains(text), text);
+        }
+    }
+};
+
+}  // namespace
+}  // namespace swimscope::gui
+
+using swimscope::gui::LessonTest;
+SWIMSCOPE_GUI_TEST(LessonTest)
+#include "lesson_test.moc"
