@@ -8,6 +8,14 @@ add_test(NAME packaging.links COMMAND Python3::Interpreter -B
   ${CMAKE_CURRENT_SOURCE_DIR}/links_test.py)
 set_tests_properties(packaging.links PROPERTIES LABELS unit TIMEOUT 60)
 
+# Debian installs Selenium for its own interpreter, which need not be the first one on PATH.
+find_program(SWIMSCOPE_SYSTEM_PYTHON python3 HINTS /usr/bin)
+add_test(NAME packaging.course COMMAND ${SWIMSCOPE_SYSTEM_PYTHON} -B
+  ${CMAKE_CURRENT_SOURCE_DIR}/course_test.py $<TARGET_FILE:swimscope>
+  ${PROJECT_SOURCE_DIR}/resources/demos)
+set_tests_properties(packaging.course PROPERTIES LABELS "gui;full" TIMEOUT 600
+  SKIP_REGULAR_EXPRESSION ": not run: ")
+
 set(docs_arguments ${PROJECT_SOURCE_DIR} $<TARGET_FILE:swimscope-node> $<TARGET_FILE:swimscope>)
 
 # Compares the reference pages with the programs and their sources.
