@@ -13701,10 +13701,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>%1（TCP）</translation>
         </message>
         <message>
-            <source>%1 (lost)</source>
-            <translation>%1（丢失）</translation>
-        </message>
-        <message>
             <source>retransmitted</source>
             <translation>重传</translation>
         </message>
@@ -13795,6 +13791,14 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>From %1 to %2</source>
             <translation>从 %1 到 %2</translation>
+        </message>
+        <message>
+            <source>nothing received</source>
+            <translation>未收到消息</translation>
+        </message>
+        <message>
+            <source>%1: lost</source>
+            <translation>%1：已丢失</translation>
         </message>
     </context>
     <context>

@@ -144,6 +144,9 @@ SceneLabels::Lines SceneLabels::describeNode(lab::HostId host) const {
         lines << Line{tr("received: %1").arg(QString::fromStdString(node.message)),
                       swim::State::Alive};
     }
+    if (m_display.has(DisplayItem::Messages) && lines.isEmpty()) {
+        lines << Line{tr("nothing received")};
+    }
     for (const QString& text : describeLink(m_scene.network.hostLink(host))) {
         lines << Line{text, swim::State::Dead};
     }
@@ -191,7 +194,7 @@ QString SceneLabels::describeKind(const lab::Packet& packet) const {
 }
 
 SceneLabels::Lines SceneLabels::describePacket(const lab::Packet& packet) const {
-    Lines lines{{packet.lostAt ? tr("%1 (lost)").arg(describeKind(packet)) : describeKind(packet)}};
+    Lines lines{{packet.lostAt ? tr("%1: lost").arg(describeKind(packet)) : describeKind(packet)}};
     if (packet.isRetransmission) {
         lines << Line{tr("retransmitted"), swim::State::Suspect};
     }
@@ -294,7 +297,7 @@ void SceneLabels::addLegend(Lines& lines) const {
 
 SceneLabels::Lines SceneLabels::describeCluster() const {
     Lines lines;
-    const std::size_t count = m_scene.nodes.size();
+    const auto count = std::ranges::count_if(m_scene.nodes, &lab::Node::hasProcess);
     if (m_display.has(DisplayItem::Time)) {
         lines << Line{tr("Time: %1").arg(formatSeconds(m_scene.at.time_since_epoch()))};
     }

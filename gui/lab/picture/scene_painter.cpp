@@ -260,7 +260,8 @@ private:
         QList<QPointF> centers;
         if (isLost(packet)) {
             const QPointF cross = m_painted.packets[packet.id].center();
-            const QPointF offset(0, 16 + box.height() / 2);
+            // The label is beyond the cross, where it does not cover the arrow.
+            const QPointF offset(0, std::copysign(16 + box.height() / 2, -path.dy()));
             centers << cross - offset << cross + offset;
         } else {
             centers << path.pointAt(progress) << path.pointAt(progress + 0.2)

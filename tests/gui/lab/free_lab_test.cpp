@@ -239,7 +239,7 @@ private Q_SLOTS:
         m_lab->clickItem(5);
         QVERIFY(m_lab->text("labPanelTitle").startsWith("ping, from n"));
         m_lab->click("labDrop");
-        QVERIFY(m_lab->labels().contains("ping (lost)"));
+        QVERIFY(m_lab->labels().contains("ping: lost"));
         QVERIFY(!m_lab->find<QPushButton>("labDrop").isVisible());
         QVERIFY(m_lab->runFor(1s));
         QCOMPARE(cluster().traffic().datagramsLost, 1u);
