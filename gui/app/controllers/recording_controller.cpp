@@ -130,14 +130,6 @@ bool RecordingController::eventFilter(QObject*, QEvent* event) {
     return true;
 }
 
-bool RecordingController::isRecordingFile(const QString& path) {
-    constexpr QByteArrayView kHeader = "SQLite format 3";
-    QFile file(path);
-    return path.endsWith(kRecordingSuffix) ||
-           (QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly) &&
-            file.read(kHeader.size()).startsWith(kHeader));
-}
-
 void RecordingController::openRecording(const QString& path) {
     TaskDialog::start(
         m_window, tr("Opening %1…").arg(path), tr("Cannot open recording"),

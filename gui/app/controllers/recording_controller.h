@@ -34,8 +34,6 @@ public:
                         const HistoryController& history, const ClusterTitle& title,
                         bool persistent, QMainWindow& window);
 
-    /// Returns true if the name or the header of the file is that of a recording or a history.
-    static bool isRecordingFile(const QString& path);
     /// Checks a recording in the background, and opens it or shows the error.
     void openRecording(const QString& path);
     /// Opens the recording that is dropped on the window.

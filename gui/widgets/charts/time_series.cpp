@@ -12,49 +12,18 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr double kDashOn = 8;
-constexpr double kDashOff = 5;
-
-/// Splits line segments into dashes, which are then drawn as separate solid lines. Using a dashed
-/// QPen, or joining the segments into one line, would be thirty times slower.
-QList<QLineF> splitIntoDashes(const QList<QLineF>& lines) {
-    QList<QLineF> pieces;
-    double walked = 0;
-    for (const QLineF& line : lines) {
-        const double length = line.length();
-        double done = 0;
-        while (done < length) {
-            const double phase = std::fmod(walked, kDashOn + kDashOff);
-            const bool on = phase < kDashOn;
-            const double rest = (on ? kDashOn : kDashOn + kDashOff) - phase;
-            const double end = std::min(length, done + std::max(rest, 1e-3));
-            if (on) {
-                pieces.append({line.pointAt(done / length), line.pointAt(end / length)});
-            }
-            walked += end - done;
-            done = end;
-        }
-    }
-    return pieces;
-}
-
 void paintSegments(QPainter& painter, const TimeSeries& series, const QList<QLineF>& lines,
                    std::optional<QPointF> endMark, double lineWidth) {
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(QPen(theme().*series.color, lineWidth, Qt::SolidLine,
-                        series.isDashed ? Qt::FlatCap : Qt::SquareCap));
-    painter.drawLines(series.isDashed ? splitIntoDashes(lines) : lines);
+    painter.setPen(QPen(theme().*series.color, lineWidth));
+    painter.drawLines(lines);
     if (!endMark) {
         return;
     }
     const QPointF radius(1.7 * lineWidth, 1.7 * lineWidth);
     painter.setPen(Qt::NoPen);
     painter.setBrush(theme().*series.color);
-    if (series.isDashed) {
-        painter.drawRect(QRectF(*endMark - radius, *endMark + radius));
-    } else {
-        painter.drawEllipse(QRectF(*endMark - radius, *endMark + radius));
-    }
+    painter.drawEllipse(QRectF(*endMark - radius, *endMark + radius));
 }
 
 /// Returns a step that gives at most five intervals and leaves room for the labels. The result is

@@ -36,13 +36,7 @@ struct TimeSeries {
     std::vector<Point> points{};
     Kind kind = Kind::Continuous;
     QColor Theme::*color = &Theme::series1;
-    /// A dashed line also has a square end mark, so that it can be identified without color.
-    bool isDashed = false;
 
-    /// Returns the second line of a chart that compares two lines.
-    static TimeSeries makeReference(const QString& name, std::vector<Point> points = {}) {
-        return {name, std::move(points), Kind::Continuous, &Theme::series5, /*isDashed=*/true};
-    }
     /// Returns the point that represents `seconds`, or nullopt if there is none.
     std::optional<Point> pointAt(double seconds) const;
 };
@@ -51,7 +45,7 @@ struct TimeSeries {
 /// is in pixels.
 void paintSeries(QPainter& painter, const TimeSeries& series, const Axis& time, const Axis& values,
                  double lineWidth = 1.6);
-/// Paints a sample of the line's color, dash pattern and end mark for a legend.
+/// Paints a sample of the line's color and end mark for a legend.
 void paintSeriesSample(QPainter& painter, const QRectF& rect, const TimeSeries& series);
 /// Returns the translucent color of the value range.
 QColor seriesRangeColor(const TimeSeries& series);

@@ -100,20 +100,14 @@ void TimeSeriesChart::setPlayhead(std::optional<double> seconds) {
     }
 }
 
-void TimeSeriesChart::setCrosshair(std::optional<double> seconds) {
-    if (std::exchange(m_crosshair, seconds) != seconds) {
-        update();
-    }
-}
-
 void TimeSeriesChart::moveCrosshair(std::optional<double> seconds) {
     if (seconds) {
         seconds = std::clamp(*seconds, m_from, m_to);
     }
-    setCrosshair(seconds);
+    m_crosshair = seconds;
+    update();
     QAccessibleValueChangeEvent changed(this, accessibleValue());
     QAccessible::updateAccessibility(&changed);
-    Q_EMIT crosshairMoved(seconds);
 }
 
 QString TimeSeriesChart::formatTime(double seconds) const {

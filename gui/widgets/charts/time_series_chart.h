@@ -31,17 +31,12 @@ public:
 
     /// Returns the crosshair position in seconds, or nullopt if it is hidden.
     std::optional<double> crosshair() const { return m_crosshair; }
-    /// Moves the crosshair without emitting crosshairMoved(), to synchronize it with another chart.
-    void setCrosshair(std::optional<double> seconds);
     /// Returns the time and the values at the crosshair, or the last values if it is hidden.
     QString accessibleValue() const;
     Axis valueAxis() const;
 
     QSize sizeHint() const override { return {320, 150}; }
     QSize minimumSizeHint() const override { return {220, 120}; }
-
-Q_SIGNALS:
-    void crosshairMoved(std::optional<double> seconds);
 
 protected:
     bool event(QEvent* event) override;

@@ -40,12 +40,14 @@ private Q_SLOTS:
         TimeSeriesChart chart;
         chart.resize(400, 160);
         chart.setSeries({{"a", {{0, 1}, {4, 2}, {5}, {6, 2}}},
-                         TimeSeries::makeReference("b", {{0, 3}, {10, 9}})},
+                         {"b", {{0, 3}, {10, 9}}, TimeSeries::Kind::Continuous, &Theme::series5}},
                         0, 10);
         const QImage image = grabImage(chart);
         QVERIFY(countPixels(image, theme().series1) > 50);
         QVERIFY(countPixels(image, theme().series5) > 50);
-        chart.setCrosshair(5);
+        for (int i = 0; i < 200 && chart.crosshair().value_or(10) > 5; ++i) {
+            QTest::keyClick(&chart, Qt::Key_Left);
+        }
         QVERIFY(readValue(chart).contains("a: no response"));
     }
 
