@@ -46,7 +46,9 @@ LabWindow::LabWindow(LessonLibrary& library)
     setAccessibleName(tr("Lab"));
     setWindowIcon(applicationIcon());
     setCentralWidget(m_workspace);
-    resize(QSize(1280, 760).boundedTo(screen()->availableSize()));
+    // The size of the window frame is unknown until the window is shown.
+    constexpr QSize kFrameAllowance(16, 48);
+    resize(QSize(1280, 760).boundedTo(screen()->availableSize() - kFrameAllowance));
     addMenus();
     connect(m_workspace, &LabWorkspace::modeChanged, this, &LabWindow::refresh);
     connect(m_workspace, &LabWorkspace::lessonRequested, this,

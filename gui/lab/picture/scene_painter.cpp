@@ -267,9 +267,16 @@ private:
             centers << path.pointAt(progress) << path.pointAt(progress + 0.2)
                     << path.pointAt(progress - 0.2);
         }
+        // On a short path, the label moves toward the center to leave the arrowhead visible.
+        const QPointF middle = path.pointAt(progress);
+        const QPointF inward = m_layout.center() - middle;
+        if (!isLost(packet) && !inward.isNull()) {
+            centers << middle + inward * (box.width() / 2 + 16) / QLineF({}, inward).length();
+        }
         const auto fits = [&](const QPointF& center) {
             box.moveCenter(center);
-            return isFree(box) && m_layout.clusterArea().contains(box);
+            return isFree(box) && m_layout.clusterArea().contains(box) &&
+                   !box.adjusted(-10, -10, 10, 10).contains(path.p2());
         };
         if (std::ranges::none_of(centers, fits)) {
             if (packet.id != m_scene.focus.front()) {

@@ -26,6 +26,7 @@ SidePanel::SidePanel(Playback& playback, QWidget* parent) : QFrame(parent), m_pl
     m_entries = makeWidget<QTreeWidget>(this, QStringLiteral("labEntries"));
     m_entries->setHeaderLabels({tr("Node"), tr("State"), tr("Incarnation"), tr("Timer")});
     m_entries->setRootIsDecorated(false);
+    m_entries->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_entries->setUniformRowHeights(true);
     m_entries->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_entries->header()->setMinimumSectionSize(0);
