@@ -40,12 +40,10 @@ LabWorkspace::LabWorkspace(const LessonLibrary& library, QWidget* parent)
     makeColumnLayout(
         this,
         {header, {makeRowLayout(nullptr, {{m_view, 1}, m_panel}), 1}, m_lessonBars, m_freeLabBar});
-    const auto applyZoom = [this] {
-        m_panel->setFixedWidth(scaled(300));
-        // Room for a question and its answer keeps the picture from changing its size between
-        // steps.
-        m_lessonBars->setMinimumHeight(scaled(136));
-    };
+    // Room for a question and its answer keeps the picture from changing its size between steps. It
+    // does not grow with the zoom, because a projector needs the height for the picture.
+    m_lessonBars->setMinimumHeight(136);
+    const auto applyZoom = [this] { m_panel->setFixedWidth(scaled(300)); };
     connect(&Zoom::instance(), &Zoom::changed, this, applyZoom);
     applyZoom();
     setTabOrderFromLayout(*this);
@@ -210,7 +208,8 @@ void LabWorkspace::showStep(int index) {
 void LabWorkspace::showExercise() {
     setMode(Mode::Exercise);
     m_exerciseBar->start();
-    m_view->setFocus();
+    // In the picture, one more press of the key that advances the steps would select another node.
+    m_exerciseBar->setFocus();
 }
 
 void LabWorkspace::showFreeLab() {

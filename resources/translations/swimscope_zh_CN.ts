@@ -13231,6 +13231,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>No action has been applied yet</source>
             <translation>尚未执行任何操作</translation>
         </message>
+        <message>
+            <source>No result yet. Watch how the cluster reacts.</source>
+            <translation>尚无结果。请观察集群的反应。</translation>
+        </message>
     </context>
     <context>
         <name>FileDialogs</name>

@@ -106,6 +106,8 @@ void ExerciseBar::refresh() {
         tone = QLatin1String(result->isSolved ? "ok" : "error");
     } else if (m_hint->isChecked()) {
         feedback = tr("Hint: %1").arg(LessonText::localize(m_lesson->exercise->hint));
+    } else if (!m_playback.run().appliedActions().empty()) {
+        feedback = tr("No result yet. Watch how the cluster reacts.");
     }
     setTextOrHide(*m_feedback, feedback);
     setStyleProperty(*m_feedback, "tone", tone);

@@ -50,6 +50,17 @@ private Q_SLOTS:
         QCOMPARE(lesson().title, m_lab->library.lessons()[1].lesson.title);
     }
 
+    void extraKeyPressDoesNotChangeTheExercise() {
+        QCOMPARE(m_lab->window.openLesson(2), QString());
+        m_lab->window.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&m_lab->window));
+        for (int presses = 0; presses < 30; ++presses) {
+            QTest::keyClick(QApplication::focusWidget(), Qt::Key_Right);
+        }
+        QCOMPARE(m_lab->workspace().mode(), LabWorkspace::Mode::Exercise);
+        QCOMPARE(m_lab->playback().selection().node, *lesson().exercise->display.subjects.begin());
+    }
+
     void answerKeepsTheQuestion() {
         QCOMPARE(m_lab->window.openLesson(0), QString());
         const auto question = std::ranges::find_if(
@@ -88,6 +99,7 @@ private Q_SLOTS:
                     continue;
                 }
                 m_lab->click(QStringLiteral("exerciseAction%1").arg(i));
+                QVERIFY(!m_lab->text("exerciseFeedback").isEmpty());
                 QVERIFY(m_lab->runFor(*offers[i].rejectAfter));
                 QCOMPARE(m_lab->text("exerciseFeedback").toStdString(),
                          "Not solved. " + offers[i].explanation.at(""));
