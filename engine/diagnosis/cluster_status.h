@@ -155,7 +155,7 @@ struct ClusterStatus {
     /// Set while polling is paused, and after a pause until the first round has ended. The data is
     /// then as of `at`, and the cluster is never reported as healthy.
     bool isPaused = false;
-    /// Sorted bytewise by name. The indexes match the rows of `matrix`, which is empty in a lab.
+    /// Sorted bytewise by name. The indexes match the rows of `matrix`.
     MemberStatuses members;
     VerdictCounts counts;
     ViewMatrix matrix;
@@ -180,7 +180,7 @@ struct ClusterStatus {
     StateVersions stateVersions;
     /// True if a port forward leads to one node, and this host reaches no other.
     bool isForwarded = false;
-    /// What was and was not examined. Empty in a lab and while no member is known.
+    /// What was and was not examined. Empty while no member is known.
     std::vector<Check> checks;
     /// Number of nodes that are not polled because they are outside the seeds' subnets. See
     /// poller::PollCluster::anySubnet.

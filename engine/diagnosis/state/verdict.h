@@ -57,8 +57,8 @@ struct NodeVerdict {
     bool operator==(const NodeVerdict&) const = default;
 };
 
-/// Computes a member's verdict, which is its state combined over all member lists. The GUI, the CLI
-/// and the lab all use this function. A state that the local node has learned takes precedence,
+/// Computes a member's verdict, which is its state combined over all member lists. The GUI and the
+/// CLI both use this function. A state that the local node has learned takes precedence,
 /// unless the observers know that a failed member has left. Otherwise, if the member itself
 /// responds, it is alive. The exception is a member that reports itself as left while no peer
 /// reports it alive or suspect. If there is no information about the member, it is unknown, or left
