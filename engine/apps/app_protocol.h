@@ -48,14 +48,14 @@ public:
 
     /// Encodes a payload as a user message for a single node, with `wallClock` as its timestamp.
     /// Returns an error if the protocol cannot carry it.
-    virtual base::Result<base::Bytes> wrapMessage(
-        base::BytesView payload, std::string_view contentType,
-        std::chrono::system_clock::time_point wallClock) = 0;
+    virtual base::Result<base::Bytes> wrapMessage(base::BytesView payload,
+                                                  std::string_view contentType,
+                                                  base::WallTime wallClock) = 0;
     /// Encodes a payload as a broadcast that each receiver rebroadcasts once. The local node
     /// ignores the copies that are gossiped back to it.
-    virtual base::Result<swim::Broadcast> wrapBroadcast(
-        base::BytesView payload, std::string_view contentType,
-        std::chrono::system_clock::time_point wallClock) = 0;
+    virtual base::Result<swim::Broadcast> wrapBroadcast(base::BytesView payload,
+                                                        std::string_view contentType,
+                                                        base::WallTime wallClock) = 0;
     /// Returns the largest payloads that wrapMessage() and wrapBroadcast() can fit into messages of
     /// the sizes in `capacity`.
     virtual swim::PayloadLimits payloadLimit(const swim::PayloadLimits& capacity,

@@ -11,6 +11,7 @@
 
 #include "engine/base/address.h"
 #include "engine/base/bytes.h"
+#include "engine/base/time.h"
 #include "engine/swim/event.h"
 
 /// Application-level events decoded from memberlist user messages and state.
@@ -32,7 +33,7 @@ struct AppMessage {
     /// The name in the envelope. For a raw message, the session sets the name if `from` identifies
     /// one node.
     std::string sender;
-    std::optional<std::chrono::system_clock::time_point> sentAt;
+    std::optional<base::WallTime> sentAt;
     std::string contentType;
     base::Bytes bytes;
     /// Short description of the content, such as "text", "Alertmanager silence" or "Serf query".

@@ -35,15 +35,15 @@ void PlainProtocol::handleEvent(base::Instant, const swim::Event& event, AppOutp
     }
 }
 
-base::Result<base::Bytes> PlainProtocol::wrapMessage(
-    base::BytesView payload, std::string_view contentType,
-    std::chrono::system_clock::time_point wallClock) {
+base::Result<base::Bytes> PlainProtocol::wrapMessage(base::BytesView payload,
+                                                     std::string_view contentType,
+                                                     base::WallTime wallClock) {
     return apps::encode(makeEnvelope(m_random, m_nodeName, payload, contentType, wallClock));
 }
 
-base::Result<swim::Broadcast> PlainProtocol::wrapBroadcast(
-    base::BytesView payload, std::string_view contentType,
-    std::chrono::system_clock::time_point wallClock) {
+base::Result<swim::Broadcast> PlainProtocol::wrapBroadcast(base::BytesView payload,
+                                                           std::string_view contentType,
+                                                           base::WallTime wallClock) {
     apps::Envelope message = makeEnvelope(m_random, m_nodeName, payload, contentType, wallClock);
     message.rebroadcast = true;
     // Record the ID so that copies gossiped back to the local node are ignored.

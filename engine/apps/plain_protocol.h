@@ -4,6 +4,7 @@
 #include "engine/apps/envelope/seen_ids.h"
 #include "engine/apps/tags.h"
 #include "engine/base/random.h"
+#include "engine/base/time.h"
 
 namespace swimscope::apps {
 
@@ -18,10 +19,10 @@ public:
     std::uint8_t delegateVersion() const override { return m_delegateVersion; }
     void handleEvent(base::Instant now, const swim::Event& event, AppOutput& out) override;
     base::Result<base::Bytes> wrapMessage(base::BytesView payload, std::string_view contentType,
-                                          std::chrono::system_clock::time_point wallClock) override;
-    base::Result<swim::Broadcast> wrapBroadcast(
-        base::BytesView payload, std::string_view contentType,
-        std::chrono::system_clock::time_point wallClock) override;
+                                          base::WallTime wallClock) override;
+    base::Result<swim::Broadcast> wrapBroadcast(base::BytesView payload,
+                                                std::string_view contentType,
+                                                base::WallTime wallClock) override;
     swim::PayloadLimits payloadLimit(const swim::PayloadLimits& capacity,
                                      std::string_view contentType) const override;
     base::Result<swim::Broadcast> wrapEvent(std::string_view name, base::BytesView payload,

@@ -41,7 +41,7 @@ Phrase formatLabeledNames(const Phrase& description, const std::vector<std::stri
     return phrase("{0}: {1}", description, formatList(names, 16));
 }
 
-std::string formatUtcTime(std::chrono::system_clock::time_point time) {
+std::string formatUtcTime(base::WallTime time) {
     const auto days = std::chrono::floor<std::chrono::days>(time);
     const std::chrono::year_month_day date(days);
     const std::chrono::hh_mm_ss clock(std::chrono::floor<std::chrono::seconds>(time - days));

@@ -9,6 +9,7 @@
 #include "engine/apps/serf/serf_address_lookup.h"
 #include "engine/base/address.h"
 #include "engine/base/bytes.h"
+#include "engine/base/time.h"
 #include "engine/diagnosis/finding.h"
 #include "engine/diagnosis/state/verdict.h"
 #include "engine/poller/event.h"
@@ -23,7 +24,7 @@ struct SavedMember {
     base::Endpoint address;
     Verdict verdict = Verdict::Unknown;
     /// When the member entered the state in `verdict`.
-    std::chrono::system_clock::time_point since;
+    base::WallTime since;
     /// True if the state may have begun before `since`.
     bool isStartTimeEstimated = false;
     /// The member's last metadata, which contains its tags.
@@ -40,8 +41,8 @@ struct SavedFinding {
     /// Its `since` and `until` are ignored.
     Finding finding;
     /// The start of the finding, and the last time at which the cluster was observed.
-    std::chrono::system_clock::time_point since;
-    std::chrono::system_clock::time_point observedUntil;
+    base::WallTime since;
+    base::WallTime observedUntil;
 
     bool operator==(const SavedFinding&) const = default;
 };
@@ -49,7 +50,7 @@ struct SavedFinding {
 /// The wall-clock time at which this input is applied. Apply it at startup and whenever the system
 /// clock changes.
 struct WallClockSynced {
-    std::chrono::system_clock::time_point time;
+    base::WallTime time;
 };
 /// Monitoring continues after a suspend, a pause or a reconnection, so all earlier data is stale.
 struct SystemResumed {};

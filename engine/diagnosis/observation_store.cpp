@@ -522,20 +522,18 @@ void ObservationStore::rememberAddress(const base::Endpoint& address) {
     }
 }
 
-base::Instant ObservationStore::toPastInstant(std::chrono::system_clock::time_point time,
-                                              base::Instant now) const {
+base::Instant ObservationStore::toPastInstant(base::WallTime time, base::Instant now) const {
     const auto wallNow = toWallTime(now);
     return now - (wallNow - std::clamp(time, toWallTime(now - kMaxHistoryAge), wallNow));
 }
 
-std::chrono::system_clock::time_point ObservationStore::toWallTime(base::Instant instant) const {
+base::WallTime ObservationStore::toWallTime(base::Instant instant) const {
     using WallDuration = std::chrono::system_clock::duration;
     return wallTime + std::chrono::duration_cast<WallDuration>(instant - wallInstant);
 }
 
-std::optional<std::chrono::system_clock::time_point> ObservationStore::findWallTime(
-    base::Instant instant) const {
-    const bool isSynced = wallTime != std::chrono::system_clock::time_point{};
+std::optional<base::WallTime> ObservationStore::findWallTime(base::Instant instant) const {
+    const bool isSynced = wallTime != base::WallTime{};
     return isSynced ? std::optional(toWallTime(instant)) : std::nullopt;
 }
 

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/base/time.h"
 #include "engine/diagnosis/input.h"
 #include "engine/diagnosis/state/address_history.h"
 #include "engine/diagnosis/state/gossip_lag_tracker.h"
@@ -53,11 +54,10 @@ struct ObservationStore {
     bool isUnknownAddress(const base::Endpoint& address) const;
     void rememberAddress(const base::Endpoint& address);
     /// Converts an untrusted time from the history. The result is not later than `now`.
-    base::Instant toPastInstant(std::chrono::system_clock::time_point time,
-                                base::Instant now) const;
-    std::chrono::system_clock::time_point toWallTime(base::Instant instant) const;
+    base::Instant toPastInstant(base::WallTime time, base::Instant now) const;
+    base::WallTime toWallTime(base::Instant instant) const;
     /// Like toWallTime(), but returns nullopt before the first WallClockSynced.
-    std::optional<std::chrono::system_clock::time_point> findWallTime(base::Instant instant) const;
+    std::optional<base::WallTime> findWallTime(base::Instant instant) const;
 
     ViewMatrix matrix;
     ReachabilityTracker reachability;
@@ -95,7 +95,7 @@ struct ObservationStore {
     bool isPaused = false;
     /// The same moment on the monotonic clock and on the wall clock.
     base::Instant wallInstant{};
-    std::chrono::system_clock::time_point wallTime;
+    base::WallTime wallTime;
     /// See NodeCountExpected.
     std::uint32_t expectedNodeCount = 0;
     /// See ClusterStatus::successors.

@@ -154,7 +154,7 @@ struct EventRecord {
     ObserverId observer = 0;
     base::Instant instant{};
     /// Wall-clock time that corresponds to `instant`.
-    std::chrono::system_clock::time_point wallTime;
+    base::WallTime wallTime;
     SessionEvent event;
 };
 static_assert(sizeof(EventRecord) <= 264);

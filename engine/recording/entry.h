@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "engine/base/bytes.h"
+#include "engine/base/time.h"
 #include "engine/diagnosis/analyzer.h"
 #include "engine/events/event_record.h"
 
@@ -29,7 +30,7 @@ struct Entry {
     /// The session's monotonic time. For inputs and evaluations, this is the analyzer's time.
     base::Instant at{};
     /// Stored with millisecond resolution.
-    std::chrono::system_clock::time_point wallTime;
+    base::WallTime wallTime;
     std::variant<diagnosis::Input, Evaluation, events::SessionEvent, Keyframe> content;
 };
 

@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 
+#include "engine/base/time.h"
 #include "engine/events/event_record.h"
 #include "engine/logging/log.h"
 #include "engine/recording/recording_settings.h"
@@ -21,7 +22,7 @@ using LogHandler = std::function<void(logging::Level level, const std::string& t
 
 /// The data behind the metrics of one cluster.
 struct ClusterState {
-    using WallTime = std::chrono::system_clock::time_point;
+    using WallTime = base::WallTime;
 
     struct Round {
         WallTime end;

@@ -46,7 +46,7 @@ public:
         view->requestedAt = view->receivedAt = m_now;
         events::EventRecord record;
         record.instant = m_now;
-        record.wallTime = std::chrono::system_clock::time_point(m_now.time_since_epoch());
+        record.wallTime = base::WallTime(m_now.time_since_epoch());
         record.event = poller::PollerEvent(poller::FetchSucceeded{std::move(view)});
         return {std::move(record)};
     }

@@ -7,11 +7,12 @@
 
 #include "engine/apps/alertmanager/alertmanager.h"
 #include "engine/base/bytes.h"
+#include "engine/base/time.h"
 
 /// Helpers that build Alertmanager's push/pull state for tests (protocol.md 9).
 namespace swimscope::test {
 
-using WallTime = std::chrono::system_clock::time_point;
+using base::WallTime;
 
 inline void appendVarint(base::Bytes& out, std::uint64_t value) {
     for (; value >= 0x80; value >>= 7) {

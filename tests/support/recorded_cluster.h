@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/apps/tags.h"
+#include "engine/base/time.h"
 #include "engine/recording/replayer.h"
 #include "engine/recording/session_writer.h"
 #include "tests/support/polled_cluster.h"
@@ -59,7 +60,7 @@ struct RecordedCluster {
     void setWallOffset(base::Duration offset) {
         wallOffset = offset;
         if (!hosts.empty()) {
-            hosts.back()->bootTime = std::chrono::system_clock::time_point(offset);
+            hosts.back()->bootTime = base::WallTime(offset);
         }
     }
     recording::WallTime now() const {

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "engine/base/check.h"
+#include "engine/base/time.h"
 #include "engine/session/live/live_engine.h"
 #include "engine/sim/cluster/cluster.h"
 #include "engine/sim/network/tcp_simulator.h"
@@ -171,7 +172,7 @@ public:
     std::size_t nodeConnections = 0;
     bool failsToBind = false;
     /// Wall time at which the simulation began.
-    std::chrono::system_clock::time_point bootTime;
+    base::WallTime bootTime;
     /// The CPU clock. If it is not set, work takes no time.
     std::function<base::Duration()> readCpuTime;
     /// If set before start(), receives the recording of the session.

@@ -9,6 +9,7 @@
 #include "engine/apps/protobuf_limits.h"
 #include "engine/base/bytes.h"
 #include "engine/base/result.h"
+#include "engine/base/time.h"
 
 /// Decodes, for display, the gossip messages of Alertmanager (protocol.md 9) and of Grafana, which
 /// runs one Alertmanager per organization.
@@ -43,7 +44,7 @@ struct AlertmanagerMatcher {
     bool startsAlternative = false;
 };
 
-using WallTime = std::chrono::system_clock::time_point;
+using base::WallTime;
 
 struct AlertmanagerSilence {
     std::string id;

@@ -61,7 +61,7 @@ base::Result<Envelope> decodeEnvelope(base::BytesView bytes) {
     constexpr std::int64_t kMaxTimestampMicros = 4'000'000'000'000'000;
     const std::int64_t sentAt =
         std::clamp<std::int64_t>(pb.sent_at_us(), -kMaxTimestampMicros, kMaxTimestampMicros);
-    envelope.sentAt = system_clock::time_point(
+    envelope.sentAt = base::WallTime(
         std::chrono::duration_cast<system_clock::duration>(std::chrono::microseconds(sentAt)));
     envelope.contentType = pb.content_type();
     envelope.rebroadcast = pb.spread();

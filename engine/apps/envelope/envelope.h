@@ -5,6 +5,7 @@
 
 #include "engine/base/bytes.h"
 #include "engine/base/result.h"
+#include "engine/base/time.h"
 
 namespace swimscope::apps {
 
@@ -14,7 +15,7 @@ struct Envelope {
     base::Bytes id;
     std::string sender;
     /// Encoded with microsecond precision.
-    std::chrono::system_clock::time_point sentAt;
+    base::WallTime sentAt;
     std::string contentType;
     /// Asks each receiver to rebroadcast the message on first receipt.
     bool rebroadcast = false;

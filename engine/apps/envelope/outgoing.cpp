@@ -21,7 +21,7 @@ std::size_t fieldSize(std::size_t bytes) {
 
 apps::Envelope makeEnvelope(base::Random& random, const std::string& sender,
                             base::BytesView payload, std::string_view contentType,
-                            std::chrono::system_clock::time_point wallClock) {
+                            base::WallTime wallClock) {
     apps::Envelope envelope;
     envelope.id.resize(kIdBytes);
     random.fill(envelope.id);
@@ -39,7 +39,7 @@ std::size_t maxEnvelopePayload(std::size_t capacity, const std::string& sender,
     empty.sender = sender;
     // Any current date will do for measuring the overhead, because all timestamps from 2006 to 2112
     // have the same encoded size.
-    empty.sentAt = std::chrono::system_clock::time_point(std::chrono::hours(24 * 365 * 60));
+    empty.sentAt = base::WallTime(std::chrono::hours(24 * 365 * 60));
     empty.contentType = contentType;
     empty.rebroadcast = rebroadcast;
     const std::size_t overhead = apps::encode(empty).size();

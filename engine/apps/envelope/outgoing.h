@@ -7,13 +7,14 @@
 
 #include "engine/apps/envelope/envelope.h"
 #include "engine/base/random.h"
+#include "engine/base/time.h"
 
 namespace swimscope::apps {
 
 /// Creates an envelope with a new random ID.
 apps::Envelope makeEnvelope(base::Random& random, const std::string& sender,
                             base::BytesView payload, std::string_view contentType,
-                            std::chrono::system_clock::time_point wallClock);
+                            base::WallTime wallClock);
 
 /// Returns the largest payload size whose envelope fits in `capacity` bytes, or 0 if none fits.
 std::size_t maxEnvelopePayload(std::size_t capacity, const std::string& sender,

@@ -138,9 +138,9 @@ bool SerfProtocol::handleUserEvent(base::BytesView bytes) {
     return true;
 }
 
-base::Result<base::Bytes> SerfProtocol::wrapMessage(
-    base::BytesView payload, std::string_view contentType,
-    std::chrono::system_clock::time_point wallClock) {
+base::Result<base::Bytes> SerfProtocol::wrapMessage(base::BytesView payload,
+                                                    std::string_view contentType,
+                                                    base::WallTime wallClock) {
     return apps::encode(makeEnvelope(m_random, m_nodeName, payload, contentType, wallClock));
 }
 
@@ -191,7 +191,7 @@ base::Result<swim::Broadcast> SerfProtocol::startQuery(base::Instant now, const 
 }
 
 base::Result<swim::Broadcast> SerfProtocol::wrapBroadcast(base::BytesView payload, std::string_view,
-                                                          std::chrono::system_clock::time_point) {
+                                                          base::WallTime) {
     return base::Error{checkMessage(Application::Serf, payload, /*envelope=*/true).error()};
 }
 

@@ -10,6 +10,7 @@
 #include "engine/apps/serf/serf_query_tracker.h"
 #include "engine/apps/tags.h"
 #include "engine/base/random.h"
+#include "engine/base/time.h"
 
 namespace swimscope::apps {
 
@@ -28,11 +29,11 @@ public:
     /// Wraps the payload in Swimscope's own message format, which only Swimscope nodes decode. A
     /// Serf agent logs it as an unknown message type.
     base::Result<base::Bytes> wrapMessage(base::BytesView payload, std::string_view contentType,
-                                          std::chrono::system_clock::time_point wallClock) override;
+                                          base::WallTime wallClock) override;
     /// Always an error, because a Serf cluster gossips application data only as user events.
-    base::Result<swim::Broadcast> wrapBroadcast(
-        base::BytesView payload, std::string_view contentType,
-        std::chrono::system_clock::time_point wallClock) override;
+    base::Result<swim::Broadcast> wrapBroadcast(base::BytesView payload,
+                                                std::string_view contentType,
+                                                base::WallTime wallClock) override;
     swim::PayloadLimits payloadLimit(const swim::PayloadLimits& capacity,
                                      std::string_view contentType) const override;
     base::Result<swim::Broadcast> wrapEvent(std::string_view name, base::BytesView payload,

@@ -321,7 +321,7 @@ private:
         return line;
     }
 
-    const std::chrono::system_clock::time_point m_wall;
+    const base::WallTime m_wall;
     const base::Instant m_now;
     std::string_view m_self;
 };
@@ -337,7 +337,7 @@ std::string helpJson() {
     return beginLine("help", now).add("text", session::helpText()).finish();
 }
 
-std::string inputErrorJson(const std::string& reason, std::chrono::system_clock::time_point wall) {
+std::string inputErrorJson(const std::string& reason, base::WallTime wall) {
     events::EventRecord report;
     report.wallTime = wall;
     report.event = swim::Event(

@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 
+#include "engine/base/time.h"
 #include "engine/events/event_record.h"
 
 namespace swimscope::cli {
@@ -15,7 +16,7 @@ std::string eventJson(const events::EventRecord& report, std::string_view self);
 
 /// Formats a failed result for input that is not a valid command. It has ID 0, which no command
 /// uses.
-std::string inputErrorJson(const std::string& reason, std::chrono::system_clock::time_point wall);
+std::string inputErrorJson(const std::string& reason, base::WallTime wall);
 /// Formats the response to the "help" command.
 std::string helpJson();
 

@@ -162,7 +162,7 @@ std::string JsonLine::finish() {
     return std::move(m_text);
 }
 
-JsonLine beginLine(const char* event, std::chrono::system_clock::time_point wall) {
+JsonLine beginLine(const char* event, base::WallTime wall) {
     return JsonLine::record().add("event", event).add("at", isoTime(wall));
 }
 

@@ -65,6 +65,6 @@ private:
 };
 
 /// Starts a top-level object with the keys "schema", "event" and "at".
-JsonLine beginLine(const char* event, std::chrono::system_clock::time_point wall);
+JsonLine beginLine(const char* event, base::WallTime wall);
 
 }  // namespace swimscope::cli

@@ -11,7 +11,7 @@ namespace swimscope::cli {
 
 namespace {
 
-using WallTime = std::chrono::system_clock::time_point;
+using base::WallTime;
 
 std::string memberJson(const poller::MemberView& view, const poller::ViewRow& row,
                        base::Duration age, WallTime wall) {

@@ -9,7 +9,7 @@ namespace swimscope::cli {
 namespace {
 
 /// Formats the time with a strftime() pattern and appends the milliseconds.
-std::string formatCalendarTime(std::chrono::system_clock::time_point wall, const char* pattern,
+std::string formatCalendarTime(base::WallTime wall, const char* pattern,
                                std::tm* (*split)(const std::time_t*, std::tm*)) {
     const auto whole = std::chrono::floor<std::chrono::seconds>(wall);
     const std::time_t seconds = std::chrono::system_clock::to_time_t(whole);
@@ -33,11 +33,11 @@ WallAnchor WallClockMapper::removeJitter(const WallAnchor& reading) {
     return {reading.instant, m_first->toWallTime(reading.instant)};
 }
 
-std::string isoTime(std::chrono::system_clock::time_point wall) {
+std::string isoTime(base::WallTime wall) {
     return formatCalendarTime(wall, "%Y-%m-%dT%H:%M:%S", gmtime_r) + "Z";
 }
 
-std::string timeOfDay(std::chrono::system_clock::time_point wall) {
+std::string timeOfDay(base::WallTime wall) {
     return formatCalendarTime(wall, "%H:%M:%S", localtime_r);
 }
 

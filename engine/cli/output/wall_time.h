@@ -9,17 +9,17 @@
 namespace swimscope::cli {
 
 /// Formats a time as ISO 8601 in UTC with milliseconds: "2026-01-31T12:00:00.123Z".
-std::string isoTime(std::chrono::system_clock::time_point wall);
+std::string isoTime(base::WallTime wall);
 /// Formats the local time of day with milliseconds: "12:00:00.123".
-std::string timeOfDay(std::chrono::system_clock::time_point wall);
+std::string timeOfDay(base::WallTime wall);
 
 /// A pair of monotonic and wall-clock readings, used to convert monotonic times to wall-clock
 /// times.
 struct WallAnchor {
     base::Instant instant{};
-    std::chrono::system_clock::time_point wall;
+    base::WallTime wall;
 
-    std::chrono::system_clock::time_point toWallTime(base::Instant when) const {
+    base::WallTime toWallTime(base::Instant when) const {
         return wall +
                std::chrono::duration_cast<std::chrono::system_clock::duration>(when - instant);
     }

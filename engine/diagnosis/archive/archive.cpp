@@ -113,8 +113,8 @@ void Archive::transferBuiltIn(base::Instant& instant) {
     }
 }
 
-void Archive::transferBuiltIn(std::chrono::system_clock::time_point& time) {
-    using WallTime = std::chrono::system_clock::time_point;
+void Archive::transferBuiltIn(base::WallTime& time) {
+    using WallTime = base::WallTime;
     addToHash(WallTime::period::den);
     store(time, WallTime(WallTime::duration(transferSigned(time.time_since_epoch().count()))));
 }

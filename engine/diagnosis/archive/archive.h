@@ -223,7 +223,7 @@ private:
     void transferBuiltIn(std::string& text);
     void transferBuiltIn(base::Duration& duration);
     void transferBuiltIn(base::Instant& instant);
-    void transferBuiltIn(std::chrono::system_clock::time_point& time);
+    void transferBuiltIn(base::WallTime& time);
     template <typename T>
     void transferBuiltIn(std::optional<T>& value) {
         transferOptional(value, [&value] { value = T{}; });

@@ -192,7 +192,7 @@ void transfer(Archive& archive, ObservationStore& store) {
             isPaused, wallInstant, wallTime, expectedNodeCount, successors, formerAddresses, pods);
     transfer(archive, tracker, matrix);
     // Differences of instants are added to the wall-clock time.
-    using WallTime = std::chrono::system_clock::time_point;
+    using WallTime = base::WallTime;
     archive.require(wallTime >= WallTime() &&
                     wallTime <= WallTime(std::chrono::seconds(UINT32_MAX)));
 }

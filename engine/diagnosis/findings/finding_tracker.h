@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/base/time.h"
 #include "engine/diagnosis/findings/node_conditions.h"
 #include "engine/diagnosis/findings/tracked_finding.h"
 #include "engine/diagnosis/rules/match.h"
@@ -75,7 +76,7 @@ public:
     struct Context {
         base::Instant now;
         /// `now` on the wall clock.
-        std::chrono::system_clock::time_point wallTime;
+        base::WallTime wallTime;
         Visibility visibility;
         const NodeConditions& conditions;
     };

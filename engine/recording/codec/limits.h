@@ -27,7 +27,7 @@ inline constexpr std::size_t kRecentLists = 8;
 /// Maximum number of recorded reports of rejected input per minute. The metrics count all of them.
 inline constexpr std::size_t kMaxRejectionsPerMinute = 20;
 
-using SystemTime = std::chrono::system_clock::time_point;
+using SystemTime = base::WallTime;
 
 /// Ranges of stored times, chosen so that sums and differences cannot overflow. The encoder clamps
 /// times to them. A duration is at most 417 days, an instant is within 36 years of its epoch, and a

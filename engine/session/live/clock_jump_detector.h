@@ -10,7 +10,7 @@ namespace swimscope::session {
 struct ClockReading {
     /// Monotonic clock that keeps running while the host is suspended.
     base::Instant steady{};
-    std::chrono::system_clock::time_point wall;
+    base::WallTime wall;
 };
 /// Detects system suspend and wall clock changes. The caller supplies the clock readings.
 class ClockJumpDetector {

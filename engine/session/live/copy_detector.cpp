@@ -5,8 +5,7 @@
 
 namespace swimscope::session {
 
-std::uint64_t CopyDetector::findGroup(base::Instant now,
-                                      std::chrono::system_clock::time_point wallTime,
+std::uint64_t CopyDetector::findGroup(base::Instant now, base::WallTime wallTime,
                                       const apps::AppMessage& message) {
     if (message.via != swim::MessageTransport::Packet) {
         return 0;

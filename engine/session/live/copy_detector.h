@@ -19,7 +19,7 @@ public:
 
     /// Returns the value for apps::AppMessage::copyGroup. It reveals nothing about the content, so
     /// a recording without payloads can store it. `wallTime` keeps the groups of sessions apart.
-    std::uint64_t findGroup(base::Instant now, std::chrono::system_clock::time_point wallTime,
+    std::uint64_t findGroup(base::Instant now, base::WallTime wallTime,
                             const apps::AppMessage& message);
 
 private:

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/base/time.h"
 #include "engine/recording/codec/segment_codec.h"
 #include "engine/recording/history_loader.h"
 #include "engine/session/live/live_analyzer.h"
@@ -19,7 +20,7 @@ namespace swimscope::session::remote {
 /// engine's, so that their findings agree. The class has no socket or clock. Not thread-safe.
 class StreamFollower final : public AnalyzerEnvironment {
 public:
-    using WallClock = std::chrono::system_clock::time_point;
+    using WallClock = base::WallTime;
 
     /// `sink` receives the recording and may be null. It must outlive the follower.
     StreamFollower(const std::optional<recording::RecordingSettings>& settings, bool isAttached,

@@ -8,7 +8,7 @@ namespace swimscope::apps {
 namespace {
 
 using std::chrono::system_clock;
-const auto kWall = system_clock::time_point(std::chrono::seconds(1'700'000'000));
+const auto kWall = base::WallTime(std::chrono::seconds(1'700'000'000));
 
 AppOptions plainOptions(const std::string& name, std::uint64_t seed = 1) {
     AppOptions options;
@@ -119,7 +119,7 @@ TEST(PlainProtocol, PayloadLimitsAccountForEnvelope) {
     AppOptions options;
     options.nodeName = "n1";
     const auto plain = makePlainProtocol(options);
-    const auto now = std::chrono::system_clock::time_point(std::chrono::hours(24 * 20600));
+    const auto now = base::WallTime(std::chrono::hours(24 * 20600));
     const swim::PayloadLimits messages{1394, 65'500, 1395, 20u << 20};
     const swim::PayloadLimits capacity = plain->payloadLimit(messages, "text/plain");
     EXPECT_EQ(plain->wrapMessage(base::Bytes(capacity.bestEffort, 'x'), "text/plain", now)->size(),

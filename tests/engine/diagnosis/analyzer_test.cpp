@@ -930,7 +930,7 @@ TEST(Analyzer, TagChangeShowsOldAndNewValue) {
 
 TEST(Analyzer, RestoresMembersFromEarlierRun) {
     AnalyzerFixture scenario;
-    const auto now = std::chrono::system_clock::time_point(1000h);
+    const auto now = base::WallTime(1000h);
     scenario.feed(WallClockSynced{now});
     scenario.feed(
         HistoryRestored{{{"a-02", test::addressForName("a-02"), Verdict::Alive, now - 2h},
@@ -946,7 +946,7 @@ TEST(Analyzer, RestoresMembersFromEarlierRun) {
 }
 
 TEST(Analyzer, RestoredDeadNodeIsNeverUnknown) {
-    const auto now = std::chrono::system_clock::time_point(1000h);
+    const auto now = base::WallTime(1000h);
     AnalyzerFixture before;
     before.feed(WallClockSynced{now}).pollRound(memberNames("a", 4)).status();
     for (int round = 0; round < 6; ++round) {
@@ -972,7 +972,7 @@ TEST(Analyzer, RestoredDeadNodeIsNeverUnknown) {
 
 TEST(Analyzer, LocalNodeWithoutPeersMarksNoNodeDead) {
     AnalyzerFixture scenario;
-    const auto now = std::chrono::system_clock::time_point(1000h);
+    const auto now = base::WallTime(1000h);
     scenario.feed(WallClockSynced{now});
     scenario.feed(
         HistoryRestored{{{"a-01", test::addressForName("a-01"), Verdict::Alive, now - 2h},
@@ -1057,7 +1057,7 @@ TEST(Analyzer, ChangeDuringConnectionLossHasUnknownOnset) {
 TEST(Analyzer, RestoresOnsetFromEarlierRun) {
     for (const bool before : {false, true}) {
         AnalyzerFixture scenario;
-        const std::chrono::system_clock::time_point now(1'700'000'000s);
+        const base::WallTime now(1'700'000'000s);
         scenario.feed(WallClockSynced{now});
         scenario.feed(HistoryRestored{
             {{"a-03", test::addressForName("a-03"), Verdict::Dead, now - 2h, before}}});

@@ -296,7 +296,7 @@ TEST(FindingTracker, OneMemberViewDoesNotShowAnOutage) {
 }
 
 TEST(FindingTracker, NodeThatLeftBeforeARestartIsNotDead) {
-    const std::chrono::system_clock::time_point now(1000h);
+    const base::WallTime now(1000h);
     test::AnalyzerFixture scenario;
     scenario.feed(WallClockSynced{now});
     scenario.feed(HistoryRestored{{{"c", test::addressForName("c"), Verdict::Left, now - 10s}}});
@@ -314,7 +314,7 @@ TEST(FindingTracker, EveryPossibleCauseHasAName) {
 }
 
 TEST(FindingTracker, LimitsAndRepairsFindingsFromADamagedHistory) {
-    using WallTime = std::chrono::system_clock::time_point;
+    using WallTime = base::WallTime;
     Finding damaged;
     damaged.id = "0badf00d";
     damaged.state = FindingState::Resolved;

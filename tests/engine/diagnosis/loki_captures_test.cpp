@@ -47,7 +47,7 @@ struct LokiCapture {
         }
     }
 
-    std::chrono::system_clock::time_point time;
+    base::WallTime time;
     poller::MemberView view;
     std::string ringPage;
 };

@@ -42,7 +42,7 @@ std::vector<RecordedCall> recordIncident(std::uint64_t seed) {
             apply(*input);
         }
     };
-    apply(WallClockSynced{std::chrono::system_clock::time_point(1h)});
+    apply(WallClockSynced{base::WallTime(1h)});
     apply(HistoryRestored{{{"retired", {}, Verdict::Dead, {}}}});
     run(10s);
     EXPECT_TRUE(cluster.apply(sim::Kill{7}));

@@ -23,8 +23,7 @@ void pollRing(test::AnalyzerFixture& scenario, int rounds,
         const auto elapsed =
             std::chrono::floor<std::chrono::seconds>(scenario.wait(5s).now() - base::Instant{});
         const std::uint64_t now = kRingStart + static_cast<std::uint64_t>(elapsed.count());
-        scenario.feed(
-            WallClockSynced{std::chrono::system_clock::time_point(std::chrono::seconds(now) + 1h)});
+        scenario.feed(WallClockSynced{base::WallTime(std::chrono::seconds(now) + 1h)});
         test::RingBuilder ring("collectors/ring");
         ring.instance("a", "10.0.0.1:9095", kRingActive, "", now)
             .instance("b", "10.0.0.2:9095", kRingActive, "", now);

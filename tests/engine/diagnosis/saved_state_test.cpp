@@ -30,7 +30,7 @@ public:
                 apply(*input);
             }
         };
-        apply(WallClockSynced{std::chrono::system_clock::time_point(1h)});
+        apply(WallClockSynced{base::WallTime(1h)});
         apply(HistoryRestored{{{"retired", {}, Verdict::Dead, {}}}});
         restore();
     }

@@ -26,7 +26,7 @@ using test::dumpFields;
 using test::ViewBuilder;
 using Entries = std::vector<Entry>;
 
-constexpr std::chrono::system_clock::time_point kStart(1'800'000'000s);
+constexpr base::WallTime kStart(1'800'000'000s);
 constexpr std::string_view kSecret = "confidential";
 
 template <typename Content>

@@ -15,7 +15,7 @@ namespace swimscope::gui::test {
 namespace {
 
 using namespace std::chrono_literals;
-using WallTime = std::chrono::system_clock::time_point;
+using base::WallTime;
 
 sim::ClusterOptions drawCluster(base::Random& random, const session::LiveSettings& settings) {
     sim::ClusterOptions options;

@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "engine/base/random.h"
+#include "engine/base/time.h"
 #include "engine/session/session.h"
 #include "gui/models/connection/connection_settings.h"
 
@@ -25,8 +26,7 @@ public:
 private:
     base::Random m_random;
     /// Wall time of the simulated clusters. It never decreases, so that histories continue.
-    std::chrono::system_clock::time_point m_wallTime =
-        std::chrono::system_clock::now() - std::chrono::minutes(2);
+    base::WallTime m_wallTime = std::chrono::system_clock::now() - std::chrono::minutes(2);
 };
 
 }  // namespace swimscope::gui::test

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/base/time.h"
 #include "engine/events/event_record.h"
 #include "tests/gui/support/member_list_status.h"
 
@@ -157,7 +158,7 @@ public:
 
 private:
     void append(events::SessionEvent event) {
-        const std::chrono::system_clock::time_point wall(std::chrono::milliseconds{now()});
+        const base::WallTime wall(std::chrono::milliseconds{now()});
         m_records.push_back({.instant = instant(), .wallTime = wall, .event = std::move(event)});
     }
     void appendStatus() {

@@ -199,7 +199,7 @@ base::Result<PodQuery> readPodQuery(const KubeTarget& target, const std::string&
 }
 
 base::Result<std::vector<KubePod>> readPods(const PodQuery& query, const std::string& json,
-                                            std::chrono::system_clock::time_point now) try {
+                                            base::WallTime now) try {
     const Json list = Json::parse(json);
     std::vector<KubePod> pods;
     for (const Json& item : list.at("items")) {

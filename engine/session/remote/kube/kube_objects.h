@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/base/time.h"
 #include "engine/diagnosis/input.h"
 #include "engine/session/remote/kube/kube_target.h"
 
@@ -52,6 +53,6 @@ struct KubePod {
 base::Result<PodQuery> readPodQuery(const KubeTarget& target, const std::string& json);
 /// Fails if `json` is malformed.
 base::Result<std::vector<KubePod>> readPods(const PodQuery& query, const std::string& json,
-                                            std::chrono::system_clock::time_point now);
+                                            base::WallTime now);
 
 }  // namespace swimscope::session::remote

@@ -9,7 +9,7 @@ Envelope sampleEnvelope() {
     Envelope envelope;
     envelope.id = {1, 2, 3, 4};
     envelope.sender = "node-a";
-    envelope.sentAt = std::chrono::system_clock::time_point(std::chrono::seconds(1'700'000'000));
+    envelope.sentAt = base::WallTime(std::chrono::seconds(1'700'000'000));
     envelope.contentType = "text/plain";
     envelope.rebroadcast = true;
     envelope.bytes = base::toBytes(std::string_view("hello"));

@@ -5,7 +5,7 @@
 namespace swimscope::apps {
 namespace {
 
-const auto kToday = std::chrono::system_clock::time_point(std::chrono::hours(24 * 20600));
+const auto kToday = base::WallTime(std::chrono::hours(24 * 20600));
 
 std::size_t envelopeSize(std::size_t payload, bool rebroadcast) {
     base::Random random(1);

@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "engine/base/time.h"
 #include "engine/events/event_record.h"
 
 namespace swimscope::cli {
@@ -15,10 +16,7 @@ inline swim::Member aliveMember(const std::string& name, const std::string& meta
 }
 
 inline events::EventRecord makeRecord(events::SessionEvent event) {
-    return {0,
-            {},
-            std::chrono::system_clock::time_point(std::chrono::milliseconds(1500)),
-            std::move(event)};
+    return {0, {}, base::WallTime(std::chrono::milliseconds(1500)), std::move(event)};
 }
 
 /// Returns one event of each type, with all fields populated.
@@ -44,8 +42,7 @@ inline std::vector<events::EventRecord> sampleRecords() {
     }
     for (apps::AppEvent& event : std::vector<apps::AppEvent>{
              apps::AppMessage{peer, swim::MessageTransport::Packet, true, /*isSample=*/false, "id1",
-                              "n2", std::chrono::system_clock::time_point(ms), "text/plain", bytes,
-                              "text"},
+                              "n2", base::WallTime(ms), "text/plain", bytes, "text"},
              apps::UserEvent{"deploy", bytes, 7, true}, apps::QueryReceived{"load", "n2", bytes},
              apps::StatusChanged{"n1", "leaving"}}) {
         reports.push_back(makeRecord(std::move(event)));

@@ -3,6 +3,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/base/time.h"
 #include "engine/cli/output/wall_time.h"
 #include "engine/diagnosis/headline.h"
 #include "engine/events/event_record.h"
@@ -29,7 +30,7 @@ inline poller::MemberViewRef makeView(const std::string& observer, wire::NodeSta
 }
 
 inline events::EventRecord recordAt(std::chrono::seconds at, events::SessionEvent event) {
-    return {0, base::Instant(at), std::chrono::system_clock::time_point(at), std::move(event)};
+    return {0, base::Instant(at), base::WallTime(at), std::move(event)};
 }
 
 inline diagnosis::Finding makeFinding(diagnosis::Severity severity = diagnosis::Severity::Warning) {

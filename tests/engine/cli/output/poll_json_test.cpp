@@ -14,7 +14,7 @@ namespace {
 using nlohmann::json;
 using namespace std::chrono_literals;
 
-const std::chrono::system_clock::time_point kWallTime{1500ms};
+const base::WallTime kWallTime{1500ms};
 
 std::vector<json> parseLines(const std::string& text) {
     std::vector<json> all;

@@ -14,7 +14,7 @@ using nlohmann::json;
 using namespace std::chrono_literals;
 
 /// Maps monotonic time 10 s to the wall-clock time 1970-01-01 00:01:40.
-const WallAnchor kNow{base::Instant(10s), std::chrono::system_clock::time_point(100s)};
+const WallAnchor kNow{base::Instant(10s), base::WallTime(100s)};
 
 std::vector<json> lines(const std::string& text) {
     std::vector<json> all;

@@ -9,14 +9,13 @@ using std::chrono::milliseconds;
 using std::chrono::system_clock;
 
 TEST(WallTime, IsIso8601InUtcWithMilliseconds) {
-    EXPECT_EQ(isoTime(system_clock::time_point(milliseconds(0))), "1970-01-01T00:00:00.000Z");
-    EXPECT_EQ(isoTime(system_clock::time_point(milliseconds(1767225599007))),
-              "2025-12-31T23:59:59.007Z");
-    EXPECT_EQ(isoTime(system_clock::time_point(milliseconds(-1))), "1969-12-31T23:59:59.999Z");
+    EXPECT_EQ(isoTime(base::WallTime(milliseconds(0))), "1970-01-01T00:00:00.000Z");
+    EXPECT_EQ(isoTime(base::WallTime(milliseconds(1767225599007))), "2025-12-31T23:59:59.007Z");
+    EXPECT_EQ(isoTime(base::WallTime(milliseconds(-1))), "1969-12-31T23:59:59.999Z");
 }
 
 TEST(WallTime, TimeOfDayIncludesMilliseconds) {
-    const std::string text = timeOfDay(system_clock::time_point(milliseconds(1234)));
+    const std::string text = timeOfDay(base::WallTime(milliseconds(1234)));
     EXPECT_EQ(text.size(), 12u);
     EXPECT_TRUE(text.ends_with(":01.234")) << text;
 }
@@ -24,7 +23,7 @@ TEST(WallTime, TimeOfDayIncludesMilliseconds) {
 TEST(WallClockMapper, ExtrapolatesUntilClockJumps) {
     using std::chrono::milliseconds;
     const base::Instant start{};
-    const std::chrono::system_clock::time_point noon(std::chrono::hours(12));
+    const base::WallTime noon(std::chrono::hours(12));
     WallClockMapper wall;
     EXPECT_EQ(wall.removeJitter({start, noon}).toWallTime(start), noon);
     const base::Instant later = start + milliseconds(500);

@@ -8,7 +8,7 @@ namespace {
 using namespace std::chrono_literals;
 
 ClockReading makeReading(base::Duration steady, base::Duration wall) {
-    return {base::Instant(steady), std::chrono::system_clock::time_point(wall)};
+    return {base::Instant(steady), base::WallTime(wall)};
 }
 
 TEST(ClockJumpDetector, IgnoresClocksInSync) {
