@@ -104,7 +104,8 @@ class ServiceTest(Case):
         self.assertEqual(service.get("/-/ready"), (200, "prod: connected\n"))
         victim.kill()
         service.wait_value("findings", 1, cause="dead", severity="warning")
-        self.assertEqual(service.values("node_verdict", node=r'c\"} 1\\', verdict="dead"), [1])
+        # The refused connection starts the finding, possibly before the peers declare the death.
+        service.wait_value("node_verdict", 1, node=r'c\"} 1\\', verdict="dead")
         service.wait(re.compile(r"<4>cluster prod: finding \w+ active: warning dead: ").match,
                      "the log line of the finding")
         self.assertEqual(first.alive(), {"a", "b"}, "the service must not join")

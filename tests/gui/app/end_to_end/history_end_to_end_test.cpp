@@ -89,6 +89,13 @@ class HistoryEndToEndTest : public QObject {
         history().seek(time);
         QVERIFY(moved.wait(kTimeoutMs));
     }
+    QSet<QString> listMeasuredNodes() {
+        QSet<QString> names;
+        for (int i = 0; i < bridge().connectivity().nodeCount(); ++i) {
+            names << bridge().connectivity().nodeNameAt(i);
+        }
+        return names;
+    }
     void clearHistory() {
         QSignalSpy cleared(&bridge().recorder(), &RecordingBridge::historyCleared);
         bridge().recorder().clearHistory();
@@ -221,8 +228,8 @@ private Q_SLOTS:
         m_fixture->window->showView(SideBar::Nodes);
         bridge().submitLine("connectivity --yes");
         WAIT_FOR_HISTORY(!bridge().connectivity().isMeasuring());
-        const int measured = bridge().connectivity().nodeCount();
-        QVERIFY(measured > 0);
+        const QSet<QString> measured = listMeasuredNodes();
+        QVERIFY(!measured.isEmpty());
         bridge().submitLine("send " + m_killed + " hello");
         WAIT_FOR_HISTORY(bridge().messages().unreadCount() == 1);
         bridge().messages().markRead();
@@ -233,7 +240,8 @@ private Q_SLOTS:
         history().goLive();
         QCOMPARE(bridge().messages().rowCount(), messages);
         QCOMPARE(bridge().messages().unreadCount(), 0);
-        QCOMPARE(bridge().connectivity().nodeCount(), measured);
+        // The session's own link probes can add a node at any time.
+        QVERIFY(listMeasuredNodes().contains(measured));
         QVERIFY(!bridge().connectivity().isMeasuring());
     }
 
