@@ -73,7 +73,6 @@ const auto kEntries = std::to_array<Entry>({
     {"series1", &Theme::series1, "#2F55D4", "#8AA4FF"},
     {"series2", &Theme::series2, "#0B7285", "#45C2D6"},
     {"series3", &Theme::series3, "#8F3FB0", "#CF98EC"},
-    {"series4", &Theme::series4, "#7D6600", "#CDB84F"},
     {"series5", &Theme::series5, "#C2255C", "#FF8AB0"},
     {"series6", &Theme::series6, "#5C6773", "#A3AFBF"},
     {"grid", &Theme::grid, "#E8EAEF", "#262B34"},

@@ -71,7 +71,6 @@ struct Theme {
     QColor series1;
     QColor series2;
     QColor series3;
-    QColor series4;
     QColor series5;
     QColor series6;
     QColor grid;
