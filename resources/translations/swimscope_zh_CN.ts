@@ -13804,6 +13804,14 @@ Samples: %4 (latest %5 ago)</source>
             <source>%1: lost</source>
             <translation>%1：已丢失</translation>
         </message>
+        <message>
+            <source>confirmations: %1</source>
+            <translation>确认数：%1</translation>
+        </message>
+        <message>
+            <source>unread packets: %1</source>
+            <translation>未读数据包：%1</translation>
+        </message>
     </context>
     <context>
         <name>ScenePainter</name>
@@ -13972,10 +13980,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>运行中的节点被判定失效</translation>
         </message>
         <message>
-            <source>Of these, nodes without a fault</source>
-            <translation>其中没有故障的节点</translation>
-        </message>
-        <message>
             <source>Time from crash to dead (median)</source>
             <translation>从崩溃到失效的用时（中位数）</translation>
         </message>
@@ -13984,12 +13988,20 @@ Samples: %4 (latest %5 ago)</source>
             <translation>数据包</translation>
         </message>
         <message>
-            <source>A suspicion or death counts once for each node that lists it. A dropped packet applies only to the current protocol.</source>
-            <translation>每个记录了怀疑或失效的节点各计一次。手动丢弃的数据包只适用于当前协议。</translation>
-        </message>
-        <message>
             <source>The first %1 of this run, with the same faults at the same times:</source>
             <translation>本次运行的前 %1，故障及其发生时间均相同：</translation>
+        </message>
+        <message>
+            <source>Healthy nodes declared dead</source>
+            <translation>正常节点被判定失效</translation>
+        </message>
+        <message>
+            <source>A suspicion or death counts once for each node that lists it. A healthy node is a running node without any fault. A dropped packet applies only to the current protocol.</source>
+            <translation>每个列出某次怀疑或失效的节点各计一次。正常节点是指没有任何故障的运行中节点。丢弃的数据包只对当前协议生效。</translation>
+        </message>
+        <message>
+            <source>none detected</source>
+            <translation>未检测到</translation>
         </message>
     </context>
 </TS>

@@ -19,6 +19,7 @@ std::optional<Entry> findEntry(const sim::Cluster& cluster, HostId observer, Hos
                 std::string(base::asText(table.identity(slot).meta()))};
     if (const swim::Suspicion* suspicion = table.suspicion(slot)) {
         entry.deadline = suspicion->deadline();
+        entry.confirmations = suspicion->confirmations();
     }
     return entry;
 }

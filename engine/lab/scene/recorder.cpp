@@ -193,6 +193,7 @@ Node Recorder::captureNode(HostId id) const {
         return node;
     }
     node.health = host.node().timerSnapshot().health;
+    node.unreadPackets = host.countUnreadPackets();
     for (const base::Bytes& key : host.node().security().keyring.keys()) {
         node.keys.push_back(findKeyNumber(key));
     }

@@ -31,6 +31,8 @@ struct Entry {
     std::string meta = {};
     /// The end of the suspicion timer, while the entry of a member list is suspect.
     std::optional<base::Instant> deadline = {};
+    /// The number of other nodes that have confirmed the suspicion. Only Lifeguard counts them.
+    std::uint32_t confirmations = 0;
 
     bool isSameUpdate(const Entry& other) const {
         return subject == other.subject && state == other.state && incarnation == other.incarnation;
@@ -111,6 +113,8 @@ struct Node {
     std::string alias;
     ProcessState process = ProcessState::NotStarted;
     std::uint32_t health = 0;
+    /// The number of UDP packets that wait for a slow or suspended process.
+    std::size_t unreadPackets = 0;
     /// The numbers of the node's keys, primary key first. A number is the same on all nodes.
     std::vector<std::uint32_t> keys;
     /// The member list, including the node itself, by host.

@@ -71,6 +71,12 @@ std::optional<base::Instant> InputQueue::push(base::Instant now, Input input,
     return m_lastReady;
 }
 
+std::size_t InputQueue::countPackets() const {
+    return static_cast<std::size_t>(std::ranges::count_if(m_inputs, [](const QueuedInput& queued) {
+        return std::holds_alternative<DatagramInput>(queued.input);
+    }));
+}
+
 std::optional<Input> InputQueue::takeReady(base::Instant now) {
     if (m_inputs.empty() || m_inputs.front().readyAt > now) {
         return std::nullopt;

@@ -58,6 +58,8 @@ void dispatchInput(io::StateMachine& machine, base::Instant now, Input& input);
 class InputQueue {
 public:
     bool empty() const { return m_inputs.empty(); }
+    /// Returns the number of queued UDP packets.
+    std::size_t countPackets() const;
     bool hasDelay() const { return m_delay != Latency{}; }
     /// Sets the delay of new input. A zero latency also makes queued input ready immediately.
     void setDelay(Latency delay);
@@ -127,6 +129,8 @@ public:
     bool isPaused() const { return m_paused; }
     bool isBlocked() const { return m_blocked; }
     bool isSlow() const { return m_inbox.hasDelay(); }
+    /// Returns the number of UDP packets that have arrived, but that the process has not handled.
+    std::size_t countUnreadPackets() const { return m_inbox.countPackets(); }
     /// Returns the number of processes started on this host so far; 0 before the first boot.
     std::uint32_t generation() const { return m_generation; }
 

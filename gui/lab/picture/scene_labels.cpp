@@ -69,6 +69,9 @@ void SceneLabels::addEntry(const lab::Entry& entry, Lines& lines) const {
     }
     if (m_display.has(DisplayItem::Timer) && entry.deadline) {
         lines << Line{tr("timer: %1").arg(formatTimer(entry)), entry.state};
+        if (entry.confirmations > 0) {
+            lines << Line{tr("confirmations: %1").arg(entry.confirmations), entry.state};
+        }
     }
     if (m_display.has(DisplayItem::Meta) && !entry.meta.empty()) {
         lines << Line{QString::fromStdString(entry.meta), entry.state};
@@ -146,6 +149,9 @@ SceneLabels::Lines SceneLabels::describeNode(lab::HostId host) const {
     }
     if (m_display.has(DisplayItem::Messages) && lines.isEmpty()) {
         lines << Line{tr("nothing received")};
+    }
+    if (node.unreadPackets > 0) {
+        lines << Line{tr("unread packets: %1").arg(node.unreadPackets)};
     }
     for (const QString& text : describeLink(m_scene.network.hostLink(host))) {
         lines << Line{text, swim::State::Dead};

@@ -87,6 +87,18 @@ private:
         });
     }
 
+    bool coversNode(const QRectF& rect) const {
+        for (lab::HostId host = 1; host <= m_scene.nodes.size(); ++host) {
+            const QPointF node = m_layout.position(host);
+            const QPointF nearest(std::clamp(node.x(), rect.left(), rect.right()),
+                                  std::clamp(node.y(), rect.top(), rect.bottom()));
+            if (QLineF(node, nearest).length() < m_layout.radius()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     void paintArrow(const QLineF& line, const QColor& color, double width) {
         QPolygonF head{line.p2()};
         for (const double turn : {160, 200}) {
@@ -108,12 +120,21 @@ private:
 
     void paintCuts() {
         const auto& cuts = m_scene.network.cuts();
+        QList<QLineF> paths;
         for (const auto& [from, to] : cuts) {
             if (from < to || !cuts.contains({to, from})) {
-                m_painter.setPen(QPen(m_colors.error, 2, Qt::DotLine));
-                m_painter.drawLine(m_layout.findPath(from, to));
-                paintCross(m_layout.findPath(from, to).center(), 9);
+                paths << m_layout.findPath(from, to);
             }
+        }
+        for (const QLineF& path : paths) {
+            const auto hasSameCenter = [&path](const QLineF& other) {
+                return QLineF(other.center(), path.center()).length() < 20;
+            };
+            // Two diagonals would share one cross.
+            const bool isShared = std::ranges::count_if(paths, hasSameCenter) > 1;
+            m_painter.setPen(QPen(m_colors.error, 2, Qt::DotLine));
+            m_painter.drawLine(path);
+            paintCross(path.pointAt(isShared ? 0.3 : 0.5), 9);
         }
     }
 
@@ -270,19 +291,26 @@ private:
         // On a short path, the label moves toward the center to leave the arrowhead visible.
         const QPointF middle = path.pointAt(progress);
         const QPointF inward = m_layout.center() - middle;
-        if (!isLost(packet) && !inward.isNull()) {
+        if (!inward.isNull()) {
             centers << middle + inward * (box.width() / 2 + 16) / QLineF({}, inward).length();
         }
         const auto fits = [&](const QPointF& center) {
             box.moveCenter(center);
-            return isFree(box) && m_layout.clusterArea().contains(box) &&
+            return isFree(box) && !coversNode(box) && m_layout.clusterArea().contains(box) &&
                    !box.adjusted(-10, -10, 10, 10).contains(path.p2());
         };
         if (std::ranges::none_of(centers, fits)) {
             if (packet.id != m_scene.focus.front()) {
                 return;
             }
-            box.moveCenter(centers.front());
+            // The main packet must have a label, so it may cover other text, but no node.
+            const auto leavesNodes = [&](const QPointF& center) {
+                box.moveCenter(center);
+                return !coversNode(box);
+            };
+            if (std::ranges::none_of(centers, leavesNodes)) {
+                box.moveCenter(m_layout.center());
+            }
         }
         paintBox(box, lines, findPacketColor(packet));
         m_painted.packets[packet.id] = box;

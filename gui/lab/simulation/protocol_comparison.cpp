@@ -19,7 +19,7 @@ ProtocolComparisonDialog::ProtocolComparisonDialog(const Playback& playback, QWi
     m_summary = makeParagraph(this, QStringLiteral("compareSummary"));
     m_summary->setText(tr("Repeating the run with each protocol…"));
     const QStringList rows{tr("Suspicions"), tr("Running nodes declared dead"),
-                           tr("Of these, nodes without a fault"),
+                           tr("Healthy nodes declared dead"),
                            tr("Time from crash to dead (median)"), tr("Packets")};
     QStringList columns;
     for (const sim::Protocol protocol : sim::kProtocols) {
@@ -34,16 +34,17 @@ ProtocolComparisonDialog::ProtocolComparisonDialog(const Playback& playback, QWi
     m_table->setEditTriggers(QAbstractItemView::NoEditTriggers);
     m_table->setTabKeyNavigation(false);
     m_table->setCornerButtonEnabled(false);
-    m_table->setSizeAdjustPolicy(QAbstractScrollArea::AdjustToContents);
     m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_table->verticalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     QLabel* note = makeParagraph(this, QStringLiteral("compareNote"), FontRole::Small, "secondary");
     note->setText(
-        tr("A suspicion or death counts once for each node that lists it. A dropped packet applies "
-           "only to the current protocol."));
+        tr("A suspicion or death counts once for each node that lists it. A healthy node is a "
+           "running node without any fault. A dropped packet applies only to the current "
+           "protocol."));
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
     makeColumnLayout(this, {m_summary, {m_table, 1}, note, buttons},
                      {.margins = {16, 16, 16, 16}, .spacing = 12});
+    fitToTable();
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(&m_timer, &QTimer::timeout, this, &ProtocolComparisonDialog::advance);
     m_timer.start(0);
@@ -67,7 +68,7 @@ void ProtocolComparisonDialog::showResults() {
     for (const lab::ProtocolResult& result : m_comparison.results()) {
         const QString detection = result.detectionTime
                                       ? SceneLabels::formatSeconds(*result.detectionTime)
-                                      : TextFormat::placeholder();
+                                      : tr("none detected");
         int row = 0;
         for (const QString& text :
              {count(result.suspicions), count(result.falsePositives),
@@ -78,6 +79,19 @@ void ProtocolComparisonDialog::showResults() {
         }
         ++column;
     }
+    fitToTable();
+}
+
+/// A dialog does not follow the size hint of a table that is filled later, but it does follow the
+/// minimum size.
+void ProtocolComparisonDialog::fitToTable() {
+    m_table->resizeColumnsToContents();
+    m_table->resizeRowsToContents();
+    const int frame = 2 * m_table->frameWidth();
+    m_table->setMinimumSize(m_table->verticalHeader()->sizeHint().width() +
+                                m_table->horizontalHeader()->length() + frame,
+                            m_table->horizontalHeader()->sizeHint().height() +
+                                m_table->verticalHeader()->length() + frame);
 }
 
 }  // namespace swimscope::gui

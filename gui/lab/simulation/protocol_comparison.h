@@ -23,6 +23,7 @@ public:
 private:
     void advance();
     void showResults();
+    void fitToTable();
 
     lab::Comparison m_comparison;
     QLabel* m_summary;

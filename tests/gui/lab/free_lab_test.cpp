@@ -96,8 +96,8 @@ class FreeLabTest : public QObject {
         QCOMPARE(count(1), truth.falseDeaths());
         QCOMPARE(count(2), truth.healthyNodeFalseDeaths());
         const auto detection = truth.detectionQuantile(0.5);
-        QCOMPARE(table.item(3, column)->text(),
-                 detection ? SceneLabels::formatSeconds(*detection) : TextFormat::placeholder());
+        QCOMPARE(table.item(3, column)->text(), detection ? SceneLabels::formatSeconds(*detection)
+                                                          : QStringLiteral("none detected"));
         QCOMPARE(count(4), cluster().traffic().messages());
     }
 
@@ -208,6 +208,55 @@ private Q_SLOTS:
         m_lab->click("labUndo");
         QVERIFY(m_lab->runFor(15s));
         QCOMPARE(m_lab->labels().count(label), 0);
+    }
+
+    void compareShowsEveryColumn() {
+        QVERIFY(m_lab->runFor(5s));
+        ProtocolComparisonDialog dialog(m_lab->playback(), &m_lab->window);
+        dialog.show();
+        const auto& table = *dialog.findChild<QTableWidget*>();
+        QTRY_VERIFY_WITH_TIMEOUT(table.item(0, 0), 60'000);
+        const QTableWidgetItem* last = table.item(table.rowCount() - 1, table.columnCount() - 1);
+        QTRY_VERIFY(table.viewport()->rect().contains(table.visualItemRect(last)));
+    }
+
+    void suspendedNodeShowsItsUnreadPackets() {
+        QVERIFY(m_lab->act("Suspend n1"));
+        QVERIFY(m_lab->runFor(3s));
+        QCOMPARE(m_lab->labels().filter("unread packets: ").size(), 1);
+        QVERIFY(m_lab->act("Resume n1"));
+        QVERIFY(m_lab->runFor(1s));
+        QCOMPARE(m_lab->labels().filter("unread packets: ").size(), 0);
+    }
+
+    void packetLabelsNeverCoverANode_data() {
+        QTest::addColumn<int>("added");
+        QTest::newRow("5 nodes") << 0;
+        QTest::newRow("6 nodes") << 1;
+        QTest::newRow("15 nodes") << 10;
+    }
+    void packetLabelsNeverCoverANode() {
+        QFETCH(int, added);
+        for (int i = 0; i < added; ++i) {
+            m_lab->click("labAdd");
+        }
+        QVERIFY(m_lab->act("Set packet loss of n1 to 30%"));
+        const int nodes = static_cast<int>(cluster().size());
+        for (int step = 0; step < 100; ++step) {
+            m_lab->click("labStep");
+            m_lab->view().grab();
+            for (const PaintedLabel& label : m_lab->view().paintedLabels()) {
+                const bool isName = QRegularExpression("^n\\d+$").match(label.text).hasMatch();
+                const auto overlaps = [&label](const PaintedLabel& other) {
+                    return &other != &label && other.rect.intersects(label.rect);
+                };
+                QVERIFY2(!isName || std::ranges::none_of(m_lab->view().paintedLabels(), overlaps),
+                         qPrintable(QStringLiteral("%1 of %2 nodes, step %3")
+                                        .arg(label.text)
+                                        .arg(nodes)
+                                        .arg(step)));
+            }
+        }
     }
 
     void partitionNeedsHealAndJoin() {
