@@ -215,16 +215,6 @@
         </message>
     </context>
     <context>
-        <name>CompareDialog</name>
-        <message numerus="yes">
-            <source>%n difference(s)</source>
-            <translation>
-                <numerusform>%n difference</numerusform>
-                <numerusform>%n differences</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
         <name>HistorySettingsDialog</name>
         <message numerus="yes">
             <source>The history of %n cluster(s) takes %1.</source>

@@ -10989,106 +10989,6 @@ Samples: %4 (latest %5 ago)</source>
         </message>
     </context>
     <context>
-        <name>CompareDialog</name>
-        <message>
-            <source>Before</source>
-            <translation>之前</translation>
-        </message>
-        <message>
-            <source>After</source>
-            <translation>之后</translation>
-        </message>
-        <message>
-            <source>Differences</source>
-            <translation>差异</translation>
-        </message>
-        <message>
-            <source>Close</source>
-            <translation>关闭</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n difference(s)</source>
-            <translation>
-                <numerusform>%n 处差异</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>The cluster is the same at both instants.</source>
-            <translation>集群在两个时刻的状态相同。</translation>
-        </message>
-        <message>
-            <source>No status was recorded at one of the instants.</source>
-            <translation>其中一个时刻没有录制到状态。</translation>
-        </message>
-        <message>
-            <source>Loading…</source>
-            <translation>正在加载…</translation>
-        </message>
-        <message>
-            <source>The cluster was not observed at %1, so the last earlier status is used.</source>
-            <translation>%1 时未观察集群，因此使用此前最近的状态。</translation>
-        </message>
-        <message>
-            <source>Changes</source>
-            <translation>变化</translation>
-        </message>
-    </context>
-    <context>
-        <name>DifferenceModel</name>
-        <message>
-            <source>New finding</source>
-            <translation>新增诊断</translation>
-        </message>
-        <message>
-            <source>Resolved finding</source>
-            <translation>已解决的诊断</translation>
-        </message>
-        <message>
-            <source>Partition group</source>
-            <translation>分区组</translation>
-        </message>
-        <message>
-            <source>Added node</source>
-            <translation>新增节点</translation>
-        </message>
-        <message>
-            <source>Removed node</source>
-            <translation>移除的节点</translation>
-        </message>
-        <message>
-            <source>State</source>
-            <translation>状态</translation>
-        </message>
-        <message>
-            <source>Address</source>
-            <translation>地址</translation>
-        </message>
-        <message>
-            <source>Tag</source>
-            <translation>标签</translation>
-        </message>
-        <message>
-            <source>Incarnation</source>
-            <translation>Incarnation</translation>
-        </message>
-        <message>
-            <source>Change</source>
-            <translation>变化</translation>
-        </message>
-        <message>
-            <source>Node</source>
-            <translation>节点</translation>
-        </message>
-        <message>
-            <source>Before</source>
-            <translation>之前</translation>
-        </message>
-        <message>
-            <source>After</source>
-            <translation>之后</translation>
-        </message>
-    </context>
-    <context>
         <name>ExportRecordingDialog</name>
         <message>
             <source>Select all</source>
@@ -11199,14 +11099,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>&amp;Next event</source>
             <translation>下一个事件(&amp;N)</translation>
-        </message>
-        <message>
-            <source>Show &amp;changes…</source>
-            <translation>显示变化(&amp;C)…</translation>
-        </message>
-        <message>
-            <source>Changes…</source>
-            <translation>变化…</translation>
         </message>
         <message>
             <source>&amp;Freeze display</source>

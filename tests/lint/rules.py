@@ -39,7 +39,7 @@ LAYERS["examples"] = set()
 VALUE_LAYERS = {"base", "diagnosis", "events", "apps"}
 VALUE_HEADERS = {"engine/swim/member.h", "engine/swim/event.h", "engine/swim/counters.h",
                "engine/poller/member_view.h", "engine/poller/event.h",
-               "engine/recording/summary.h", "engine/recording/comparison.h",
+               "engine/recording/summary.h",
                "engine/recording/recording_settings.h", "engine/session/remote/remote_settings.h"}
 STATEFUL_HEADERS = {"engine/events/event_queue.h", "engine/diagnosis/analyzer.h",
                     "engine/diagnosis/rules/solver.h"}

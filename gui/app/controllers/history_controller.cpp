@@ -5,7 +5,6 @@
 #include <optional>
 #include <utility>
 
-#include "gui/app/controllers/comparison_window.h"
 #include "gui/app/window/window_layout.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
@@ -102,14 +101,6 @@ HistoryActions HistoryController::addActions() {
     actions.range = m_menus.add(
         section, {"actionTimeRange", tr("Set &time range…")},
         [this] { openTimeRangeDialog(m_bridge.history(), m_timeBar->window()); }, unavailable);
-    actions.compare = m_menus.add(
-        section, {"actionCompare", tr("Show &changes…")},
-        [this] {
-            m_player.pause();
-            openComparison(m_bridge, *m_timeBar->window());
-        },
-        unavailable);
-    actions.compare->setIconText(tr("Changes…"));
     return actions;
 }
 

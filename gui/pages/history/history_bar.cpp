@@ -73,7 +73,6 @@ HistoryBar::HistoryBar(HistoryModel& history, const HistoryActions& actions, QWi
     m_slider = makeHistorySlider(history, stepToEvent, this);
     QHBoxLayout* buttons = makeRowLayout(nullptr,
                                          {textButton("historyRange", nullptr, actions.range),
-                                          textButton("historyCompare", nullptr, actions.compare),
                                           textButton("historyGoLive", "primary", actions.goLive)},
                                          {.spacing = 6});
     m_grid = new QGridLayout(this);
@@ -86,7 +85,6 @@ HistoryBar::HistoryBar(HistoryModel& history, const HistoryActions& actions, QWi
     m_grid->addLayout(buttons, 1, 2);
     onWidgetEvents(*this, {QEvent::Resize}, [this] { placeSlider(); });
     connect(m_slider, &TimeSlider::playRequested, actions.play, &QAction::trigger);
-    connect(actions.compare, &QAction::triggered, this, &HistoryBar::compareRequested);
     connect(m_speed, &QComboBox::currentIndexChanged, this,
             [this] { Q_EMIT speedSelected(m_speed->currentData().toInt()); });
     connect(&history, &HistoryModel::cursorChanged, this, &HistoryBar::updateTime);

@@ -18,7 +18,6 @@ struct HistoryActions {
     QAction* play = nullptr;
     QAction* nextEvent = nullptr;
     QAction* range = nullptr;
-    QAction* compare = nullptr;
     QAction* goLive = nullptr;
 };
 
@@ -32,8 +31,6 @@ public:
 Q_SIGNALS:
     /// Emitted with the number of recorded seconds per real second.
     void speedSelected(int speed);
-    /// Emitted by the Compare button and its menu item.
-    void compareRequested();
 
 private:
     void placeSlider();
