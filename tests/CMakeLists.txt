@@ -45,6 +45,8 @@ endforeach()
 # The store tests inspect and damage files with plain SQL.
 find_package(SQLite3 REQUIRED)
 target_link_libraries(recording_test PRIVATE SQLite::SQLite3)
+target_compile_definitions(recording_test PRIVATE
+  SWIMSCOPE_INCIDENTS="${CMAKE_CURRENT_SOURCE_DIR}/incidents")
 
 add_dependencies(unit_tests swimscope-node)
 # Remote sessions run this program.

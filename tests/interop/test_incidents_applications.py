@@ -5,29 +5,12 @@
 from support.cli_runs import CliRun
 from support.diagnosis_case import active_problems
 from support.harness import assert_stays, wait_until
-from support.hashicorp import ConsulAgent, NomadAgent
+from support.hashicorp import NomadAgent
 from support.incident_case import INCIDENT_TIMEOUT, IncidentCase
-from support.peers import DskitPeer, wait_converged
+from support.peers import DskitPeer
 
 
 class ApplicationIncidentTest(IncidentCase):
-    def consul_cluster(self, clients=0, **server):
-        """Starts the servers n1 to n3, followed by the clients."""
-        agents = []
-        for number in range(1, 4 + clients):
-            agents.append(ConsulAgent(f"n{number}", self.network.address(), self.scratch,
-                                      [agent.address for agent in agents[:1]],
-                                      **((server or {"expect": 3}) if number <= 3 else {})))
-        wait_converged(agents, {agent.name for agent in agents})
-        agents[0].wait_leader()
-        return agents
-
-    def wait_reaped(self, peer, *names):
-        """Waits until memberlist at `peer` no longer lists the names."""
-        wait_until(lambda: not any(row["node"] in names
-                                   for row in CliRun("members", peer.address).of("member")),
-                   f"{peer.name} reaps {names}", INCIDENT_TIMEOUT, every=2)
-
     def test_consul_without_quorum(self):
         _, second, third, client = self.consul_cluster(clients=1)
         second.kill()

@@ -2,10 +2,12 @@
 
 import re
 
-from support.cli_runs import Poller
+from support.cli_runs import CliRun, Poller
 from support.diagnosis_case import (DiagnosisCase, active_findings, causes_of, describe,
                                     recommended_actions)
 from support.harness import assert_stays, wait_until
+from support.hashicorp import ConsulAgent
+from support.peers import wait_converged
 
 # Covers memberlist's suspicion timeout and the 30 s after which it reaps a dead node.
 INCIDENT_TIMEOUT = 180
@@ -27,6 +29,23 @@ class IncidentCase(DiagnosisCase):
     def serf_cluster(self, size, **more):
         """Starts agents n1 to nSIZE with Serf's default timing."""
         return self.agents(*(f"n{i}" for i in range(1, size + 1)), timing="lan", **more)
+
+    def consul_cluster(self, clients=0, **server):
+        """Starts the servers n1 to n3, followed by the clients."""
+        agents = []
+        for number in range(1, 4 + clients):
+            agents.append(ConsulAgent(f"n{number}", self.network.address(), self.scratch,
+                                      [agent.address for agent in agents[:1]],
+                                      **((server or {"expect": 3}) if number <= 3 else {})))
+        wait_converged(agents, {agent.name for agent in agents})
+        agents[0].wait_leader()
+        return agents
+
+    def wait_reaped(self, peer, *names):
+        """Waits until memberlist at `peer` no longer lists the names."""
+        wait_until(lambda: not any(row["node"] in names
+                                   for row in CliRun("members", peer.address).of("member")),
+                   f"{peer.name} reaps {names}", INCIDENT_TIMEOUT, every=2)
 
     def watch(self, *addresses, more=()):
         """Starts `status --watch` with the default interval and waits for its first verdict."""

@@ -1,0 +1,49 @@
+#pragma once
+
+#include <functional>
+#include <string>
+
+#include "engine/diagnosis/analyzer.h"
+#include "engine/recording/codec/segment_codec.h"
+#include "engine/recording/store/store_reader.h"
+
+namespace swimscope::test {
+
+/// Applies the inputs of a recorded session to `analyzer`, and calls `onStatus` with the result of
+/// an evaluation wherever the session evaluated. Keyframes are ignored, so the file must contain
+/// one session from its start.
+inline base::Status analyzeRecordedInputs(
+    const std::string& path, diagnosis::Analyzer& analyzer,
+    const std::function<void(const diagnosis::ClusterStatusRef&)>& onStatus) {
+    const auto reader = recording::StoreReader::open(path);
+    if (!reader) {
+        return base::Error{reader.error()};
+    }
+    const auto segments = (*reader)->listSegments();
+    if (!segments) {
+        return base::Error{segments.error()};
+    }
+    for (const recording::SegmentInfo& segment : *segments) {
+        const auto bytes = (*reader)->readSegment(segment.id);
+        if (!bytes) {
+            return base::Error{bytes.error()};
+        }
+        recording::SegmentDecoder decoder;
+        base::BytesView rest = *bytes;
+        auto next = decoder.decode(rest);
+        for (; next && *next; next = decoder.decode(rest)) {
+            const recording::Entry& entry = **next;
+            if (const auto* input = std::get_if<diagnosis::Input>(&entry.content)) {
+                analyzer.apply(entry.at, *input);
+            } else if (std::holds_alternative<recording::Evaluation>(entry.content)) {
+                onStatus(analyzer.evaluate(entry.at));
+            }
+        }
+        if (!next) {
+            return base::Error{next.error()};
+        }
+    }
+    return {};
+}
+
+}  // namespace swimscope::test
