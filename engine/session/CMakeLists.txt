@@ -1,7 +1,17 @@
+# The generated code is a separate library, which exempts it from the project's warning flags.
+find_package(Protobuf REQUIRED)
+add_library(swimscope_session_protobuf STATIC remote/proto/remote.proto)
+target_link_libraries(swimscope_session_protobuf PUBLIC protobuf::libprotobuf-lite)
+target_include_directories(swimscope_session_protobuf SYSTEM PUBLIC
+  ${CMAKE_CURRENT_BINARY_DIR} ${CMAKE_CURRENT_BINARY_DIR}/remote/proto)
+protobuf_generate(TARGET swimscope_session_protobuf LANGUAGE cpp
+  IMPORT_DIRS ${CMAKE_CURRENT_SOURCE_DIR})
+
 swimscope_add_layer(session LINKS swimscope_net swimscope_events swimscope_apps swimscope_poller
                 swimscope_recording swimscope_logging)
 find_package(nlohmann_json 3.9 REQUIRED)
 target_link_libraries(swimscope_session PRIVATE nlohmann_json::nlohmann_json)
+target_link_libraries(swimscope_session PRIVATE swimscope_session_protobuf)
 swimscope_use_light_optimization(swimscope_session)
 target_compile_definitions(swimscope_session PRIVATE SWIMSCOPE_VERSION="${PROJECT_VERSION}")
 

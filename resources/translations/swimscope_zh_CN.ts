@@ -7057,6 +7057,46 @@
             <source>invalid protocol: expected swim, memberlist or lifeguard</source>
             <translation>协议无效：应为 swim、memberlist 或 lifeguard</translation>
         </message>
+        <message>
+            <source>The service runs swimscope-node {0}, whose protocol differs from that of {1}. Install the same version on both sides, and restart the service.</source>
+            <translation>服务运行的是 swimscope-node {0}，其协议与 {1} 的协议不同。请在两端安装相同版本，并重启服务。</translation>
+        </message>
+        <message>
+            <source>Invalid {0}: expected a value that is not empty</source>
+            <translation>{0} 无效：应为非空值</translation>
+        </message>
+        <message>
+            <source>Invalid {0}: expected true or false</source>
+            <translation>{0} 无效：应为 true 或 false</translation>
+        </message>
+        <message>
+            <source>Invalid {0}: expected an integer from {1} to {2}</source>
+            <translation>{0} 无效：应为 {1} 到 {2} 之间的整数</translation>
+        </message>
+        <message>
+            <source>Invalid {0}: expected a duration such as 500ms, 5s or 1m</source>
+            <translation>{0} 无效：应为时长，例如 500ms、5s 或 1m</translation>
+        </message>
+        <message>
+            <source>Invalid {0}: expected 1k to 100G bytes per second, such as 64k or 1.5M</source>
+            <translation>{0} 无效：应为每秒 1k 到 100G 字节，例如 64k 或 1.5M</translation>
+        </message>
+        <message>
+            <source>Invalid {0}: expected one of {1}</source>
+            <translation>{0} 无效：应为 {1} 之一</translation>
+        </message>
+        <message>
+            <source>Invalid {0}: expected KEY=VALUE</source>
+            <translation>{0} 无效：应为 KEY=VALUE</translation>
+        </message>
+        <message>
+            <source>Unknown setting &quot;{0}&quot;</source>
+            <translation>未知设置“{0}”</translation>
+        </message>
+        <message>
+            <source>Invalid {0}: expected one value</source>
+            <translation>{0} 无效：应为单个值</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

@@ -51,11 +51,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         parser.feed(base::asText(rest));
         (void)parser.takeLine();
     } else {
-        // Supply the length and the layout hash, which a fuzzer would not find and which would make
-        // the corpus obsolete with each change of a message.
+        // Supply the length, which a fuzzer would rarely find.
         constexpr std::size_t kLengthBytes = 4;
-        constexpr std::size_t kHashBytes = 10;
-        std::string frame = encodeMessage(Heartbeat{}).substr(0, kLengthBytes + kHashBytes);
+        std::string frame(kLengthBytes, '\0');
         frame += base::asText(rest);
         for (std::size_t i = 0; i < kLengthBytes; ++i) {
             frame[i] =

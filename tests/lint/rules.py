@@ -61,7 +61,7 @@ LIBRARIES = {
     r"snappy\.h": {"wire"},
     r"openssl/": {"base", "wire", "session"},
     r"(zlib|zconf)\.h": {"wire"},
-    r"google/protobuf/|.*\.pb\.h$": {"apps", "recording"},
+    r"google/protobuf/|.*\.pb\.h$": {"apps", "recording", "session"},
     r"(sqlite3|zstd)\.h": {"recording"},
     r"CLI/": {"command_line", "cli"},
     r"(spdlog|fmt)/": {"logging"},

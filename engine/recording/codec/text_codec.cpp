@@ -10,6 +10,10 @@ void mapPhraseRecord(codec::Mapper& mapper, pb::Argument& pb, base::Phrase& valu
     pb.set_nested(codec::convert(mapper, pb.nested(), value));
 }
 
+void mapInputRecord(codec::Mapper& mapper, pb::Entry& pb, diagnosis::Input& value) {
+    mapper.require(codec::map(mapper, *pb.mutable_input(), value));
+}
+
 template <typename Pb, typename Value>
 base::Bytes encodeSingleRecord(int number, Value value, void (*map)(codec::Mapper&, Pb&, Value&)) {
     codec::Mapper mapper(codec::Mapper::Mode::Encode);
@@ -65,6 +69,14 @@ base::Bytes encodeMember(const diagnosis::SavedMember& member) {
 base::Result<diagnosis::SavedMember> decodeMember(base::BytesView bytes) {
     return decodeSingleRecord<pb::SavedMember, diagnosis::SavedMember>(
         pb::Segment::kMemberFieldNumber, bytes, codec::map);
+}
+
+base::Bytes encodeInput(const diagnosis::Input& input) {
+    return encodeSingleRecord(pb::Segment::kEntryFieldNumber, input, mapInputRecord);
+}
+
+base::Result<diagnosis::Input> decodeInput(base::BytesView bytes) {
+    return decodeSingleRecord(pb::Segment::kEntryFieldNumber, bytes, mapInputRecord);
 }
 
 }  // namespace swimscope::recording

@@ -4,8 +4,9 @@
 #include "engine/base/result.h"
 #include "engine/diagnosis/input.h"
 
-/// Self-contained encodings for the summary tables. Text stays translatable, because it is stored
-/// as a template and its arguments. The decoders accept untrusted input.
+/// Self-contained encodings for the summary tables and the remote messages. Text stays
+/// translatable, because it is stored as a template and its arguments. The decoders accept
+/// untrusted input.
 namespace swimscope::recording {
 
 base::Bytes encodePhrase(const base::Phrase& phrase);
@@ -14,5 +15,8 @@ base::Bytes encodeFinding(const diagnosis::Finding& finding);
 base::Result<diagnosis::Finding> decodeFinding(base::BytesView bytes);
 base::Bytes encodeMember(const diagnosis::SavedMember& member);
 base::Result<diagnosis::SavedMember> decodeMember(base::BytesView bytes);
+/// Returns no bytes if the input exceeds a limit of the format.
+base::Bytes encodeInput(const diagnosis::Input& input);
+base::Result<diagnosis::Input> decodeInput(base::BytesView bytes);
 
 }  // namespace swimscope::recording

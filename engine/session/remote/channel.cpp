@@ -12,7 +12,6 @@
 #include "engine/net/timer_set.h"
 #include "engine/platform/terminal.h"
 #include "engine/platform/unix_socket.h"
-#include "engine/session/limits.h"
 
 namespace swimscope::session::remote {
 
@@ -34,6 +33,7 @@ struct Channel::Impl : std::enable_shared_from_this<Impl> {
     std::size_t queuedBytes = 0;
     /// Counted in heartbeat intervals, so that a suspend or a busy thread causes no timeout.
     base::Duration silence{};
+    bool requiresSameRelease = true;
     bool hasGreeting = false;
     bool isOutputClosing = false;
     bool isClosed = false;
@@ -94,8 +94,9 @@ base::Result<bool> Channel::Impl::dispatch() {
         }
         return true;
     }
-    if (const std::string id = text.substr(start + kGreetingPrefix.size()); id != buildId()) {
-        return base::Error{describeVersionMismatch(id)};
+    const std::string version = text.substr(start + kGreetingPrefix.size());
+    if (const base::Status status = checkStreamVersion(version, requiresSameRelease); !status) {
+        return base::Error{status.error()};
     }
     hasGreeting = true;
     sendHeartbeats();
@@ -185,7 +186,7 @@ Channel::Channel(net::Loop& loop, platform::Descriptor input, platform::Descript
     }
     if (!m_impl->handlers.onGreeting) {
         m_impl->hasGreeting = true;
-        m_impl->write(std::string(kGreetingPrefix) + buildId() + "\n");
+        m_impl->write(std::string(kGreetingPrefix) + streamVersion() + "\n");
         m_impl->sendHeartbeats();
     }
     m_impl->read();
@@ -210,8 +211,11 @@ base::Result<std::unique_ptr<Channel>> Channel::connect(net::Loop& loop, const s
                                path, reason)};
     }
     platform::Descriptor output = platform::duplicate(socket.get());
-    return std::make_unique<Channel>(loop, std::move(socket), std::move(output),
-                                     std::move(handlers));
+    auto channel =
+        std::make_unique<Channel>(loop, std::move(socket), std::move(output), std::move(handlers));
+    // A service keeps running while its package is upgraded.
+    channel->m_impl->requiresSameRelease = false;
+    return channel;
 }
 
 void Channel::write(std::string bytes) {
@@ -226,13 +230,6 @@ void Channel::closeOutput() {
     if (!std::exchange(m_impl->isOutputClosing, true) && m_impl->queue.empty()) {
         m_impl->writeNext();
     }
-}
-
-base::Phrase describeVersionMismatch(std::string_view remoteId) {
-    return base::phrase(
-        "The other side runs swimscope-node {0}, but this program requires {1}. Install the same "
-        "version on both sides.",
-        base::truncateText(remoteId, kMaxQuotedLength), buildId());
 }
 
 }  // namespace swimscope::session::remote

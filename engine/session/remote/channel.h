@@ -19,7 +19,8 @@ public:
         std::function<void(Message)> onMessage;
         /// Called once, when the connection has ended. The reason is empty at the end of the input.
         std::function<void(base::Phrase reason)> onClosed;
-        /// If set, the channel is the client side. Called after a greeting with a matching ID.
+        /// If set, the channel is the client side. Called after a greeting with a matching
+        /// version; see checkStreamVersion().
         std::function<void()> onGreeting{};
         /// Receives each line that a client reads before the greeting.
         std::function<void(const std::string&)> onLine{};
@@ -30,7 +31,8 @@ public:
             Handlers handlers, std::size_t maxMessageBytes = kMaxMessageBytes);
     ~Channel();
 
-    /// Connects to a service as a client. Fails if the socket does not accept the connection.
+    /// Connects to a service as a client. The service may have another release. Fails if the socket
+    /// does not accept the connection.
     static base::Result<std::unique_ptr<Channel>> connect(net::Loop& loop, const std::string& path,
                                                           Handlers handlers);
 
@@ -46,8 +48,5 @@ private:
     struct Impl;
     std::shared_ptr<Impl> m_impl;
 };
-
-/// Returns the error for a server with the given buildId().
-base::Phrase describeVersionMismatch(std::string_view remoteId);
 
 }  // namespace swimscope::session::remote

@@ -31,8 +31,8 @@ constexpr std::string_view kMissingMarker = "swimscope-missing ";
 constexpr std::string_view kTerminalMarker = "swimscope-terminal";
 constexpr std::string_view kUploadMarker = "swimscope-upload";
 
-/// Runs a swimscope-node with the build ID `$id`. Otherwise it reports the architecture, the ID of
-/// the installed program and the first folder `$d` in which a new file can be executed. The
+/// Runs a swimscope-node with the streamVersion() `$id`. Otherwise it reports the architecture, the
+/// ID of the installed program and the first folder `$d` in which a new file can be executed. The
 /// arguments are the folders to try. Other users can write to some of them, so the script uses only
 /// a folder that the user owns.
 constexpr std::string_view kLookupScript = R"sh(
@@ -67,7 +67,7 @@ std::string joinScript(std::string assignments, std::string_view script) {
 
 std::string makeLookupScript(std::vector<std::string> folders) {
     std::string assignments =
-        "id=" + buildId() +
+        "id=" + streamVersion() +
         R"sh(; u=$(id -u); set -- "${XDG_CACHE_HOME:-${HOME%/}/.cache}/swimscope")sh";
     folders.insert(folders.begin(), {"/tmp", "/var/tmp"});
     for (const std::string& folder : folders) {
@@ -229,7 +229,7 @@ void Launcher::handleMissingProgram(const std::string& report) {
         remoteId.empty()
             ? base::phrase("swimscope-node is not installed on the remote host.")
             : base::phrase("The remote host has swimscope-node {0}, but {1} is required.", remoteId,
-                           buildId());
+                           streamVersion());
     if (folder.empty()) {
         return fail({base::phrase("{0} It cannot be uploaded, because no folder there is writable "
                                   "and allows execution. To use another folder, add \"env "

@@ -10,6 +10,8 @@ namespace swimscope::session::remote {
 
 /// Maximum size of one message. It allows for a reliable user message of the maximum size.
 inline constexpr std::size_t kMaxMessageBytes = std::size_t{64} << 20;
+/// Maximum size of a message without its payload, entries or history.
+inline constexpr std::size_t kMaxStructuredBytes = std::size_t{4} << 20;
 /// Maximum size of a message to a service, which accepts only short requests.
 inline constexpr std::size_t kMaxServiceRequestBytes = 16'384;
 /// Maximum decoded size of one block of entries, and the CPU time that applying the block may take.

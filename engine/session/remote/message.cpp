@@ -1,79 +1,11 @@
 #include "engine/session/remote/message.h"
 
 #include <algorithm>
-#include <array>
-#include <type_traits>
+#include <utility>
 
-#include "engine/diagnosis/analyzer.h"
-#include "engine/diagnosis/archive/state_layout.h"
-
-namespace swimscope::diagnosis {
-
-/// Transfers one flag per alternative instead of an index, so that the layout hash covers them all.
-template <typename... Types>
-void transfer(Archive& archive, std::variant<Types...>& variant) {
-    const auto transferAlternative = [&]<typename Type>(Type* active) {
-        if (archive.transferNumber(active != nullptr, 1) == 0) {
-            return;
-        }
-        active = archive.isLoading() ? &variant.template emplace<Type>() : active;
-        if constexpr (!std::is_empty_v<Type>) {
-            archive(*active);
-        }
-    };
-    (transferAlternative(std::get_if<Types>(&variant)), ...);
-}
-
-namespace {
-
-/// The poller options that the programs override; see LiveSettings::tunePoller.
-struct PollerOverrides {
-    base::Duration minInterval{};
-    double samplesPerSecond = 0;
-    double linksPerHelper = 0;
-    bool hasOwnAddress = false;
-};
-
-void transferPollerOverrides(Archive& archive, std::function<void(poller::PollerOptions&)>& tune) {
-    poller::PollerOptions tuned;
-    tuned.self.emplace();
-    if (tune) {
-        tune(tuned);
-    }
-    PollerOverrides overrides{tuned.minInterval, tuned.samplesPerSecond, tuned.linksPerHelper,
-                              tuned.self.has_value()};
-    archive(overrides);
-    if (archive.require(overrides.minInterval >= base::Duration::zero() &&
-                        overrides.samplesPerSecond > 0 && overrides.linksPerHelper > 0)) {
-        tune = [overrides](poller::PollerOptions& options) {
-            options.minInterval = overrides.minInterval;
-            options.samplesPerSecond = overrides.samplesPerSecond;
-            options.linksPerHelper = overrides.linksPerHelper;
-            options.self = overrides.hasOwnAddress ? options.self : std::nullopt;
-        };
-    }
-}
-
-}  // namespace
-
-// The binding names all settings, so that a new one is a compile error until it is considered here.
-static void transfer(Archive& archive, session::remote::StartRequest& request) {
-    auto& [mode, seeds, bind, advertise, keys, keyFile, label, skipInboundLabelCheck,
-           protocolVersion, app, dnsConfig, expectedNodes, pods, recording, entrySink, history,
-           remote, pollInterval, rateLimit, emitMetrics, autoStart, allowAnySubnet, tunePoller,
-           name, acceptedRisks, joinConfirmation, allowMerge, timing, verifyIncoming,
-           verifyOutgoing, tags, meta, allowServerTags, ackPayload, allow, tuneNode] =
-        request.settings;
-    archive(mode, seeds, bind, advertise, keys, label, skipInboundLabelCheck, protocolVersion, app,
-            dnsConfig, expectedNodes, pods, history, remote.keyFile, pollInterval, rateLimit,
-            emitMetrics, autoStart, allowAnySubnet, name, acceptedRisks, joinConfirmation,
-            allowMerge, timing, verifyIncoming, verifyOutgoing, tags, meta, allowServerTags,
-            ackPayload, allow);
-    transferPollerOverrides(archive, tunePoller);
-    archive(request.previous);
-}
-
-}  // namespace swimscope::diagnosis
+#include "engine/recording/codec/limits.h"
+#include "engine/session/limits.h"
+#include "engine/session/remote/message_codec.h"
 
 namespace swimscope::session::remote {
 
@@ -81,30 +13,41 @@ namespace {
 
 /// Size of the big-endian length that precedes each message.
 constexpr std::size_t kLengthBytes = 4;
+/// Separates the release from the protocol version in a stream version.
+constexpr std::string_view kProtocolInfix = "-protocol-";
 
 }  // namespace
 
-const std::string& buildId() {
-    static const std::string kId = [] {
-        // An archive starts with the hash of its layout.
-        const base::Bytes messages = diagnosis::Archive::save(Message());
-        const base::Bytes state = diagnosis::Analyzer().saveState();
-        std::array<std::uint8_t, 4> hash{};
-        for (std::size_t i = 0; i < 2 * hash.size(); ++i) {
-            hash[i / 2] ^= static_cast<std::uint8_t>((messages[i] ^ state[i]) << i % 2);
-        }
-        return SWIMSCOPE_VERSION "-" + base::toHex(hash);
-    }();
-    return kId;
+std::string streamVersion() {
+    return SWIMSCOPE_VERSION + std::string(kProtocolInfix) + std::to_string(kProtocolVersion) +
+           "." + std::to_string(recording::codec::kFormatVersion);
+}
+
+base::Status checkStreamVersion(std::string_view version, bool requiresSameRelease) {
+    const std::string own = streamVersion();
+    const std::string quoted = base::truncateText(version, kMaxQuotedLength);
+    if (requiresSameRelease && version != own) {
+        return base::Error{base::phrase(
+            "The other side runs swimscope-node {0}, but this program requires {1}. Install the "
+            "same version on both sides.",
+            quoted, own)};
+    }
+    if (!version.ends_with(own.substr(own.rfind(kProtocolInfix)))) {
+        return base::Error{base::phrase(
+            "The service runs swimscope-node {0}, whose protocol differs from that of {1}. Install "
+            "the same version on both sides, and restart the service.",
+            quoted, own)};
+    }
+    return {};
 }
 
 std::string encodeMessage(const Message& message) {
-    const base::Bytes body = diagnosis::Archive::save(message);
+    const std::string body = encodeFrame(message);
     std::string bytes;
     for (std::size_t i = kLengthBytes; i-- > 0;) {
         bytes += static_cast<char>(body.size() >> 8 * i);
     }
-    return bytes.append(base::asText(body));
+    return bytes.append(body);
 }
 
 void StreamParser::feed(std::string_view bytes) {
@@ -142,12 +85,11 @@ base::Result<std::optional<Message>> StreamParser::takeMessage() {
         return std::optional<Message>();
     }
     m_offset += kLengthBytes + length;
-    Message message;
-    if (diagnosis::Archive::load(bytes.subspan(kLengthBytes, length), message) !=
-        diagnosis::Archive::LoadResult::Loaded) {
-        return protocolError();
+    auto message = decodeFrame(base::asText(bytes.subspan(kLengthBytes, length)));
+    if (!message) {
+        return base::Error{message.error()};
     }
-    return std::optional(std::move(message));
+    return std::optional(*std::move(message));
 }
 
 base::Error protocolError() {

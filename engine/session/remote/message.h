@@ -63,11 +63,17 @@ using Message = std::variant<Heartbeat, StartRequest, AttachRequest, CommandRequ
                              HistoryChunk, EntryBlock, Refusal, StateReport, KeyRequest, KeyList,
                              diagnosis::HistoryRestored, diagnosis::PodsListed>;
 
-/// Start of the text line that a server sends first. buildId() follows.
+/// Version of proto/remote.proto, and of the keys and values of the settings in a StartRequest.
+inline constexpr std::uint32_t kProtocolVersion = 1;
+
+/// Start of the text line that a server sends first. streamVersion() follows.
 inline constexpr std::string_view kGreetingPrefix = "swimscope-stream ";
-/// Returns the Swimscope version and a hash of the formats of the messages and the analyzer's
-/// state, such as "0.1.0-5f3a9c01". Both sides must have the same ID. Thread-safe.
-const std::string& buildId();
+/// Returns the release, kProtocolVersion and the version of the segment format, such as
+/// "0.2.0-protocol-1.1". It is safe as a file name and as a word in a shell command.
+std::string streamVersion();
+/// Fails unless a server with this streamVersion() has the same protocol and segment format and, if
+/// that is required, the same release.
+base::Status checkStreamVersion(std::string_view version, bool requiresSameRelease);
 
 /// Returns the message with its length prefix.
 std::string encodeMessage(const Message& message);

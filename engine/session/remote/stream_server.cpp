@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/diagnosis/archive/archive.h"
 #include "engine/session/key_sources.h"
 #include "engine/session/settings.h"
 
@@ -17,7 +16,8 @@ constexpr std::string_view kSealedKeysContext = "swimscope sealed keys";
 base::Bytes sealKeys(const std::vector<base::Bytes>& keys, const base::Bytes& fileKey) {
     base::Bytes sealed;
     if (const auto cipher = wire::Cipher::create(fileKey)) {
-        (*cipher)->seal(/*version=*/1, wire::generateNonce(), diagnosis::Archive::save(keys),
+        (*cipher)->seal(/*version=*/1, wire::generateNonce(),
+                        base::asBytes(encodeMessage(KeyList{keys})),
                         base::asBytes(kSealedKeysContext), sealed);
     }
     return sealed;
@@ -32,12 +32,16 @@ std::optional<std::vector<base::Bytes>> unsealKeys(base::BytesView sealed,
     }
     const auto plain =
         wire::decryptWithKeyring(security->keyring, sealed, base::asBytes(kSealedKeysContext));
-    std::vector<base::Bytes> keys;
-    if (!plain ||
-        diagnosis::Archive::load(*plain, keys) != diagnosis::Archive::LoadResult::Loaded) {
+    if (!plain) {
         return std::nullopt;
     }
-    return keys;
+    StreamParser parser;
+    parser.feed(base::asText(*plain));
+    const auto message = parser.takeMessage();
+    if (!message || !*message || !std::holds_alternative<KeyList>(**message)) {
+        return std::nullopt;
+    }
+    return std::get<KeyList>(**message).keys;
 }
 
 }  // namespace

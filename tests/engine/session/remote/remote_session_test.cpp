@@ -153,7 +153,7 @@ std::string encodeFirstResults() {
 
 TEST(RemoteSession, IsNotCurrentWhileOnlyHeartbeatsOrSingleBytesArrive) {
     const RemoteHost host;
-    std::ofstream(host.folder / "start") << kGreetingPrefix << buildId() << "\n"
+    std::ofstream(host.folder / "start") << kGreetingPrefix << streamVersion() << "\n"
                                          << encodeFirstResults();
     std::ofstream(host.folder / "heartbeat") << encodeMessage(Heartbeat{});
     std::deque<SessionHarness> sessions;
@@ -419,7 +419,7 @@ TEST(RemoteSession, ExplainsFailureToStart) {
                 HasSubstr("standard input"));
     EXPECT_THAT(awaitEndReason(host.route(settings, "echo swimscope-stream 9.9.9")),
                 HasSubstr("runs swimscope-node 9.9.9"));
-    EXPECT_THAT(awaitEndReason(host.route(settings, "printf 'swimscope-stream " + buildId() +
+    EXPECT_THAT(awaitEndReason(host.route(settings, "printf 'swimscope-stream " + streamVersion() +
                                                         "\\n\\377\\377\\377\\377'")),
                 HasSubstr("invalid data"));
 
@@ -569,7 +569,7 @@ std::string findOpenDownload() {
 
 TEST(AttachedSession, FollowsLiveDataDuringTheImport) {
     const RemoteHost host;
-    std::ofstream(host.folder / "start") << kGreetingPrefix << buildId() << "\n"
+    std::ofstream(host.folder / "start") << kGreetingPrefix << streamVersion() << "\n"
                                          << encodeMessage(HistoryChunk{"history", 7});
     ASSERT_EQ(::mkfifo((host.folder / "rest").c_str(), 0600), 0);
     LiveSettings settings = host.route({}, "exec cat start rest");
@@ -596,25 +596,6 @@ TEST(AttachedSession, FollowsLiveDataDuringTheImport) {
     EXPECT_TRUE(attached.awaitEvent<events::SessionNotice>([](const auto& notice) {
         return notice.text.text().starts_with("Cannot load the service's history");
     }));
-}
-
-TEST(StreamParser, ReassemblesMessagesAndEnforcesLimit) {
-    const std::string bytes =
-        encodeMessage(CommandRequest{7, poller::PollerCommand(poller::FetchMembers{"a:1"})});
-    StreamParser parser;
-    for (const char byte : bytes) {
-        EXPECT_FALSE(*parser.takeMessage());
-        parser.feed({&byte, 1});
-    }
-    const auto request = std::get<CommandRequest>(**parser.takeMessage());
-    EXPECT_EQ(request.id, 7U);
-    EXPECT_EQ(
-        std::get<poller::FetchMembers>(std::get<poller::PollerCommand>(request.command)).address,
-        "a:1");
-
-    StreamParser limited(8);
-    limited.feed(bytes.substr(0, 4));
-    EXPECT_FALSE(limited.takeMessage());
 }
 
 TEST(StreamFollower, RejectsMissingKeyframeAndFutureTimes) {
