@@ -6,7 +6,6 @@
 #include <QPushButton>
 #include <QTreeWidget>
 #include <algorithm>
-#include <ranges>
 
 #include "gui/lab/picture/scene_labels.h"
 #include "gui/lab/simulation/action_text.h"
@@ -109,8 +108,11 @@ void SidePanel::showNode(lab::HostId host) {
         summary = tr("Health score: %1").arg(node.health);
     }
     setTextOrHide(*m_summary, summary);
-    const auto entries = std::views::values(node.entries);
-    showEntries({entries.begin(), entries.end()});
+    std::vector<lab::Entry> entries;
+    for (const auto& [subject, entry] : node.entries) {
+        entries.push_back(entry);
+    }
+    showEntries(entries);
     showDecisions(host);
     if (node.spread) {
         showSpread(*node.spread);
@@ -177,7 +179,8 @@ void SidePanel::showDecisions(lab::HostId host) {
         delete m_decisions->item(m_decisions->count() - 1);
     }
     int row = 0;
-    for (const lab::Decision& decision : std::views::reverse(decisions)) {
+    for (auto newest = decisions.rbegin(); newest != decisions.rend(); ++newest) {
+        const lab::Decision& decision = *newest;
         QListWidgetItem* item = m_decisions->item(row++);
         if (!item) {
             item = new QListWidgetItem(m_decisions);
