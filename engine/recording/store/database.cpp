@@ -196,6 +196,19 @@ bool Database::hasMoved() const {
     return moved != 0;
 }
 
+bool Database::hasValidHeader() const {
+    // Closing a second descriptor of the file would release the locks of this process.
+    sqlite3_file* file = nullptr;
+    sqlite3_file_control(m_connection.get(), "main", SQLITE_FCNTL_FILE_POINTER,
+                         static_cast<void*>(&file));
+    constexpr std::string_view kMagic = "SQLite format 3";
+    std::string header(kMagic.size(), '\0');
+    return file != nullptr && file->pMethods != nullptr &&
+           file->pMethods->xRead(file, header.data(), static_cast<int>(header.size()), 0) ==
+               SQLITE_OK &&
+           header == kMagic;
+}
+
 base::Status Database::transact(const std::function<void()>& work, std::uint64_t maxBytes) {
     m_error.reset();
     m_remainingBytes = maxBytes;

@@ -103,6 +103,9 @@ public:
     void setCancellationFlag(const std::atomic<bool>* flag) { m_isCanceled = flag; }
     /// Returns true if the file has been deleted, renamed or replaced since it was opened.
     bool hasMoved() const;
+    /// Returns true if the file starts like a SQLite database. Bypasses the cache and the
+    /// write-ahead log.
+    bool hasValidHeader() const;
 
     base::Status status() const;
     const std::string& displayName() const { return m_displayName; }

@@ -114,6 +114,10 @@ struct StoreWriter::Impl {
     WallTime advance(WallTime time);
     /// Adds the appended entries and the end time of the current segment to the batch.
     void flushSegment();
+    /// Fails if another program has deleted, moved or damaged the file. A commit would not notice
+    /// that, because it only reads the cache and appends to the write-ahead log.
+    void checkFile();
+    std::filesystem::file_time_type readModificationTime() const;
     /// Does nothing after an earlier failure.
     base::Status write(const std::function<void()>& work);
 
@@ -131,6 +135,8 @@ struct StoreWriter::Impl {
     std::optional<std::size_t> segmentBytes;
     base::Bytes block;
     std::uint64_t sizeBytes = 0;
+    /// Modification time of the file after the last change by this writer.
+    std::filesystem::file_time_type modifiedAt{};
 };
 
 base::Status StoreWriter::Impl::open(const std::string& location, const std::string& clusterName) {
@@ -175,7 +181,29 @@ base::Status StoreWriter::Impl::write(const std::function<void()>& work) {
     if (database->transact(work)) {
         sizeBytes = database->querySize();
     }
+    modifiedAt = readModificationTime();
     return database->status();
+}
+
+std::filesystem::file_time_type StoreWriter::Impl::readModificationTime() const {
+    std::error_code ignored;
+    return std::filesystem::last_write_time(database->displayName(), ignored);
+}
+
+void StoreWriter::Impl::checkFile() {
+    if (storage::isMemoryLocation(database->displayName())) {
+        return;
+    }
+    if (database->hasMoved()) {
+        database->fail({base::phrase("Cannot write {0}: the file was deleted or moved",
+                                     database->displayName())});
+    } else if (!database->hasValidHeader()) {
+        database->failAsDamaged();
+    } else if (readModificationTime() != modifiedAt) {
+        // Drop the cache, so that the check reads the file.
+        database->run("PRAGMA shrink_memory");
+        storage::checkIntegrity(*database);
+    }
 }
 
 void StoreWriter::Impl::runBatch() {
@@ -274,10 +302,7 @@ void StoreWriter::continueLastPeriod() {
 base::Status StoreWriter::commit(WallTime now) {
     m_impl->summarizer.flush(m_impl->advance(now));
     m_impl->flushSegment();
-    if (m_impl->database->hasMoved()) {
-        m_impl->database->fail({base::phrase("Cannot write {0}: the file was deleted or moved",
-                                             m_impl->database->displayName())});
-    }
+    m_impl->checkFile();
     return m_impl->write([&] {
         m_impl->runBatch();
         const std::int64_t current = m_impl->lastSegmentId;
@@ -301,6 +326,7 @@ base::Status StoreWriter::applyRetention(const Retention& retention) {
     if (applied && hasShrunk) {
         // Only a checkpoint truncates the file.
         database.run("PRAGMA wal_checkpoint(PASSIVE)");
+        m_impl->modifiedAt = m_impl->readModificationTime();
     }
     return database.status();
 }

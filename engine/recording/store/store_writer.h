@@ -44,8 +44,8 @@ public:
     /// Lets the first cluster status extend the last stored period, if that has just ended.
     void continueLastPeriod();
     /// Stores everything in one transaction and extends the recording to `now`. After a failure,
-    /// such as a full disk or a deleted file, earlier commits stay valid and the writer must not be
-    /// used again.
+    /// such as a full disk or a deleted or overwritten file, the writer must not be used again. A
+    /// failure never invalidates earlier commits.
     base::Status commit(WallTime now);
     /// Deletes old segments and their summary rows. Their age is measured from confirmedTime(). The
     /// current segment is always kept.

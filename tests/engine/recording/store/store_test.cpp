@@ -241,6 +241,23 @@ TEST_F(Store, FullDiskKeepsEarlierCommits) {
     EXPECT_EQ(countFiles(), 1U);
 }
 
+TEST_F(Store, CommitDetectsThatAnotherProgramHasOverwrittenTheFile) {
+    for (const std::streamoff offset : {0, 8192}) {
+        SCOPED_TRACE(offset);
+        path = folder + "/" + std::to_string(offset) + ".swimscope";
+        recordSample();
+        startSession(1min);
+        // A change of the time alone is no damage.
+        const auto modifiedAt = fs::last_write_time(path) - 1h;
+        fs::last_write_time(path, modifiedAt);
+        commit(2min);
+        const std::string garbage(fs::file_size(path) - static_cast<std::size_t>(offset), 'x');
+        std::fstream(path, std::ios::in | std::ios::out).seekp(offset) << garbage;
+
+        EXPECT_EQ(reasonOf(writer->commit(kStart + 3min)), kDamaged);
+    }
+}
+
 TEST_F(Store, ReportsAReadOnlyFolder) {
     const ReadOnlyFolder readOnly(folder);
     const std::string reason = "the file or its folder is read-only";
