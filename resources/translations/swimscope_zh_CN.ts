@@ -7375,6 +7375,10 @@
             <source>No events match the filter and the time range.</source>
             <translation>没有符合过滤条件和时间范围的事件。</translation>
         </message>
+        <message>
+            <source>Events until %1 are from the history, which lists only node changes and the start and end of findings. Replay that time to see gossip, polls and messages.</source>
+            <translation>%1 及之前的事件来自历史记录，其中只列出节点变化以及诊断的开始和结束。回放该时段可查看 gossip、轮询和消息。</translation>
+        </message>
     </context>
     <context>
         <name>FilterBar</name>

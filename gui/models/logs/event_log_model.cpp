@@ -378,6 +378,13 @@ bool EventLogModel::hasDroppedLines() const {
     return m_log->hasDroppedLines() || m_recordedCount >= kMaxRecordedChanges;
 }
 
+std::optional<qint64> EventLogModel::recordedUntil() const {
+    if (m_recordedCount == 0) {
+        return std::nullopt;
+    }
+    return toEpochTime(m_recorded.until);
+}
+
 ExportTable EventLogModel::exportRows(const QList<int>& rows) const {
     std::vector<EventLine> lines;
     lines.reserve(static_cast<std::size_t>(rows.size()));

@@ -4,6 +4,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <vector>
 
@@ -71,6 +72,9 @@ public:
     int totalCount() const;
     /// Returns true if old lines were dropped to stay within the size limits.
     bool hasDroppedLines() const;
+    /// Returns the time, in milliseconds since the epoch, before which the log has only the changes
+    /// and findings of the history. Nullopt if it has no such lines.
+    std::optional<qint64> recordedUntil() const;
     ExportTable exportRows(const QList<int>& rows) const;
 
 Q_SIGNALS:

@@ -9,6 +9,7 @@
 #include <QToolButton>
 
 #include "gui/models/common/saturating.h"
+#include "gui/models/common/text_format.h"
 #include "gui/models/logs/event_log_model.h"
 #include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/style/theme.h"
@@ -95,7 +96,11 @@ EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : TablePage(parent
     m_newEventsButton = makeButton(this, QStringLiteral("newEventsButton"), nullptr,
                                    QStringLiteral("chevron-down"));
     m_newEventsButton->hide();
-    makeColumnLayout(this, {m_filter, {m_table, 1}});
+    m_historyNote =
+        makeLabel(this, QStringLiteral("eventsHistoryNote"), FontRole::Small, "secondary");
+    m_historyNote->setContentsMargins(12, 4, 12, 4);
+    m_historyNote->setWordWrap(true);
+    makeColumnLayout(this, {m_filter, m_historyNote, {m_table, 1}});
 
     connect(m_filter, &FilterBar::filterChanged, this,
             [this](const QString& text) { m_filter->setError(m_model.setFilter(text)); });
@@ -210,6 +215,14 @@ void EventsPage::refresh() {
         m_filter->setCountText((hasAllEvents ? tr("%1 of %n event(s)", nullptr, total)
                                              : tr("%1 of the last %n event(s)", nullptr, total))
                                    .arg(visibleCount));
+    }
+    const std::optional<qint64> recordedUntil = m_model.recordedUntil();
+    m_historyNote->setVisible(recordedUntil.has_value());
+    if (recordedUntil) {
+        m_historyNote->setText(
+            tr("Events until %1 are from the history, which lists only node changes and the start "
+               "and end of findings. Replay that time to see gossip, polls and messages.")
+                .arg(TextFormat::dayAndTime(*recordedUntil)));
     }
     m_empty->setText(total == 0 ? tr("No events yet.")
                                 : tr("No events match the filter and the time range."));

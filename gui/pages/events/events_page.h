@@ -46,6 +46,7 @@ private:
     /// Indexed by EventLogModel::Group.
     QList<QToolButton*> m_groups;
     QTableView* m_table;
+    QLabel* m_historyNote;
     QLabel* m_empty;
     QPushButton* m_newEventsButton;
     int m_unseen = 0;
