@@ -5558,10 +5558,6 @@
             <translation>正在连接远程主机。</translation>
         </message>
         <message>
-            <source>Downloading the history: {0} of {1} MB.</source>
-            <translation>正在下载历史记录：{0} / {1} MB。</translation>
-        </message>
-        <message>
             <source>Cannot load the service&apos;s history: {0}</source>
             <translation>无法加载服务的历史记录：{0}</translation>
         </message>
@@ -7096,6 +7092,18 @@
         <message>
             <source>Invalid {0}: expected one value</source>
             <translation>{0} 无效：应为单个值</translation>
+        </message>
+        <message>
+            <source>the node belongs to another cluster</source>
+            <translation>该节点属于另一个集群</translation>
+        </message>
+        <message>
+            <source>Plaintext responses are ignored, because this cluster was encrypted in an earlier session. If encryption has been disabled, connect once without a key.</source>
+            <translation>此集群在之前的会话中已加密，因此将忽略明文响应。如果已停用加密，请在不使用密钥的情况下连接一次。</translation>
+        </message>
+        <message>
+            <source>Downloading the history ({0} MB).</source>
+            <translation>正在下载历史记录（{0} MB）。</translation>
         </message>
     </context>
     <context>

@@ -87,7 +87,8 @@ private:
                 base::phrase("The service has no running cluster named \"{0}\". Its clusters: {1}",
                              settings.cluster, base::formatList(names, names.size()))});
         }
-        m_feed = cluster->second.feed;
+        // The entries start before the export, so that the client misses none during the transfer.
+        m_sender.emplace(m_loop, cluster->second.feed, *m_channel, /*includePayloads=*/false);
         // The deferred policy is the fallback if no thread can be started.
         m_export = std::async(std::launch::async | std::launch::deferred, exportHistory,
                               cluster->second.database, settings.history);
@@ -121,7 +122,6 @@ private:
         m_channel->send(chunk);
         if (chunk.data.empty()) {
             m_history.reset();
-            m_sender.emplace(m_loop, m_feed, *m_channel, /*includePayloads=*/false);
         }
     }
 
@@ -130,7 +130,6 @@ private:
         m_history.reset();
         m_sender.reset();
         m_channel.reset();
-        m_feed.reset();
     }
 
     net::Loop& m_loop;
@@ -139,7 +138,6 @@ private:
     net::TimerSet m_timer;
     std::optional<Channel> m_channel;
     bool m_hasRequest = false;
-    std::shared_ptr<EntryFeed> m_feed;
     std::future<base::Result<std::ifstream>> m_export;
     std::optional<std::ifstream> m_history;
     std::uint64_t m_historyBytes = 0;

@@ -159,7 +159,7 @@ base::Status RemoteDriver::handleMessage(const Message& message) {
         return {};
     }
     const auto* block = std::get_if<EntryBlock>(&message);
-    if (!block || m_history.download()) {
+    if (!block) {
         return protocolError();
     }
     const base::Instant before = m_follower.entryTime();
@@ -189,9 +189,12 @@ base::Status RemoteDriver::handleHistory(const HistoryChunk& chunk) {
         return protocolError();
     }
     m_launcher->send(ChunkRequest{});
-    reportProgress(base::phrase("Downloading the history: {0} of {1} MB.",
-                                download->receivedBytes() / 1'000'000,
-                                chunk.totalBytes / 1'000'000 + 1));
+    if (download->receivedBytes() == 0 && chunk.totalBytes > chunk.data.size()) {
+        m_follower.report(events::SessionNotice{events::SessionNotice::Severity::Info,
+                                                base::phrase("Downloading the history ({0} MB).",
+                                                             chunk.totalBytes / 1'000'000 + 1)},
+                          readWallClock());
+    }
     return download->append(chunk);
 }
 

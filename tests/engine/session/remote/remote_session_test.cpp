@@ -567,17 +567,31 @@ std::string findOpenDownload() {
     return {};
 }
 
-TEST(AttachedSession, FollowsLiveDataDuringTheImport) {
+TEST(AttachedSession, FollowsLiveDataDuringTheDownload) {
     const RemoteHost host;
-    std::ofstream(host.folder / "start") << kGreetingPrefix << streamVersion() << "\n"
-                                         << encodeMessage(HistoryChunk{"history", 7});
+    std::ofstream(host.folder / "start")
+        << kGreetingPrefix << streamVersion() << "\n"
+        << encodeMessage(HistoryChunk{"history", 8}) << encodeFirstResults();
     ASSERT_EQ(::mkfifo((host.folder / "rest").c_str(), 0600), 0);
     LiveSettings settings = host.route({}, "exec cat start rest");
     settings.remote.attach.emplace();
     settings.recording.emplace();
     SessionHarness attached(settings);
-    ASSERT_TRUE(attached.awaitEvent<events::ConnectionState>(
-        [](const auto& state) { return state.text.english().starts_with("Downloading"); }));
+    EXPECT_TRUE(attached.awaitEvent<events::StatusUpdated>());
+}
+
+TEST(AttachedSession, FollowsLiveDataDuringTheImport) {
+    const RemoteHost host;
+    std::ofstream(host.folder / "start") << kGreetingPrefix << streamVersion() << "\n"
+                                         << encodeMessage(HistoryChunk{"history", 8});
+    ASSERT_EQ(::mkfifo((host.folder / "rest").c_str(), 0600), 0);
+    LiveSettings settings = host.route({}, "exec cat start rest");
+    settings.remote.attach.emplace();
+    settings.recording.emplace();
+    SessionHarness attached(settings);
+    ASSERT_TRUE(attached.awaitEvent<events::SessionNotice>(
+        [](const auto& notice) { return notice.text.text().starts_with("Downloading"); }));
+    attached.clearEvents();
 
     // The import waits for this lock.
     const platform::Descriptor file(::open(findOpenDownload().c_str(), O_RDWR | O_CLOEXEC));
