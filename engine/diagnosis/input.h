@@ -68,6 +68,11 @@ struct LocalAddressesFound {
 struct HistoryRestored {
     std::vector<SavedMember> members;
     std::vector<SavedFinding> findings = {};
+    /// True if the cluster has sent an encrypted member list. The analyzer ignores it.
+    bool requiresEncryption = false;
+    /// True if only the seeds have selected this history, so it may belong to another cluster. A
+    /// session does not apply it until a member list passes the identity check.
+    bool isUnconfirmed = false;
 
     bool operator==(const HistoryRestored&) const = default;
 };

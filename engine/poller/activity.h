@@ -12,6 +12,7 @@
 #include "engine/io/failure.h"
 #include "engine/poller/command.h"
 #include "engine/poller/event.h"
+#include "engine/poller/fallback_nodes.h"
 #include "engine/poller/fetch/view_budget.h"
 #include "engine/poller/key_backoff.h"
 #include "engine/poller/known_members.h"
@@ -88,6 +89,7 @@ struct PollerContext {
     KnownMembers knownMembers;
     ViewBudget viewBudget;
     LocalNodeSource localNode;
+    FallbackNodes fallback;
     /// Activities wait for TrafficBudget::availableAt() before they start a request.
     TrafficBudget budget{options.bytesPerSecond};
     /// Bytes of the user's messages that await sending. They are not charged to the budget, because

@@ -146,6 +146,14 @@ void Poller::setSecurity(wire::Security security) {
     m_impl->context.keyBackoff.clear();
 }
 
+void Poller::restrictPlaintext() {
+    m_impl->context.peerSecurity.recordEncryptedList();
+}
+
+FallbackNodes Poller::replaceFallbackNodes(FallbackNodes nodes) {
+    return std::exchange(m_impl->context.fallback, std::move(nodes));
+}
+
 void Poller::setRateLimit(base::Instant now, double bytesPerSecond) {
     m_impl->context.budget.setRate(now, bytesPerSecond);
     expire(now);

@@ -8,6 +8,7 @@
 #include "engine/io/state_machine.h"
 #include "engine/poller/command.h"
 #include "engine/poller/event.h"
+#include "engine/poller/fallback_nodes.h"
 #include "engine/poller/options.h"
 #include "engine/wire/security.h"
 
@@ -46,6 +47,12 @@ public:
     void submitCommand(base::Instant now, PollerCommandId id, PollerCommand command);
     /// Replaces the keys and security settings. Open connections continue with the new settings.
     void setSecurity(wire::Security security);
+    /// Restricts plaintext as if an encrypted member list had arrived; see PeerSecurity. Does
+    /// nothing without a key.
+    void restrictPlaintext();
+    /// Replaces the fallback nodes and returns the previous ones. Their pending polls become
+    /// ordinary polls, which a new PollCluster command cancels.
+    FallbackNodes replaceFallbackNodes(FallbackNodes nodes);
     /// Replaces PollerOptions::bytesPerSecond.
     void setRateLimit(base::Instant now, double bytesPerSecond);
     /// Updates the addresses at which members can ping this host.

@@ -8,25 +8,25 @@
 
 namespace swimscope::recording {
 
-/// Reads the nodes and unresolved findings from the saved history that a session continues.
-///
-/// A file that the settings name can contain another cluster. It is restored at once if its last
-/// session had one of the seeds, and otherwise only if the first member list has one of its nodes.
-/// In a folder, the first member list selects the file.
+/// Reads the nodes and unresolved findings from the history that a session continues; see
+/// history_lookup.h for the rule. Not thread-safe.
 class HistoryLoader {
 public:
     explicit HistoryLoader(std::optional<RecordingSettings> settings)
         : m_settings(std::move(settings)) {}
 
-    /// Returns the history at most once. Call it with null at the start, and then with each view.
-    /// One call blocks on I/O. An unreadable file is ignored, because SessionWriter reports it.
+    /// Call it with null whenever an engine starts, and with each view. For null, returns the known
+    /// history, with `isUnconfirmed` set. For the first view that identifies a cluster, returns the
+    /// history of that cluster. After that view, always returns nullopt and no longer blocks on
+    /// I/O. An unreadable file is ignored, because SessionWriter reports it.
     std::optional<diagnosis::HistoryRestored> load(const poller::MemberView* view);
+    /// Returns true if a view was encrypted or the cluster's history requires encryption.
+    bool requiresEncryption() const { return m_requiresEncryption; }
 
 private:
-    /// Unset after the file has been read.
+    /// Unset after the cluster has been identified.
     std::optional<RecordingSettings> m_settings;
-    /// The history of a session with other seeds.
-    std::optional<diagnosis::HistoryRestored> m_unconfirmed;
+    bool m_requiresEncryption = false;
 };
 
 }  // namespace swimscope::recording

@@ -21,12 +21,13 @@ struct Retention {
 struct RecordingSettings {
     /// Database to create or continue. It takes precedence over `folder`.
     std::string file{};
-    /// Folder with one database per cluster; see locateHistory(). It is created when it is missing,
+    /// Folder with one database per cluster; see findHistory(). It is created when it is missing,
     /// also if `file` is set.
     std::string folder{};
-    /// See ClusterIdentity.
+    /// ID of the saved profile, or empty.
     std::string profileId{};
     std::string label{};
+    /// The command that reaches the cluster. Only its hash is stored, as part of the file name.
     std::string via{};
     std::vector<std::string> seeds{};
     std::string clusterName{};
@@ -36,8 +37,8 @@ struct RecordingSettings {
     /// If the clock is at most this far behind the end of the database, entries get the time of
     /// that end. SessionWriter describes the effect of a larger difference.
     std::chrono::seconds clockTolerance{15};
-    /// True if the database is a copy from a service that still observes the cluster. The time
-    /// that the transfer took is then not a gap.
+    /// True if the database is a copy from a service that still observes the cluster. The entries
+    /// that arrived during the transfer are then added to it.
     bool isLiveCopy = false;
 
     bool operator==(const RecordingSettings&) const = default;
@@ -46,12 +47,13 @@ struct RecordingSettings {
 /// The current destination of a session's recording.
 struct RecordingState {
     /// The argument for StoreReader::open(). Empty until the first commit. It changes when the
-    /// cluster is identified, after a storage error and after a change of settings.
+    /// cluster is identified, after a storage error and after a change of settings. Until the
+    /// cluster is identified, it is the result of findKnownHistory() if there is one.
     std::string location{};
     /// Increases with each database that the session opens. It distinguishes a cleared database
     /// from the previous one at the same location.
     std::uint32_t generation = 0;
-    /// False if the database is in memory.
+    /// False if the session is recorded in memory.
     bool isPersistent = false;
     std::uint64_t sizeBytes = 0;
     /// Why the recording is in memory although the settings name a file or folder. Otherwise empty.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/recording/history_lookup.h"
 #include "engine/recording/store/database.h"
 #include "engine/recording/store/files.h"
 #include "engine/recording/store/history_folder.h"
@@ -35,14 +36,21 @@ SessionWriter::SessionWriter(RecordingSettings settings) : m_digest(kContextEven
 }
 
 void SessionWriter::reconfigure(RecordingSettings settings, bool clear) {
-    interrupt();
-    m_store.reset();
+    if (!settings.isLiveCopy) {
+        interrupt();
+        m_store.reset();
+    }
+    const std::string previous = m_state.isPersistent ? m_location : m_knownPath;
     const base::Status deleted =
-        clear && m_state.isPersistent ? deleteHistory(m_location) : base::Status();
+        clear && !previous.empty() ? deleteHistory(previous) : base::Status();
     m_settings = std::move(settings);
     m_state = {};
+    m_path = m_settings.file;
+    m_isIdentified = false;
+    identifyCluster();
+    m_knownPath = m_isIdentified || !m_path.empty() ? std::string() : findKnownHistory(m_settings);
     if (!m_settings.file.empty()) {
-        openPersistent({});
+        openPersistent();
     } else {
         openInMemory({});
     }
@@ -70,6 +78,9 @@ void SessionWriter::add(Entry entry) {
     }
     if (m_store && m_encoder) {
         encode(entry);
+    }
+    if (const auto* input = std::get_if<diagnosis::Input>(&entry.content)) {
+        handleInput(*input);
     }
     if (event) {
         // Both times of a late event advance together, so that its start times stay in place.
@@ -165,44 +176,61 @@ void SessionWriter::beginSegment(Keyframe& keyframe) {
     m_segment.clear();
     m_segmentStart = m_now;
     m_hasDroppedEntry = false;
-    m_store->setSeeds(m_settings.seeds);
     m_store->beginSegment(m_now);
+}
+
+void SessionWriter::handleInput(const diagnosis::Input& input) {
+    bool requiresEncryption = false;
+    if (const auto* history = std::get_if<diagnosis::HistoryRestored>(&input)) {
+        requiresEncryption = history->requiresEncryption;
+    } else if (const auto* fetched = std::get_if<poller::FetchSucceeded>(&input);
+               fetched && fetched->view) {
+        requiresEncryption = provesEncryption(*fetched->view);
+        m_lastView = fetched->view;
+        identifyCluster();
+    }
+    if (requiresEncryption && !std::exchange(m_requiresEncryption, true)) {
+        m_isConnectionStored = false;
+    }
+}
+
+void SessionWriter::identifyCluster() {
+    if (m_isIdentified || !m_lastView) {
+        return;
+    }
+    const NodeAddresses nodes = listIdentifyingNodes(*m_lastView);
+    if (nodes.empty()) {
+        return;
+    }
+    m_isIdentified = true;
+    m_knownPath.clear();
+    if (m_path.empty() && !m_settings.folder.empty()) {
+        m_path = findHistory(m_settings, nodes);
+        if (m_path.empty()) {
+            m_path = makeHistoryPath(m_settings, nodes);
+        }
+    }
 }
 
 void SessionWriter::handleStatus(const diagnosis::ClusterStatus& status) {
     if (status.isPaused && m_store && m_encoder) {
         m_store->beginGap(m_now);
     }
-    if ((m_settings.file.empty() && m_settings.folder.empty()) || m_state.isPersistent ||
-        m_now < m_nextAttempt) {
-        return;
+    if (!m_path.empty() && !m_state.isPersistent && m_now >= m_nextAttempt) {
+        openPersistent();
     }
-    // A Swimscope node can have the same name in several clusters. Such nodes identify a cluster
-    // only if it has no other nodes, and a local node that has not joined yet identifies none.
-    std::map<std::string, std::string> nodes;
-    std::map<std::string, std::string> swimscopeNodes;
-    for (const diagnosis::MemberStatus& member : status.members) {
-        if (member.wasEverListed()) {
-            (member.isSwimscopeNode() ? swimscopeNodes : nodes)
-                .emplace(member.name(), member.address().toString());
-        }
-    }
-    if (!nodes.empty() || swimscopeNodes.size() > 1) {
-        openPersistent(std::move(nodes.empty() ? swimscopeNodes : nodes));
+    if (m_isIdentified && m_store && !std::exchange(m_isConnectionStored, true)) {
+        m_store->setConnection({m_settings.profileId, m_settings.seeds, m_requiresEncryption});
     }
 }
 
-void SessionWriter::openPersistent(std::map<std::string, std::string> nodes) {
+void SessionWriter::openPersistent() {
     base::Status opened =
         m_settings.folder.empty() ? base::Status() : createHistoryFolder(m_settings.folder);
     if (opened) {
-        const ClusterIdentity cluster{m_settings.profileId, m_settings.label, std::move(nodes),
-                                      m_settings.seeds, m_settings.via};
-        const std::string path =
-            m_settings.file.empty() ? locateHistory(m_settings.folder, cluster) : m_settings.file;
-        opened = open(path);
-        if (!opened && setAside(path, opened.error().phrase())) {
-            opened = open(path);
+        opened = open(m_path);
+        if (!opened && setAside(m_path, opened.error().phrase())) {
+            opened = open(m_path);
         }
     }
     if (opened) {
@@ -262,6 +290,7 @@ base::Status SessionWriter::open(const std::string& location) {
     }
     m_store = *std::move(store);
     m_location = location;
+    m_isConnectionStored = false;
     ++m_generation;
     m_lastRetention = {};
     return {};
@@ -311,7 +340,7 @@ void SessionWriter::commit() {
             m_store->applyRetention(m_state.isPersistent ? m_settings.retention : kMemoryRetention);
     }
     if (stored) {
-        m_state.location = m_location;
+        m_state.location = m_knownPath.empty() ? m_location : m_knownPath;
         m_state.generation = m_generation;
         m_state.sizeBytes = m_store->sizeBytes();
     } else {

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -17,10 +16,11 @@ namespace swimscope::recording {
 
 /// Writes the entries of one session to the database that its settings select.
 ///
-/// The recording is in memory until the cluster is identified, and after a storage error. The
-/// current segment moves to the new database in both cases. After an error, the file is retried
-/// every 30 seconds. A file whose contents cannot be continued is set aside and replaced, or is
-/// never retried if canSetAside() is false.
+/// A file that the settings name is always continued. In a folder, the first member list that
+/// identifies a cluster selects the file; see history_lookup.h. The recording is in memory until
+/// then, and after a storage error. The current segment moves to the file in both cases. After an
+/// error, the file is retried every 30 seconds. A file whose contents cannot be continued is set
+/// aside and replaced, or is never retried if canSetAside() is false.
 ///
 /// Time never decreases within a database, and any reading of the wall clock can be wrong:
 /// - A jump forward is a gap. Retention ignores it at first; see StoreWriter::confirmedTime().
@@ -57,9 +57,12 @@ private:
     bool isAhead(const StoreWriter& store) const;
     void encode(const Entry& entry);
     void beginSegment(Keyframe& keyframe);
+    void handleInput(const diagnosis::Input& input);
+    /// Selects `m_path` if `m_lastView` is the first list that identifies the cluster.
+    void identifyCluster();
     void handleStatus(const diagnosis::ClusterStatus& status);
-    /// Moves to the file that the settings select for a cluster with these nodes.
-    void openPersistent(std::map<std::string, std::string> nodes);
+    /// Moves to the file at `m_path`.
+    void openPersistent();
     /// Moves to memory. `error` is the reason, or empty.
     void openInMemory(base::Phrase error);
     void setError(base::Phrase error);
@@ -73,6 +76,15 @@ private:
     RecordingSettings m_settings;
     RecordingState m_state;
     std::unique_ptr<StoreWriter> m_store;
+    /// The file to write. Empty if there is none, or until the cluster is identified.
+    std::string m_path;
+    /// The file that is displayed, but not written, until the cluster is identified.
+    std::string m_knownPath;
+    poller::MemberViewRef m_lastView;
+    bool m_isIdentified = false;
+    bool m_requiresEncryption = false;
+    /// True if `m_store` has the seeds and `m_requiresEncryption` of this session.
+    bool m_isConnectionStored = false;
     std::string m_location;
     std::uint32_t m_generation = 0;
     std::optional<SegmentEncoder> m_encoder;

@@ -69,7 +69,7 @@ inline constexpr base::Duration kChangeCommitDelay = std::chrono::milliseconds(2
 /// lost.
 inline constexpr std::size_t kEarlyCommitBytes = 4u << 20;
 inline constexpr std::size_t kMaxQueuedEntryBytes = 128u << 20;
-/// Maximum number of nodes from the history that are polled as additional seeds.
+/// Maximum number of nodes from the history that are polled in addition to the seeds.
 inline constexpr std::size_t kMaxRestoredSeeds = 64;
 /// The nodes that an active finding blames are polled at this interval, at most
 /// kMaxCulpritPolls at a time, so that the finding's evidence does not become stale.

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <chrono>
+#include <functional>
 #include <memory>
 #include <utility>
 
@@ -34,8 +35,9 @@ struct RecordedCluster {
         }
         writer.reset();
     }
-    /// Starts a session after kill().
-    void connect(const recording::RecordingSettings& settings) {
+    /// Starts a session after kill(). `adjust` can change the settings of that session.
+    void connect(const recording::RecordingSettings& settings,
+                 const std::function<void(session::LiveSettings&)>& adjust = {}) {
         kill();
         writer = std::make_unique<recording::SessionWriter>(settings);
         auto& host = *hosts.emplace_back(std::make_unique<session::SimulatedHost>(cluster));
@@ -47,6 +49,9 @@ struct RecordedCluster {
         live.seeds = {cluster.addressOf(1).toString()};
         live.recording = settings;
         live.allowAnySubnet = true;
+        if (adjust) {
+            adjust(live);
+        }
         base::check(static_cast<bool>(host.start(std::move(live))));
     }
     /// Runs the cluster and commits at the recorder's interval.

@@ -62,6 +62,10 @@ bool FetchScheduler::hasDownNodeFetches() const {
            });
 }
 
+bool FetchScheduler::isFallback(const Request& request) const {
+    return !request.commandId && m_context.fallback.names.contains(request.target.address);
+}
+
 std::string FetchScheduler::responderName(const base::Endpoint& address) const {
     const auto found = m_responders.find(address);
     return found == m_responders.end() ? std::string() : found->second.name;
@@ -148,6 +152,9 @@ void FetchScheduler::dispatchUpdates(base::Instant now, ActiveFetch& running) {
             m_throttle.recordFailure();
         }
         m_listener.onFetchFailed(now, running.request, *updates.failure);
+    }
+    if (isFallback(running.request)) {
+        updates.pings.clear();
     }
     for (PingCompleted& ping : updates.pings) {
         ping.node = ping.node.empty() ? target.name : ping.node;

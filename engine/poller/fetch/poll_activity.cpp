@@ -225,6 +225,7 @@ void PollActivity::addSeed(const std::string& text) {
 
 /// Adds a seed to the round. A seed that is a live member waits for its turn in a narrow round.
 void PollActivity::addSeed(const PollTarget& target) {
+    context().fallback.names.erase(target.address);
     context().knownMembers.addSeedSubnet(target.address.ip);
     const KnownMember* member = context().knownMembers.findByAddress(target.address);
     if (m_sampler.scope() != PollScope::Narrow || member == nullptr || !member->isLive()) {
@@ -338,11 +339,21 @@ std::optional<base::Instant> PollActivity::deadline() const {
 void PollActivity::advance(base::Instant now) {
     do {
         m_scheduler.process(now);
+        addFallbackNodes();
     } while (queueRoundTargets() || queueDownNodes());
     endRoundIfComplete(now);
     // The first change after a narrow round starts the next round at once.
     if (m_poll && m_poll->nextRound && m_sampler.isWideningDue(now)) {
         m_poll->nextRound = std::min(*m_poll->nextRound, now + std::chrono::milliseconds(1));
+    }
+}
+
+void PollActivity::addFallbackNodes() {
+    if (!m_poll || !m_poll->isRoundComplete() || m_poll->round->hasAnyResponse()) {
+        return;
+    }
+    for (const auto& [address, name] : context().fallback.names) {
+        context().fallback.wasPolled |= m_poll->round->add({address, name});
     }
 }
 
@@ -447,6 +458,14 @@ std::string PollActivity::nameAtAddress(const base::Endpoint& address) const {
 
 void PollActivity::onFetchSucceeded(base::Instant now, const FetchScheduler::Request& request,
                                     const MemberViewRef& view) {
+    if (m_scheduler.isFallback(request)) {
+        if (!context().fallback.canAccept(*view)) {
+            return onRoundFetchFailed(
+                now, request,
+                {FetchError::InvalidResponse, base::phrase("the node belongs to another cluster")});
+        }
+        context().knownMembers.addSeedSubnet(view->address.ip);
+    }
     if (const ViewRow* own = findOwnRow(*view)) {
         context().contacts->addAdvertisedAddress(view->address, own->identity->address());
     }
@@ -470,6 +489,9 @@ void PollActivity::onFetchSucceeded(base::Instant now, const FetchScheduler::Req
 
 void PollActivity::onFetchFailed(base::Instant now, const FetchScheduler::Request& request,
                                  const MemberFetch::FailureInfo& failure) {
+    if (m_scheduler.isFallback(request)) {
+        return;
+    }
     m_sampler.recordFailure(now, request.target.address);
     if (failure.kind != FetchError::Skipped) {
         ++context().failed;

@@ -102,6 +102,7 @@ private:
     void addSeed(const std::string& text);
     void addSeed(const PollTarget& target);
     void advance(base::Instant now);
+    void addFallbackNodes();
     bool queueRoundTargets();
     bool queueDownNodes();
     void endRoundIfComplete(base::Instant now);

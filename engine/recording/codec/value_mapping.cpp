@@ -285,6 +285,8 @@ static void map(Mapper& mapper, pb::SavedFinding& pb, diagnosis::SavedFinding& v
 void map(Mapper& mapper, pb::HistoryRestored& pb, diagnosis::HistoryRestored& value) {
     PB_REPEATED_MESSAGE(members, members);
     PB_REPEATED_MESSAGE(findings, findings);
+    PB_FIELD(requires_encryption, requiresEncryption);
+    PB_FIELD(is_unconfirmed, isUnconfirmed);
 }
 
 }  // namespace swimscope::recording::codec

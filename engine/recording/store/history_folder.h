@@ -1,6 +1,5 @@
 #pragma once
 
-#include <map>
 #include <string>
 #include <vector>
 
@@ -11,16 +10,7 @@
 /// The folder that contains one history database per cluster. All functions block on I/O.
 namespace swimscope::recording {
 
-struct ClusterIdentity {
-    /// ID of the saved profile, or empty.
-    std::string profileId;
-    std::string label;
-    /// The address of each node by name.
-    std::map<std::string, std::string> nodes;
-    std::vector<std::string> seeds{};
-    /// The command that reaches the cluster. Only its hash is stored, as part of the file name.
-    std::string via{};
-};
+inline constexpr const char* kHistoryExtension = ".swimscope";
 
 struct StoredHistory {
     std::string path;
@@ -31,22 +21,14 @@ struct StoredHistory {
 std::string defaultHistoryFolder();
 /// Creates `folder` with mode 0700 if it is missing.
 base::Status createHistoryFolder(const std::string& folder);
-/// Returns the path of the cluster's database, which may not exist yet. A database belongs to the
-/// cluster if all of these match:
-/// - the profile, or the label if there is no profile
-/// - the `via` command
-/// - a quarter of the nodes in the smaller of the two sets. Their names suffice if the database was
-///   created with the same seeds. Otherwise their addresses must match as well. Loopback seeds are
-///   ignored, because a port forward can lead to any cluster.
-std::string locateHistory(const std::string& folder, const ClusterIdentity& cluster);
 /// Returns true if `path` is a regular file with the extension of a recording. Other files may
 /// belong to another program and must never be moved.
 bool canSetAside(const std::string& path);
 /// Renames a database and its write-ahead log, and returns the new path. Fails while the database
 /// has a writer.
 base::Result<std::string> setHistoryAside(const std::string& path);
-/// Returns the readable databases in `folder`, most recent first.
-std::vector<StoredHistory> listHistories(const std::string& folder);
+/// Returns the readable databases in `folder` whose name starts with `prefix`, most recent first.
+std::vector<StoredHistory> listHistories(const std::string& folder, const std::string& prefix = {});
 /// Deletes a database. Fails while it has a writer.
 base::Status deleteHistory(const std::string& path);
 /// Deletes the databases that have no writer and no data within the retention period. `now`

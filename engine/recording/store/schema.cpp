@@ -43,6 +43,14 @@ constexpr std::array kSchema = {
     "CREATE TABLE node_rtt (from_ms INTEGER, node_id INTEGER, until_ms INTEGER, answered INTEGER, "
     "lost INTEGER, p50_us INTEGER, p99_us INTEGER, PRIMARY KEY (from_ms, node_id)) WITHOUT ROWID",
 };
+/// An export lacks this table, so checkSchema() does not require it.
+constexpr const char* kConnectionTable =
+    "CREATE TABLE connection (id INTEGER PRIMARY KEY, profile TEXT, requires_encryption INTEGER)";
+
+bool hasConnectionTable(Database& database) {
+    return database.queryInteger("SELECT count(*) FROM sqlite_schema WHERE sql = ?",
+                                 {kConnectionTable}) > 0;
+}
 
 }  // namespace
 
@@ -75,6 +83,26 @@ void checkSchema(Database& database) {
     if (version != kSchemaVersion || !missing.empty()) {
         database.failAsDamaged();
     }
+}
+
+void ensureConnectionTable(Database& database) {
+    if (!hasConnectionTable(database)) {
+        database.run(kConnectionTable);
+    }
+}
+
+StoredConnection queryConnection(Database& database) {
+    StoredConnection connection;
+    if (hasConnectionTable(database)) {
+        database.run("SELECT profile, requires_encryption FROM connection LIMIT 1", {},
+                     [&](const Row& row) {
+                         connection.profileId = row.text(0);
+                         connection.requiresEncryption = row.integer(1, 1) == 1;
+                     });
+    }
+    database.run("SELECT seed FROM seeds", {},
+                 [&](const Row& row) { connection.seeds.push_back(row.text(0)); });
+    return connection;
 }
 
 std::optional<TimeRange> queryExtent(Database& database) {

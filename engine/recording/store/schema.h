@@ -4,6 +4,7 @@
 
 #include "engine/base/bytes.h"
 #include "engine/recording/store/database.h"
+#include "engine/recording/store/stored_connection.h"
 
 /// The tables of a recording, which docs/recording.md describes. Errors are left in the Database.
 namespace swimscope::recording::storage {
@@ -12,6 +13,9 @@ namespace swimscope::recording::storage {
 void createSchema(Database& database);
 /// Fails unless the database is a recording with a supported format and unmodified tables.
 void checkSchema(Database& database);
+/// Adds the table `connection`, which only a database that a session has written contains.
+void ensureConnectionTable(Database& database);
+StoredConnection queryConnection(Database& database);
 
 /// Returns the first and last recorded instant, or nullopt if nothing has been recorded.
 std::optional<TimeRange> queryExtent(Database& database);

@@ -144,11 +144,8 @@ base::Result<diagnosis::HistoryRestored> StoreReader::readLastState() {
     return m_impl->read(storage::queryLastState);
 }
 
-bool StoreReader::hasSeed(const std::string& seed) {
-    const auto count = m_impl->read([&](storage::Database& database) {
-        return database.queryInteger("SELECT count(*) FROM seeds WHERE seed = ?", {seed});
-    });
-    return count && *count > 0;
+base::Result<StoredConnection> StoreReader::readConnection() {
+    return m_impl->read(storage::queryConnection);
 }
 
 base::Result<std::vector<SegmentInfo>> StoreReader::listSegments() {

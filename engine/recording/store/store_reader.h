@@ -11,6 +11,7 @@
 #include "engine/base/bytes.h"
 #include "engine/base/result.h"
 #include "engine/diagnosis/input.h"
+#include "engine/recording/store/stored_connection.h"
 #include "engine/recording/summary.h"
 
 namespace swimscope::recording {
@@ -53,10 +54,10 @@ public:
     /// minutes, depending on the cluster size, and appears when it has ended.
     base::Result<std::vector<RttRollup>> readNodeRtt(const std::string& node, TimeRange range);
 
-    /// Returns the known nodes and the unresolved findings at the end of the recording.
+    /// Returns the known nodes and the unresolved findings at the end of the last period that had
+    /// nodes, and whether encryption was required.
     base::Result<diagnosis::HistoryRestored> readLastState();
-    /// Returns true if the last session had this seed, and false after an error.
-    bool hasSeed(const std::string& seed);
+    base::Result<StoredConnection> readConnection();
     /// Returns the last address of each recorded node by name. An unknown address is empty.
     base::Result<std::map<std::string, std::string>> listNodes();
 

@@ -164,6 +164,7 @@ base::Status StoreWriter::Impl::open(const std::string& location, const std::str
         if (isNew) {
             storage::createSchema(*database);
         }
+        storage::ensureConnectionTable(*database);
         database->run("INSERT OR REPLACE INTO recording VALUES (1, ?, ?)",
                       {clusterName, SWIMSCOPE_VERSION});
         latest = storage::queryExtent(*database).value_or(TimeRange{}).until;
@@ -255,9 +256,13 @@ StoreWriter::~StoreWriter() {
     }
 }
 
-void StoreWriter::setSeeds(const std::vector<std::string>& seeds) {
+void StoreWriter::setConnection(const StoredConnection& connection) {
+    m_impl->batch.push_back(
+        {"INSERT INTO connection VALUES (1, ?1, ?2) ON CONFLICT (id) DO UPDATE SET "
+         "profile = coalesce(nullif(?1, ''), profile), requires_encryption = ?2",
+         {connection.profileId, connection.requiresEncryption}});
     m_impl->batch.push_back({"DELETE FROM seeds", {}});
-    for (const std::string& seed : seeds) {
+    for (const std::string& seed : connection.seeds) {
         m_impl->batch.push_back({"INSERT INTO seeds VALUES (?)", {seed}});
     }
 }

@@ -9,6 +9,7 @@
 #include "engine/base/result.h"
 #include "engine/events/event_record.h"
 #include "engine/recording/recording_settings.h"
+#include "engine/recording/store/stored_connection.h"
 #include "engine/recording/summary.h"
 
 namespace swimscope::recording {
@@ -30,8 +31,8 @@ public:
     /// Ends the observed period, stores the remaining data and compacts the last segment.
     ~StoreWriter();
 
-    /// Replaces the seeds of the previous session.
-    void setSeeds(const std::vector<std::string>& seeds);
+    /// Replaces the connection of the previous session. An empty profile keeps the stored one.
+    void setConnection(const StoredConnection& connection);
     /// Starts a segment, and compacts the previous one.
     void beginSegment(WallTime at);
     /// Appends the output of a SegmentEncoder to the current segment.

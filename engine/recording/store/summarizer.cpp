@@ -47,13 +47,18 @@ void Summarizer::addStatus(WallTime now, base::Instant instant,
     WallTime from = now;
     if (!m_period) {
         m_period.emplace(m_batch, now);
-        m_batch.push_back({"UPDATE nodes SET data = NULL", {}});
         const std::optional<WallTime> end = std::exchange(m_continuedEnd, std::nullopt);
         if (end && now >= *end && now <= *end + kMaxContinuedGap) {
             from = *end;
         } else {
             m_batch.push_back({"INSERT INTO periods (from_ms, until_ms) VALUES (?1, ?1)", {now}});
         }
+    }
+    // A session that has not reached the cluster must leave the saved nodes to the next one.
+    if (!m_period->hasReplacedNodes &&
+        !std::ranges::all_of(status.members, &diagnosis::MemberStatus::isSwimscopeNode)) {
+        m_period->hasReplacedNodes = true;
+        m_batch.push_back({"UPDATE nodes SET data = NULL", {}});
     }
     m_period->nodes.update(from, instant - (now - from), status);
     for (const diagnosis::Finding& finding : status.findings) {

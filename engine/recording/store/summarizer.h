@@ -44,6 +44,8 @@ private:
         NodeSummarizer nodes;
         RttSummarizer rtt;
         std::map<std::string, OpenFinding> findings;
+        /// True once the saved nodes of the previous period have been discarded.
+        bool hasReplacedNodes = false;
     };
 
     void addStatus(WallTime now, base::Instant instant, const diagnosis::ClusterStatus& status);

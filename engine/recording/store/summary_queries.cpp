@@ -267,11 +267,18 @@ diagnosis::HistoryRestored queryLastState(Database& database) {
                          history.members.push_back(*std::move(member));
                      }
                  });
-    const WallTime end = queryObservedUntil(database);
+    history.requiresEncryption = queryConnection(database).requiresEncryption;
+    // Later periods belong to sessions that did not reach the cluster, and so restored nothing.
+    const WallTime observedUntil = queryObservedUntil(database);
+    WallTime end;
+    database.run(
+        "SELECT coalesce(max(coalesce(until_ms, ?1)), ?1) FROM node_states "
+        "WHERE node IN (SELECT name FROM nodes WHERE data NOTNULL)",
+        {observedUntil}, [&](const Row& row) { end = row.time(0); });
     database.run(
         "SELECT from_ms, data FROM findings "
-        "WHERE NOT is_resolved AND coalesce(until_ms, ?1) >= ?1 LIMIT ?2",
-        {end, diagnosis::kMaxFindings}, [&](const Row& row) {
+        "WHERE NOT is_resolved AND coalesce(until_ms, ?) = ? LIMIT ?",
+        {observedUntil, end, diagnosis::kMaxFindings}, [&](const Row& row) {
             // This version may lack the finding's code.
             if (auto finding = decodeFinding(row.blob(1))) {
                 FindingSpan span{{row.time(0), end}, false, *std::move(finding)};

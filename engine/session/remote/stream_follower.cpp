@@ -34,10 +34,11 @@ diagnosis::HistoryRestored StreamFollower::beginConnection(WallClock now) {
             applyInput(m_now, diagnosis::LocalNodeStopped{m_localNodeAddress});
         }
     } else {
-        m_analyzer.emplace(m_now, *this, m_outbox)
-            .start(m_now, m_history.load(nullptr).value_or(diagnosis::HistoryRestored()));
+        m_analyzer.emplace(m_now, *this, m_outbox).start(m_now, {});
     }
-    return m_analyzer->saveHistory();
+    auto history = m_history.load(nullptr).value_or(m_analyzer->saveHistory());
+    history.requiresEncryption = history.requiresEncryption || m_history.requiresEncryption();
+    return history;
 }
 
 base::Status StreamFollower::applyBlock(base::BytesView block, WallClock now,

@@ -260,6 +260,37 @@ TEST_F(RecordedSession, DamagedFileIsSetAside) {
     EXPECT_EQ(writer->takeWarnings().size(), 1u);
 }
 
+TEST_F(RecordedSession, OverwrittenFileIsReportedAndSetAside) {
+    const std::string path = folder + "/a.swimscope";
+    connect({.file = path});
+    run(10s);
+    std::ofstream(path) << std::string(5000, 'x');
+    run(2s);
+    EXPECT_FALSE(writer->state().isPersistent);
+    EXPECT_TRUE(writer->state().error.english().ends_with("the file is damaged"));
+
+    expectDeathIsSaved(3, 1);
+}
+
+TEST_F(RecordedSession, LiveCopyGetsTheEventsFromTheTimeOfItsTransfer) {
+    const std::string copy = folder + "/copy.swimscope";
+    connect({});
+    run(10s);
+    ASSERT_TRUE(openReader()->exportRange({WallTime{}, WallTime::max()}, copy));
+    connect({});
+    run(2s);
+    ASSERT_TRUE(cluster.apply(sim::Kill{3}));
+    run(20s);
+    writer->reconfigure({.file = copy, .isLiveCopy = true}, /*clear=*/false);
+    run(10s);
+
+    EXPECT_EQ(writer->state().location, copy);
+    const Summary summary = readAll();
+    EXPECT_EQ(summary.observed.size(), 1u);
+    EXPECT_EQ(
+        std::ranges::count(summary.events, diagnosis::Change::Kind::Died, &SummaryEvent::kind), 1);
+}
+
 TEST_F(RecordedSession, OversizedEntryIsReportedOncePerSegment) {
     connect({});
     run(10s);

@@ -33,31 +33,27 @@ ClusterMonitor::ClusterMonitor(base::Instant now, SessionConfig config, Environm
     : m_config(std::move(config)),
       m_environment(environment),
       m_outbox(outbox),
-      m_history(m_config.settings.recording),
       m_analyzer(now, environment, outbox),
       m_poller(m_config, environment),
       m_polls(m_config.settings, m_poller, outbox),
+      m_history(m_config.settings, m_poller, m_polls, m_analyzer),
       m_probes(m_config.settings, m_poller, m_analyzer, outbox),
       m_dispatcher(m_poller, environment.drawSeed()),
       m_seedChecker(m_config, m_poller) {}
 
 void ClusterMonitor::start(base::Instant now) {
-    const auto history = m_history.load(nullptr).value_or(m_config.settings.history);
-    m_analyzer.start(now, history);
+    m_analyzer.start(now, m_history.start());
     m_analyzer.apply(now, diagnosis::NodeCountExpected{m_config.settings.expectedNodes});
     m_analyzer.apply(now, m_config.settings.pods);
     updateUdpProbing(now);
     updateAddresses(now);
     m_poller.transport().start();
-    m_polls.addRestoredSeeds(history, nullptr);
     m_polls.start();
     configurePolling(now, {});
 }
 
-void ClusterMonitor::restore(base::Instant now, const diagnosis::HistoryRestored& history,
-                             const poller::MemberView* view) {
-    m_analyzer.apply(now, history);
-    m_polls.addRestoredSeeds(history, view);
+void ClusterMonitor::restore(base::Instant now, const diagnosis::HistoryRestored& history) {
+    m_history.restore(now, history);
 }
 
 void ClusterMonitor::setPods(base::Instant now, const diagnosis::PodsListed& pods) {
@@ -228,6 +224,7 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
         if (checked->result->scope == poller::CheckScope::Protocol) {
             return;
         }
+        explainIgnoredPlaintext(*checked->result);
         m_lastDiagnosis = {checked->id, diagnoseForApp(*checked->result, m_config.settings.app)};
         if (checked->id >= kInternalIds && m_config.settings.mode == AccessMode::Join) {
             output.inputs.emplace_back(*m_lastDiagnosis.finding);
@@ -253,9 +250,8 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
     }
     if (!fetched || !isForeignCluster(*fetched->view)) {
         m_analyzer.handle(now, event);
-        // The history must precede the first evaluation of a view, which would begin new findings.
-        if (const auto history = fetched ? m_history.load(fetched->view.get()) : std::nullopt) {
-            restore(now, *history, fetched->view.get());
+        if (fetched) {
+            m_history.handleView(now, *fetched->view);
         }
     }
     if (m_config.settings.autoStart && (fetched || m_config.settings.mode != AccessMode::Join)) {
@@ -308,6 +304,18 @@ void ClusterMonitor::handleView(base::Instant now, const poller::MemberViewRef& 
     if (isFirst && m_config.settings.mode == AccessMode::Observe && m_config.settings.autoStart &&
         !m_polls.isPaused()) {
         m_probes.startSampling();
+    }
+}
+
+void ClusterMonitor::explainIgnoredPlaintext(const poller::EndpointCheckResult& check) {
+    const poller::CheckResponse* response = check.find(poller::CheckKind::AsConfigured);
+    const bool isPlaintext = response && response->reply == poller::CheckReply::Plaintext;
+    if (isPlaintext && m_history.requiresEncryption() &&
+        !std::exchange(m_hasExplainedPlaintext, true)) {
+        m_outbox.notify(events::SessionNotice::Severity::Warning,
+                        base::phrase("Plaintext responses are ignored, because this cluster was "
+                                     "encrypted in an earlier session. If encryption has been "
+                                     "disabled, connect once without a key."));
     }
 }
 

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "engine/recording/history_loader.h"
 #include "engine/session/live/join/join_machine.h"
+#include "engine/session/live/monitor/history_restorer.h"
 #include "engine/session/live/monitor/poll_schedule.h"
 #include "engine/session/live/monitor/probe_dispatcher.h"
 #include "engine/session/live/monitor/probe_schedule.h"
@@ -31,9 +31,8 @@ public:
     ClusterMonitor(const ClusterMonitor&) = delete;
 
     void start(base::Instant now);
-    /// Restores a history that was identified only after start(), by `view` or by a remote client.
-    void restore(base::Instant now, const diagnosis::HistoryRestored& history,
-                 const poller::MemberView* view = nullptr);
+    /// See HistoryRestorer::restore().
+    void restore(base::Instant now, const diagnosis::HistoryRestored& history);
     /// Replaces LiveSettings::pods.
     void setPods(base::Instant now, const diagnosis::PodsListed& pods);
     /// Performs periodic work. Called about once per second, and less often while idle.
@@ -81,6 +80,7 @@ public:
 private:
     void handleEvent(base::Instant now, poller::PollerEvent event, Output& output);
     void handleView(base::Instant now, const poller::MemberViewRef& view);
+    void explainIgnoredPlaintext(const poller::EndpointCheckResult& check);
     void reportSample(const poller::GossipReceived& gossip);
     void handleResult(base::Instant now, const poller::PollerResult& result);
     bool isFromIgnoredNode(const poller::PollerEvent& event) const;
@@ -92,10 +92,10 @@ private:
     SessionConfig m_config;
     const Environment& m_environment;
     EventOutbox& m_outbox;
-    recording::HistoryLoader m_history;
     LiveAnalyzer m_analyzer;
     PollerHost m_poller;
     PollSchedule m_polls;
+    HistoryRestorer m_history;
     ProbeSchedule m_probes;
     ProbeDispatcher m_dispatcher;
     SeedChecker m_seedChecker;
@@ -106,6 +106,7 @@ private:
     /// True if the first member list came with the state of Serf.
     bool m_isSerf = false;
     bool m_hasReportedTcpOnly = false;
+    bool m_hasExplainedPlaintext = false;
 };
 
 }  // namespace swimscope::session

@@ -21,15 +21,8 @@ bool isLeaveIntent(base::BytesView message) {
 
 }  // namespace
 
-void PollSchedule::addRestoredSeeds(const diagnosis::HistoryRestored& history,
-                                    const poller::MemberView* view) {
-    for (const diagnosis::SavedMember& member : history.members) {
-        const bool isGone = member.verdict == diagnosis::Verdict::Left || !member.successor.empty();
-        if (m_restoredSeeds.size() < kMaxRestoredSeeds && !isGone && !member.address.ip.empty() &&
-            !(view && view->find(member.name))) {
-            m_restoredSeeds.emplace(member.name, member.address);
-        }
-    }
+void PollSchedule::addRestoredSeeds(const std::map<std::string, base::Endpoint>& nodes) {
+    m_restoredSeeds.insert(nodes.begin(), nodes.end());
     if (!m_restoredSeeds.empty()) {
         restart();
     }

@@ -20,10 +20,9 @@ public:
 
     /// Starts polling if LiveSettings::autoStart is set.
     void start();
-    /// Polls the restored members that `view`, if any, does not list as additional seeds. A member
-    /// that the configured seeds have reaped may be alive across a partition.
-    void addRestoredSeeds(const diagnosis::HistoryRestored& history,
-                          const poller::MemberView* view);
+    /// Polls restored members as additional seeds, until they have left, moved or been replaced. A
+    /// member that the configured seeds have reaped may be alive across a partition.
+    void addRestoredSeeds(const std::map<std::string, base::Endpoint>& nodes);
     /// Prevents any further round from being started by this class.
     void close() { m_isStarted = false; }
     /// While paused, this class starts no round and requests no poll.

@@ -37,15 +37,6 @@ private:
     __user_cap_data_struct m_capabilities[2] = {};
 };
 
-/// Returns one node per letter. By default, they have the address that makeMember() uses.
-std::map<std::string, std::string> makeNodes(std::string_view names, std::uint8_t host = 1) {
-    std::map<std::string, std::string> nodes;
-    for (const char name : names) {
-        nodes[std::string(1, name)] = test::nodeAddress(host).toString();
-    }
-    return nodes;
-}
-
 constexpr fs::perms kOwnerOnly = fs::perms::owner_read | fs::perms::owner_write;
 constexpr const char* kDamaged = "the file is damaged";
 constexpr const char* kNotRecording = "the file is not a Swimscope recording";
@@ -80,18 +71,6 @@ protected:
             resolve((i + 1) * 10min, status.findings[1], (i + 1) * 10min);
             commit((i + 1) * 10min);
         }
-    }
-    std::string recordCluster(const ClusterIdentity& cluster, Offset at = 0s) {
-        EXPECT_TRUE(createHistoryFolder(folder + "/history"));
-        path = locateHistory(folder + "/history", cluster);
-        startSession(at);
-        diagnosis::ClusterStatus status;
-        for (const auto& node : cluster.nodes) {
-            status.members.append(makeMember(node.first));
-        }
-        emit(at, status);
-        commit(at + 1s);
-        return path;
     }
 };
 
@@ -478,50 +457,6 @@ TEST_F(Store, ExportRefusesAnEmptyRangeAndAnOpenDatabase) {
     EXPECT_EQ(reasonOf(reader->exportRange(kAllTime, other)), kHasWriter);
 }
 
-TEST_F(Store, IdentifiesAClusterByProfileOrLabelAndByItsNodes) {
-    const auto locate = [&](const ClusterIdentity& cluster) {
-        return locateHistory(folder + "/history", cluster);
-    };
-    const std::string saved = recordCluster({"../id", "eu", makeNodes("ab")});
-    EXPECT_EQ(fs::path(saved).parent_path(), folder + "/history");
-    EXPECT_EQ(fs::status(folder + "/history").permissions(), fs::perms::owner_all);
-    EXPECT_EQ(locate({"../id", "us", makeNodes("bc")}), saved);
-    EXPECT_NE(locate({"../id", "eu", makeNodes("xy")}), saved);
-    const std::string unsaved = recordCluster({"", "eu", makeNodes("abcde")});
-    EXPECT_NE(unsaved, saved);
-    EXPECT_EQ(locate({"", "eu", makeNodes("def")}), unsaved);
-    EXPECT_NE(locate({"", "us", makeNodes("abcde")}), unsaved);
-    EXPECT_NE(locate({"", "eu", makeNodes("awxyz")}), unsaved);
-    writer.reset();
-    fs::resize_file(unsaved, 5000);
-    EXPECT_EQ(locate({"", "eu", makeNodes("abcde")}), unsaved);
-}
-
-TEST_F(Store, EqualNamesDoNotIdentifyACluster) {
-    const std::string history = folder + "/history";
-    for (const std::string profile : {"", "id"}) {
-        const std::string known = recordCluster({profile, "", makeNodes("ab"), {"prod"}, "ssh a"});
-        const auto matches = [&](std::uint8_t host, const char* seed, const char* via) {
-            return locateHistory(history, {profile, "", makeNodes("ab", host), {seed}, via}) ==
-                   known;
-        };
-        EXPECT_TRUE(matches(1, "other", "ssh a")) << "same addresses";
-        EXPECT_TRUE(matches(2, "prod", "ssh a")) << "same seeds";
-        EXPECT_FALSE(matches(2, "staging", "ssh a"));
-        EXPECT_FALSE(matches(1, "prod", "ssh b"));
-        EXPECT_FALSE(matches(1, "prod", ""));
-    }
-}
-
-TEST_F(Store, LoopbackSeedDoesNotIdentifyACluster) {
-    for (const char* seed : {"127.0.0.1", "a/127.0.0.2:7946", "localhost:1", "::1", "[::1]:7946"}) {
-        const std::string known = recordCluster({"", seed, makeNodes("ab"), {seed}});
-        EXPECT_EQ(locateHistory(folder + "/history", {"", seed, makeNodes("a"), {seed}}), known);
-        EXPECT_NE(locateHistory(folder + "/history", {"", seed, makeNodes("ab", 2), {seed}}),
-                  known);
-    }
-}
-
 TEST_F(Store, CancellationStopsReadsAndExports) {
     recordSample();
     const auto reader = openReader();
@@ -535,9 +470,17 @@ TEST_F(Store, CancellationStopsReadsAndExports) {
 
 TEST_F(Store, DeletesExpiredHistoriesWithoutAWriter) {
     const std::string history = folder + "/history";
-    const std::string recent = recordCluster({"recent", "", makeNodes("a")}, 47h);
-    recordCluster({"expired", "", makeNodes("a")}, 1h);
-    const std::string inUse = recordCluster({"in use", "", makeNodes("a")});
+    ASSERT_TRUE(createHistoryFolder(history));
+    EXPECT_EQ(fs::status(history).permissions(), fs::perms::owner_all);
+    const auto record = [&](const std::string& name, Offset at) {
+        path = history + "/" + name + ".swimscope";
+        startSession(at);
+        commit(at + 1s);
+        return path;
+    };
+    const std::string recent = record("recent", 47h);
+    record("expired", 1h);
+    const std::string inUse = record("in use", 0h);
     deleteExpiredHistories(history, kStart + 48h, {0s, 0});
     EXPECT_EQ(listHistories(history).size(), 3U);
     deleteExpiredHistories(history, kStart + 48h, {24h, 0});

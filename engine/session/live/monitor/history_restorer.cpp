@@ -1,0 +1,112 @@
+#include "engine/session/live/monitor/history_restorer.h"
+
+#include <map>
+#include <string>
+#include <utility>
+
+#include "engine/recording/history_lookup.h"
+#include "engine/session/limits.h"
+
+namespace swimscope::session {
+
+namespace {
+
+recording::NodeAddresses listSavedNodes(const diagnosis::HistoryRestored& history) {
+    recording::NodeAddresses nodes;
+    for (const diagnosis::SavedMember& member : history.members) {
+        nodes.emplace(member.name, member.address.toString());
+    }
+    return nodes;
+}
+
+/// Returns the saved nodes that may be running and that `view`, if any, does not list. Nodes that
+/// were alive take precedence.
+std::map<std::string, base::Endpoint> selectNodesToPoll(const diagnosis::HistoryRestored& history,
+                                                        const poller::MemberView* view) {
+    std::map<std::string, base::Endpoint> nodes;
+    for (const bool wasAlive : {true, false}) {
+        for (const diagnosis::SavedMember& member : history.members) {
+            const bool isGone = member.verdict == diagnosis::Verdict::Left ||
+                                !member.successor.empty() || member.address.ip.empty();
+            const bool isListed = view != nullptr && view->find(member.name) != nullptr;
+            if ((member.verdict == diagnosis::Verdict::Alive) == wasAlive && !isGone && !isListed &&
+                nodes.size() < kMaxRestoredSeeds) {
+                nodes.emplace(member.name, member.address);
+            }
+        }
+    }
+    return nodes;
+}
+
+poller::FallbackNodes makeFallbackNodes(const diagnosis::HistoryRestored& history) {
+    poller::FallbackNodes fallback;
+    for (const auto& [name, address] : selectNodesToPoll(history, nullptr)) {
+        fallback.names.emplace(address, name);
+    }
+    fallback.canAccept = [saved = listSavedNodes(history)](const poller::MemberView& view) {
+        return recording::countSharedNodes(recording::listIdentifyingNodes(view), saved,
+                                           /*comparesAddresses=*/true) > 0;
+    };
+    return fallback;
+}
+
+}  // namespace
+
+diagnosis::HistoryRestored HistoryRestorer::start() {
+    diagnosis::HistoryRestored history = m_loader.load(nullptr).value_or(m_settings.history);
+    if (history.requiresEncryption) {
+        requireEncryption();
+    }
+    if (!history.isUnconfirmed) {
+        m_polls.addRestoredSeeds(selectNodesToPoll(history, nullptr));
+        return history;
+    }
+    m_poller.poller().replaceFallbackNodes(makeFallbackNodes(history));
+    m_unconfirmed = std::move(history);
+    return {};
+}
+
+void HistoryRestorer::handleView(base::Instant now, const poller::MemberView& view) {
+    if (const auto history = m_loader.load(&view)) {
+        restore(now, *history, &view);
+    }
+    if (!m_unconfirmed) {
+        return;
+    }
+    const recording::NodeAddresses listed = recording::listIdentifyingNodes(view);
+    if (listed.empty()) {
+        return;
+    }
+    diagnosis::HistoryRestored history = *std::exchange(m_unconfirmed, std::nullopt);
+    if (m_poller.poller().replaceFallbackNodes({}).wasPolled) {
+        // Cancel the pending polls, whose lists would no longer be checked.
+        m_polls.restart();
+    }
+    // A remote engine has no loader, and the history from its client would arrive too late.
+    const bool isConfirmed = recording::countSharedNodes(listed, listSavedNodes(history),
+                                                         /*comparesAddresses=*/false) > 0;
+    if (isConfirmed && !m_settings.recording) {
+        history.isUnconfirmed = false;
+        history.requiresEncryption = recording::provesEncryption(view);
+        restore(now, history, &view);
+    }
+}
+
+void HistoryRestorer::restore(base::Instant now, const diagnosis::HistoryRestored& history,
+                              const poller::MemberView* view) {
+    if (std::exchange(m_isRestored, true)) {
+        return;
+    }
+    if (history.requiresEncryption) {
+        requireEncryption();
+    }
+    m_analyzer.apply(now, history);
+    m_polls.addRestoredSeeds(selectNodesToPoll(history, view));
+}
+
+void HistoryRestorer::requireEncryption() {
+    m_requiresEncryption = !m_settings.keys.empty();
+    m_poller.poller().restrictPlaintext();
+}
+
+}  // namespace swimscope::session

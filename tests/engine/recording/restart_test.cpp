@@ -1,0 +1,197 @@
+#include <algorithm>
+#include <filesystem>
+#include <random>
+
+#include <gtest/gtest.h>
+
+#include "engine/recording/history_loader.h"
+#include "engine/recording/store/history_folder.h"
+#include "tests/support/recorded_cluster.h"
+
+namespace swimscope::recording {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// A restart with a history of five nodes, whose seed is host 1. The parameter is true for a named
+/// file, as in the CLI and the service, and false for a folder, as in the GUI.
+class Restart : public testing::TestWithParam<bool> {
+protected:
+    using Names = std::vector<std::string>;
+
+    Restart() { std::filesystem::create_directory(folder); }
+    ~Restart() override {
+        world.reset();
+        std::filesystem::remove_all(folder);
+    }
+
+    /// Replaces the cluster by one at the same addresses. Short names make it another cluster.
+    void startCluster(bool hasShortNames = false, std::vector<base::Bytes> keys = {}) {
+        sim::ClusterOptions options = test::RecordedCluster::makeOptions(5);
+        options.hasShortNames = hasShortNames;
+        options.security.keys = std::move(keys);
+        world.emplace(std::move(options));
+        world->setWallOffset(clock += 1h);
+        settings.seeds = {world->cluster.addressOf(1).toString()};
+    }
+    void observe(base::Duration duration) {
+        world->connect(settings);
+        world->run(duration);
+    }
+    /// Records the first session, in which host 5 dies.
+    void recordHistory(std::vector<base::Bytes> keys = {}) {
+        startCluster(/*hasShortNames=*/false, std::move(keys));
+        observe(10s);
+        apply(sim::Kill{5});
+        world->run(30s);
+        path = world->writer->state().location;
+        findingId = status().findings.at(0).id;
+        world->kill();
+    }
+    void apply(const sim::Fault& fault) { ASSERT_TRUE(world->cluster.apply(fault)); }
+    session::SimulatedHost& host() { return *world->hosts.back(); }
+    const diagnosis::ClusterStatus& status() { return host().status(); }
+    Names listNodes() {
+        Names names;
+        for (const diagnosis::MemberStatus& member : status().members) {
+            names.emplace_back(member.name());
+        }
+        return names;
+    }
+    bool hasSavedFinding() {
+        return std::ranges::count(status().findings, findingId, &diagnosis::Finding::id) == 1;
+    }
+    static Summary readSummary(const std::string& location) {
+        return *(*StoreReader::open(location))->readSummary({WallTime{}, WallTime::max()});
+    }
+
+    const std::string folder =
+        testing::TempDir() + "swimscope-restart-" + std::to_string(std::random_device()());
+    RecordingSettings settings{.file = GetParam() ? folder + "/a.swimscope" : "", .folder = folder};
+    const base::Bytes key = base::Bytes(16, 7);
+    std::optional<test::RecordedCluster> world;
+    base::Duration clock{};
+    std::string path;
+    std::string findingId;
+};
+
+INSTANTIATE_TEST_SUITE_P(, Restart, testing::Bool(), [](const auto& instance) {
+    return instance.param ? "NamedFile" : "Folder";
+});
+
+TEST_P(Restart, ReachesTheClusterIfItsSeedIsBroken) {
+    recordHistory();
+    for (const sim::Fault& fault : {sim::Fault(sim::Pause{1}), sim::Fault(sim::Kill{1})}) {
+        apply(fault);
+        observe(6s);
+
+        EXPECT_EQ(listNodes().size(), 5u);
+        EXPECT_GE(status().counts.alive, 3u);
+        EXPECT_TRUE(hasSavedFinding());
+        EXPECT_TRUE(world->writer->state().isPersistent);
+        EXPECT_EQ(world->writer->state().location, path);
+    }
+}
+
+TEST_P(Restart, KeepsTheHistoryWhileNoNodeResponds) {
+    recordHistory();
+    for (sim::HostId id = 1; id <= 4; ++id) {
+        apply(sim::Pause{id});
+    }
+    observe(30s);
+    EXPECT_EQ(world->writer->state().location, path) << "the history is displayed";
+    EXPECT_EQ(world->writer->state().isPersistent, GetParam());
+
+    observe(20s);
+    apply(sim::Resume{2});
+    world->run(16s);
+    EXPECT_EQ(listNodes().size(), 5u);
+    EXPECT_TRUE(std::ranges::any_of(readSummary(path).findings, [this](const FindingSpan& span) {
+        return span.finding.id == findingId && span.time.until > world->now() + clock - 16s;
+    }));
+}
+
+TEST_P(Restart, RestoresNothingIfTheSeedLeadsToAnotherCluster) {
+    recordHistory();
+    startCluster(/*hasShortNames=*/true);
+    observe(30s);
+
+    EXPECT_EQ(listNodes(), (Names{"n1", "n2", "n3", "n4", "n5"}));
+    EXPECT_TRUE(status().findings.empty());
+    if (!GetParam()) {
+        EXPECT_EQ(readSummary(path).observed.size(), 1u);
+        EXPECT_EQ(readSummary(world->writer->state().location).nodes.size(), 5u);
+    }
+}
+
+TEST_P(Restart, SeedDecidesIfBothClustersRun) {
+    recordHistory();
+    apply(sim::Partition{{{1}, {2, 3, 4, 5}}});
+    apply(sim::Restart{.host = 1, .nodeName = "other"});
+    observe(30s);
+
+    EXPECT_EQ(listNodes(), Names{"other"});
+}
+
+TEST_P(Restart, NeitherShowsNorJoinsAnotherClusterAtTheSavedAddresses) {
+    recordHistory();
+    startCluster(/*hasShortNames=*/true);
+    apply(sim::Kill{1});
+    world->connect(settings,
+                   [](session::LiveSettings& live) { live.mode = events::AccessMode::Join; });
+    world->run(60s);
+
+    EXPECT_EQ(host().nodeConnections, 0u);
+    for (const std::string& name : listNodes()) {
+        EXPECT_EQ(name, "swimscope");
+    }
+    EXPECT_EQ(listHistories(folder).size(), 1u);
+
+    apply(sim::Restart{.host = 1});
+    world->run(60s);
+    EXPECT_EQ(listNodes(), (Names{"n1", "n2", "n3", "n4", "n5", "swimscope"}));
+}
+
+TEST_P(Restart, IgnoresPlaintextUntilASessionConnectsWithoutAKey) {
+    recordHistory({key});
+    startCluster();
+    const auto observeWithKey = [this] {
+        world->connect(settings, [this](session::LiveSettings& live) { live.keys = {key}; });
+        host().onRecord = nullptr;
+        world->run(20s);
+    };
+    observeWithKey();
+    EXPECT_EQ(listNodes(), Names{});
+    EXPECT_TRUE(std::ranges::any_of(host().records, [](const events::EventRecord& record) {
+        const auto* notice = std::get_if<events::SessionNotice>(&record.event);
+        return notice && notice->text.text().ends_with("connect once without a key.");
+    }));
+
+    observe(10s);
+    EXPECT_EQ(status().counts.alive, 5u);
+    observeWithKey();
+    EXPECT_EQ(status().counts.alive, 5u);
+}
+
+TEST_P(Restart, RemoteEngineChecksTheHistoryOfItsClient) {
+    recordHistory();
+    const auto startEngine = [this] {
+        const auto history = HistoryLoader(settings).load(nullptr);
+        world->connect({}, [&](session::LiveSettings& live) {
+            live.recording.reset();
+            live.history = history.value();
+        });
+        world->run(10s);
+    };
+    apply(sim::Kill{1});
+    startEngine();
+    EXPECT_EQ(listNodes().size(), 5u);
+    EXPECT_TRUE(hasSavedFinding());
+
+    startCluster(/*hasShortNames=*/true);
+    startEngine();
+    EXPECT_EQ(listNodes(), (Names{"n1", "n2", "n3", "n4", "n5"}));
+}
+
+}  // namespace
+}  // namespace swimscope::recording
