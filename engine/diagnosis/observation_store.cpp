@@ -528,8 +528,7 @@ base::Instant ObservationStore::toPastInstant(base::WallTime time, base::Instant
 }
 
 base::WallTime ObservationStore::toWallTime(base::Instant instant) const {
-    using WallDuration = std::chrono::system_clock::duration;
-    return wallTime + std::chrono::duration_cast<WallDuration>(instant - wallInstant);
+    return wallTime + (instant - wallInstant);
 }
 
 std::optional<base::WallTime> ObservationStore::findWallTime(base::Instant instant) const {

@@ -16,7 +16,7 @@ namespace {
 using apps::Field;
 using apps::Packer;
 
-std::string formatRecordTime(std::optional<apps::WallTime> time) {
+std::string formatRecordTime(std::optional<base::WallTime> time) {
     return time ? diagnosis::formatUtcTime(*time) : std::string();
 }
 
@@ -35,7 +35,7 @@ void packRecord(Packer& packer, const apps::AlertmanagerNotification& entry) {
 }
 
 void packRecord(Packer& packer, const apps::RingInstance& instance) {
-    const apps::WallTime heartbeat{std::chrono::seconds(instance.heartbeat)};
+    const base::WallTime heartbeat{std::chrono::seconds(instance.heartbeat)};
     packer.writeFields(Field{"id", instance.id}, Field{"address", instance.address},
                        Field{"state", instance.state}, Field{"zone", instance.zone},
                        Field{"heartbeat", formatRecordTime(heartbeat)},

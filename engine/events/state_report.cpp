@@ -22,8 +22,8 @@ constexpr std::size_t kMaxStateRows = 10'000;
 /// Maximum number of replicas that are named per silence.
 constexpr std::size_t kMaxNamedReplicas = 64;
 
-StateValue toStateTime(std::optional<apps::WallTime> time) {
-    return time && *time != apps::WallTime() ? StateValue(*time) : StateValue();
+StateValue toStateTime(std::optional<base::WallTime> time) {
+    return time && *time != base::WallTime() ? StateValue(*time) : StateValue();
 }
 
 StateTable describeRing(const diagnosis::RingStatus& ring) {
@@ -52,7 +52,7 @@ StateTable describeRing(const diagnosis::RingStatus& ring) {
               {row.state, !row.isHealthy},
               {entry.readOnly},
               {entry.address},
-              {toStateTime(apps::WallTime(std::chrono::seconds(entry.registered)))},
+              {toStateTime(base::WallTime(std::chrono::seconds(entry.registered)))},
               {row.heartbeatAge},
               {std::uint64_t{entry.tokenCount}},
               {entry.ownership / 1e4},
@@ -65,7 +65,7 @@ StateTable describeRing(const diagnosis::RingStatus& ring) {
     return table;
 }
 
-base::Phrase describeSilenceState(const apps::AlertmanagerSilence& silence, apps::WallTime now) {
+base::Phrase describeSilenceState(const apps::AlertmanagerSilence& silence, base::WallTime now) {
     if (silence.endsAt <= now) {
         return phrase("expired");
     }
@@ -108,7 +108,7 @@ private:
     };
     /// The organization, the ID, the end time and the comment. An edit creates another row.
     using SilenceKey =
-        std::tuple<std::string, std::string, std::optional<apps::WallTime>, std::string>;
+        std::tuple<std::string, std::string, std::optional<base::WallTime>, std::string>;
 
     void add(std::monostate) {
         const auto tracked = m_sources.versions.find(m_node);
@@ -266,7 +266,7 @@ private:
                           {"shortId", phrase("ID")},
                           {"id"},
                           {"startsAt"}}};
-        std::multimap<std::optional<apps::WallTime>, const Silence*, std::greater<>> byEnd;
+        std::multimap<std::optional<base::WallTime>, const Silence*, std::greater<>> byEnd;
         for (const auto& entry : m_silences) {
             byEnd.emplace(entry.second.content.endsAt, &entry.second);
         }
@@ -329,9 +329,7 @@ private:
         for (auto& [key, group] : m_groups) {
             StateValue changedAt;
             if (group.version.hasChanged) {
-                changedAt =
-                    m_sources.wallTime - std::chrono::duration_cast<apps::WallTime::duration>(
-                                             m_sources.now - group.version.since);
+                changedAt = m_sources.wallTime - (m_sources.now - group.version.since);
             }
             group.row.key = key;
             group.row.cells = {{group.row.nodes}, {ByteCount{group.version.size}}, {changedAt}};
@@ -429,7 +427,7 @@ struct StateValueFormatter {
     base::Phrase operator()(ByteCount size) const {
         return counted(size.bytes, "{0} byte", "{0} bytes");
     }
-    base::Phrase operator()(apps::WallTime time) const {
+    base::Phrase operator()(base::WallTime time) const {
         return base::verbatim(diagnosis::formatUtcTime(time));
     }
     /// Heartbeats have a resolution of one second.

@@ -20,7 +20,7 @@ struct ByteCount {
 /// a time, an age, or a list of names.
 using StateValue =
     std::variant<std::monostate, std::string, base::Phrase, bool, std::uint64_t, double, ByteCount,
-                 apps::WallTime, base::Duration, std::vector<std::string>>;
+                 base::WallTime, base::Duration, std::vector<std::string>>;
 
 struct StateColumn {
     /// Key in JSON output.
@@ -80,7 +80,7 @@ struct StateSources {
     diagnosis::StateVersions versions = {};
     /// The present on both clocks.
     base::Instant now = {};
-    apps::WallTime wallTime = {};
+    base::WallTime wallTime = {};
     /// See apps::decodeUserState().
     std::string app = "auto";
 };

@@ -9,10 +9,10 @@
 namespace swimscope::recording {
 
 /// Returns the difference between local time and UTC at `time`.
-std::chrono::seconds utcOffsetAt(WallTime time);
+std::chrono::seconds utcOffsetAt(base::WallTime time);
 /// Formats the local time with a strftime() pattern.
-std::string formatLocalTime(WallTime time, const char* pattern);
+std::string formatLocalTime(base::WallTime time, const char* pattern);
 /// Formats a time such as "2026-01-31 13:00:00 UTC+01:00". A zero offset is omitted.
-std::string formatDateTime(WallTime time);
+std::string formatDateTime(base::WallTime time);
 
 }  // namespace swimscope::recording

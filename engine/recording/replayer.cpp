@@ -47,7 +47,7 @@ struct Replayer::Impl {
     std::optional<SegmentDecoder> decoder;
     /// The first entry after `position`.
     std::optional<Entry> next;
-    WallTime position{};
+    base::WallTime position{};
     /// Null until a keyframe has been read.
     std::unique_ptr<diagnosis::Analyzer> analyzer;
     base::Instant analyzerTime{};
@@ -55,8 +55,8 @@ struct Replayer::Impl {
     bool isJoined = false;
 
     /// Applies the entries of `info` up to `time`, continuing if it is the current segment.
-    base::Status advance(const SegmentInfo& info, WallTime time, const EventHandler& onEvent);
-    base::Status decodeUntil(WallTime time, const EventHandler& onEvent);
+    base::Status advance(const SegmentInfo& info, base::WallTime time, const EventHandler& onEvent);
+    base::Status decodeUntil(base::WallTime time, const EventHandler& onEvent);
     /// Fills `next`, unless the segment has ended.
     base::Status decodeNext();
     base::Status checkLimits();
@@ -64,7 +64,7 @@ struct Replayer::Impl {
     void restore(const Entry& entry, const Keyframe& keyframe, const EventHandler& onEvent);
 };
 
-base::Status Replayer::Impl::advance(const SegmentInfo& info, WallTime time,
+base::Status Replayer::Impl::advance(const SegmentInfo& info, base::WallTime time,
                                      const EventHandler& onEvent) {
     const bool isCurrent = segment && segment->id == info.id;
     if (!isCurrent) {
@@ -91,7 +91,7 @@ base::Status Replayer::Impl::advance(const SegmentInfo& info, WallTime time,
     return result;
 }
 
-base::Status Replayer::Impl::decodeUntil(WallTime time, const EventHandler& onEvent) {
+base::Status Replayer::Impl::decodeUntil(base::WallTime time, const EventHandler& onEvent) {
     for (auto before = platform::threadCpuTime();;) {
         if (base::Status decoded = next ? base::Status() : decodeNext(); !decoded) {
             return decoded;
@@ -213,7 +213,7 @@ Replayer::Replayer(StoreReader& store, ReplayLimits limits)
     : m_impl(std::make_unique<Impl>(store, limits)) {}
 Replayer::~Replayer() = default;
 
-base::Result<ReplayStep> Replayer::seek(WallTime time) {
+base::Result<ReplayStep> Replayer::seek(base::WallTime time) {
     const auto segments = m_impl->store.listSegments();
     if (!segments) {
         return base::Error{segments.error()};
@@ -253,7 +253,7 @@ base::Result<ReplayStep> Replayer::seek(WallTime time) {
     return step;
 }
 
-base::Status Replayer::play(WallTime time, const EventHandler& onEvent) {
+base::Status Replayer::play(base::WallTime time, const EventHandler& onEvent) {
     const auto segments = m_impl->store.listSegments();
     if (!segments) {
         return base::Error{segments.error()};

@@ -39,10 +39,10 @@ public:
     /// Moves to `time`. A short step forward continues from the current position, and any other
     /// step starts at the preceding keyframe. In a gap, the result is the state at the gap's start.
     /// Fails if the segment is damaged; other segments remain usable.
-    base::Result<ReplayStep> seek(WallTime time);
+    base::Result<ReplayStep> seek(base::WallTime time);
     /// Moves forward to `time` without skipping to a keyframe, and passes every event to `onEvent`.
     /// A new replayer starts at the beginning of the recording.
-    base::Status play(WallTime time,
+    base::Status play(base::WallTime time,
                       const std::function<void(const events::EventRecord&)>& onEvent);
     /// Returns the cluster status at the current position, or null before the first evaluation.
     diagnosis::ClusterStatusRef status() const;

@@ -69,7 +69,7 @@ void SessionWriter::interrupt() {
 }
 
 void SessionWriter::add(Entry entry) {
-    const WallTime time = std::chrono::floor<std::chrono::milliseconds>(entry.wallTime);
+    const base::WallTime time = std::chrono::floor<std::chrono::milliseconds>(entry.wallTime);
     followClock(time);
     entry.wallTime = m_now;
     const auto* event = std::get_if<events::SessionEvent>(&entry.content);
@@ -98,7 +98,7 @@ void SessionWriter::add(Entry entry) {
     }
 }
 
-void SessionWriter::followClock(WallTime time) {
+void SessionWriter::followClock(base::WallTime time) {
     const bool isSetBack = time + m_settings.clockTolerance < m_now;
     if (isSetBack || time > m_now + kMaxSilence) {
         if (isSetBack) {
@@ -256,7 +256,8 @@ void SessionWriter::setError(base::Phrase error) {
     if (error.empty()) {
         m_nextAttempt = m_now;
     } else {
-        m_nextAttempt = storage::isContentError(error) ? WallTime::max() : m_now + kReopenInterval;
+        m_nextAttempt =
+            storage::isContentError(error) ? base::WallTime::max() : m_now + kReopenInterval;
     }
     m_state.error = std::move(error);
 }
@@ -299,7 +300,7 @@ base::Status SessionWriter::open(const std::string& location) {
 base::Status SessionWriter::carryOver(StoreWriter& store) {
     // A segment cannot be split. If the store already covers its start, a replay would repeat that
     // time, so only the later changes are copied and a new segment begins.
-    const WallTime end = store.endTime();
+    const base::WallTime end = store.endTime();
     const bool overlaps = m_segmentStart < end && end <= m_now;
     if (!overlaps) {
         store.beginSegment(m_segmentStart);

@@ -50,7 +50,7 @@ public:
 
 private:
     /// Advances `m_now` to the time of an entry, and handles a jump of the clock.
-    void followClock(WallTime time);
+    void followClock(base::WallTime time);
     /// Ensures that `store`, which is at `location`, does not end in the future. Fails if the clock
     /// is not trusted yet.
     base::Status rewindIfAhead(StoreWriter& store, const std::string& location);
@@ -90,16 +90,16 @@ private:
     std::optional<SegmentEncoder> m_encoder;
     /// The encoded entries of the current segment.
     base::Bytes m_segment;
-    WallTime m_segmentStart{};
+    base::WallTime m_segmentStart{};
     /// True if an entry of the current segment was too large.
     bool m_hasDroppedEntry = false;
     /// Time of the last entry. It does not follow the clock backward within the tolerance.
-    WallTime m_now{};
+    base::WallTime m_now{};
     /// Time of the first entry after the last jump of the clock.
-    WallTime m_lastJump{};
-    WallTime m_lastRetention{};
+    base::WallTime m_lastJump{};
+    base::WallTime m_lastRetention{};
     /// Earliest time of the next attempt to move from memory to the file.
-    WallTime m_nextAttempt{};
+    base::WallTime m_nextAttempt{};
     events::EventDigest m_digest;
     std::vector<base::Phrase> m_warnings;
 };

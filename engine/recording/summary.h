@@ -7,22 +7,22 @@
 #include <vector>
 
 #include "engine/apps/event.h"
+#include "engine/base/time.h"
 #include "engine/diagnosis/cluster_status.h"
 
 /// The contents of a recording's summary tables. They describe a cluster over time without a
-/// replay.
+/// replay. Stored times are whole milliseconds and never decrease within a recording.
 namespace swimscope::recording {
 
-/// Wall-clock time with millisecond resolution. It never decreases within a recording.
-using WallTime = std::chrono::sys_time<std::chrono::milliseconds>;
+using base::WallTime;
 
 /// A closed interval of wall-clock time.
 struct TimeRange {
-    WallTime from{};
-    WallTime until{};
+    base::WallTime from{};
+    base::WallTime until{};
 
-    std::chrono::milliseconds length() const { return until - from; }
-    bool contains(WallTime time) const { return from <= time && time <= until; }
+    base::Duration length() const { return until - from; }
+    bool contains(base::WallTime time) const { return from <= time && time <= until; }
     bool operator==(const TimeRange&) const = default;
 };
 
@@ -55,19 +55,19 @@ struct FindingSpan {
     /// The last version of the finding. Its `since` and `until` are not meaningful.
     diagnosis::Finding finding;
     /// When the finding was first reported. A replay up to this time includes the finding.
-    WallTime detectedAt{};
+    base::WallTime detectedAt{};
 
     /// Returns false if the fault lasted at least until `time.until`.
     bool isEndObserved() const { return isResolved && !finding.isEndTimeEstimated; }
-    WallTime timeOf(const diagnosis::FindingStage& stage) const {
-        return time.from + std::chrono::floor<WallTime::duration>(stage.offset);
+    base::WallTime timeOf(const diagnosis::FindingStage& stage) const {
+        return time.from + std::chrono::floor<std::chrono::milliseconds>(stage.offset);
     }
 };
 
 /// A change in the cluster; see diagnosis::Change.
 struct SummaryEvent {
     /// When the change was detected. A replay up to this time includes the change.
-    WallTime at{};
+    base::WallTime at{};
     diagnosis::Change::Kind kind = diagnosis::Change::Kind::Joined;
     diagnosis::Severity severity = diagnosis::Severity::Info;
     std::string node;
@@ -76,7 +76,7 @@ struct SummaryEvent {
 
 /// A suspicion of `node`. Most are refuted too quickly to change the node's state.
 struct SummarySuspicion {
-    WallTime at{};
+    base::WallTime at{};
     std::string node;
     /// Empty if unknown.
     std::string suspectedBy;

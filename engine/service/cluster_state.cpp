@@ -53,8 +53,7 @@ void updatePings(std::deque<ClusterState::Ping>& pings, const events::EventRecor
 }
 
 void updateEpoch(ClusterState& state, const events::EventRecord& record) {
-    const auto epoch = std::chrono::time_point_cast<ClusterState::WallTime::duration>(
-        record.wallTime - record.instant.time_since_epoch());
+    const base::WallTime epoch = record.wallTime - record.instant.time_since_epoch();
     // Following the jitter between the two clocks would change the timestamps in every scrape.
     if (std::chrono::abs(epoch - state.epoch) > std::chrono::seconds(1)) {
         state.epoch = epoch;

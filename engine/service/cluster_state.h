@@ -22,10 +22,8 @@ using LogHandler = std::function<void(logging::Level level, const std::string& t
 
 /// The data behind the metrics of one cluster.
 struct ClusterState {
-    using WallTime = base::WallTime;
-
     struct Round {
-        WallTime end;
+        base::WallTime end;
         base::Duration duration{};
     };
     struct Ping {
@@ -45,7 +43,7 @@ struct ClusterState {
     /// Never null.
     diagnosis::ClusterStatusRef status = std::make_shared<const diagnosis::ClusterStatus>();
     /// Wall-clock time of the session's base::Instant zero.
-    WallTime epoch;
+    base::WallTime epoch;
     std::optional<Round> lastRound;
     /// True after the first poll round in which a node responded.
     bool hasResponded = false;

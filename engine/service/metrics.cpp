@@ -51,7 +51,7 @@ std::string formatValue(double value) {
         std::to_chars(text.data(), text.data() + text.size(), value, std::chars_format::fixed).ptr};
 }
 
-std::int64_t toUnixSeconds(ClusterState::WallTime time) {
+std::int64_t toUnixSeconds(base::WallTime time) {
     return std::chrono::floor<std::chrono::seconds>(time.time_since_epoch()).count();
 }
 
@@ -230,8 +230,7 @@ void addFindingDetails(MetricWriter& out, const ClusterState& cluster) {
         out.add({"finding_active", "Whether a finding is active (1) or recovering (0)."},
                 finding.state == diagnosis::FindingState::Active,
                 {{"id", finding.id}, {"severity", diagnosis::severityName(finding.severity)}});
-        const auto since = std::chrono::time_point_cast<ClusterState::WallTime::duration>(
-            cluster.epoch + finding.since.time_since_epoch());
+        const base::WallTime since = cluster.epoch + finding.since.time_since_epoch();
         out.add({"finding_start_time_seconds", "Start time of a finding."}, toUnixSeconds(since),
                 {{"id", finding.id}});
     }

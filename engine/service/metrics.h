@@ -11,7 +11,7 @@ namespace swimscope::service {
 struct ServiceState {
     bool isLastReloadSuccessful = true;
     /// Time at which the configuration in effect was loaded.
-    ClusterState::WallTime configTime;
+    base::WallTime configTime;
 };
 
 inline constexpr const char* kMetricsContentType = "text/plain; version=0.0.4; charset=utf-8";

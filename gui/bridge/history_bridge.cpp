@@ -11,7 +11,6 @@ namespace {
 
 using recording::StoreReader;
 using recording::TimeRange;
-using recording::WallTime;
 
 constexpr auto kHistoryRefreshInterval = std::chrono::seconds(2);
 constexpr auto kProgressDelay = std::chrono::seconds(1);
@@ -20,9 +19,9 @@ constexpr auto kProgressInterval = std::chrono::milliseconds(100);
 constexpr int kVisibleGrowthDivisor = 2000;
 
 /// Returns true if `summary` no longer represents `wanted`.
-bool isOutdated(const recording::Summary& summary, TimeRange wanted, WallTime lastChange) {
+bool isOutdated(const recording::Summary& summary, TimeRange wanted, base::WallTime lastChange) {
     const TimeRange loaded = summary.range;
-    std::chrono::milliseconds observed{};
+    base::Duration observed{};
     for (const TimeRange& period : summary.observed) {
         observed += period.length();
     }
@@ -236,7 +235,7 @@ void HistoryBridge::takeStep() {
     if (m_pendingSteps == 0) {
         return;
     }
-    using Found = base::Result<std::optional<WallTime>>;
+    using Found = base::Result<std::optional<base::WallTime>>;
     const int steps = m_pendingSteps;
     const auto find = [steps, start = m_model.cursor().value_or(m_model.info().extent->until)](
                           StoreReader& store) {
@@ -251,7 +250,7 @@ void HistoryBridge::takeStep() {
         if (!found) {
             reportError(found.error().phrase());
         } else if (*found || steps < 0) {
-            m_model.seek(found->value_or(WallTime{}));
+            m_model.seek(found->value_or(base::WallTime{}));
         } else {
             m_model.goLive();
         }

@@ -34,7 +34,7 @@ public:
     void refresh();
     /// Makes refresh() reload the summaries until they include `time`. Otherwise they are reloaded
     /// only when they have grown by a visible amount.
-    void noteChange(recording::WallTime time) { m_lastChange = time; }
+    void noteChange(base::WallTime time) { m_lastChange = time; }
     /// Moves the cursor to the next or previous event. After the last event, it goes live.
     void step(bool forward);
     /// Makes the running and queued reads fail with an error.
@@ -107,7 +107,7 @@ private:
     int m_pendingSteps = 0;
     /// True if the consumer has received all steps of the replayer since its last reset.
     bool m_canContinueReplay = false;
-    recording::WallTime m_lastChange{};
+    base::WallTime m_lastChange{};
     base::Phrase m_replayError;
     base::Phrase m_readError;
     QTimer m_timer;

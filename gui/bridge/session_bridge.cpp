@@ -155,9 +155,9 @@ void SessionBridge::connectHistory() {
     connect(this, &SessionBridge::timeChanged, this, showHistory);
     connect(&m_history, &HistoryModel::cursorChanged, this, [this] {
         m_models.findings.setHistory(m_history);
-        if (const std::optional<recording::WallTime> cursor = m_history.cursor()) {
+        if (const std::optional<base::WallTime> cursor = m_history.cursor()) {
             m_models.suspendLive();
-            return m_status.clock().setReplayTime(toEpochTime(*cursor));
+            return m_status.clock().setReplayTime(base::toUnixMilliseconds(*cursor));
         }
         m_models.resumeLive();
         m_status.clock().setReplayTime(std::nullopt);
@@ -455,9 +455,9 @@ void SessionBridge::handleEvent(const events::EventRecord& record) {
             Q_EMIT commandFinished(*result);
         }
     } else if (eventAs<diagnosis::Change>(record) || eventAs<diagnosis::SuspectedNode>(record)) {
-        m_historyBridge.noteChange(fromEpochTime(wallTime(record)));
+        m_historyBridge.noteChange(base::fromUnixMilliseconds(wallTime(record)));
     } else if (const auto* event = eventAs<diagnosis::FindingEvent>(record)) {
-        m_historyBridge.noteChange(fromEpochTime(wallTime(record)));
+        m_historyBridge.noteChange(base::fromUnixMilliseconds(wallTime(record)));
         Q_EMIT findingChanged(*event);
     } else if (const auto* listing = eventAs<events::MemberListing>(record)) {
         if (m_consoleCommands.count(listing->id) > 0) {

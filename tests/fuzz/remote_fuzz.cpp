@@ -10,7 +10,7 @@ using namespace session::remote;
 
 /// Passes a block to a client, as its first one and again after a reconnection.
 void follow(base::BytesView block, bool isAttached) {
-    const StreamFollower::WallClock now(std::chrono::years(55));
+    const base::WallTime now(std::chrono::years(55));
     StreamFollower follower({}, isAttached, nullptr, now);
     for (int connection = 0; connection < 2; ++connection) {
         follower.beginConnection(now);

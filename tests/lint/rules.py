@@ -91,6 +91,7 @@ CLOCK_READ = re.compile(
     r"|\busing\s+\w+\s*=\s*(?:std::chrono::)?(?:steady|system|high_resolution)_clock\b(?!::)"
     r"|\b(?:clock_gettime|gettimeofday|ftime)\b"
     r"|(?<![\w.>])(?:std::|::)?(?:time\s*\(\s*(?:nullptr|NULL|0|&)|clock\s*\(\s*\))")
+SYSTEM_CLOCK_TYPE = re.compile(r"\bsystem_clock\b(?!::now\(\))")
 
 ORDERED_LAYERS = {"swim", "poller", "sim", "lab"}
 
@@ -208,6 +209,15 @@ def no_clocks_below_session(tree):
     for source in _single_threaded(tree):
         for line, match in source.matches(CLOCK_READ, source.code):
             yield Violation(source.path, line, f"clock read '{match[0].strip()}' below session")
+
+
+def one_wall_time_type(tree):
+    """The period of system_clock depends on the standard library, so the clock is only read."""
+    for source in tree.engine() + tree.gui() + tree.tests():
+        if source.is_cpp:
+            for line, _ in source.matches(SYSTEM_CLOCK_TYPE, source.code):
+                yield Violation(source.path, line,
+                                "use base::WallTime, and system_clock only as system_clock::now()")
 
 
 def ordered_iteration(tree):
@@ -424,7 +434,7 @@ def _walked_names(source):
 
 
 RULES = [layers, gui_layers, full_include_paths, libraries, system_headers_in_platform,
-         qt_free_engine, no_threads_below_session,
+         qt_free_engine, no_threads_below_session, one_wall_time_type,
          no_clocks_below_session, ordered_iteration, colors_in_theme,
          no_change_event_overrides, close_on_exec_sockets, no_work_markers, plain_statements,
          no_skipped_tests, no_sleeping_tests, unique_test_addresses, parity_table, citations,

@@ -128,6 +128,13 @@ class DeterminismRules(RuleTest):
                      "using std::chrono::system_clock;"]:
             self.assertPasses(rules.no_clocks_below_session, "engine/swim/a.cpp", text)
 
+    def test_system_clock_is_only_read(self):
+        for text in ["system_clock::time_point wall;", "using std::chrono::system_clock;",
+                     "duration_cast<system_clock::duration>(age);"]:
+            self.assertViolates(rules.one_wall_time_type, "gui/app/a.cpp", text)
+        self.assertPasses(rules.one_wall_time_type, "engine/session/a.cpp",
+                          "base::WallTime now = std::chrono::system_clock::now();")
+
     def test_unordered_iteration_is_rejected(self):
         declared = "std::unordered_map<std::string, std::vector<int>> m_rows;\n"
         for walk in ["for (const auto& [name, row] : m_rows) {}", "auto it = m_rows.begin();",

@@ -41,7 +41,7 @@ public:
         }
 
         std::vector<diagnosis::ClusterStatusRef> statuses;
-        std::vector<recording::WallTime> times;
+        std::vector<base::WallTime> times;
         std::vector<std::string> changes;
     } live;
     recording::SessionWriter writer{recording::RecordingSettings{}};
@@ -95,7 +95,7 @@ void checkReplay(const std::string& scenario, AccessMode mode) {
 
     recording::Replayer replayer(**store);
     for (const std::size_t percent : {99u, 40u, 70u}) {
-        const recording::WallTime time = sink.live.times[sink.live.times.size() * percent / 100];
+        const base::WallTime time = sink.live.times[sink.live.times.size() * percent / 100];
         const auto step = replayer.seek(time);
         ASSERT_TRUE(step) << step.error().text();
         const auto last = std::ranges::upper_bound(sink.live.times, time) - 1;

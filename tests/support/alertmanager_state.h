@@ -12,8 +12,6 @@
 /// Helpers that build Alertmanager's push/pull state for tests (protocol.md 9).
 namespace swimscope::test {
 
-using base::WallTime;
-
 inline void appendVarint(base::Bytes& out, std::uint64_t value) {
     for (; value >= 0x80; value >>= 7) {
         out.push_back(static_cast<std::uint8_t>(value | 0x80));
@@ -28,7 +26,7 @@ inline void appendProtoField(base::Bytes& out, int field, base::BytesView bytes)
 inline void appendProtoField(base::Bytes& out, int field, std::string_view text) {
     appendProtoField(out, field, base::asBytes(text));
 }
-inline void appendProtoTime(base::Bytes& out, int field, WallTime time) {
+inline void appendProtoTime(base::Bytes& out, int field, base::WallTime time) {
     base::Bytes stamp{1 << 3};
     appendVarint(
         stamp,
@@ -60,7 +58,8 @@ inline base::Bytes encodeFullState(const std::vector<apps::AlertmanagerPart>& pa
 /// end).build()`.
 class AlertmanagerBuilder {
 public:
-    AlertmanagerBuilder& silence(std::string_view id, std::string_view comment, WallTime endsAt) {
+    AlertmanagerBuilder& silence(std::string_view id, std::string_view comment,
+                                 base::WallTime endsAt) {
         base::Bytes matcher;
         appendProtoField(matcher, 2, "job");
         appendProtoField(matcher, 3, "web");
@@ -75,7 +74,7 @@ public:
         return append(m_silences, record);
     }
     AlertmanagerBuilder& notification(std::string_view group, std::string_view receiver,
-                                      WallTime sentAt) {
+                                      base::WallTime sentAt) {
         base::Bytes to;
         appendProtoField(to, 1, receiver);
         appendProtoField(to, 2, "webhook");

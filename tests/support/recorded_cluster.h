@@ -68,8 +68,8 @@ struct RecordedCluster {
             hosts.back()->bootTime = base::WallTime(offset);
         }
     }
-    recording::WallTime now() const {
-        return recording::WallTime(
+    base::WallTime now() const {
+        return base::WallTime(
             std::chrono::floor<std::chrono::milliseconds>(cluster.now().time_since_epoch()));
     }
     std::unique_ptr<recording::StoreReader> openReader() const {

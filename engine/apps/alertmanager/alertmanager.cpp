@@ -23,19 +23,17 @@ std::string truncateIdentifier(const std::string& text) {
     return text.substr(0, kMaxIdentifierBytes);
 }
 
-std::optional<WallTime> toWallTime(bool present, const alertmanager::TimePb& time) {
-    // Protobuf allows timestamps up to the year 9999, which would overflow the system clock's
-    // range.
+std::optional<base::WallTime> toWallTime(bool present, const alertmanager::TimePb& time) {
+    // Protobuf allows timestamps up to the year 9999, which would overflow a wall time.
     constexpr std::int64_t kLastSecond = 9'000'000'000;
     if (!present || time.seconds() < -kLastSecond || time.seconds() > kLastSecond) {
         return std::nullopt;
     }
-    const auto since =
-        std::chrono::seconds(time.seconds()) + std::chrono::nanoseconds(time.nanos());
-    return WallTime(std::chrono::duration_cast<WallTime::duration>(since));
+    return base::WallTime(std::chrono::seconds(time.seconds()) +
+                          std::chrono::nanoseconds(time.nanos()));
 }
 
-void writeTime(WallTime time, alertmanager::TimePb& pb) {
+void writeTime(base::WallTime time, alertmanager::TimePb& pb) {
     const auto seconds = std::chrono::floor<std::chrono::seconds>(time);
     pb.set_seconds(seconds.time_since_epoch().count());
     pb.set_nanos(static_cast<std::int32_t>(std::chrono::nanoseconds(time - seconds).count()));

@@ -44,14 +44,12 @@ struct AlertmanagerMatcher {
     bool startsAlternative = false;
 };
 
-using base::WallTime;
-
 struct AlertmanagerSilence {
     std::string id;
     std::vector<AlertmanagerMatcher> matchers;
-    std::optional<WallTime> startsAt;
-    std::optional<WallTime> endsAt;
-    std::optional<WallTime> expiresAt;
+    std::optional<base::WallTime> startsAt;
+    std::optional<base::WallTime> endsAt;
+    std::optional<base::WallTime> expiresAt;
     std::string createdBy;
     std::string comment;
     /// Grafana organization ID from the part's key. Not set by decodeSilences().
@@ -65,8 +63,8 @@ struct AlertmanagerNotification {
     std::string groupKey;
     std::string receiver;
     std::string integration;
-    std::optional<WallTime> timestamp;
-    std::optional<WallTime> expiresAt;
+    std::optional<base::WallTime> timestamp;
+    std::optional<base::WallTime> expiresAt;
     std::size_t firing = 0;
     std::size_t resolved = 0;
     /// Grafana organization ID from the part's key. Not set by decodeNotifications().

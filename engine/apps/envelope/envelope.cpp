@@ -53,7 +53,6 @@ base::Result<Envelope> decodeEnvelope(base::BytesView bytes) {
         !pb.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())) || pb.magic() != kMagic) {
         return base::Error{base::phrase("malformed Swimscope envelope")};
     }
-    using std::chrono::system_clock;
     Envelope envelope;
     envelope.id = base::toBytes(std::string_view(pb.id()));
     envelope.sender = pb.sender();
@@ -61,8 +60,7 @@ base::Result<Envelope> decodeEnvelope(base::BytesView bytes) {
     constexpr std::int64_t kMaxTimestampMicros = 4'000'000'000'000'000;
     const std::int64_t sentAt =
         std::clamp<std::int64_t>(pb.sent_at_us(), -kMaxTimestampMicros, kMaxTimestampMicros);
-    envelope.sentAt = base::WallTime(
-        std::chrono::duration_cast<system_clock::duration>(std::chrono::microseconds(sentAt)));
+    envelope.sentAt = base::WallTime(std::chrono::microseconds(sentAt));
     envelope.contentType = pb.content_type();
     envelope.rebroadcast = pb.spread();
     envelope.bytes = base::toBytes(std::string_view(pb.payload()));

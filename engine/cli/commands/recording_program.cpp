@@ -80,8 +80,7 @@ base::Result<OpenRecording> openRecording(const std::string& file) {
 
 /// Returns `time` if it was observed. Messages omit the milliseconds, so the second in which a
 /// period starts selects that start.
-base::Result<recording::WallTime> findObservedTime(const OpenRecording& source,
-                                                   recording::WallTime time) {
+base::Result<base::WallTime> findObservedTime(const OpenRecording& source, base::WallTime time) {
     const auto period = std::ranges::partition_point(
         source.observed, [time](const TimeRange& range) { return range.until < time; });
     if (period != source.observed.end() &&
@@ -138,7 +137,7 @@ base::Status printWholeRecording(const OpenRecording& source, const ReplayOption
                           options.json, detectTextStyle(output.descriptor), options.showAll);
     const auto print = [&](const auto& record) { output.write(printer.handle(record)); };
     for (auto segment = segments->begin(); segment != segments->end() && output.error == 0;) {
-        const recording::WallTime until = segment->time.until;
+        const base::WallTime until = segment->time.until;
         const bool isLast = ++segment == segments->end();
         if (base::Status played = replayer.play(
                 isLast ? until : segment->time.from - std::chrono::milliseconds(1), print);
@@ -155,8 +154,8 @@ base::Status printWholeRecording(const OpenRecording& source, const ReplayOption
 base::Status writeReport(const OpenRecording& source, const ReportOptions& options,
                          OutputWriter& output) {
     const TimeRange extent = source.extent();
-    const recording::WallTime from = options.from ? options.from->resolve(extent) : extent.from;
-    const recording::WallTime until = options.until ? options.until->resolve(extent) : extent.until;
+    const base::WallTime from = options.from ? options.from->resolve(extent) : extent.from;
+    const base::WallTime until = options.until ? options.until->resolve(extent) : extent.until;
     if (from > extent.until || until < extent.from) {
         return makeError("Cannot report on this time range: the recording covers " +
                          formatRange(extent));

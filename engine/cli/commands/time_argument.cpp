@@ -77,7 +77,7 @@ private:
 
 /// Converts a local clock reading, given as if it were UTC. The second lookup corrects the offset
 /// near a change of daylight saving time.
-recording::WallTime fromLocalTime(recording::WallTime local) {
+base::WallTime fromLocalTime(base::WallTime local) {
     return local - recording::utcOffsetAt(local - recording::utcOffsetAt(local));
 }
 
@@ -108,12 +108,12 @@ std::optional<TimeArgument> TimeArgument::parse(const std::string& text) {
     return scanner.isComplete() ? std::optional(result) : std::nullopt;
 }
 
-recording::WallTime TimeArgument::resolve(recording::TimeRange extent) const {
+base::WallTime TimeArgument::resolve(recording::TimeRange extent) const {
     switch (origin) {
         case Origin::Epoch:
-            return recording::WallTime(offset);
+            return base::WallTime(offset);
         case Origin::LocalEpoch:
-            return fromLocalTime(recording::WallTime(offset));
+            return fromLocalTime(base::WallTime(offset));
         case Origin::Start:
             return extent.from + offset;
         case Origin::End:

@@ -22,7 +22,7 @@ struct TimeArgument {
 
     /// Returns the time in a recording with this extent. The result can be outside the extent. A
     /// time of day selects its last occurrence in the extent, or else the nearest one.
-    recording::WallTime resolve(recording::TimeRange extent) const;
+    base::WallTime resolve(recording::TimeRange extent) const;
 };
 
 }  // namespace swimscope::cli

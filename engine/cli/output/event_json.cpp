@@ -230,8 +230,7 @@ public:
         JsonLine line = beginLine("connection");
         line.add("mode", events::accessModeName(e.mode))
             .add("state", events::connectionStateName(e.kind))
-            .add("since", isoTime(m_wall - std::chrono::duration_cast<std::chrono::milliseconds>(
-                                               m_now - e.since)))
+            .add("since", isoTime(m_wall - (m_now - e.since)))
             .add("listedBy", std::uint64_t{e.listedBy})
             .add("observers", std::uint64_t{e.observerCount});
         if (e.measuredNodes > 0) {
@@ -333,7 +332,7 @@ std::string eventJson(const events::EventRecord& report, std::string_view self) 
 }
 
 std::string helpJson() {
-    const auto now = std::chrono::system_clock::now();
+    const base::WallTime now = std::chrono::system_clock::now();
     return beginLine("help", now).add("text", session::helpText()).finish();
 }
 

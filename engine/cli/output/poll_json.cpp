@@ -11,10 +11,8 @@ namespace swimscope::cli {
 
 namespace {
 
-using base::WallTime;
-
 std::string memberJson(const poller::MemberView& view, const poller::ViewRow& row,
-                       base::Duration age, WallTime wall) {
+                       base::Duration age, base::WallTime wall) {
     JsonLine json = beginLine("member", wall);
     json.add("observer", view.observer)
         .add("node", row.name())
@@ -58,7 +56,7 @@ std::string_view inboundStatusName(diagnosis::InboundStatus inbound) {
 /// Visitor that formats one line per event. Events that are formatted elsewhere yield an empty
 /// string.
 struct PollerEventJsonWriter {
-    WallTime wall;
+    base::WallTime wall;
 
     std::string operator()(const poller::FetchSucceeded&) const { return {}; }
     std::string operator()(const poller::EndpointChecked&) const { return {}; }
@@ -154,7 +152,7 @@ struct PollerEventJsonWriter {
 }  // namespace
 
 std::string memberViewJson(const poller::MemberView& view, const diagnosis::ViewMatrix& views,
-                           base::Instant now, WallTime wall) {
+                           base::Instant now, base::WallTime wall) {
     JsonLine answer = beginLine("memberList", wall);
     answer.add("observer", view.observer)
         .add("address", view.address.toString())
@@ -185,7 +183,7 @@ std::string memberViewJson(const poller::MemberView& view, const diagnosis::View
     return lines;
 }
 
-std::string diagnosisJson(const diagnosis::EndpointDiagnosis& finding, WallTime wall) {
+std::string diagnosisJson(const diagnosis::EndpointDiagnosis& finding, base::WallTime wall) {
     std::string evidence;
     for (const std::string& item : base::english(finding.evidence)) {
         evidence += item + '\n';
@@ -205,7 +203,7 @@ std::string diagnosisJson(const diagnosis::EndpointDiagnosis& finding, WallTime 
         .finish();
 }
 
-std::string trafficJson(const events::PollerMetrics& cost, WallTime wall) {
+std::string trafficJson(const events::PollerMetrics& cost, base::WallTime wall) {
     return beginLine("traffic", wall)
         .add("polls", cost.fetches)
         .add("failed", cost.failed)
@@ -219,7 +217,7 @@ std::string trafficJson(const events::PollerMetrics& cost, WallTime wall) {
         .finish();
 }
 
-std::string pollerEventJson(const poller::PollerEvent& event, WallTime wall) {
+std::string pollerEventJson(const poller::PollerEvent& event, base::WallTime wall) {
     return std::visit(PollerEventJsonWriter{wall}, event);
 }
 

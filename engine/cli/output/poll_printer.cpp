@@ -21,7 +21,7 @@ constexpr std::size_t kMaxReportLines = 90;
 constexpr std::size_t kMaxReportItems = 3;
 
 events::StateReport describeFetchedState(const PollResults& results, const std::string& app,
-                                         apps::WallTime now) {
+                                         base::WallTime now) {
     events::StateSources sources{.views = {}, .wallTime = now, .app = app};
     std::vector<poller::MemberViewRef> joined;
     std::vector<base::Phrase> notes;

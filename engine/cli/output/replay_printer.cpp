@@ -22,14 +22,14 @@ PollProgramOptions makeStatusOptions(bool json, bool isWatch, bool showAll) {
     return options;
 }
 
-std::string formatDateLine(recording::WallTime time) {
+std::string formatDateLine(base::WallTime time) {
     return recording::formatLocalTime(time, "Date: %Y-%m-%d (UTC%z)\n");
 }
 
 }  // namespace
 
 std::string ReplayPrinter::handle(const events::EventRecord& record) {
-    const auto time = std::chrono::floor<std::chrono::milliseconds>(record.wallTime);
+    const base::WallTime time = std::chrono::floor<std::chrono::milliseconds>(record.wallTime);
     std::string text = formatGapsBefore(time);
     const std::string lines = formatEvent(record);
     // The first keyframe of an exported range repeats events from before that range.
@@ -42,7 +42,7 @@ std::string ReplayPrinter::handle(const events::EventRecord& record) {
     return text + lines;
 }
 
-std::string ReplayPrinter::formatGapsBefore(recording::WallTime time) {
+std::string ReplayPrinter::formatGapsBefore(base::WallTime time) {
     std::string text;
     for (; m_periods.size() > 1 && time > m_periods[0].until; m_periods = m_periods.subspan(1)) {
         const recording::TimeRange gap{m_periods[0].until, m_periods[1].from};
@@ -80,9 +80,8 @@ std::string ReplayPrinter::finishSession() {
     return text;
 }
 
-std::string formatReplayedStatus(std::span<const events::EventRecord> records,
-                                 recording::WallTime time, bool json, TextStyle style,
-                                 bool showAll) {
+std::string formatReplayedStatus(std::span<const events::EventRecord> records, base::WallTime time,
+                                 bool json, TextStyle style, bool showAll) {
     // The JSON report of a watch has no findings, and the text of a single run advises --watch.
     PollPrinter printer(makeStatusOptions(json, /*isWatch=*/!json, showAll), style);
     for (const events::EventRecord& record : records) {

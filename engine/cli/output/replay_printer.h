@@ -14,8 +14,8 @@ namespace swimscope::cli {
 class ReplayPrinter {
 public:
     /// Takes the start of the recording and its observed periods, which must outlive the printer.
-    ReplayPrinter(recording::WallTime start, std::span<const recording::TimeRange> observed,
-                  bool json, TextStyle style = {}, bool showAll = false)
+    ReplayPrinter(base::WallTime start, std::span<const recording::TimeRange> observed, bool json,
+                  TextStyle style = {}, bool showAll = false)
         : m_periods(observed), m_start(start), m_json(json), m_style(style), m_showAll(showAll) {}
 
     std::string handle(const events::EventRecord& record);
@@ -23,12 +23,12 @@ public:
     std::string finishSession();
 
 private:
-    std::string formatGapsBefore(recording::WallTime time);
+    std::string formatGapsBefore(base::WallTime time);
     std::string formatEvent(const events::EventRecord& record);
 
     /// The observed period that is being replayed, followed by the periods after it.
     std::span<const recording::TimeRange> m_periods;
-    const recording::WallTime m_start;
+    const base::WallTime m_start;
     const bool m_json;
     const TextStyle m_style;
     const bool m_showAll;
@@ -39,8 +39,7 @@ private:
 };
 
 /// Formats the status that the records of a seek to `time` end with, as `status` does.
-std::string formatReplayedStatus(std::span<const events::EventRecord> records,
-                                 recording::WallTime time, bool json, TextStyle style = {},
-                                 bool showAll = false);
+std::string formatReplayedStatus(std::span<const events::EventRecord> records, base::WallTime time,
+                                 bool json, TextStyle style = {}, bool showAll = false);
 
 }  // namespace swimscope::cli

@@ -74,7 +74,7 @@ struct StateValueWriter {
     void operator()(std::monostate) const {}
     void operator()(const base::Phrase& text) const { line.add(key, text.english()); }
     void operator()(events::ByteCount size) const { line.add(key, size.bytes); }
-    void operator()(apps::WallTime time) const { line.add(key, isoTime(time)); }
+    void operator()(base::WallTime time) const { line.add(key, isoTime(time)); }
     void operator()(base::Duration age) const { line.addMilliseconds(key, age); }
 };
 
@@ -92,7 +92,7 @@ std::string stateReportText(const events::StateReport& report, const TextStyle& 
     return text;
 }
 
-std::string stateReportJson(const events::StateReport& report, apps::WallTime wall) {
+std::string stateReportJson(const events::StateReport& report, base::WallTime wall) {
     std::string lines;
     for (const events::StateTable& table : report.tables) {
         for (const events::StateRow& row : table.rows) {

@@ -42,7 +42,7 @@ std::string countsText(const diagnosis::VerdictCounts& counts) {
 /// than `since`. An old time includes the date.
 std::string formatSinceTime(base::Instant since, bool isUpperBound, const WallAnchor& now) {
     const bool isOld = now.instant - since > std::chrono::hours(12);
-    const auto time = std::chrono::floor<std::chrono::milliseconds>(now.toWallTime(since));
+    const base::WallTime time = now.toWallTime(since);
     return (isUpperBound ? "since before " : "since ") +
            recording::formatLocalTime(time, isOld ? "%Y-%m-%d %H:%M:%S" : "%H:%M:%S");
 }

@@ -12,7 +12,7 @@ namespace {
 std::string formatCalendarTime(base::WallTime wall, const char* pattern,
                                std::tm* (*split)(const std::time_t*, std::tm*)) {
     const auto whole = std::chrono::floor<std::chrono::seconds>(wall);
-    const std::time_t seconds = std::chrono::system_clock::to_time_t(whole);
+    const std::time_t seconds = whole.time_since_epoch().count();
     std::tm parts{};
     split(&seconds, &parts);
     std::array<char, 64> buffer{};

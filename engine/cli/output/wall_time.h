@@ -19,10 +19,7 @@ struct WallAnchor {
     base::Instant instant{};
     base::WallTime wall;
 
-    base::WallTime toWallTime(base::Instant when) const {
-        return wall +
-               std::chrono::duration_cast<std::chrono::system_clock::duration>(when - instant);
-    }
+    base::WallTime toWallTime(base::Instant when) const { return wall + (when - instant); }
 };
 
 /// Removes the jitter caused by reading two clocks sequentially. It extrapolates from the first

@@ -18,9 +18,9 @@ struct ReplicaRecord {
     std::string organization;
     /// Set only for a silence. The timestamp of a notification is not compared, because it changes
     /// with every notification.
-    std::optional<apps::WallTime> startsAt;
-    std::optional<apps::WallTime> endsAt;
-    std::optional<apps::WallTime> expiresAt;
+    std::optional<base::WallTime> startsAt;
+    std::optional<base::WallTime> endsAt;
+    std::optional<base::WallTime> expiresAt;
     /// When the replica first reported the record with this content.
     base::Instant since{};
 

@@ -146,7 +146,7 @@ void RingTracker::removeCopy(const std::string& node) {
     m_copies.erase(node);
 }
 
-void RingTracker::evaluate(const RingNodes& nodes, std::optional<apps::WallTime> wallTime) {
+void RingTracker::evaluate(const RingNodes& nodes, std::optional<base::WallTime> wallTime) {
     for (const auto& [name, copy] : std::map(m_copies)) {
         if (const RingNodes::Node* node = nodes.find(name); !node || !node->isRunning()) {
             removeCopy(name);
@@ -223,11 +223,10 @@ void RingTracker::assignNodes(const RingNodes& nodes) {
 
 /// Returns the cluster's clock minus the monotonic clock of this host.
 std::optional<base::Duration> RingTracker::estimateClockOffset(
-    std::optional<apps::WallTime> wallTime) const {
+    std::optional<base::WallTime> wallTime) const {
     std::optional<base::Duration> local;
     if (wallTime) {
-        local = std::chrono::duration_cast<base::Duration>(wallTime->time_since_epoch()) -
-                (m_updatedAt - base::Instant{});
+        local = wallTime->time_since_epoch() - (m_updatedAt - base::Instant{});
     }
     std::vector<base::Duration> samples;
     std::vector<base::Duration> lowerBounds;
@@ -345,7 +344,7 @@ const apps::Tags& RingTracker::nodeTags(std::string_view node) const {
 }
 
 std::vector<RingStatus> mergeRings(const std::vector<poller::MemberViewRef>& views,
-                                   apps::WallTime wallTime) {
+                                   base::WallTime wallTime) {
     ViewMatrix matrix;
     RingTracker tracker;
     for (const poller::MemberViewRef& view : views) {

@@ -81,7 +81,7 @@ public:
     void handleView(const poller::MemberView& view, const apps::RingState& state);
     /// Assigns the instances to `nodes` and rates them. `wallTime` is updatedAt() by this host's
     /// clock, if it is known.
-    void evaluate(const RingNodes& nodes, std::optional<apps::WallTime> wallTime);
+    void evaluate(const RingNodes& nodes, std::optional<base::WallTime> wallTime);
 
     /// Returns the rings by key. They have at most kMaxStateRecords instances in total.
     const std::map<std::string, Ring>& rings() const { return m_rings; }
@@ -111,7 +111,7 @@ private:
                base::Duration sinceLastResponse);
     void removeCopy(const std::string& node);
     void assignNodes(const RingNodes& nodes);
-    std::optional<base::Duration> estimateClockOffset(std::optional<apps::WallTime> wallTime) const;
+    std::optional<base::Duration> estimateClockOffset(std::optional<base::WallTime> wallTime) const;
     Heartbeat classify(const Ring& ring, const Instance& instance) const;
     std::vector<std::string> listOutdatedCopies(const Ring& ring, const Instance& instance) const;
 
@@ -127,6 +127,6 @@ private:
 /// Merges the rings in the user states of `views`, without an analyzer. `wallTime` is the time of
 /// the last response. Returns an empty list for other applications.
 std::vector<RingStatus> mergeRings(const std::vector<poller::MemberViewRef>& views,
-                                   apps::WallTime wallTime);
+                                   base::WallTime wallTime);
 
 }  // namespace swimscope::diagnosis

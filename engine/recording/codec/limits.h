@@ -27,15 +27,13 @@ inline constexpr std::size_t kRecentLists = 8;
 /// Maximum number of recorded reports of rejected input per minute. The metrics count all of them.
 inline constexpr std::size_t kMaxRejectionsPerMinute = 20;
 
-using SystemTime = base::WallTime;
-
 /// Ranges of stored times, chosen so that sums and differences cannot overflow. The encoder clamps
 /// times to them. A duration is at most 417 days, an instant is within 36 years of its epoch, and a
 /// wall time is between the years 1933 and 2116.
 inline constexpr base::Duration kMaxDuration{std::int64_t{1} << 55};
 inline constexpr base::Instant kMaxInstant{base::Duration(std::int64_t{1} << 60)};
 inline constexpr base::Instant kMinInstant{-kMaxInstant.time_since_epoch()};
-inline constexpr SystemTime kMinSystemTime{kMinInstant.time_since_epoch()};
-inline constexpr SystemTime kMaxSystemTime{4 * kMaxInstant.time_since_epoch()};
+inline constexpr base::WallTime kMinWallTime{kMinInstant.time_since_epoch()};
+inline constexpr base::WallTime kMaxWallTime{4 * kMaxInstant.time_since_epoch()};
 
 }  // namespace swimscope::recording::codec

@@ -26,7 +26,7 @@ Wire convert(Mapper& mapper, Wire stored, Number& value) {
 double convert(Mapper& mapper, double stored, double& value);
 std::int64_t convert(Mapper& mapper, std::int64_t stored, base::Duration& value);
 std::int64_t convert(Mapper& mapper, std::int64_t stored, base::Instant& value);
-std::int64_t convert(Mapper& mapper, std::int64_t stored, SystemTime& value);
+std::int64_t convert(Mapper& mapper, std::int64_t stored, base::WallTime& value);
 Reference convert(Mapper& mapper, Reference stored, std::string& value);
 Reference convert(Mapper& mapper, Reference stored, base::Bytes& value);
 Reference convert(Mapper& mapper, Reference stored, base::Endpoint& value);

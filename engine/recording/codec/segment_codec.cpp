@@ -54,9 +54,9 @@ bool mapContent(Mapper& mapper, pb::Entry& pb, decltype(Entry::content)& value) 
     return false;
 }
 
-SystemTime computeWallTime(const Mapper::Tables& tables) {
+base::WallTime computeWallTime(const Mapper::Tables& tables) {
     return std::chrono::floor<std::chrono::milliseconds>(
-        SystemTime(tables.now.time_since_epoch() + tables.wallOffset));
+        base::WallTime(tables.now.time_since_epoch() + tables.wallOffset));
 }
 
 /// Maps the times of an entry and makes them the reference for its content.
@@ -66,7 +66,7 @@ void mapTimes(Mapper& mapper, pb::Entry& pb, Entry& value) {
     PB_FIELD(time, at);
     tables.now = value.at;
     // The offset changes only if the previous offset gives a different millisecond.
-    const SystemTime wallTime = std::clamp(value.wallTime, kMinSystemTime, kMaxSystemTime);
+    const base::WallTime wallTime = std::clamp(value.wallTime, kMinWallTime, kMaxWallTime);
     if (mapper.isEncoding() &&
         computeWallTime(tables) != std::chrono::floor<std::chrono::milliseconds>(wallTime)) {
         pb.set_wall_offset(
@@ -75,8 +75,8 @@ void mapTimes(Mapper& mapper, pb::Entry& pb, Entry& value) {
     }
     const base::Duration change(pb.wall_offset());
     const base::Duration predicted = tables.now.time_since_epoch() + tables.wallOffset;
-    if (mapper.require(change >= kMinSystemTime.time_since_epoch() - predicted &&
-                       change <= kMaxSystemTime.time_since_epoch() - predicted)) {
+    if (mapper.require(change >= kMinWallTime.time_since_epoch() - predicted &&
+                       change <= kMaxWallTime.time_since_epoch() - predicted)) {
         tables.wallOffset += change;
         value.wallTime = computeWallTime(tables);
     }

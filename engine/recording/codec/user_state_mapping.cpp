@@ -17,14 +17,14 @@ constexpr std::size_t kStoredCommentBytes = 96;
 /// Bound in nanoseconds of the times that Alertmanager's decoder returns.
 constexpr std::int64_t kMaxPeerTime = 9'100'000'000'000'000'000;
 
-/// Maps an optional time from Alertmanager's state. A silence can end after kMaxSystemTime.
+/// Maps an optional time from Alertmanager's state. A silence can end after kMaxWallTime.
 #define PB_PEER_TIME(field, member)                       \
     if (mapper.isPresent(pb.has_##field(), value.member)) \
     pb.set_##field(convertPeerTime(mapper, pb.field(), *value.member))
 
-std::int64_t convertPeerTime(Mapper& mapper, std::int64_t stored, SystemTime& value) {
+std::int64_t convertPeerTime(Mapper& mapper, std::int64_t stored, base::WallTime& value) {
     if (mapper.isDecoding() && mapper.require(stored >= -kMaxPeerTime && stored <= kMaxPeerTime)) {
-        value = SystemTime(base::Duration(stored));
+        value = base::WallTime(base::Duration(stored));
     }
     return base::Duration(value.time_since_epoch()).count();
 }

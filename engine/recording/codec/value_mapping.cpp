@@ -138,8 +138,8 @@ std::int64_t convert(Mapper& mapper, std::int64_t stored, base::Instant& value) 
     return convertTime(mapper, stored, value, mapper.tables().now, kMinInstant, kMaxInstant);
 }
 
-std::int64_t convert(Mapper& mapper, std::int64_t stored, SystemTime& value) {
-    return convertTime(mapper, stored, value, {}, kMinSystemTime, kMaxSystemTime);
+std::int64_t convert(Mapper& mapper, std::int64_t stored, base::WallTime& value) {
+    return convertTime(mapper, stored, value, {}, kMinWallTime, kMaxWallTime);
 }
 
 Reference convert(Mapper& mapper, Reference stored, std::string& value) {

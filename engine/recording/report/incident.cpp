@@ -26,7 +26,7 @@ std::vector<const FindingSpan*> selectFindings(const Summary& summary) {
 
 std::vector<TimeRange> findGaps(const Summary& summary) {
     std::vector<TimeRange> gaps;
-    WallTime covered = summary.range.from;
+    base::WallTime covered = summary.range.from;
     for (const TimeRange& period : summary.observed) {
         if (period.from > covered) {
             gaps.push_back({covered, period.from});

@@ -20,7 +20,7 @@ struct NodeHistory {
     /// The periods in which the node was not alive, except those in which its state is unknown and
     /// a leave that precedes the range.
     std::vector<StateInterval> problems{};
-    std::vector<WallTime> suspicions{};
+    std::vector<base::WallTime> suspicions{};
     /// The numbers of the reported findings that list the node.
     std::vector<std::size_t> findings{};
     /// True if any finding lists the node, including a finding that the report omits.

@@ -27,10 +27,10 @@ constexpr std::size_t kMaxListedItems = 8;
 constexpr std::size_t kMaxListedNames = 20;
 constexpr std::size_t kMaxTagBytes = 300;
 
-Phrase describeLength(std::chrono::milliseconds length) {
+Phrase describeLength(base::Duration length) {
     const auto seconds = std::chrono::round<std::chrono::seconds>(length).count();
     if (seconds < 1) {
-        return phrase("{0} ms", length.count());
+        return phrase("{0} ms", length / std::chrono::milliseconds(1));
     }
     if (seconds < 60) {
         return phrase("{0} s", seconds);
@@ -95,7 +95,7 @@ private:
         return element("p", {{"class", "note"}}, text(content));
     }
     /// Omits the date and the time zone if they are the same for the whole range and for `time`.
-    std::string formatTime(WallTime time) const;
+    std::string formatTime(base::WallTime time) const;
     Phrase describePeriod(TimeRange time) const;
     Markup writeBadge(Severity severity) const;
     Markup writeTable(const std::vector<Phrase>& titles, const Markup& rows) const;
@@ -115,7 +115,7 @@ private:
     const ReportLanguage& m_language;
 };
 
-std::string ReportWriter::formatTime(WallTime time) const {
+std::string ReportWriter::formatTime(base::WallTime time) const {
     const auto isConstant = [&](const char* pattern) {
         const std::string value = formatLocalTime(time, pattern);
         return value == formatLocalTime(m_summary.range.from, pattern) &&
@@ -188,7 +188,7 @@ Markup ReportWriter::writeTiles() const {
     };
     const auto critical = count(Severity::Critical);
     const auto warning = count(Severity::Warning);
-    std::chrono::milliseconds observed{};
+    base::Duration observed{};
     for (const TimeRange& period : m_summary.observed) {
         observed += clip(period, m_summary.range).length();
     }
@@ -208,7 +208,7 @@ Markup ReportWriter::writeTiles() const {
 }
 
 Markup ReportWriter::writeChronology() const {
-    std::multimap<WallTime, Markup> cells;
+    std::multimap<base::WallTime, Markup> cells;
     std::size_t eventCount = 0;
     for (auto event = m_summary.events.rbegin(); event != m_summary.events.rend(); ++event) {
         if (isReportedEvent(*event) && ++eventCount <= kMaxReportedEvents) {

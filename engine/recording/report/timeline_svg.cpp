@@ -94,7 +94,7 @@ std::string moveTo(int x, int y) {
     return "M" + number(x) + " " + number(y);
 }
 
-std::chrono::seconds chooseTickInterval(std::chrono::milliseconds length) {
+std::chrono::seconds chooseTickInterval(base::Duration length) {
     for (const int seconds :
          {1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10800, 21600, 43200}) {
         if (std::chrono::seconds(seconds) * kMaxTicks >= length) {
@@ -113,7 +113,7 @@ public:
     Markup draw();
 
 private:
-    int toX(WallTime time) const;
+    int toX(base::WallTime time) const;
     void drawFindings();
     void drawLanes();
     void drawLane(const std::string& label, std::span<const NodeHistory> nodes);
@@ -128,10 +128,10 @@ private:
     int m_y = 4;
 };
 
-int TimelinePainter::toX(WallTime time) const {
+int TimelinePainter::toX(base::WallTime time) const {
     const auto offset = std::clamp(time, m_range.from, m_range.until) - m_range.from;
-    return kPlotLeft + static_cast<int>(offset.count() * kPlotWidth /
-                                        std::max<std::int64_t>(m_range.length().count(), 1));
+    const double share = 1.0 * offset / std::max(m_range.length(), base::Duration(1));
+    return kPlotLeft + static_cast<int>(share * kPlotWidth);
 }
 
 Markup TimelinePainter::draw() {
@@ -240,7 +240,7 @@ void TimelinePainter::drawLane(const std::string& label, std::span<const NodeHis
                 fill(interval.time, interval.state);
             }
         }
-        for (const WallTime time : node.suspicions) {
+        for (const base::WallTime time : node.suspicions) {
             fill({time, time}, LaneState::Suspect);
         }
     }
@@ -342,7 +342,7 @@ Markup TimelinePainter::drawGapsAndAxis() const {
     const auto sinceTick = (m_range.from + utcOffsetAt(m_range.from)).time_since_epoch() % interval;
     std::string grid;
     Markup labels;
-    for (WallTime tick = m_range.from - sinceTick; tick <= m_range.until; tick += interval) {
+    for (base::WallTime tick = m_range.from - sinceTick; tick <= m_range.until; tick += interval) {
         if (tick >= m_range.from) {
             grid += moveTo(toX(tick), 0) + "V" + number(m_y + 4);
             labels += drawText("middle", std::min(toX(tick), kWidth - 40), m_y + 18,

@@ -100,8 +100,8 @@ std::int64_t Row::integer(int column, std::int64_t max) const {
     return number;
 }
 
-WallTime Row::time(int column) const {
-    return WallTime(WallTime::duration(integer(column, kLatestTime.time_since_epoch().count())));
+base::WallTime Row::time(int column) const {
+    return base::fromUnixMilliseconds(integer(column, base::toUnixMilliseconds(kLatestTime)));
 }
 
 TimeRange Row::range(int column) const {

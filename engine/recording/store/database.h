@@ -23,12 +23,12 @@ struct sqlite3_stmt;
 /// Internals of the store.
 namespace swimscope::recording::storage {
 
-/// A statement parameter. A time is stored as milliseconds since the Unix epoch.
+/// A statement parameter. A time is stored as milliseconds since the Unix epoch, rounded down.
 struct Value {
     Value() = default;
     template <std::integral Number>
     Value(Number number) : content(static_cast<std::int64_t>(number)) {}
-    Value(WallTime time) : Value(time.time_since_epoch().count()) {}
+    Value(base::WallTime time) : Value(base::toUnixMilliseconds(time)) {}
     Value(std::string text) : content(std::move(text)) {}
     Value(std::string_view text) : Value(std::string(text)) {}
     Value(const char* text) : Value(std::string(text)) {}
@@ -57,7 +57,7 @@ public:
     bool isNull(int column) const;
     /// Returns a number from 0 to `max`.
     std::int64_t integer(int column, std::int64_t max = INT64_MAX) const;
-    WallTime time(int column) const;
+    base::WallTime time(int column) const;
     /// Returns the range in `column` and the next column.
     TimeRange range(int column) const;
     /// Returns at most kMaxTextBytes.

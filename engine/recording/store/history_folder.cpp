@@ -27,7 +27,7 @@ std::set<std::string> listDatabases(const std::string& folder, const std::string
     return paths;
 }
 
-WallTime lastRecordedTime(const StoredHistory& history) {
+base::WallTime lastRecordedTime(const StoredHistory& history) {
     return history.info.extent.value_or(TimeRange{}).until;
 }
 
@@ -101,7 +101,8 @@ base::Status deleteHistory(const std::string& path) {
     return {};
 }
 
-void deleteExpiredHistories(const std::string& folder, WallTime now, const Retention& retention) {
+void deleteExpiredHistories(const std::string& folder, base::WallTime now,
+                            const Retention& retention) {
     if (retention.maxAge.count() == 0) {
         return;
     }

@@ -33,6 +33,7 @@ std::vector<StoredHistory> listHistories(const std::string& folder, const std::s
 base::Status deleteHistory(const std::string& path);
 /// Deletes the databases that have no writer and no data within the retention period. `now`
 /// must come from StoreWriter::confirmedTime().
-void deleteExpiredHistories(const std::string& folder, WallTime now, const Retention& retention);
+void deleteExpiredHistories(const std::string& folder, base::WallTime now,
+                            const Retention& retention);
 
 }  // namespace swimscope::recording

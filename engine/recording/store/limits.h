@@ -9,8 +9,9 @@
 /// Limits on what a peer or a file can make the store allocate or compute.
 namespace swimscope::recording::storage {
 
-/// The start of the year 2200. Later times come close to overflowing a nanosecond clock.
-inline constexpr WallTime kLatestTime{std::chrono::seconds(7'258'118'400)};
+/// The start of the year 2100. A stored time plus or minus the length of any recording fits into
+/// the range of the type.
+inline constexpr base::WallTime kLatestTime{std::chrono::seconds(4'102'444'800)};
 /// Maximum size of a segment before compression.
 inline constexpr std::size_t kMaxSegmentBytes = 256'000'000;
 /// Longer text columns are truncated when they are read.

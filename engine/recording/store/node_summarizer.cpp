@@ -34,7 +34,7 @@ LaneState NodeSummarizer::Conditions::laneState(const diagnosis::MemberStatus& m
     return LaneState::Unknown;
 }
 
-void NodeSummarizer::update(WallTime now, base::Instant instant,
+void NodeSummarizer::update(base::WallTime now, base::Instant instant,
                             const diagnosis::ClusterStatus& status) {
     m_instant = instant;
     if (m_successors != status.successors) {
@@ -61,7 +61,7 @@ void NodeSummarizer::update(WallTime now, base::Instant instant,
     m_conditions = std::move(conditions);
 }
 
-void NodeSummarizer::compareMembers(WallTime now, const diagnosis::MemberStatuses& members,
+void NodeSummarizer::compareMembers(base::WallTime now, const diagnosis::MemberStatuses& members,
                                     const Conditions& conditions) {
     constexpr std::size_t kBlock = diagnosis::MemberStatuses::kBlockSize;
     const bool hasSameConditions = &conditions == &m_conditions;
@@ -100,7 +100,7 @@ void NodeSummarizer::compareMembers(WallTime now, const diagnosis::MemberStatuse
     m_members = members;
 }
 
-void NodeSummarizer::removeMember(WallTime now, const diagnosis::MemberStatus& member) {
+void NodeSummarizer::removeMember(base::WallTime now, const diagnosis::MemberStatus& member) {
     m_batch.push_back({"UPDATE nodes SET data = NULL WHERE name = ?", {member.name()}});
     if (!member.isSwimscopeNode() || member.verdict() != diagnosis::Verdict::Alive) {
         closeInterval(now, member.name());
@@ -128,7 +128,7 @@ void NodeSummarizer::writeIdentity(const diagnosis::MemberStatus& member) {
     }
 }
 
-void NodeSummarizer::saveMember(WallTime now, const diagnosis::MemberStatus& member) {
+void NodeSummarizer::saveMember(base::WallTime now, const diagnosis::MemberStatus& member) {
     const auto successor = m_successors.find(member.name());
     const diagnosis::SavedMember saved{
         std::string(member.name()),
@@ -143,12 +143,12 @@ void NodeSummarizer::saveMember(WallTime now, const diagnosis::MemberStatus& mem
                        {member.isSwimscopeNode() ? Value() : encodeMember(saved), member.name()}});
 }
 
-void NodeSummarizer::openInterval(WallTime now, std::string_view node, LaneState state) {
+void NodeSummarizer::openInterval(base::WallTime now, std::string_view node, LaneState state) {
     m_batch.push_back(
         {"INSERT INTO node_states VALUES (?, NULL, ?, ?)", {now, node, stateColumnValue(state)}});
 }
 
-void NodeSummarizer::closeInterval(WallTime now, std::string_view node) {
+void NodeSummarizer::closeInterval(base::WallTime now, std::string_view node) {
     m_batch.push_back(
         {"UPDATE node_states SET until_ms = ? WHERE until_ms IS NULL AND node = ?", {now, node}});
 }

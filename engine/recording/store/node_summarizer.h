@@ -18,7 +18,7 @@ public:
     explicit NodeSummarizer(Batch& batch) : m_batch(batch) {}
 
     /// `instant` is the session's time at `now`.
-    void update(WallTime now, base::Instant instant, const diagnosis::ClusterStatus& status);
+    void update(base::WallTime now, base::Instant instant, const diagnosis::ClusterStatus& status);
     std::size_t nodeCount() const { return m_members.size(); }
 
 private:
@@ -31,14 +31,14 @@ private:
         LaneState laneState(const diagnosis::MemberStatus& member) const;
     };
 
-    void compareMembers(WallTime now, const diagnosis::MemberStatuses& members,
+    void compareMembers(base::WallTime now, const diagnosis::MemberStatuses& members,
                         const Conditions& conditions);
-    void removeMember(WallTime now, const diagnosis::MemberStatus& member);
+    void removeMember(base::WallTime now, const diagnosis::MemberStatus& member);
     void writeIdentity(const diagnosis::MemberStatus& member);
     /// Stores what a later session restores.
-    void saveMember(WallTime now, const diagnosis::MemberStatus& member);
-    void openInterval(WallTime now, std::string_view node, LaneState state);
-    void closeInterval(WallTime now, std::string_view node);
+    void saveMember(base::WallTime now, const diagnosis::MemberStatus& member);
+    void openInterval(base::WallTime now, std::string_view node, LaneState state);
+    void closeInterval(base::WallTime now, std::string_view node);
 
     Batch& m_batch;
     diagnosis::MemberStatuses m_members;

@@ -48,11 +48,11 @@ Value findPercentile(const std::vector<std::uint32_t>& sorted, std::size_t perce
 
 }  // namespace
 
-void RttSummarizer::Bucket::add(WallTime now, std::chrono::milliseconds length,
+void RttSummarizer::Bucket::add(base::WallTime now, std::chrono::milliseconds length,
                                 const std::string& node, std::optional<base::Duration> rtt,
                                 bool isLate) {
     if (pingCount == 0) {
-        const WallTime aligned = now - now.time_since_epoch() % length;
+        const base::WallTime aligned = now - now.time_since_epoch() % length;
         time = {std::max(aligned, time.until), aligned + length};
     }
     if (++pingCount > kMaxBucketPings) {
@@ -71,10 +71,11 @@ void RttSummarizer::Bucket::add(WallTime now, std::chrono::milliseconds length,
     }
 }
 
-RttSummarizer::RttSummarizer(Batch& batch, WallTime start)
+RttSummarizer::RttSummarizer(Batch& batch, base::WallTime start)
     : m_batch(batch), m_cluster{{start, start}}, m_perNode{{start, start}} {}
 
-void RttSummarizer::add(WallTime now, const events::SessionEvent& event, std::size_t nodeCount) {
+void RttSummarizer::add(base::WallTime now, const events::SessionEvent& event,
+                        std::size_t nodeCount) {
     if (const PingResult ping = findPingResult(event); ping.node) {
         advance(now);
         m_cluster.add(now, kClusterRttBucket, *ping.node, ping.rtt, ping.isLate);
@@ -82,7 +83,7 @@ void RttSummarizer::add(WallTime now, const events::SessionEvent& event, std::si
     }
 }
 
-void RttSummarizer::advance(WallTime now) {
+void RttSummarizer::advance(base::WallTime now) {
     if (m_cluster.pingCount > 0 && now >= m_cluster.time.until) {
         Pings all;
         std::pair<std::uint32_t, std::string> slowest;
@@ -108,7 +109,7 @@ void RttSummarizer::advance(WallTime now) {
     }
 }
 
-void RttSummarizer::finish(WallTime now) {
+void RttSummarizer::finish(base::WallTime now) {
     m_cluster.time.until = std::min(m_cluster.time.until, now);
     m_perNode.time.until = std::min(m_perNode.time.until, now);
     advance(now);

@@ -22,15 +22,15 @@ inline constexpr std::chrono::microseconds kMaxStoredRtt = std::chrono::hours(1)
 class RttSummarizer {
 public:
     /// `batch` must outlive the summarizer. No bucket begins before `start`.
-    RttSummarizer(Batch& batch, WallTime start);
+    RttSummarizer(Batch& batch, base::WallTime start);
 
     /// Adds the ping result in `event`, if there is one. `nodeCount` determines the length of the
     /// per-node buckets.
-    void add(WallTime now, const events::SessionEvent& event, std::size_t nodeCount);
+    void add(base::WallTime now, const events::SessionEvent& event, std::size_t nodeCount);
     /// Writes the buckets that have ended at `now`.
-    void advance(WallTime now);
+    void advance(base::WallTime now);
     /// Ends the current buckets at `now` and writes them.
-    void finish(WallTime now);
+    void finish(base::WallTime now);
 
 private:
     struct Pings {
@@ -43,7 +43,7 @@ private:
         std::map<std::string, Pings> nodes{};
         std::size_t pingCount = 0;
 
-        void add(WallTime now, std::chrono::milliseconds length, const std::string& node,
+        void add(base::WallTime now, std::chrono::milliseconds length, const std::string& node,
                  std::optional<base::Duration> rtt, bool isLate);
     };
 

@@ -120,15 +120,16 @@ std::optional<TimeRange> queryExtent(Database& database) {
     return extent;
 }
 
-WallTime queryObservedUntil(Database& database) {
-    WallTime until{};
+base::WallTime queryObservedUntil(Database& database) {
+    base::WallTime until{};
     database.run("SELECT until_ms FROM periods ORDER BY id DESC LIMIT 1", {},
                  [&](const Row& row) { until = row.time(0); });
     return until;
 }
 
-WallTime subtractAge(WallTime now, base::Duration age) {
-    return std::clamp(now - std::chrono::floor<WallTime::duration>(age), WallTime{}, now);
+base::WallTime subtractAge(base::WallTime now, base::Duration age) {
+    return std::clamp(now - std::chrono::floor<std::chrono::milliseconds>(age), base::WallTime{},
+                      now);
 }
 
 const char* stateColumnValue(LaneState state) {

@@ -20,10 +20,10 @@ StoredConnection queryConnection(Database& database);
 /// Returns the first and last recorded instant, or nullopt if nothing has been recorded.
 std::optional<TimeRange> queryExtent(Database& database);
 /// Returns the end of the last observed period, which is also the end of all open rows.
-WallTime queryObservedUntil(Database& database);
+base::WallTime queryObservedUntil(Database& database);
 
 /// Returns the time `age` before `now`, limited to the range from the epoch to `now`.
-WallTime subtractAge(WallTime now, base::Duration age);
+base::WallTime subtractAge(base::WallTime now, base::Duration age);
 /// Returns the name of a state in `node_states`.
 const char* stateColumnValue(LaneState state);
 

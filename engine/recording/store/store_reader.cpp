@@ -16,9 +16,9 @@ namespace swimscope::recording {
 namespace storage {
 namespace {
 
-/// Callers may pass WallTime::min() and WallTime::max(), which overflow in arithmetic.
+/// Callers may pass base::WallTime::min() and base::WallTime::max(), which overflow in arithmetic.
 TimeRange clampRange(TimeRange range) {
-    const WallTime earliest(WallTime::duration(-1));
+    const base::WallTime earliest = base::fromUnixMilliseconds(-1);
     return {std::clamp(range.from, earliest, kLatestTime),
             std::clamp(range.until, earliest, kLatestTime)};
 }
@@ -112,9 +112,10 @@ base::Result<Summary> StoreReader::readOutline(TimeRange range) {
     });
 }
 
-base::Result<std::optional<WallTime>> StoreReader::findAdjacentEvent(WallTime time, bool forward) {
+base::Result<std::optional<base::WallTime>> StoreReader::findAdjacentEvent(base::WallTime time,
+                                                                           bool forward) {
     return m_impl->read([&](storage::Database& database) {
-        std::optional<WallTime> found;
+        std::optional<base::WallTime> found;
         const std::string select =
             "SELECT at_ms FROM (SELECT at_ms FROM events UNION ALL SELECT detected_ms FROM "
             "findings UNION ALL SELECT until_ms FROM findings WHERE is_resolved) WHERE at_ms ";

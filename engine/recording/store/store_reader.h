@@ -49,7 +49,8 @@ public:
     base::Result<Summary> readOutline(TimeRange range);
     /// Returns the time of the first event after `time`, or of the last one before it. The
     /// detection and the end of a finding count as events.
-    base::Result<std::optional<WallTime>> findAdjacentEvent(WallTime time, bool forward);
+    base::Result<std::optional<base::WallTime>> findAdjacentEvent(base::WallTime time,
+                                                                  bool forward);
     /// Returns the RTTs of one node in at most 720 buckets. A stored bucket covers 10 seconds to 5
     /// minutes, depending on the cluster size, and appears when it has ended.
     base::Result<std::vector<RttRollup>> readNodeRtt(const std::string& node, TimeRange range);

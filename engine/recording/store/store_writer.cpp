@@ -20,7 +20,7 @@ namespace storage {
 namespace {
 
 /// Time that must be observed after a gap before the clock is trusted.
-constexpr WallTime::duration kClockConfirmation = std::chrono::hours(1);
+constexpr std::chrono::seconds kClockConfirmation = std::chrono::hours(1);
 
 base::Status prepareFile(platform::FileLock& lock, const std::string& path) {
     std::error_code error;
@@ -65,7 +65,7 @@ void deleteBefore(Database& database, const SegmentInfo& first) {
 }
 
 /// Deletes the rows after `time` and clips those that span it. No row may be open.
-void deleteAfter(Database& database, WallTime time) {
+void deleteAfter(Database& database, base::WallTime time) {
     database.run("UPDATE findings SET is_resolved = 0 WHERE until_ms > ?", {time});
     for (const std::string table : {"segments", "periods", "node_states", "findings"}) {
         database.run("DELETE FROM " + table + " WHERE from_ms > ?", {time});
@@ -80,7 +80,7 @@ void deleteAfter(Database& database, WallTime time) {
 }
 
 /// Returns true if a segment was deleted.
-bool deleteOldSegments(Database& database, WallTime now, const Retention& retention) {
+bool deleteOldSegments(Database& database, base::WallTime now, const Retention& retention) {
     const auto isOverLimit = [&](const SegmentInfo& segment) {
         const auto age = std::chrono::ceil<std::chrono::seconds>(now - segment.time.until);
         return (retention.maxAge.count() > 0 && age > retention.maxAge) ||
@@ -111,7 +111,8 @@ std::string makeMemoryLocation() {
 struct StoreWriter::Impl {
     base::Status open(const std::string& location, const std::string& clusterName);
     void runBatch();
-    WallTime advance(WallTime time);
+    /// Moves `latest` forward to `time`, rounded down as it is stored, and returns `latest`.
+    base::WallTime advance(base::WallTime time);
     /// Adds the appended entries and the end time of the current segment to the batch.
     void flushSegment();
     /// Fails if another program has deleted, moved or damaged the file. A commit would not notice
@@ -127,7 +128,7 @@ struct StoreWriter::Impl {
     storage::Summarizer summarizer{batch};
     bool hasPayloads = false;
     /// The latest time in the recording.
-    WallTime latest{};
+    base::WallTime latest{};
     std::int64_t lastSegmentId = 0;
     /// All segments with a lower ID are compacted.
     std::int64_t firstUncompactedId = 0;
@@ -213,8 +214,10 @@ void StoreWriter::Impl::runBatch() {
     }
 }
 
-WallTime StoreWriter::Impl::advance(WallTime time) {
-    return latest = std::clamp(time, latest, storage::kLatestTime);
+base::WallTime StoreWriter::Impl::advance(base::WallTime time) {
+    latest = std::chrono::floor<std::chrono::milliseconds>(
+        std::clamp(time, latest, storage::kLatestTime));
+    return latest;
 }
 
 void StoreWriter::Impl::flushSegment() {
@@ -267,7 +270,7 @@ void StoreWriter::setConnection(const StoredConnection& connection) {
     }
 }
 
-void StoreWriter::beginSegment(WallTime at) {
+void StoreWriter::beginSegment(base::WallTime at) {
     // During a gap, the previous segment does not extend to the new one.
     if (m_impl->summarizer.isObserving()) {
         m_impl->advance(at);
@@ -292,11 +295,11 @@ void StoreWriter::append(base::BytesView entries) {
 }
 
 void StoreWriter::summarize(const events::EventRecord& record) {
-    const WallTime now = m_impl->advance(std::chrono::floor<WallTime::duration>(record.wallTime));
+    const base::WallTime now = m_impl->advance(record.wallTime);
     m_impl->summarizer.add(now, record);
 }
 
-void StoreWriter::beginGap(WallTime at) {
+void StoreWriter::beginGap(base::WallTime at) {
     m_impl->summarizer.endPeriod(m_impl->advance(at));
 }
 
@@ -304,7 +307,7 @@ void StoreWriter::continueLastPeriod() {
     m_impl->summarizer.continuePeriod(storage::queryObservedUntil(*m_impl->database));
 }
 
-base::Status StoreWriter::commit(WallTime now) {
+base::Status StoreWriter::commit(base::WallTime now) {
     m_impl->summarizer.flush(m_impl->advance(now));
     m_impl->flushSegment();
     m_impl->checkFile();
@@ -318,7 +321,7 @@ base::Status StoreWriter::commit(WallTime now) {
 }
 
 base::Status StoreWriter::applyRetention(const Retention& retention) {
-    const WallTime now = confirmedTime(retention);
+    const base::WallTime now = confirmedTime(retention);
     storage::Database& database = *m_impl->database;
     bool hasShrunk = false;
     const base::Status applied = m_impl->write([&] {
@@ -336,11 +339,10 @@ base::Status StoreWriter::applyRetention(const Retention& retention) {
     return database.status();
 }
 
-WallTime StoreWriter::confirmedTime(const Retention& retention) {
-    const auto required =
-        std::min<WallTime::duration>(storage::kClockConfirmation, retention.maxAge);
-    WallTime confirmed{};
-    WallTime::duration observedLater{};
+base::WallTime StoreWriter::confirmedTime(const Retention& retention) {
+    const base::Duration required = std::min(storage::kClockConfirmation, retention.maxAge);
+    base::WallTime confirmed{};
+    base::Duration observedLater{};
     m_impl->database->run("SELECT from_ms, until_ms FROM periods ORDER BY id DESC", {},
                           [&](const storage::Row& row) {
                               const TimeRange period = row.range(0);
@@ -349,17 +351,17 @@ WallTime StoreWriter::confirmedTime(const Retention& retention) {
                                   observedLater += period.length();
                               }
                           });
-    return observedLater < required ? WallTime{} : confirmed;
+    return observedLater < required ? base::WallTime{} : confirmed;
 }
 
-bool StoreWriter::hasUnconfirmedFuture(WallTime now) {
+bool StoreWriter::hasUnconfirmedFuture(base::WallTime now) {
     return m_impl->database->queryInteger(
                "SELECT min(until_ms) <= ?1 AND total((until_ms > ?1) * (until_ms - from_ms)) < ?2 "
                "FROM periods",
-               {now, storage::kClockConfirmation.count()}) == 1;
+               {now, std::chrono::milliseconds(storage::kClockConfirmation).count()}) == 1;
 }
 
-base::Status StoreWriter::rewind(WallTime time, const std::string& path) {
+base::Status StoreWriter::rewind(base::WallTime time, const std::string& path) {
     storage::Database& database = *m_impl->database;
     beginGap(m_impl->latest);
     base::Status saved = commit(m_impl->latest);
@@ -371,7 +373,7 @@ base::Status StoreWriter::rewind(WallTime time, const std::string& path) {
         return saved;
     }
     m_impl->segmentBytes.reset();
-    m_impl->latest = time;
+    m_impl->latest = std::chrono::floor<std::chrono::milliseconds>(time);
     return m_impl->write([&] {
         storage::compactSegments(database, m_impl->lastSegmentId + 1);
         storage::deleteAfter(database, time);
@@ -382,7 +384,7 @@ std::uint64_t StoreWriter::sizeBytes() const {
     return m_impl->sizeBytes;
 }
 
-WallTime StoreWriter::endTime() const {
+base::WallTime StoreWriter::endTime() const {
     return m_impl->latest;
 }
 

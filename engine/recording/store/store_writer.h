@@ -34,20 +34,20 @@ public:
     /// Replaces the connection of the previous session. An empty profile keeps the stored one.
     void setConnection(const StoredConnection& connection);
     /// Starts a segment, and compacts the previous one.
-    void beginSegment(WallTime at);
+    void beginSegment(base::WallTime at);
     /// Appends the output of a SegmentEncoder to the current segment.
     void append(base::BytesView entries);
     /// Updates the summary tables from an event of the session, in the order of emission.
     void summarize(const events::EventRecord& record);
     /// Ends the observed period at `at`, for example because polling is paused or this host was
     /// suspended. The next cluster status that is not paused starts a new period.
-    void beginGap(WallTime at);
+    void beginGap(base::WallTime at);
     /// Lets the first cluster status extend the last stored period, if that has just ended.
     void continueLastPeriod();
     /// Stores everything in one transaction and extends the recording to `now`. After a failure,
     /// such as a full disk or a deleted or overwritten file, the writer must not be used again. A
     /// failure never invalidates earlier commits.
-    base::Status commit(WallTime now);
+    base::Status commit(base::WallTime now);
     /// Deletes old segments and their summary rows. Their age is measured from confirmedTime(). The
     /// current segment is always kept.
     base::Status applyRetention(const Retention& retention);
@@ -55,17 +55,17 @@ public:
     /// that gap, or `retention.maxAge` if that is shorter. A clock error looks like a gap, so it
     /// does not affect the result unless it lasts that long. Returns the epoch if less was
     /// observed.
-    WallTime confirmedTime(const Retention& retention);
+    base::WallTime confirmedTime(const Retention& retention);
     /// Returns true if a period has ended by `now`, and the other periods cover less than an hour.
     /// A clock that was briefly ahead leaves such a recording.
-    bool hasUnconfirmedFuture(WallTime now);
+    bool hasUnconfirmedFuture(base::WallTime now);
     /// Ends the current segment and moves everything after `time` to a new file at `path`, so that
     /// the recording can continue at `time`. Discards that data if `path` is empty.
-    base::Status rewind(WallTime time, const std::string& path);
+    base::Status rewind(base::WallTime time, const std::string& path);
     /// Returns the size after the last commit, without the write-ahead log.
     std::uint64_t sizeBytes() const;
     /// Returns the latest time in the recording, or the epoch if the recording is empty.
-    WallTime endTime() const;
+    base::WallTime endTime() const;
 
 private:
     struct Impl;

@@ -22,7 +22,7 @@ void Summarizer::resume(Database& database) {
     closeOpenRows(queryObservedUntil(database));
 }
 
-void Summarizer::add(WallTime now, const events::EventRecord& record) {
+void Summarizer::add(base::WallTime now, const events::EventRecord& record) {
     if (const auto* updated = std::get_if<events::StatusUpdated>(&record.event)) {
         addStatus(now, record.instant, *updated->status);
     } else if (const auto* change = std::get_if<diagnosis::Change>(&record.event)) {
@@ -39,15 +39,15 @@ void Summarizer::add(WallTime now, const events::EventRecord& record) {
     }
 }
 
-void Summarizer::addStatus(WallTime now, base::Instant instant,
+void Summarizer::addStatus(base::WallTime now, base::Instant instant,
                            const diagnosis::ClusterStatus& status) {
     if (status.isPaused) {
         return endPeriod(now);
     }
-    WallTime from = now;
+    base::WallTime from = now;
     if (!m_period) {
         m_period.emplace(m_batch, now);
-        const std::optional<WallTime> end = std::exchange(m_continuedEnd, std::nullopt);
+        const std::optional<base::WallTime> end = std::exchange(m_continuedEnd, std::nullopt);
         if (end && now >= *end && now <= *end + kMaxContinuedGap) {
             from = *end;
         } else {
@@ -71,7 +71,7 @@ void Summarizer::addStatus(WallTime now, base::Instant instant,
     }
 }
 
-void Summarizer::addChange(WallTime now, const diagnosis::Change& change) {
+void Summarizer::addChange(base::WallTime now, const diagnosis::Change& change) {
     const base::Phrase text =
         change.newcomers.empty()
             ? change.text
@@ -82,7 +82,7 @@ void Summarizer::addChange(WallTime now, const diagnosis::Change& change) {
           change.node, toEnglishColumn(text), encodePhrase(text)}});
 }
 
-void Summarizer::addSuspicion(WallTime now, const diagnosis::SuspectedNode& suspected) {
+void Summarizer::addSuspicion(base::WallTime now, const diagnosis::SuspectedNode& suspected) {
     if (suspected.suspicions.empty()) {
         m_suspicions.erase(suspected.node);
         return;
@@ -98,7 +98,7 @@ void Summarizer::addSuspicion(WallTime now, const diagnosis::SuspectedNode& susp
     }
 }
 
-void Summarizer::endFinding(WallTime now, base::Instant instant,
+void Summarizer::endFinding(base::WallTime now, base::Instant instant,
                             const diagnosis::Finding& finding) {
     OpenFinding row{subtractAge(now, instant - finding.since), now};
     if (m_period && m_period->findings.contains(finding.id)) {
@@ -119,7 +119,7 @@ void Summarizer::writeFinding(const OpenFinding& row, const Value& until) {
           encodeFinding(finding)}});
 }
 
-void Summarizer::flush(WallTime now) {
+void Summarizer::flush(base::WallTime now) {
     if (!m_period) {
         return;
     }
@@ -133,7 +133,7 @@ void Summarizer::flush(WallTime now) {
         {"UPDATE periods SET until_ms = ? WHERE id = (SELECT max(id) FROM periods)", {now}});
 }
 
-void Summarizer::endPeriod(WallTime now) {
+void Summarizer::endPeriod(base::WallTime now) {
     if (m_period) {
         m_period->rtt.finish(now);
         flush(now);
@@ -142,7 +142,7 @@ void Summarizer::endPeriod(WallTime now) {
     }
 }
 
-void Summarizer::closeOpenRows(WallTime at) {
+void Summarizer::closeOpenRows(base::WallTime at) {
     m_batch.push_back({"UPDATE node_states SET until_ms = ? WHERE until_ms IS NULL", {at}});
     m_batch.push_back({"UPDATE findings SET until_ms = ? WHERE until_ms IS NULL", {at}});
 }

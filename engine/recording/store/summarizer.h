@@ -24,22 +24,22 @@ public:
     /// Continues an existing database, and ends the rows that a killed session has left open.
     void resume(Database& database);
     /// See StoreWriter::continueLastPeriod(). `end` is the end of that period.
-    void continuePeriod(WallTime end) { m_continuedEnd = end; }
-    void add(WallTime now, const events::EventRecord& record);
+    void continuePeriod(base::WallTime end) { m_continuedEnd = end; }
+    void add(base::WallTime now, const events::EventRecord& record);
     /// Extends the current period to `now`, and writes the findings that have changed.
-    void flush(WallTime now);
-    void endPeriod(WallTime now);
+    void flush(base::WallTime now);
+    void endPeriod(base::WallTime now);
     bool isObserving() const { return m_period.has_value(); }
 
 private:
     struct OpenFinding {
-        WallTime since{};
-        WallTime detectedAt{};
+        base::WallTime since{};
+        base::WallTime detectedAt{};
         diagnosis::Finding latest{};
         bool hasChanged = true;
     };
     struct Period {
-        Period(Batch& batch, WallTime now) : nodes(batch), rtt(batch, now) {}
+        Period(Batch& batch, base::WallTime now) : nodes(batch), rtt(batch, now) {}
 
         NodeSummarizer nodes;
         RttSummarizer rtt;
@@ -48,17 +48,18 @@ private:
         bool hasReplacedNodes = false;
     };
 
-    void addStatus(WallTime now, base::Instant instant, const diagnosis::ClusterStatus& status);
-    void addChange(WallTime now, const diagnosis::Change& change);
-    void addSuspicion(WallTime now, const diagnosis::SuspectedNode& suspected);
-    void endFinding(WallTime now, base::Instant instant, const diagnosis::Finding& finding);
+    void addStatus(base::WallTime now, base::Instant instant,
+                   const diagnosis::ClusterStatus& status);
+    void addChange(base::WallTime now, const diagnosis::Change& change);
+    void addSuspicion(base::WallTime now, const diagnosis::SuspectedNode& suspected);
+    void endFinding(base::WallTime now, base::Instant instant, const diagnosis::Finding& finding);
     /// Inserts or revises a row. `until` is null unless the finding is resolved.
     void writeFinding(const OpenFinding& row, const Value& until);
-    void closeOpenRows(WallTime at);
+    void closeOpenRows(base::WallTime at);
 
     Batch& m_batch;
     std::optional<Period> m_period;
-    std::optional<WallTime> m_continuedEnd;
+    std::optional<base::WallTime> m_continuedEnd;
     /// The incarnation of each open suspicion. Confirmations by other nodes add no row.
     std::map<std::string, std::uint32_t> m_suspicions;
 };

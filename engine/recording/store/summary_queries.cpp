@@ -48,8 +48,8 @@ void keepLast(std::vector<T>& list, std::size_t limit, Summary& summary) {
 bool querySpans(Database& database, const std::string& table, const std::string& columns,
                 TimeRange range, std::size_t limit,
                 const std::function<void(TimeRange, const Row&)>& onSpan) {
-    const WallTime start = queryExtent(database).value_or(TimeRange{}).from;
-    const WallTime end = queryObservedUntil(database);
+    const base::WallTime start = queryExtent(database).value_or(TimeRange{}).from;
+    const base::WallTime end = queryObservedUntil(database);
     if (range.until < start) {
         return true;
     }
@@ -99,7 +99,7 @@ void sortIntervals(Database& database, std::vector<StateInterval>& intervals) {
 
 void queryLanes(Database& database, TimeRange range, Summary& summary) {
     std::map<std::string, std::vector<StateInterval>> lanes;
-    const WallTime start = queryExtent(database).value_or(TimeRange{}).from;
+    const base::WallTime start = queryExtent(database).value_or(TimeRange{}).from;
     const auto addInterval = [&](TimeRange time, const Row& row) {
         time.from = std::clamp(start, time.from, time.until);
         // Longer names are truncated, so the intervals of different nodes could overlap.
@@ -163,20 +163,20 @@ RttRollup mergeRollups(std::vector<RttRollup> parts) {
 
 /// Returns a bucket length that divides the observed part of `range` into at most kMaxRttBuckets.
 /// Charts compress the gaps, so a long gap must not coarsen the rest.
-WallTime::duration chooseBucketLength(Database& database, TimeRange range) {
-    const auto divide = [](WallTime::duration time, std::int64_t buckets) -> WallTime::duration {
+base::Duration chooseBucketLength(Database& database, TimeRange range) {
+    const auto divide = [](base::Duration time, std::int64_t buckets) -> base::Duration {
         return kClusterRttBucket * (1 + time / (kClusterRttBucket * buckets));
     };
     Summary outline;
     queryPeriods(database, range, outline);
-    WallTime::duration observed{};
+    base::Duration observed{};
     for (const TimeRange& period : outline.observed) {
         observed += std::min(period.until, range.until) - std::max(period.from, range.from);
     }
-    const WallTime::duration evenLength = divide(range.length(), kMaxRttBuckets - 1);
+    const base::Duration evenLength = divide(range.length(), kMaxRttBuckets - 1);
     // Each period can begin and end with a partial bucket.
     const std::int64_t wholeBuckets = kMaxRttBuckets - 2 * std::ssize(outline.observed);
-    if (wholeBuckets <= 0 || observed <= WallTime::duration()) {
+    if (wholeBuckets <= 0 || observed <= base::Duration()) {
         return evenLength;
     }
     return std::min(evenLength, divide(observed, wholeBuckets));
@@ -191,7 +191,7 @@ std::vector<RttRollup> queryRollups(Database& database, const std::string& selec
     if (range.until < range.from) {
         return {};
     }
-    const WallTime::duration length = chooseBucketLength(database, range);
+    const base::Duration length = chooseBucketLength(database, range);
     const auto findBucket = [&](const RttRollup& rollup) {
         return std::max(rollup.time.from, range.from).time_since_epoch() / length;
     };
@@ -269,8 +269,8 @@ diagnosis::HistoryRestored queryLastState(Database& database) {
                  });
     history.requiresEncryption = queryConnection(database).requiresEncryption;
     // Later periods belong to sessions that did not reach the cluster, and so restored nothing.
-    const WallTime observedUntil = queryObservedUntil(database);
-    WallTime end;
+    const base::WallTime observedUntil = queryObservedUntil(database);
+    base::WallTime end;
     database.run(
         "SELECT coalesce(max(coalesce(until_ms, ?1)), ?1) FROM node_states "
         "WHERE node IN (SELECT name FROM nodes WHERE data NOTNULL)",

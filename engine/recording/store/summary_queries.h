@@ -14,7 +14,8 @@
 namespace swimscope::recording::storage {
 
 /// Decoded findings by row ID, start and end. Only a relapse changes a resolved row, and its end.
-using FindingCache = std::map<std::tuple<std::int64_t, WallTime, WallTime>, diagnosis::Finding>;
+using FindingCache =
+    std::map<std::tuple<std::int64_t, base::WallTime, base::WallTime>, diagnosis::Finding>;
 
 /// Fills `observed` and `findings`. Afterward, `cache` contains the resolved findings of the range.
 void queryOutline(Database& database, TimeRange range, FindingCache& cache, Summary& summary);

@@ -21,9 +21,8 @@ bool ClockJumpDetector::detectSuspend(const ClockReading& now) {
 }
 
 bool ClockJumpDetector::detectWallClockJump(const ClockReading& now) {
-    const auto moved = std::chrono::abs(
-        std::chrono::duration_cast<base::Duration>(now.wall - m_wallReference.wall) -
-        (now.steady - m_wallReference.steady));
+    const auto moved =
+        std::chrono::abs((now.wall - m_wallReference.wall) - (now.steady - m_wallReference.steady));
     if (moved <= kMinJump) {
         return false;
     }

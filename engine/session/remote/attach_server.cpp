@@ -32,10 +32,9 @@ base::Result<std::ifstream> exportHistory(const std::string& database, base::Dur
     if (!info || !info->extent) {
         return info ? base::Result<std::ifstream>(std::ifstream()) : base::Error{info.error()};
     }
-    const recording::WallTime until = info->extent->until;
+    const base::WallTime until = info->extent->until;
     const TemporaryRecording file;
-    const base::Status status = (*reader)->exportRange(
-        {until - std::chrono::floor<std::chrono::milliseconds>(period), until}, file.path());
+    const base::Status status = (*reader)->exportRange({until - period, until}, file.path());
     return status ? base::Result<std::ifstream>(std::ifstream(file.path(), std::ios::binary))
                   : base::Error{status.error()};
 }

@@ -12,7 +12,7 @@ namespace {
 
 using StateKind = events::ConnectionState::Kind;
 
-StreamFollower::WallClock readWallClock() {
+base::WallTime readWallClock() {
     return std::chrono::system_clock::now();
 }
 

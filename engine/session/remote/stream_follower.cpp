@@ -10,13 +10,13 @@
 namespace swimscope::session::remote {
 
 StreamFollower::StreamFollower(const std::optional<recording::RecordingSettings>& settings,
-                               bool isAttached, recording::EntrySink* sink, WallClock now)
+                               bool isAttached, recording::EntrySink* sink, base::WallTime now)
     : m_history(isAttached ? std::nullopt : settings),
       m_isAttached(isAttached),
       m_sink(sink),
       m_epoch(now) {}
 
-diagnosis::HistoryRestored StreamFollower::beginConnection(WallClock now) {
+diagnosis::HistoryRestored StreamFollower::beginConnection(base::WallTime now) {
     m_hasKeyframe = false;
     m_awaitsRestore = false;
     if (m_isAttached) {
@@ -41,7 +41,7 @@ diagnosis::HistoryRestored StreamFollower::beginConnection(WallClock now) {
     return history;
 }
 
-base::Status StreamFollower::applyBlock(base::BytesView block, WallClock now,
+base::Status StreamFollower::applyBlock(base::BytesView block, base::WallTime now,
                                         base::Duration maxCpuTime) {
     m_decoder->resetExpansionLimit();
     const base::Duration cpuDeadline = cpuTime() + maxCpuTime;
@@ -84,7 +84,7 @@ base::Status StreamFollower::applyBlock(base::BytesView block, WallClock now,
     }
 }
 
-base::Status StreamFollower::applyKeyframe(const recording::Entry& entry, WallClock now) {
+base::Status StreamFollower::applyKeyframe(const recording::Entry& entry, base::WallTime now) {
     if (!m_isAttached) {
         return {};
     }
@@ -146,12 +146,12 @@ void StreamFollower::close() {
     }
 }
 
-void StreamFollower::report(events::SessionEvent event, WallClock now) {
+void StreamFollower::report(events::SessionEvent event, base::WallTime now) {
     m_outbox.setTime(timeAt(now));
     m_outbox.report(std::move(event));
 }
 
-base::Instant StreamFollower::timeAt(WallClock now) const {
+base::Instant StreamFollower::timeAt(base::WallTime now) const {
     return std::max(m_now, base::Instant(now - m_epoch));
 }
 

@@ -20,18 +20,16 @@ namespace swimscope::session::remote {
 /// engine's, so that their findings agree. The class has no socket or clock. Not thread-safe.
 class StreamFollower final : public AnalyzerEnvironment {
 public:
-    using WallClock = base::WallTime;
-
     /// `sink` receives the recording and may be null. It must outlive the follower.
     StreamFollower(const std::optional<recording::RecordingSettings>& settings, bool isAttached,
-                   recording::EntrySink* sink, WallClock now);
+                   recording::EntrySink* sink, base::WallTime now);
 
     /// Prepares for the entries of a new connection. Returns the history that a new engine should
     /// restore.
-    diagnosis::HistoryRestored beginConnection(WallClock now);
+    diagnosis::HistoryRestored beginConnection(base::WallTime now);
     /// Applies the content of an EntryBlock. After an error, the connection must end. A block
     /// that exceeds kMaxBlockExpansion or takes more than `maxCpuTime` is an error.
-    base::Status applyBlock(base::BytesView block, WallClock now,
+    base::Status applyBlock(base::BytesView block, base::WallTime now,
                             base::Duration maxCpuTime = kMaxBlockCpuTime);
     /// Returns a history that the last block has identified. The engine should restore it too.
     std::optional<diagnosis::HistoryRestored> takeLateHistory() {
@@ -43,14 +41,14 @@ public:
     void close();
 
     /// Reports an event of the session itself.
-    void report(events::SessionEvent event, WallClock now);
+    void report(events::SessionEvent event, base::WallTime now);
     /// Returns the events reported since the last call, and adds them to the recording.
     std::vector<events::EventRecord> takeEvents() { return m_outbox.take(); }
     const events::ConnectionState& connection() const { return m_outbox.connection(); }
     /// Returns the time of the latest entry.
     base::Instant entryTime() const { return m_now; }
     /// Returns the time that corresponds to `now`. It never precedes the last entry.
-    base::Instant timeAt(WallClock now) const;
+    base::Instant timeAt(base::WallTime now) const;
     events::MemberListing memberListing() const;
 
 private:
@@ -58,7 +56,7 @@ private:
     base::Duration cpuTime() const override;
     recording::EntrySink* recorder() const override { return m_sink; }
 
-    base::Status applyKeyframe(const recording::Entry& entry, WallClock now);
+    base::Status applyKeyframe(const recording::Entry& entry, base::WallTime now);
     void applyInput(base::Instant at, const diagnosis::Input& input);
 
     recording::HistoryLoader m_history;
@@ -66,7 +64,7 @@ private:
     const bool m_isAttached;
     recording::EntrySink* const m_sink;
     /// The wall time at instant zero. This host's clock is used, because the remote one may differ.
-    WallClock m_epoch;
+    base::WallTime m_epoch;
     /// The lead of the remote wall clock, which the analyzer uses, over this host's.
     base::Duration m_clockLead{};
     /// Time of the latest entry or event.

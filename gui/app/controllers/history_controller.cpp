@@ -25,13 +25,13 @@ namespace swimscope::gui {
 namespace {
 
 QString describeCursor(const HistoryModel& history) {
-    const recording::WallTime cursor = *history.cursor();
+    const base::WallTime cursor = *history.cursor();
     const std::vector<recording::TimeRange>& observed = history.outline()->observed;
     const auto next = std::ranges::upper_bound(observed, cursor, {}, &recording::TimeRange::from);
     if (next != observed.begin() && next != observed.end() && next[-1].until < cursor) {
         return HistoryController::tr(
                    "The cluster was not observed at this time. Showing the state at %1.")
-            .arg(TextFormat::shortTime(toEpochTime(next[-1].until)));
+            .arg(TextFormat::shortTime(base::toUnixMilliseconds(next[-1].until)));
     }
     switch (history.source()) {
         case HistoryModel::Source::RunningSession:
@@ -107,7 +107,7 @@ HistoryActions HistoryController::addActions() {
 void HistoryController::connectPages() {
     connect(&m_widgets.pages->events(), &EventsPage::timeRequested, this, [this](qint64 time) {
         m_player.pause();
-        m_bridge.history().seek(fromEpochTime(time));
+        m_bridge.history().seek(base::fromUnixMilliseconds(time));
     });
     connect(&m_widgets.pages->findings(), &FindingsPage::startRequested, this,
             [this](const QString& id) {
@@ -126,7 +126,7 @@ void HistoryController::togglePlayback() {
     if (m_player.isPlaying()) {
         m_player.pause();
     } else if (isAdvancing()) {
-        m_bridge.history().seek(recording::WallTime::max());
+        m_bridge.history().seek(base::WallTime::max());
     } else {
         m_player.play();
     }
@@ -156,9 +156,10 @@ void HistoryController::refresh() {
     const bool isRunning = m_bridge.history().source() == HistoryModel::Source::RunningSession;
     m_menus.refresh();
     m_actions.goLive->setText(isRunning ? tr("&Go live") : tr("&Go to end"));
-    const qint64 length = m_bridge.history().rangeLength().count();
-    m_actions.range->setIconText(
-        length == 0 ? tr("Range…") : tr("Range: %1").arg(TextFormat::shortDuration(length)));
+    const base::Duration length = m_bridge.history().rangeLength();
+    m_actions.range->setIconText(length == base::Duration::zero()
+                                     ? tr("Range…")
+                                     : tr("Range: %1").arg(TextFormat::shortDuration(length)));
     m_actions.play->setText(isAdvancing() ? tr("&Freeze display") : tr("Pl&ay"));
     if (std::exchange(m_showsPause, isAdvancing()) != isAdvancing()) {
         m_actions.play->setIcon(
@@ -186,7 +187,8 @@ void HistoryController::refreshBanner() {
     const QString error = translatePhrase(m_bridge.historyBridge().replayError());
     m_banner->setMessage(
         {Banner::Severity::Replay,
-         tr("Replay of %1").arg(TextFormat::dayAndTime(toEpochTime(*history.cursor()))),
+         tr("Replay of %1")
+             .arg(TextFormat::dayAndTime(base::toUnixMilliseconds(*history.cursor()))),
          error.isEmpty() ? describeCursor(history) : error});
 }
 

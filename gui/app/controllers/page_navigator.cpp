@@ -103,7 +103,7 @@ void PageNavigator::connectOverview() {
     connect(timeline, &OverviewTimeline::findingsRequested, this,
             [this] { showPage(SideBar::Findings); });
     connect(timeline, &OverviewTimeline::findingActivated, this,
-            [this](const QString& id, recording::WallTime end) {
+            [this](const QString& id, base::WallTime end) {
                 // A replay lists a finding only after its start.
                 if (m_bridge.history().cursor() && m_bridge.findings().findRow(id) < 0) {
                     m_bridge.history().seek(end);

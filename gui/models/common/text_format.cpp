@@ -69,6 +69,14 @@ QString TextFormat::shortDuration(qint64 milliseconds) {
     return tr("%1 d").arg(QLocale().toString(milliseconds / kDay));
 }
 
+QString TextFormat::duration(base::Duration length) {
+    return duration(length / std::chrono::milliseconds(1));
+}
+
+QString TextFormat::shortDuration(base::Duration length) {
+    return shortDuration(length / std::chrono::milliseconds(1));
+}
+
 QString TextFormat::rtt(std::optional<double> milliseconds) {
     if (!milliseconds) {
         return placeholder();

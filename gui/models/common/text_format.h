@@ -12,6 +12,7 @@
 #include "engine/apps/event.h"
 #include "engine/base/bytes.h"
 #include "engine/base/localized_text.h"
+#include "engine/base/time.h"
 #include "engine/swim/member.h"
 
 namespace swimscope::gui {
@@ -26,8 +27,10 @@ class TextFormat {
 public:
     /// Formats a duration, as in "3.2 s", "11 min 08 s", "1 h 52 min" or "12 d 04:38".
     static QString duration(qint64 milliseconds);
+    static QString duration(base::Duration length);
     /// Formats a duration with a single unit, as in "3.2 s", "11 min", "1 h" or "12 d".
     static QString shortDuration(qint64 milliseconds);
+    static QString shortDuration(base::Duration length);
     /// Formats a round-trip time with one decimal, as in "0.8 ms", so that columns line up. Returns
     /// placeholder() for nullopt.
     static QString rtt(std::optional<double> milliseconds);

@@ -14,10 +14,7 @@ struct WallClock {
     qint64 wall = 0;
 
     static WallClock fromEvent(const events::EventRecord& report) {
-        using std::chrono::milliseconds;
-        return {
-            report.instant,
-            std::chrono::duration_cast<milliseconds>(report.wallTime.time_since_epoch()).count()};
+        return {report.instant, base::toUnixMilliseconds(report.wallTime)};
     }
     qint64 toWallTime(base::Instant time) const {
         return wall + std::chrono::duration_cast<std::chrono::milliseconds>(time - instant).count();

@@ -78,9 +78,7 @@ void ConnectivityModel::addMeasurement(const events::EventRecord& report,
     link.rttMs = toMillisecondsOrNegative(probed.rtt);
     link.probeTimeoutMs = toMillisecondsOrNegative(probed.probeTimeout);
     link.delivers = probed.oneWayDelivered;
-    link.at =
-        std::chrono::duration_cast<std::chrono::milliseconds>(report.wallTime.time_since_epoch())
-            .count();
+    link.at = base::toUnixMilliseconds(report.wallTime);
     const std::uint32_t from = internName(probed.from);
     const std::uint32_t to = internName(probed.to);
     m_members.insert({from, to});

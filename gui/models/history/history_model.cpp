@@ -10,19 +10,19 @@ namespace swimscope::gui {
 namespace {
 
 /// Limits on the observed time in a range that fits the recording.
-constexpr std::chrono::milliseconds kMinFittedLength = std::chrono::minutes(1);
-constexpr std::chrono::milliseconds kMaxFittedLength = std::chrono::hours(24);
+constexpr base::Duration kMinFittedLength = std::chrono::minutes(1);
+constexpr base::Duration kMaxFittedLength = std::chrono::hours(24);
 
 }  // namespace
 
 recording::TimeRange HistoryModel::range() const {
     const recording::TimeRange extent = m_info.extent.value_or(recording::TimeRange{});
-    const recording::WallTime end = m_rangeEnd.value_or(extent.until);
-    const recording::WallTime earliest = std::min(extent.from, end - kMinFittedLength);
+    const base::WallTime end = m_rangeEnd.value_or(extent.until);
+    const base::WallTime earliest = std::min(extent.from, end - kMinFittedLength);
     if (m_rangeLength.count() > 0) {
         return {std::max(end - m_rangeLength, earliest), end};
     }
-    recording::WallTime start = end - kMaxFittedLength;
+    base::WallTime start = end - kMaxFittedLength;
     for (auto gap = m_gaps.rbegin(); gap != m_gaps.rend() && gap->until > start; ++gap) {
         start -= std::min(gap->until, end) - std::min(gap->from, end);
     }
@@ -30,16 +30,18 @@ recording::TimeRange HistoryModel::range() const {
 }
 
 recording::TimeRange HistoryModel::listedRange() const {
-    const recording::WallTime start = range().from;
-    return {isAvailable() && start > m_info.extent->from ? start : recording::WallTime::min(),
-            m_rangeEnd.value_or(recording::WallTime::max())};
+    const base::WallTime start = range().from;
+    return {isAvailable() && start > m_info.extent->from ? start : base::WallTime::min(),
+            m_rangeEnd.value_or(base::WallTime::max())};
 }
 
-void HistoryModel::seek(recording::WallTime time) {
+void HistoryModel::seek(base::WallTime time) {
     if (!isAvailable()) {
         return;
     }
-    time = std::clamp(time, m_info.extent->from, m_info.extent->until);
+    // The cursor has the resolution of the recording, so that a step cannot skip an event.
+    time = std::chrono::floor<std::chrono::milliseconds>(
+        std::clamp(time, m_info.extent->from, m_info.extent->until));
     if (std::exchange(m_cursor, time) != time) {
         if (revealCursor()) {
             Q_EMIT selectionChanged();
@@ -63,19 +65,19 @@ void HistoryModel::goLive() {
 void HistoryModel::seekToFinding(const std::string& id) {
     const auto span = std::ranges::find(m_outline->findings, id,
                                         [](const auto& other) { return other.finding.id; });
-    seek(span != m_outline->findings.end() ? span->detectedAt : recording::WallTime::max());
+    seek(span != m_outline->findings.end() ? span->detectedAt : base::WallTime::max());
 }
 
 bool HistoryModel::revealCursor() {
     if (!m_cursor || range().contains(*m_cursor)) {
         return false;
     }
-    const recording::WallTime end = *m_cursor + range().length() / 2;
+    const base::WallTime end = *m_cursor + range().length() / 2;
     m_rangeEnd = end < m_info.extent->until ? std::optional(end) : std::nullopt;
     return true;
 }
 
-void HistoryModel::setRangeLength(std::chrono::milliseconds length) {
+void HistoryModel::setRangeLength(base::Duration length) {
     m_rangeLength = m_presetLength = length;
     m_rangeEnd.reset();
     revealCursor();
@@ -96,7 +98,7 @@ void HistoryModel::setRange(recording::TimeRange range) {
         return;
     }
     m_rangeLength = std::max(range.length(), kMinRangeLength);
-    const recording::WallTime end = std::max(range.until, m_info.extent->from + m_rangeLength);
+    const base::WallTime end = std::max(range.until, m_info.extent->from + m_rangeLength);
     m_rangeEnd = end < m_info.extent->until ? std::optional(end) : std::nullopt;
     Q_EMIT selectionChanged();
 }

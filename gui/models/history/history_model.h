@@ -10,14 +10,6 @@
 
 namespace swimscope::gui {
 
-/// Converts a recorded time to milliseconds since the epoch, and back.
-inline qint64 toEpochTime(recording::WallTime time) {
-    return time.time_since_epoch().count();
-}
-inline recording::WallTime fromEpochTime(qint64 milliseconds) {
-    return recording::WallTime(std::chrono::milliseconds(milliseconds));
-}
-
 /// The recorded history of the current cluster, and the time range and cursor that all pages share.
 /// Views move the cursor and the range, and the bridge supplies the data. GUI thread only.
 class HistoryModel final : public QObject {
@@ -27,7 +19,7 @@ public:
     using SummaryRef = std::shared_ptr<const recording::Summary>;
     enum class Source { RunningSession, EndedSession, File };
 
-    static constexpr std::chrono::milliseconds kMinRangeLength = std::chrono::seconds(10);
+    static constexpr base::Duration kMinRangeLength = std::chrono::seconds(10);
 
     using QObject::QObject;
 
@@ -37,7 +29,7 @@ public:
     const recording::RecordingInfo& info() const { return m_info; }
     /// Returns the instant that the pages show, or nullopt if they show the live session. A file
     /// always has a cursor.
-    std::optional<recording::WallTime> cursor() const { return m_cursor; }
+    std::optional<base::WallTime> cursor() const { return m_cursor; }
     /// Returns the visible time range. It follows the end of the recording until the user moves it.
     recording::TimeRange range() const;
     bool isFollowingEnd() const { return !m_rangeEnd; }
@@ -47,7 +39,7 @@ public:
     /// Returns the periods within the recording in which the cluster was not observed, sorted.
     const std::vector<recording::TimeRange>& gaps() const { return m_gaps; }
     /// Returns the selected length of the range, or zero if it fits the recording.
-    std::chrono::milliseconds rangeLength() const { return m_rangeLength; }
+    base::Duration rangeLength() const { return m_rangeLength; }
     /// Returns the summary of a recent range(). Never null. It is loaded asynchronously.
     const SummaryRef& summary() const { return m_summary; }
     /// Returns the observed periods and findings of the whole recording. Never null.
@@ -57,7 +49,7 @@ public:
     const std::vector<recording::RttRollup>& focusedNodeRtt() const { return m_focusedNodeRtt; }
 
     /// Moves all pages to `time`, clamped to the recording, and scrolls the range to include it.
-    void seek(recording::WallTime time);
+    void seek(base::WallTime time);
     /// Seeks to the instant at which a finding was first reported, which can be later than its
     /// start. Seeks to the end if the finding has not been recorded yet.
     void seekToFinding(const std::string& id);
@@ -65,7 +57,7 @@ public:
     /// into the past ends.
     void goLive();
     /// Sets the length of the range, keeping the cursor visible. Zero fits the recording.
-    void setRangeLength(std::chrono::milliseconds length);
+    void setRangeLength(base::Duration length);
     /// Zooms or scrolls to `range`. A range that reaches the end of the recording follows it.
     void setRange(recording::TimeRange range);
     void setFocusedNode(const std::string& node);
@@ -94,12 +86,12 @@ private:
     SummaryRef m_summary = std::make_shared<const recording::Summary>();
     SummaryRef m_outline = m_summary;
     std::vector<recording::TimeRange> m_gaps;
-    std::optional<recording::WallTime> m_cursor;
-    std::chrono::milliseconds m_rangeLength{};
+    std::optional<base::WallTime> m_cursor;
+    base::Duration m_rangeLength{};
     /// The last argument of setRangeLength().
-    std::chrono::milliseconds m_presetLength{};
+    base::Duration m_presetLength{};
     /// Unset while the range follows the end of the recording.
-    std::optional<recording::WallTime> m_rangeEnd;
+    std::optional<base::WallTime> m_rangeEnd;
     std::string m_focusedNode;
     std::vector<recording::RttRollup> m_focusedNodeRtt;
 };

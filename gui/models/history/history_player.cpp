@@ -41,7 +41,7 @@ void HistoryPlayer::advance(std::chrono::milliseconds elapsed) {
     if (!m_history.cursor()) {
         return;
     }
-    recording::WallTime time = *m_history.cursor() + elapsed * m_speed;
+    base::WallTime time = *m_history.cursor() + elapsed * m_speed;
     const std::vector<recording::TimeRange>& observed = m_history.outline()->observed;
     const auto next = std::ranges::lower_bound(observed, time, {}, &recording::TimeRange::until);
     if (next != observed.end()) {

@@ -15,20 +15,21 @@ std::vector<RttSample> mergeRtt(const HistoryModel& history,
     std::vector<RttSample> merged;
     for (RttSample sample : samples) {
         if (showsEnd) {
-            sample.at = std::min(sample.at, toEpochTime(range.until));
+            sample.at = std::min<qint64>(sample.at, base::toUnixMilliseconds(range.until));
         }
-        if (range.contains(fromEpochTime(sample.at))) {
+        if (range.contains(base::fromUnixMilliseconds(sample.at))) {
             merged.push_back(sample);
         }
     }
     for (const recording::RttRollup& rollup : history.focusedNodeRtt()) {
-        const recording::WallTime middle = rollup.time.from + rollup.time.length() / 2;
-        const bool hasSamples = !samples.empty() && samples.front().at <= toEpochTime(middle) &&
-                                samples.back().at >= toEpochTime(middle);
+        const base::WallTime middle = rollup.time.from + rollup.time.length() / 2;
+        const bool hasSamples = !samples.empty() &&
+                                samples.front().at <= base::toUnixMilliseconds(middle) &&
+                                samples.back().at >= base::toUnixMilliseconds(middle);
         if (hasSamples || !overlaps(rollup.time, range)) {
             continue;
         }
-        merged.push_back({toEpochTime(std::clamp(middle, range.from, range.until)),
+        merged.push_back({base::toUnixMilliseconds(std::clamp(middle, range.from, range.until)),
                           rollup.answered > 0 ? base::toMilliseconds(rollup.p50) : -1,
                           base::toMilliseconds(rollup.p99)});
     }

@@ -16,10 +16,10 @@ struct NodeHistory {
                                                     const NodeRecord& record);
 
     recording::TimeRange range;
-    std::optional<recording::WallTime> cursor{};
+    std::optional<base::WallTime> cursor{};
     std::vector<recording::TimeRange> gaps{};
     std::vector<recording::StateInterval> intervals{};
-    std::vector<recording::WallTime> suspicions{};
+    std::vector<base::WallTime> suspicions{};
     /// The samples of the record, which the node table shows. The recorded buckets extend them into
     /// the past and, in a replay, into the future.
     std::vector<RttSample> rtt{};

@@ -34,8 +34,8 @@ std::vector<events::EventRecord> collectRecordedEvents(const recording::Summary&
                                                        const WallClock& clock,
                                                        const std::set<std::string>& omittedEnds) {
     using diagnosis::FindingEvent;
-    const auto toInstant = [&](recording::WallTime time) {
-        return clock.instant + (time - fromEpochTime(clock.wall));
+    const auto toInstant = [&](base::WallTime time) {
+        return clock.instant + (time - base::fromUnixMilliseconds(clock.wall));
     };
     std::vector<events::EventRecord> records;
     for (auto event = summary.events.rbegin();
@@ -50,7 +50,7 @@ std::vector<events::EventRecord> collectRecordedEvents(const recording::Summary&
     }
     std::ranges::reverse(records);
     for (const recording::FindingSpan& span : summary.findings) {
-        const auto add = [&](recording::WallTime at, FindingEvent::Kind kind,
+        const auto add = [&](base::WallTime at, FindingEvent::Kind kind,
                              diagnosis::FindingState state) {
             if (range.contains(at)) {
                 diagnosis::Finding finding = span.finding;
@@ -219,10 +219,10 @@ void EventLogModel::apply(const std::vector<events::EventRecord>& reports) {
         m_clock = WallClock::fromEvent(report);
         const auto* update = eventAs<diagnosis::FindingEvent>(report);
         if (line && (update != nullptr || eventAs<diagnosis::Change>(report) != nullptr)) {
-            m_streamStart = std::min(m_streamStart, fromEpochTime(m_clock.wall));
+            m_streamStart = std::min(m_streamStart, base::fromUnixMilliseconds(m_clock.wall));
         }
         if (update != nullptr && update->finding->until &&
-            m_clock.toWallTime(update->finding->since) < toEpochTime(m_streamStart)) {
+            m_clock.toWallTime(update->finding->since) < base::toUnixMilliseconds(m_streamStart)) {
             m_endedFindings.insert(update->finding->id);
         }
         if (!line || isDuplicate(report, *line) ||
@@ -245,7 +245,7 @@ void EventLogModel::setHistory(const HistoryModel& history) {
     if (std::exchange(m_range, history.listedRange()) != history.listedRange()) {
         changeLines([this] { m_log->setFilter(std::bind_front(&EventLogModel::matches, this)); });
     }
-    const recording::WallTime end = std::min(m_streamStart, fromEpochTime(m_clock.wall));
+    const base::WallTime end = std::min(m_streamStart, base::fromUnixMilliseconds(m_clock.wall));
     const std::vector<events::EventRecord> records = collectRecordedEvents(
         *history.summary(),
         {history.summary()->range.from,
@@ -253,8 +253,8 @@ void EventLogModel::setHistory(const HistoryModel& history) {
         m_clock, m_endedFindings);
     recording::TimeRange period;
     if (!records.empty()) {
-        period = {fromEpochTime(wallTime(records.front())),
-                  fromEpochTime(wallTime(records.back()))};
+        period = {base::fromUnixMilliseconds(wallTime(records.front())),
+                  base::fromUnixMilliseconds(wallTime(records.back()))};
     }
     // While a range slides forward, the lines stay, and so does the selection.
     const bool isLoaded = period.until == m_recorded.until && period.from >= m_recorded.from &&
@@ -333,7 +333,7 @@ void EventLogModel::clear() {
     m_repeatGroups.clear();
     m_localStateTimes.clear();
     m_clock = {};
-    m_streamStart = recording::WallTime::max();
+    m_streamStart = base::WallTime::max();
     m_endedFindings.clear();
     m_recorded = {};
     m_recordedCount = 0;
@@ -382,7 +382,7 @@ std::optional<qint64> EventLogModel::recordedUntil() const {
     if (m_recordedCount == 0) {
         return std::nullopt;
     }
-    return toEpochTime(m_recorded.until);
+    return base::toUnixMilliseconds(m_recorded.until);
 }
 
 ExportTable EventLogModel::exportRows(const QList<int>& rows) const {
@@ -396,7 +396,7 @@ ExportTable EventLogModel::exportRows(const QList<int>& rows) const {
 
 bool EventLogModel::matches(const EventLine& line) const {
     if ((m_group != All && line.group != m_group) || (line.isRoutine && !m_isRoutineVisible) ||
-        !m_range.contains(fromEpochTime(line.at))) {
+        !m_range.contains(base::fromUnixMilliseconds(line.at))) {
         return false;
     }
     return m_filter.matches([&](const FilterTerm& term) {

@@ -111,13 +111,13 @@ private:
     /// The clock of the last applied event.
     WallClock m_clock;
     /// The time of the first applied change or finding. The history supplies the earlier ones.
-    recording::WallTime m_streamStart = recording::WallTime::max();
+    base::WallTime m_streamStart = base::WallTime::max();
     /// The findings whose end was applied. The history can date that end before m_streamStart.
     std::set<std::string> m_endedFindings;
     /// The period and the number of the lines from the history.
     recording::TimeRange m_recorded;
     std::size_t m_recordedCount = 0;
-    recording::TimeRange m_range{recording::WallTime::min(), recording::WallTime::max()};
+    recording::TimeRange m_range{base::WallTime::min(), base::WallTime::max()};
     Filter m_filter;
     Group m_group = All;
     bool m_isRoutineVisible = false;

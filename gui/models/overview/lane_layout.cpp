@@ -87,7 +87,7 @@ NodeInRange clipLane(const recording::NodeLane& lane, const recording::TimeRange
 
 std::vector<LaneGroup> collectLaneGroups(const recording::Summary& summary,
                                          const LaneOptions& options) {
-    std::map<std::string_view, std::vector<recording::WallTime>> suspicions;
+    std::map<std::string_view, std::vector<base::WallTime>> suspicions;
     for (const recording::SummarySuspicion& suspicion : summary.suspicions) {
         if (options.range.contains(suspicion.at)) {
             suspicions[suspicion.node].push_back(suspicion.at);
@@ -149,7 +149,7 @@ void sortLaneGroups(std::vector<LaneGroup>& groups, bool problemsFirst) {
 
 std::vector<recording::StateInterval> mergeWorstStates(std::span<const NodeInRange> nodes) {
     using StateCounts = std::array<int, kLaneStatesByUrgency.size()>;
-    std::map<recording::WallTime, StateCounts> changes;
+    std::map<base::WallTime, StateCounts> changes;
     for (const NodeInRange& node : nodes) {
         for (const recording::StateInterval& interval : node.row.intervals) {
             ++changes[interval.time.from][laneUrgency(interval.state)];

@@ -34,7 +34,7 @@ struct LaneRow {
     /// and an expanded row has none.
     std::vector<recording::StateInterval> intervals{};
     /// The times at which the row's nodes were suspected, sorted.
-    std::vector<recording::WallTime> suspicions{};
+    std::vector<base::WallTime> suspicions{};
     /// The restarts and tag changes of the row's nodes, sorted by time. They point into the
     /// summary.
     std::vector<const recording::SummaryEvent*> marks{};

@@ -31,9 +31,9 @@ QString OverviewText::stateLabel(recording::LaneState state) {
 
 QString OverviewText::period(const recording::TimeRange& time) {
     return tr("%1 to %2 (%3)")
-        .arg(TextFormat::shortTime(toEpochTime(time.from)),
-             TextFormat::shortTime(toEpochTime(time.until)),
-             TextFormat::duration(time.length().count()));
+        .arg(TextFormat::shortTime(base::toUnixMilliseconds(time.from)),
+             TextFormat::shortTime(base::toUnixMilliseconds(time.until)),
+             TextFormat::duration(time.length()));
 }
 
 QString OverviewText::describeInterval(const recording::StateInterval& interval) {
@@ -46,7 +46,7 @@ QString OverviewText::describeGap(const recording::TimeRange& gap) {
 
 QString OverviewText::describeSuspicion(const recording::SummarySuspicion& suspicion) {
     const QString node = TextFormat::nodeName(suspicion.node);
-    const QString time = TextFormat::shortTime(toEpochTime(suspicion.at));
+    const QString time = TextFormat::shortTime(base::toUnixMilliseconds(suspicion.at));
     return suspicion.suspectedBy.empty()
                ? tr("%1 suspected at %2").arg(node, time)
                : tr("%1 suspected by %2 at %3")
@@ -69,11 +69,12 @@ QString OverviewText::describeRtt(const recording::RttRollup& rollup) {
 
 QString OverviewText::describeMark(const recording::SummaryEvent& event) {
     return tr("%1: %2", "time and event")
-        .arg(TextFormat::shortTime(toEpochTime(event.at)), translatePhrase(event.text));
+        .arg(TextFormat::shortTime(base::toUnixMilliseconds(event.at)),
+             translatePhrase(event.text));
 }
 
 QString OverviewText::bandTime(const FindingBand& band, const recording::TimeRange& range) {
-    const qint64 from = toEpochTime(band.span->time.from);
+    const qint64 from = base::toUnixMilliseconds(band.span->time.from);
     const QString start = range.contains(band.span->time.from) ? TextFormat::timeOfDay(from)
                                                                : TextFormat::shortTime(from);
     if (band.isActive) {
@@ -81,7 +82,7 @@ QString OverviewText::bandTime(const FindingBand& band, const recording::TimeRan
     }
     return (band.span->isEndObserved() ? tr("%1 for %2", "start time and duration")
                                        : tr("%1 for at least %2"))
-        .arg(start, TextFormat::duration(band.span->time.length().count()));
+        .arg(start, TextFormat::duration(band.span->time.length()));
 }
 
 QString OverviewText::describeBand(const FindingBand& band) {

@@ -138,7 +138,7 @@ OverviewTile OverviewTiles::memberViews(const diagnosis::ClusterStatus& status) 
 }
 
 std::optional<OverviewTile> OverviewTiles::rtt(const recording::Summary& summary,
-                                               recording::WallTime time) {
+                                               base::WallTime time) {
     const auto isAnswered = [](const recording::RttRollup& rollup) { return rollup.answered > 0; };
     if (std::ranges::none_of(summary.rtt, isAnswered)) {
         return std::nullopt;
@@ -168,11 +168,11 @@ OverviewTile OverviewTiles::suspicions(const recording::Summary& summary,
     }
     bySuspecter.erase(std::string_view());
     OverviewTile tile{tr("Suspicions"), TextFormat::number(total),
-                      tr("in %1").arg(TextFormat::shortDuration(range.length().count()))};
+                      tr("in %1").arg(TextFormat::shortDuration(range.length()))};
     const auto top =
         std::ranges::max_element(bySuspecter, {}, [](const auto& entry) { return entry.second; });
     if (top != bySuspecter.end()) {
-        tile.title = tr("Suspicions in %1").arg(TextFormat::shortDuration(range.length().count()));
+        tile.title = tr("Suspicions in %1").arg(TextFormat::shortDuration(range.length()));
         tile.detail = tr("%1 raised by %2")
                           .arg(TextFormat::number(top->second), TextFormat::nodeName(top->first));
     }

@@ -31,8 +31,7 @@ public:
     static std::optional<OverviewTile> servers(const diagnosis::ClusterStatus& status);
     static OverviewTile memberViews(const diagnosis::ClusterStatus& status);
     /// Shows the last RTTs that were measured up to `time`.
-    static std::optional<OverviewTile> rtt(const recording::Summary& summary,
-                                           recording::WallTime time);
+    static std::optional<OverviewTile> rtt(const recording::Summary& summary, base::WallTime time);
     static OverviewTile suspicions(const recording::Summary& summary,
                                    const recording::TimeRange& range);
 };

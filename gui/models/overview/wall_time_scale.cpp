@@ -14,12 +14,8 @@ constexpr double kMaxGapShare = 0.06;
 constexpr double kMaxTotalGapShare = 0.25;
 
 recording::TimeRange intersect(const recording::TimeRange& a, const recording::TimeRange& b) {
-    const recording::WallTime from = std::max(a.from, b.from);
+    const base::WallTime from = std::max(a.from, b.from);
     return {from, std::max(from, std::min(a.until, b.until))};
-}
-
-double countMilliseconds(std::chrono::milliseconds length) {
-    return static_cast<double>(length.count());
 }
 
 }  // namespace
@@ -34,9 +30,9 @@ std::vector<recording::TimeRange> findGaps(const std::vector<recording::TimeRang
     return gaps;
 }
 
-std::chrono::milliseconds measureObservedTime(const recording::TimeRange& range,
-                                              const std::vector<recording::TimeRange>& gaps) {
-    std::chrono::milliseconds length = range.length();
+base::Duration measureObservedTime(const recording::TimeRange& range,
+                                   const std::vector<recording::TimeRange>& gaps) {
+    base::Duration length = range.length();
     for (const recording::TimeRange& gap : gaps) {
         length -= intersect(gap, range).length();
     }
@@ -49,15 +45,15 @@ WallTimeScale::WallTimeScale(recording::TimeRange times, double leftX, double ri
     const auto count = std::ranges::count_if(
         gaps, [this](const recording::TimeRange& gap) { return overlaps(gap, range); });
     const double maxGap =
-        countMilliseconds(measureObservedTime(range, gaps)) *
+        base::toMilliseconds(measureObservedTime(range, gaps)) *
         std::min(kMaxGapShare, kMaxTotalGapShare / static_cast<double>(count + 1));
-    const auto extendTo = [this](recording::WallTime time) {
+    const auto extendTo = [this](base::WallTime time) {
         const Point last = m_points.back();
-        m_points.push_back({time, last.offset + countMilliseconds(time - last.time)});
+        m_points.push_back({time, last.offset + base::toMilliseconds(time - last.time)});
     };
     for (const recording::TimeRange& gap : gaps) {
         const recording::TimeRange visible = intersect(gap, range);
-        if (maxGap > 0 && countMilliseconds(visible.length()) > maxGap) {
+        if (maxGap > 0 && base::toMilliseconds(visible.length()) > maxGap) {
             extendTo(visible.from);
             m_points.push_back({visible.until, m_points.back().offset + maxGap});
         }
@@ -65,7 +61,7 @@ WallTimeScale::WallTimeScale(recording::TimeRange times, double leftX, double ri
     extendTo(range.until);
 }
 
-double WallTimeScale::toX(recording::WallTime time) const {
+double WallTimeScale::toX(base::WallTime time) const {
     const auto after = std::ranges::upper_bound(m_points, time, {}, &Point::time);
     if (after == m_points.begin() || after == m_points.end()) {
         return after == m_points.end() ? right : left;
@@ -76,7 +72,7 @@ double WallTimeScale::toX(recording::WallTime time) const {
     return Axis{0, m_points.back().offset, left, right}.toPixel(offset);
 }
 
-recording::WallTime WallTimeScale::toTime(double x) const {
+base::WallTime WallTimeScale::toTime(double x) const {
     const double offset = Axis{0, m_points.back().offset, left, right}.toValue(x);
     const auto after = std::ranges::upper_bound(m_points, offset, {}, &Point::offset);
     if (after == m_points.begin() || after == m_points.end()) {
@@ -91,7 +87,7 @@ recording::WallTime WallTimeScale::toTime(double x) const {
 std::vector<WallTimeScale::Tick> WallTimeScale::ticks(double minDistance) const {
     const double step =
         Axis{0, m_points.back().offset / 1000, left, right}.clockTickStep(minDistance);
-    const QDateTime start = QDateTime::fromMSecsSinceEpoch(toEpochTime(range.from));
+    const QDateTime start = QDateTime::fromMSecsSinceEpoch(base::toUnixMilliseconds(range.from));
     const QLatin1String format(step < 60 ? "HH:mm:ss" : "HH:mm");
     QDate date = start.date();
     std::vector<Tick> result;
@@ -99,7 +95,7 @@ std::vector<WallTimeScale::Tick> WallTimeScale::ticks(double minDistance) const 
         const Axis part{toEpochSeconds(m_points[i].time), toEpochSeconds(m_points[i + 1].time)};
         for (const double seconds : part.ticks(step, -start.offsetFromUtc())) {
             const QDateTime local = QDateTime::fromSecsSinceEpoch(std::llround(seconds));
-            const recording::WallTime time = fromEpochTime(local.toMSecsSinceEpoch());
+            const base::WallTime time = base::fromUnixMilliseconds(local.toMSecsSinceEpoch());
             if (result.empty() || std::ceil(toX(time) - toX(result.back().time)) >= minDistance) {
                 const bool isNewDay = std::exchange(date, local.date()) != local.date();
                 result.push_back(

@@ -16,11 +16,11 @@ inline bool overlaps(const recording::TimeRange& a, const recording::TimeRange& 
 std::vector<recording::TimeRange> findGaps(const std::vector<recording::TimeRange>& observed);
 
 /// Returns the length of `range` without the `gaps`.
-std::chrono::milliseconds measureObservedTime(const recording::TimeRange& range,
-                                              const std::vector<recording::TimeRange>& gaps);
+base::Duration measureObservedTime(const recording::TimeRange& range,
+                                   const std::vector<recording::TimeRange>& gaps);
 
-inline double toEpochSeconds(recording::WallTime time) {
-    return static_cast<double>(toEpochTime(time)) / 1000;
+inline double toEpochSeconds(base::WallTime time) {
+    return static_cast<double>(base::toUnixMilliseconds(time)) / 1000;
 }
 
 /// Maps recorded times to the x coordinates from `left` to `right`. Long gaps are compressed, so
@@ -28,7 +28,7 @@ inline double toEpochSeconds(recording::WallTime time) {
 class WallTimeScale {
 public:
     struct Tick {
-        recording::WallTime time;
+        base::WallTime time;
         QString label;
     };
 
@@ -37,8 +37,8 @@ public:
                   const std::vector<recording::TimeRange>& gaps = {});
 
     /// Both conversions clamp their result to the scale.
-    double toX(recording::WallTime time) const;
-    recording::WallTime toTime(double x) const;
+    double toX(base::WallTime time) const;
+    base::WallTime toTime(double x) const;
     /// Returns round local times that are at least `minDistance` pixels apart. No tick is within a
     /// compressed gap.
     std::vector<Tick> ticks(double minDistance) const;
@@ -50,7 +50,7 @@ public:
 private:
     /// A corner of the piecewise linear mapping.
     struct Point {
-        recording::WallTime time{};
+        base::WallTime time{};
         /// Milliseconds since the start of the range, after compression.
         double offset = 0;
     };

@@ -6,13 +6,9 @@
 namespace swimscope::gui {
 namespace {
 
-qint64 stateTimeMs(apps::WallTime time) {
-    return std::chrono::floor<std::chrono::milliseconds>(time.time_since_epoch()).count();
-}
-
 QString stateValueText(const events::StateValue& value) {
-    if (const auto* time = std::get_if<apps::WallTime>(&value)) {
-        return TextFormat::shortTime(stateTimeMs(*time));
+    if (const auto* time = std::get_if<base::WallTime>(&value)) {
+        return TextFormat::shortTime(base::toUnixMilliseconds(*time));
     }
     if (const auto* size = std::get_if<events::ByteCount>(&value)) {
         return TextFormat::byteSize(static_cast<qint64>(size->bytes));
@@ -42,7 +38,9 @@ struct StateValueExporter {
     QVariant operator()(std::uint64_t number) const { return qulonglong{number}; }
     QVariant operator()(double percent) const { return makeNumberCell(percent); }
     QVariant operator()(events::ByteCount size) const { return qulonglong{size.bytes}; }
-    QVariant operator()(apps::WallTime time) const { return makeTimeCell(stateTimeMs(time)); }
+    QVariant operator()(base::WallTime time) const {
+        return makeTimeCell(base::toUnixMilliseconds(time));
+    }
     QVariant operator()(base::Duration age) const {
         return makeNumberCell(base::toMilliseconds(age));
     }

@@ -170,7 +170,7 @@ void FindingsModel::apply(const std::vector<events::EventRecord>& reports) {
 void FindingsModel::setHistory(const HistoryModel& history) {
     m_summary = history.summary();
     m_range = history.listedRange();
-    m_cursor = history.cursor().value_or(recording::WallTime::max());
+    m_cursor = history.cursor().value_or(base::WallTime::max());
     updateRows();
 }
 
@@ -184,7 +184,8 @@ std::vector<FindingsModel::Row> FindingsModel::collectRows() const {
         }
     }
     const auto addEnded = [&](const Row& row) {
-        const recording::TimeRange time{fromEpochTime(row.since), fromEpochTime(row.until)};
+        const recording::TimeRange time{base::fromUnixMilliseconds(row.since),
+                                        base::fromUnixMilliseconds(row.until)};
         if (row.until != 0 && time.until <= m_cursor && overlaps(time, m_range) &&
             ids.insert(row.finding->id).second) {
             rows.push_back(row);
@@ -195,8 +196,8 @@ std::vector<FindingsModel::Row> FindingsModel::collectRows() const {
         // Before the first status, an unresolved finding may still be restored.
         if (span.isResolved || m_status) {
             addEnded({{m_summary, &span.finding},
-                      toEpochTime(span.time.from),
-                      toEpochTime(span.time.until),
+                      base::toUnixMilliseconds(span.time.from),
+                      base::toUnixMilliseconds(span.time.until),
                       !span.isEndObserved()});
         }
     }

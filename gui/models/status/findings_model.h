@@ -107,8 +107,8 @@ private:
     /// The findings that ended last, most recent first. The history has them only after a delay.
     std::deque<Row> m_ended;
     HistoryModel::SummaryRef m_summary = std::make_shared<const recording::Summary>();
-    recording::TimeRange m_range{recording::WallTime::min(), recording::WallTime::max()};
-    recording::WallTime m_cursor = recording::WallTime::max();
+    recording::TimeRange m_range{base::WallTime::min(), base::WallTime::max()};
+    base::WallTime m_cursor = base::WallTime::max();
     diagnosis::ClusterStatusRef m_status;
     WallClock m_clock;
     ClusterHeadline m_headline;

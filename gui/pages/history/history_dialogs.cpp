@@ -66,18 +66,19 @@ QPushButton* layOutHistoryDialog(QDialog& dialog, const QString& title,
     return accept;
 }
 
-QDateTimeEdit* makeTimeEdit(QDialog& dialog, const char* name, recording::WallTime time = {}) {
+QDateTimeEdit* makeTimeEdit(QDialog& dialog, const char* name, base::WallTime time = {}) {
     auto* edit = makeWidget<QDateTimeEdit>(&dialog, QLatin1String(name));
     edit->setDisplayFormat(QStringLiteral("yyyy-MM-dd HH:mm:ss"));
-    edit->setDateTime(QDateTime::fromSecsSinceEpoch(toEpochTime(time) / 1000));
+    edit->setDateTime(QDateTime::fromSecsSinceEpoch(base::toUnixMilliseconds(time) / 1000));
     return edit;
 }
 
 /// Returns the entered range within `extent`, including the whole last second.
 recording::TimeRange readTimeRange(const QDateTimeEdit& from, const QDateTimeEdit& until,
                                    const recording::TimeRange& extent) {
-    return {std::max(fromEpochTime(from.dateTime().toMSecsSinceEpoch()), extent.from),
-            std::min(fromEpochTime(until.dateTime().toMSecsSinceEpoch() + 999), extent.until)};
+    return {std::max(base::fromUnixMilliseconds(from.dateTime().toMSecsSinceEpoch()), extent.from),
+            std::min(base::fromUnixMilliseconds(until.dateTime().toMSecsSinceEpoch() + 999),
+                     extent.until)};
 }
 
 /// Disables `accept` while the entered range has no instant within `extent`.
@@ -110,8 +111,8 @@ void openTimeRangeDialog(HistoryModel& history, QWidget* parent) {
     const QString note =
         TimeRangeText::tr(
             "Overview, Findings and Events show this range. The history covers %1 to %2.")
-            .arg(TextFormat::dayAndTime(toEpochTime(extent.from)),
-                 TextFormat::dayAndTime(toEpochTime(extent.until)));
+            .arg(TextFormat::dayAndTime(base::toUnixMilliseconds(extent.from)),
+                 TextFormat::dayAndTime(base::toUnixMilliseconds(extent.until)));
     QPushButton* accept = layOutHistoryDialog(
         *dialog, TimeRangeText::tr("Time range"),
         {makeHistoryForm({{TimeRangeText::tr("From"), from}, {TimeRangeText::tr("To"), until}}),
@@ -212,11 +213,12 @@ ExportRecordingDialog::ExportRecordingDialog(const recording::RecordingInfo& inf
     QPushButton* accept = layOutHistoryDialog(
         *this, tr("Export recording"),
         {makeHistoryForm({{tr("From"), m_from}, {tr("To"), m_until}}),
-         makeHistoryNote(*this, "exportExtent",
-                         tr("The history covers %1 to %2. The file can extend up to 10 minutes "
-                            "beyond the selected range.")
-                             .arg(TextFormat::dayAndTime(toEpochTime(m_extent.from)),
-                                  TextFormat::dayAndTime(toEpochTime(m_extent.until)))),
+         makeHistoryNote(
+             *this, "exportExtent",
+             tr("The history covers %1 to %2. The file can extend up to 10 minutes "
+                "beyond the selected range.")
+                 .arg(TextFormat::dayAndTime(base::toUnixMilliseconds(m_extent.from)),
+                      TextFormat::dayAndTime(base::toUnixMilliseconds(m_extent.until)))),
          makeHistoryNote(
              *this, "exportContents",
              tr("The file contains the names, addresses, tags and metadata of the "
@@ -236,8 +238,9 @@ ExportRecordingDialog::ExportRecordingDialog(const recording::RecordingInfo& inf
 }
 
 void ExportRecordingDialog::setRange(recording::TimeRange range) {
-    m_from->setDateTime(QDateTime::fromSecsSinceEpoch(toEpochTime(range.from) / 1000));
-    m_until->setDateTime(QDateTime::fromSecsSinceEpoch(toEpochTime(range.until) / 1000));
+    m_from->setDateTime(QDateTime::fromSecsSinceEpoch(base::toUnixMilliseconds(range.from) / 1000));
+    m_until->setDateTime(
+        QDateTime::fromSecsSinceEpoch(base::toUnixMilliseconds(range.until) / 1000));
 }
 
 recording::TimeRange ExportRecordingDialog::range() const {

@@ -25,8 +25,8 @@ public:
     TimeSlider* slider() const { return m_slider; }
 
 private:
-    int toValue(recording::WallTime time) const { return qRound(m_scale.toX(time)); }
-    recording::WallTime toTime(int value) const { return m_scale.toTime(value); }
+    int toValue(base::WallTime time) const { return qRound(m_scale.toX(time)); }
+    base::WallTime toTime(int value) const { return m_scale.toTime(value); }
     void showOutline();
     void showCursor();
     void seek(int value);
@@ -45,7 +45,10 @@ HistoryBinding::HistoryBinding(HistoryModel& history, std::function<void(bool)> 
                                QWidget* parent)
     : m_history(history), m_stepToEvent(std::move(stepToEvent)) {
     m_slider = new TimeSlider(
-        [this](int value) { return TextFormat::shortTime(toEpochTime(toTime(value))); }, parent);
+        [this](int value) {
+            return TextFormat::shortTime(base::toUnixMilliseconds(toTime(value)));
+        },
+        parent);
     m_slider->setObjectName(QStringLiteral("historySlider"));
     m_slider->setAccessibleName(tr("Recorded time"));
     setParent(m_slider);
@@ -76,7 +79,7 @@ void HistoryBinding::showOutline() {
     for (recording::TimeRange period : m_outline->observed) {
         // The outline is reloaded less often than the recording grows.
         if (period.until == m_outline->range.until) {
-            period.until = recording::WallTime::max();
+            period.until = base::WallTime::max();
         }
         if (overlaps(period, m_scale.range)) {
             spans.push_back({toValue(period.from), toValue(period.until)});
@@ -96,14 +99,14 @@ void HistoryBinding::showOutline() {
         const recording::FindingSpan& span = *m_marked[index];
         return tr("%1 at %2: %3", "severity, time, finding")
             .arg(FindingsModel::severityLabel(span.finding.severity),
-                 TextFormat::shortTime(toEpochTime(span.time.from)),
+                 TextFormat::shortTime(base::toUnixMilliseconds(span.time.from)),
                  translateCapitalized(span.finding.text));
     });
     showCursor();
 }
 
 void HistoryBinding::showCursor() {
-    m_slider->showValue(toValue(m_history.cursor().value_or(recording::WallTime::max())),
+    m_slider->showValue(toValue(m_history.cursor().value_or(base::WallTime::max())),
                         kHistorySliderMaximum);
 }
 

@@ -31,7 +31,7 @@ constexpr std::chrono::seconds kMaxRttPause{15};
 /// x coordinates, because the scale is not linear.
 TimeSeries makeRttSeries(const recording::Summary& summary, const WallTimeScale& scale) {
     TimeSeries series;
-    std::optional<recording::WallTime> previousEnd;
+    std::optional<base::WallTime> previousEnd;
     for (const recording::RttRollup& rollup : summary.rtt) {
         if (rollup.answered == 0 || !overlaps(rollup.time, scale.range)) {
             continue;
@@ -104,9 +104,10 @@ void OverviewPainter::paintTimeAxis() {
     const QRectF& area = m_scene.axisArea;
     const QFont font = fontForRole(FontRole::Tiny);
     const QFontMetrics metrics(font);
-    const QString date = QDateTime::fromMSecsSinceEpoch(toEpochTime(m_scene.scale.range.from))
-                             .date()
-                             .toString(Qt::ISODate);
+    const QString date =
+        QDateTime::fromMSecsSinceEpoch(base::toUnixMilliseconds(m_scene.scale.range.from))
+            .date()
+            .toString(Qt::ISODate);
     paintText(gutter(area.top(), area.height()), date, font, theme().axis);
     for (const WallTimeScale::Tick& tick : m_scene.scale.ticks(scaled(kMinTickDistance))) {
         const double x = std::round(m_scene.scale.toX(tick.time));
@@ -115,7 +116,7 @@ void OverviewPainter::paintTimeAxis() {
         m_painter.fillRect(QRectF(x, m_scene.rttArea.top(), 1, m_scene.rttArea.height() + 3),
                            theme().grid);
         const double width = metrics.horizontalAdvance(tick.label) + 2;
-        const auto isCoveredBy = [&](std::optional<recording::WallTime> marker) {
+        const auto isCoveredBy = [&](std::optional<base::WallTime> marker) {
             return marker && m_scene.scale.range.contains(*marker) &&
                    std::abs(m_scene.scale.toX(*marker) - x) < width / 2 + scaled(kTimeMarkerReach);
         };
@@ -261,10 +262,9 @@ void OverviewPainter::paintGapLabels() {
         if (right - left < scaled(24)) {
             continue;
         }
-        QString text =
-            tr("Not observed") + QLatin1Char('\n') + TextFormat::duration(gap.length().count());
+        QString text = tr("Not observed") + QLatin1Char('\n') + TextFormat::duration(gap.length());
         if (metrics.size(0, text).width() + 8 > right - left) {
-            text = TextFormat::shortDuration(gap.length().count());
+            text = TextFormat::shortDuration(gap.length());
         }
         QRectF box({}, metrics.size(0, text) + QSize(8, 6));
         if (box.width() <= right - left && box.height() <= m_scene.lanesArea.height()) {
@@ -326,13 +326,13 @@ void OverviewPainter::paintRtt() {
     paintGaps(m_painter, scale, values.end, values.start - values.end + 1, m_scene.gaps);
 }
 
-void OverviewPainter::paintTimeMarker(recording::WallTime time, const QColor& color,
+void OverviewPainter::paintTimeMarker(base::WallTime time, const QColor& color,
                                       const QColor& textColor) {
     const QRectF& axis = m_scene.axisArea;
     const double x = std::round(m_scene.scale.toX(time));
     m_painter.fillRect(QRectF(x, 0, 1, axis.center().y()), color);
     const QFont font = fontForRole(FontRole::Tiny);
-    const QString text = TextFormat::timeOfDay(toEpochTime(time));
+    const QString text = TextFormat::timeOfDay(base::toUnixMilliseconds(time));
     const double width = QFontMetrics(font).horizontalAdvance(text) + scaled(14);
     const QRectF pill(std::min(x - width / 2, axis.right() - width - 2), axis.top() + 2, width,
                       axis.height() - 4);

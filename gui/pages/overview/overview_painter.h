@@ -19,9 +19,9 @@ public:
         int hoveredItem = -1;
         int currentItem = -1;
         bool showsFocus = false;
-        std::optional<recording::WallTime> cursor{};
+        std::optional<base::WallTime> cursor{};
         /// The time under the pointer.
-        std::optional<recording::WallTime> pointer{};
+        std::optional<base::WallTime> pointer{};
         /// The period that a drag has selected so far.
         std::optional<recording::TimeRange> selection{};
     };
@@ -40,7 +40,7 @@ private:
     void paintGapLabels();
     void paintLegend();
     void paintRtt();
-    void paintTimeMarker(recording::WallTime time, const QColor& color, const QColor& textColor);
+    void paintTimeMarker(base::WallTime time, const QColor& color, const QColor& textColor);
     void paintFocus(int item, const QRectF& box);
     /// Paints one line of text, vertically centered in `box`.
     void paintText(const QRectF& box, const QString& text, const QFont& font, const QColor& color,

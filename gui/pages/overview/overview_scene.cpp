@@ -271,7 +271,7 @@ QString OverviewScene::describePosition(const QPointF& position) const {
     if (band(item) != nullptr || position.x() < scale.left) {
         return item >= 0 ? describeItem(item) : QString();
     }
-    const recording::WallTime time = scale.toTime(position.x());
+    const base::WallTime time = scale.toTime(position.x());
     for (const recording::TimeRange& gap : gaps) {
         if (gap.contains(time)) {
             return OverviewText::describeGap(gap);

@@ -160,7 +160,7 @@ void OverviewTimeline::mouseMoveEvent(QMouseEvent* event) {
     m_pointer = position;
     const double distance = m_drag ? m_drag->origin.x() - position.x() : 0;
     if (m_drag && (m_drag->selection || std::abs(distance) >= QApplication::startDragDistance())) {
-        const recording::WallTime time = m_scene.scale.toTime(position.x());
+        const base::WallTime time = m_scene.scale.toTime(position.x());
         m_drag->selection = {std::min(m_drag->start, time), std::max(m_drag->start, time)};
         setCursor(Qt::SizeHorCursor);
     } else {
@@ -225,7 +225,7 @@ void OverviewTimeline::keyPressEvent(QKeyEvent* event) {
         return QWidget::keyPressEvent(event);
     }
     const recording::TimeRange range = m_history.range();
-    const recording::WallTime anchor =
+    const base::WallTime anchor =
         std::clamp(m_history.cursor().value_or(range.until), range.from, range.until);
     const int page = m_scrollBar->pageStep() / m_scene.rowHeight;
     const int key = event->key();
@@ -301,7 +301,7 @@ void OverviewTimeline::activate(int item) {
 
 void OverviewTimeline::seekToChange(bool forward) {
     const recording::TimeRange range = m_scene.scale.range;
-    std::vector<recording::WallTime> changes;
+    std::vector<base::WallTime> changes;
     if (const FindingBand* band = m_scene.band(m_currentItem)) {
         changes = {band->span->time.from, band->span->time.until};
     } else if (const LaneRow* row = m_scene.row(m_currentItem)) {
@@ -313,8 +313,8 @@ void OverviewTimeline::seekToChange(bool forward) {
             changes.push_back(interval.time.from);
         }
     }
-    const recording::WallTime now = m_history.cursor().value_or(range.until);
-    std::erase_if(changes, [&](recording::WallTime time) {
+    const base::WallTime now = m_history.cursor().value_or(range.until);
+    std::erase_if(changes, [&](base::WallTime time) {
         return !range.contains(time) || (forward ? time <= now : time >= now);
     });
     if (!changes.empty()) {
@@ -322,16 +322,16 @@ void OverviewTimeline::seekToChange(bool forward) {
     }
 }
 
-void OverviewTimeline::zoom(double factor, recording::WallTime anchor) {
+void OverviewTimeline::zoom(double factor, base::WallTime anchor) {
     using std::chrono::milliseconds;
     const recording::TimeRange range = m_history.range();
-    const milliseconds longest = std::max<milliseconds>(
+    const base::Duration longest = std::max<base::Duration>(
         m_history.info().extent.value_or(range).length(), std::chrono::hours(24));
     factor = std::clamp(factor, HistoryModel::kMinRangeLength / (1.0 * range.length()),
                         longest / (1.0 * range.length()));
     // Zooming in follows the compressed axis. Zooming out is linear, so that it crosses a long gap.
     const WallTimeScale scale(range, 0, 1, m_history.gaps());
-    const auto move = [&](recording::WallTime edge) {
+    const auto move = [&](base::WallTime edge) {
         return factor < 1 ? scale.toTime(std::lerp(scale.toX(anchor), scale.toX(edge), factor))
                           : anchor + std::chrono::round<milliseconds>((edge - anchor) * factor);
     };
@@ -339,7 +339,10 @@ void OverviewTimeline::zoom(double factor, recording::WallTime anchor) {
 }
 
 void OverviewTimeline::pan(const recording::TimeRange& range, double share) {
-    const auto shift = std::chrono::round<std::chrono::milliseconds>(range.length() * share);
+    // A longer shift has the same effect, and could overflow.
+    const auto limit = 1.0 * m_history.info().extent.value_or(range).length();
+    const auto shift = std::chrono::round<std::chrono::milliseconds>(
+        std::clamp(range.length() * share, -limit, limit));
     m_history.setRange({range.from + shift, range.until + shift});
 }
 

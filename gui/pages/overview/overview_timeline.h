@@ -25,7 +25,7 @@ public:
 
 Q_SIGNALS:
     /// `end` is the last recorded instant of the finding.
-    void findingActivated(const QString& id, recording::WallTime end);
+    void findingActivated(const QString& id, base::WallTime end);
     void findingsRequested();
     void nodeSelected(const QString& name);
     /// Emitted to show the details of a node.
@@ -44,7 +44,7 @@ protected:
 private:
     struct Drag {
         QPointF origin;
-        recording::WallTime start;
+        base::WallTime start;
         /// Set once the pointer has moved too far for a click.
         std::optional<recording::TimeRange> selection{};
     };
@@ -58,7 +58,7 @@ private:
     /// Moves the cursor to the current item's next or previous change in the range.
     void seekToChange(bool forward);
     /// Multiplies the length of the range by `factor`. `anchor` keeps its position.
-    void zoom(double factor, recording::WallTime anchor);
+    void zoom(double factor, base::WallTime anchor);
     /// Moves `range` by `share` of its length.
     void pan(const recording::TimeRange& range, double share);
 

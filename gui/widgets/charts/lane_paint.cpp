@@ -158,7 +158,7 @@ void paintSuspicionTick(QPainter& painter, double x, double top, double height) 
 
 void paintLane(QPainter& painter, const WallTimeScale& scale, double top, double height,
                std::span<const recording::StateInterval> intervals,
-               std::span<const recording::WallTime> suspicions) {
+               std::span<const base::WallTime> suspicions) {
     const std::vector<LaneBar> bars = layOutBars(scale, intervals);
     // Short problems are widened, so they are painted over the quiet states.
     const auto paintStates = [&](bool quiet) {
@@ -178,7 +178,7 @@ void paintLane(QPainter& painter, const WallTimeScale& scale, double top, double
     paintStates(/*quiet=*/true);
     // Dense ticks stay apart, so that they do not look like a suspect period.
     double nextX = scale.left;
-    for (const recording::WallTime time : suspicions) {
+    for (const base::WallTime time : suspicions) {
         if (const double x = scale.toX(time); x >= nextX && scale.range.contains(time)) {
             paintSuspicionTick(painter, x, top, height);
             nextX = x + kMinStateWidth + 2;
@@ -207,7 +207,7 @@ void paintGaps(QPainter& painter, const WallTimeScale& scale, double top, double
 }
 
 void paintCursorLine(QPainter& painter, const WallTimeScale& scale, double top, double height,
-                     std::optional<recording::WallTime> cursor) {
+                     std::optional<base::WallTime> cursor) {
     if (cursor && scale.range.contains(*cursor)) {
         painter.fillRect(QRectF(std::round(scale.toX(*cursor)), top, 1, height), theme().accent);
     }

@@ -20,7 +20,7 @@ void paintSuspicionTick(QPainter& painter, double x, double top, double height);
 /// Paints the states and suspicions of a lane. Both must be sorted by time.
 void paintLane(QPainter& painter, const WallTimeScale& scale, double top, double height,
                std::span<const recording::StateInterval> intervals,
-               std::span<const recording::WallTime> suspicions);
+               std::span<const base::WallTime> suspicions);
 /// Paints the hatching of a period that was not observed.
 void paintGap(QPainter& painter, const QRectF& box);
 /// Paints those of `gaps` that overlap the scale.
@@ -28,7 +28,7 @@ void paintGaps(QPainter& painter, const WallTimeScale& scale, double top, double
                std::span<const recording::TimeRange> gaps);
 /// Paints the cursor if there is one within the scale.
 void paintCursorLine(QPainter& painter, const WallTimeScale& scale, double top, double height,
-                     std::optional<recording::WallTime> cursor);
+                     std::optional<base::WallTime> cursor);
 /// Paint the label of a tick, and the badge with the time under the pointer. `top` is the middle of
 /// the top edge. Both stay within a widget that is `width` pixels wide.
 void paintTickLabel(QPainter& painter, const QPointF& top, const QString& text, int width);

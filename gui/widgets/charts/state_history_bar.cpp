@@ -52,13 +52,15 @@ StateHistoryBar::StateHistoryBar(QWidget* parent) : QWidget(parent) {
 }
 
 void StateHistoryBar::setHistory(const std::vector<StateSpan>& history, qint64 now) {
-    m_history = {{fromEpochTime(history.empty() ? now : history.front().at), fromEpochTime(now)}};
+    m_history = {{base::fromUnixMilliseconds(history.empty() ? now : history.front().at),
+                  base::fromUnixMilliseconds(now)}};
     m_incarnations.clear();
     m_isRecording = false;
     for (std::size_t i = 0; i < history.size(); ++i) {
         const qint64 end = i + 1 < history.size() ? history[i + 1].at : now;
         m_history.intervals.push_back(
-            {{fromEpochTime(history[i].at), fromEpochTime(end)}, toLaneState(history[i].state())});
+            {{base::fromUnixMilliseconds(history[i].at), base::fromUnixMilliseconds(end)},
+             toLaneState(history[i].state())});
         m_incarnations.push_back(history[i].incarnation);
     }
     setAccessibleDescription(accessibleSummary());
@@ -79,8 +81,8 @@ QString StateHistoryBar::describeInterval(std::size_t i) const {
     }
     return tr("%1 for %3 starting at %2, incarnation %4")
         .arg(OverviewText::stateLabel(interval.state),
-             TextFormat::timeOfDay(toEpochTime(interval.time.from)),
-             TextFormat::duration(interval.time.length().count()))
+             TextFormat::timeOfDay(base::toUnixMilliseconds(interval.time.from)),
+             TextFormat::duration(interval.time.length()))
         .arg(m_incarnations[i]);
 }
 
@@ -124,11 +126,11 @@ void StateHistoryBar::paintEvent(QPaintEvent*) {
     const QRect footer(0, height() - scaled(15), width(), scaled(15));
     const recording::TimeRange& range = mapping.range;
     painter.drawText(footer, Qt::AlignLeft | Qt::AlignBottom,
-                     m_isRecording
-                         ? TextFormat::shortTime(toEpochTime(range.from))
-                         : tr("%1 ago").arg(TextFormat::duration(range.length().count())));
-    painter.drawText(footer, Qt::AlignRight | Qt::AlignBottom,
-                     m_isRecording ? TextFormat::shortTime(toEpochTime(range.until)) : tr("now"));
+                     m_isRecording ? TextFormat::shortTime(base::toUnixMilliseconds(range.from))
+                                   : tr("%1 ago").arg(TextFormat::duration(range.length())));
+    painter.drawText(
+        footer, Qt::AlignRight | Qt::AlignBottom,
+        m_isRecording ? TextFormat::shortTime(base::toUnixMilliseconds(range.until)) : tr("now"));
     if (hasFocus()) {
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setPen(QPen(theme().focus, 2));
@@ -160,7 +162,7 @@ void StateHistoryBar::keyPressEvent(QKeyEvent* event) {
 }
 
 void StateHistoryBar::mouseMoveEvent(QMouseEvent* event) {
-    const recording::WallTime time = scale().toTime(event->position().x());
+    const base::WallTime time = scale().toTime(event->position().x());
     QString text;
     for (std::size_t i = 0; i < m_history.intervals.size(); ++i) {
         if (m_history.intervals[i].time.contains(time)) {

@@ -85,7 +85,8 @@ void TimeSeriesChart::setSeries(std::vector<TimeSeries> series, recording::TimeR
     m_wallScale.emplace(range, m_from, m_to, gaps);
     for (TimeSeries& line : m_series) {
         for (TimeSeries::Point& point : line.points) {
-            point.seconds = m_wallScale->toX(fromEpochTime(std::llround(1000 * point.seconds)));
+            point.seconds =
+                m_wallScale->toX(base::fromUnixMilliseconds(std::llround(1000 * point.seconds)));
         }
     }
     m_gaps = std::move(gaps);
@@ -93,7 +94,7 @@ void TimeSeriesChart::setSeries(std::vector<TimeSeries> series, recording::TimeR
 
 void TimeSeriesChart::setPlayhead(std::optional<double> seconds) {
     if (m_wallScale && seconds && *seconds > m_from && *seconds < m_to) {
-        seconds = m_wallScale->toX(fromEpochTime(std::llround(1000 * *seconds)));
+        seconds = m_wallScale->toX(base::fromUnixMilliseconds(std::llround(1000 * *seconds)));
     }
     if (std::exchange(m_playhead, seconds) != seconds) {
         update();
@@ -112,7 +113,7 @@ void TimeSeriesChart::moveCrosshair(std::optional<double> seconds) {
 
 QString TimeSeriesChart::formatTime(double seconds) const {
     if (m_wallScale) {
-        return TextFormat::shortTime(toEpochTime(m_wallScale->toTime(seconds)));
+        return TextFormat::shortTime(base::toUnixMilliseconds(m_wallScale->toTime(seconds)));
     }
     return tr("%1 s").arg(QLocale().toString(seconds, 'f', std::abs(seconds) < 10 ? 2 : 1));
 }

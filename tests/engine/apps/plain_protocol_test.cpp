@@ -7,7 +7,6 @@
 namespace swimscope::apps {
 namespace {
 
-using std::chrono::system_clock;
 const auto kWall = base::WallTime(std::chrono::seconds(1'700'000'000));
 
 AppOptions plainOptions(const std::string& name, std::uint64_t seed = 1) {

@@ -41,7 +41,7 @@ TEST(UserState, SortsEventsNewestFirst) {
 }
 
 TEST(UserState, DecodesAlertmanagerState) {
-    const auto end = test::WallTime(1700000000s);
+    const auto end = base::WallTime(1700000000s);
     const UserState state = decodeUserState(test::AlertmanagerBuilder()
                                                 .silence("id-1", "maintenance", end)
                                                 .notification("{}:{job=\"web\"}", "team", end)
@@ -85,7 +85,7 @@ TEST(UserState, ListsMalformedPart) {
 }
 
 TEST(UserState, DecodesGrafanaOrganizations) {
-    const auto end = test::WallTime(1700000000s);
+    const auto end = base::WallTime(1700000000s);
     const auto data = [&](const char* id) {
         const auto encoded = test::AlertmanagerBuilder().silence(id, "maintenance", end).build();
         return apps::decodeFullState(encoded)->back().data;

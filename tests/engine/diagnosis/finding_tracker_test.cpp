@@ -314,7 +314,6 @@ TEST(FindingTracker, EveryPossibleCauseHasAName) {
 }
 
 TEST(FindingTracker, LimitsAndRepairsFindingsFromADamagedHistory) {
-    using WallTime = base::WallTime;
     Finding damaged;
     damaged.id = "0badf00d";
     damaged.state = FindingState::Resolved;
@@ -325,8 +324,8 @@ TEST(FindingTracker, LimitsAndRepairsFindingsFromADamagedHistory) {
         damaged.stages.push_back({base::Duration::max() / (1 + i), damaged.evidence.back()});
     }
     test::AnalyzerFixture scenario;
-    scenario.feed(WallClockSynced{WallTime(1000h)});
-    const SavedFinding saved{damaged, WallTime::max(), WallTime::min()};
+    scenario.feed(WallClockSynced{base::WallTime(1000h)});
+    const SavedFinding saved{damaged, base::WallTime::max(), base::WallTime::min()};
     scenario.feed(HistoryRestored{{}, {saved, saved}});
     ASSERT_EQ(scenario.findings().size(), 1u);
     const Finding finding = scenario.findings().front();

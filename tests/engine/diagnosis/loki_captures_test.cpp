@@ -24,7 +24,7 @@ struct LokiCapture {
         std::tm parts{};
         std::string line;
         truth >> std::get_time(&parts, "captured %Y-%m-%dT%H:%M:%SZ from") >> line;
-        time = std::chrono::system_clock::from_time_t(timegm(&parts));
+        time = base::WallTime(std::chrono::seconds(timegm(&parts)));
         view.address = base::Endpoint::parse(line.substr(0, line.size() - 1) + ":7946").value();
         while (std::getline(truth, line) && line != "/memberlist:") {
             ringPage += line.starts_with("loki") ? line + "\n" : "";

@@ -13,7 +13,7 @@ using test::AnalyzerFixture;
 using test::memberNames;
 using test::pollWithUserState;
 
-const auto kWall = test::WallTime(1763856000s);  // 2025-11-23 00:00:00 UTC
+const auto kWall = base::WallTime(1763856000s);  // 2025-11-23 00:00:00 UTC
 
 TEST(ReplicaState, ReportsAStateAsUndecodedOnceAllReplicasExceedTheLimit) {
     apps::AlertmanagerState state;

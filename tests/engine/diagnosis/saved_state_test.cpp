@@ -187,7 +187,7 @@ TEST(AnalyzerState, MutatedStateIsRejectedOrUsable) {
     states.push_back(saveWithUserState(
         test::RingBuilder("ring").instance("a", "10.0.0.1:9095", 0, "eu", 1000).build()));
     states.push_back(saveWithUserState(
-        test::AlertmanagerBuilder().silence("id", "upgrade", test::WallTime(1h)).build()));
+        test::AlertmanagerBuilder().silence("id", "upgrade", base::WallTime(1h)).build()));
     base::Random random(kSeed);
     std::size_t accepted = 0;
     for (std::size_t i = 0; i < 1500; ++i) {

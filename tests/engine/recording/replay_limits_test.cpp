@@ -29,7 +29,8 @@ protected:
     /// Returns the error of a replay, or an empty string.
     std::string replay(ReplayLimits limits) {
         const auto store = open();
-        const base::Status played = Replayer(*store, limits).play(WallTime{}, [](const auto&) {});
+        const base::Status played =
+            Replayer(*store, limits).play(base::WallTime{}, [](const auto&) {});
         return played ? "" : played.error().text();
     }
 
@@ -61,7 +62,7 @@ TEST_F(CraftedRecording, ReplayReportsProgressAndCanBeCanceled) {
     const auto store = open();
     LoadProgress& progress = store->progress();
     EXPECT_FALSE(Replayer(*store).play(
-        WallTime{}, [&](const auto&) { progress.isCanceled = progress.percent >= 50; }));
+        base::WallTime{}, [&](const auto&) { progress.isCanceled = progress.percent >= 50; }));
     EXPECT_GE(progress.percent, 50);
     EXPECT_LT(progress.percent, 60);
 }

@@ -20,7 +20,7 @@ protected:
     }
 
     static TimeRange between(std::chrono::seconds from, std::chrono::seconds until) {
-        const WallTime start = std::chrono::sys_days(std::chrono::January / 31 / 2026) + 12h;
+        const base::WallTime start = std::chrono::sys_days(std::chrono::January / 31 / 2026) + 12h;
         return {start + from, start + until};
     }
     /// Adds a node that dies after 10 minutes, and its finding.

@@ -62,7 +62,8 @@ protected:
         return std::ranges::count(status().findings, findingId, &diagnosis::Finding::id) == 1;
     }
     static Summary readSummary(const std::string& location) {
-        return *(*StoreReader::open(location))->readSummary({WallTime{}, WallTime::max()});
+        return *(*StoreReader::open(location))
+                    ->readSummary({base::WallTime{}, base::WallTime::max()});
     }
 
     const std::string folder =

@@ -21,7 +21,7 @@ protected:
     RecordedSession() : RecordedCluster(5) { std::filesystem::create_directory(folder); }
     ~RecordedSession() override { std::filesystem::remove_all(folder); }
 
-    Summary readAll() const { return *openReader()->readSummary({WallTime{}, now()}); }
+    Summary readAll() const { return *openReader()->readSummary({base::WallTime{}, now()}); }
     static bool hasChange(const ReplayStep& step, diagnosis::Change::Kind kind) {
         return std::ranges::any_of(step.records, [kind](const events::EventRecord& record) {
             const auto* change = std::get_if<diagnosis::Change>(&record.event);
@@ -63,7 +63,7 @@ TEST_F(RecordedSession, ReconnectingContinuesTheHistoryAfterAGap) {
     connect({.folder = folder});
     run(20s);
     ASSERT_TRUE(writer->state().isPersistent) << writer->state().error.english();
-    const WallTime killedAt = now();
+    const base::WallTime killedAt = now();
     kill();
     cluster.runFor(60s);
     connect({.folder = folder});
@@ -174,7 +174,7 @@ TEST_F(RecordedSession, SavingResumesAfterAFullDisk) {
 TEST_F(RecordedSession, ClockThatIsBrieflyAheadDeletesNothing) {
     const std::string other = folder + "/other.swimscope";
     recordFirstDeath();
-    ASSERT_TRUE(openReader()->exportRange({WallTime{}, WallTime::max()}, other));
+    ASSERT_TRUE(openReader()->exportRange({base::WallTime{}, base::WallTime::max()}, other));
     setWallOffset(kToday + 720h);
     run(10s);
     setWallOffset(kToday);
@@ -276,7 +276,7 @@ TEST_F(RecordedSession, LiveCopyGetsTheEventsFromTheTimeOfItsTransfer) {
     const std::string copy = folder + "/copy.swimscope";
     connect({});
     run(10s);
-    ASSERT_TRUE(openReader()->exportRange({WallTime{}, WallTime::max()}, copy));
+    ASSERT_TRUE(openReader()->exportRange({base::WallTime{}, base::WallTime::max()}, copy));
     connect({});
     run(2s);
     ASSERT_TRUE(cluster.apply(sim::Kill{3}));
@@ -361,7 +361,7 @@ TEST_F(RecordedSession, ClearingStartsAnEmptyHistoryThatCanBeReplayed) {
     connect({.folder = folder});
     ASSERT_TRUE(cluster.apply(sim::Kill{3}));
     run(60s);
-    const WallTime clearedAt = now();
+    const base::WallTime clearedAt = now();
     writer->reconfigure({.folder = folder}, /*clear=*/true);
     run(20s);
 
@@ -376,7 +376,7 @@ TEST_F(RecordedSession, ClearingStartsAnEmptyHistoryThatCanBeReplayed) {
 TEST_F(RecordedSession, SeekAfterAKeyframeKeepsDeadNodesAndFindings) {
     connect({});
     run(20s);
-    const WallTime healthyAt = now();
+    const base::WallTime healthyAt = now();
     ASSERT_TRUE(cluster.apply(sim::Kill{3}));
     run(11min);
     const auto store = openReader();

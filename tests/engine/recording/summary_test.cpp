@@ -6,10 +6,10 @@ namespace swimscope::recording {
 
 TEST(TimeRange, ContainsBothEnds) {
     using namespace std::chrono_literals;
-    const TimeRange range{WallTime(10s), WallTime(20s)};
-    EXPECT_TRUE(range.contains(WallTime(10s)));
-    EXPECT_TRUE(range.contains(WallTime(20s)));
-    EXPECT_FALSE(range.contains(WallTime(20001ms)));
+    const TimeRange range{base::WallTime(10s), base::WallTime(20s)};
+    EXPECT_TRUE(range.contains(base::WallTime(10s)));
+    EXPECT_TRUE(range.contains(base::WallTime(20s)));
+    EXPECT_FALSE(range.contains(base::WallTime(20001ms)));
 }
 
 }  // namespace swimscope::recording

@@ -17,7 +17,7 @@ protected:
     Metrics() { m_state.name = "prod"; }
 
     void handle(events::SessionEvent event) {
-        const ClusterState::WallTime wallTime(std::chrono::seconds(1'800'000'000));
+        const base::WallTime wallTime(std::chrono::seconds(1'800'000'000));
         m_state.handle({0, m_now, wallTime, std::move(event)},
                        [this](logging::Level, const std::string& text) { m_log.push_back(text); });
     }

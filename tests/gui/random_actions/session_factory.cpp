@@ -15,7 +15,6 @@ namespace swimscope::gui::test {
 namespace {
 
 using namespace std::chrono_literals;
-using base::WallTime;
 
 sim::ClusterOptions drawCluster(base::Random& random, const session::LiveSettings& settings) {
     sim::ClusterOptions options;
@@ -35,7 +34,8 @@ sim::ClusterOptions drawCluster(base::Random& random, const session::LiveSetting
 /// Runs a LiveEngine and its cluster on the caller's thread. Each takeEvents() advances the time.
 class SimulatedSession final : public session::Session {
 public:
-    SimulatedSession(std::uint64_t seed, const session::LiveSettings& settings, WallTime& wallTime)
+    SimulatedSession(std::uint64_t seed, const session::LiveSettings& settings,
+                     base::WallTime& wallTime)
         : m_random(seed), m_wallTime(wallTime), m_cluster(drawCluster(m_random, settings)) {
         m_host.bootTime = wallTime;
         if (settings.recording) {
@@ -115,7 +115,7 @@ private:
     }
 
     base::Random m_random;
-    WallTime& m_wallTime;
+    base::WallTime& m_wallTime;
     std::optional<recording::SessionWriter> m_writer;
     sim::Cluster m_cluster;
     session::SimulatedHost m_host{m_cluster};

@@ -8,8 +8,8 @@
 namespace swimscope::gui::test {
 
 /// Returns the time `seconds` after an arbitrary origin.
-inline recording::WallTime recordedAt(int seconds) {
-    return fromEpochTime(1'700'000'000'000) + std::chrono::seconds(seconds);
+inline base::WallTime recordedAt(int seconds) {
+    return base::fromUnixMilliseconds(1'700'000'000'000) + std::chrono::seconds(seconds);
 }
 
 inline recording::TimeRange recordedRange(int from, int until) {

@@ -11,8 +11,8 @@ namespace swimscope::gui::test {
 /// Fluent builder for a recording's summary. Times are seconds since the start of the recording.
 class SummaryBuilder {
 public:
-    static recording::WallTime at(int second) {
-        return recording::WallTime(std::chrono::seconds(1'800'000'000 + second));
+    static base::WallTime at(int second) {
+        return base::WallTime(std::chrono::seconds(1'800'000'000 + second));
     }
 
     explicit SummaryBuilder(int length = 600) {

@@ -142,7 +142,7 @@ void reportProcess(const RuleContext& context, const std::vector<RingEntry>& ent
     if (first.fault != RingFault::NotActive) {
         finding.evidence(
             phrase("Last heartbeat: {0}",
-                   formatUtcTime(apps::WallTime(std::chrono::seconds(entry.heartbeat)))));
+                   formatUtcTime(base::WallTime(std::chrono::seconds(entry.heartbeat)))));
     }
 }
 

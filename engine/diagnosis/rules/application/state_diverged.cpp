@@ -108,7 +108,7 @@ std::vector<RecordVersion> findDivergedVersions(const RuleContext& context, cons
     return isConfirmed ? versions : std::vector<RecordVersion>();
 }
 
-Phrase formatRecordState(const ReplicaRecord* record, std::optional<apps::WallTime> now) {
+Phrase formatRecordState(const ReplicaRecord* record, std::optional<base::WallTime> now) {
     if (!record || !record->endsAt) {
         return record ? phrase("present") : phrase("missing");
     }

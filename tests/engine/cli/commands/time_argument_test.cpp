@@ -21,7 +21,7 @@ protected:
         setenv("TZ", zone, 1);
         tzset();
     }
-    static recording::WallTime at(const std::string& text) {
+    static base::WallTime at(const std::string& text) {
         return TimeArgument::parse(text).value().resolve({});
     }
     std::string resolve(const std::string& text) const {

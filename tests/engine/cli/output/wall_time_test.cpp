@@ -6,7 +6,6 @@ namespace swimscope::cli {
 namespace {
 
 using std::chrono::milliseconds;
-using std::chrono::system_clock;
 
 TEST(WallTime, IsIso8601InUtcWithMilliseconds) {
     EXPECT_EQ(isoTime(base::WallTime(milliseconds(0))), "1970-01-01T00:00:00.000Z");

@@ -22,8 +22,8 @@ using namespace std::chrono_literals;
 using diagnosis::Verdict;
 using Offset = std::chrono::milliseconds;
 
-inline constexpr WallTime kStart(1'800'000'000s);
-inline constexpr TimeRange kAllTime{WallTime::min(), WallTime::max()};
+inline constexpr base::WallTime kStart(1'800'000'000s);
+inline constexpr TimeRange kAllTime{base::WallTime::min(), base::WallTime::max()};
 
 inline TimeRange between(Offset from, Offset until) {
     return {kStart + from, kStart + until};

@@ -76,7 +76,7 @@ TEST(ObserveSession, ListsMembersWithVerdicts) {
 
 /// Returns a history in which one member has been dead for a minute.
 diagnosis::HistoryRestored makeHistory(const std::string& name, const std::string& address) {
-    const auto then = std::chrono::system_clock::now() - std::chrono::minutes(1);
+    const base::WallTime then = std::chrono::system_clock::now() - std::chrono::minutes(1);
     return {{{name, *base::Endpoint::parse(address), diagnosis::Verdict::Dead, then}}};
 }
 

@@ -508,7 +508,7 @@ TEST(RemoteSession, RejectsCommandWithControlCharacters) {
 }
 
 /// Returns the start of the session's recording once it is in a file.
-std::optional<recording::WallTime> awaitRecordingStart(SessionHarness& session) {
+std::optional<base::WallTime> awaitRecordingStart(SessionHarness& session) {
     if (!session.await([&session](const auto&) {
             const recording::RecordingState state = session->recordingState();
             return state.isPersistent && !state.location.empty();
@@ -547,7 +547,7 @@ TEST(AttachedSession, ShowsServiceHistoryAndIsReadOnly) {
     EXPECT_EQ(awaitRecordingStart(attached), serviceStart);
     EXPECT_FALSE(attached.execute(SetModeCommand{AccessMode::Join}).ok);
     const std::string copy = attached->recordingState().location;
-    const recording::TimeRange allTime{*serviceStart, recording::WallTime::max()};
+    const recording::TimeRange allTime{*serviceStart, base::WallTime::max()};
     EXPECT_EQ((*recording::StoreReader::open(copy))->readOutline(allTime)->observed.size(), 1U);
     attached.end();
     EXPECT_FALSE(std::filesystem::exists(copy));
@@ -613,7 +613,7 @@ TEST(AttachedSession, FollowsLiveDataDuringTheImport) {
 }
 
 TEST(StreamFollower, RejectsMissingKeyframeAndFutureTimes) {
-    const StreamFollower::WallClock now(std::chrono::years(55));
+    const base::WallTime now(std::chrono::years(55));
     const auto apply = [now](const std::vector<recording::Entry>& entries) {
         recording::SegmentEncoder encoder(true, recording::SegmentEncoder::Purpose::Stream);
         base::Bytes block;
@@ -634,7 +634,7 @@ TEST(StreamFollower, RejectsMissingKeyframeAndFutureTimes) {
 }
 
 TEST(StreamFollower, LimitsTheMemoryAndCpuTimeOfABlock) {
-    const StreamFollower::WallClock now(std::chrono::years(55));
+    const base::WallTime now(std::chrono::years(55));
     const auto apply = [now](const recording::Entry& entry, std::size_t count,
                              base::Duration maxCpuTime) {
         recording::SegmentEncoder encoder(true, recording::SegmentEncoder::Purpose::Stream);

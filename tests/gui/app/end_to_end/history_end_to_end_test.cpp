@@ -31,23 +31,23 @@ using namespace swimscope::gui::test;
 class HistoryEndToEndTest : public QObject {
     Q_OBJECT
 
-    using WallTime = swimscope::recording::WallTime;
-
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<WindowFixture> m_fixture;
     /// Runs the cluster that observeCluster() connects to.
     std::unique_ptr<SessionBridge> m_cluster;
     /// A recorded instant at which all nodes were alive.
-    WallTime m_healthy;
+    base::WallTime m_healthy;
     QString m_killed;
 
     SessionBridge& bridge() const { return *m_fixture->bridge; }
     HistoryModel& history() const { return bridge().history(); }
     int deadCount() const { return bridge().nodes().countByState(MemberState::Dead); }
-    bool isRecorded(WallTime time) const {
+    bool isRecorded(base::WallTime time) const {
         return history().isAvailable() && history().info().extent->until >= time;
     }
-    WallTime now() const { return fromEpochTime(bridge().status().clock().liveTime()); }
+    base::WallTime now() const {
+        return base::fromUnixMilliseconds(bridge().status().clock().liveTime());
+    }
     bool hasActiveFinding(const QString& key) const {
         const int row = bridge().findings().findRow(key);
         return row >= 0 && row < bridge().findings().activeCount();
@@ -56,7 +56,7 @@ class HistoryEndToEndTest : public QObject {
     /// Writes a recording whose replay takes much longer than a second.
     static void writeSlowRecording(const std::string& path) {
         using namespace swimscope;
-        const auto now = std::chrono::system_clock::now();
+        const base::WallTime now = std::chrono::system_clock::now();
         diagnosis::HistoryRestored restored;
         for (int i = 0; i < 2'000; ++i) {
             restored.members.push_back({std::to_string(i), {}, diagnosis::Verdict::Dead, now});
@@ -81,10 +81,10 @@ class HistoryEndToEndTest : public QObject {
         recordHealthyDemo();
         QVERIFY(bridge().demoCluster()->kill(m_killed.toStdString()));
         WAIT_FOR_HISTORY(deadCount() == 1 && bridge().findings().activeCount() > 0);
-        const WallTime detected = now();
+        const base::WallTime detected = now();
         WAIT_FOR_HISTORY(isRecorded(detected));
     }
-    void seek(WallTime time) {
+    void seek(base::WallTime time) {
         QSignalSpy moved(&bridge(), &SessionBridge::timeChanged);
         history().seek(time);
         QVERIFY(moved.wait(kTimeoutMs));
@@ -152,7 +152,7 @@ private Q_SLOTS:
         seek(m_healthy);
         QCOMPARE(deadCount(), 0);
         QCOMPARE(bridge().nodes().record(m_killed)->state(), MemberState::Alive);
-        QCOMPARE(bridge().status().clock().now(), toEpochTime(m_healthy));
+        QCOMPARE(bridge().status().clock().now(), base::toUnixMilliseconds(m_healthy));
         QVERIFY(bridge().events().totalCount() < eventCount);
         QCOMPARE(m_fixture->find<NodeTableView>("nodeTable").selectedNode(), m_killed);
         QCOMPARE(m_fixture->find<SessionPages>("sessionPages").currentIndex(), int{SideBar::Nodes});
@@ -160,7 +160,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->find<QLabel>("replayLive").text(), QStringLiteral("Now: Warning"));
         QVERIFY(m_fixture->window->windowTitle().startsWith("Replay"));
 
-        const WallTime later = now();
+        const base::WallTime later = now();
         WAIT_FOR_HISTORY(isRecorded(later));
         QCOMPARE(deadCount(), 0);
         m_fixture->find<QPushButton>("historyGoLive").click();
@@ -330,7 +330,7 @@ private Q_SLOTS:
         reader->read(
             [&](swimscope::recording::StoreReader& store) {
                 hasStarted = true;
-                auto step = swimscope::recording::Replayer(store).seek(WallTime::max());
+                auto step = swimscope::recording::Replayer(store).seek(base::WallTime::max());
                 error = step ? "" : step.error().text();
                 return step;
             },
@@ -344,7 +344,7 @@ private Q_SLOTS:
         observeCluster();
         const QLabel& item = m_fixture->find<QLabel>("statusRecording");
         QVERIFY(item.text().startsWith("Recording, "));
-        const WallTime start = history().info().extent->from;
+        const base::WallTime start = history().info().extent->from;
         disconnectAndWait();
         observeCluster();
         QVERIFY(history().info().extent->from == start);
@@ -391,7 +391,7 @@ private Q_SLOTS:
         observeCluster();
         WAIT_FOR_HISTORY(history().gaps().size() == 1);
         expectOneFault();
-        seek(WallTime::max());
+        seek(base::WallTime::max());
         expectOneFault();
         seek(history().gaps().front().from + std::chrono::milliseconds(1));
         QVERIFY(m_fixture->bannerMessage("replayBanner").text.contains("not observed"));

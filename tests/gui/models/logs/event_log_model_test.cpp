@@ -184,12 +184,13 @@ private Q_SLOTS:
             .finding(diagnosis::CauseCode::Dead, "a", diagnosis::Severity::Warning, 20, 40)
             .load(history);
         EventBuilder events;
-        events.after(toEpochTime(SummaryBuilder::at(500)) - kStart);
+        events.after(swimscope::base::toUnixMilliseconds(SummaryBuilder::at(500)) - kStart);
         applyEvents(events.add(diagnosis::Change{Kind::Died, events.instant(), "b", {}, {}}));
         QVERIFY(!m_model->recordedUntil());
         for (int i = 0; i < 2; ++i) {
             m_model->setHistory(history);
-            QCOMPARE(m_model->recordedUntil().value_or(0), toEpochTime(SummaryBuilder::at(40)));
+            QCOMPARE(m_model->recordedUntil().value_or(0),
+                     swimscope::base::toUnixMilliseconds(SummaryBuilder::at(40)));
             QCOMPARE(log(),
                      (QStringList{"dead a", "finding a", "restart a", "resolved a", "dead b"}));
         }

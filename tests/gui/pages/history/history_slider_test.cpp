@@ -60,8 +60,8 @@ private Q_SLOTS:
     void followsTheRangeFromTheDialog() {
         openTimeRangeDialog(*m_history, m_slider.get());
         const auto enter = [this](const char* name, int second) {
-            m_slider->findChild<QDateTimeEdit*>(name)->setDateTime(
-                QDateTime::fromMSecsSinceEpoch(toEpochTime(recordedAt(second))));
+            m_slider->findChild<QDateTimeEdit*>(name)->setDateTime(QDateTime::fromMSecsSinceEpoch(
+                swimscope::base::toUnixMilliseconds(recordedAt(second))));
         };
         auto& apply = *m_slider->findChild<QPushButton*>("historyAccept");
         enter("rangeFrom", 20);
@@ -88,7 +88,8 @@ private Q_SLOTS:
         QVERIFY(m_history->cursor() == recordedAt(0));
         QVERIFY(QAccessible::queryAccessibleInterface(m_slider.get())
                     ->text(QAccessible::Description)
-                    .contains(TextFormat::shortTime(toEpochTime(recordedAt(0)))));
+                    .contains(
+                        TextFormat::shortTime(swimscope::base::toUnixMilliseconds(recordedAt(0)))));
         QTest::keyClick(m_slider.get(), Qt::Key_Left);
         QCOMPARE(m_steps, QList<bool>{false});
         QTest::keyClick(m_slider.get(), Qt::Key_End);

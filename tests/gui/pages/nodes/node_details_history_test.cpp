@@ -56,7 +56,7 @@ private Q_SLOTS:
         QVERIFY(chart->valueAxis().to >= 22.94);
 
         // This ping is later than the end of the recording.
-        events.after(toEpochTime(SummaryBuilder::at(601)) - events.now());
+        events.after(swimscope::base::toUnixMilliseconds(SummaryBuilder::at(601)) - events.now());
         nodes.apply(events.probeAcked("n1", 61.5).take());
         view.tick(events.now());
         QCOMPARE(nodes.index(nodes.findRow("n1"), NodeTableModel::Rtt).data(), "61.5 ms");

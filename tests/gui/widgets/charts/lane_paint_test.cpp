@@ -14,15 +14,21 @@ class LanePaintTest : public QObject {
     using State = swimscope::recording::LaneState;
 
     static Interval interval(State state, qint64 fromMs, qint64 untilMs) {
-        return {{fromEpochTime(fromMs), fromEpochTime(untilMs)}, state};
+        return {{swimscope::base::fromUnixMilliseconds(fromMs),
+                 swimscope::base::fromUnixMilliseconds(untilMs)},
+                state};
     }
     /// Paints one minute.
     static QImage paint(const std::vector<Interval>& intervals) {
         QImage image(600, 20, QImage::Format_RGB32);
         image.fill(Qt::white);
         QPainter painter(&image);
-        paintLane(painter, {{fromEpochTime(0), fromEpochTime(60'000)}, 0, 600}, 0, 20, intervals,
-                  {});
+        paintLane(painter,
+                  {{swimscope::base::fromUnixMilliseconds(0),
+                    swimscope::base::fromUnixMilliseconds(60'000)},
+                   0,
+                   600},
+                  0, 20, intervals, {});
         painter.end();
         return image;
     }
