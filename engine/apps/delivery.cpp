@@ -4,6 +4,7 @@
 #include "engine/apps/dskit/dskit.h"
 #include "engine/apps/limits.h"
 #include "engine/apps/serf/serf_message.h"
+#include "engine/base/format.h"
 
 namespace swimscope::apps {
 

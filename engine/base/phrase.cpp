@@ -1,8 +1,6 @@
 #include "engine/base/phrase.h"
 
 #include <algorithm>
-#include <cmath>
-#include <cstdio>
 #include <cstring>
 #include <memory>
 
@@ -14,16 +12,6 @@ namespace {
 
 bool isSameText(const char* a, const char* b) {
     return a == b || (a != nullptr && b != nullptr && std::strcmp(a, b) == 0);
-}
-
-/// Formats values below 10 with one decimal place and larger values with none. A trailing ".0" is
-/// omitted.
-std::string formatRounded(double value) {
-    const double tenths = std::round(value * 10) / 10;
-    const bool whole = tenths >= 10 || tenths == std::floor(tenths);
-    char text[48];
-    std::snprintf(text, sizeof(text), whole ? "%.0f" : "%.1f", tenths);
-    return text;
 }
 
 /// Returns whether `text` is printable and contains exactly the first `count` placeholders.
@@ -216,21 +204,6 @@ Phrase formatList(std::vector<Phrase> items) {
         }
     }
     return phrase("{0} and {1}", items.front(), items.back());
-}
-
-Phrase formatDuration(Duration duration) {
-    const double seconds = std::max(0.0, toSeconds(duration));
-    if (seconds < 0.9995) {
-        return phrase("{0} ms", formatRounded(seconds * 1000));
-    }
-    return seconds < 120 ? phrase("{0} s", formatRounded(seconds))
-                         : phrase("{0} min", formatRounded(seconds / 60));
-}
-
-Phrase formatMilliseconds(Duration duration) {
-    char text[32];
-    std::snprintf(text, sizeof(text), "%.1f", toMilliseconds(duration));
-    return phrase("{0} ms", std::string(text));
 }
 
 std::vector<std::string> english(const std::vector<Phrase>& lines) {

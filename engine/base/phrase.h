@@ -176,10 +176,6 @@ Phrase verbatim(const std::string& text);
 Phrase formatList(const std::vector<std::string>& names, std::size_t maxShown = 4,
                   std::size_t total = 0);
 Phrase formatList(std::vector<Phrase> items);
-/// Formats a duration in a suitable unit: "0.4 ms", "85 ms", "1.5 s", "12 s", "3 min".
-Phrase formatDuration(Duration duration);
-/// Formats a duration in milliseconds regardless of its magnitude: "12.3 ms".
-Phrase formatMilliseconds(Duration duration);
 
 /// Renders each line in English, for terminal and JSON output.
 std::vector<std::string> english(const std::vector<Phrase>& lines);

@@ -1,7 +1,6 @@
 #include "engine/diagnosis/formatting.h"
 
 #include <algorithm>
-#include <cstdio>
 
 #include "engine/diagnosis/rules/registry.h"
 
@@ -39,19 +38,6 @@ Phrase formatReport(const std::vector<std::string>& reporters, wire::NodeState s
 
 Phrase formatLabeledNames(const Phrase& description, const std::vector<std::string>& names) {
     return phrase("{0}: {1}", description, formatList(names, 16));
-}
-
-std::string formatUtcTime(base::WallTime time) {
-    const auto days = std::chrono::floor<std::chrono::days>(time);
-    const std::chrono::year_month_day date(days);
-    const std::chrono::hh_mm_ss clock(std::chrono::floor<std::chrono::seconds>(time - days));
-    char text[64];
-    std::snprintf(text, sizeof(text), "%d-%02u-%02u %02d:%02d:%02d UTC",
-                  static_cast<int>(date.year()), static_cast<unsigned>(date.month()),
-                  static_cast<unsigned>(date.day()), static_cast<int>(clock.hours().count()),
-                  static_cast<int>(clock.minutes().count()),
-                  static_cast<int>(clock.seconds().count()));
-    return text;
 }
 
 Phrase formatPoolName(const PoolSummary& pool) {

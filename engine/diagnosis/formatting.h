@@ -1,12 +1,11 @@
 #pragma once
 
-#include <chrono>
 #include <span>
 #include <string>
 #include <vector>
 
+#include "engine/base/format.h"
 #include "engine/base/phrase.h"
-#include "engine/base/time.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/state/verdict.h"
 #include "engine/poller/member_view.h"
@@ -38,8 +37,6 @@ Phrase formatPool(const PoolSummary& pool);
 Phrase formatHealth(Health health);
 /// Formats each candidate of a finding in words, with the check that would decide.
 std::vector<Phrase> formatCandidates(std::span<const Candidate> candidates);
-/// Formats a time as "2025-11-23 00:00:00 UTC".
-std::string formatUtcTime(base::WallTime time);
 /// Formats a count such as "3 nodes".
 Phrase formatObserverCount(std::size_t count);
 

@@ -1,6 +1,7 @@
 #include "engine/events/event_description.h"
 
 #include "engine/apps/app_protocol.h"
+#include "engine/base/format.h"
 #include "engine/diagnosis/displayed_culprits.h"
 #include "engine/swim/membership/transition.h"
 
@@ -18,10 +19,6 @@ struct Context {
     base::Instant now;
     std::string reporter;
 };
-
-Phrase formatSize(std::size_t bytes) {
-    return base::counted(bytes, "{0} byte", "{0} bytes");
-}
 
 Phrase gossipSource(const std::string& from, const Context& context) {
     return from.empty() || from == context.reporter ? phrase("local probe")
@@ -246,8 +243,9 @@ Description describe(const apps::AppMessage& event, const Context&) {
         .node = event.sender,
         .peer = event.from,
         .source = base::verbatim(event.sender.empty() ? event.from.toString() : event.sender),
-        .summary = event.kind.empty() ? formatSize(size)
-                                      : phrase("{0} ({1})", event.kind, formatSize(size)),
+        .summary = event.kind.empty() ? base::formatSize(size, base::SizeStyle::Exact)
+                                      : phrase("{0} ({1})", event.kind,
+                                               base::formatSize(size, base::SizeStyle::Exact)),
         .payload = event.bytes,
         .isRepeatable = size == 0};
 }
@@ -273,7 +271,7 @@ Description describe(const apps::QueryReceived& event, const Context&) {
 }
 
 Description describe(const apps::QueryResponse& event, const Context&) {
-    const Phrase elapsed = base::formatMilliseconds(event.elapsed);
+    const Phrase elapsed = base::formatDuration(event.elapsed, base::DurationStyle::Milliseconds);
     EventDescription result = nodeEvent(
         phrase("query"), Severity::Info, event.node,
         event.isAck ? phrase("Ack after {0}", elapsed) : phrase("Response after {0}", elapsed),
@@ -330,7 +328,7 @@ EventDescription describeGossipContent(const poller::GossipReceived& event) {
             break;
     }
     return {.kind = phrase("message"),
-            .summary = formatSize(event.bytes.size() + event.omitted),
+            .summary = base::formatSize(event.bytes.size() + event.omitted, base::SizeStyle::Exact),
             .payload = event.bytes};
 }
 

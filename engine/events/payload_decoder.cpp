@@ -6,6 +6,7 @@
 #include "engine/apps/message_kind.h"
 #include "engine/apps/msgpack_json.h"
 #include "engine/apps/serf/msgpack.h"
+#include "engine/base/format.h"
 #include "engine/diagnosis/formatting.h"
 
 // Protobuf messages are transcoded to msgpack, so that one JSON writer serves all formats.
@@ -17,7 +18,7 @@ using apps::Field;
 using apps::Packer;
 
 std::string formatRecordTime(std::optional<base::WallTime> time) {
-    return time ? diagnosis::formatUtcTime(*time) : std::string();
+    return time ? base::formatTime(*time, base::TimeStyle::Utc) : std::string();
 }
 
 void packRecord(Packer& packer, const apps::AlertmanagerSilence& silence) {

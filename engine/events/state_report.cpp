@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "engine/apps/message_kind.h"
+#include "engine/base/format.h"
 #include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/state/app_state_tracker.h"
 
@@ -425,15 +426,16 @@ struct StateValueFormatter {
                               '%');
     }
     base::Phrase operator()(ByteCount size) const {
-        return counted(size.bytes, "{0} byte", "{0} bytes");
+        return base::formatSize(size.bytes, base::SizeStyle::Exact);
     }
     base::Phrase operator()(base::WallTime time) const {
-        return base::verbatim(diagnosis::formatUtcTime(time));
+        return base::verbatim(base::formatTime(time, base::TimeStyle::Utc));
     }
     /// Heartbeats have a resolution of one second.
     base::Phrase operator()(base::Duration age) const {
         return age < std::chrono::minutes(1)
-                   ? phrase("{0} s", std::chrono::floor<std::chrono::seconds>(age).count())
+                   ? base::formatDuration(std::chrono::floor<std::chrono::seconds>(age),
+                                          base::DurationStyle::Seconds, 0)
                    : base::formatDuration(age);
     }
     base::Phrase operator()(const NodeNames& names) const { return base::formatList(names, 10); }

@@ -9,6 +9,7 @@
 
 #include <cxxabi.h>
 
+#include "engine/base/format.h"
 #include "engine/logging/log.h"
 #include "engine/session/settings.h"
 
@@ -68,7 +69,9 @@ bool isLoggableArgument(const std::string& text, const diagnosis::ClusterStatus*
 }
 
 std::string formatAck(const std::optional<base::Duration>& rtt) {
-    return rtt ? "ack after " + base::formatMilliseconds(*rtt).english() : "no ack";
+    return rtt ? "ack after " +
+                     base::formatDuration(*rtt, base::DurationStyle::Milliseconds).english()
+               : "no ack";
 }
 
 /// Formats the measurements that have no EventDescription. Returns "" for other events.

@@ -6796,18 +6796,6 @@
             <translation>{0}当前安装不包含适用于 {1} 的静态 swimscope-node，因此无法上传。</translation>
         </message>
         <message>
-            <source>{0} Swimscope can upload it ({1} MB) to {2}.</source>
-            <translation>{0}Swimscope 可以将其（{1} MB）上传到 {2}。</translation>
-        </message>
-        <message>
-            <source>Swimscope can upload swimscope-node ({0} MB) to {1} in pod {2} and run it there. It then shares the application&apos;s memory limit.</source>
-            <translation>Swimscope 可以将 swimscope-node（{0} MB）上传到 Pod {2} 的 {1} 并在其中运行。它将与应用共用内存限制。</translation>
-        </message>
-        <message>
-            <source>Uploading swimscope-node: {0} of {1} MB.</source>
-            <translation>正在上传 swimscope-node：{0}/{1} MB。</translation>
-        </message>
-        <message>
             <source>{0} Check the user name and the password, or load the key into an ssh agent.</source>
             <translation>{0} 请检查用户名和密码，或将密钥加载到 ssh agent。</translation>
         </message>
@@ -7102,8 +7090,44 @@
             <translation>此集群在之前的会话中已加密，因此将忽略明文响应。如果已停用加密，请在不使用密钥的情况下连接一次。</translation>
         </message>
         <message>
-            <source>Downloading the history ({0} MB).</source>
-            <translation>正在下载历史记录（{0} MB）。</translation>
+            <source>{0} h</source>
+            <translation>{0} 小时</translation>
+        </message>
+        <message>
+            <source>{0} d {1}:{2}</source>
+            <translation>{0} 天 {1}:{2}</translation>
+        </message>
+        <message>
+            <source>{0} d</source>
+            <translation>{0} 天</translation>
+        </message>
+        <message>
+            <source>{0} B</source>
+            <translation>{0} B</translation>
+        </message>
+        <message>
+            <source>{0} kB</source>
+            <translation>{0} kB</translation>
+        </message>
+        <message>
+            <source>{0} MB</source>
+            <translation>{0} MB</translation>
+        </message>
+        <message>
+            <source>{0} Swimscope can upload it ({1}) to {2}.</source>
+            <translation>{0}Swimscope 可以将其（{1}）上传到 {2}。</translation>
+        </message>
+        <message>
+            <source>Swimscope can upload swimscope-node ({0}) to {1} in pod {2} and run it there. It then shares the application&apos;s memory limit.</source>
+            <translation>Swimscope 可以将 swimscope-node（{0}）上传到 Pod {2} 的 {1} 并在其中运行。它将与应用共用内存限制。</translation>
+        </message>
+        <message>
+            <source>Uploading swimscope-node: {0} of {1}.</source>
+            <translation>正在上传 swimscope-node：{0} / {1}。</translation>
+        </message>
+        <message>
+            <source>Downloading the history ({0}).</source>
+            <translation>正在下载历史记录（{0}）。</translation>
         </message>
     </context>
     <context>
@@ -8361,54 +8385,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
     <context>
         <name>TextFormat</name>
         <message>
-            <source>%1 s</source>
-            <translation>%1 秒</translation>
-        </message>
-        <message>
-            <source>%1 min %2 s</source>
-            <translation>%1 分 %2 秒</translation>
-        </message>
-        <message>
-            <source>%1 h %2 min</source>
-            <translation>%1 小时 %2 分</translation>
-        </message>
-        <message>
-            <source>%1 d %2:%3</source>
-            <translation>%1 天 %2:%3</translation>
-        </message>
-        <message>
-            <source>%1 min</source>
-            <translation>%1 分钟</translation>
-        </message>
-        <message>
-            <source>%1 h</source>
-            <translation>%1 小时</translation>
-        </message>
-        <message>
-            <source>%1 d</source>
-            <translation>%1 天</translation>
-        </message>
-        <message>
-            <source>&lt; %1 ms</source>
-            <translation>&lt; %1 ms</translation>
-        </message>
-        <message>
-            <source>%1 ms</source>
-            <translation>%1 毫秒</translation>
-        </message>
-        <message>
-            <source>%1 B</source>
-            <translation>%1 B</translation>
-        </message>
-        <message>
-            <source>%1 kB</source>
-            <translation>%1 kB</translation>
-        </message>
-        <message>
-            <source>%1 MB</source>
-            <translation>%1 MB</translation>
-        </message>
-        <message>
             <source>before %1</source>
             <comment>a time of day</comment>
             <translation>%1 之前</translation>
@@ -8721,10 +8697,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>%1 · 正在轮询…</translation>
         </message>
         <message>
-            <source>%1 · polled in %2 s</source>
-            <translation>%1 · 轮询用时 %2 秒</translation>
-        </message>
-        <message>
             <source>%1m</source>
             <translation>%1分</translation>
         </message>
@@ -8735,6 +8707,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>This member view is from %1 and does not count toward the verdict.</source>
             <translation>此成员视图获取于 %1，不计入判定。</translation>
+        </message>
+        <message>
+            <source>%1 · polled in %2</source>
+            <translation>%1 · 轮询用时 %2</translation>
         </message>
     </context>
     <context>
@@ -9569,14 +9545,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>刚刚</translation>
         </message>
         <message>
-            <source>%1 min ago</source>
-            <translation>%1 分钟前</translation>
-        </message>
-        <message>
-            <source>%1 h ago</source>
-            <translation>%1 小时前</translation>
-        </message>
-        <message>
             <source>Observe (TCP only)</source>
             <translation>观察（仅 TCP）</translation>
         </message>
@@ -9591,6 +9559,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Attach</source>
             <translation>附加</translation>
+        </message>
+        <message>
+            <source>%1 ago</source>
+            <translation>%1前</translation>
         </message>
     </context>
     <context>
@@ -10973,10 +10945,6 @@ Samples: %4 (latest %5 ago)</source>
     </context>
     <context>
         <name>PollingController</name>
-        <message>
-            <source>%1 s</source>
-            <translation>%1 秒</translation>
-        </message>
         <message>
             <source>%1/s</source>
             <translation>%1/s</translation>
@@ -13535,14 +13503,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>memberlist with Lifeguard</source>
             <translation>memberlist + Lifeguard</translation>
-        </message>
-        <message>
-            <source>%1 s</source>
-            <translation>%1 秒</translation>
-        </message>
-        <message>
-            <source>%1 ms</source>
-            <translation>%1 毫秒</translation>
         </message>
         <message>
             <source>%1: %2</source>

@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "engine/base/format.h"
 #include "engine/cli/commands/subcommands.h"
 #include "engine/cli/output/event_json.h"
 #include "engine/cli/output/event_text.h"
@@ -152,8 +153,10 @@ bool PollCommand::handleConnectionEvent(const events::EventRecord& record) {
         const char* prefix = wasLost ? "Reconnecting: " : "Remote connection lost: ";
         const std::string text =
             isLost ? prefix + state->text.english() : "Remote connection restored";
-        m_loop.print(m_options.json ? eventJson(record, {})
-                                    : timeOfDay(record.wallTime) + " " + text + "\n");
+        m_loop.print(m_options.json
+                         ? eventJson(record, {})
+                         : base::formatTime(record.wallTime, base::TimeStyle::Millisecond) + " " +
+                               text + "\n");
     }
     return true;
 }

@@ -6,12 +6,12 @@
 #include <memory>
 #include <utility>
 
+#include "engine/base/format.h"
 #include "engine/cli/commands/subcommands.h"
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/replay_printer.h"
 #include "engine/command_line/shared_options.h"
 #include "engine/platform/terminal.h"
-#include "engine/recording/local_time.h"
 #include "engine/recording/replayer.h"
 #include "engine/recording/report/report.h"
 
@@ -19,7 +19,6 @@ namespace swimscope::cli {
 
 namespace {
 
-using recording::formatDateTime;
 using recording::TimeRange;
 
 constexpr const char* kRecordingFooter =
@@ -61,7 +60,8 @@ base::Error makeError(const std::string& text) {
 }
 
 std::string formatRange(TimeRange range) {
-    return formatDateTime(range.from) + " to " + formatDateTime(range.until);
+    return base::formatTime(range.from, base::TimeStyle::Zoned) + " to " +
+           base::formatTime(range.until, base::TimeStyle::Zoned);
 }
 
 base::Result<OpenRecording> openRecording(const std::string& file) {
@@ -88,7 +88,8 @@ base::Result<base::WallTime> findObservedTime(const OpenRecording& source, base:
         return std::max(time, period->from);
     }
     const bool isOutside = period == source.observed.begin() || period == source.observed.end();
-    return makeError("Cannot show the status at " + formatDateTime(time) + ": " +
+    return makeError("Cannot show the status at " + base::formatTime(time, base::TimeStyle::Zoned) +
+                     ": " +
                      (isOutside ? "the recording covers " + formatRange(source.extent())
                                 : "the cluster was not observed from " +
                                       formatRange({period[-1].until, period->from})));
@@ -113,7 +114,8 @@ base::Status printStatusAt(const OpenRecording& source, const ReplayOptions& opt
         return base::Error{step.error()};
     }
     if (!replayer.status() || replayer.status()->members.empty()) {
-        return makeError("Cannot show the status at " + formatDateTime(*time) +
+        return makeError("Cannot show the status at " +
+                         base::formatTime(*time, base::TimeStyle::Zoned) +
                          ": no node had responded yet");
     }
     for (const events::EventRecord& record : step->records) {

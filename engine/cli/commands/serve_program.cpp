@@ -7,6 +7,7 @@
 
 #include <asio/signal_set.hpp>
 
+#include "engine/base/format.h"
 #include "engine/cli/commands/subcommands.h"
 #include "engine/cli/output/wall_time.h"
 #include "engine/cli/terminal/async_stream.h"
@@ -75,8 +76,10 @@ private:
     void writeLog(logging::Level level, const std::string& text) {
         // The journal adds the time, and takes the priority from the prefix; see sd-daemon(3).
         constexpr const char* kPriorities[] = {"<7>", "<6>", "<4>", "<3>"};
-        const std::string prefix = m_isJournal ? kPriorities[static_cast<std::size_t>(level)]
-                                               : isoTime(std::chrono::system_clock::now()) + " ";
+        const std::string prefix =
+            m_isJournal
+                ? kPriorities[static_cast<std::size_t>(level)]
+                : base::formatTime(std::chrono::system_clock::now(), base::TimeStyle::Iso) + " ";
         if (m_output.pending() < kMaxServiceLogBacklog) {
             m_output.write(prefix + base::truncateText(base::printable(text), kMaxServiceLogLine) +
                            "\n");

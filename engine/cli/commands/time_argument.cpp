@@ -3,7 +3,7 @@
 #include <string_view>
 
 #include "engine/base/duration_parser.h"
-#include "engine/recording/local_time.h"
+#include "engine/base/format.h"
 
 namespace swimscope::cli {
 
@@ -78,7 +78,7 @@ private:
 /// Converts a local clock reading, given as if it were UTC. The second lookup corrects the offset
 /// near a change of daylight saving time.
 base::WallTime fromLocalTime(base::WallTime local) {
-    return local - recording::utcOffsetAt(local - recording::utcOffsetAt(local));
+    return local - base::utcOffsetAt(local - base::utcOffsetAt(local));
 }
 
 }  // namespace
@@ -122,7 +122,7 @@ base::WallTime TimeArgument::resolve(recording::TimeRange extent) const {
             break;
     }
     const auto lastDay =
-        std::chrono::floor<std::chrono::days>(extent.until + recording::utcOffsetAt(extent.until));
+        std::chrono::floor<std::chrono::days>(extent.until + base::utcOffsetAt(extent.until));
     const auto onDay = [&](int day) {
         return fromLocalTime(lastDay + std::chrono::days(day) + offset);
     };

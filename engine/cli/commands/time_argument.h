@@ -16,8 +16,8 @@ struct TimeArgument {
     std::chrono::milliseconds offset{};
 
     /// Parses "2026-01-31T12:00:00.5+01:00", "12:00:00", "+90s" or "-5m". Seconds and the time zone
-    /// are optional, and a space can replace the "T". Also accepts the output of
-    /// recording::formatDateTime(). Returns nothing for any other text.
+    /// are optional, and a space can replace the "T". Also accepts the style
+    /// base::TimeStyle::Zoned. Returns nothing for any other text.
     static std::optional<TimeArgument> parse(const std::string& text);
 
     /// Returns the time in a recording with this extent. The result can be outside the extent. A

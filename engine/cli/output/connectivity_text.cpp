@@ -3,8 +3,8 @@
 #include <set>
 #include <vector>
 
+#include "engine/base/format.h"
 #include "engine/cli/output/event_text.h"
-#include "engine/cli/output/number_text.h"
 #include "engine/cli/output/text_table.h"
 
 namespace swimscope::cli {
@@ -24,7 +24,7 @@ TableCell linkCell(const poller::LinkProbed* link) {
     if (link->verdict == Verdict::Unreachable) {
         return {link->oneWayDelivered.value_or(false) ? "one-way" : "FAIL", Color::Red};
     }
-    return link->rtt ? formatFixed(base::toMilliseconds(*link->rtt), 1) : "ok";
+    return link->rtt ? base::formatFixed(base::toMilliseconds(*link->rtt), 1) : "ok";
 }
 
 const poller::LinkProbed* findLink(const LinkMap& links, const std::string& from,

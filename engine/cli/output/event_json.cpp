@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "engine/apps/app_protocol.h"
+#include "engine/base/format.h"
 #include "engine/cli/output/json_line.h"
 #include "engine/cli/output/metrics.h"
 #include "engine/cli/output/poll_json.h"
@@ -174,7 +175,7 @@ public:
             line.add("sample", true);
         }
         if (e.sentAt) {
-            line.add("sentAt", isoTime(*e.sentAt));
+            line.add("sentAt", base::formatTime(*e.sentAt, base::TimeStyle::Iso));
         }
         line.add("address", e.from.toString()).add("via", transportName(e.via)).add("kind", e.kind);
         return finishWithPayload(line, e.bytes, e.omitted);
@@ -230,7 +231,7 @@ public:
         JsonLine line = beginLine("connection");
         line.add("mode", events::accessModeName(e.mode))
             .add("state", events::connectionStateName(e.kind))
-            .add("since", isoTime(m_wall - (m_now - e.since)))
+            .add("since", base::formatTime(m_wall - (m_now - e.since), base::TimeStyle::Iso))
             .add("listedBy", std::uint64_t{e.listedBy})
             .add("observers", std::uint64_t{e.observerCount});
         if (e.measuredNodes > 0) {

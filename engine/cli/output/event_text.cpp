@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <vector>
 
+#include "engine/base/format.h"
 #include "engine/cli/output/metrics.h"
-#include "engine/cli/output/number_text.h"
 #include "engine/cli/output/wall_time.h"
 #include "engine/events/event_description.h"
 
@@ -13,10 +13,6 @@ namespace swimscope::cli {
 namespace {
 
 using EventLines = std::vector<std::string>;
-
-std::string formatMs(base::Duration duration) {
-    return formatFixed(base::toMilliseconds(duration), 2) + " ms";
-}
 
 std::string formatPayload(base::BytesView bytes) {
     return base::isPrintableUtf8(bytes) ? "\"" + printable(base::asText(bytes)) + "\""
@@ -72,22 +68,32 @@ struct EventLineWriter {
         if (e.kind != swim::ProbeKind::Application) {
             return {};
         }
-        return {
-            formatEventLine("ping", printableName(e.node) + (e.rtt ? " " + formatMs(*e.rtt) : ""))};
+        return {formatEventLine(
+            "ping",
+            printableName(e.node) +
+                (e.rtt ? " " + base::formatDuration(*e.rtt, base::DurationStyle::Milliseconds, 2)
+                                   .english()
+                       : ""))};
     }
     EventLines operator()(const swim::CommandResult& e) const {
         const char* kind = "failed";
         if (e.ok) {
             kind = e.final ? "done" : "progress";
         }
-        return {formatEventLine(kind, "#" + std::to_string(e.id) + " " + printable(e.text) +
-                                          (e.elapsed ? " (" + formatMs(*e.elapsed) + ")" : ""))};
+        return {formatEventLine(
+            kind, "#" + std::to_string(e.id) + " " + printable(e.text) +
+                      (e.elapsed ? " (" +
+                                       base::formatDuration(*e.elapsed,
+                                                            base::DurationStyle::Milliseconds, 2)
+                                           .english() +
+                                       ")"
+                                 : ""))};
     }
     EventLines operator()(const events::NodeMetrics& e) const {
         EventLines lines;
         for (const NamedMetric& metric : e.id == 0 ? std::vector<NamedMetric>{} : listMetrics(e)) {
             const std::string value =
-                metric.fractional ? formatFixed(metric.value, 2)
+                metric.fractional ? base::formatFixed(metric.value, 2)
                                   : std::to_string(static_cast<std::uint64_t>(metric.value));
             lines.push_back(formatEventLine("metric", metric.name + " " + value));
         }
@@ -116,7 +122,7 @@ struct EventLineWriter {
 std::string eventText(const events::EventRecord& report) {
     std::string text;
     for (const std::string& line : std::visit(EventLineWriter{report}, report.event)) {
-        text += timeOfDay(report.wallTime) + " " + line + "\n";
+        text += base::formatTime(report.wallTime, base::TimeStyle::Millisecond) + " " + line + "\n";
     }
     return text;
 }

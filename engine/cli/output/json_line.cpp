@@ -5,7 +5,7 @@
 #include <cstdio>
 #include <utility>
 
-#include "engine/cli/output/number_text.h"
+#include "engine/base/format.h"
 #include "engine/cli/output/wall_time.h"
 
 namespace swimscope::cli {
@@ -104,7 +104,7 @@ JsonLine& JsonLine::add(std::string_view key, std::uint64_t value) {
 }
 
 JsonLine& JsonLine::add(std::string_view key, double value) {
-    return addRaw(key, formatFixed(value, 3));
+    return addRaw(key, base::formatFixed(value, 3));
 }
 
 JsonLine& JsonLine::add(std::string_view key, const std::map<std::string, std::string>& values) {
@@ -163,7 +163,9 @@ std::string JsonLine::finish() {
 }
 
 JsonLine beginLine(const char* event, base::WallTime wall) {
-    return JsonLine::record().add("event", event).add("at", isoTime(wall));
+    return JsonLine::record()
+        .add("event", event)
+        .add("at", base::formatTime(wall, base::TimeStyle::Iso));
 }
 
 }  // namespace swimscope::cli

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/format.h"
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/poll_json.h"
 #include "engine/cli/output/poll_text.h"
@@ -58,7 +59,9 @@ std::string PollPrinter::eventLines(const events::SessionEvent& event) const {
         }
         const bool isGossip = m_options.printGossip && !std::get_if<poller::FetchFailed>(polled);
         const std::string line = isGossip ? gossipText(*polled) : "";
-        return line.empty() ? line : timeOfDay(m_now.wall) + " " + line + "\n";
+        return line.empty()
+                   ? line
+                   : base::formatTime(m_now.wall, base::TimeStyle::Millisecond) + " " + line + "\n";
     }
     // Changes are printed only with --watch, and as text only after the first full report.
     if (!m_options.interval || !(json || m_hasReported)) {
@@ -93,7 +96,7 @@ std::string PollPrinter::formatStatusChange(const diagnosis::ClusterStatus& stat
                             (!headline.isAlarm() || headline.text == before.headline.text);
         return isSame ? "" : statusJson(status, m_now);
     }
-    const std::string time = timeOfDay(m_now.wall) + " ";
+    const std::string time = base::formatTime(m_now.wall, base::TimeStyle::Millisecond) + " ";
     std::string text;
     const auto stateDiffers = [](const diagnosis::Check& check) {
         return check.kind == diagnosis::Check::Kind::UserState &&
@@ -167,7 +170,7 @@ std::string PollPrinter::finishRound() {
         text = reportText();
     }
     if (!m_options.json && m_options.interval && !text.empty()) {
-        text = timeOfDay(m_now.wall) + "\n" + text + "\n";
+        text = base::formatTime(m_now.wall, base::TimeStyle::Millisecond) + "\n" + text + "\n";
     }
     m_hasReported = true;
     m_results.views.clear();
@@ -259,7 +262,8 @@ std::string PollPrinter::finish() {
                trafficJson(m_results.traffic, m_now.wall);
     }
     return m_options.printGossip
-               ? text + timeOfDay(m_now.wall) + " " + trafficText(m_results.traffic) + "\n"
+               ? text + base::formatTime(m_now.wall, base::TimeStyle::Millisecond) + " " +
+                     trafficText(m_results.traffic) + "\n"
                : text;
 }
 

@@ -4,7 +4,6 @@
 
 #include "engine/apps/app_protocol.h"
 #include "engine/cli/output/event_text.h"
-#include "engine/cli/output/number_text.h"
 #include "engine/cli/output/status_text.h"
 
 namespace swimscope::cli {
@@ -45,10 +44,6 @@ std::string observerName(const poller::MemberView& view) {
 }
 
 }  // namespace
-
-std::string formatRtt(base::Duration duration) {
-    return formatFixed(base::toMilliseconds(duration), 1) + " ms";
-}
 
 apps::MemberRole agentRole(const apps::MemberRole& role) {
     return role.product == "Consul" || role.product == "Nomad" ? role : apps::MemberRole();

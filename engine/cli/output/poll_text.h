@@ -24,8 +24,6 @@ apps::MemberRole agentRole(const apps::MemberRole& role);
 /// Formats a member's tags and the dskit hash rings that it belongs to, or its raw metadata if it
 /// has neither.
 std::string metadataText(base::BytesView meta, const apps::Tags& ring = {});
-/// Formats a round-trip time, such as "0.4 ms".
-std::string formatRtt(base::Duration duration);
 /// Joins names into text such as "a, b and 3 more".
 std::string namesText(const std::vector<std::string>& names);
 

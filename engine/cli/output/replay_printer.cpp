@@ -2,10 +2,10 @@
 
 #include <utility>
 
+#include "engine/base/format.h"
 #include "engine/cli/output/event_json.h"
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/json_line.h"
-#include "engine/recording/local_time.h"
 
 namespace swimscope::cli {
 
@@ -23,7 +23,7 @@ PollProgramOptions makeStatusOptions(bool json, bool isWatch, bool showAll) {
 }
 
 std::string formatDateLine(base::WallTime time) {
-    return recording::formatLocalTime(time, "Date: %Y-%m-%d (UTC%z)\n");
+    return "Date: " + base::formatTime(time, base::TimeStyle::ZonedDate) + "\n";
 }
 
 }  // namespace
@@ -46,9 +46,12 @@ std::string ReplayPrinter::formatGapsBefore(base::WallTime time) {
     std::string text;
     for (; m_periods.size() > 1 && time > m_periods[0].until; m_periods = m_periods.subspan(1)) {
         const recording::TimeRange gap{m_periods[0].until, m_periods[1].from};
-        text += m_json ? beginLine("gap", gap.from).add("until", isoTime(gap.until)).finish()
-                       : timeOfDay(gap.from) + " Not observed until " +
-                             recording::formatDateTime(gap.until) + "\n";
+        text += m_json ? beginLine("gap", gap.from)
+                             .add("until", base::formatTime(gap.until, base::TimeStyle::Iso))
+                             .finish()
+                       : base::formatTime(gap.from, base::TimeStyle::Millisecond) +
+                             " Not observed until " +
+                             base::formatTime(gap.until, base::TimeStyle::Zoned) + "\n";
     }
     return text;
 }

@@ -4,6 +4,7 @@
 #include <cctype>
 
 #include "engine/apps/display_tags.h"
+#include "engine/base/format.h"
 #include "engine/cli/output/json_line.h"
 #include "engine/cli/output/text_table.h"
 #include "engine/cli/output/wall_time.h"
@@ -74,7 +75,9 @@ struct StateValueWriter {
     void operator()(std::monostate) const {}
     void operator()(const base::Phrase& text) const { line.add(key, text.english()); }
     void operator()(events::ByteCount size) const { line.add(key, size.bytes); }
-    void operator()(base::WallTime time) const { line.add(key, isoTime(time)); }
+    void operator()(base::WallTime time) const {
+        line.add(key, base::formatTime(time, base::TimeStyle::Iso));
+    }
     void operator()(base::Duration age) const { line.addMilliseconds(key, age); }
 };
 

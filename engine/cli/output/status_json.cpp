@@ -1,5 +1,6 @@
 #include "engine/cli/output/status_json.h"
 
+#include "engine/base/format.h"
 #include "engine/cli/output/json_line.h"
 
 namespace swimscope::cli {
@@ -23,7 +24,7 @@ std::string verdictJson(const diagnosis::ClusterStatus& status,
         .add("verdict", verdict.disputed ? "disputed" : state)
         .add("state", state)
         .add("unread", verdict.indirect)
-        .add("since", isoTime(now.toWallTime(member.verdictSince())))
+        .add("since", base::formatTime(now.toWallTime(member.verdictSince()), base::TimeStyle::Iso))
         .add("sinceBefore", member.isStartTimeEstimated())
         .add("agree", member.agreeingObserverCount())
         .add("of", member.observerCount())
@@ -79,7 +80,8 @@ std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now
     std::vector<JsonLine> stages;
     for (const diagnosis::FindingStage& stage : finding.stages) {
         stages.emplace_back()
-            .add("at", isoTime(now.toWallTime(finding.since + stage.offset)))
+            .add("at", base::formatTime(now.toWallTime(finding.since + stage.offset),
+                                        base::TimeStyle::Iso))
             .add("text", stage.text.english());
     }
     JsonLine json = beginLine("finding", now.wall);
@@ -96,7 +98,7 @@ std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now
         .add("occurrences", std::uint64_t{finding.occurrences})
         .add("advice", finding.advice.english())
         .add("nodes", finding.nodes)
-        .add("since", isoTime(now.toWallTime(finding.since)))
+        .add("since", base::formatTime(now.toWallTime(finding.since), base::TimeStyle::Iso))
         .add("sinceBefore", finding.isStartTimeEstimated)
         .add("ageMs", base::toMilliseconds(now.instant - finding.since));
     if (finding.isAcknowledged) {
@@ -105,7 +107,8 @@ std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now
     if (!finding.until) {
         return json.finish();
     }
-    const std::string until = isoTime(now.toWallTime(*finding.until));
+    const std::string until =
+        base::formatTime(now.toWallTime(*finding.until), base::TimeStyle::Iso);
     JsonLine resolved = beginLine("findingResolved", now.wall);
     resolved.add("id", finding.id)
         .add("cause", cause)
@@ -156,7 +159,7 @@ std::string changeJson(const diagnosis::Change& change, const WallAnchor& now) {
     }
     JsonLine json = beginLine("change", now.wall);
     json.add("kind", diagnosis::changeName(change.kind))
-        .add("occurredAt", isoTime(now.toWallTime(change.at)))
+        .add("occurredAt", base::formatTime(now.toWallTime(change.at), base::TimeStyle::Iso))
         .add("severity", diagnosis::severityName(change.severity));
     addIfNotEmpty(json, "node", change.node);
     return json.add("text", change.text.english()).finish();

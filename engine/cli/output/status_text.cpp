@@ -7,11 +7,11 @@
 #include <vector>
 
 #include "engine/apps/app_protocol.h"
+#include "engine/base/format.h"
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/poll_text.h"
 #include "engine/cli/output/text_table.h"
 #include "engine/diagnosis/formatting.h"
-#include "engine/recording/local_time.h"
 
 namespace swimscope::cli {
 
@@ -44,7 +44,7 @@ std::string formatSinceTime(base::Instant since, bool isUpperBound, const WallAn
     const bool isOld = now.instant - since > std::chrono::hours(12);
     const base::WallTime time = now.toWallTime(since);
     return (isUpperBound ? "since before " : "since ") +
-           recording::formatLocalTime(time, isOld ? "%Y-%m-%d %H:%M:%S" : "%H:%M:%S");
+           base::formatTime(time, isOld ? base::TimeStyle::DateAndTime : base::TimeStyle::Second);
 }
 
 Color severityColor(diagnosis::Severity severity) {
@@ -106,7 +106,9 @@ std::string rttText(const diagnosis::MemberStatus& member, const PingResults& pi
         member.verdict() == diagnosis::Verdict::Left) {
         return "-";
     }
-    return found->second ? formatRtt(*found->second) : "no ack";
+    return found->second
+               ? base::formatDuration(*found->second, base::DurationStyle::Milliseconds).english()
+               : "no ack";
 }
 
 /// Leaves the SINCE cell empty if `now` is null, and the RTT cell if `pings` is null.
@@ -291,7 +293,8 @@ std::string changeText(const diagnosis::Change& change, const WallAnchor& now,
     const std::string text = change.newcomers.empty()
                                  ? printable(change.text.english())
                                  : std::to_string(change.newcomers.size()) + " nodes joined";
-    return timeOfDay(now.wall) + " " + style.colored(text, severityColor(change.severity)) + "\n";
+    return base::formatTime(now.wall, base::TimeStyle::Millisecond) + " " +
+           style.colored(text, severityColor(change.severity)) + "\n";
 }
 
 std::string poolsText(std::span<const diagnosis::PoolSummary> pools) {
@@ -356,7 +359,7 @@ std::string findingEventText(const diagnosis::FindingEvent& event, const WallAnc
     const diagnosis::Finding& finding = *event.finding;
     // The evidence and the advice of a relapse were printed at the first occurrence.
     const bool isRelapse = event.kind == Kind::Began && finding.occurrences > 1;
-    return timeOfDay(now.wall) + " " +
+    return base::formatTime(now.wall, base::TimeStyle::Millisecond) + " " +
            (isRelapse || event.kind == Kind::Ended ? findingTitleText(finding, now, style)
                                                    : findingsText({&finding, 1}, now, style));
 }

@@ -2,16 +2,10 @@
 
 #include <chrono>
 #include <optional>
-#include <string>
 
 #include "engine/base/time.h"
 
 namespace swimscope::cli {
-
-/// Formats a time as ISO 8601 in UTC with milliseconds: "2026-01-31T12:00:00.123Z".
-std::string isoTime(base::WallTime wall);
-/// Formats the local time of day with milliseconds: "12:00:00.123".
-std::string timeOfDay(base::WallTime wall);
 
 /// A pair of monotonic and wall-clock readings, used to convert monotonic times to wall-clock
 /// times.

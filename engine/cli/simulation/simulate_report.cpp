@@ -2,8 +2,8 @@
 
 #include <cstdio>
 
+#include "engine/base/format.h"
 #include "engine/cli/output/json_line.h"
-#include "engine/cli/output/number_text.h"
 
 namespace swimscope::cli {
 
@@ -14,7 +14,7 @@ std::string formatRow(const std::string& label, const std::string& value) {
 }
 
 std::string formatSeconds(base::Duration duration) {
-    return formatFixed(base::toSeconds(duration), 3) + " s";
+    return base::formatDuration(duration, base::DurationStyle::Seconds, 3).english();
 }
 
 }  // namespace
@@ -49,11 +49,10 @@ SimulationResult collectResult(const sim::Cluster& cluster) {
 std::string resultText(const SimulationResult& result) {
     std::string text = formatRow("nodes", std::to_string(result.nodes));
     text += formatRow("seed", std::to_string(result.seed));
-    text += formatRow("virtual time", formatFixed(result.virtualSeconds, 3) + " s");
-    text += formatRow("CPU time", formatFixed(result.cpuSeconds, 2) + " s for " +
+    text += formatRow("virtual time", base::formatFixed(result.virtualSeconds, 3) + " s");
+    text += formatRow("CPU time", base::formatFixed(result.cpuSeconds, 2) + " s for " +
                                       std::to_string(result.steps) + " steps");
-    text += formatRow("peak memory",
-                      formatFixed(static_cast<double>(result.peakBytes) / 1e6, 1) + " MB");
+    text += formatRow("peak memory", base::formatSize(result.peakBytes).english());
     text += formatRow("converged",
                       result.convergedAt
                           ? "since " + formatSeconds(result.convergedAt->time_since_epoch())
@@ -65,8 +64,8 @@ std::string resultText(const SimulationResult& result) {
     text += formatRow("false positives",
                       std::to_string(result.falseDeaths) +
                           ", on unaffected nodes: " + std::to_string(result.falseDeathsOfHealthy));
-    text += formatRow("messages", formatFixed(result.messagesPerNode, 1) + " per node");
-    text += formatRow("bytes", formatFixed(result.bytesPerNode, 0) + " per node");
+    text += formatRow("messages", base::formatFixed(result.messagesPerNode, 1) + " per node");
+    text += formatRow("bytes", base::formatFixed(result.bytesPerNode, 0) + " per node");
     for (const std::string& problem : result.problems) {
         text += formatRow("FAILED", problem);
     }

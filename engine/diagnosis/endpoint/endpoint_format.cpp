@@ -5,6 +5,7 @@
 
 #include "engine/apps/product_port.h"
 #include "engine/base/bytes.h"
+#include "engine/base/format.h"
 #include "engine/diagnosis/endpoint/endpoint_observations.h"
 
 namespace swimscope::diagnosis {
@@ -88,22 +89,25 @@ Phrase formatResponse(const CheckResponse& response) {
         case CheckReply::NotConnected:
             return phrase("connection failed ({0})", response.detail);
         case CheckReply::Unresponsive:
-            return phrase("connected, no response within {0}",
-                          base::formatMilliseconds(response.elapsed));
+            return phrase(
+                "connected, no response within {0}",
+                base::formatDuration(response.elapsed, base::DurationStyle::Milliseconds));
         case CheckReply::Closed:
             return appendDetail(phrase("connection closed without a response"), response.detail);
         case CheckReply::LabelRead:
             return phrase("connection closed after the full label was sent");
         case CheckReply::MemberList:
-            return phrase("received a member list of {0} bytes in {1}", response.received,
-                          base::formatMilliseconds(response.elapsed));
+            return phrase(
+                "received a member list of {0} bytes in {1}", response.received,
+                base::formatDuration(response.elapsed, base::DurationStyle::Milliseconds));
         default:
             break;
     }
     const auto prefix =
         base::BytesView(response.bytes).first(std::min<std::size_t>(response.bytes.size(), 16));
     return phrase("received {0} bytes in {1}, starting with {2}", response.received,
-                  base::formatMilliseconds(response.elapsed), base::toHex(prefix));
+                  base::formatDuration(response.elapsed, base::DurationStyle::Milliseconds),
+                  base::toHex(prefix));
 }
 
 void appendPingEvidence(const PingResult& pings, const Phrase& target, std::vector<Phrase>& out) {
@@ -111,9 +115,10 @@ void appendPingEvidence(const PingResult& pings, const Phrase& target, std::vect
         return;
     }
     const std::string error = pings.sendError ? pings.sendError->reason.text() : "";
-    const Phrase result = pings.rtt
-                              ? phrase("ack received in {0}", base::formatMilliseconds(*pings.rtt))
-                              : appendDetail(phrase("no ack ({0} sent)", pings.sent), error);
+    const Phrase result =
+        pings.rtt ? phrase("ack received in {0}",
+                           base::formatDuration(*pings.rtt, base::DurationStyle::Milliseconds))
+                  : appendDetail(phrase("no ack ({0} sent)", pings.sent), error);
     out.push_back(phrase("UDP ping for {0}: {1}", target, result));
 }
 
@@ -135,7 +140,8 @@ void appendPathEvidence(const EndpointCheckResult& check, std::vector<Phrase>& o
         out.push_back(phrase(
             "UDP ping series: {0} of {1} lost, RTT {2}, stalls: {3}",
             std::ranges::count_if(pings, [](const auto& ping) { return !ping.rtt; }), pings.size(),
-            base::formatMilliseconds(*path.series.back().rtt), path.stalls.size()));
+            base::formatDuration(*path.series.back().rtt, base::DurationStyle::Milliseconds),
+            path.stalls.size()));
     }
 }
 
@@ -183,7 +189,8 @@ std::vector<Phrase> formatEvidence(const EndpointCheckResult& check) {
         out.push_back(
             check.reversePing.rtt
                 ? phrase("UDP reverse probe to {0}: ping received in {1}", check.self.toString(),
-                         base::formatMilliseconds(*check.reversePing.rtt))
+                         base::formatDuration(*check.reversePing.rtt,
+                                              base::DurationStyle::Milliseconds))
                 : phrase("UDP reverse probe to {0}: no ping received (requests sent: {1})",
                          check.self.toString(), check.reversePing.sent));
     }

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <set>
 
+#include "engine/base/format.h"
 #include "engine/diagnosis/evidence/evidence.h"
 #include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/thresholds.h"
@@ -42,8 +43,9 @@ void addCrashSymptoms(const Observations& observed, Evidence& evidence) {
                 {Fact::Restarted,
                  node,
                  {},
-                 phrase("{0} exited without leaving at {1}", stripRandomSuffix(node),
-                        formatUtcTime(observed.store.toWallTime(exits[i]))),
+                 phrase(
+                     "{0} exited without leaving at {1}", stripRandomSuffix(node),
+                     base::formatTime(observed.store.toWallTime(exits[i]), base::TimeStyle::Utc)),
                  exits[i]});
         }
     }

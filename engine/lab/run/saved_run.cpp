@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "engine/base/format.h"
 #include "engine/lab/lesson/lesson_reader.h"
 #include "engine/lab/limits.h"
 #include "engine/sim/script/fault_text.h"

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "engine/base/format.h"
 #include "engine/swim/membership/suspicion.h"
 
 namespace swimscope::lab {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/format.h"
 #include "engine/poller/known_members.h"
 
 namespace swimscope::poller {
@@ -76,10 +77,10 @@ MemberFetch::FailureInfo makeTimeoutFailure(const TcpRequest& request, base::Dur
     return request.isConnectionAccepted()
                ? MemberFetch::FailureInfo{FetchError::Unresponsive,
                                           base::phrase("connected, but no response within {0}",
-                                                       formatTimeout(waited))}
+                                                       base::formatDuration(waited))}
                : MemberFetch::FailureInfo{
                      FetchError::TimedOut,
-                     base::phrase("connection timed out after {0}", formatTimeout(waited))};
+                     base::phrase("connection timed out after {0}", base::formatDuration(waited))};
 }
 
 }  // namespace
@@ -301,7 +302,7 @@ void MemberFetch::checkTimeouts(base::Instant now) {
         reportFailure(bufferedBytes() > 0
                           ? FailureInfo{FetchError::Truncated,
                                         base::phrase("response stalled (no data for {0})",
-                                                     formatTimeout(timeouts.reportAfter))}
+                                                     base::formatDuration(timeouts.reportAfter))}
                           : makeTimeoutFailure(pendingRequest(), timeouts.reportAfter));
     }
 }

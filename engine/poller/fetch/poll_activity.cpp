@@ -1,9 +1,9 @@
 #include "engine/poller/fetch/poll_activity.h"
 
 #include <algorithm>
-#include <cstdio>
 #include <utility>
 
+#include "engine/base/format.h"
 #include "engine/base/seed.h"
 #include "engine/poller/limits.h"
 
@@ -14,17 +14,11 @@ namespace {
 /// PollMembers ignores a member that has been polled within this time.
 constexpr base::Duration kMinUrgentPollInterval = std::chrono::seconds(2);
 
-std::string formatMilliseconds(base::Duration duration) {
-    char text[32];
-    std::snprintf(text, sizeof text, "%.1f ms", base::toMilliseconds(duration));
-    return text;
-}
-
 base::Phrase formatFetchResult(const MemberView& view) {
     const std::string name = view.observer.empty() ? view.address.toString() : view.observer;
-    const base::Phrase listed = base::plural(view.rows.size(), "{0} returned {1} node in {2}",
-                                             "{0} returned {1} nodes in {2}", name,
-                                             view.rows.size(), formatMilliseconds(view.elapsed()));
+    const base::Phrase listed = base::plural(
+        view.rows.size(), "{0} returned {1} node in {2}", "{0} returned {1} nodes in {2}", name,
+        view.rows.size(), base::formatDuration(view.elapsed(), base::DurationStyle::Milliseconds));
     return view.partial ? base::phrase("{0} (incomplete: {1})", listed, view.reason) : listed;
 }
 

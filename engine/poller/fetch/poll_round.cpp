@@ -1,10 +1,10 @@
 #include "engine/poller/fetch/poll_round.h"
 
 #include <algorithm>
-#include <cstdio>
 #include <utility>
 
 #include "engine/base/check.h"
+#include "engine/base/format.h"
 #include "engine/poller/known_members.h"
 #include "engine/poller/limits.h"
 
@@ -21,17 +21,6 @@ constexpr std::size_t kMaxProcessedIdentities = 8 * kMaxHosts;
 std::string formatTarget(const PollTarget& target) {
     return target.name.empty() ? target.address.toString()
                                : target.name + " (" + target.address.toString() + ")";
-}
-
-std::string formatElapsed(base::Duration duration) {
-    char text[32];
-    const double ms = base::toMilliseconds(duration);
-    if (ms < 1000) {
-        std::snprintf(text, sizeof text, "%.1f ms", ms);
-    } else {
-        std::snprintf(text, sizeof text, "%.1f s", ms / 1000);
-    }
-    return text;
 }
 
 }  // namespace
@@ -211,7 +200,7 @@ PollProgress PollRound::progress(base::Instant now) const {
 base::Phrase PollRound::summary(base::Instant now) const {
     const base::Phrase head =
         hasAnyResponse() ? base::phrase("{0} of {1} nodes responded in {2}", m_progress.answered,
-                                        m_progress.known, formatElapsed(now - m_startedAt))
+                                        m_progress.known, base::formatDuration(now - m_startedAt))
                          : base::phrase("No node responded");
     base::Phrase failures;
     std::size_t listed = 0;

@@ -4,6 +4,7 @@
 #include <utility>
 #include <variant>
 
+#include "engine/base/format.h"
 #include "engine/poller/limits.h"
 
 namespace swimscope::poller {
@@ -38,12 +39,6 @@ FetchError toFetchError(io::Failure failure) {
             break;
     }
     return FetchError::Other;
-}
-
-std::string formatTimeout(base::Duration waited) {
-    const auto milliseconds = std::chrono::duration_cast<std::chrono::milliseconds>(waited).count();
-    return milliseconds % 1000 == 0 ? std::to_string(milliseconds / 1000) + " s"
-                                    : std::to_string(milliseconds) + " ms";
 }
 
 PushPullRequest::PushPullRequest(base::Instant now, PollerContext& context,
@@ -116,15 +111,15 @@ void PushPullRequest::expire(base::Instant now) {
         return;
     }
     if (!m_decoder) {
-        return fail(FetchError::TimedOut,
-                    base::phrase("connection timed out after {0}", formatTimeout(m_timeout)));
+        return fail(FetchError::TimedOut, base::phrase("connection timed out after {0}",
+                                                       base::formatDuration(m_timeout)));
     }
     if (m_decoder->bytesReceived() == 0) {
         return fail(FetchError::Unresponsive, base::phrase("connected, but no response within {0}",
-                                                           formatTimeout(m_timeout)));
+                                                           base::formatDuration(m_timeout)));
     }
     finishResponse(now, FetchError::Truncated,
-                   base::phrase("response incomplete after {0}", formatTimeout(m_timeout)));
+                   base::phrase("response incomplete after {0}", base::formatDuration(m_timeout)));
 }
 
 void PushPullRequest::finishWithPartialView(base::Instant now, const base::LocalizedText& reason) {

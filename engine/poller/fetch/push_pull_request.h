@@ -69,7 +69,4 @@ private:
     bool m_canRetryWithOtherKey = false;
 };
 
-/// Formats a duration as "10 s" or "1500 ms".
-std::string formatTimeout(base::Duration waited);
-
 }  // namespace swimscope::poller

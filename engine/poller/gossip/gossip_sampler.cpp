@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/format.h"
 #include "engine/poller/limits.h"
 #include "engine/poller/probe/indirect_probe_limiter.h"
 #include "engine/wire/message_codec.h"
@@ -197,9 +198,11 @@ void GossipSampler::pingNext(base::Instant now) {
 
 bool GossipSampler::handleAck(base::Instant now, const base::Endpoint&, const wire::Ack& ack) {
     if (const auto ping = m_requested.take(ack.seqNo)) {
-        context().completeCommand(ping->id, /*ok=*/true,
-                                  base::phrase("Ack from {0} (RTT {1})", ping->name,
-                                               base::formatMilliseconds(now - ping->time)));
+        context().completeCommand(
+            ping->id, /*ok=*/true,
+            base::phrase(
+                "Ack from {0} (RTT {1})", ping->name,
+                base::formatDuration(now - ping->time, base::DurationStyle::Milliseconds)));
         return true;
     }
     auto sent = m_sent.take(ack.seqNo);

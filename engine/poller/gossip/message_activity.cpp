@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/format.h"
+
 namespace swimscope::poller {
 
 namespace {

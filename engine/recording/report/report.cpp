@@ -5,9 +5,9 @@
 #include <map>
 #include <span>
 
+#include "engine/base/format.h"
 #include "engine/diagnosis/formatting.h"
 #include "engine/platform/file.h"
-#include "engine/recording/local_time.h"
 #include "engine/recording/report/style_sheet.h"
 #include "engine/recording/report/timeline_svg.h"
 #include "engine/recording/store/files.h"
@@ -27,22 +27,8 @@ constexpr std::size_t kMaxListedItems = 8;
 constexpr std::size_t kMaxListedNames = 20;
 constexpr std::size_t kMaxTagBytes = 300;
 
-Phrase describeLength(base::Duration length) {
-    const auto seconds = std::chrono::round<std::chrono::seconds>(length).count();
-    if (seconds < 1) {
-        return phrase("{0} ms", length / std::chrono::milliseconds(1));
-    }
-    if (seconds < 60) {
-        return phrase("{0} s", seconds);
-    }
-    if (seconds < 3600) {
-        return phrase("{0} min {1} s", seconds / 60, seconds % 60);
-    }
-    return phrase("{0} h {1} min", seconds / 3600, seconds / 60 % 60);
-}
-
 Phrase describeDuration(const FindingSpan& span) {
-    const Phrase length = describeLength(span.time.length());
+    const Phrase length = base::formatDuration(span.time.length(), base::DurationStyle::TwoUnits);
     const bool isExact = span.isEndObserved() && !span.finding.isStartTimeEstimated;
     return isExact ? length : phrase("at least {0}", length);
 }
@@ -116,20 +102,22 @@ private:
 };
 
 std::string ReportWriter::formatTime(base::WallTime time) const {
-    const auto isConstant = [&](const char* pattern) {
-        const std::string value = formatLocalTime(time, pattern);
-        return value == formatLocalTime(m_summary.range.from, pattern) &&
-               value == formatLocalTime(m_summary.range.until, pattern);
+    const auto isConstant = [&](auto read) {
+        return read(time) == read(m_summary.range.from) &&
+               read(time) == read(m_summary.range.until);
     };
-    if (!isConstant("%z")) {
-        return formatDateTime(time);
+    if (!isConstant(base::utcOffsetAt)) {
+        return base::formatTime(time, base::TimeStyle::Zoned);
     }
-    return formatLocalTime(time, isConstant("%F") ? "%T" : "%F %T");
+    const bool isOneDay =
+        isConstant([](base::WallTime at) { return base::formatTime(at, base::TimeStyle::Date); });
+    return base::formatTime(time,
+                            isOneDay ? base::TimeStyle::Second : base::TimeStyle::DateAndTime);
 }
 
 Phrase ReportWriter::describePeriod(TimeRange time) const {
     return phrase("{0} to {1} ({2})", formatTime(time.from), formatTime(time.until),
-                  describeLength(time.length()));
+                  base::formatDuration(time.length(), base::DurationStyle::TwoUnits));
 }
 
 Markup ReportWriter::writeBadge(Severity severity) const {
@@ -177,8 +165,11 @@ Markup ReportWriter::writeRttTile() const {
         return {};
     }
     std::ranges::sort(medians);
-    return writeTile(phrase("Median RTT"), base::formatMilliseconds(medians[medians.size() / 2]),
-                     phrase("highest p99: {0}", base::formatMilliseconds(highest)));
+    return writeTile(
+        phrase("Median RTT"),
+        base::formatDuration(medians[medians.size() / 2], base::DurationStyle::Milliseconds),
+        phrase("highest p99: {0}",
+               base::formatDuration(highest, base::DurationStyle::Milliseconds)));
 }
 
 Markup ReportWriter::writeTiles() const {
@@ -203,7 +194,8 @@ Markup ReportWriter::writeTiles() const {
                                  counted(static_cast<std::size_t>(suspected), "{0} suspected node",
                                          "{0} suspected nodes")) +
                        writeRttTile() +
-                       writeTile(phrase("Observed time"), describeLength(observed),
+                       writeTile(phrase("Observed time"),
+                                 base::formatDuration(observed, base::DurationStyle::TwoUnits),
                                  counted(m_incident.gaps.size(), "{0} gap", "{0} gaps")));
 }
 
@@ -333,12 +325,14 @@ Markup ReportWriter::write(const RecordingInfo& info) const {
         text(info.clusterName.empty() ? phrase("Incident report")
                                       : phrase("Incident report: {0}", info.clusterName));
     const TimeRange range = m_summary.range;
-    Markup body = element("h1", title) +
-                  note(phrase("{0} to {1} ({2})", formatDateTime(range.from),
-                              formatDateTime(range.until), describeLength(range.length()))) +
-                  note(phrase("This report contains node names, addresses and tag values. Check it "
-                              "before you share it.")) +
-                  element("h2", text(phrase("Summary"))) + writeTiles() + writeChronology();
+    Markup body =
+        element("h1", title) +
+        note(phrase("{0} to {1} ({2})", base::formatTime(range.from, base::TimeStyle::Zoned),
+                    base::formatTime(range.until, base::TimeStyle::Zoned),
+                    base::formatDuration(range.length(), base::DurationStyle::TwoUnits))) +
+        note(phrase("This report contains node names, addresses and tag values. Check it "
+                    "before you share it.")) +
+        element("h2", text(phrase("Summary"))) + writeTiles() + writeChronology();
     if (m_summary.isTruncated) {
         body += note(phrase("The time range has too many entries, so the oldest are omitted."));
     }

@@ -7,7 +7,7 @@
 #include <optional>
 #include <span>
 
-#include "engine/recording/local_time.h"
+#include "engine/base/format.h"
 #include "engine/recording/store/schema.h"
 
 namespace swimscope::recording::report {
@@ -333,20 +333,21 @@ Markup TimelinePainter::drawGapsAndAxis() const {
         }
     }
     const std::chrono::seconds interval = chooseTickInterval(m_range.length());
-    const char* pattern = "%m-%d %H:%M";
+    base::TimeStyle style = base::TimeStyle::DayAndMinute;
     if (interval < std::chrono::minutes(1)) {
-        pattern = "%H:%M:%S";
+        style = base::TimeStyle::Second;
     } else if (m_range.length() < std::chrono::days(1)) {
-        pattern = "%H:%M";
+        style = base::TimeStyle::Minute;
     }
-    const auto sinceTick = (m_range.from + utcOffsetAt(m_range.from)).time_since_epoch() % interval;
+    const auto sinceTick =
+        (m_range.from + base::utcOffsetAt(m_range.from)).time_since_epoch() % interval;
     std::string grid;
     Markup labels;
     for (base::WallTime tick = m_range.from - sinceTick; tick <= m_range.until; tick += interval) {
         if (tick >= m_range.from) {
             grid += moveTo(toX(tick), 0) + "V" + number(m_y + 4);
             labels += drawText("middle", std::min(toX(tick), kWidth - 40), m_y + 18,
-                               formatLocalTime(tick, pattern));
+                               base::formatTime(tick, style));
         }
     }
     return Markup::literal(

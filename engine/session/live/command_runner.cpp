@@ -9,6 +9,7 @@
 #include "engine/apps/envelope/outgoing.h"
 #include "engine/apps/member_role.h"
 #include "engine/apps/user_state.h"
+#include "engine/base/format.h"
 #include "engine/base/seed.h"
 #include "engine/diagnosis/formatting.h"
 #include "engine/session/sent_message.h"

@@ -9,6 +9,7 @@
 #include <asio/posix/stream_descriptor.hpp>
 #include <asio/write.hpp>
 
+#include "engine/base/format.h"
 #include "engine/net/timer_set.h"
 #include "engine/platform/terminal.h"
 #include "engine/platform/unix_socket.h"

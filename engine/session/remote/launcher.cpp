@@ -7,6 +7,7 @@
 #include <sstream>
 #include <utility>
 
+#include "engine/base/format.h"
 #include "engine/platform/file.h"
 #include "engine/session/limits.h"
 #include "engine/session/remote/output_reader.h"
@@ -252,14 +253,13 @@ void Launcher::handleMissingProgram(const std::string& report) {
         return approveUpload();
     }
     m_timer.cancel();
-    const std::size_t megabytes = (m_upload.size() + 500'000) / 1'000'000;
+    const base::Phrase size = base::formatSize(m_upload.size());
     m_handlers.onProgress(
         m_route.pod.empty()
-            ? base::phrase("{0} Swimscope can upload it ({1} MB) to {2}.", problem, megabytes,
-                           folder)
-            : base::phrase("Swimscope can upload swimscope-node ({0} MB) to {1} in pod {2} and run "
+            ? base::phrase("{0} Swimscope can upload it ({1}) to {2}.", problem, size, folder)
+            : base::phrase("Swimscope can upload swimscope-node ({0}) to {1} in pod {2} and run "
                            "it there. It then shares the application's memory limit.",
-                           megabytes, folder, m_route.pod),
+                           size, folder, m_route.pod),
         Approval::Upload);
 }
 
@@ -283,8 +283,8 @@ void Launcher::sendProgram() {
 void Launcher::reportUpload(std::size_t totalBytes) {
     m_timer.after(std::chrono::seconds(1), [this, totalBytes] { reportUpload(totalBytes); });
     const std::size_t sent = totalBytes - std::min(totalBytes, m_channel->queuedBytes());
-    m_handlers.onProgress(base::phrase("Uploading swimscope-node: {0} of {1} MB.", sent / 1'000'000,
-                                       (totalBytes + 500'000) / 1'000'000),
+    m_handlers.onProgress(base::phrase("Uploading swimscope-node: {0} of {1}.",
+                                       base::formatSize(sent), base::formatSize(totalBytes)),
                           Approval::None);
 }
 

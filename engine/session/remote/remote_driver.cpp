@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/format.h"
 #include "engine/session/key_sources.h"
 #include "engine/session/sent_message.h"
 
@@ -191,8 +192,8 @@ base::Status RemoteDriver::handleHistory(const HistoryChunk& chunk) {
     m_launcher->send(ChunkRequest{});
     if (download->receivedBytes() == 0 && chunk.totalBytes > chunk.data.size()) {
         m_follower.report(events::SessionNotice{events::SessionNotice::Severity::Info,
-                                                base::phrase("Downloading the history ({0} MB).",
-                                                             chunk.totalBytes / 1'000'000 + 1)},
+                                                base::phrase("Downloading the history ({0}).",
+                                                             base::formatSize(chunk.totalBytes))},
                           readWallClock());
     }
     return download->append(chunk);

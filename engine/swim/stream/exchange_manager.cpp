@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "engine/base/format.h"
 #include "engine/io/contact_policy.h"
 #include "engine/swim/limits.h"
 #include "engine/swim/reply_address.h"
@@ -328,10 +329,8 @@ void ExchangeManager::handleTimeout(io::ExchangeId id) {
     if (exchange == nullptr) {
         return;
     }
-    const std::string waited = std::to_string(std::chrono::duration_cast<std::chrono::milliseconds>(
-                                                  m_core.options.tcpTimeout)
-                                                  .count()) +
-                               " ms";
+    const base::Phrase waited =
+        base::formatDuration(m_core.options.tcpTimeout, base::DurationStyle::Milliseconds, 0);
     if (exchange->kind() == Exchange::Kind::Inbound) {
         ++m_core.counters.streamFaults;
         m_core.emitRejection(

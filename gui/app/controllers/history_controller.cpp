@@ -157,9 +157,10 @@ void HistoryController::refresh() {
     m_menus.refresh();
     m_actions.goLive->setText(isRunning ? tr("&Go live") : tr("&Go to end"));
     const base::Duration length = m_bridge.history().rangeLength();
-    m_actions.range->setIconText(length == base::Duration::zero()
-                                     ? tr("Range…")
-                                     : tr("Range: %1").arg(TextFormat::shortDuration(length)));
+    m_actions.range->setIconText(
+        length == base::Duration::zero()
+            ? tr("Range…")
+            : tr("Range: %1").arg(TextFormat::duration(length, base::DurationStyle::OneUnit)));
     m_actions.play->setText(isAdvancing() ? tr("&Freeze display") : tr("Pl&ay"));
     if (std::exchange(m_showsPause, isAdvancing()) != isAdvancing()) {
         m_actions.play->setIcon(

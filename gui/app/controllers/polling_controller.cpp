@@ -1,6 +1,5 @@
 #include "gui/app/controllers/polling_controller.h"
 
-#include <QLocale>
 #include <QMenu>
 #include <QToolButton>
 #include <algorithm>
@@ -23,7 +22,7 @@ namespace swimscope::gui {
 namespace {
 
 QString formatPollInterval(base::Duration interval) {
-    return PollingController::tr("%1 s").arg(QLocale().toString(base::toSeconds(interval)));
+    return TextFormat::duration(interval, base::DurationStyle::Rounded);
 }
 
 }  // namespace

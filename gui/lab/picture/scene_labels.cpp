@@ -35,7 +35,7 @@ QString SceneLabels::nameProtocol(sim::Protocol protocol) {
 }
 
 QString SceneLabels::formatSeconds(base::Duration time, int decimals) {
-    return tr("%1 s").arg(QLocale().toString(base::toSeconds(time), 'f', decimals));
+    return TextFormat::duration(time, base::DurationStyle::Seconds, decimals);
 }
 
 QString SceneLabels::formatPercent(double share) {
@@ -43,7 +43,7 @@ QString SceneLabels::formatPercent(double share) {
 }
 
 QString SceneLabels::formatLatency(const sim::Latency& latency) {
-    return tr("%1 ms").arg(QLocale().toString(1000 * base::toSeconds(latency.low())));
+    return TextFormat::duration(latency.low(), base::DurationStyle::Rounded);
 }
 
 QString SceneLabels::nameOf(lab::HostId host) const {

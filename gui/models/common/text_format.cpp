@@ -7,26 +7,23 @@
 #include <cctype>
 
 #include "engine/apps/app_protocol.h"
+#include "gui/models/common/engine_text.h"
 #include "gui/models/common/member_state.h"
 
 namespace swimscope::gui {
 
 namespace {
 
-constexpr qint64 kSecond = 1000;
-constexpr qint64 kMinute = 60 * kSecond;
-constexpr qint64 kHour = 60 * kMinute;
-constexpr qint64 kDay = 24 * kHour;
-
-QString formatTwoDigits(qint64 value) {
-    return QStringLiteral("%1").arg(value, 2, 10, QLatin1Char('0'));
-}
-
 /// Smaller round-trip times are shown as "< 0.1 ms", because "0.0" would be misleading.
 constexpr double kMinDisplayedRttMs = 0.1;
 
-QString formatOneDecimal(double value) {
-    return QLocale().toString(value, 'f', 1);
+/// Translates a duration or a size, and converts its leading number to the user's locale.
+QString localizeQuantity(const base::Phrase& quantity) {
+    const QString number = QString::fromStdString(quantity.arguments().front().text);
+    const auto decimals = static_cast<int>(number.section(QLatin1Char('.'), 1).size());
+    QString text = translatePhrase(quantity);
+    return text.replace(text.indexOf(number), number.size(),
+                        QLocale().toString(number.toDouble(), 'f', decimals));
 }
 
 QString formatDay(QDate day) {
@@ -37,53 +34,25 @@ QString formatDay(QDate day) {
 
 }  // namespace
 
-QString TextFormat::duration(qint64 milliseconds) {
-    const qint64 age = std::max<qint64>(milliseconds, 0);
-    if (age < kMinute) {
-        // Truncate to tenths of a second. Rounding would show 59.96 s as "60.0 s" instead of as one
-        // minute.
-        const qint64 tenths = age / 100;
-        return tr("%1 s").arg(formatOneDecimal(static_cast<double>(tenths) / 10));
-    }
-    if (age < kHour) {
-        return tr("%1 min %2 s").arg(age / kMinute).arg(formatTwoDigits(age % kMinute / kSecond));
-    }
-    if (age < kDay) {
-        return tr("%1 h %2 min").arg(age / kHour).arg(formatTwoDigits(age % kHour / kMinute));
-    }
-    return tr("%1 d %2:%3")
-        .arg(QLocale().toString(age / kDay), formatTwoDigits(age % kDay / kHour),
-             formatTwoDigits(age % kHour / kMinute));
+QString TextFormat::duration(base::Duration length, base::DurationStyle style, int decimals) {
+    return localizeQuantity(base::formatDuration(length, style, decimals));
 }
 
-QString TextFormat::shortDuration(qint64 milliseconds) {
-    if (milliseconds < kMinute) {
-        return duration(milliseconds);
-    }
-    if (milliseconds < kHour) {
-        return tr("%1 min").arg(milliseconds / kMinute);
-    }
-    if (milliseconds < kDay) {
-        return tr("%1 h").arg(milliseconds / kHour);
-    }
-    return tr("%1 d").arg(QLocale().toString(milliseconds / kDay));
-}
-
-QString TextFormat::duration(base::Duration length) {
-    return duration(length / std::chrono::milliseconds(1));
-}
-
-QString TextFormat::shortDuration(base::Duration length) {
-    return shortDuration(length / std::chrono::milliseconds(1));
+QString TextFormat::duration(qint64 milliseconds, base::DurationStyle style) {
+    constexpr qint64 kLongest = base::Duration::max() / std::chrono::milliseconds(1);
+    return duration(std::chrono::milliseconds(std::clamp<qint64>(milliseconds, 0, kLongest)),
+                    style);
 }
 
 QString TextFormat::rtt(std::optional<double> milliseconds) {
     if (!milliseconds) {
         return placeholder();
     }
-    const bool belowMinimum = *milliseconds < kMinDisplayedRttMs;
-    return (belowMinimum ? tr("< %1 ms") : tr("%1 ms"))
-        .arg(formatOneDecimal(belowMinimum ? kMinDisplayedRttMs : *milliseconds));
+    const std::chrono::duration<double, std::milli> shown(
+        std::max(*milliseconds, kMinDisplayedRttMs));
+    const QString text =
+        duration(std::chrono::round<base::Duration>(shown), base::DurationStyle::Milliseconds);
+    return *milliseconds < kMinDisplayedRttMs ? QStringLiteral("< ") + text : text;
 }
 
 QString TextFormat::percent(std::optional<double> percent) {
@@ -100,19 +69,21 @@ QString TextFormat::number(qint64 value) {
 }
 
 QString TextFormat::byteSize(qint64 bytes) {
-    if (bytes < 1000) {
-        return tr("%1 B").arg(number(bytes));
-    }
-    if (bytes < 1000 * 1000) {
-        return tr("%1 kB").arg(formatOneDecimal(static_cast<double>(bytes) / 1e3));
-    }
-    return tr("%1 MB").arg(formatOneDecimal(static_cast<double>(bytes) / 1e6));
+    return localizeQuantity(
+        base::formatSize(static_cast<std::uint64_t>(std::max<qint64>(bytes, 0))));
+}
+
+QString TextFormat::time(base::WallTime at, base::TimeStyle style) {
+    return QString::fromStdString(base::formatTime(at, style));
+}
+
+QString TextFormat::isoTime(qint64 millisecondsSinceEpoch) {
+    return time(base::fromUnixMilliseconds(millisecondsSinceEpoch), base::TimeStyle::Iso);
 }
 
 QString TextFormat::timeOfDay(qint64 millisecondsSinceEpoch, bool withMilliseconds) {
-    const QTime time = QDateTime::fromMSecsSinceEpoch(millisecondsSinceEpoch).time();
-    return time.toString(withMilliseconds ? QStringLiteral("HH:mm:ss.zzz")
-                                          : QStringLiteral("HH:mm:ss"));
+    return time(base::fromUnixMilliseconds(millisecondsSinceEpoch),
+                withMilliseconds ? base::TimeStyle::Millisecond : base::TimeStyle::Second);
 }
 
 QString TextFormat::dateAndTime(qint64 millisecondsSinceEpoch) {
@@ -140,7 +111,7 @@ QString TextFormat::startTime(qint64 millisecondsSinceEpoch, bool isStartTimeEst
 }
 
 QString TextFormat::age(qint64 milliseconds, bool isStartTimeEstimated) {
-    const QString least = duration(std::max<qint64>(0, milliseconds));
+    const QString least = duration(milliseconds);
     return isStartTimeEstimated ? tr("more than %1", "a duration").arg(least) : least;
 }
 

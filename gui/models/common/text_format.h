@@ -11,26 +11,25 @@
 
 #include "engine/apps/event.h"
 #include "engine/base/bytes.h"
+#include "engine/base/format.h"
 #include "engine/base/localized_text.h"
-#include "engine/base/time.h"
 #include "engine/swim/member.h"
 
 namespace swimscope::gui {
 
 enum class MemberState;
 
-/// Formats values for display. Numbers follow the user's locale, and units use their standard
-/// symbols.
+/// Formats values for display. Times, durations and sizes come from engine/base/format.h. Their
+/// units are translated, and numbers and the names of months follow the user's locale.
 class TextFormat {
     Q_DECLARE_TR_FUNCTIONS(TextFormat)
 
 public:
-    /// Formats a duration, as in "3.2 s", "11 min 08 s", "1 h 52 min" or "12 d 04:38".
-    static QString duration(qint64 milliseconds);
-    static QString duration(base::Duration length);
-    /// Formats a duration with a single unit, as in "3.2 s", "11 min", "1 h" or "12 d".
-    static QString shortDuration(qint64 milliseconds);
-    static QString shortDuration(base::Duration length);
+    static QString duration(base::Duration length,
+                            base::DurationStyle style = base::DurationStyle::TwoUnits,
+                            int decimals = 1);
+    static QString duration(qint64 milliseconds,
+                            base::DurationStyle style = base::DurationStyle::TwoUnits);
     /// Formats a round-trip time with one decimal, as in "0.8 ms", so that columns line up. Returns
     /// placeholder() for nullopt.
     static QString rtt(std::optional<double> milliseconds);
@@ -40,6 +39,9 @@ public:
     static QString number(qint64 value);
     /// Formats a byte count, as in "37 B", "1.4 kB" or "3.0 MB". 1 kB is 1000 bytes.
     static QString byteSize(qint64 bytes);
+    static QString time(base::WallTime at, base::TimeStyle style);
+    /// Formats a time for exports, as in "2026-01-31T12:00:00.123Z".
+    static QString isoTime(qint64 millisecondsSinceEpoch);
     /// Formats local time as "14:06:41" or, with milliseconds, "14:06:41.250".
     static QString timeOfDay(qint64 millisecondsSinceEpoch, bool withMilliseconds = false);
     static QString dateAndTime(qint64 millisecondsSinceEpoch);

@@ -5,6 +5,7 @@
 #include <QSettings>
 #include <algorithm>
 
+#include "gui/models/common/text_format.h"
 #include "gui/models/connection/profile_store.h"
 
 namespace swimscope::gui {
@@ -13,8 +14,7 @@ namespace {
 
 constexpr qsizetype kMaxRecent = 12;
 constexpr qint64 kAgoMinute = 60'000;
-constexpr qint64 kAgoHour = 60 * kAgoMinute;
-constexpr qint64 kAgoDay = 24 * kAgoHour;
+constexpr qint64 kAgoDay = 24 * 60 * kAgoMinute;
 
 QString settingsKey(const char* name) {
     return QLatin1String(name);
@@ -143,11 +143,9 @@ QString formatTimeAgo(qint64 time, qint64 now) {
     if (age < kAgoMinute) {
         return RecentClusters::tr("just now");
     }
-    if (age < kAgoHour) {
-        return RecentClusters::tr("%1 min ago").arg(age / kAgoMinute);
-    }
     if (age < kAgoDay) {
-        return RecentClusters::tr("%1 h ago").arg(age / kAgoHour);
+        return RecentClusters::tr("%1 ago").arg(
+            TextFormat::duration(age, base::DurationStyle::OneUnit));
     }
     return QLocale().toString(QDateTime::fromMSecsSinceEpoch(time).date(), QLocale::ShortFormat);
 }

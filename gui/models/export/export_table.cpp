@@ -16,8 +16,9 @@ namespace swimscope::gui {
 namespace {
 
 QJsonValue cellToJson(const QVariant& cell) {
-    return cell.typeId() == QMetaType::QDateTime ? cell.toDateTime().toString(Qt::ISODateWithMs)
-                                                 : QJsonValue::fromVariant(cell);
+    return cell.typeId() == QMetaType::QDateTime
+               ? TextFormat::isoTime(cell.toDateTime().toMSecsSinceEpoch())
+               : QJsonValue::fromVariant(cell);
 }
 
 /// Inserts an apostrophe wherever a spreadsheet could read the start of a formula. That is at the

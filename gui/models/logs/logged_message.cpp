@@ -153,7 +153,8 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
         row.isResponse = true;
         row.setPayload(reply->payload, reply->omitted);
         row.result.text =
-            base::phrase("Response after {0}", base::formatMilliseconds(reply->elapsed));
+            base::phrase("Response after {0}",
+                         base::formatDuration(reply->elapsed, base::DurationStyle::Milliseconds));
     } else {
         return std::nullopt;
     }

@@ -83,8 +83,8 @@ QString MemberViewsText::pollSummary(const diagnosis::ResponseCount& responses,
     if (!progress.done) {
         return tr("%1 · polling…").arg(answered);
     }
-    const double seconds = std::chrono::duration<double>(progress.elapsed).count();
-    return tr("%1 · polled in %2 s").arg(answered, QLocale().toString(seconds, 'f', 1));
+    return tr("%1 · polled in %2")
+        .arg(answered, TextFormat::duration(progress.elapsed, base::DurationStyle::Seconds));
 }
 
 QString MemberViewsText::formatShortAge(qint64 milliseconds) {

@@ -75,7 +75,8 @@ QString suspectedByToolTip(const Node& node, qint64) {
 }
 
 QString lastSeenText(const Node& node, qint64 now) {
-    return node.lastSeen ? TextFormat::shortDuration(std::max<qint64>(0, now - *node.lastSeen))
+    return node.lastSeen ? TextFormat::duration(std::max<qint64>(0, now - *node.lastSeen),
+                                                base::DurationStyle::OneUnit)
                          : TextFormat::placeholder();
 }
 

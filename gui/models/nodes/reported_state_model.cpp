@@ -191,10 +191,10 @@ QVariant ReportedStateModel::data(const QModelIndex& index, int role) const {
         case AgeRole:
             // Show no age if the observer does not list the node, because the time at which it
             // removed the node is unknown.
-            return entry.listed
-                       ? (entry.isStartTimeEstimated ? QStringLiteral("> ") : QString()) +
-                             TextFormat::shortDuration(std::max<qint64>(0, m_now - entry.since))
-                       : QString();
+            return entry.listed ? (entry.isStartTimeEstimated ? QStringLiteral("> ") : QString()) +
+                                      TextFormat::duration(std::max<qint64>(0, m_now - entry.since),
+                                                           base::DurationStyle::OneUnit)
+                                : QString();
         case EntryRole:
             return QVariant::fromValue(static_cast<void*>(const_cast<ReportedStateRow*>(&entry)));
         case Qt::AccessibleTextRole:

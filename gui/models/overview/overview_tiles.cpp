@@ -167,12 +167,14 @@ OverviewTile OverviewTiles::suspicions(const recording::Summary& summary,
         }
     }
     bySuspecter.erase(std::string_view());
-    OverviewTile tile{tr("Suspicions"), TextFormat::number(total),
-                      tr("in %1").arg(TextFormat::shortDuration(range.length()))};
+    OverviewTile tile{
+        tr("Suspicions"), TextFormat::number(total),
+        tr("in %1").arg(TextFormat::duration(range.length(), base::DurationStyle::OneUnit))};
     const auto top =
         std::ranges::max_element(bySuspecter, {}, [](const auto& entry) { return entry.second; });
     if (top != bySuspecter.end()) {
-        tile.title = tr("Suspicions in %1").arg(TextFormat::shortDuration(range.length()));
+        tile.title = tr("Suspicions in %1")
+                         .arg(TextFormat::duration(range.length(), base::DurationStyle::OneUnit));
         tile.detail = tr("%1 raised by %2")
                           .arg(TextFormat::number(top->second), TextFormat::nodeName(top->first));
     }

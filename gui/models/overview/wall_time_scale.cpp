@@ -1,10 +1,10 @@
 #include "gui/models/overview/wall_time_scale.h"
 
-#include <QDateTime>
 #include <algorithm>
 #include <cmath>
 
 #include "gui/models/common/axis.h"
+#include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
 namespace {
@@ -87,19 +87,18 @@ base::WallTime WallTimeScale::toTime(double x) const {
 std::vector<WallTimeScale::Tick> WallTimeScale::ticks(double minDistance) const {
     const double step =
         Axis{0, m_points.back().offset / 1000, left, right}.clockTickStep(minDistance);
-    const QDateTime start = QDateTime::fromMSecsSinceEpoch(base::toUnixMilliseconds(range.from));
-    const QLatin1String format(step < 60 ? "HH:mm:ss" : "HH:mm");
-    QDate date = start.date();
+    const auto offset = static_cast<int>(base::utcOffsetAt(range.from).count());
+    const base::TimeStyle style = step < 60 ? base::TimeStyle::Second : base::TimeStyle::Minute;
+    QString date = TextFormat::time(range.from, base::TimeStyle::Date);
     std::vector<Tick> result;
     for (std::size_t i = 0; i < m_points.size(); i += 2) {
         const Axis part{toEpochSeconds(m_points[i].time), toEpochSeconds(m_points[i + 1].time)};
-        for (const double seconds : part.ticks(step, -start.offsetFromUtc())) {
-            const QDateTime local = QDateTime::fromSecsSinceEpoch(std::llround(seconds));
-            const base::WallTime time = base::fromUnixMilliseconds(local.toMSecsSinceEpoch());
+        for (const double seconds : part.ticks(step, -offset)) {
+            const base::WallTime time(std::chrono::seconds(std::llround(seconds)));
             if (result.empty() || std::ceil(toX(time) - toX(result.back().time)) >= minDistance) {
-                const bool isNewDay = std::exchange(date, local.date()) != local.date();
-                result.push_back(
-                    {time, isNewDay ? date.toString(Qt::ISODate) : local.toString(format)});
+                const QString day = TextFormat::time(time, base::TimeStyle::Date);
+                const bool isNewDay = std::exchange(date, day) != day;
+                result.push_back({time, isNewDay ? day : TextFormat::time(time, style)});
             }
         }
     }

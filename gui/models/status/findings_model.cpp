@@ -1,6 +1,5 @@
 #include "gui/models/status/findings_model.h"
 
-#include <QDateTime>
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -17,10 +16,6 @@ namespace swimscope::gui {
 namespace {
 
 constexpr std::size_t kMaxEndedFindings = 1000;
-
-QString isoTime(qint64 milliseconds) {
-    return QDateTime::fromMSecsSinceEpoch(milliseconds).toUTC().toString(Qt::ISODate);
-}
 
 }  // namespace
 
@@ -276,14 +271,14 @@ QString FindingsModel::toPlainText(int row) const {
         QStringLiteral("[%1] %2\nsince %3%4\n")
             .arg(QLatin1String(diagnosis::severityName(item.severity)), englishText(item.text),
                  item.isStartTimeEstimated ? QStringLiteral("before ") : QString(),
-                 isoTime(entry.since));
+                 TextFormat::isoTime(entry.since));
     if (entry.until != 0) {
         text += QLatin1String(entry.isEndTimeEstimated ? "until at least %1\n" : "until %1\n")
-                    .arg(isoTime(entry.until));
+                    .arg(TextFormat::isoTime(entry.until));
     }
     for (const diagnosis::FindingStage& stage : item.stages) {
-        text +=
-            QStringLiteral("%1  %2\n").arg(isoTime(entry.timeOf(stage)), englishText(stage.text));
+        text += QStringLiteral("%1  %2\n")
+                    .arg(TextFormat::isoTime(entry.timeOf(stage)), englishText(stage.text));
     }
     if (item.occurrences > 1) {
         text += QStringLiteral("%1 occurrences\n").arg(item.occurrences);

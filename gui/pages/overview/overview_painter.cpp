@@ -1,6 +1,5 @@
 #include "gui/pages/overview/overview_painter.h"
 
-#include <QDateTime>
 #include <QLocale>
 #include <QPainter>
 #include <algorithm>
@@ -104,10 +103,7 @@ void OverviewPainter::paintTimeAxis() {
     const QRectF& area = m_scene.axisArea;
     const QFont font = fontForRole(FontRole::Tiny);
     const QFontMetrics metrics(font);
-    const QString date =
-        QDateTime::fromMSecsSinceEpoch(base::toUnixMilliseconds(m_scene.scale.range.from))
-            .date()
-            .toString(Qt::ISODate);
+    const QString date = TextFormat::time(m_scene.scale.range.from, base::TimeStyle::Date);
     paintText(gutter(area.top(), area.height()), date, font, theme().axis);
     for (const WallTimeScale::Tick& tick : m_scene.scale.ticks(scaled(kMinTickDistance))) {
         const double x = std::round(m_scene.scale.toX(tick.time));
@@ -264,7 +260,7 @@ void OverviewPainter::paintGapLabels() {
         }
         QString text = tr("Not observed") + QLatin1Char('\n') + TextFormat::duration(gap.length());
         if (metrics.size(0, text).width() + 8 > right - left) {
-            text = TextFormat::shortDuration(gap.length());
+            text = TextFormat::duration(gap.length(), base::DurationStyle::OneUnit);
         }
         QRectF box({}, metrics.size(0, text) + QSize(8, 6));
         if (box.width() <= right - left && box.height() <= m_scene.lanesArea.height()) {

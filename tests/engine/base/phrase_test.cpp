@@ -70,17 +70,6 @@ TEST(Phrase, FormatsNameLists) {
     EXPECT_EQ(namesInEnglish({""}), "(no name)");
 }
 
-TEST(Phrase, FormatsDurations) {
-    EXPECT_EQ(formatDuration(400us).english(), "0.4 ms");
-    EXPECT_EQ(formatDuration(85ms).english(), "85 ms");
-    EXPECT_EQ(formatDuration(1500ms).english(), "1.5 s");
-    EXPECT_EQ(formatDuration(1s).english(), "1 s");
-    EXPECT_EQ(formatDuration(90s).english(), "90 s");
-    EXPECT_EQ(formatDuration(3min).english(), "3 min");
-    EXPECT_EQ(formatDuration(-3min).english(), "0 ms");
-    EXPECT_EQ(formatMilliseconds(1250ms).english(), "1250.0 ms");
-}
-
 TEST(Phrase, RendersLinesInEnglish) {
     EXPECT_EQ(english({phrase("one"), verbatim("two")}), (std::vector<std::string>{"one", "two"}));
 }

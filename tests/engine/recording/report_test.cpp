@@ -59,7 +59,7 @@ TEST_F(IncidentReport, ContainsFindingsAffectedNodesAndGaps) {
     for (const char* text :
          {"2026-01-31 12:00:00 UTC to 2026-01-31 13:00:00 UTC", "<svg", "1. Node down: web-1",
           "<li>Connection refused</li>", "Restart the agent.",
-          "dead: 12:10:00 to 13:00:00 (50 min 0 s)", "Not observed: 12:20:00 to 12:25:00",
+          "dead: 12:10:00 to 13:00:00 (50 min 00 s)", "Not observed: 12:20:00 to 12:25:00",
           "highest p99: 7.0 ms", "web-2", "contains node names, addresses and tag values"}) {
         EXPECT_TRUE(has(text)) << text;
     }
@@ -122,7 +122,7 @@ TEST_F(IncidentReport, ListsFindingsAndEventsInOrderOfTime) {
     std::size_t position = 0;
     for (const char* text :
          {"1. Node down: first", "at least 50 min", "a restarted", "2. Node down: second",
-          ">10 min 0 s", "new tags", "12:10:07 · Stopped responding"}) {
+          ">10 min 00 s", "new tags", "12:10:07 · Stopped responding"}) {
         position = html.find(text, position);
         ASSERT_NE(position, std::string::npos) << text;
     }

@@ -2,6 +2,7 @@
 #include <map>
 #include <set>
 
+#include "engine/base/format.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
@@ -142,7 +143,8 @@ void reportProcess(const RuleContext& context, const std::vector<RingEntry>& ent
     if (first.fault != RingFault::NotActive) {
         finding.evidence(
             phrase("Last heartbeat: {0}",
-                   formatUtcTime(base::WallTime(std::chrono::seconds(entry.heartbeat)))));
+                   base::formatTime(base::WallTime(std::chrono::seconds(entry.heartbeat)),
+                                    base::TimeStyle::Utc)));
     }
 }
 

@@ -2,6 +2,7 @@
 #include <map>
 #include <set>
 
+#include "engine/base/format.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/rules/rule.h"
 
@@ -112,8 +113,10 @@ Phrase formatRecordState(const ReplicaRecord* record, std::optional<base::WallTi
     if (!record || !record->endsAt) {
         return record ? phrase("present") : phrase("missing");
     }
-    return now > record->endsAt ? phrase("expired at {0}", formatUtcTime(*record->endsAt))
-                                : phrase("active until {0}", formatUtcTime(*record->endsAt));
+    return now > record->endsAt
+               ? phrase("expired at {0}", base::formatTime(*record->endsAt, base::TimeStyle::Utc))
+               : phrase("active until {0}",
+                        base::formatTime(*record->endsAt, base::TimeStyle::Utc));
 }
 
 /// Reports the silences or the notifications that differ. All of them form one finding, which

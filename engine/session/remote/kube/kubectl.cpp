@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "engine/base/format.h"
 #include "engine/platform/terminal.h"
 #include "engine/session/remote/launcher.h"
 #include "engine/session/remote/output_reader.h"

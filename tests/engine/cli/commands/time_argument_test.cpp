@@ -5,8 +5,8 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/base/format.h"
 #include "engine/cli/output/wall_time.h"
-#include "engine/recording/local_time.h"
 
 namespace swimscope::cli {
 namespace {
@@ -25,7 +25,8 @@ protected:
         return TimeArgument::parse(text).value().resolve({});
     }
     std::string resolve(const std::string& text) const {
-        return isoTime(TimeArgument::parse(text).value().resolve(extent));
+        return base::formatTime(TimeArgument::parse(text).value().resolve(extent),
+                                base::TimeStyle::Iso);
     }
 
     recording::TimeRange extent{at("2026-03-28T10:00Z"), at("2026-03-29T12:00Z")};
@@ -40,8 +41,9 @@ TEST_F(TimeArguments, DateIsLocalUnlessItHasAZone) {
 }
 
 TEST_F(TimeArguments, PrintedTimesAreAccepted) {
-    EXPECT_EQ(recording::formatDateTime(extent.until), "2026-03-29 14:00:00 UTC+02:00");
-    EXPECT_EQ(at(recording::formatDateTime(extent.until)), extent.until);
+    EXPECT_EQ(base::formatTime(extent.until, base::TimeStyle::Zoned),
+              "2026-03-29 14:00:00 UTC+02:00");
+    EXPECT_EQ(at(base::formatTime(extent.until, base::TimeStyle::Zoned)), extent.until);
 }
 
 TEST_F(TimeArguments, TimeOfDaySelectsTheLastOrNearestOccurrence) {

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/base/format.h"
 #include "engine/cli/output/event_text.h"
 #include "poll_builder.h"
 
@@ -78,8 +79,13 @@ TEST(StatusText, MarksUnknownStartTime) {
         evaluation.isStartTimeEstimated = true;
     });
     const std::string both = membersText(makeStatus({died, found}), kAnchor);
-    EXPECT_TRUE(containsText(both, "since " + timeOfDay(kAnchor.wall).substr(0, 8))) << both;
-    EXPECT_TRUE(containsText(both, "since before " + timeOfDay(kAnchor.wall).substr(0, 8))) << both;
+    EXPECT_TRUE(containsText(
+        both, "since " + base::formatTime(kAnchor.wall, base::TimeStyle::Millisecond).substr(0, 8)))
+        << both;
+    EXPECT_TRUE(containsText(
+        both, "since before " +
+                  base::formatTime(kAnchor.wall, base::TimeStyle::Millisecond).substr(0, 8)))
+        << both;
     EXPECT_FALSE(containsText(membersText(makeStatus({found}), kAnchor), "since"))
         << "no start time is known after the first poll";
 }
@@ -88,7 +94,8 @@ TEST(StatusText, PrintsFindingWithEvidenceAndAdvice) {
     const diagnosis::Finding finding = makeFinding();
     EXPECT_EQ(
         findingsText(std::span(&finding, 1), kAnchor),
-        "warning partition since " + timeOfDay(kAnchor.wall).substr(0, 8) +
+        "warning partition since " +
+            base::formatTime(kAnchor.wall, base::TimeStyle::Millisecond).substr(0, 8) +
             ": Network partition\n    Group 1: a\n    Group 2: b\n    -> Check the network.\n");
     EXPECT_EQ(findingsText({}, kAnchor), "");
 }

@@ -5,20 +5,6 @@
 namespace swimscope::cli {
 namespace {
 
-using std::chrono::milliseconds;
-
-TEST(WallTime, IsIso8601InUtcWithMilliseconds) {
-    EXPECT_EQ(isoTime(base::WallTime(milliseconds(0))), "1970-01-01T00:00:00.000Z");
-    EXPECT_EQ(isoTime(base::WallTime(milliseconds(1767225599007))), "2025-12-31T23:59:59.007Z");
-    EXPECT_EQ(isoTime(base::WallTime(milliseconds(-1))), "1969-12-31T23:59:59.999Z");
-}
-
-TEST(WallTime, TimeOfDayIncludesMilliseconds) {
-    const std::string text = timeOfDay(base::WallTime(milliseconds(1234)));
-    EXPECT_EQ(text.size(), 12u);
-    EXPECT_TRUE(text.ends_with(":01.234")) << text;
-}
-
 TEST(WallClockMapper, ExtrapolatesUntilClockJumps) {
     using std::chrono::milliseconds;
     const base::Instant start{};

@@ -29,8 +29,8 @@ private Q_SLOTS:
     void formatsDurations() {
         QFETCH(qint64, milliseconds);
         QTEST(TextFormat::duration(milliseconds), "text");
-        QVERIFY(
-            TextFormat::duration(milliseconds).startsWith(TextFormat::shortDuration(milliseconds)));
+        QVERIFY(TextFormat::duration(milliseconds)
+                    .startsWith(TextFormat::duration(milliseconds, base::DurationStyle::OneUnit)));
     }
 
     void keepsOneDecimalForRoundTrips() {
