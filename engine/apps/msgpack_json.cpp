@@ -6,6 +6,7 @@
 
 #include "engine/apps/limits.h"
 #include "engine/apps/serf/msgpack.h"
+#include "engine/json/json.h"
 #include "engine/wire/msgpack_scanner.h"
 
 namespace swimscope::apps {
@@ -44,19 +45,22 @@ bool isMsgpackContainer(MsgpackType type) {
     return type == MsgpackType::Array || type == MsgpackType::Map;
 }
 
-/// Converts a value that MsgpackScanner has accepted, which limits the depth of the recursion.
-class MsgpackJsonWriter {
-public:
-    explicit MsgpackJsonWriter(base::BytesView bytes) : m_rest(bytes) {}
+json::Value makeHexString(base::BytesView bytes) {
+    return json::makeString("0x" + base::toHex(bytes));
+}
 
-    bool writeValue() {
+/// Converts a value that MsgpackScanner has accepted, which limits the depth of the recursion.
+class MsgpackConverter {
+public:
+    explicit MsgpackConverter(base::BytesView bytes) : m_rest(bytes) {}
+
+    bool readValue(json::Value& value) {
         const MsgpackType type = msgpackTypeOf(m_rest.front());
-        return isMsgpackContainer(type) ? writeContainer() : writeScalar(type);
+        return isMsgpackContainer(type) ? readContainer(value) : readScalar(value);
     }
-    std::string take() { return std::move(m_json); }
 
 private:
-    bool writeContainer() {
+    bool readContainer(json::Value& container) {
         wire::MsgpackReader reader(m_rest);
         wire::MsgpackReader::StructForm form{};
         std::uint32_t count = 0;
@@ -65,89 +69,58 @@ private:
         }
         m_rest = m_rest.last(reader.remaining());
         const bool isMap = form == wire::MsgpackReader::StructForm::Map;
-        m_json += isMap ? '{' : '[';
+        container.type = isMap ? json::Type::Object : json::Type::Array;
         for (std::uint32_t i = 0; i < count; ++i) {
-            m_json += i == 0 ? "" : ",";
-            if ((isMap && !writeKey()) || !writeValue()) {
+            json::Value key = json::makeString("");
+            json::Value child;
+            if ((isMap && !readScalar(key)) || !readValue(child)) {
                 return false;
             }
+            container.add(key.type == json::Type::String ? key.text : json::write(key),
+                          std::move(child));
         }
-        m_json += isMap ? '}' : ']';
         return true;
     }
 
-    bool writeKey() {
+    bool readScalar(json::Value& value) {
         const MsgpackType type = msgpackTypeOf(m_rest.front());
-        const char* quote =
-            type == MsgpackType::String || type == MsgpackType::Extension ? "" : "\"";
-        m_json += quote;
-        const bool ok = writeScalar(type);
-        m_json.append(quote).append(":");
-        return ok;
-    }
-
-    bool writeScalar(MsgpackType type) {
         Unpacker reader(m_rest);
         bool ok = false;
         if (type == MsgpackType::Unsigned) {
-            ok = writeNumber<std::uint64_t>(reader);
+            ok = readNumber<std::uint64_t>(reader, value);
         } else if (type == MsgpackType::Signed) {
-            ok = writeNumber<std::int64_t>(reader);
+            ok = readNumber<std::int64_t>(reader, value);
         } else if (type == MsgpackType::Float) {
-            ok = writeNumber<double>(reader);
+            ok = readNumber<double>(reader, value);
         } else if (type == MsgpackType::String) {
             std::string_view text;
             ok = reader.read(text);
-            writeString(base::asBytes(text));
+            // The content decides between text and hex, because Go encodes byte slices as strings.
+            const base::BytesView bytes = base::asBytes(text);
+            value = base::isPrintableUtf8(bytes) ? json::makeString(text) : makeHexString(bytes);
         } else if (type == MsgpackType::Extension) {
             ok = reader.skip();
-            writeHex(m_rest.first(m_rest.size() - reader.remainingBytes().size()));
+            value = makeHexString(m_rest.first(m_rest.size() - reader.remainingBytes().size()));
         } else if (!isMsgpackContainer(type)) {
             ok = reader.skip();
-            if (type == MsgpackType::Nil) {
-                m_json += "null";
-            } else {
-                m_json += m_rest.front() == 0xc3 ? "true" : "false";
-            }
+            value = type == MsgpackType::Nil ? json::Value{} : json::makeBool(m_rest[0] == 0xc3);
         }
         m_rest = reader.remainingBytes();
         return ok;
     }
 
     template <typename Number>
-    bool writeNumber(Unpacker& reader) {
-        Number value{};
-        const bool ok = reader.read(value);
+    static bool readNumber(Unpacker& reader, json::Value& value) {
+        Number number{};
+        const bool ok = reader.read(number);
         char digits[32];
-        m_json += std::isfinite(static_cast<double>(value))
-                      ? std::string(digits, std::to_chars(digits, std::end(digits), value).ptr)
-                      : "null";
+        const std::string literal(digits, std::to_chars(digits, std::end(digits), number).ptr);
+        value =
+            std::isfinite(static_cast<double>(number)) ? json::makeNumber(literal) : json::Value{};
         return ok;
     }
 
-    /// The content decides between text and hex, because Go encodes byte slices as strings.
-    void writeString(base::BytesView bytes) {
-        if (!base::isPrintableUtf8(bytes)) {
-            return writeHex(bytes);
-        }
-        m_json += '"';
-        for (const char letter : base::asText(bytes)) {
-            const std::size_t escape = std::string_view("\"\\\n\r\t").find(letter);
-            if (escape == std::string_view::npos) {
-                m_json += letter;
-            } else {
-                m_json += {'\\', "\"\\nrt"[escape]};
-            }
-        }
-        m_json += '"';
-    }
-
-    void writeHex(base::BytesView bytes) {
-        m_json.append("\"0x").append(base::toHex(bytes)).append("\"");
-    }
-
     base::BytesView m_rest;
-    std::string m_json;
 };
 
 }  // namespace
@@ -160,8 +133,9 @@ std::optional<std::string> msgpackToJson(base::BytesView bytes) {
         scanner.length() != bytes.size()) {
         return std::nullopt;
     }
-    MsgpackJsonWriter writer(bytes);
-    return writer.writeValue() ? std::optional(writer.take()) : std::nullopt;
+    json::Value value;
+    return MsgpackConverter(bytes).readValue(value) ? std::optional(json::write(value))
+                                                    : std::nullopt;
 }
 
 }  // namespace swimscope::apps

@@ -12,6 +12,7 @@ LAYERS = {
     "base": set(),
     "wire": {"base"},
     "io": {"base"},
+    "json": {"base"},
     "swim": {"base", "wire", "io"},
     "poller": {"base", "wire", "io"},
     "apps": {"base", "wire", "io", "swim"},
@@ -29,6 +30,8 @@ LAYERS["command_line"] = LAYERS["session"] | {"session"}
 LAYERS["service"] = LAYERS["session"] | {"session"}
 LAYERS["cli"] = LAYERS["command_line"] | {"command_line", "service", "sim", "lab"}
 LAYERS["cluster"] = {"base", "wire", "io", "swim", "net"}
+LAYERS = {layer: allowed | {"json"} if "apps" in allowed | {layer} else allowed
+          for layer, allowed in LAYERS.items()}
 # Every layer may use the system call wrappers.
 LAYERS = {layer: allowed | {"platform"} for layer, allowed in LAYERS.items()}
 LAYERS["platform"] = set()
@@ -36,7 +39,7 @@ LAYERS["platform"] = set()
 LAYERS["examples"] = set()
 
 # Models and views may include the engine's value types, but nothing stateful.
-VALUE_LAYERS = {"base", "diagnosis", "events", "apps"}
+VALUE_LAYERS = {"base", "json", "diagnosis", "events", "apps"}
 VALUE_HEADERS = {"engine/swim/member.h", "engine/swim/event.h", "engine/swim/counters.h",
                "engine/poller/member_view.h", "engine/poller/event.h",
                "engine/recording/summary.h",
@@ -65,7 +68,8 @@ LIBRARIES = {
     r"(sqlite3|zstd)\.h": {"recording"},
     r"CLI/": {"command_line", "cli"},
     r"(spdlog|fmt)/": {"logging"},
-    r"cxxabi\.h|nlohmann/": {"session"},
+    r"cxxabi\.h": {"session"},
+    r"nlohmann/": {"json"},
     r"swimscope/": {"examples"},
 }
 

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <chrono>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -10,20 +9,12 @@
 
 #include "engine/base/bytes.h"
 #include "engine/base/time.h"
+#include "engine/json/json.h"
 
 namespace swimscope::cli {
 
-/// Returns text as a quoted JSON string. Invisible and deceptive characters are escaped, and
-/// invalid UTF-8 bytes become "\xff" as in terminal output. Any node name therefore yields valid
-/// JSON and cannot pose as another name.
-std::string jsonString(std::string_view text);
-
-/// Start of every line that a command prints with --json. Increment the schema version when an
-/// event or key is removed or changes its meaning.
-inline constexpr const char* kJsonRecordPrefix = R"({"schema":2)";
-
 /// Builds one JSON object on a single line. Fields appear in the order in which they are
-/// added.
+/// added. See json::write() for the escaping.
 class JsonLine {
 public:
     /// Starts a top-level object with the schema version. Nested objects use the constructor.
@@ -53,15 +44,12 @@ public:
                        std::string_view hexKey = "hex");
 
     /// Returns the complete object with a trailing newline.
-    std::string finish();
+    std::string finish() const;
 
 private:
-    /// Appends the key and colon, and returns the buffer for the value. Keys are literals and are
-    /// not escaped.
-    std::string& beginField(std::string_view key);
-    JsonLine& addRaw(std::string_view key, std::string_view value);
+    JsonLine& addValue(std::string_view key, json::Value value);
 
-    std::string m_text;
+    json::Value m_object{json::Type::Object};
 };
 
 /// Starts a top-level object with the keys "schema", "event" and "at".

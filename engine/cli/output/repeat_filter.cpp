@@ -5,6 +5,8 @@
 #include <utility>
 #include <variant>
 
+#include "engine/json/json.h"
+
 namespace swimscope::cli {
 
 namespace {
@@ -12,6 +14,8 @@ namespace {
 /// Maximum number of series (groups of similar lines with the same topic and source) that are
 /// tracked separately. Above this limit, lines from all new sources share one series per topic.
 constexpr std::size_t kMaxSeries = 256;
+/// Exceeds the nesting of every JSON line.
+constexpr std::size_t kMaxLineDepth = 16;
 
 /// Returns the template of a phrase, without the names and numbers in its arguments.
 std::string templateKey(const base::Phrase& phrase) {
@@ -130,12 +134,14 @@ std::string RepeatFilter::formatSummary(Series& series) const {
         return std::move(series.last);
     }
     const std::string omitted = std::to_string(series.suppressed - 1);
-    const std::string_view end = m_json ? "}\n" : "\n";
-    series.last.resize(series.last.size() - end.size());
-    return series.last +
-           (m_json ? ",\"suppressed\":" + omitted
-                   : " (similar lines suppressed: " + omitted + ")") +
-           std::string(end);
+    if (!m_json) {
+        series.last.pop_back();
+        return series.last + " (similar lines suppressed: " + omitted + ")\n";
+    }
+    json::Value line =
+        json::parse(series.last, kMaxLineDepth).value_or(json::Value{json::Type::Object});
+    line.add("suppressed", json::makeNumber(omitted));
+    return json::write(line) + "\n";
 }
 
 }  // namespace swimscope::cli

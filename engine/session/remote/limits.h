@@ -32,6 +32,8 @@ inline constexpr std::size_t kMaxAttachedSessions = 16;
 inline constexpr std::size_t kErrorTailBytes = 600;
 /// Maximum size of the output of one kubectl call.
 inline constexpr std::size_t kMaxKubectlOutputBytes = std::size_t{128} << 20;
+/// Maximum nesting of the JSON that kubectl prints.
+inline constexpr std::size_t kMaxKubeObjectDepth = 128;
 
 /// Time for one kubectl call. It allows for a login through a credential plugin.
 inline constexpr base::Duration kKubectlTimeout = std::chrono::seconds(45);

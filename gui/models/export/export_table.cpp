@@ -2,23 +2,64 @@
 
 #include <QBuffer>
 #include <QDateTime>
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
 #include <QRegularExpression>
 #include <QSaveFile>
 #include <algorithm>
 
+#include "engine/json/json.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
 
 namespace {
 
-QJsonValue cellToJson(const QVariant& cell) {
-    return cell.typeId() == QMetaType::QDateTime
-               ? TextFormat::isoTime(cell.toDateTime().toMSecsSinceEpoch())
-               : QJsonValue::fromVariant(cell);
+QString formatTimeCell(const QVariant& cell) {
+    return TextFormat::isoTime(cell.toDateTime().toMSecsSinceEpoch());
+}
+
+json::Value cellToJson(const QVariant& cell) {
+    switch (cell.typeId()) {
+        case QMetaType::UnknownType:
+            return {};
+        case QMetaType::Bool:
+            return json::makeBool(cell.toBool());
+        case QMetaType::Int:
+        case QMetaType::UInt:
+        case QMetaType::LongLong:
+        case QMetaType::ULongLong:
+            return json::makeNumber(cell.toString().toStdString());
+        case QMetaType::Double:
+            if (!qIsFinite(cell.toDouble())) {
+                return {};
+            }
+            return json::makeNumber(
+                QString::number(cell.toDouble(), 'f', QLocale::FloatingPointShortest)
+                    .toStdString());
+        case QMetaType::QDateTime:
+            return json::makeString(formatTimeCell(cell).toStdString());
+        case QMetaType::QStringList:
+        case QMetaType::QVariantList: {
+            json::Value list{json::Type::Array};
+            for (const QVariant& item : cell.toList()) {
+                list.children.push_back(cellToJson(item));
+            }
+            return list;
+        }
+        case QMetaType::QVariantMap: {
+            json::Value object{json::Type::Object};
+            const QVariantMap map = cell.toMap();
+            for (auto member = map.begin(); member != map.end(); ++member) {
+                object.add(member.key().toStdString(), cellToJson(member.value()));
+            }
+            return object;
+        }
+        default:
+            return json::makeString(cell.toString().toStdString());
+    }
+}
+
+QString formatJsonCell(const QVariant& cell) {
+    return QString::fromStdString(json::write(cellToJson(cell)));
 }
 
 /// Inserts an apostrophe wherever a spreadsheet could read the start of a formula. That is at the
@@ -38,15 +79,11 @@ QString cellToText(const QVariant& cell) {
         case QMetaType::Double:
             return QString::number(cell.toDouble(), 'g', QLocale::FloatingPointShortest);
         case QMetaType::QStringList:
-            return cell.toStringList().isEmpty()
-                       ? QString()
-                       : escapeFormulas(QString::fromUtf8(QJsonDocument(cellToJson(cell).toArray())
-                                                              .toJson(QJsonDocument::Compact)));
+            return cell.toStringList().isEmpty() ? QString() : escapeFormulas(formatJsonCell(cell));
         case QMetaType::QVariantMap:
-            return escapeFormulas(QString::fromUtf8(
-                QJsonDocument(cellToJson(cell).toObject()).toJson(QJsonDocument::Compact)));
+            return escapeFormulas(formatJsonCell(cell));
         case QMetaType::QDateTime:
-            return cellToJson(cell).toString();
+            return formatTimeCell(cell);
         default:
             return cell.toString();
     }
@@ -123,14 +160,14 @@ void writeJson(const ExportTable& table, QIODevice& out) {
     out.write("[");
     for (qsizetype row = 0; row < table.count; ++row) {
         const QVariantList cells = table.row(row);
-        QJsonObject object;
+        QVariantMap object;
         for (qsizetype field = 0; field < cells.size(); ++field) {
             if (cells[field].isValid()) {
-                object.insert(table.fields[field], cellToJson(cells[field]));
+                object.insert(table.fields[field], cells[field]);
             }
         }
         out.write(row == 0 ? "\n" : ",\n");
-        out.write(QJsonDocument(object).toJson(QJsonDocument::Compact));
+        out.write(formatJsonCell(object).toUtf8());
     }
     out.write("\n]\n");
 }

@@ -1,50 +1,27 @@
 #include "gui/models/logs/payload_text.h"
 
 #include <QHash>
-#include <QJsonDocument>
 #include <algorithm>
 #include <span>
 
 #include "engine/events/payload_decoder.h"
+#include "engine/json/json.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
 
 namespace {
 
-/// Deeper levels are not indented further, which limits the growth of the text.
-constexpr std::size_t kMaxJsonIndent = 12;
+constexpr std::size_t kMaxPayloadDepth = 1024;
 
-/// Indents valid JSON. QJsonDocument would sort the keys and round large integers.
-QString indentJson(std::string_view json) {
-    std::string out;
-    std::size_t depth = 0;
-    bool isInString = false;
-    bool isEscaped = false;
-    bool needsBreak = false;
-    for (const char letter : json) {
-        if (isInString) {
-            out += letter;
-            isInString = isEscaped || letter != '"';
-            isEscaped = !isEscaped && letter == '\\';
-            continue;
-        }
-        if (letter == ' ' || letter == '\t' || letter == '\r' || letter == '\n') {
-            continue;
-        }
-        const bool opens = letter == '{' || letter == '[';
-        const bool closes = letter == '}' || letter == ']';
-        depth -= closes ? 1 : 0;
-        // An empty container stays on one line.
-        if (needsBreak != closes) {
-            out.append("\n").append(2 * std::min(depth, kMaxJsonIndent), ' ');
-        }
-        out.append(1, letter).append(letter == ':' ? " " : "");
-        depth += opens ? 1 : 0;
-        needsBreak = opens || letter == ',';
-        isInString = letter == '"';
+/// Returns nullopt unless `text` is a JSON object or array.
+std::optional<PayloadJson> indentJson(std::string_view format, std::string_view text) {
+    const std::optional<json::Value> value = json::parse(text, kMaxPayloadDepth);
+    if (!value || (value->type != json::Type::Object && value->type != json::Type::Array)) {
+        return std::nullopt;
     }
-    return TextFormat::escapeForDisplay(out);
+    return PayloadJson{QString::fromStdString(std::string(format)),
+                       QString::fromStdString(json::write(*value, json::Layout::Indented))};
 }
 
 using DiffLines = std::span<const QString>;
@@ -80,14 +57,11 @@ std::pair<std::size_t, std::size_t> findCommonLine(DiffLines before, DiffLines a
 }  // namespace
 
 std::optional<PayloadJson> formatPayloadAsJson(const QByteArray& payload) {
-    if (!QJsonDocument::fromJson(payload).isNull()) {
-        return PayloadJson{QStringLiteral("JSON"), indentJson(base::asText(toBytesView(payload)))};
+    if (auto indented = indentJson("JSON", base::asText(toBytesView(payload)))) {
+        return indented;
     }
     const auto decoded = events::decodePayload(toBytesView(payload));
-    if (!decoded) {
-        return std::nullopt;
-    }
-    return PayloadJson{QString::fromStdString(decoded->format), indentJson(decoded->json)};
+    return decoded ? indentJson(decoded->format, decoded->json) : std::nullopt;
 }
 
 QString formatHexDump(const QByteArray& payload, int bytesPerLine, qsizetype start) {

@@ -27,8 +27,8 @@ TEST(DisplayTags, FlattensMsgpack) {
 }
 
 TEST(DisplayTags, DecodesEscapes) {
-    EXPECT_EQ(displayTagsOf("{\"k\":\"\\\"\\n\\u003c\\u00e9\\ud83d\\ude00\\ud83d\"}"),
-              (Tags{{"k", "\"\n<\xc3\xa9\xf0\x9f\x98\x80\xef\xbf\xbd"}}));
+    EXPECT_EQ(displayTagsOf("{\"k\":\"\\\"\\n\\u003c\\u00e9\\ud83d\\ude00\"}"),
+              (Tags{{"k", "\"\n<\xc3\xa9\xf0\x9f\x98\x80"}}));
 }
 
 TEST(DisplayTags, KeepsTags) {

@@ -4,9 +4,9 @@
 #include <array>
 #include <iomanip>
 #include <sstream>
+#include <utility>
 
-#include <nlohmann/json.hpp>
-
+#include "engine/json/json.h"
 #include "engine/session/remote/limits.h"
 #include "engine/session/settings.h"
 
@@ -14,28 +14,35 @@ namespace swimscope::session::remote {
 
 namespace {
 
-using Json = nlohmann::json;
-
 base::Error invalidKubeOutput() {
     return base::Error{base::phrase("Invalid output of kubectl: expected a Kubernetes object")};
 }
 
-/// Returns the value at a JSON pointer, or null, which is also an empty range.
-const Json& valueAt(const Json& json, std::string_view path) {
-    static const Json kNull;
-    const Json::json_pointer pointer{std::string(path)};
-    return json.contains(pointer) ? json[pointer] : kNull;
+/// Returns a null value if `text` is malformed.
+json::Value parseKubeObject(const std::string& text) {
+    return json::parse(text, kMaxKubeObjectDepth).value_or(json::Value{});
 }
 
-std::string textAt(const Json& json, std::string_view path) {
-    const Json& value = valueAt(json, path);
-    return value.is_string() ? value.get<std::string>() : std::string();
+std::string textAt(const json::Value& object, std::string_view path) {
+    const json::Value& value = object.at(path);
+    return value.type == json::Type::String ? value.text : std::string();
+}
+
+/// Returns 0 unless the value is a port number.
+std::uint16_t portAt(const json::Value& object, std::string_view path) {
+    const std::int64_t port = object.at(path).toInteger().value_or(0);
+    return std::in_range<std::uint16_t>(port) ? static_cast<std::uint16_t>(port) : 0;
+}
+
+bool hasMember(const json::Value& object, std::string_view path) {
+    return object.at(path).type != json::Type::Null;
 }
 
 /// Returns the element of `list` whose `key` has this value, or null.
-const Json& findElement(const Json& list, const std::string& value, const char* key = "/name") {
-    static const Json kNull;
-    for (const Json& element : list) {
+const json::Value& findElement(const json::Value& list, const std::string& value,
+                               const char* key = "name") {
+    static const json::Value kNull;
+    for (const json::Value& element : list.children) {
         if (textAt(element, key) == value) {
             return element;
         }
@@ -54,25 +61,28 @@ std::optional<std::chrono::sys_seconds> parseKubeTime(const std::string& text) {
            hours(time.tm_hour) + minutes(time.tm_min) + seconds(time.tm_sec);
 }
 
-bool hasGossipName(const Json& port) {
-    const std::string name = textAt(port, "/name");
+bool hasGossipName(const json::Value& port) {
+    const std::string name = textAt(port, "name");
     return std::ranges::any_of(std::array{"memberlist", "gossip", "serflan", "mesh"},
                                [&name](const char* word) { return name.find(word) != name.npos; });
 }
 
-/// Returns the object's selector in the syntax of `kubectl get -l`.
-std::string formatSelector(const KubeTarget& target, const Json& selector) {
+/// Returns the object's selector in the syntax of `kubectl get -l`, or "" if it has no valid one.
+std::string formatSelector(const KubeTarget& target, const json::Value& selector) {
     std::string text;
-    const Json& labels = target.kind == "service" ? selector : valueAt(selector, "/matchLabels");
-    for (const auto& label : labels.items()) {
-        text += "," + label.key() + "=" + label.value().get<std::string>();
+    const json::Value& labels = target.kind == "service" ? selector : selector.at("matchLabels");
+    for (const json::Value& label : labels.children) {
+        if (label.type != json::Type::String) {
+            return {};
+        }
+        text += "," + label.key + "=" + label.text;
     }
-    for (const Json& expression : valueAt(selector, "/matchExpressions")) {
-        const std::string operation = textAt(expression, "/operator");
-        text += (operation == "DoesNotExist" ? ",!" : ",") + textAt(expression, "/key");
+    for (const json::Value& expression : selector.at("matchExpressions").children) {
+        const std::string operation = textAt(expression, "operator");
+        text += (operation == "DoesNotExist" ? ",!" : ",") + textAt(expression, "key");
         std::string values;
-        for (const Json& value : valueAt(expression, "/values")) {
-            values += "," + value.get<std::string>();
+        for (const json::Value& value : expression.at("values").children) {
+            values += "," + value.text;
         }
         if (!values.empty()) {
             text += (operation == "In" ? " in (" : " notin (") + values.substr(1) + ")";
@@ -81,54 +91,53 @@ std::string formatSelector(const KubeTarget& target, const Json& selector) {
     return text.erase(0, 1);
 }
 
-/// Returns the container that has the gossip port, and the number of that port.
-std::pair<const Json&, std::uint16_t> findGossipPort(const PodQuery& query,
-                                                     const Json& containers) {
-    const auto matches = [&query](const Json& port) {
+/// Returns the container that has the gossip port, and the number of that port. `containers` must
+/// not be empty.
+std::pair<const json::Value&, std::uint16_t> findGossipPort(const PodQuery& query,
+                                                            const json::Value& containers) {
+    const auto matches = [&query](const json::Value& port) {
         if (!query.portName.empty()) {
-            return textAt(port, "/name") == query.portName;
+            return textAt(port, "name") == query.portName;
         }
-        return query.port != 0 ? port.at("containerPort") == query.port : hasGossipName(port);
+        return query.port != 0 ? portAt(port, "containerPort") == query.port : hasGossipName(port);
     };
-    for (const Json& container : containers) {
-        for (const Json& port : valueAt(container, "/ports")) {
-            if (matches(port)) {
-                return {container, port.at("containerPort").get<std::uint16_t>()};
+    for (const json::Value& container : containers.children) {
+        for (const json::Value& port : container.at("ports").children) {
+            if (matches(port) && portAt(port, "containerPort") != 0) {
+                return {container, portAt(port, "containerPort")};
             }
         }
     }
-    return {containers.at(0), query.port != 0 ? query.port : kDefaultPort};
+    return {containers.children.front(), query.port != 0 ? query.port : kDefaultPort};
 }
 
-std::vector<std::string> listVolumeFolders(const Json& item, const Json& container) {
+std::vector<std::string> listVolumeFolders(const json::Value& item, const json::Value& container) {
     std::vector<std::string> folders;
     for (const char* type : {"emptyDir", "persistentVolumeClaim"}) {
-        for (const Json& mount : valueAt(container, "/volumeMounts")) {
-            const Json& volume =
-                findElement(valueAt(item, "/spec/volumes"), textAt(mount, "/name"));
+        for (const json::Value& mount : container.at("volumeMounts").children) {
+            const json::Value& volume = findElement(item.at("spec/volumes"), textAt(mount, "name"));
             // The kubelet evicts a pod that exceeds a size limit.
-            if (volume.contains(type) && !volume[type].contains("sizeLimit")) {
-                folders.push_back(textAt(mount, "/mountPath"));
+            if (hasMember(volume, type) && !hasMember(volume.at(type), "sizeLimit")) {
+                folders.push_back(textAt(mount, "mountPath"));
             }
         }
     }
     return folders;
 }
 
-std::vector<DebugContainer> listDebugContainers(const Json& item) {
+std::vector<DebugContainer> listDebugContainers(const json::Value& item) {
     std::vector<DebugContainer> containers;
-    for (const Json& spec : valueAt(item, "/spec/ephemeralContainers")) {
-        DebugContainer container{textAt(spec, "/name"), textAt(spec, "/image")};
-        const Json& state = valueAt(
-            findElement(valueAt(item, "/status/ephemeralContainerStatuses"), container.name),
-            "/state");
-        const std::string details = state.contains("terminated") ? "/terminated" : "/waiting";
+    for (const json::Value& spec : item.at("spec/ephemeralContainers").children) {
+        DebugContainer container{textAt(spec, "name"), textAt(spec, "image")};
+        const json::Value& state =
+            findElement(item.at("status/ephemeralContainerStatuses"), container.name).at("state");
+        const std::string details = hasMember(state, "terminated") ? "terminated" : "waiting";
         const std::string reason = textAt(state, details + "/reason");
         container.reason = base::truncateText(reason + ": " + textAt(state, details + "/message"),
                                               kErrorTailBytes);
-        if (state.contains("running")) {
+        if (hasMember(state, "running")) {
             container.state = DebugContainer::State::Running;
-        } else if (state.contains("terminated")) {
+        } else if (hasMember(state, "terminated")) {
             container.state = DebugContainer::State::Exited;
         } else if (!reason.empty() && reason != "ContainerCreating" &&
                    reason != "PodInitializing") {
@@ -141,31 +150,36 @@ std::vector<DebugContainer> listDebugContainers(const Json& item) {
     return containers;
 }
 
-std::optional<KubePod> readPod(const PodQuery& query, const Json& item,
-                               std::chrono::sys_seconds now) {
-    const auto ip = base::IpAddress::parse(textAt(item, "/status/podIP"));
-    const std::string name = textAt(item, "/metadata/name");
-    if (!ip || !isKubeName(name) || textAt(item, "/status/phase") != "Running" ||
-        !textAt(item, "/metadata/deletionTimestamp").empty()) {
+/// Returns the address of a running pod that is not being deleted.
+std::optional<base::IpAddress> findRunningPodIp(const json::Value& item) {
+    if (!isKubeName(textAt(item, "metadata/name")) || textAt(item, "status/phase") != "Running" ||
+        !textAt(item, "metadata/deletionTimestamp").empty()) {
         return std::nullopt;
     }
-    const auto [container, port] = findGossipPort(query, valueAt(item, "/spec/containers"));
+    return base::IpAddress::parse(textAt(item, "status/podIP"));
+}
+
+KubePod readPod(const PodQuery& query, const json::Value& item, const base::IpAddress& ip,
+                std::chrono::sys_seconds now) {
+    const auto [container, port] = findGossipPort(query, item.at("spec/containers"));
     KubePod pod;
-    pod.container = textAt(container, "/name");
-    const Json& status = findElement(valueAt(item, "/status/containerStatuses"), pod.container);
-    const auto runningSince = parseKubeTime(textAt(status, "/state/running/startedAt"));
+    pod.container = textAt(container, "name");
+    const json::Value& status = findElement(item.at("status/containerStatuses"), pod.container);
+    const auto runningSince = parseKubeTime(textAt(status, "state/running/startedAt"));
     // A container in a crash loop never runs for long, so the age of its pod counts.
-    const auto start = runningSince && valueAt(status, "/restartCount") == 0
+    const auto start = runningSince && status.at("restartCount").toInteger() == 0
                            ? runningSince
-                           : parseKubeTime(textAt(item, "/status/startTime"));
-    pod.pod = {name, {*ip, port}, /*isExpected=*/now - start.value_or(now) >= kPodJoinTime};
-    pod.isReady = textAt(findElement(valueAt(item, "/status/conditions"), "Ready", "/type"),
-                         "/status") == "True";
-    pod.image = textAt(container, "/image");
+                           : parseKubeTime(textAt(item, "status/startTime"));
+    pod.pod = {textAt(item, "metadata/name"),
+               {ip, port},
+               /*isExpected=*/now - start.value_or(now) >= kPodJoinTime};
+    pod.isReady =
+        textAt(findElement(item.at("status/conditions"), "Ready", "type"), "status") == "True";
+    pod.image = textAt(container, "image");
     pod.isContainerRunning = runningSince.has_value();
-    pod.hasReadOnlyRoot = valueAt(container, "/securityContext/readOnlyRootFilesystem") == true;
-    for (const Json* owner : {&item.at("spec"), &container}) {
-        pod.user = owner->value(Json::json_pointer("/securityContext/runAsUser"), pod.user);
+    pod.hasReadOnlyRoot = container.at("securityContext/readOnlyRootFilesystem").text == "true";
+    for (const json::Value* owner : {&item.at("spec"), &container}) {
+        pod.user = owner->at("securityContext/runAsUser").toInteger().value_or(pod.user);
     }
     pod.folders = listVolumeFolders(item, container);
     pod.debugContainers = listDebugContainers(item);
@@ -174,42 +188,48 @@ std::optional<KubePod> readPod(const PodQuery& query, const Json& item,
 
 }  // namespace
 
-base::Result<PodQuery> readPodQuery(const KubeTarget& target, const std::string& json) try {
-    const Json object = Json::parse(json);
-    PodQuery query{textAt(object, "/metadata/namespace"),
+base::Result<PodQuery> readPodQuery(const KubeTarget& target, const std::string& json) {
+    const json::Value object = parseKubeObject(json);
+    if (object.type != json::Type::Object) {
+        return invalidKubeOutput();
+    }
+    PodQuery query{textAt(object, "metadata/namespace"),
                    "--field-selector=metadata.name=" + target.name, target.port};
     if (target.kind != "pod") {
-        const std::string selector = formatSelector(target, valueAt(object, "/spec/selector"));
+        const std::string selector = formatSelector(target, object.at("spec/selector"));
         if (selector.empty()) {
             return base::Error{
                 base::phrase("{0}/{1} has no pod selector", target.kind, target.name)};
         }
         query.selector = "--selector=" + selector;
     }
-    for (const Json& port : valueAt(object, "/spec/ports")) {
-        if (target.port != 0 ? port.at("port") == target.port : hasGossipName(port)) {
-            query.portName = textAt(port, "/targetPort");
-            query.port = query.portName.empty() ? port.at("targetPort").get<std::uint16_t>() : 0;
+    for (const json::Value& port : object.at("spec/ports").children) {
+        if (target.port != 0 ? portAt(port, "port") == target.port : hasGossipName(port)) {
+            query.portName = textAt(port, "targetPort");
+            query.port = portAt(port, "targetPort");
             break;
         }
     }
     return query;
-} catch (const Json::exception&) {
-    return invalidKubeOutput();
 }
 
 base::Result<std::vector<KubePod>> readPods(const PodQuery& query, const std::string& json,
-                                            base::WallTime now) try {
-    const Json list = Json::parse(json);
+                                            base::WallTime now) {
+    const json::Value list = parseKubeObject(json);
+    if (!hasMember(list, "items")) {
+        return invalidKubeOutput();
+    }
     std::vector<KubePod> pods;
-    for (const Json& item : list.at("items")) {
-        if (auto pod = readPod(query, item, std::chrono::floor<std::chrono::seconds>(now))) {
-            pods.push_back(*std::move(pod));
+    for (const json::Value& item : list.at("items").children) {
+        if (const auto ip = findRunningPodIp(item)) {
+            if (item.at("spec/containers").children.empty()) {
+                return invalidKubeOutput();
+            }
+            pods.push_back(
+                readPod(query, item, *ip, std::chrono::floor<std::chrono::seconds>(now)));
         }
     }
     return pods;
-} catch (const Json::exception&) {
-    return invalidKubeOutput();
 }
 
 }  // namespace swimscope::session::remote

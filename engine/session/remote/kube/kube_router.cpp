@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/json/json.h"
+
 namespace swimscope::session::remote {
 
 namespace {
@@ -209,6 +211,11 @@ void KubeRouter::addDebugContainer() {
     m_added = pod.pod.name + "/" + name;
     m_timer.cancel();
     // The restricted profile passes every Pod Security Standard, but needs a user other than root.
+    json::Value context{json::Type::Object};
+    context.add("runAsUser",
+                json::makeNumber(std::to_string(pod.user > 0 ? pod.user : kDebugUser)));
+    json::Value custom{json::Type::Object};
+    custom.add("securityContext", std::move(context));
     m_kubectl->run(
         {"debug", pod.pod.name, "--container=" + name, "--image=" + m_settings.image,
          "--image-pull-policy=IfNotPresent", "--profile=restricted", "--custom=/dev/stdin", "--",
@@ -220,8 +227,7 @@ void KubeRouter::addDebugContainer() {
                 endSearch(base::Error{output.error()});
             }
         },
-        R"({"securityContext":{"runAsUser":)" +
-            std::to_string(pod.user > 0 ? pod.user : kDebugUser) + "}}");
+        json::write(custom));
 }
 
 void KubeRouter::endSearch(base::Result<Route> route) {

@@ -21,7 +21,7 @@
 namespace swimscope::cli {
 namespace {
 
-using nlohmann::json;
+using Json = nlohmann::json;
 
 struct Pipe {
     Pipe() { EXPECT_EQ(pipe2(ends.data(), O_CLOEXEC), 0); }
@@ -77,9 +77,9 @@ public:
         return code;
     }
     /// Returns the next line with this event name. Null if the output ends or a minute passes.
-    json await(const std::string& event) {
+    Json await(const std::string& event) {
         while (const auto line = nextLine()) {
-            const json object = json::parse(*line, nullptr, /*allow_exceptions=*/false);
+            const Json object = Json::parse(*line, nullptr, /*allow_exceptions=*/false);
             EXPECT_TRUE(!object.is_object() || object.contains("at")) << *line;
             EXPECT_TRUE(!object.is_object() || line->starts_with(R"({"schema":2,)")) << *line;
             if (object.is_object() && object["event"] == event) {
@@ -364,7 +364,7 @@ TEST(NodeProgram, LeavesTheTerminalToTheViaCommandWhileConnecting) {
     int pid = 0;
     ASSERT_TRUE(std::ifstream(pidFile) >> pid);
     ::kill(pid, SIGKILL);
-    json state;
+    Json state;
     do {
         state = program.await("connection");
     } while (state.is_object() && state["state"] != "reconnecting");

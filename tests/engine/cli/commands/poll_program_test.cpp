@@ -19,7 +19,7 @@
 namespace swimscope::cli {
 namespace {
 
-using nlohmann::json;
+using Json = nlohmann::json;
 using namespace std::chrono_literals;
 
 /// A real single-node cluster on a loopback port.
@@ -57,12 +57,12 @@ struct PollOutput {
     std::string output;
     std::string errors;
 
-    std::vector<json> eventsNamed(const std::string& event) const {
-        std::vector<json> all;
+    std::vector<Json> eventsNamed(const std::string& event) const {
+        std::vector<Json> all;
         std::istringstream in(output);
         for (std::string line; std::getline(in, line);) {
             EXPECT_TRUE(line.starts_with(R"({"schema":2,)")) << line;
-            const json object = json::parse(line);
+            const Json object = Json::parse(line);
             if (object["event"] == event) {
                 all.push_back(object);
             }
@@ -230,7 +230,7 @@ TEST(PollProgram, StatusJsonIncludesPings) {
     SingleNode member;
     const PollOutput result = run(parseStatus(member.address, {"--json"}));
     EXPECT_EQ(result.code, 0) << result.errors;
-    const std::vector<json> pings = result.eventsNamed("ping");
+    const std::vector<Json> pings = result.eventsNamed("ping");
     ASSERT_FALSE(pings.empty()) << result.output;
     EXPECT_EQ(pings.front().at("node"), "alone");
     EXPECT_EQ(pings.front().at("via"), "udp");
@@ -250,7 +250,7 @@ TEST(PollProgram, TcpOnlyStatusSendsNoPings) {
         parseStatus(member.address, {"--tcp-only", "--json", "--watch", "100ms", "--for", "1s"}));
     EXPECT_EQ(watched.code, 0) << watched.errors;
     EXPECT_TRUE(watched.eventsNamed("ping").empty()) << watched.output;
-    const std::vector<json> traffic = watched.eventsNamed("traffic");
+    const std::vector<Json> traffic = watched.eventsNamed("traffic");
     ASSERT_EQ(traffic.size(), 1u) << watched.output;
     EXPECT_GE(traffic.front().at("polls"), 1);
     EXPECT_EQ(traffic.front().at("packetsSent"), 0);

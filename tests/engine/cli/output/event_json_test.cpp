@@ -10,12 +10,12 @@
 namespace swimscope::cli {
 namespace {
 
-using nlohmann::json;
+using Json = nlohmann::json;
 
-json toJson(const events::SessionEvent& event) {
-    return json::parse(eventJson(makeRecord(event), "local"));
+Json toJson(const events::SessionEvent& event) {
+    return Json::parse(eventJson(makeRecord(event), "local"));
 }
-json swimToJson(const swim::Event& event) {
+Json swimToJson(const swim::Event& event) {
     return toJson(events::SessionEvent(event));
 }
 
@@ -25,7 +25,7 @@ TEST(EventJson, EveryLineHasSchemaEventAndTime) {
         std::string line;
         while (std::getline(lines, line)) {
             EXPECT_TRUE(line.starts_with(R"({"schema":2,)")) << line;
-            const json object = json::parse(line);
+            const Json object = Json::parse(line);
             EXPECT_TRUE(object.contains("event")) << line;
             EXPECT_EQ(object["at"], "1970-01-01T00:00:01.500Z");
         }
@@ -33,7 +33,7 @@ TEST(EventJson, EveryLineHasSchemaEventAndTime) {
 }
 
 TEST(EventJson, MemberEventHasAllFields) {
-    const json line = swimToJson(swim::NodeJoined{aliveMember("n1")});
+    const Json line = swimToJson(swim::NodeJoined{aliveMember("n1")});
     EXPECT_EQ(line["event"], "joined");
     EXPECT_EQ(line["node"], "n1");
     EXPECT_EQ(line["address"], "10.0.0.1:7946");
@@ -60,7 +60,7 @@ TEST(EventJson, BatchedJoinYieldsOneLinePerMember) {
 }
 
 TEST(EventJson, LocalEventsCarryLocalName) {
-    const json refuted = swimToJson(swim::SelfRefuted{4, "n2"});
+    const Json refuted = swimToJson(swim::SelfRefuted{4, "n2"});
     EXPECT_EQ(refuted["node"], "local");
     EXPECT_EQ(refuted["from"], "n2");
     EXPECT_FALSE(swimToJson(swim::SelfRefuted{4, {}}).contains("from"));
@@ -68,10 +68,10 @@ TEST(EventJson, LocalEventsCarryLocalName) {
 }
 
 TEST(EventJson, EmptySerfTagsYieldEmptyMetadata) {
-    const json line = swimToJson(swim::NodeJoined{aliveMember("n1", "\xff\x80")});
+    const Json line = swimToJson(swim::NodeJoined{aliveMember("n1", "\xff\x80")});
     EXPECT_FALSE(line.contains("metaHex"));
     EXPECT_EQ(line["meta"], "");
-    EXPECT_EQ(line["tags"], json::object());
+    EXPECT_EQ(line["tags"], Json::object());
 }
 
 TEST(EventJson, MessagesHaveSenderAndTextOrHex) {
@@ -79,7 +79,7 @@ TEST(EventJson, MessagesHaveSenderAndTextOrHex) {
     message.from = *base::Endpoint::parse("10.0.0.2:1");
     message.bytes = {0xff};
     message.kind = "bytes";
-    json line = toJson(events::SessionEvent(apps::AppEvent(message)));
+    Json line = toJson(events::SessionEvent(apps::AppEvent(message)));
     EXPECT_EQ(line["event"], "message");
     EXPECT_EQ(line["hex"], "ff");
     EXPECT_EQ(line["address"], "10.0.0.2:1");
@@ -96,11 +96,11 @@ TEST(EventJson, MessagesHaveSenderAndTextOrHex) {
 }
 
 TEST(EventJson, FormatsPingsResultsAndRejections) {
-    const json ping = toJson(
+    const Json ping = toJson(
         swim::ProbeAnswered{"n1", swim::ProbeKind::Direct, std::chrono::microseconds(1250), {}});
     EXPECT_EQ(ping["event"], "ping");
     EXPECT_DOUBLE_EQ(ping["rttMs"].get<double>(), 1.25);
-    const json result =
+    const Json result =
         swimToJson(swim::CommandResult{9, false, true, base::verbatim("queued"), {}});
     EXPECT_EQ(result["event"], "result");
     EXPECT_EQ(result["id"], 9);
@@ -108,7 +108,7 @@ TEST(EventJson, FormatsPingsResultsAndRejections) {
     EXPECT_EQ(result["ok"], true);
     EXPECT_EQ(result["text"], "queued");
     EXPECT_FALSE(result.contains("sentTo"));
-    const json sent = swimToJson(swim::CommandResult{
+    const Json sent = swimToJson(swim::CommandResult{
         9, true, true, base::verbatim("sent"), {}, swim::BroadcastCoverage{12, 99}});
     EXPECT_EQ(sent["sentTo"], 12);
     EXPECT_EQ(sent["peers"], 99);
@@ -120,8 +120,8 @@ TEST(EventJson, MemberListingYieldsOneLinePerMember) {
     const std::string lines = eventJson(
         makeRecord(events::MemberListing{{aliveMember("a"), aliveMember("b")}, 4, false}), "local");
     const std::size_t end = lines.find('\n');
-    const json first = json::parse(lines.substr(0, end));
-    const json second = json::parse(lines.substr(end + 1));
+    const Json first = Json::parse(lines.substr(0, end));
+    const Json second = Json::parse(lines.substr(end + 1));
     EXPECT_EQ(first["event"], "member");
     EXPECT_EQ(first["node"], "a");
     EXPECT_EQ(first["id"], 4);
@@ -132,7 +132,7 @@ TEST(EventJson, RequestedMetricsYieldOneLine) {
     events::NodeMetrics metrics;
     metrics.id = 7;
     metrics.counters.modify([](swim::Counters& counters) { counters.bytesOut = 1234; });
-    const json line = toJson(events::SessionEvent(metrics));
+    const Json line = toJson(events::SessionEvent(metrics));
     EXPECT_EQ(line["event"], "metrics");
     EXPECT_EQ(line["id"], 7);
     EXPECT_EQ(line["udp.sent"], 1234);
@@ -141,7 +141,7 @@ TEST(EventJson, RequestedMetricsYieldOneLine) {
 
 TEST(EventJson, OmitsPeriodicMetricsAndFormatsInputError) {
     EXPECT_EQ(eventJson(makeRecord(events::NodeMetrics{}), "local"), "");
-    const json refusal = json::parse(inputErrorJson("no", {}));
+    const Json refusal = Json::parse(inputErrorJson("no", {}));
     EXPECT_EQ(refusal["schema"], 2);
     EXPECT_EQ(refusal["event"], "result");
     EXPECT_EQ(refusal["ok"], false);
@@ -150,7 +150,7 @@ TEST(EventJson, OmitsPeriodicMetricsAndFormatsInputError) {
 }
 
 TEST(EventJson, FormatsHelp) {
-    const json help = json::parse(helpJson());
+    const Json help = Json::parse(helpJson());
     EXPECT_EQ(help["schema"], 2);
     EXPECT_EQ(help["event"], "help");
     EXPECT_NE(help["text"].get<std::string>().find("\nhelp\n"), std::string::npos);

@@ -11,17 +11,17 @@
 namespace swimscope::cli {
 namespace {
 
-using nlohmann::json;
+using Json = nlohmann::json;
 using namespace std::chrono_literals;
 
 const base::WallTime kWallTime{1500ms};
 
-std::vector<json> parseLines(const std::string& text) {
-    std::vector<json> all;
+std::vector<Json> parseLines(const std::string& text) {
+    std::vector<Json> all;
     std::istringstream in(text);
     for (std::string line; std::getline(in, line);) {
         EXPECT_TRUE(line.starts_with(R"({"schema":2,)")) << line;
-        all.push_back(json::parse(line));
+        all.push_back(Json::parse(line));
         EXPECT_TRUE(all.back().contains("event"));
         EXPECT_EQ(all.back()["at"], "1970-01-01T00:00:01.500Z");
     }

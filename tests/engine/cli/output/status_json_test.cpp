@@ -10,18 +10,18 @@
 namespace swimscope::cli {
 namespace {
 
-using nlohmann::json;
+using Json = nlohmann::json;
 using namespace std::chrono_literals;
 
 /// Maps monotonic time 10 s to the wall-clock time 1970-01-01 00:01:40.
 const WallAnchor kNow{base::Instant(10s), base::WallTime(100s)};
 
-std::vector<json> lines(const std::string& text) {
-    std::vector<json> all;
+std::vector<Json> lines(const std::string& text) {
+    std::vector<Json> all;
     std::istringstream in(text);
     for (std::string line; std::getline(in, line);) {
         EXPECT_TRUE(line.starts_with(R"({"schema":2,)")) << line;
-        all.push_back(json::parse(line));
+        all.push_back(Json::parse(line));
         EXPECT_EQ(all.back()["at"], "1970-01-01T00:01:40.000Z");
     }
     return all;
@@ -49,7 +49,7 @@ TEST(StatusJson, VerdictIncludesAgreementAndRole) {
     EXPECT_EQ(output[0]["since"], "1970-01-01T00:01:34.000Z");
     EXPECT_EQ(output[0]["agree"], 2);
     EXPECT_EQ(output[0]["of"], 3);
-    EXPECT_EQ(output[0]["accusers"], json{"web"});
+    EXPECT_EQ(output[0]["accusers"], Json{"web"});
     EXPECT_EQ(output[0]["product"], "Consul");
     EXPECT_EQ(output[0]["version"], "1.18.2");
     EXPECT_FALSE(output[0].contains("segment"));
@@ -85,12 +85,12 @@ TEST(StatusJson, FindingIncludesCauseAndStartTime) {
     ASSERT_EQ(output.size(), 1u);
     EXPECT_EQ(output[0]["cause"], "partition");
     EXPECT_EQ(output[0]["state"], "active");
-    EXPECT_EQ(output[0]["related"], json::array({"no-quorum"}));
+    EXPECT_EQ(output[0]["related"], Json::array({"no-quorum"}));
     EXPECT_EQ(output[0]["stages"].dump(), R"([{"at":"1970-01-01T00:01:38.000Z","text":"Split"}])");
     EXPECT_EQ(output[0]["candidates"].dump(), R"([{"cause":"hung","check":"a TCP ping"}])");
     EXPECT_EQ(output[0]["severity"], "warning");
     EXPECT_EQ(output[0]["text"], "Network partition");
-    EXPECT_EQ(output[0]["evidence"], (json{"Group 1: a", "Group 2: b"}));
+    EXPECT_EQ(output[0]["evidence"], (Json{"Group 1: a", "Group 2: b"}));
     EXPECT_EQ(output[0]["advice"], "Check the network.");
     EXPECT_EQ(output[0]["since"], "1970-01-01T00:01:37.000Z");
     EXPECT_EQ(output[0]["sinceBefore"], false);
