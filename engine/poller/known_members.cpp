@@ -161,9 +161,17 @@ bool KnownMembers::canPoll(const base::Endpoint& address) const {
 void KnownMembers::setTcpOnly(const base::Endpoint& address, bool only) {
     if (!only) {
         m_tcpOnly.erase(address);
-    } else if (m_tcpOnly.size() < kMaxHosts) {
-        m_tcpOnly.insert(address);
+        return;
     }
+    // The addresses of former members must leave room for those of new members.
+    if (m_tcpOnly.size() >= 2 * kMaxHosts) {
+        std::set<base::Endpoint> current;
+        for (const KnownMember& member : m_all) {
+            current.insert(m_tcpOnly.extract(member.address()));
+        }
+        m_tcpOnly = std::move(current);
+    }
+    m_tcpOnly.insert(address);
 }
 
 /// Adds new members and updates changed addresses in one pass over both sorted lists. Returns false

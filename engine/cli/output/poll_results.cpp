@@ -6,6 +6,9 @@ void PollResults::add(const events::SessionEvent& event) {
     const auto* polled = std::get_if<poller::PollerEvent>(&event);
     if (const auto* update = std::get_if<events::StatusUpdated>(&event)) {
         status = update->status;
+        if (pings.size() > 2 * status->members.size()) {
+            std::erase_if(pings, [this](const auto& entry) { return !status->find(entry.first); });
+        }
     } else if (const auto* checked = std::get_if<events::EndpointDiagnosed>(&event)) {
         diagnosed.insert(checked->finding->address);
     } else if (const auto* metrics = std::get_if<events::PollerMetrics>(&event)) {

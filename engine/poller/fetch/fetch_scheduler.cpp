@@ -180,9 +180,10 @@ void FetchScheduler::finish(base::Instant now, const ActiveFetch& finished) {
     } else {
         m_context.keyBackoff.remove(address);
     }
-    if (m_responders.size() < kMaxHosts || m_responders.contains(address)) {
-        m_responders[address] = finished.fetch->task().responder;
+    if (m_responders.size() >= 2 * kMaxHosts && !m_responders.contains(address)) {
+        m_responders.clear();
     }
+    m_responders[address] = finished.fetch->task().responder;
 }
 
 void FetchScheduler::startQueuedFetches(base::Instant now) {

@@ -158,6 +158,10 @@ const KnownMember* GossipSampler::nextTarget(base::Instant now) {
 }
 
 void GossipSampler::recordMiss(const std::string& name) {
+    const KnownMembers& known = context().knownMembers;
+    if (m_missed.size() > 2 * known.all().size()) {
+        std::erase_if(m_missed, [&known](const auto& entry) { return !known.find(entry.first); });
+    }
     if (++m_missed[name] <= kMaxSampleRetries && m_id) {
         m_retryQueue.push_back(name);
     }

@@ -154,8 +154,9 @@ void ReverseProbeActivity::compareWithPreviousProbe(base::Instant now, std::uint
                     ProbeCount{static_cast<double>(all - requested), now - last.time};
             }
         }
-    } else if (m_last.size() >= kMaxHosts) {
-        m_last.clear();
+    } else if (const KnownMembers& known = context().knownMembers;
+               m_last.size() > 2 * known.all().size()) {
+        std::erase_if(m_last, [&known](const auto& entry) { return !known.find(entry.first); });
     }
     m_last[pending.name] = {result.seqNo, pending.requests, now, number, pending.address};
 }

@@ -1,5 +1,7 @@
 #include "engine/recording/store/node_summarizer.h"
 
+#include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "engine/apps/display_tags.h"
@@ -38,10 +40,12 @@ void NodeSummarizer::update(base::WallTime now, base::Instant instant,
                             const diagnosis::ClusterStatus& status) {
     m_instant = instant;
     if (m_successors != status.successors) {
-        m_successors = status.successors;
-        for (const diagnosis::MemberStatus& member : status.members) {
-            if (member.verdict() != diagnosis::Verdict::Alive) {
-                saveMember(now, member);
+        const auto previous = std::exchange(m_successors, status.successors);
+        std::vector<std::pair<std::string, std::string>> changed;
+        std::ranges::set_symmetric_difference(previous, m_successors, std::back_inserter(changed));
+        for (const auto& entry : changed) {
+            if (const diagnosis::MemberStatus* member = status.find(entry.first)) {
+                saveMember(now, *member);
             }
         }
     }

@@ -19,6 +19,8 @@ using Verdict = poller::LinkProbed::Verdict;
 /// indirect probe, which reaches tens of milliseconds on a busy host.
 constexpr double kAsymmetryFactor = 3;
 constexpr double kMinAsymmetryMs = 50;
+/// The results of a reaped node stay visible for this long, as evidence about its failure.
+constexpr qint64 kDepartedRetentionMs = 10 * 60'000;
 
 std::uint64_t pairKey(std::uint32_t from, std::uint32_t to) {
     return (std::uint64_t{from} << 32) | to;
@@ -64,11 +66,19 @@ std::optional<LinkAnomaly::Kind> classifyAnomaly(const LinkMeasurement& forward,
 ConnectivityModel::ConnectivityModel(QObject* parent) : MatrixModel(parent) {}
 
 std::uint32_t ConnectivityModel::internName(const std::string& name) {
-    const auto [found, inserted] = m_ids.emplace(name, static_cast<std::uint32_t>(m_names.size()));
-    if (inserted) {
-        m_names.push_back(name);
+    if (const auto known = m_ids.find(name); known != m_ids.end()) {
+        return known->second;
     }
-    return found->second;
+    if (m_freeIds.empty()) {
+        m_freeIds.push_back(static_cast<std::uint32_t>(m_names.size()));
+        m_names.emplace_back();
+        m_lastResultTimes.emplace_back();
+    }
+    const std::uint32_t id = m_freeIds.back();
+    m_freeIds.pop_back();
+    m_names[id] = name;
+    m_ids.emplace(name, id);
+    return id;
 }
 
 void ConnectivityModel::addMeasurement(const events::EventRecord& report,
@@ -82,6 +92,7 @@ void ConnectivityModel::addMeasurement(const events::EventRecord& report,
     const std::uint32_t from = internName(probed.from);
     const std::uint32_t to = internName(probed.to);
     m_members.insert({from, to});
+    m_lastResultTimes[from] = m_lastResultTimes[to] = link.at;
     m_failure = {};
     const auto [slot, inserted] = m_links.try_emplace(pairKey(from, to));
     const auto before = m_previousLinks.find(pairKey(from, to));
@@ -102,7 +113,9 @@ void ConnectivityModel::apply(const std::vector<events::EventRecord>& reports) {
     bool modified = std::exchange(m_isJumping, false);
     for (const events::EventRecord& report : reports) {
         if (const auto* update = eventAs<events::StatusUpdated>(report)) {
-            modified |= updateAvailability(WallClock::fromEvent(report), *update->status);
+            const WallClock clock = WallClock::fromEvent(report);
+            removeDepartedNodes(clock.wall, *update->status);
+            modified |= updateAvailability(clock, *update->status);
         } else if (const auto* probed = eventAs<poller::LinkProbed>(report)) {
             addMeasurement(report, *probed);
             modified = true;
@@ -113,6 +126,44 @@ void ConnectivityModel::apply(const std::vector<events::EventRecord>& reports) {
     if (modified) {
         rebuildDisplayData();
     }
+}
+
+void ConnectivityModel::removeDepartedNodes(qint64 now, const diagnosis::ClusterStatus& status) {
+    std::set<std::uint32_t> departed;
+    for (const auto& [name, id] : m_ids) {
+        if (now - m_lastResultTimes[id] > kDepartedRetentionMs) {
+            const diagnosis::MemberStatus* member = status.find(name);
+            if (member == nullptr || member->reapedSince()) {
+                departed.insert(id);
+            }
+        }
+    }
+    if (departed.empty()) {
+        return;
+    }
+    const auto isDeparted = [&departed](const auto& entry) {
+        return departed.contains(static_cast<std::uint32_t>(entry.first >> 32)) ||
+               departed.contains(static_cast<std::uint32_t>(entry.first));
+    };
+    for (const auto& entry : m_anomalyByPair) {
+        if (isDeparted(entry)) {
+            m_sortedAnomalies.erase(entry.second);
+        }
+    }
+    std::erase_if(m_anomalyByPair, isDeparted);
+    std::erase_if(m_previousLinks, isDeparted);
+    std::erase_if(m_links, isDeparted);
+    m_untestedPairCount = std::ranges::count_if(m_links, [](const auto& entry) {
+        return entry.second.verdict == Verdict::HelperUnresponsive;
+    });
+    for (const std::uint32_t id : departed) {
+        m_ids.erase(m_names[id]);
+        m_members.erase(id);
+        m_availability.erase(id);
+        m_freeIds.push_back(id);
+    }
+    // The rows must be gone before their IDs are reused.
+    rebuildDisplayData();
 }
 
 bool ConnectivityModel::updateAvailability(const WallClock& clock,
@@ -209,6 +260,8 @@ void ConnectivityModel::clear() {
     beginJump();
     apply({});
     m_names.clear();
+    m_lastResultTimes.clear();
+    m_freeIds.clear();
     m_ids.clear();
 }
 
@@ -233,7 +286,11 @@ void ConnectivityModel::clearLinks() {
 void ConnectivityModel::rebuildDisplayData() {
     std::set<std::uint32_t> shown = m_members;
     if (isMeasuring()) {
-        shown.insert(m_order.begin(), m_order.end());
+        for (const std::uint32_t id : m_order) {
+            if (m_ids.contains(m_names[id])) {
+                shown.insert(id);
+            }
+        }
     }
     m_anomalies.clear();
     for (auto anomaly = m_sortedAnomalies.begin();

@@ -52,7 +52,8 @@ struct LinkAnomaly {
 };
 
 /// Matrix of link measurements, with source nodes as rows and targets as columns, sorted by name.
-/// The cost of adding a result does not depend on the number of pairs already measured.
+/// The cost of adding a result does not depend on the number of pairs already measured. A node
+/// that no member list includes is removed ten minutes after its last result.
 class ConnectivityModel final : public MatrixModel {
     Q_OBJECT
 
@@ -110,6 +111,7 @@ private:
     void addMeasurement(const events::EventRecord& report, const poller::LinkProbed& probed);
     bool handleResult(const swim::CommandResult& result);
     void clearLinks();
+    void removeDepartedNodes(qint64 now, const diagnosis::ClusterStatus& status);
     /// Updates node availability from `status`. Returns false if nothing changed.
     bool updateAvailability(const WallClock& clock, const diagnosis::ClusterStatus& status);
     LinkFreshness freshness(std::uint32_t from, std::uint32_t to,
@@ -118,7 +120,10 @@ private:
     void rebuildDisplayData();
     const LinkMeasurement* findLink(std::uint32_t from, std::uint32_t to) const;
 
+    /// By ID: the name, and the time of the node's last result in milliseconds since the epoch.
     std::vector<std::string> m_names;
+    std::vector<qint64> m_lastResultTimes;
+    std::vector<std::uint32_t> m_freeIds;
     std::unordered_map<std::string, std::uint32_t> m_ids;
     std::unordered_map<std::uint64_t, LinkMeasurement> m_links;
     qint64 m_untestedPairCount = 0;

@@ -80,7 +80,11 @@ void MemberViewsModel::apply(const std::vector<events::EventRecord>& reports) {
                 return buildMemberViewsSnapshot(status, clock);
             });
         } else if (const auto* suspected = std::get_if<diagnosis::SuspectedNode>(&report.event)) {
-            m_suspicions[suspected->node] = suspected->suspicions;
+            if (suspected->suspicions.empty()) {
+                m_suspicions.erase(suspected->node);
+            } else {
+                m_suspicions[suspected->node] = suspected->suspicions;
+            }
         } else if (const auto* event = std::get_if<poller::PollerEvent>(&report.event)) {
             polling = true;
             if (const auto* progress = std::get_if<poller::PollProgress>(event)) {
