@@ -8,6 +8,7 @@
 #include "engine/diagnosis/archive/state_layout.h"
 #include "engine/diagnosis/coverage.h"
 #include "engine/diagnosis/findings/finding_tracker.h"
+#include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/headline.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/observation_store.h"
@@ -24,6 +25,33 @@ Topology classifyTopology(const Partitions& partitions) {
         return Topology::Connected;
     }
     return partitions.areSeparateClusters() ? Topology::SeparateClusters : Topology::Partitioned;
+}
+
+/// States which culprits only the history knows. If their absence is the whole finding, the advice
+/// to restart or remove them is replaced, because the cluster may have been rebuilt without them.
+void addHistoryEvidence(const ClusterSnapshot& snapshot, Finding& finding) {
+    std::vector<std::string> names;
+    for (std::size_t i = 0; i < std::min(finding.culpritCount, finding.nodes.size()); ++i) {
+        const MemberStatus* culprit = findStatus(snapshot, finding.nodes[i]);
+        if (culprit && culprit->isOnlyInHistory()) {
+            names.push_back(finding.nodes[i]);
+        }
+    }
+    if (names.empty()) {
+        return;
+    }
+    finding.evidence.insert(
+        finding.evidence.begin(),
+        base::phrase("Known only from the history, and not to any responding node: {0}",
+                     formatList(names)));
+    if (names.size() == finding.culpritCount &&
+        (finding.cause == CauseCode::Dead || isSymptom(finding.cause))) {
+        finding.advice = base::phrase(
+            "Check whether {0} should be running. If not, select Forget, or run \"acknowledge\" "
+            "in the console.",
+            formatList(names));
+        finding.advisesRemoval = false;
+    }
 }
 
 }  // namespace
@@ -86,6 +114,7 @@ void Analyzer::Impl::updateFindings(const ClusterSnapshot& snapshot, const Parti
         if (finding.evidence.empty()) {
             addAddressEvidence(snapshot, finding);
         }
+        addHistoryEvidence(snapshot, finding);
         finding.since = finding.since == base::Instant{} ? now : finding.since;
         // The first probes follow the first poll round, so their symptoms appear later.
         const bool needsProbes =
@@ -257,6 +286,9 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     next->checks = listChecks(*next, store, store.links.coverage(linkCount));
     next->headline = makeHeadline(*next);
     collectChanges(now, *next);
+    if (status && now.time_since_epoch() / 1min != status->at.time_since_epoch() / 1min) {
+        store.pruneDepartedNodes(now);
+    }
     status = std::move(next);
     store.pruneStaleState(now);
 }

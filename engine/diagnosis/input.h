@@ -118,7 +118,7 @@ struct UdpProbingChanged {
 };
 /// The user has set or cleared the acknowledgment that a node is dead. Ignored unless the node is
 /// dead or already acknowledged. The acknowledgment ends when the node returns or leaves. See
-/// Finding::isAcknowledged.
+/// Finding::isAcknowledged and MemberStatus::isOnlyInHistory().
 struct NodeAcknowledged {
     std::string node;
     bool acknowledged = true;

@@ -18,6 +18,10 @@ inline constexpr std::size_t kMaxTracked = 16384;
 /// with its name, its metadata and kMemberOverheadBytes.
 inline constexpr std::size_t kMaxUnlistedBytes = std::size_t{16} << 20;
 inline constexpr std::size_t kMemberOverheadBytes = 1024;
+/// Numbers of reaped nodes whose measurements and whose last member list are kept. Serf lists such
+/// nodes for a day, which would otherwise leave no room for the data of running nodes.
+inline constexpr std::size_t kMaxMeasuredReapedNodes = 2048;
+inline constexpr std::size_t kMaxReapedViews = 16;
 /// Number of ping series and of stalls stored per node, and of recent RTTs for the whole cluster.
 inline constexpr std::size_t kSeriesHistory = 6;
 inline constexpr std::size_t kRttHistory = 16;

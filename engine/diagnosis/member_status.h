@@ -69,7 +69,8 @@ struct NodeEvaluation {
     /// verdict. A list that omits the member agrees with a dead or left verdict, because such
     /// entries are reaped.
     std::uint32_t agreeingObserverCount = 0;
-    /// Number of observers whose member list is recent enough to count toward the verdict.
+    /// Number of observers whose member list is recent enough to count toward the verdict. Zero for
+    /// a member that is known only from the history.
     std::uint32_t observerCount = 0;
     /// Responding observers that report the member suspect or dead, and the suspecters named in
     /// gossip. At most kMaxNamedSuspecters.
@@ -159,6 +160,12 @@ public:
     /// has reaped the node and only the application, such as Serf, still lists its name.
     bool isDeadWithoutAddress() const {
         return verdict() == Verdict::Dead && m_identity->ipBytes().empty();
+    }
+    /// Returns true if the member was restored from an earlier run, has not responded since, and no
+    /// observer has listed it in any way. Acknowledging such a member removes it.
+    bool isOnlyInHistory() const {
+        return reapedSince() && observerCount() == 0 && incarnation() == 0 &&
+               serfStatus().empty() && verdict() != Verdict::Unknown;
     }
     /// Compares the references, not the values. An unchanged member keeps the same references.
     bool operator==(const MemberStatus&) const = default;

@@ -1,6 +1,7 @@
 #include "engine/diagnosis/observation_store.h"
 
 #include <algorithm>
+#include <functional>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -16,6 +17,8 @@ using namespace std::chrono_literals;
 
 /// A node's member list is discarded after the node has not responded for this long.
 constexpr base::Duration kStaleViewRetention = 10min;
+/// The measurements of a departed node are discarded after this time without a new result.
+constexpr base::Duration kDepartedRetention = 10min;
 
 /// Stores one input. Each overload returns true if the input requires a new evaluation.
 struct InputVisitor {
@@ -324,6 +327,50 @@ void dropDuplicateViews(ViewMatrix& matrix) {
     }
 }
 
+/// Returns the observers that do not respond and whose member list is no longer useful: it is too
+/// old, exceeds kMaxReapedViews, or would keep the row of an `expired` member.
+std::vector<std::string> findObsoleteViews(base::Instant now, const ViewMatrix& matrix,
+                                           const MemberStatuses& members,
+                                           const std::vector<std::string>& expired) {
+    std::vector<std::string> obsolete;
+    std::multimap<base::Instant, std::size_t, std::greater<>> reaped;
+    for (std::size_t column = 0; column < matrix.observers().size(); ++column) {
+        if (matrix.isResponding(column)) {
+            continue;
+        }
+        const poller::MemberView& view = *matrix.view(column);
+        const auto isListed = [&view](const std::string& name) { return view.find(name); };
+        if (now > view.receivedAt + kStaleViewRetention || std::ranges::any_of(expired, isListed)) {
+            obsolete.push_back(matrix.observers()[column]);
+        } else if (const auto row = matrix.findMember(view.observer);
+                   row && members[*row].reapedSince()) {
+            reaped.emplace(view.receivedAt, column);
+        }
+    }
+    std::size_t count = 0;
+    for (const auto& entry : reaped) {
+        if (++count > kMaxReapedViews) {
+            obsolete.push_back(matrix.observers()[entry.second]);
+        }
+    }
+    return obsolete;
+}
+
+/// Returns the time since which the last kMaxMeasuredReapedNodes members were reaped.
+base::Instant findReapCutoff(const MemberStatuses& members) {
+    std::vector<base::Instant> times;
+    for (const MemberStatus& member : members) {
+        if (member.reapedSince()) {
+            times.push_back(*member.reapedSince());
+        }
+    }
+    if (times.size() <= kMaxMeasuredReapedNodes) {
+        return base::Instant::min();
+    }
+    std::ranges::sort(times, std::greater());
+    return times[kMaxMeasuredReapedNodes - 1];
+}
+
 }  // namespace
 
 bool ObservationStore::apply(base::Instant now, const Input& input) {
@@ -394,23 +441,39 @@ void ObservationStore::updateResponders(base::Instant now) {
 
 void ObservationStore::pruneStaleState(base::Instant now) {
     links.prune(now);
-    std::vector<std::string> old;
-    for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
-        if (!matrix.isResponding(i) && now > matrix.view(i)->receivedAt + kStaleViewRetention) {
-            old.push_back(matrix.observers()[i]);
-        }
-    }
-    for (const std::string& name : old) {
-        removeView(name);
-    }
     std::vector<std::string> expired = tracker.takeExpiredMembers();
     std::erase_if(expired,
                   [this](const auto& name) { return !appStates.rings().nodeTags(name).empty(); });
+    for (const std::string& name : findObsoleteViews(now, matrix, tracker.members(), expired)) {
+        removeView(name);
+    }
     removeNodes(expired);
     for (auto& [node, exits] : earlierCrashes) {
         std::erase_if(exits, [now](base::Instant at) { return now > at + kRestartWindow; });
     }
     std::erase_if(earlierCrashes, [](const auto& entry) { return entry.second.empty(); });
+}
+
+void ObservationStore::pruneDepartedNodes(base::Instant now) {
+    const base::Instant reapCutoff = findReapCutoff(tracker.members());
+    const auto isDeparted = [&](std::string_view name) {
+        const auto row = matrix.findMember(name);
+        return !row || tracker.members()[*row].reapedSince().value_or(now) < reapCutoff;
+    };
+    const PruneCriteria criteria{isDeparted, freshnessCutoff(now) - kDepartedRetention};
+    reachability.prune(criteria);
+    timings.prune(criteria);
+    suspicions.prune(criteria);
+    names.prune(criteria);
+    std::vector<std::string> unmeasured;
+    for (const auto& [name, record] : paths.all()) {
+        if (!reachability.find(name) && isDeparted(name)) {
+            unmeasured.push_back(name);
+        }
+    }
+    for (const std::string& name : unmeasured) {
+        paths.remove(name);
+    }
 }
 
 void ObservationStore::removeView(const std::string& name) {

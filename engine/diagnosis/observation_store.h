@@ -36,6 +36,9 @@ struct ObservationStore {
     void updateResponders(base::Instant now);
     /// Removes the member lists of nodes that have long stopped responding, and expired members.
     void pruneStaleState(base::Instant now);
+    /// Discards the measurements of names without a row, and of the reaped members beyond
+    /// kMaxMeasuredReapedNodes. Call it directly after an evaluation, about once a minute.
+    void pruneDepartedNodes(base::Instant now);
     /// Removes the lone nodes (see PodTracker) that have stopped responding. They were never
     /// members, so they are not dead nodes of the cluster.
     void removeFailedLoneNodes();

@@ -75,13 +75,20 @@ void RowMenu::open(QAbstractScrollArea& view, TablePage& page, const QPoint& at)
 
 void RowMenu::updateAcknowledgeButton(QAbstractButton& button, const DeadNodes& nodes) {
     button.setVisible(!nodes.names.isEmpty());
-    button.setText(nodes.acknowledged ? tr("Undo acknowledgment") : tr("Acknowledge"));
+    if (nodes.acknowledged) {
+        button.setText(tr("Undo acknowledgment"));
+    } else {
+        button.setText(nodes.isOnlyInHistory ? tr("Forget") : tr("Acknowledge"));
+    }
     if (button.isEnabled()) {
-        button.setToolTip(acknowledgeToolTip());
+        button.setToolTip(acknowledgeToolTip(nodes.isOnlyInHistory));
     }
 }
 
-QString RowMenu::acknowledgeToolTip() {
+QString RowMenu::acknowledgeToolTip(bool isOnlyInHistory) {
+    if (isOnlyInHistory) {
+        return tr("Removes a node that is known only from the history. Its past stays recorded.");
+    }
     return tr("An acknowledged node is still shown as dead but no longer triggers alerts.");
 }
 

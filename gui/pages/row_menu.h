@@ -28,7 +28,7 @@ public:
     static void copyRows(const TablePage& page, CopyFormat format);
     /// Sets the text and tooltip of an Acknowledge button. Hides it if `nodes` is empty.
     static void updateAcknowledgeButton(QAbstractButton& button, const DeadNodes& nodes);
-    static QString acknowledgeToolTip();
+    static QString acknowledgeToolTip(bool isOnlyInHistory);
     /// Prepares text received from a peer for a menu: escapes mnemonics and elides the text.
     static QString toItemText(const QMenu& menu, const QString& text);
 

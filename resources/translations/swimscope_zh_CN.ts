@@ -7129,6 +7129,22 @@
             <source>Downloading the history ({0}).</source>
             <translation>正在下载历史记录（{0}）。</translation>
         </message>
+        <message>
+            <source>Known only from the history, and not to any responding node: {0}</source>
+            <translation>仅见于历史记录，有响应的节点均未列出：{0}</translation>
+        </message>
+        <message>
+            <source>Check whether {0} should be running. If not, select Forget, or run &quot;acknowledge&quot; in the console.</source>
+            <translation>检查 {0} 是否应当运行。如果不应运行，请选择“忘记”，或在控制台中运行“acknowledge”。</translation>
+        </message>
+        <message>
+            <source>{0} is in the history, but no node lists it</source>
+            <translation>{0} 在历史记录中，但没有节点列出它</translation>
+        </message>
+        <message>
+            <source>Removed {0}, which was known only from the history</source>
+            <translation>已移除仅见于历史记录的 {0}</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -8841,6 +8857,11 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Data age (s)</source>
             <translation>数据距今（秒）</translation>
         </message>
+        <message>
+            <source>history</source>
+            <comment>source of a node&apos;s state</comment>
+            <translation>历史记录</translation>
+        </message>
     </context>
     <context>
         <name>MemberViewsPage</name>
@@ -9896,6 +9917,14 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Copy rows as &amp;JSON</source>
             <translation>将行复制为 JSON(&amp;J)</translation>
         </message>
+        <message>
+            <source>Forget</source>
+            <translation>忘记</translation>
+        </message>
+        <message>
+            <source>Removes a node that is known only from the history. Its past stays recorded.</source>
+            <translation>移除仅见于历史记录的节点。其过去的记录会保留。</translation>
+        </message>
     </context>
     <context>
         <name>ClusterTitle</name>
@@ -10190,6 +10219,11 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Pod</source>
             <translation>Pod</translation>
+        </message>
+        <message>
+            <source>history</source>
+            <comment>source of a node&apos;s state</comment>
+            <translation>历史记录</translation>
         </message>
     </context>
     <context>
@@ -10695,6 +10729,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>No longer probed by its peers since %1. The agents list the node as %2.</source>
             <translation>自 %1 起，其他节点不再探测该节点。各 agent 将其列为 %2。</translation>
+        </message>
+        <message>
+            <source>Known only from the history. No responding node lists it.</source>
+            <translation>仅见于历史记录。有响应的节点均未列出该节点。</translation>
         </message>
     </context>
     <context>
@@ -12271,6 +12309,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>%1: %2</source>
             <comment>time, result of a ping</comment>
             <translation>%1：%2</translation>
+        </message>
+        <message>
+            <source>F&amp;orget</source>
+            <translation>忘记(&amp;O)</translation>
         </message>
     </context>
     <context>

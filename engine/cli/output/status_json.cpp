@@ -29,6 +29,9 @@ std::string verdictJson(const diagnosis::ClusterStatus& status,
         .add("agree", member.agreeingObserverCount())
         .add("of", member.observerCount())
         .add("accusers", member.suspectedBy());
+    if (member.isOnlyInHistory()) {
+        json.add("onlyInHistory", true);
+    }
     if (member.isAcknowledged()) {
         json.add("acknowledged", true);
     }

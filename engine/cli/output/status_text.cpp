@@ -111,6 +111,14 @@ std::string rttText(const diagnosis::MemberStatus& member, const PingResults& pi
                : "no ack";
 }
 
+std::string agreementCell(const diagnosis::MemberStatus& member) {
+    if (member.isOnlyInHistory()) {
+        return "history";
+    }
+    return std::to_string(member.agreeingObserverCount()) + "/" +
+           std::to_string(member.observerCount());
+}
+
 /// Leaves the SINCE cell empty if `now` is null, and the RTT cell if `pings` is null.
 TableRow makeRow(const diagnosis::ClusterStatus& status, const diagnosis::MemberStatus& member,
                  const WallAnchor* now, const PingResults* pings) {
@@ -125,8 +133,7 @@ TableRow makeRow(const diagnosis::ClusterStatus& status, const diagnosis::Member
             printable(role.role),
             printable(role.version),
             printable(role.datacenter),
-            std::to_string(member.agreeingObserverCount()) + "/" +
-                std::to_string(member.observerCount()),
+            agreementCell(member),
             pings ? rttText(member, *pings) : "",
             now ? formatSinceTime(member.verdictSince(), member.isStartTimeEstimated(), *now) : "",
             metadataText(member.identity()->meta(), member.ringTags())};

@@ -64,6 +64,17 @@ void AddressHistory::handleReverseProbe(base::Instant now,
     known.last = probe;
 }
 
+void AddressHistory::prune(const PruneCriteria& criteria) {
+    std::erase_if(m_periods, [&criteria](const auto& entry) {
+        return criteria.matches(entry.second.back().name, entry.second.back().last);
+    });
+    std::erase_if(m_announcements, [&criteria](const auto& entry) {
+        return criteria.matches(entry.first, entry.second.at);
+    });
+    std::erase_if(m_reverseProbes,
+                  [&criteria](const auto& entry) { return criteria.isDeparted(entry.first); });
+}
+
 const AddressHistory::Period* AddressHistory::findLastPeriod(const base::Endpoint& address) const {
     const auto known = m_periods.find(address);
     return known == m_periods.end() ? nullptr : &known->second.back();

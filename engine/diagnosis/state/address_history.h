@@ -8,6 +8,7 @@
 
 #include "engine/base/address.h"
 #include "engine/base/time.h"
+#include "engine/diagnosis/state/prune_criteria.h"
 #include "engine/poller/event.h"
 
 namespace swimscope::diagnosis {
@@ -56,6 +57,7 @@ public:
     void handleView(const poller::MemberView& view);
     void handleGossip(base::Instant now, const poller::GossipReceived& gossip);
     void handleReverseProbe(base::Instant now, const poller::ReverseProbeReceived& probe);
+    void prune(const PruneCriteria& criteria);
 
     const std::map<base::Endpoint, Periods>& periods() const { return m_periods; }
     const ByName<Announcement>& announcements() const { return m_announcements; }

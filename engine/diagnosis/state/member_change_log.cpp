@@ -48,6 +48,17 @@ Phrase formatTagChanges(base::BytesView before, base::BytesView now) {
     return formatList(std::move(parts));
 }
 
+Phrase formatDeath(const MemberStatus& member) {
+    if (member.isOnlyInHistory()) {
+        return phrase("{0} is in the history, but no node lists it", member.name());
+    }
+    if (member.reapedSince()) {
+        return phrase("{0} was reaped; no leave was observed", member.name());
+    }
+    return phrase("{0} was marked dead by {1} of {2} nodes", member.name(),
+                  member.agreeingObserverCount(), member.observerCount());
+}
+
 }  // namespace
 
 void MemberChangeLog::addJoin(base::Instant at, const MemberStatus& now) {
@@ -90,9 +101,10 @@ void MemberChangeLog::addChanges(base::Instant at, const MemberStatus& before,
     }
 }
 
-void MemberChangeLog::addReap(base::Instant at, std::string_view node) {
+void MemberChangeLog::addReap(base::Instant at, std::string_view node, bool isOnlyInHistory) {
     add(Change::Kind::Left, Severity::Info, at, node,
-        phrase("Dead node {0} was reaped by all nodes", node));
+        isOnlyInHistory ? phrase("Removed {0}, which was known only from the history", node)
+                        : phrase("Dead node {0} was reaped by all nodes", node));
 }
 
 std::vector<Change> MemberChangeLog::take() {
@@ -125,9 +137,7 @@ void MemberChangeLog::addVerdictChange(Verdict before, const MemberStatus& now) 
             break;
         case Verdict::Dead:
             add(Change::Kind::Died, Severity::Warning, now.verdictSince(), now.name(),
-                now.reapedSince() ? phrase("{0} was reaped; no leave was observed", now.name())
-                                  : phrase("{0} was marked dead by {1} of {2} nodes", now.name(),
-                                           now.agreeingObserverCount(), now.observerCount()));
+                formatDeath(now));
             break;
         case Verdict::Left:
             add(Change::Kind::Left, Severity::Info, now.verdictSince(), now.name(),

@@ -17,7 +17,7 @@ public:
     void addChanges(base::Instant at, const MemberStatus& before,
                     const base::Ref<NodeEvaluation>& lastKnown, const MemberStatus& now);
     /// Adds the removal of a dead member that no node lists any longer.
-    void addReap(base::Instant at, std::string_view node);
+    void addReap(base::Instant at, std::string_view node, bool isOnlyInHistory);
     /// Returns and clears the changes, oldest first. A mass join is returned as one change.
     std::vector<Change> take();
 

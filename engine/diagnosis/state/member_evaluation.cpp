@@ -155,11 +155,18 @@ void updateIdentity(const poller::ViewRow* newest, RowUpdate& update) {
     now.isSwimscopeNode = apps::isSwimscope(update.identity->meta());
 }
 
+bool isKnownToCluster(const EvaluationInputs& inputs, const VerdictInputs& votes,
+                      const RowUpdate& update) {
+    return votes.responds || votes.localState || inputs.matrix.newestEntry(update.row) ||
+           inputs.serf.contains(update.name) || !update.evaluation.ringTags->empty();
+}
+
 void countAgreeingObservers(const EvaluationInputs& inputs, const VerdictInputs& votes,
                             RowUpdate& update) {
     const std::size_t row = update.row;
     NodeEvaluation& now = update.evaluation;
-    Tally tally = votes.tally;
+    // An observer that has never listed the member does not confirm its verdict.
+    Tally tally = update.tracking.isOnlyRestored ? Tally() : votes.tally;
     const auto column = inputs.matrix.selfColumn(row);
     const std::uint32_t selfVote = column && inputs.matrix.isResponding(*column) ? 1 : 0;
     // The nodes of another pool are not expected to list the member.
@@ -349,7 +356,9 @@ bool updateReapState(const EvaluationInputs& inputs, bool unlisted, RowUpdate& u
     }
     tracking.unlistedSince = tracking.unlistedSince.value_or(inputs.now);
     const bool isFinal = inputs.apps.serf().hasData() || now.isAcknowledged;
-    return inputs.now > *tracking.unlistedSince + (isFinal ? kLeftRetention : kDeadRetention);
+    const bool isForgotten = tracking.isOnlyRestored && now.isAcknowledged;
+    return isForgotten ||
+           inputs.now > *tracking.unlistedSince + (isFinal ? kLeftRetention : kDeadRetention);
 }
 
 }  // namespace
@@ -410,6 +419,7 @@ void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
     const bool back = known && now.verdict() == Verdict::Alive &&
                       (known->verdict() == Verdict::Dead || known->verdict() == Verdict::Suspect);
     now.flapCount += back ? 1 : 0;
+    tracking.isOnlyRestored = tracking.isOnlyRestored && !isKnownToCluster(inputs, votes, update);
     countAgreeingObservers(inputs, votes, update);
     if (inputs.apps.serf().hasData()) {
         if (votes.serfLeft > votes.serfFailed) {

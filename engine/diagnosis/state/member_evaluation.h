@@ -59,6 +59,9 @@ struct TrackingState {
     /// it.
     bool reportedGone = false;
     bool acknowledged = false;
+    /// True from the restoration of the member until the cluster provides any data about it.
+    bool isOnlyRestored = false;
+    bool isReapReported = false;
     /// True if reevaluating the member would give the same result, so it can be skipped.
     bool stable = false;
     /// The time since which the member has been monitored without interruption. The exact time

@@ -161,6 +161,7 @@ void MemberTracker::insertRestoredMembers(const ViewMatrix& matrix) {
         if (const auto row = matrix.findMember(status.name())) {
             m_tracking[*row] = base::Ref<TrackingState>::make();
             m_tracking[*row].edit().acknowledged = status.isAcknowledged();
+            m_tracking[*row].edit().isOnlyRestored = true;
             setStatus(*row, std::move(status));
         }
     }
@@ -206,8 +207,9 @@ void MemberTracker::evaluate(const EvaluationInputs& inputs, std::size_t row) {
     RowUpdate update = beginUpdate(inputs, row);
     computeEvaluation(inputs, update);
     const Expiry expiry = updateExpiry(inputs, update);
-    if (expiry == Expiry::Reaped) {
-        m_changes.addReap(inputs.now, update.name);
+    // A change of the topology evaluates the member again before its row is removed.
+    if (expiry == Expiry::Reaped && !std::exchange(update.tracking.isReapReported, true)) {
+        m_changes.addReap(inputs.now, update.name, update.tracking.isOnlyRestored);
     }
     if (expiry != Expiry::None) {
         m_expired.emplace_back(update.name);

@@ -62,6 +62,11 @@ void ProbeTimingTracker::handleReverseProbe(base::Instant now,
     }
 }
 
+void ProbeTimingTracker::prune(const PruneCriteria& criteria) {
+    std::erase_if(m_timings,
+                  [&criteria](const auto& entry) { return criteria.isDeparted(entry.first); });
+}
+
 void ProbeTimingTracker::handleFault(base::Instant now) {
     // No count is stored before m_recoveredAt.
     if (now >= m_recoveredAt) {

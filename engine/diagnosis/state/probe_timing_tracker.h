@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "engine/diagnosis/state/prune_criteria.h"
 #include "engine/poller/event.h"
 
 namespace swimscope::diagnosis {
@@ -33,6 +34,7 @@ public:
     /// Discards all probe counts, and ignores new ones for kLifeguardRecoveryTime. During a fault,
     /// Lifeguard slows the probes of healthy nodes, and indirect pings inflate the counts.
     void handleFault(base::Instant now);
+    void prune(const PruneCriteria& criteria);
 
     /// Returns at most kMaxTracked entries, by node name.
     const std::map<std::string, ProbeTiming>& all() const { return m_timings; }

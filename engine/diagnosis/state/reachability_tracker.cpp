@@ -222,6 +222,23 @@ void ReachabilityTracker::remove(std::string_view member) {
     }
 }
 
+void ReachabilityTracker::prune(const PruneCriteria& criteria) {
+    std::vector<std::string> departed;
+    for (const auto& [name, reach] : m_members) {
+        base::Instant updatedAt = reach.lastResponseTime().value_or(base::Instant::min());
+        if (reach.failure()) {
+            updatedAt = std::max(updatedAt, reach.failure()->lastAt);
+        }
+        if (criteria.matches(name, updatedAt)) {
+            departed.push_back(name);
+        }
+    }
+    for (const std::string& name : departed) {
+        remove(name);
+    }
+    std::erase_if(m_lastNameByAddress, [this](const auto& entry) { return !find(entry.second); });
+}
+
 const Reachability* ReachabilityTracker::find(std::string_view member) const {
     const auto known = m_byName.find(member);
     return known == m_byName.end() ? nullptr : known->second;

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "engine/base/time.h"
+#include "engine/diagnosis/state/prune_criteria.h"
 #include "engine/diagnosis/state/reachability.h"
 #include "engine/poller/event.h"
 
@@ -35,6 +36,7 @@ public:
     void handleIndirectAck(base::Instant now, const poller::PingCompleted& lost);
     void handleReverseProbe(base::Instant now, const poller::ReverseProbeReceived& probe);
     void remove(std::string_view member);
+    void prune(const PruneCriteria& criteria);
     /// Adds current or former addresses of this host. Loopback addresses are ignored.
     void addLocalAddresses(const std::vector<base::IpAddress>& addresses);
 

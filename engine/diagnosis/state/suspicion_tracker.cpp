@@ -227,6 +227,17 @@ void SuspicionTracker::removeSuspecter(const ViewMatrix& matrix, std::string_vie
     }
 }
 
+void SuspicionTracker::prune(const PruneCriteria& criteria) {
+    for (auto target = m_targets.begin(); target != m_targets.end();) {
+        if (criteria.matches(target->first, target->second.lastGossipAt)) {
+            endSuspicion(target->first, target->second);
+            target = m_targets.erase(target);
+        } else {
+            ++target;
+        }
+    }
+}
+
 void SuspicionTracker::withdrawSuspicions(const ViewMatrix& matrix, const std::string& target,
                                           TargetState& entry, std::string_view suspecter,
                                           base::Instant until) {

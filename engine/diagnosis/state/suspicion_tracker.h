@@ -9,6 +9,7 @@
 
 #include "engine/diagnosis/finding.h"
 #include "engine/diagnosis/state/cluster_snapshot.h"
+#include "engine/diagnosis/state/prune_criteria.h"
 #include "engine/diagnosis/suspicion_record.h"
 #include "engine/poller/event.h"
 
@@ -34,6 +35,8 @@ public:
     void handleView(const ViewMatrix& matrix, const poller::MemberView& view);
     /// Withdraws all suspicions raised by `suspecter`. Used when the local node shuts down.
     void removeSuspecter(const ViewMatrix& matrix, std::string_view suspecter);
+    /// Ends and discards the suspicions of departed nodes.
+    void prune(const PruneCriteria& criteria);
 
     /// Returns the names of all nodes with a current or past suspicion, sorted. The string views
     /// are valid until the next update.

@@ -6,6 +6,7 @@
 #include <QGuiApplication>
 #include <QMenu>
 #include <QToolTip>
+#include <algorithm>
 #include <chrono>
 #include <utility>
 
@@ -200,13 +201,17 @@ void NodeActions::addAcknowledgeActions(QMenu& menu, const QStringList& names) {
         if (nodes.isEmpty()) {
             continue;
         }
+        const bool isOnlyInHistory = std::ranges::all_of(nodes, [this](const QString& name) {
+            return m_bridge.nodes().record(name)->isOnlyInHistory();
+        });
+        const QString label = isOnlyInHistory ? tr("F&orget") : tr("Ackn&owledge");
         QAction* action = menu.addAction(
             icon(acknowledge ? QStringLiteral("check") : QStringLiteral("undo")),
-            acknowledge ? tr("Ackn&owledge") : tr("&Undo acknowledgment"), this,
+            acknowledge ? label : tr("&Undo acknowledgment"), this,
             [this, nodes, acknowledge] { m_bridge.setNodesAcknowledged(nodes, acknowledge); });
         setDisabledReason(*action, m_bridge.status().commandBlockReason());
         if (action->isEnabled()) {
-            action->setToolTip(RowMenu::acknowledgeToolTip());
+            action->setToolTip(RowMenu::acknowledgeToolTip(isOnlyInHistory));
         }
     }
 }

@@ -46,6 +46,9 @@ QString lossText(const Node& node, qint64) {
 }
 
 QString agreementText(const Node& node, qint64) {
+    if (node.isOnlyInHistory()) {
+        return NodeColumns::tr("history", "source of a node's state");
+    }
     return node.observerCount() > 0 ? NodeColumns::tr("%1/%2", "agreeing nodes / responding nodes")
                                           .arg(TextFormat::number(node.agreeingCount()),
                                                TextFormat::number(node.observerCount()))

@@ -124,6 +124,7 @@ struct NodeRecord {
         return hasCurrentVerdict() ? static_cast<int>(memberStatus->observerCount()) : 0;
     }
     bool isAcknowledged() const { return memberStatus && memberStatus->isAcknowledged(); }
+    bool isOnlyInHistory() const { return memberStatus && memberStatus->isOnlyInHistory(); }
     /// Returns true if some observers disagree with the verdict.
     bool hasDisagreement() const { return agreeingCount() < observerCount(); }
     /// Returns the percentage of observers (0-100) that report the displayed state, or nullopt if

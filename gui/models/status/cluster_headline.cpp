@@ -14,6 +14,8 @@ DeadNodes findDeadNodes(const std::vector<std::string>& nodes,
         if (member != nullptr && member->verdict() == diagnosis::Verdict::Dead) {
             dead.acknowledged =
                 member->isAcknowledged() && (dead.acknowledged || dead.names.isEmpty());
+            dead.isOnlyInHistory =
+                member->isOnlyInHistory() && (dead.isOnlyInHistory || dead.names.isEmpty());
             dead.names << TextFormat::nodeName(node);
         }
     }

@@ -16,6 +16,8 @@ struct DeadNodes {
     /// True if all of these nodes are already acknowledged. The button then undoes the
     /// acknowledgment.
     bool acknowledged = false;
+    /// True if all of these nodes are known only from the history. The button then removes them.
+    bool isOnlyInHistory = false;
 };
 /// Returns the nodes among `nodes` whose verdict is dead.
 DeadNodes findDeadNodes(const std::vector<std::string>& nodes,

@@ -205,6 +205,9 @@ void MemberViewsMatrix::paintEntry(QPainter& painter, const QRect& cell, int row
 
 QString MemberViewsMatrix::rowNote(int row) const {
     const diagnosis::MemberStatus& member = m_model.snapshot().memberStatus(row);
+    if (member.isOnlyInHistory()) {
+        return tr("history", "source of a node's state");
+    }
     return tr("%1 %2/%3", "verdict, agreeing observers, total observers")
         .arg(TextFormat::stateLabel(toMemberState(member.nodeVerdict())))
         .arg(member.agreeingObserverCount())

@@ -109,7 +109,9 @@ QString nodeStatusText(const NodeRecord& record, qint64 now) {
         return TextFormat::startTime(*record.reapedAt, record.isReapTimeEstimated);
     };
     QString reaped;
-    if (record.serfStatus.isEmpty()) {
+    if (record.isOnlyInHistory()) {
+        reaped = NodeStatusText::tr("Known only from the history. No responding node lists it.");
+    } else if (record.serfStatus.isEmpty()) {
         reaped = NodeStatusText::tr("Reaped from all member lists as of %1.").arg(since());
     } else {
         reaped = NodeStatusText::tr(

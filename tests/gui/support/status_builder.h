@@ -33,6 +33,14 @@ public:
         m_status.matrix.addMember(name);
         return dead(name, since);
     }
+    StatusBuilder& onlyInHistory(const std::string& name) {
+        diagnosis::NodeEvaluation member;
+        member.nodeVerdict.verdict = diagnosis::Verdict::Dead;
+        member.reapedSince = base::Instant{};
+        m_status.members.append({wire::Identity::create({name}), std::move(member)});
+        m_status.matrix.addMember(name);
+        return dead(name);
+    }
     /// Adds dead nodes that were reaped from every member list, and one finding that names them
     /// all.
     StatusBuilder& reaped(const std::vector<std::string>& names, base::Instant since = {}) {
@@ -41,6 +49,7 @@ public:
             member.nodeVerdict.verdict = diagnosis::Verdict::Dead;
             member.since = since;
             member.reapedSince = since;
+            member.observerCount = member.agreeingObserverCount = 1;
             m_status.members.append({wire::Identity::create({name}), std::move(member)});
             m_status.matrix.addMember(name);
         }

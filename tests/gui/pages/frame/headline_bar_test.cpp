@@ -107,6 +107,14 @@ private Q_SLOTS:
         QCOMPARE(pressed.count(), 0);
     }
 
+    void offersToForgetANodeFromTheHistory() {
+        applyStatus(StatusBuilder()
+                        .onlyInHistory("g")
+                        .headline(diagnosis::Health::Warning, base::phrase("Node down"))
+                        .headlineTarget(diagnosis::Headline::Page::Nodes, {"g"}));
+        QCOMPARE(m_bar->findChild<QPushButton*>("headlineAcknowledge")->text(), QString("Forget"));
+    }
+
     void wrapsLongHeadline() {
         applyStatus(StatusBuilder().headline(diagnosis::Health::Critical,
                                              base::phrase("network partition")));

@@ -1,0 +1,180 @@
+// Tests what the analyzer reports and retains about nodes that the cluster no longer has.
+#include <gtest/gtest.h>
+
+#include "engine/apps/serf/serf_state_codec.h"
+#include "engine/diagnosis/limits.h"
+#include "tests/support/allocated_bytes.h"
+#include "tests/support/analyzer_fixture.h"
+
+namespace swimscope::diagnosis {
+namespace {
+
+using namespace std::chrono_literals;
+
+base::Bytes encodeSerfNames(const std::vector<std::string>& names,
+                            const std::vector<std::string>& left = {}) {
+    apps::SerfPushPull state;
+    state.leftMembers = left;
+    for (const std::string& name : names) {
+        state.statusLTimes[name] = 3;
+    }
+    return apps::encode(state);
+}
+
+std::vector<std::string> takeChangeTexts(Analyzer& analyzer, Change::Kind kind) {
+    std::vector<std::string> texts;
+    for (const Change& change : analyzer.takeChanges()) {
+        if (change.kind == kind) {
+            texts.push_back(change.text.english());
+        }
+    }
+    return texts;
+}
+
+/// Polls the nodes "a" and "b" without the checks of AnalyzerFixture, which are slow in long runs.
+void pollPair(Analyzer& analyzer, base::Instant now,
+              const std::function<void(test::ViewBuilder&)>& edit) {
+    for (const char* observer : {"a", "b"}) {
+        test::ViewBuilder view(observer);
+        edit(view.at(now - 1ms - base::Instant{}).alive("a").alive("b"));
+        analyzer.apply(now, view.buildEvent());
+    }
+    poller::PollProgress progress;
+    progress.done = true;
+    progress.interval = 5s;
+    analyzer.apply(now, progress);
+}
+
+TEST(DepartedNodes, ReapIsReportedOnceAlthoughAStaleViewListsTheNode) {
+    test::AnalyzerFixture scenario;
+    const auto poll = [&](const std::vector<std::string>& running,
+                          const std::vector<std::string>& known) {
+        scenario.wait(5s).pollRound(running,
+                                    [&](test::ViewBuilder& v) { v.state(encodeSerfNames(known)); });
+        scenario.status();
+    };
+    poll({"a", "b", "c", "d"}, {"a", "b", "c", "d"});
+    for (int round = 0; round < 30; ++round) {
+        scenario.feedNoResponse("c", poller::FetchError::Refused);
+        scenario.feedNoResponse("d", poller::FetchError::Refused);
+        poll({"a", "b"}, {"a", "b", "d"});
+    }
+    EXPECT_EQ(takeChangeTexts(scenario.analyzer(), Change::Kind::Left),
+              std::vector<std::string>{"Dead node c was reaped by all nodes"});
+    EXPECT_EQ(scenario.status().find("c"), nullptr);
+    EXPECT_EQ(scenario.status().counts.dead, 1u);
+}
+
+TEST(DepartedNodes, MemoryUseDoesNotDependOnTheNumberOfFormerNames) {
+    Analyzer analyzer;
+    base::Instant now(100s);
+    const auto nameOf = [](int number) { return "worker-" + std::to_string(number); };
+    std::vector<std::size_t> sizes;
+    for (int number = 100; number <= 1000; ++number) {
+        now += 5s;
+        const std::string name = nameOf(number);
+        const auto edit = [&](test::ViewBuilder& view) {
+            view.alive(name).left(nameOf(number - 1));
+        };
+        pollPair(analyzer, now, edit);
+        test::ViewBuilder own(name);
+        edit(own.at(now - 1ms - base::Instant{}).alive("a").alive("b"));
+        analyzer.apply(now, own.buildEvent());
+        analyzer.apply(now, test::aliveGossip(name, "a", 1));
+        analyzer.apply(now, test::suspectGossip("a", "unlisted-" + name, "a"));
+        poller::ReverseProbeReceived probe;
+        probe.node = probe.advertisedName = name;
+        probe.source = probe.advertisedAddress = test::addressForName(name);
+        analyzer.apply(now, probe);
+        // The poller keeps polling a node after the analyzer has removed it.
+        for (const std::string& former : {nameOf(number - 1), nameOf(number - 50)}) {
+            analyzer.apply(
+                now, poller::FetchFailed{test::addressForName(former), former,
+                                         base::verbatim("refused"), poller::FetchError::Refused});
+        }
+        analyzer.evaluate(now);
+        analyzer.takeChanges();
+        analyzer.takeFindingEvents();
+        analyzer.takeSuspicionChanges();
+        if (number == 640 || number == 1000) {
+            sizes.push_back(test::allocatedBytes());
+        }
+    }
+    // Only the set of former addresses, which has a fixed limit, may still grow.
+    EXPECT_LT(sizes[1], sizes[0] + 360 * 150);
+}
+
+TEST(DepartedNodes, FormerSerfNodesLeaveRoomForANewNode) {
+    Analyzer analyzer;
+    base::Instant now(100s);
+    std::vector<std::string> names;
+    const auto listNames = [&](test::ViewBuilder& view) {
+        view.state(encodeSerfNames({"a", "b"}, names));
+    };
+    for (const std::size_t total : {kMaxTracked - kMaxMeasuredReapedNodes, kMaxTracked}) {
+        now += 5s;
+        while (names.size() + 2 < total) {
+            const std::string& name = names.emplace_back("old-" + std::to_string(names.size()));
+            analyzer.apply(
+                now, poller::FetchFailed{test::addressForName(name), name,
+                                         base::verbatim("refused"), poller::FetchError::Refused});
+        }
+        pollPair(analyzer, now, listNames);
+        analyzer.evaluate(now);
+    }
+    now += 15min;
+    pollPair(analyzer, now, listNames);
+    analyzer.evaluate(now);
+    test::ViewBuilder view("new");
+    analyzer.apply(now, view.at(now - 1ms - base::Instant{}).alive("new").alive("a").buildEvent());
+    EXPECT_TRUE(analyzer.evaluate(now)->find("new")->lastResponseTime());
+}
+
+class RestoredNode : public testing::Test {
+protected:
+    RestoredNode() {
+        const base::WallTime now(1000h);
+        scenario.feed(WallClockSynced{now});
+        scenario.feed(
+            HistoryRestored{{{"d", test::addressForName("d"), Verdict::Alive, now - 1h}}});
+        for (int round = 0; round < 4; ++round) {
+            poll();
+        }
+    }
+    void poll(const test::AnalyzerFixture::ViewEditor& edit = nullptr) {
+        scenario.wait(5s).feedNoResponse("d", poller::FetchError::Refused);
+        scenario.pollRound({"a", "b", "c"}, edit).status();
+    }
+
+    test::AnalyzerFixture scenario;
+};
+
+TEST_F(RestoredNode, IsAttributedToTheHistoryAndCanBeForgotten) {
+    EXPECT_TRUE(scenario.status().find("d")->isOnlyInHistory());
+    EXPECT_EQ(scenario.status().find("d")->agreeingObserverCount(), 0u);
+    const Finding* finding = scenario.find(CauseCode::Dead);
+    ASSERT_TRUE(test::evidenceContains(finding, "Known only from the history"));
+    EXPECT_NE(finding->advice.english().find("Forget"), std::string::npos);
+
+    scenario.feed(NodeAcknowledged{"d"}).status();
+    EXPECT_EQ(scenario.wait(1s).status().find("d"), nullptr);
+    for (int round = 0; round < 4; ++round) {
+        poll();
+    }
+    EXPECT_TRUE(scenario.status().findings.empty()) << scenario.dump();
+    EXPECT_EQ(takeChangeTexts(scenario.analyzer(), Change::Kind::Left),
+              std::vector<std::string>{"Removed d, which was known only from the history"});
+}
+
+TEST_F(RestoredNode, IsAnOrdinaryDeadNodeOnceAMemberListHasIncludedIt) {
+    poll([](test::ViewBuilder& view) { view.dead("d"); });
+    poll();
+    EXPECT_FALSE(scenario.status().find("d")->isOnlyInHistory());
+    EXPECT_EQ(scenario.status().find("d")->agreeingObserverCount(), 3u);
+    scenario.feed(NodeAcknowledged{"d"}).status();
+    poll();
+    EXPECT_NE(scenario.status().find("d"), nullptr);
+}
+
+}  // namespace
+}  // namespace swimscope::diagnosis
