@@ -70,6 +70,12 @@ foreach(folder models bridge widgets pages lab app)
   endforeach()
 endforeach()
 
+if(TARGET gui_bridge_test)
+  target_link_libraries(gui_bridge_test PRIVATE swimscope_sim)
+  set_tests_properties(gui.bridge.name_churn_day PROPERTIES LABELS "gui;soak;full" COST 200
+    TIMEOUT 7200 ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QTEST_FUNCTION_TIMEOUT=7200000")
+endif()
+
 if(TARGET gui_app_test)
   add_dependencies(gui_app_test swimscope)
   target_compile_definitions(gui_app_test PRIVATE SWIMSCOPE_GUI_PROGRAM="$<TARGET_FILE:swimscope>")

@@ -1,0 +1,59 @@
+#include "tests/gui/support/churning_cluster.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/support/allocated_bytes.h"
+
+/// Measures the memory use after a simulated day with a new node name every 5 seconds.
+class NameChurnDayTest : public QObject {
+    Q_OBJECT
+
+    struct Result {
+        /// In MB. `models` excludes `eventLog`, which grows until it has its maximum length.
+        double engine = 0;
+        double models = 0;
+        double eventLog = 0;
+        std::string miscountedChange;
+    };
+
+    static double measureFreedMegabytes(const std::function<void()>& release) {
+        const auto before = static_cast<double>(swimscope::test::allocatedBytes());
+        release();
+        return (before - static_cast<double>(swimscope::test::allocatedBytes())) / 1e6;
+    }
+
+    /// Each part is measured by destroying it, which excludes the simulator.
+    static Result simulate(std::chrono::seconds duration) {
+        swimscope::gui::test::ChurningCluster churn;
+        churn.run(duration);
+        Result result;
+        result.miscountedChange = churn.findMiscountedChange();
+        const int lines = churn.models->eventLog.totalCount();
+        result.eventLog = measureFreedMegabytes([&] { churn.models->eventLog.clear(); });
+        result.models = measureFreedMegabytes([&] { churn.models.reset(); });
+        result.engine = measureFreedMegabytes([&] {
+            churn.recorded.kill();
+            churn.recorded.hosts.clear();
+        });
+        qInfo("After %.1f h: engine %.1f MB, GUI models %.1f MB, event log %.1f MB (%d lines)",
+              static_cast<double>(duration.count()) / 3600, result.engine, result.models,
+              result.eventLog, lines);
+        return result;
+    }
+
+private Q_SLOTS:
+    void memoryUseLevelsOff() {
+        std::chrono::seconds duration(qEnvironmentVariableIntValue("SWIMSCOPE_SOAK_SECONDS"));
+        if (duration.count() == 0) {
+            duration = std::chrono::hours(24);
+        }
+        const Result half = simulate(duration / 2);
+        const Result whole = simulate(duration);
+        QCOMPARE(QString::fromStdString(whole.miscountedChange), QString());
+        QVERIFY(whole.engine < 100);
+        QVERIFY(whole.models + whole.eventLog < 300);
+        QVERIFY(whole.engine < half.engine + 2);
+        QVERIFY(whole.models < half.models + 2);
+    }
+};
+
+SWIMSCOPE_GUI_TEST(NameChurnDayTest)
+#include "name_churn_day_test.moc"
