@@ -36,17 +36,17 @@ class HistoryEndToEndTest : public QObject {
     /// Runs the cluster that observeCluster() connects to.
     std::unique_ptr<SessionBridge> m_cluster;
     /// A recorded instant at which all nodes were alive.
-    base::WallTime m_healthy;
+    swimscope::base::WallTime m_healthy;
     QString m_killed;
 
     SessionBridge& bridge() const { return *m_fixture->bridge; }
     HistoryModel& history() const { return bridge().history(); }
     int deadCount() const { return bridge().nodes().countByState(MemberState::Dead); }
-    bool isRecorded(base::WallTime time) const {
+    bool isRecorded(swimscope::base::WallTime time) const {
         return history().isAvailable() && history().info().extent->until >= time;
     }
-    base::WallTime now() const {
-        return base::fromUnixMilliseconds(bridge().status().clock().liveTime());
+    swimscope::base::WallTime now() const {
+        return swimscope::base::fromUnixMilliseconds(bridge().status().clock().liveTime());
     }
     bool hasActiveFinding(const QString& key) const {
         const int row = bridge().findings().findRow(key);
@@ -56,7 +56,7 @@ class HistoryEndToEndTest : public QObject {
     /// Writes a recording whose replay takes much longer than a second.
     static void writeSlowRecording(const std::string& path) {
         using namespace swimscope;
-        const base::WallTime now = std::chrono::system_clock::now();
+        const swimscope::base::WallTime now = std::chrono::system_clock::now();
         diagnosis::HistoryRestored restored;
         for (int i = 0; i < 2'000; ++i) {
             restored.members.push_back({std::to_string(i), {}, diagnosis::Verdict::Dead, now});
@@ -66,8 +66,8 @@ class HistoryEndToEndTest : public QObject {
         writer.add({{}, now, diagnosis::Input(diagnosis::WallClockSynced{now})});
         writer.add({{}, now, diagnosis::Input(restored)});
         for (int i = 0; i < 100'000; ++i) {
-            writer.add(
-                {base::Instant(i * diagnosis::kReevaluateInterval), now, recording::Evaluation{}});
+            writer.add({swimscope::base::Instant(i * diagnosis::kReevaluateInterval), now,
+                        recording::Evaluation{}});
         }
     }
     void recordHealthyDemo() {
@@ -81,10 +81,10 @@ class HistoryEndToEndTest : public QObject {
         recordHealthyDemo();
         QVERIFY(bridge().demoCluster()->kill(m_killed.toStdString()));
         WAIT_FOR_HISTORY(deadCount() == 1 && bridge().findings().activeCount() > 0);
-        const base::WallTime detected = now();
+        const swimscope::base::WallTime detected = now();
         WAIT_FOR_HISTORY(isRecorded(detected));
     }
-    void seek(base::WallTime time) {
+    void seek(swimscope::base::WallTime time) {
         QSignalSpy moved(&bridge(), &SessionBridge::timeChanged);
         history().seek(time);
         QVERIFY(moved.wait(kTimeoutMs));
@@ -152,7 +152,7 @@ private Q_SLOTS:
         seek(m_healthy);
         QCOMPARE(deadCount(), 0);
         QCOMPARE(bridge().nodes().record(m_killed)->state(), MemberState::Alive);
-        QCOMPARE(bridge().status().clock().now(), base::toUnixMilliseconds(m_healthy));
+        QCOMPARE(bridge().status().clock().now(), swimscope::base::toUnixMilliseconds(m_healthy));
         QVERIFY(bridge().events().totalCount() < eventCount);
         QCOMPARE(m_fixture->find<NodeTableView>("nodeTable").selectedNode(), m_killed);
         QCOMPARE(m_fixture->find<SessionPages>("sessionPages").currentIndex(), int{SideBar::Nodes});
@@ -160,7 +160,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->find<QLabel>("replayLive").text(), QStringLiteral("Now: Warning"));
         QVERIFY(m_fixture->window->windowTitle().startsWith("Replay"));
 
-        const base::WallTime later = now();
+        const swimscope::base::WallTime later = now();
         WAIT_FOR_HISTORY(isRecorded(later));
         QCOMPARE(deadCount(), 0);
         m_fixture->find<QPushButton>("historyGoLive").click();
@@ -330,7 +330,8 @@ private Q_SLOTS:
         reader->read(
             [&](swimscope::recording::StoreReader& store) {
                 hasStarted = true;
-                auto step = swimscope::recording::Replayer(store).seek(base::WallTime::max());
+                auto step =
+                    swimscope::recording::Replayer(store).seek(swimscope::base::WallTime::max());
                 error = step ? "" : step.error().text();
                 return step;
             },
@@ -344,7 +345,7 @@ private Q_SLOTS:
         observeCluster();
         const QLabel& item = m_fixture->find<QLabel>("statusRecording");
         QVERIFY(item.text().startsWith("Recording, "));
-        const base::WallTime start = history().info().extent->from;
+        const swimscope::base::WallTime start = history().info().extent->from;
         disconnectAndWait();
         observeCluster();
         QVERIFY(history().info().extent->from == start);
@@ -391,7 +392,7 @@ private Q_SLOTS:
         observeCluster();
         WAIT_FOR_HISTORY(history().gaps().size() == 1);
         expectOneFault();
-        seek(base::WallTime::max());
+        seek(swimscope::base::WallTime::max());
         expectOneFault();
         seek(history().gaps().front().from + std::chrono::milliseconds(1));
         QVERIFY(m_fixture->bannerMessage("replayBanner").text.contains("not observed"));

@@ -105,7 +105,7 @@ private Q_SLOTS:
 
     void narrowBarKeepsTheSliderWide() {
         QAction action("Action");
-        HistoryBar bar(*m_history, {&action, &action, &action, &action, &action, &action});
+        HistoryBar bar(*m_history, {&action, &action, &action, &action, &action});
         bar.show();
         for (const int width : {600, 1000}) {
             bar.resize(width, bar.height());
