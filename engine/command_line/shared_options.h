@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "engine/command_line/given_settings.h"
 #include "engine/command_line/parser.h"
-#include "engine/session/session.h"
 
 /// Declarations of the options that several commands or both programs accept. Each function adds
 /// options to `app`. The other reference arguments receive the values and must outlive the parse.
@@ -16,20 +16,16 @@ inline constexpr const char* kKeyPrivacyNote =
     "Other users of this host can see --key in the process list. Use --key-file or the\n"
     "SWIMSCOPE_KEYS environment variable to keep keys private.\n";
 
-/// Adds --key, --key-file, --label, --app, --bind, --advertise and --rate-limit. Keys from
-/// `environment` follow the others.
-void addClusterOptions(CLI::App& app, session::LiveSettings& settings, EnvironmentKeys environment);
-/// Adds --via, the --kube options, --upload and --remote-key-file.
-void addRemoteOptions(CLI::App& app, session::RemoteSettings& settings);
-/// Adds --attach, --socket and --history.
-void addAttachOptions(CLI::App& app, session::RemoteSettings& settings);
-/// Adds the options of a local node that the GUI's connection dialog also has, such as --join.
-void addJoinOptions(CLI::App& app, session::LiveSettings& settings);
-/// Adds the connection options that only the CLI has, such as --protocol.
-void addAdvancedOptions(CLI::App& app, session::LiveSettings& settings);
+/// Adds an option for each row of session::settingTable() that `given.route` accepts. A command
+/// that cannot join declares its seeds with addSeedOption().
+void addSettingOptions(CLI::App& app, GivenSettings& given);
+/// Adds an option or a positional argument that supplies the seeds.
+CLI::Option* addSeedOption(CLI::App& app, GivenSettings& given, const std::string& name,
+                           const std::string& help);
+/// Rejects the command line if `status` is an error.
+void rejectIfFailed(const base::Status& status);
 
 void addJson(CLI::App& app, bool& json);
-void addTcpOnly(CLI::App& app, bool& tcpOnly);
 void addShowAll(CLI::App& app, bool& showAll);
 void addVersion(CLI::App& app);
 

@@ -31,12 +31,12 @@ ClusterRunner::~ClusterRunner() {
 }
 
 void ClusterRunner::startSession() {
-    createPrivateFolder(m_config.historyFolder);
-    session::LiveSettings settings = m_config.toLiveSettings();
-    settings.entrySink = m_feed = std::make_shared<session::remote::EntryFeed>();
+    createPrivateFolder(m_config.historyFolder());
+    m_feed = std::make_shared<session::remote::EntryFeed>();
     auto session = session::startLive(
-        std::move(settings),
-        [&loop = m_loop, handle = bindWeakly(&ClusterRunner::handleEvents)] { loop.post(handle); });
+        m_config.settings,
+        [&loop = m_loop, handle = bindWeakly(&ClusterRunner::handleEvents)] { loop.post(handle); },
+        {.entrySink = m_feed});
     if (!session) {
         return handleFailure(session.error());
     }

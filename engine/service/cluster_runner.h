@@ -7,6 +7,7 @@
 #include "engine/service/config.h"
 #include "engine/service/limits.h"
 #include "engine/session/remote/entry_feed.h"
+#include "engine/session/session.h"
 
 namespace swimscope::service {
 

@@ -14,14 +14,12 @@
 #define TOML_ENABLE_FORMATTERS 0
 #include <toml++/toml.h>
 
-#include "engine/base/duration_parser.h"
 #include "engine/base/key_parser.h"
 #include "engine/base/seed.h"
 #include "engine/base/text_file.h"
-#include "engine/diagnosis/limits.h"
 #include "engine/recording/store/history_folder.h"
 #include "engine/service/limits.h"
-#include "engine/session/key_sources.h"
+#include "engine/session/setting_table.h"
 #include "engine/session/settings.h"
 
 namespace swimscope::service {
@@ -64,10 +62,6 @@ public:
             }
             target = *parsed;
         }
-    }
-
-    void readFlag(const std::string& key, bool& target) {
-        read<bool>(key, target, "true or false", [](bool value) { return std::optional(value); });
     }
 
     void readText(const std::string& key, std::string& target) {
@@ -135,92 +129,112 @@ bool isValidClusterName(const std::string& name) {
            std::ranges::all_of(name, isAllowed);
 }
 
-std::optional<base::Duration> parseInterval(const std::string& text) {
-    const auto interval = base::parseDuration(text);
-    return interval >= std::chrono::seconds(1) && interval <= std::chrono::minutes(1)
-               ? interval
-               : std::nullopt;
-}
-
-std::optional<std::uint64_t> parseRateLimit(const std::string& text) {
-    const auto rate = session::parseByteRate(text);
-    return rate && session::checkRateLimit(*rate) ? rate : std::nullopt;
-}
-
 std::optional<base::Endpoint> parseListenAddress(const std::string& text) {
     const auto address = base::parseIpPort(text, Config().listen);
     return address && !text.empty() ? std::optional(*address) : std::nullopt;
 }
 
-std::vector<std::string> readSeeds(TableReader& table) {
+/// Returns the value of a setting that `table` contains.
+session::SettingValue readValue(TableReader& table, const session::Setting& setting) {
+    using Type = session::Setting::Type;
+    const toml::node& node = *table.find(setting.key);
+    std::string text;
+    switch (setting.codec.type) {
+        case Type::Flag:
+            if (!node.is_boolean()) {
+                table.reject(setting.key, "true or false");
+            }
+            return {node.as_boolean()->get() ? "true" : "false"};
+        case Type::Integer:
+            if (!node.is_integer()) {
+                table.reject(setting.key, "an integer");
+            }
+            return {std::to_string(node.as_integer()->get())};
+        case Type::Text:
+        case Type::Words:
+            table.readText(setting.key, text);
+            return {text};
+        case Type::Path:
+            table.readPath(setting.key, text);
+            return {text};
+        case Type::List:
+            break;
+    }
+    if (!node.is_array() || !node.is_homogeneous(toml::node_type::string)) {
+        table.reject(setting.key, "a list of at least one string");
+    }
+    session::SettingValue texts;
+    for (const toml::node& element : *node.as_array()) {
+        texts.push_back(element.as_string()->get());
+    }
+    return texts;
+}
+
+void readSettings(TableReader& table, session::LiveSettings& settings) {
+    constexpr auto kRoute = session::SettingRoute::Service;
+    for (const session::Setting& setting : session::settingTable()) {
+        const toml::node* node = setting.isAcceptedBy(kRoute) ? table.find(setting.key) : nullptr;
+        if (node == nullptr) {
+            continue;
+        }
+        const base::Status status =
+            session::applySettings({{setting.key, readValue(table, setting)}}, kRoute, settings);
+        if (status) {
+            continue;
+        }
+        // The error quotes a path, which must not be a key that was pasted here.
+        const std::string text = node->value_or(std::string());
+        if (setting.codec.type == session::Setting::Type::Path &&
+            (text.empty() || base::parseKeys(text))) {
+            table.reject(setting.key, "the path of a file");
+        }
+        rejectAt(node->source(), status.error());
+    }
+}
+
+void checkSeeds(TableReader& table) {
     const toml::node* node = table.find("seeds");
-    if (node == nullptr || !node->is_array() || !node->is_homogeneous(toml::node_type::string)) {
+    if (node == nullptr) {
         table.reject("seeds", "a list of addresses, such as [\"10.0.0.5:8301\"]");
     }
-    std::vector<std::string> seeds;
     for (const toml::node& seed : *node->as_array()) {
-        seeds.push_back(seed.as_string()->get());
-        if (const auto parsed = base::parseSeed(seeds.back(), session::kDefaultPort); !parsed) {
+        const auto parsed = base::parseSeed(seed.as_string()->get(), session::kDefaultPort);
+        if (!parsed) {
             rejectAt(seed.source(), "Invalid seed: " + parsed.error());
         }
     }
-    return seeds;
 }
 
-std::vector<base::Bytes> readKeys(TableReader& table) {
-    const toml::node* node = table.find("key_file");
-    if (node == nullptr) {
-        return {};
-    }
-    std::string text;
-    table.readText("key_file", text);
-    std::string path;
-    table.readPath("key_file", path);
-    auto keys = session::readKeySources({{}, path}, std::nullopt);
-    if (keys) {
-        return *std::move(keys);
-    }
-    // The error quotes the path, which must not be a key that was pasted here.
-    if (text.empty() || base::parseKeys(text)) {
-        table.reject("key_file", "the path of a file that contains the keys");
-    }
-    rejectAt(node->source(), keys.error());
-}
-
-/// `cluster` contains the history settings, which all clusters share.
-ClusterConfig readCluster(TableReader table, ClusterConfig cluster) {
+/// `history` contains the settings that all clusters share.
+ClusterConfig readCluster(TableReader table, recording::RecordingSettings history) {
+    ClusterConfig cluster;
+    session::LiveSettings& settings = cluster.settings;
+    settings.mode = session::AccessMode::Observe;
     table.readText("name", cluster.name);
-    cluster.keys = readKeys(table);
-    table.readPath("key_file", cluster.keyFile);
-    table.readText("label", cluster.label);
-    table.readText("app", cluster.app);
-    table.readText("bind", cluster.bind);
-    table.readText("advertise", cluster.advertise);
-    table.readPath("dns_config", cluster.dnsConfig);
-    table.read<std::string>("interval", cluster.pollInterval, "a duration from \"1s\" to \"1m\"",
-                            parseInterval);
-    table.read<std::string>("rate_limit", cluster.rateLimit,
-                            "bytes per second from \"1k\" to \"100G\"", parseRateLimit);
-    table.readAmount<std::uint32_t>("expect", cluster.expectedNodes, diagnosis::kMaxTracked, 1);
-    table.readFlag("tcp_only", cluster.isTcpOnly);
-    table.readFlag("any_subnet", cluster.allowAnySubnet);
+    readSettings(table, settings);
     // A misspelled key is reported as unknown before the intended key is reported as missing.
-    table.find("seeds");
     table.rejectUnknownKeys();
     if (!isValidClusterName(cluster.name)) {
         table.reject("name", "up to " + std::to_string(kMaxClusterNameLength) +
                                  " letters, digits, '-', '_' and '.', without a leading '.'");
     }
-    cluster.seeds = readSeeds(table);
-    if (const auto checked = session::checkSettings(cluster.toLiveSettings()); !checked) {
+    checkSeeds(table);
+    if (settings.pollInterval < std::chrono::seconds(1) ||
+        settings.pollInterval > std::chrono::minutes(1)) {
+        table.reject("interval", "a duration from \"1s\" to \"1m\"");
+    }
+    if (const auto checked = session::checkSettings(settings); !checked) {
         rejectAt(table.source(), "Cluster " + cluster.name + ": " + checked.error());
     }
+    history.file = history.folder + "/" + cluster.name + ".swimscope";
+    history.clusterName = cluster.name;
+    settings.recording = std::move(history);
     return cluster;
 }
 
-void readHistory(TableReader table, ClusterConfig& shared) {
-    table.readPath("folder", shared.historyFolder);
-    if (shared.historyFolder.empty()) {
+void readHistory(TableReader table, recording::RecordingSettings& shared) {
+    table.readPath("folder", shared.folder);
+    if (shared.folder.empty()) {
         table.reject("folder", "a path");
     }
     table.readAmount<std::chrono::seconds>("max_age_days", shared.retention.maxAge, 36'500,
@@ -238,8 +252,7 @@ Config readConfig(TableReader root, const ConfigDefaults& defaults) {
     const toml::node* clusters = root.find("cluster");
     root.rejectUnknownKeys();
 
-    ClusterConfig shared;
-    shared.historyFolder = defaults.historyFolder;
+    recording::RecordingSettings shared{.folder = defaults.historyFolder};
     if (history != nullptr) {
         if (history->is_table()) {
             readHistory(root.nested(*history->as_table()), shared);
@@ -262,28 +275,6 @@ Config readConfig(TableReader root, const ConfigDefaults& defaults) {
 }
 
 }  // namespace
-
-session::LiveSettings ClusterConfig::toLiveSettings() const {
-    session::LiveSettings settings;
-    settings.mode = isTcpOnly ? session::AccessMode::ObserveTcp : session::AccessMode::Observe;
-    settings.seeds = seeds;
-    settings.keys = keys;
-    settings.keyFile = keyFile;
-    settings.label = label;
-    settings.app = app;
-    settings.bind = bind;
-    settings.advertise = advertise;
-    settings.dnsConfig = dnsConfig;
-    settings.pollInterval = pollInterval;
-    settings.rateLimit = rateLimit;
-    settings.allowAnySubnet = allowAnySubnet;
-    settings.expectedNodes = expectedNodes;
-    settings.recording = {.file = databasePath(),
-                          .folder = historyFolder,
-                          .clusterName = name,
-                          .retention = retention};
-    return settings;
-}
 
 ConfigDefaults ConfigDefaults::fromEnvironment() {
     const auto readVariable = [](const char* name) {

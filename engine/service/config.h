@@ -1,6 +1,5 @@
 #pragma once
 
-#include <chrono>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -8,8 +7,7 @@
 
 #include "engine/base/address.h"
 #include "engine/base/result.h"
-#include "engine/recording/recording_settings.h"
-#include "engine/session/session.h"
+#include "engine/session/live_settings.h"
 
 /// The configuration file of the service. docs/service.md describes the keys.
 namespace swimscope::service {
@@ -17,30 +15,15 @@ namespace swimscope::service {
 inline constexpr std::uint16_t kDefaultHttpPort = 9946;
 
 /// Everything that determines the session of one cluster. A reload restarts the session if any
-/// field differs. session::LiveSettings documents the fields of the same name.
+/// field differs.
 struct ClusterConfig {
     /// Unique in the configuration, and safe as a file name.
     std::string name;
-    std::vector<std::string> seeds;
-    /// Contents of the key file at the time of loading.
-    std::vector<base::Bytes> keys;
-    std::string keyFile;
-    std::string label;
-    std::string app = "auto";
-    std::string bind;
-    std::string advertise;
-    std::string dnsConfig;
-    base::Duration pollInterval = session::LiveSettings().pollInterval;
-    std::uint64_t rateLimit = session::LiveSettings().rateLimit;
-    std::uint32_t expectedNodes = 0;
-    bool isTcpOnly = false;
-    bool allowAnySubnet = false;
-    std::string historyFolder;
-    recording::Retention retention;
+    /// The settings of a recorded Observe session, with the keys at the time of loading.
+    session::LiveSettings settings;
 
-    std::string databasePath() const { return historyFolder + "/" + name + ".swimscope"; }
-    /// Returns the settings of a recorded Observe session.
-    session::LiveSettings toLiveSettings() const;
+    const std::string& historyFolder() const { return settings.recording->folder; }
+    const std::string& databasePath() const { return settings.recording->file; }
     bool operator==(const ClusterConfig&) const = default;
 };
 

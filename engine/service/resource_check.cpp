@@ -78,9 +78,9 @@ base::Result<std::vector<std::string>> checkResources(const Config& config) {
         }
     }
     for (const ClusterConfig& cluster : config.clusters) {
-        if (const std::error_code error = tryWrite(cluster.historyFolder)) {
+        if (const std::error_code error = tryWrite(cluster.historyFolder())) {
             return base::Error{base::verbatim("Cannot write to the history folder " +
-                                              cluster.historyFolder + ": " + error.message())};
+                                              cluster.historyFolder() + ": " + error.message())};
         }
     }
     return inUse;

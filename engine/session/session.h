@@ -5,14 +5,13 @@
 #include <string>
 #include <vector>
 
-#include "engine/apps/event.h"
 #include "engine/base/result.h"
 #include "engine/diagnosis/input.h"
 #include "engine/events/event_batch.h"
 #include "engine/poller/options.h"
 #include "engine/recording/recording_settings.h"
 #include "engine/session/command.h"
-#include "engine/session/remote/remote_settings.h"
+#include "engine/session/live_settings.h"
 #include "engine/swim/options.h"
 
 namespace swimscope::recording {
@@ -43,117 +42,21 @@ public:
                                     bool /*clear*/) {}
 };
 
-/// Lowest value of LiveSettings::rateLimit in bytes per second.
-inline constexpr std::uint64_t kMinRateLimit = 1'000;
-inline constexpr std::uint64_t kMaxRateLimit = 100'000'000'000;
-
-/// Selects the joins that wait for the user's consent.
-enum class JoinConfirmation : std::uint8_t {
-    /// A join with a specific risk. A command line is explicit enough for any other join.
-    Risks,
-    /// Also a join of a known product outside loopback, because one click can start it.
-    Products,
-    /// Every join through seeds.
-    Always,
-};
-
-/// Settings of a live session with a real cluster, from the connection dialog, a profile or the
-/// command line.
-struct LiveSettings {
-    /// Initial access mode. SetModeCommand changes it at run time.
-    AccessMode mode = AccessMode::ObserveTcp;
-    /// Addresses of any cluster members, as "HOST[:PORT]" or "NAME/HOST[:PORT]".
-    std::vector<std::string> seeds;
-    /// Bind address: "IP:PORT", "IP" or ":PORT". The default is 0.0.0.0:7946 for the local node,
-    /// and all interfaces with an ephemeral port when observing. Port 0 selects an ephemeral port.
-    /// Separate several addresses with spaces or commas. An address without a port uses the port of
-    /// the first address.
-    std::string bind;
-    /// Advertise address, as "IP:PORT" or "IP". If empty, it is selected automatically.
-    std::string advertise;
-    /// Raw gossip keys, primary first.
-    std::vector<base::Bytes> keys;
-    /// File on this host from which `keys` were read, or empty. The session reads it again after a
-    /// decryption failure; see KeyReloader.
-    std::string keyFile;
-    std::string label;
-    /// Set this if a proxy strips the label from incoming traffic (protocol.md 3.5).
-    bool skipInboundLabelCheck = false;
-    /// memberlist protocol version, 1 to 5.
-    std::uint8_t protocolVersion = 2;
-    /// Application protocol: "auto", "plain", "serf" (also Consul and Nomad), "alertmanager" or
-    /// "dskit". The local node supports plain and serf. With "auto" it uses the protocol detected
-    /// in the first response.
-    std::string app = "auto";
-    /// Resolver configuration file for seed host names. If empty, the system's file is used.
-    std::string dnsConfig;
-    /// A finding is raised if fewer nodes are alive. Zero turns the check off.
-    std::uint32_t expectedNodes = 0;
-    /// The pods of RemoteSettings::kube, which the session fills in. They replace the seeds.
-    diagnosis::PodsListed pods;
-    /// If set, the session is recorded, and restores the nodes and findings of the file that it
-    /// continues. After a storage error, the session emits a warning and records in memory.
-    std::optional<recording::RecordingSettings> recording;
+/// What a session receives from its program, as opposed to the user's settings.
+struct SessionContext {
     /// If set, receives the same entries as a recording, on the engine thread.
-    std::shared_ptr<recording::EntrySink> entrySink;
+    std::shared_ptr<recording::EntrySink> entrySink{};
     /// The nodes and findings that a remote engine restores, because that engine has no recording.
-    diagnosis::HistoryRestored history;
-    /// If enabled, the engine runs in another process. Addresses and `dnsConfig` then refer to the
-    /// host of that process. `recording` always refers to this host.
-    RemoteSettings remote;
-
-    /// Interval between poll rounds, which are sampled; see poller::PollSampler. Zero runs a single
-    /// round.
-    base::Duration pollInterval = std::chrono::seconds(5);
-    /// Limit on the bytes per second that polls and probes send and receive, at least
-    /// kMinRateLimit. It does not apply to the protocol traffic of the local node.
-    std::uint64_t rateLimit = 256'000;
-    /// Reports metrics every second while they change. If false, they are reported only on request.
-    /// While the cluster is healthy and unchanged, the local node's successful probes and
-    /// push/pulls are then reported in batches. A batch is reported within five seconds, and always
-    /// before the next event of another kind.
-    bool emitMetrics = true;
-    /// If true, the session starts fetching member lists automatically and, in Observe mode, pings
-    /// nodes to collect their piggybacked gossip. If false, the session only executes commands.
-    bool autoStart = true;
-    /// If true, all listed members are polled. Otherwise only a limited number of hosts outside the
-    /// seeds' subnets is polled. The local node contacts all members regardless of this setting.
-    bool allowAnySubnet = false;
-    /// Optional callback that overrides the poller's options.
-    std::function<void(poller::PollerOptions&)> tunePoller;
-
-    // The remaining settings apply to the local node in Join mode.
-
-    /// Name of the local node (default: "swimscope-HOST").
-    std::string name;
-    /// The risks that need no further consent; see planJoin(). AcceptJoinCommand adds to them.
-    events::JoinRiskKinds acceptedRisks;
-    JoinConfirmation joinConfirmation = JoinConfirmation::Risks;
-    /// Allows the local node to merge clusters, through its seeds or through any peer that
-    /// connects to it.
-    bool allowMerge = false;
-    /// If unset, the preset that was measured before the join applies, or else the LAN preset.
-    std::optional<swim::Timing> timing;
-    /// `verifyIncoming` rejects unencrypted incoming messages, and `verifyOutgoing` encrypts
-    /// outgoing messages. Both apply only if keys are set. Disabling both is the first step in
-    /// enabling encryption in a running cluster.
-    bool verifyIncoming = true;
-    bool verifyOutgoing = true;
-    apps::Tags tags;
-    /// Raw metadata of the local node, at most 512 bytes. If set, it is sent unchanged, even if it
-    /// is empty. The `swimscope` tag, which normally identifies the node as a Swimscope instance,
-    /// is then not added.
-    std::optional<base::Bytes> meta;
-    /// Allows tags that make Consul or Nomad agents treat the local node as one of their servers.
-    bool allowServerTags = false;
-    /// Payload of the local node's acks in a plain cluster, at most 512 bytes. If unset, the
-    /// payload follows the format that the peers use; see planJoin().
-    std::optional<base::Bytes> ackPayload;
-    /// CIDR blocks from which members are accepted, such as "10.0.0.0/8". Empty allows all.
-    std::vector<std::string> allow;
-    /// Optional callback that overrides the local node's options after the timing preset and the
-    /// settings above are applied.
-    std::function<void(swim::Options&)> tuneNode;
+    diagnosis::HistoryRestored history{};
+    /// The pods of a KubeSource when a remote engine starts. They replace the seeds.
+    diagnosis::PodsListed pods{};
+    /// Variables ("NAME=value") that direct the prompts of ssh or kubectl to a program. If there
+    /// are any, the command has no access to the terminal.
+    std::vector<std::string> askpassEnvironment{};
+    /// Hooks with which a test overrides options after the settings are applied. They do not reach
+    /// an engine in another process.
+    std::function<void(poller::PollerOptions&)> tunePoller{};
+    std::function<void(swim::Options&)> tuneNode{};
 };
 
 /// Starts a session with a real cluster on its own engine thread. Fails on invalid settings or a
@@ -162,6 +65,7 @@ struct LiveSettings {
 /// between two calls to takeEvents(), and must only wake the caller's event loop. In Join mode the
 /// session's destructor leaves gracefully, which takes at most about 6 s.
 base::Result<std::unique_ptr<Session>> startLive(LiveSettings settings,
-                                                 std::function<void()> onWake);
+                                                 std::function<void()> onWake,
+                                                 SessionContext context = {});
 
 }  // namespace swimscope::session

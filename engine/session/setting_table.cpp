@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cmath>
 #include <utility>
 
 #include "engine/base/duration_parser.h"
@@ -9,6 +10,7 @@
 #include "engine/diagnosis/limits.h"
 #include "engine/session/key_sources.h"
 #include "engine/session/limits.h"
+#include "engine/session/remote/kube/kube_target.h"
 #include "engine/session/settings.h"
 
 namespace swimscope::session {
@@ -36,6 +38,36 @@ constexpr unsigned kProfile = toBit(SettingRoute::Profile);
 constexpr unsigned kRemote = toBit(SettingRoute::Remote);
 constexpr unsigned kCli = kNode | kPoll | kStatus | kSend;
 constexpr unsigned kEveryRoute = kCli | kGui | kService | kProfile | kRemote;
+
+// The kinds of sources. An attachment through a command is a kind of its own.
+constexpr unsigned kDirect = 1;
+constexpr unsigned kVia = 2;
+constexpr unsigned kKube = 4;
+constexpr unsigned kAttach = 8;
+constexpr unsigned kFile = 16;
+constexpr unsigned kDemo = 32;
+constexpr unsigned kAttachVia = 64;
+constexpr unsigned kAttached = kAttach | kAttachVia;
+/// The sources for which the session has an engine of its own.
+constexpr unsigned kEngines = kDirect | kVia | kKube | kDemo;
+/// The key that selects each alternative of Source, in the order of the bits above.
+constexpr std::string_view kSourceKeys[] = {"", "via", "kube", "attach", "file", "demo"};
+static_assert(std::size(kSourceKeys) == std::variant_size_v<Source>);
+
+unsigned toBit(const Source& source) {
+    const auto* attach = std::get_if<AttachSource>(&source);
+    return attach && !attach->via.empty() ? kAttachVia : 1U << source.index();
+}
+
+/// Returns the decimal number that base::parseBillionths() accepts.
+std::string formatBillionths(std::int64_t count) {
+    constexpr std::int64_t kBillion = 1'000'000'000;
+    std::string text = std::to_string(count / kBillion);
+    if (const std::int64_t fraction = count % kBillion; fraction != 0) {
+        text += "." + std::to_string(kBillion + fraction).substr(1);
+    }
+    return text;
+}
 
 // A format converts between one text and a value. Its parse() returns false for an invalid text,
 // and describeError() then gives the reason.
@@ -100,20 +132,41 @@ struct DurationFormat {
     Type type = Type::Text;
 
     bool parse(const std::string& text, base::Duration& value) const {
+        // A history can be longer than the 1,000 hours that parseDuration() accepts.
+        if (std::uint32_t hours = 0;
+            text.ends_with('h') &&
+            IntegerFormat{0, 100'000}.parse(text.substr(0, text.size() - 1), hours)) {
+            value = std::chrono::hours(hours);
+            return true;
+        }
         const auto duration = base::parseDuration(text);
         value = duration.value_or(value);
         return duration.has_value();
     }
     std::string format(base::Duration value) const {
-        constexpr std::int64_t kSecond = 1'000'000'000;
-        std::string text = std::to_string(value.count() / kSecond);
-        if (const std::int64_t fraction = value.count() % kSecond; fraction != 0) {
-            text += "." + std::to_string(kSecond + fraction).substr(1);
+        constexpr std::chrono::hours kHour(1);
+        if (value % kHour == base::Duration::zero()) {
+            return std::to_string(value / kHour) + "h";
         }
-        return text + "s";
+        return formatBillionths(value.count()) + "s";
     }
     base::Phrase describeError(Name name) const {
         return base::phrase("Invalid {0}: expected a duration such as 500ms, 5s or 1m", name);
+    }
+};
+
+/// Requests per second.
+struct RequestRateFormat {
+    Type type = Type::Text;
+
+    bool parse(const std::string& text, double& value) const {
+        const auto billionths = base::parseBillionths(text);
+        value = static_cast<double>(billionths.value_or(0)) / 1e9;
+        return billionths.has_value();
+    }
+    std::string format(double value) const { return formatBillionths(std::llround(value * 1e9)); }
+    base::Phrase describeError(Name name) const {
+        return base::phrase("Invalid {0}: expected a number", name);
     }
 };
 
@@ -199,6 +252,89 @@ Codec bindField(Value LiveSettings::*member, Format format) {
     return bindAccessors(
         format, [member](const LiveSettings& settings) { return settings.*member; },
         [member](LiveSettings& settings, Value value) { settings.*member = std::move(value); });
+}
+
+/// The row must apply only to the source `Owner`.
+template <typename Owner, typename Value, typename Format>
+Codec bindSourceField(Value Owner::*member, Format format) {
+    return bindAccessors(
+        format,
+        [member](const LiveSettings& settings) -> Value {
+            if (const Owner* owner = std::get_if<Owner>(&settings.source)) {
+                return owner->*member;
+            }
+            return Owner().*member;
+        },
+        [member](LiveSettings& settings, Value value) {
+            std::get<Owner>(settings.source).*member = std::move(value);
+        });
+}
+
+/// Returns the codec of a text that selects the source `Owner`.
+template <typename Owner>
+Codec bindSource(std::string Owner::*member, Type type = Type::Text) {
+    const auto parse = [member](const SettingValue& texts, Name, LiveSettings& settings) {
+        if (!std::holds_alternative<Owner>(settings.source)) {
+            settings.source = Owner();
+        }
+        std::get<Owner>(settings.source).*member = texts.front();
+        return base::Status();
+    };
+    return {type, parse, [member](const LiveSettings& settings) {
+                const Owner* owner = std::get_if<Owner>(&settings.source);
+                return owner ? SettingValue{owner->*member} : SettingValue();
+            }};
+}
+
+Codec bindAttach() {
+    Codec codec = bindSource(&AttachSource::cluster);
+    codec.parse = [select = codec.parse](const SettingValue& texts, Name name,
+                                         LiveSettings& settings) {
+        settings.mode = AccessMode::Observe;
+        return select(texts, name, settings);
+    };
+    return codec;
+}
+
+Codec bindKube() {
+    Codec codec = bindSource(&KubeSource::target);
+    codec.parse = [select = codec.parse](const SettingValue& texts, Name name,
+                                         LiveSettings& settings) -> base::Status {
+        if (const auto target = remote::parseKubeTarget(texts.front()); !target) {
+            return base::Error{target.error()};
+        }
+        return select(texts, name, settings);
+    };
+    return codec;
+}
+
+Codec bindDemo() {
+    return bindAccessors(
+        FlagFormat{}, [](const LiveSettings& settings) { return settings.isDemo(); },
+        [](LiveSettings& settings, bool isDemo) {
+            settings.source = isDemo ? Source(DemoSource()) : Source(DirectSource());
+        });
+}
+
+Codec bindVia() {
+    const auto parse = [](const SettingValue& texts, Name name,
+                          LiveSettings& settings) -> base::Status {
+        const std::string& command = texts.front();
+        // An unset shell variable must not make the session contact this host's network.
+        if (command.find_first_not_of(' ') == std::string::npos || command.size() > kMaxViaLength) {
+            return base::Error{base::phrase(
+                "Invalid {0}: expected a command such as 'ssh bastion', of at most {1} bytes", name,
+                kMaxViaLength)};
+        }
+        if (auto* attach = std::get_if<AttachSource>(&settings.source)) {
+            attach->via = command;
+        } else {
+            settings.source = ViaSource{command};
+        }
+        return {};
+    };
+    return {Type::Text, parse,
+            [](const LiveSettings& settings) { return SettingValue{settings.via()}; }};
 }
 
 Codec bindOptionalBytes(std::optional<base::Bytes> LiveSettings::*member) {
@@ -323,91 +459,155 @@ std::vector<Setting> makeRows() {
     const FlagFormat flag;
     const FlagFormat negatedFlag{.isInverted = true};
     const TextFormat text;
+    const TextFormat requiredText{.isRequired = true};
     return {
+        // The source. These rows come first, because the others apply only to some sources.
+        {"attach", bindAttach(), kStatus | kGui | kProfile, kDirect | kAttached, "CLUSTER",
+         "Show this cluster of a running 'swimscope-node serve' instead of polling it"},
+        {"kube", bindKube(), kCli | kGui | kProfile, kDirect | kKube, "TARGET",
+         "Connect to the pods of [NAMESPACE/]KIND/NAME[:PORT] with kubectl; KIND is svc, sts or "
+         "pod"},
+        {"demo", bindDemo(), kGui, kDirect | kDemo, "",
+         "Start a demo cluster on this host and join it"},
+        {"file", bindSource(&FileSource::path, Type::Path), kGui, kDirect | kFile, "FILE",
+         "Open this recording, lesson or lab run instead of connecting", "recording"},
+        {"via", bindVia(), kCli | kGui | kProfile, kDirect | kVia | kAttached, "COMMAND",
+         "Run the engine on another host through this command, such as 'ssh bastion' (default: "
+         "this host)"},
+        {"socket", bindSourceField(&AttachSource::socket, requiredText), kStatus | kGui | kProfile,
+         kAttached, "FILE",
+         std::string("Attach through this socket (default: ") + kDefaultServiceSocket + ")"},
+        {"history", bindSourceField(&AttachSource::history, DurationFormat{}), kGui | kProfile,
+         kAttached, "TIME",
+         "Download this much of the service's history, such as 72h (default: 24h)"},
+        {"kube_context", bindSourceField(&KubeSource::context, requiredText),
+         kCli | kGui | kProfile, kKube, "NAME",
+         "Use this context of kubectl (default: the current context)"},
+        {"kube_debug", bindSourceField(&KubeSource::allowDebugContainer, flag), kCli | kGui, kKube,
+         "", "Add one debug container if no pod has a shell and a writable folder (default: ask)"},
+        {"kube_image", bindSourceField(&KubeSource::image, text), kCli | kGui | kProfile, kKube,
+         "IMAGE",
+         "Use this image, which needs a shell, for the debug container (default: busybox)"},
+        {"upload", bindField(&S::allowUpload, flag), kCli | kGui, kVia | kKube | kAttachVia, "",
+         "Copy swimscope-node to the remote host or pod if it is missing there (default: ask)"},
+        {"remote_key_file", bindField(&S::remoteKeyFile, text), kCli | kGui | kProfile | kRemote,
+         kVia | kKube, "PATH", "Read gossip keys from this file on the remote host"},
+
         // The cluster
-        {"seeds", bindList<std::string>(&S::seeds, text), kEveryRoute, "[NAME/]HOST[:PORT]",
+        {"seeds", bindList<std::string>(&S::seeds, text), kEveryRoute, kDirect | kVia,
+         "[NAME/]HOST[:PORT]",
          "Join through this seed, or through the DNS SRV records of _SERVICE._tcp.DOMAIN; "
          "repeatable",
          "--join"},
-        {"mode", bindField(&S::mode, modes), kProfile | kRemote},
-        {"tcp_only", bindTcpOnly(), kStatus | kGui | kService, "",
+        {"mode", bindField(&S::mode, modes), kProfile | kRemote, kEngines},
+        {"tcp_only", bindTcpOnly(), kStatus | kGui | kService, kEngines, "",
          "Observe over TCP only and do not measure RTT"},
-        {"keys", bindKeys(), kCli | kGui | kRemote, "KEY",
+        {"keys", bindKeys(), kCli | kGui | kRemote, kEngines, "KEY",
          "Use this gossip key (base64 or hex); repeatable, primary key first", "--key"},
-        {"key_file", bindKeyFile(), kCli | kGui | kService, "FILE",
+        {"key_file", bindKeyFile(), kCli | kGui | kService, kEngines, "FILE",
          "Read gossip keys from a file: one per line, a Serf or Consul keyring, or a "
          "configuration file"},
-        {"label", bindField(&S::label, text), kEveryRoute, "TEXT",
+        {"label", bindField(&S::label, text), kEveryRoute, kEngines, "TEXT",
          "Set the cluster label (default: none)"},
-        {"app", bindField(&S::app, applications), kEveryRoute, "auto|plain|serf|alertmanager|dskit",
+        {"app", bindField(&S::app, applications), kEveryRoute, kEngines,
+         "auto|plain|serf|alertmanager|dskit",
          "Set the application; use serf for Consul and Nomad, and dskit for Loki, Mimir and Tempo "
          "(default: auto)"},
-        {"bind", bindField(&S::bind, TextFormat{Type::Words}), kEveryRoute, "IP:PORT",
+        {"bind", bindField(&S::bind, TextFormat{Type::Words}), kEveryRoute, kEngines, "IP:PORT",
          "Listen on this address; repeatable for a node, which sends from the first (default: "
          "0.0.0.0:7946 for a node, otherwise any address and port)"},
-        {"advertise", bindField(&S::advertise, text), kEveryRoute, "IP:PORT",
+        {"advertise", bindField(&S::advertise, text), kEveryRoute, kEngines, "IP:PORT",
          "Set the address at which nodes can reach this host (default: auto-detect)"},
-        {"skip_inbound_label_check", bindField(&S::skipInboundLabelCheck, flag), kCli | kRemote, "",
+        {"skip_inbound_label_check", bindField(&S::skipInboundLabelCheck, flag), kCli | kRemote,
+         kEngines, "",
          "Expect incoming traffic without a label, for use behind a proxy that removes it"},
-        {"protocol", bindField(&S::protocolVersion, IntegerFormat{1, 5}), kCli | kRemote,
+        {"protocol", bindField(&S::protocolVersion, IntegerFormat{1, 5}), kCli | kRemote, kEngines,
          "1|2|3|4|5", "Set the memberlist protocol version (default: 2)"},
         {"dns_config", bindField(&S::dnsConfig, TextFormat{Type::Path}), kCli | kService | kRemote,
-         "FILE", "Read the DNS server from this file (default: /etc/resolv.conf)"},
-        {"remote_key_file",
-         bindAccessors(
-             text, [](const S& settings) { return settings.remote.keyFile; },
-             [](S& settings, std::string path) { settings.remote.keyFile = std::move(path); }),
-         kRemote},
+         kEngines, "FILE", "Read the DNS server from this file (default: /etc/resolv.conf)"},
 
         // Polling
-        {"interval", bindField(&S::pollInterval, DurationFormat{}), kService | kRemote},
-        {"rate_limit", bindField(&S::rateLimit, ByteRateFormat{}), kEveryRoute, "RATE",
+        {"interval", bindField(&S::pollInterval, DurationFormat{}), kService | kRemote, kEngines},
+        {"rate_limit", bindField(&S::rateLimit, ByteRateFormat{}), kEveryRoute, kEngines, "RATE",
          "Limit polls and probes to this many bytes per second (default: 256k)"},
         {"expect", bindField(&S::expectedNodes, IntegerFormat{0, diagnosis::kMaxTracked}),
-         kEveryRoute & ~kSend, "N",
+         kEveryRoute & ~kSend, kEngines, "N",
          "Report a finding if fewer nodes are alive (default: 0, no minimum)"},
         {"any_subnet", bindField(&S::allowAnySubnet, flag), kPoll | kStatus | kService | kRemote,
-         "",
+         kEngines, "",
          "Poll hosts outside the subnets of the given addresses, even if there are more than 256"},
-        {"emit_metrics", bindField(&S::emitMetrics, flag), kRemote},
-        {"auto_start", bindField(&S::autoStart, flag), kRemote},
+        {"ping_rate", bindField(&S::pingRate, RequestRateFormat{}), kRemote, kEngines},
+        {"probe_rate", bindField(&S::probeRate, RequestRateFormat{}), kRemote, kEngines},
+        {"reverse_probes", bindField(&S::allowReverseProbes, flag), kRemote, kEngines},
+        {"emit_metrics", bindField(&S::emitMetrics, flag), kRemote, kEngines},
+        {"auto_start", bindField(&S::autoStart, flag), kRemote, kEngines},
 
         // The local node
-        {"name", bindField(&S::name, text), kNode | kGui | kProfile | kRemote, "NODE",
+        {"name", bindField(&S::name, text), kNode | kGui | kProfile | kRemote, kEngines, "NODE",
          "Set the local node's name (default: swimscope-HOST)"},
-        {"timing", bindField(&S::timing, timings), kNode | kGui | kProfile | kRemote,
+        {"timing", bindField(&S::timing, timings), kNode | kGui | kProfile | kRemote, kEngines,
          "auto|lan|wan|local",
          "Set the timing preset, which should match the cluster's (default: auto, as measured in "
          "Observe mode and otherwise lan)"},
         {"tags", bindList<TagFormat::Tag>(&S::tags, TagFormat{}), kNode | kGui | kProfile | kRemote,
-         "KEY=VALUE", "Add a tag; repeatable. The tag swimscope=VERSION is always added", "--tag"},
-        {"meta", bindOptionalBytes(&S::meta), kNode | kGui | kProfile | kRemote, "TEXT",
+         kEngines, "KEY=VALUE", "Add a tag; repeatable. The tag swimscope=VERSION is always added",
+         "--tag"},
+        {"meta", bindOptionalBytes(&S::meta), kNode | kGui | kProfile | kRemote, kEngines, "TEXT",
          "Send this metadata unchanged instead of tags (default: swimscope=VERSION)"},
-        {"merge", bindField(&S::allowMerge, flag), kNode | kGui | kRemote, "",
+        {"merge", bindField(&S::allowMerge, flag), kNode | kGui | kRemote, kEngines, "",
          "Join even if the seeds belong to separate clusters, which merges them"},
-        {"accepted_risks", bindList<Risk>(&S::acceptedRisks, risks), kRemote},
-        {"join_confirmation", bindField(&S::joinConfirmation, confirmations), kRemote},
-        {"reuse_name", bindRiskFlag({Risk::NameReuse}), kNode, "",
+        {"accepted_risks", bindList<Risk>(&S::acceptedRisks, risks), kRemote, kEngines},
+        {"join_confirmation", bindField(&S::joinConfirmation, confirmations), kRemote, kEngines},
+        {"reuse_name", bindRiskFlag({Risk::NameReuse}), kNode, kEngines, "",
          "Join even if the name belongs to a failed or left Serf, Consul or Nomad agent"},
-        {"force", bindRiskFlag({Risk::UnknownProgram, Risk::Application}), kNode, "",
+        {"force", bindRiskFlag({Risk::UnknownProgram, Risk::Application}), kNode, kEngines, "",
          "Join without asking, even if the application is unknown or may be harmed"},
-        {"allow_server_tags", bindField(&S::allowServerTags, flag), kNode | kRemote, "",
+        {"allow_server_tags", bindField(&S::allowServerTags, flag), kNode | kRemote, kEngines, "",
          "Allow role=consul and role=nomad, which make agents treat the local node as a server"},
-        {"ack_payload", bindOptionalBytes(&S::ackPayload), kNode | kRemote, "TEXT",
+        {"ack_payload", bindOptionalBytes(&S::ackPayload), kNode | kRemote, kEngines, "TEXT",
          "Send this payload in acks to a plain memberlist program (default: empty, or a minimal "
          "object if the nodes use JSON or msgpack)"},
-        {"allow", bindList<std::string>(&S::allow, text), kNode | kRemote, "ADDRESS/PREFIX",
-         "Accept only nodes in this network; repeatable (default: any network)"},
-        {"no_verify_incoming", bindField(&S::verifyIncoming, negatedFlag), kNode | kRemote, "",
-         "Accept unencrypted traffic, for enabling encryption on a running cluster"},
-        {"no_verify_outgoing", bindField(&S::verifyOutgoing, negatedFlag), kNode | kRemote, "",
-         "Send unencrypted traffic, for enabling encryption on a running cluster"},
+        {"allow", bindList<std::string>(&S::allow, text), kNode | kRemote, kEngines,
+         "ADDRESS/PREFIX", "Accept only nodes in this network; repeatable (default: any network)"},
+        {"no_verify_incoming", bindField(&S::verifyIncoming, negatedFlag), kNode | kRemote,
+         kEngines, "", "Accept unencrypted traffic, for enabling encryption on a running cluster"},
+        {"no_verify_outgoing", bindField(&S::verifyOutgoing, negatedFlag), kNode | kRemote,
+         kEngines, "", "Send unencrypted traffic, for enabling encryption on a running cluster"},
     };
+}
+
+using NameOf = std::function<std::string(const Setting&)>;
+
+/// Explains why `row` does not apply to `source`.
+base::Phrase describeConflict(const Setting& row, const Source& source, const NameOf& nameOf) {
+    const auto nameSource = [&nameOf](std::size_t index) {
+        return nameOf(*findSetting(kSourceKeys[index]));
+    };
+    if (toBit(source) == kAttach && (row.sources & kAttachVia) != 0) {
+        return base::phrase("{0} requires {1}", nameOf(row), nameOf(*findSetting("via")));
+    }
+    if (toBit(source) != kDirect) {
+        return base::phrase("Cannot combine {0} with {1}", nameSource(source.index()), nameOf(row));
+    }
+    std::vector<std::string> required;
+    for (std::size_t index = 1; index < std::size(kSourceKeys); ++index) {
+        if ((row.sources >> index & 1) != 0) {
+            required.push_back(nameSource(index));
+        }
+    }
+    if (required.size() == 1) {
+        return base::phrase("{0} requires {1}", nameOf(row), required[0]);
+    }
+    return base::phrase("{0} requires {1} or {2}", nameOf(row), required[0], required[1]);
 }
 
 }  // namespace
 
 }  // namespace setting_rows
+
+bool Setting::appliesTo(const Source& source) const {
+    return (sources & setting_rows::toBit(source)) != 0;
+}
 
 std::string Setting::optionName() const {
     if (!option.empty()) {
@@ -423,23 +623,31 @@ std::span<const Setting> settingTable() {
     return kRows;
 }
 
+const Setting* findSetting(std::string_view key) {
+    const std::span<const Setting> rows = settingTable();
+    const auto row = std::ranges::find(rows, key, &Setting::key);
+    return row == rows.end() ? nullptr : &*row;
+}
+
 base::Status applySettings(const SettingValues& values, SettingRoute route, LiveSettings& settings,
                            const std::function<std::string(const Setting&)>& nameOf) {
-    const std::span<const Setting> rows = settingTable();
     for (const auto& value : values) {
-        const auto row = std::ranges::find(rows, value.first, &Setting::key);
-        if (row == rows.end() || !row->isAcceptedBy(route)) {
+        if (const Setting* row = findSetting(value.first); !row || !row->isAcceptedBy(route)) {
             return base::Error{
                 base::phrase("Unknown setting \"{0}\"",
                              base::truncateText(base::maskKeys(value.first), kMaxQuotedLength))};
         }
     }
-    for (const Setting& row : rows) {
+    const setting_rows::NameOf findName = nameOf ? nameOf : setting_rows::NameOf(&Setting::key);
+    for (const Setting& row : settingTable()) {
         const auto value = values.find(row.key);
         if (value == values.end()) {
             continue;
         }
-        const std::string name = nameOf ? nameOf(row) : row.key;
+        if (!row.appliesTo(settings.source)) {
+            return base::Error{setting_rows::describeConflict(row, settings.source, findName)};
+        }
+        const std::string name = findName(row);
         if (row.codec.type != Setting::Type::List && value->second.size() != 1) {
             return base::Error{base::phrase("Invalid {0}: expected one value", name)};
         }
@@ -454,7 +662,7 @@ SettingValues listSettings(const LiveSettings& settings, SettingRoute route,
                            const LiveSettings& defaults) {
     SettingValues values;
     for (const Setting& row : settingTable()) {
-        if (!row.isAcceptedBy(route)) {
+        if (!row.isAcceptedBy(route) || !row.appliesTo(settings.source)) {
             continue;
         }
         if (SettingValue value = row.codec.format(settings); value != row.codec.format(defaults)) {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "engine/base/result.h"
-#include "engine/session/session.h"
+#include "engine/session/live_settings.h"
 
 /// The table that defines the settings for every route. docs/CONTRIBUTING.md describes how to add a
 /// row. All functions are thread-safe.
@@ -59,30 +59,36 @@ struct Setting {
     Codec codec;
     /// One bit for each SettingRoute that accepts the setting.
     unsigned routes = 0;
+    /// One bit for each kind of Source to which the setting applies.
+    unsigned sources = 0;
     /// Placeholder and description in the help. Empty if no command line accepts the setting.
     std::string valueName{};
     std::string help{};
-    /// Name of the option, if it differs from the key.
+    /// Name of the option, if it differs from the key. A name without dashes is positional.
     std::string option{};
 
     bool isAcceptedBy(SettingRoute route) const {
         return (routes >> static_cast<unsigned>(route) & 1) != 0;
     }
+    bool appliesTo(const Source& source) const;
     /// Returns the name of the option, such as "--rate-limit".
     std::string optionName() const;
 };
 
 /// Returns the rows in the order in which they are applied and listed in the help.
 std::span<const Setting> settingTable();
+/// Returns null if no row has this key.
+const Setting* findSetting(std::string_view key);
 
 /// Parses `values` into `settings`. A list replaces the previous list. Fails if `route` does not
-/// accept a key or a value is invalid, and then leaves `settings` partly changed. Errors refer to a
-/// setting by `nameOf`, or else by its key. Reads the file of the setting key_file.
+/// accept a key, a setting does not apply to the resulting source or a value is invalid, and then
+/// leaves `settings` partly changed. Errors refer to a setting by `nameOf`, or else by its key.
+/// Reads the file of the setting key_file.
 base::Status applySettings(const SettingValues& values, SettingRoute route, LiveSettings& settings,
                            const std::function<std::string(const Setting&)>& nameOf = {});
 
-/// Returns the values that `route` accepts and that differ from `defaults`. Only the routes of
-/// command lines and SettingRoute::Remote accept gossip keys.
+/// Returns the values that `route` accepts, that apply to the source and that differ from
+/// `defaults`. Only the routes of command lines and SettingRoute::Remote accept gossip keys.
 SettingValues listSettings(const LiveSettings& settings, SettingRoute route,
                            const LiveSettings& defaults = {});
 

@@ -40,10 +40,10 @@ constexpr std::array<std::string_view, 2> kServerRoles{"consul", "nomad"};
 
 base::Status checkSeeds(SessionConfig& config) {
     const LiveSettings& settings = config.settings;
-    usePodsAsSeeds(config, settings.pods);
+    usePodsAsSeeds(config, config.context.pods);
     config.seedAddresses.clear();
     if (settings.autoStart && settings.seeds.empty() && settings.mode != AccessMode::Join &&
-        !settings.remote.kube) {
+        !settings.kube()) {
         return base::Error{base::phrase("Observe mode requires the address of at least one node")};
     }
     for (const std::string& seed : settings.seeds) {
@@ -230,9 +230,6 @@ base::Result<swim::Options> makeOptions(const LiveSettings& settings) {
     }
     options.allowed = *std::move(allowed);
     options.versions.pCur = settings.protocolVersion;
-    if (settings.tuneNode) {
-        settings.tuneNode(options);
-    }
     return options;
 }
 
@@ -355,9 +352,10 @@ base::Status checkMetadata(const LiveSettings& settings) {
     return {};
 }
 
-base::Result<SessionConfig> checkSettings(LiveSettings settings) {
+base::Result<SessionConfig> checkSettings(LiveSettings settings, SessionContext context) {
     SessionConfig config;
     config.settings = std::move(settings);
+    config.context = std::move(context);
     config.settings.seeds = base::splitAddresses(config.settings.seeds);
     if (config.settings.name.empty()) {
         config.settings.name = defaultNodeName();
@@ -366,17 +364,18 @@ base::Result<SessionConfig> checkSettings(LiveSettings settings) {
     if (!config.settings.keyFile.empty()) {
         config.readKeys = [path = config.settings.keyFile] { return rereadKeyFile(path); };
     }
-    if (const std::string& via = config.settings.remote.via; !via.empty()) {
+    if (const std::string via = config.settings.via();
+        !via.empty() || std::holds_alternative<ViaSource>(config.settings.source)) {
         if (base::Status status = remote::checkViaCommand(via); !status) {
             return base::Error{status.error()};
         }
     }
-    if (const auto& kube = config.settings.remote.kube) {
+    if (const KubeSource* kube = config.settings.kube()) {
         if (const auto target = remote::parseKubeTarget(kube->target); !target) {
             return base::Error{target.error()};
         }
     }
-    if (config.settings.remote.attach) {
+    if (config.settings.attach()) {
         return config;
     }
     if (base::Status status = checkName(config.settings.name); !status) {

@@ -19,6 +19,7 @@ inline constexpr std::uint16_t kDefaultPort = 7946;
 /// LiveSettings after parsing and validation, with the default node name filled in.
 struct SessionConfig {
     LiveSettings settings;
+    SessionContext context;
     /// True if Swimscope chose the node name, false if the user did.
     bool hasDefaultName = false;
     /// True if the engine runs for a session on another host.
@@ -58,7 +59,7 @@ base::Status checkNotAKey(const std::string& address);
 /// Validates the application, tags, metadata and ack payload.
 base::Status checkMetadata(const LiveSettings& settings);
 /// Validates the settings as far as possible without network access.
-base::Result<SessionConfig> checkSettings(LiveSettings settings);
+base::Result<SessionConfig> checkSettings(LiveSettings settings, SessionContext context = {});
 
 /// Puts `seeds` in front of the configured ones, without repeating any.
 void addSeeds(LiveSettings& settings, const std::vector<std::string>& seeds);

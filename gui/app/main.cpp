@@ -96,15 +96,6 @@ QString optionOrSetting(const QString& given, const char* key) {
     return given.isEmpty() ? QSettings().value(QLatin1String(key)).toString() : given;
 }
 
-QString findProfileId(const ProfileStore& profiles, const QString& name) {
-    for (const ClusterProfile& profile : profiles.profiles()) {
-        if (profile.name.compare(name, Qt::CaseInsensitive) == 0) {
-            return profile.id;
-        }
-    }
-    return {};
-}
-
 /// The session that the atexit handler shuts down. Qt exits immediately when the X server
 /// connection is lost, for example at logout. Without a graceful leave, peers would mark the local
 /// node as failed.
@@ -170,12 +161,13 @@ int run(const StartOptions& options) {
                          : QFile::decodeName(swimscope::recording::defaultHistoryFolder().c_str()));
     ProfileStore profiles(ProfileStore::defaultDirectory());
     KeyStore keyStore(makeKeyring());
-    const QString profileId = findProfileId(profiles, options.profile);
-    if (!options.profile.isEmpty() && profileId.isEmpty()) {
-        std::fprintf(stderr, "swimscope: %s\n",
-                     qPrintable(QCoreApplication::translate("CommandLine", "Profile “%1” not found")
-                                    .arg(options.profile)));
-        return command_line::kExitUsage;
+    std::optional<ClusterProfile> profile;
+    if (!options.profile.isEmpty()) {
+        if (const QString error = loadProfile(profiles, options, profile.emplace());
+            !error.isEmpty()) {
+            std::fprintf(stderr, "swimscope: %s\n", qPrintable(error));
+            return command_line::kExitUsage;
+        }
     }
     MainWindow window(
         bridge, translator, profiles, keyStore,
@@ -198,17 +190,16 @@ int run(const StartOptions& options) {
     if (takesScreenshots && !options.lab) {
         ScreenshotTour::captureWelcomeScreen(window, options.screenshotDirectory);
     }
-    if (!profileId.isEmpty()) {
+    if (profile) {
         // Defer the call until the event loop runs. It may open a dialog, and a termination signal
         // or the screenshot tour must be able to quit the application while that dialog is open.
-        QTimer::singleShot(0, &window,
-                           [&] { window.startProfile(profileId, options.profileKeys); });
+        QTimer::singleShot(0, &window, [&] { window.startProfile(*profile); });
     }
     if (options.connection) {
         QString error;
-        if (takesScreenshots && !options.connection->recordingFile.isEmpty()) {
+        if (takesScreenshots && options.connection->file()) {
             // An unattended run must exit instead of showing an error dialog.
-            error = checkRecordingFile(options.connection->recordingFile);
+            error = checkRecordingFile(QFile::decodeName(options.connection->file()->path.c_str()));
         }
         if (error.isEmpty()) {
             error = window.startSession(*options.connection);

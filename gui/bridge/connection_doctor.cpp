@@ -34,7 +34,7 @@ ConnectionDoctor::~ConnectionDoctor() = default;
 
 QString ConnectionDoctor::checkSeeds(const ConnectionSettings& settings) {
     cancel();
-    const auto mapped = toLiveSettings(settings);
+    const auto mapped = applyConsents(settings);
     if (!mapped) {
         return translatePhrase(mapped.error().phrase());
     }
@@ -47,14 +47,15 @@ QString ConnectionDoctor::checkSeeds(const ConnectionSettings& settings) {
         // An advertised address usually forwards only to the local node's configured port, and the
         // check uses a different port. Pings from the seed would never arrive, so skip the inbound
         // UDP test.
-        liveSettings.tunePoller = [](poller::PollerOptions& options) { options.self.reset(); };
+        liveSettings.allowReverseProbes = false;
     }
     liveSettings.autoStart = false;
-    if ((liveSettings.seeds.empty() && !settings.kube) || settings.attach) {
+    if ((liveSettings.seeds.empty() && !settings.kube()) || settings.attach()) {
         return tr("Enter at least one seed address to test");
     }
     const std::vector<std::string> seeds = liveSettings.seeds;
-    auto session = m_factory(std::move(liveSettings), [] {});
+    auto session = m_factory(std::move(liveSettings), [] {},
+                             {.askpassEnvironment = settings.askpassEnvironment});
     if (!session) {
         return translatePhrase(session.error().phrase());
     }

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "gui/bridge/background_task.h"
-#include "gui/bridge/settings_mapping.h"
 #include "gui/models/common/engine_text.h"
 
 namespace swimscope::gui {
@@ -44,14 +43,12 @@ recording::RecordingSettings RecordingBridge::makeSettings(
     const ConnectionSettings& connection) const {
     recording::RecordingSettings settings;
     settings.profileId = connection.profileId.toStdString();
-    settings.label = connection.label.toStdString();
-    settings.via = toRemoteSettings(connection).identity();
-    for (const QString& seed : connection.seeds) {
-        settings.seeds.push_back(seed.toStdString());
-    }
+    settings.label = connection.label;
+    settings.via = connection.routeIdentity();
+    settings.seeds = connection.seeds;
     settings.clusterName = connection.clusterName.toStdString();
     settings.includePayloads = m_preferences.includePayloads;
-    if (m_preferences.isEnabled && !connection.isDemo) {
+    if (m_preferences.isEnabled && !connection.isDemo()) {
         settings.folder = QFile::encodeName(m_folder).toStdString();
         settings.retention = {std::chrono::days(m_preferences.days),
                               static_cast<std::uint64_t>(m_preferences.megabytes) * 1'000'000};

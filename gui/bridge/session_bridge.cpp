@@ -42,14 +42,14 @@ void unescapeNodeName(session::SessionCommand& command) {
 /// Checks `settings` without starting a session. Returns an error message, or an empty string if
 /// they are valid.
 QString validateSettings(const ConnectionSettings& settings) {
-    if (!settings.recordingFile.isEmpty()) {
+    if (settings.file()) {
         return {};
     }
-    const auto mapped = toLiveSettings(settings);
+    const auto mapped = applyConsents(settings);
     if (!mapped) {
         return translatePhrase(mapped.error().phrase());
     }
-    if (settings.attach) {
+    if (settings.attach()) {
         return {};
     }
     const auto checked = session::checkSettings(*mapped);
@@ -61,27 +61,19 @@ QString validateSettings(const ConnectionSettings& settings) {
 void ignoreWakeUp() {}
 
 base::Result<std::unique_ptr<session::Session>> createSession(const ConnectionSettings& settings) {
-    auto mapped = toLiveSettings(settings);
+    auto mapped = applyConsents(settings);
     if (!mapped) {
         return base::Error{mapped.error()};
     }
-    return session::startLive(*std::move(mapped), ignoreWakeUp);
+    return session::startLive(*std::move(mapped), ignoreWakeUp,
+                              {.askpassEnvironment = settings.askpassEnvironment});
 }
 
 /// Starts the demo cluster and points `settings` to it.
 base::Result<std::unique_ptr<session::DemoCluster>> startDemoCluster(ConnectionSettings& settings) {
-    const auto mapped = toLiveSettings(settings);
-    if (!mapped) {
-        return base::Error{mapped.error()};
-    }
-    auto cluster = session::DemoCluster::start(*mapped);
+    auto cluster = session::DemoCluster::start(settings);
     if (cluster) {
-        const session::LiveSettings joined = (*cluster)->sessionSettings(*mapped);
-        settings.bind = QString::fromStdString(joined.bind);
-        settings.seeds.clear();
-        for (const std::string& seed : joined.seeds) {
-            settings.seeds << QString::fromStdString(seed);
-        }
+        static_cast<session::LiveSettings&>(settings) = (*cluster)->sessionSettings(settings);
     }
     return cluster;
 }
@@ -207,16 +199,18 @@ QString SessionBridge::start(const ConnectionSettings& settings) {
 }
 
 QString SessionBridge::startSession(ConnectionSettings settings) {
-    if (!settings.recordingFile.isEmpty()) {
+    if (settings.file()) {
         resetModels(settings);
         m_history.setSource(HistoryModel::Source::File);
         m_historyBridge.open(
-            QFile::encodeName(QFileInfo(settings.recordingFile).absoluteFilePath()).toStdString());
+            QFile::encodeName(
+                QFileInfo(QFile::decodeName(settings.file()->path.c_str())).absoluteFilePath())
+                .toStdString());
         Q_EMIT started();
         return {};
     }
     std::unique_ptr<session::DemoCluster> demo;
-    if (settings.isDemo) {
+    if (settings.isDemo()) {
         auto cluster = startDemoCluster(settings);
         if (!cluster) {
             return translatePhrase(cluster.error().phrase());

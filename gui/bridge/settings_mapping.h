@@ -7,14 +7,12 @@
 
 namespace swimscope::gui {
 
-session::RemoteSettings toRemoteSettings(const ConnectionSettings& settings);
 /// Replaces an empty Kubernetes context with kubectl's current one, so that the session and its
 /// history stay with one cluster when the user switches contexts. Blocks while kubectl runs.
 void resolveKubeContext(ConnectionSettings& settings);
-/// Converts the connection dialog's settings to session settings. Returns an error for an unknown
-/// timing profile and for a command that the user has not approved. The session validates addresses
-/// and keys.
-base::Result<session::LiveSettings> toLiveSettings(const ConnectionSettings& settings);
+/// Returns the settings with the join risks and payloads that the user has accepted. Fails if the
+/// user has not approved the command.
+base::Result<session::LiveSettings> applyConsents(const ConnectionSettings& settings);
 /// Returns true if the tags would make peers treat the local node as a Consul or Nomad server and
 /// the user has not confirmed this role.
 bool hasUnconfirmedServerRole(const ConnectionSettings& settings);

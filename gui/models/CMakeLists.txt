@@ -1,3 +1,3 @@
 find_package(Qt6Keychain REQUIRED)
-swimscope_add_gui_layer(models LINKS swimscope_recording qt6keychain)
+swimscope_add_gui_layer(models LINKS swimscope_session qt6keychain)
 swimscope_use_light_optimization(swimscope_models)

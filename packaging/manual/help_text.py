@@ -52,8 +52,9 @@ def parse_options(lines):
     entries = []
     for line in lines:
         if re.match(r"  ?\S", line):
-            head, _, description = line.strip().partition("  ")
-            entries.append([head, description.strip()])
+            # One space precedes the description if the head fills its column.
+            head, *description = re.split(r"  | (?=[A-Z][a-z]+ )", line.strip(), maxsplit=1)
+            entries.append([head, "".join(description).strip()])
         else:
             entries[-1][1] = f"{entries[-1][1]} {line.strip()}".strip()
     return [parse_option(*entry) for entry in entries]

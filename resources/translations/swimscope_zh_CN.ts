@@ -7145,12 +7145,32 @@
             <source>Removed {0}, which was known only from the history</source>
             <translation>已移除仅见于历史记录的 {0}</translation>
         </message>
+        <message>
+            <source>Invalid {0}: expected a number</source>
+            <translation>{0} 无效：应为数字</translation>
+        </message>
+        <message>
+            <source>Invalid {0}: expected a command such as &apos;ssh bastion&apos;, of at most {1} bytes</source>
+            <translation>{0} 无效：应为 &apos;ssh bastion&apos; 之类的命令，且不超过 {1} 字节</translation>
+        </message>
+        <message>
+            <source>{0} requires {1}</source>
+            <translation>{0} 需要 {1}</translation>
+        </message>
+        <message>
+            <source>Cannot combine {0} with {1}</source>
+            <translation>{0} 不能与 {1} 同时使用</translation>
+        </message>
+        <message>
+            <source>{0} requires {1} or {2}</source>
+            <translation>{0} 需要 {1} 或 {2}</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
         <message>
-            <source>Profile “%1” not found</source>
-            <translation>找不到连接配置“%1”</translation>
+            <source>Cannot combine %1 with profile “%2”, which connects in another way</source>
+            <translation>%1 不能与配置“%2”同时使用，因为该配置使用另一种连接方式</translation>
         </message>
     </context>
     <context>
@@ -7245,10 +7265,6 @@
         <message>
             <source>Invalid history: expected 0 to %1 hours</source>
             <translation>历史记录时长无效：应为 0 到 %1 小时</translation>
-        </message>
-        <message>
-            <source>Invalid node count: expected a positive whole number</source>
-            <translation>节点数无效：应为正整数</translation>
         </message>
     </context>
     <context>
@@ -8163,6 +8179,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>via %1</source>
             <translation>经由 %1</translation>
+        </message>
+        <message>
+            <source>Profile “%1” not found</source>
+            <translation>找不到连接配置“%1”</translation>
         </message>
     </context>
     <context>
@@ -9589,10 +9609,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
     <context>
         <name>Mapping</name>
         <message>
-            <source>Invalid timing preset “%1”: expected lan, wan or local</source>
-            <translation>时间参数预设“%1”无效：应为 lan、wan 或 local</translation>
-        </message>
-        <message>
             <source>Cannot open %1: the recording is empty</source>
             <translation>无法打开 %1：录制数据为空</translation>
         </message>
@@ -10584,6 +10600,14 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Debug image</source>
             <translation>调试镜像</translation>
+        </message>
+        <message>
+            <source>Rate limit</source>
+            <translation>速率限制</translation>
+        </message>
+        <message>
+            <source>Bytes per second for polls and probes (default: 256k)</source>
+            <translation>轮询和探测的每秒字节数（默认：256k）</translation>
         </message>
     </context>
     <context>

@@ -43,7 +43,8 @@ VALUE_LAYERS = {"base", "json", "diagnosis", "events", "apps"}
 VALUE_HEADERS = {"engine/swim/member.h", "engine/swim/event.h", "engine/swim/counters.h",
                "engine/poller/member_view.h", "engine/poller/event.h",
                "engine/recording/summary.h",
-               "engine/recording/recording_settings.h", "engine/session/remote/remote_settings.h"}
+               "engine/recording/recording_settings.h", "engine/session/live_settings.h",
+               "engine/session/setting_table.h"}
 STATEFUL_HEADERS = {"engine/events/event_queue.h", "engine/diagnosis/analyzer.h",
                     "engine/diagnosis/rules/solver.h"}
 

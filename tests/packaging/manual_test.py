@@ -78,7 +78,7 @@ class ManualTest(unittest.TestCase):
         self.assertIn("doctor:Diagnose", self.zsh("swimscope-node", "do"))
         self.assertIn("--rate[", self.zsh("swimscope-node", "status", "--ra"))
         self.assertNotIn("--rate[", self.zsh("swimscope-node", "--ra"))
-        self.assertIn(":(lan wan local)", self.zsh("swimscope", "--timing", "l"))
+        self.assertIn(":(auto lan wan local)", self.zsh("swimscope", "--timing", "l"))
 
     def test_fish_completes_subcommands_options_and_values(self):
         self.assertEqual(self.fish("swimscope-node do"), ["doctor"])

@@ -37,9 +37,10 @@ public:
     }
     base::Status start(LiveSettings settings) {
         m_settings = settings;
-        settings.tuneNode = withSeededNonces(std::move(settings.tuneNode));
-        settings.tunePoller = withSeededNonces(std::move(settings.tunePoller));
-        auto config = checkSettings(std::move(settings));
+        auto config =
+            checkSettings(std::move(settings), {.history = std::exchange(context.history, {}),
+                                                .tunePoller = withSeededNonces(context.tunePoller),
+                                                .tuneNode = withSeededNonces(context.tuneNode)});
         if (!config) {
             return base::Error{config.error()};
         }
@@ -121,7 +122,7 @@ public:
     }
     /// Kills the session, and starts it again after `downtime` with its members and findings.
     void restart(base::Duration downtime) {
-        m_settings.history = m_engine->analyzer().saveHistory();
+        context.history = m_engine->analyzer().saveHistory();
         crashAndStart(downtime, m_settings);
     }
     /// Kills the session, and starts an unrelated one after `downtime`.
@@ -163,6 +164,8 @@ public:
     std::uint64_t drawSeed() override { return m_random.next(); }
     recording::EntrySink* recorder() const override { return entrySink; }
 
+    /// The hooks of all sessions, and the history of the next one.
+    SessionContext context;
     /// Receives the events of the session. If it is not set, they are stored in `records`.
     std::function<void(const events::EventRecord&)> onRecord;
     std::deque<events::EventRecord> records;

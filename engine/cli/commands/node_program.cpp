@@ -25,40 +25,6 @@ constexpr std::chrono::seconds kLeaveTimeout{8};
 /// Maximum time that a command from a script waits for the join or for earlier results.
 constexpr std::chrono::seconds kScriptWait{15};
 
-/// Adds the options that only the CLI's local node has.
-void addNodeOptions(CLI::App& app, session::LiveSettings& settings) {
-    using Risk = events::JoinRisk::Kind;
-    app.add_flag_callback(
-        "--reuse-name", [&settings] { settings.acceptedRisks.insert(Risk::NameReuse); },
-        "Join even if the name belongs to a failed or left Serf, Consul or Nomad agent");
-    app.add_flag(
-        "--allow-server-tags", settings.allowServerTags,
-        "Allow role=consul and role=nomad, which make agents treat the local node as a server");
-    app.add_flag_callback(
-        "--force",
-        [&settings] {
-            settings.acceptedRisks.insert({Risk::UnknownProgram, Risk::Application});
-        },
-        "Join without asking, even if the application is unknown or may be harmed");
-    app.add_option_function<std::string>(
-           "--ack-payload",
-           [&settings](const std::string& text) {
-               settings.ackPayload = base::toBytes(std::string_view(text));
-           },
-           "Send this payload in acks to a plain memberlist program (default: empty, or a minimal "
-           "object if the nodes use JSON or msgpack)")
-        ->type_name("TEXT");
-    app.add_option("--allow", settings.allow,
-                   "Accept only nodes in this network; repeatable (default: any network)")
-        ->type_name("ADDRESS/PREFIX");
-    app.add_flag_callback(
-        "--no-verify-incoming", [&settings] { settings.verifyIncoming = false; },
-        "Accept unencrypted traffic, for enabling encryption on a running cluster");
-    app.add_flag_callback(
-        "--no-verify-outgoing", [&settings] { settings.verifyOutgoing = false; },
-        "Send unencrypted traffic, for enabling encryption on a running cluster");
-}
-
 /// Prints the commands and examples between the usage line and the options.
 class NodeHelpFormatter : public CLI::Formatter {
 public:
@@ -165,7 +131,7 @@ int NodeProgram::run(const session::LiveSettings& settings) {
         return 1;
     }
     m_session = *std::move(session);
-    yieldTerminal(settings.remote.isEnabled());
+    yieldTerminal(settings.hasExternalEngine());
     const int error = m_loop.run(
         *m_session, {[this](const auto& record) { handleEvent(record); },
                      [this](const auto& line) { handleLine(line); }, [this] { quit(); }});
@@ -317,11 +283,8 @@ ParsedNodeOptions parseNodeOptions(command_line::Arguments arguments,
     options.settings.mode = session::AccessMode::Join;
     options.settings.emitMetrics = false;
     command_line::addVersion(app);
-    command_line::addJoinOptions(app, options.settings);
-    command_line::addClusterOptions(app, options.settings, keys);
-    command_line::addAdvancedOptions(app, options.settings);
-    command_line::addRemoteOptions(app, options.settings.remote);
-    addNodeOptions(app, options.settings);
+    command_line::GivenSettings given{session::SettingRoute::Node, keys};
+    command_line::addSettingOptions(app, given);
     app.get_option("--app")
         ->description("Set the application; use serf for Consul and Nomad (default: auto)")
         ->type_name("auto|plain|serf");
@@ -336,7 +299,7 @@ ParsedNodeOptions parseNodeOptions(command_line::Arguments arguments,
         if (!app.remaining().empty()) {
             rejectUnknownArgument(app.remaining().front());
         }
-        command_line::rejectCombination(app, "--kube", {"--join"});
+        command_line::rejectIfFailed(given.applyTo(options.settings));
         if (options.settings.app == "alertmanager" || options.settings.app == "dskit") {
             command_line::reject("Invalid application for a node: expected auto, plain or serf");
         }

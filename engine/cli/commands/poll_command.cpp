@@ -29,14 +29,7 @@ constexpr std::array kPollCommands{&kMembersCommand, &kStatusCommand, &kConnecti
                                    &kDoctorCommand};
 
 /// Adds the options of all four commands.
-void addPollOptions(CLI::App& app, PollProgramOptions& options,
-                    const command_line::EnvironmentKeys& keys) {
-    command_line::addClusterOptions(app, options.settings, keys);
-    command_line::addAdvancedOptions(app, options.settings);
-    command_line::addRemoteOptions(app, options.settings.remote);
-    app.add_flag(
-        "--any-subnet", options.settings.allowAnySubnet,
-        "Poll hosts outside the subnets of the given addresses, even if there are more than 256");
+void addPollOptions(CLI::App& app, PollProgramOptions& options) {
     command_line::addJson(app, options.json);
     command_line::addDuration(app, "--for", options.duration,
                               "Exit after at most this time, such as 30s (default: no limit)");
@@ -48,14 +41,11 @@ void configurePollSession(PollProgramOptions& options) {
     const bool isStatus = options.subcommand == PollSubcommand::Status;
     options.settings.pollInterval =
         options.interval.value_or(isStatus ? kOneShotStatusInterval : base::Duration{});
-    // Relax the poller's default limits if the user requested a shorter interval or a higher rate.
-    options.settings.tunePoller = [interval = options.interval, rate = options.perSecond,
-                                   pings = options.sendsPings()](poller::PollerOptions& poller) {
-        poller.minInterval = std::min(poller.minInterval, interval.value_or(poller.minInterval));
-        if (rate > 0) {
-            (pings ? poller.samplesPerSecond : poller.linksPerHelper) = rate;
-        }
-    };
+    if (isStatus) {
+        options.settings.pingRate = options.perSecond;
+    } else {
+        options.settings.probeRate = options.perSecond;
+    }
     auto checked = session::checkSettings(options.settings);
     if (!checked) {
         command_line::reject(checked.error());
@@ -98,7 +88,7 @@ void PollCommand::handle(const events::EventRecord& record) {
     if (m_stopId) {
         if (result != nullptr && result->id == m_stopId) {
             // Ctrl-C also terminates the --via command, and an attached session is read-only.
-            handleStop(result->ok || m_loop.isInterrupted() || m_options.settings.remote.attach);
+            handleStop(result->ok || m_loop.isInterrupted() || m_options.settings.attach());
         }
         return;
     }
@@ -241,14 +231,14 @@ void PollCommand::finish() {
     // The session reports its current status and traffic before the result of any command.
     if (!m_stopId) {
         m_stopId = submit(poller::StopPolling{});
-        m_loop.after(m_options.settings.remote.isEnabled() ? kRemoteStopWait : kStopWait,
+        m_loop.after(m_options.settings.hasExternalEngine() ? kRemoteStopWait : kStopWait,
                      [this] { handleStop(/*isConfirmed=*/false); });
     }
 }
 
 void PollCommand::handleStop(bool isConfirmed) {
     // A run can end before the session detects that the results have stopped.
-    if (!isConfirmed && m_options.settings.remote.isEnabled() && m_hasResponded &&
+    if (!isConfirmed && m_options.settings.hasExternalEngine() && m_hasResponded &&
         !m_isConnectionLost) {
         abandon("Cannot complete the run: the remote engine has stopped responding");
     } else {
@@ -281,9 +271,14 @@ ParsedPollOptions parsePollOptions(PollSubcommand subcommand, command_line::Argu
     CLI::App app(kSubcommands[index].description, kSubcommands[index].programName());
     PollProgramOptions options;
     options.subcommand = subcommand;
-    app.add_option("address", options.settings.seeds, command.addressHelp)
-        ->type_name("HOST[:PORT]");
-    addPollOptions(app, options, keys);
+    const bool isStatus = subcommand == PollSubcommand::Status;
+    options.settings.mode =
+        isStatus ? session::AccessMode::Observe : session::AccessMode::ObserveTcp;
+    command_line::GivenSettings given{
+        isStatus ? session::SettingRoute::Status : session::SettingRoute::Poll, keys};
+    command_line::addSeedOption(app, given, "address", command.addressHelp);
+    command_line::addSettingOptions(app, given);
+    addPollOptions(app, options);
     command.addOptions(app, options);
     app.footer(
         command.footer + ("\n" + std::string(command_line::kKeyPrivacyNote) + "\n") +
@@ -293,9 +288,9 @@ ParsedPollOptions parsePollOptions(PollSubcommand subcommand, command_line::Argu
         "connectivity also a failed request), "
         "2 invalid arguments, 3 unreachable cluster or system\nerror.");
     return command_line::parse(app, std::move(arguments), options, [&] {
-        command_line::rejectCombination(app, "--kube", {"address"});
-        const session::RemoteSettings& remote = options.settings.remote;
-        if (options.settings.seeds.empty() && !remote.kube && !remote.attach) {
+        command_line::rejectIfFailed(given.applyTo(options.settings));
+        if (options.settings.seeds.empty() && !options.settings.kube() &&
+            !options.settings.attach()) {
             command_line::reject("Missing address: expected HOST[:PORT] or --kube");
         }
         command.configure(app, options);

@@ -21,8 +21,6 @@ struct PollProgramOptions {
     bool json = false;
     /// Lifts the limits on the length of the text report of `status` (--all).
     bool showAll = false;
-    /// Disables the pings of `status` (--tcp-only).
-    bool tcpOnly = false;
     /// Prints the piggybacked gossip that `status` receives (--gossip).
     bool printGossip = false;
     /// If set, `status` polls at this interval until the program is stopped (--watch).
@@ -34,7 +32,10 @@ struct PollProgramOptions {
     double perSecond = 0;
 
     /// Returns true if the command pings the nodes in addition to polling them.
-    bool sendsPings() const { return subcommand == PollSubcommand::Status && !tcpOnly; }
+    bool sendsPings() const {
+        return subcommand == PollSubcommand::Status &&
+               settings.mode != session::AccessMode::ObserveTcp;
+    }
 };
 
 }  // namespace swimscope::cli

@@ -170,7 +170,7 @@ void SendProgram::abandon(const std::string& error, int exitCode) {
 
 /// Assigns the positional arguments. With --kube, the pods replace the address.
 void assignSendOperands(const std::vector<std::string>& operands, SendProgramOptions& options) {
-    if (!options.settings.remote.kube) {
+    if (!options.settings.kube()) {
         if (operands.size() != 2) {
             command_line::reject("Invalid arguments: expected HOST[:PORT] and PAYLOAD");
         }
@@ -202,9 +202,8 @@ command_line::Parsed<SendProgramOptions> parseSendOptions(
         ->allow_extra_args(false);
     app.add_flag("--all", options.toAll, "Send to every alive or suspect node");
     app.add_flag("--udp", options.useUdp, "Send a best-effort UDP message instead of using TCP");
-    command_line::addClusterOptions(app, options.settings, keys);
-    command_line::addAdvancedOptions(app, options.settings);
-    command_line::addRemoteOptions(app, options.settings.remote);
+    command_line::GivenSettings given{session::SettingRoute::Send, keys};
+    command_line::addSettingOptions(app, given);
     command_line::addJson(app, options.json);
     app.footer(
         "The message reaches NotifyMsg in a plain memberlist program. memberlist sends no\n"
@@ -214,6 +213,7 @@ command_line::Parsed<SendProgramOptions> parseSendOptions(
         "arguments,\n3 unreachable cluster or system error.");
     return command_line::parse(app, std::move(arguments), options, [&] {
         command_line::rejectCombination(app, "--all", {"--to"});
+        command_line::rejectIfFailed(given.applyTo(options.settings));
         assignSendOperands(operands, options);
         options.settings.autoStart = false;
         options.settings.pollInterval = {};

@@ -20,7 +20,6 @@ void addStatusOptions(CLI::App& app, PollProgramOptions& options) {
                               "Poll at this interval, such as 500ms, 5s or 1m, and print changes "
                               "until SIGINT or SIGTERM (default: run once)");
     command_line::addShowAll(app, options.showAll);
-    command_line::addTcpOnly(app, options.tcpOnly);
     app.add_flag("--gossip", options.printGossip,
                  "Print the gossip piggybacked on acks; add --watch to follow it");
     app.add_option("--rate", options.perSecond,
@@ -41,20 +40,15 @@ void addStatusOptions(CLI::App& app, PollProgramOptions& options) {
         ->description(
             "Also record the payloads of messages and user events (default: only their size)")
         ->needs("--record");
-    command_line::addAttachOptions(app, options.settings.remote);
-    app.remove_option(app.get_option("--history"));
 }
 
 void configureStatus(const CLI::App& app, PollProgramOptions& options) {
     command_line::rejectCombination(app, "--tcp-only", {"--gossip", "--rate"});
-    command_line::rejectCombination(app, "--attach",
-                                    {"address", "--record", "--tcp-only", "--expect", "--kube"});
-    options.settings.mode =
-        options.tcpOnly ? session::AccessMode::ObserveTcp : session::AccessMode::Observe;
+    command_line::rejectCombination(app, "--attach", {"--record", "--rate"});
     session::LiveSettings& settings = options.settings;
     if (settings.recording) {
         const std::string& target =
-            settings.remote.kube ? settings.remote.kube->target : settings.seeds.front();
+            settings.kube() ? settings.kube()->target : settings.seeds.front();
         settings.recording->clusterName = settings.label.empty() ? target : settings.label;
         settings.recording->includePayloads = app.count("--record-payloads") > 0;
     }

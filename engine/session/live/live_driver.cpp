@@ -101,7 +101,7 @@ LiveDriver::LiveDriver(net::Loop& loop, SessionConfig config, Sink sink)
       m_sink(std::move(sink)),
       m_recorder(config.settings.recording ? std::make_unique<Recorder>(*config.settings.recording)
                                            : nullptr),
-      m_extraSink(config.settings.entrySink),
+      m_extraSink(config.context.entrySink),
       m_entrySink(selectSink(m_recorder.get(), m_extraSink.get(), this)),
       m_engine(loop.now(), std::move(config), *this),
       m_timer(loop) {}

@@ -24,7 +24,7 @@ public:
     void execute(base::Instant now, swim::CommandId id, SessionCommand command);
     /// See ClusterMonitor::restore().
     void restore(base::Instant now, const diagnosis::HistoryRestored& history);
-    /// Replaces LiveSettings::pods.
+    /// Replaces SessionContext::pods.
     void setPods(base::Instant now, const diagnosis::PodsListed& pods);
     /// Leaves the cluster if necessary and waits briefly for open TCP connections; see hasEnded().
     void finish(base::Instant now);

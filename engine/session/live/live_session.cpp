@@ -10,7 +10,7 @@ namespace swimscope::session {
 namespace {
 
 using LiveSession = EngineSession<LiveDriver, SessionConfig>;
-using RemoteSession = EngineSession<remote::RemoteDriver, LiveSettings>;
+using RemoteSession = EngineSession<remote::RemoteDriver, SessionConfig>;
 
 /// A session whose recording is a temporary copy of a service's history.
 class AttachedSession final : public RemoteSession {
@@ -23,28 +23,31 @@ public:
 }  // namespace
 
 base::Result<std::unique_ptr<Session>> startLive(LiveSettings settings,
-                                                 std::function<void()> onWake) {
+                                                 std::function<void()> onWake,
+                                                 SessionContext context) {
     const SessionLog log;
     log.logStep("starting with " + describeSettings(settings));
     if (settings.recording && settings.recording->seeds.empty()) {
         settings.recording->seeds = settings.seeds;
     }
-    auto checked = checkSettings(settings);
+    auto checked = checkSettings(settings, std::move(context));
     if (!checked) {
         log.logStartError(checked.error().phrase());
         return base::Error{checked.error()};
     }
-    if (!settings.remote.isEnabled()) {
+    if (!settings.hasExternalEngine()) {
         return LiveSession::run(*std::move(checked), std::move(onWake));
     }
     // The gossip port is free while the application restarts, but must stay available to it.
-    if (settings.remote.kube && settings.bind.empty()) {
+    if (settings.kube() && settings.bind.empty()) {
         settings.bind = ":0";
     }
     // The remote engine checks the original settings again, and fills in the defaults of its host.
-    return settings.remote.attach
-               ? RemoteSession::run<AttachedSession>(std::move(settings), std::move(onWake))
-               : RemoteSession::run(std::move(settings), std::move(onWake));
+    checked->settings = std::move(settings);
+    if (checked->settings.attach()) {
+        return RemoteSession::run<AttachedSession>(*std::move(checked), std::move(onWake));
+    }
+    return RemoteSession::run(*std::move(checked), std::move(onWake));
 }
 
 }  // namespace swimscope::session

@@ -89,6 +89,9 @@ base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
     if (!security) {
         return base::Error{security.error()};
     }
+    if (m_config.context.tuneNode) {
+        m_config.context.tuneNode(*options);
+    }
     m_machine.setBound((*transport)->localEndpoint());
     options->advertise = m_machine.address().advertised();
     options->bulkEvents = true;

@@ -68,7 +68,7 @@ private:
         }
     }
 
-    void attach(const AttachSettings& settings) {
+    void attach(const AttachSource& settings) {
         if (!m_isAdmitted) {
             return m_channel->send(Refusal{base::phrase(
                 "The service has reached its limit of {0} sessions", kMaxAttachedSessions)});

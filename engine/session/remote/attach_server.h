@@ -15,7 +15,7 @@ namespace swimscope::session::remote {
 class AttachServer {
 public:
     struct Cluster {
-        /// The LiveSettings::entrySink of the cluster's session.
+        /// The SessionContext::entrySink of the cluster's session.
         std::shared_ptr<EntryFeed> feed;
         /// Path of the cluster's recording, or empty.
         std::string database;

@@ -13,7 +13,7 @@
 
 namespace swimscope::session::remote {
 
-/// Passes the entries of a live session to other threads; see LiveSettings::entrySink. Each
+/// Passes the entries of a live session to other threads; see SessionContext::entrySink. Each
 /// subscriber receives one keyframe and then all later entries except keyframes. Thread-safe.
 class EntryFeed final : public recording::EntrySink {
 public:

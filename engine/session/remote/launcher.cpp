@@ -16,7 +16,6 @@ namespace swimscope::session::remote {
 
 namespace {
 
-constexpr std::size_t kMaxViaLength = 4096;
 /// Exit status with which ssh reports its own errors.
 constexpr int kSshFailure = 255;
 /// Exit status with which kubectl reports a SIGKILL of the remote command.
@@ -136,7 +135,7 @@ base::Status checkViaCommand(const std::string& command) {
     return {};
 }
 
-Launcher::Launcher(net::Loop& loop, RemoteSettings settings, Route route, base::Duration timeout,
+Launcher::Launcher(net::Loop& loop, Settings settings, Route route, base::Duration timeout,
                    Handlers handlers)
     : m_loop(loop),
       m_settings(std::move(settings)),
@@ -174,7 +173,7 @@ Channel::Handlers Launcher::makeChannelHandlers() {
 }
 
 void Launcher::connectToService() {
-    auto channel = Channel::connect(m_loop, m_settings.attach->socket, makeChannelHandlers());
+    auto channel = Channel::connect(m_loop, m_settings.socket, makeChannelHandlers());
     if (channel) {
         m_channel = *std::move(channel);
     } else {

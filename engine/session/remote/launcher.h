@@ -19,7 +19,7 @@ using ProgressHandler = std::function<void(base::Phrase, Approval)>;
 
 /// A way to run a program on the remote host.
 struct Route {
-    /// See RemoteSettings::via.
+    /// See ViaSource::command.
     std::string command{};
     /// The pod that the command enters, as "NAMESPACE/NAME (CONTEXT)". Empty outside Kubernetes.
     std::string pod{};
@@ -31,7 +31,7 @@ struct Route {
 
 /// Returns `text` as one word of a POSIX shell command.
 std::string quoteForShell(std::string_view text);
-/// Runs `script` with /bin/sh. `environment` is RemoteSettings::askpassEnvironment.
+/// Runs `script` with /bin/sh. `environment` is SessionContext::askpassEnvironment.
 base::Status startShell(platform::ChildProcess& process, const std::string& script,
                         const std::vector<std::string>& environment);
 /// Fails if the command is blank, too long or contains a control character.
@@ -54,6 +54,12 @@ public:
         base::Phrase reason;
         Kind kind = Kind::Other;
     };
+    /// AttachSource, SessionContext and LiveSettings document the fields.
+    struct Settings {
+        std::string socket;
+        std::vector<std::string> askpassEnvironment;
+        bool allowUpload = false;
+    };
     struct Handlers {
         ProgressHandler onProgress;
         /// Called when send() may be used.
@@ -64,7 +70,7 @@ public:
     };
 
     /// `timeout` limits the time until onReady, not counting an upload and its approval.
-    Launcher(net::Loop& loop, RemoteSettings settings, Route route, base::Duration timeout,
+    Launcher(net::Loop& loop, Settings settings, Route route, base::Duration timeout,
              Handlers handlers);
     /// Terminates the command. Blocks for up to two seconds if it ignores SIGTERM.
     ~Launcher();
@@ -91,7 +97,7 @@ private:
     void fail(Failure failure);
 
     net::Loop& m_loop;
-    const RemoteSettings m_settings;
+    const Settings m_settings;
     const Route m_route;
     const Handlers m_handlers;
     net::TimerSet m_timer;

@@ -23,16 +23,18 @@ struct StateReport {
 };
 /// Starts a live session. It is the first message of a client, unless that is AttachRequest.
 struct StartRequest {
-    /// `keyFile`, `recording`, `entrySink`, `tuneNode` and, except for its key file,
-    /// `remote` are not transferred. Of `tunePoller`, only the effect on the rates and on `self` is
-    /// transferred.
+    /// Only the settings of SettingRoute::Remote are transferred.
     LiveSettings settings;
+    /// See SessionContext.
+    diagnosis::HistoryRestored history{};
+    diagnosis::PodsListed pods{};
     /// The last report of the previous engine. It overrides `settings`.
     std::optional<StateReport> previous{};
 };
 /// Requests the history and then the entries of a service's cluster.
 struct AttachRequest {
-    AttachSettings settings;
+    /// Its `via` is not transferred.
+    AttachSource settings;
 };
 struct CommandRequest {
     swim::CommandId id = 0;

@@ -463,40 +463,19 @@ void map(Mapper& mapper, Repeated<pb::Setting>& pb, LiveSettings& value) {
     for (const pb::Setting& setting : pb) {
         values[setting.key()].assign(setting.values().begin(), setting.values().end());
     }
+    // The settings are those of a remote session, but the receiver runs the engine itself.
+    value.source = ViaSource{};
     if (const base::Status status = applySettings(values, SettingRoute::Remote, value); !status) {
         mapper.error = base::Error{status.error()};
     }
-}
-
-void mapPollerOverrides(Mapper& mapper, pb::StartRequest& pb, LiveSettings& settings) {
-    poller::PollerOptions value;
-    value.self.emplace();
-    if (settings.tunePoller) {
-        settings.tunePoller(value);
-    }
-    MAP_FIELD(min_interval, minInterval);
-    MAP_FIELD(samples_per_second, samplesPerSecond);
-    MAP_FIELD(links_per_helper, linksPerHelper);
-    bool hasOwnAddress = value.self.has_value();
-    pb.set_own_address(convert(mapper, pb.own_address(), hasOwnAddress));
-    mapper.require(value.minInterval >= base::Duration::zero() && value.samplesPerSecond > 0 &&
-                   value.linksPerHelper > 0);
-    settings.tunePoller = [value, hasOwnAddress](poller::PollerOptions& options) {
-        options.minInterval = value.minInterval;
-        options.samplesPerSecond = value.samplesPerSecond;
-        options.linksPerHelper = value.linksPerHelper;
-        if (!hasOwnAddress) {
-            options.self.reset();
-        }
-    };
+    value.source = DirectSource{};
 }
 
 void map(Mapper& mapper, pb::StartRequest& pb, StartRequest& value) {
     MAP_NESTED(settings, settings);
-    mapPollerOverrides(mapper, pb, value.settings);
-    MAP_FIELD(pods, settings.pods);
+    MAP_FIELD(pods, pods);
     MAP_IF_PRESENT(MAP_NESTED, previous, previous);
-    mapData(mapper, value.settings.history);
+    mapData(mapper, value.history);
 }
 
 void map(Mapper& mapper, pb::AttachRequest& pb, AttachRequest& value) {

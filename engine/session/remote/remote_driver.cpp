@@ -22,8 +22,8 @@ std::unique_ptr<Recorder> makeRecorder(const LiveSettings& settings) {
         return nullptr;
     }
     // An attached session records to memory until the service's history has arrived.
-    return std::make_unique<Recorder>(settings.remote.attach ? recording::RecordingSettings()
-                                                             : *settings.recording);
+    return std::make_unique<Recorder>(settings.attach() ? recording::RecordingSettings()
+                                                        : *settings.recording);
 }
 
 /// Returns a copy of a paused status that gives the broken connection as the cause.
@@ -40,25 +40,26 @@ diagnosis::ClusterStatusRef markDisconnected(const diagnosis::ClusterStatus& pau
 
 }  // namespace
 
-RemoteDriver::RemoteDriver(net::Loop& loop, LiveSettings settings, Sink sink)
+RemoteDriver::RemoteDriver(net::Loop& loop, SessionConfig config, Sink sink)
     : m_loop(loop),
       m_sink(std::move(sink)),
-      m_request{std::move(settings)},
+      m_request{std::move(config.settings)},
+      m_askpassEnvironment(std::move(config.context.askpassEnvironment)),
       m_recorder(makeRecorder(m_request.settings)),
-      m_follower(m_request.settings.recording, remote().attach.has_value(), m_recorder.get(),
+      m_follower(m_request.settings.recording, settings().attach() != nullptr, m_recorder.get(),
                  readWallClock()),
       m_timer(loop) {}
 
 void RemoteDriver::start() {
-    if (remote().kube) {
-        m_router.emplace(m_loop, remote(),
+    if (settings().kube()) {
+        m_router.emplace(m_loop, *settings().kube(), m_askpassEnvironment,
                          KubeRouter::Handlers{std::bind_front(&RemoteDriver::handlePods, this),
                                               std::bind_front(&RemoteDriver::reportProgress, this),
                                               std::bind_front(&RemoteDriver::launch, this)});
-        reportProgress(base::phrase("Listing the pods of {0}.", remote().kube->target));
+        reportProgress(base::phrase("Listing the pods of {0}.", settings().kube()->target));
     } else {
-        reportProgress(remote().via.empty() ? base::phrase("Connecting to the service.")
-                                            : base::phrase("Connecting to the remote host."));
+        reportProgress(settings().via().empty() ? base::phrase("Connecting to the service.")
+                                                : base::phrase("Connecting to the remote host."));
     }
     connect();
 }
@@ -68,7 +69,7 @@ void RemoteDriver::connect() {
     if (m_router) {
         m_router->search();
     } else {
-        launch(Route{remote().via});
+        launch(Route{settings().via()});
     }
 }
 
@@ -87,15 +88,19 @@ void RemoteDriver::launch(base::Result<Route> route) {
             handleClosed({status.error().phrase()});
         }
     };
+    const Launcher::Settings launcherSettings{
+        settings().attach() ? settings().attach()->socket : "", m_askpassEnvironment,
+        settings().allowUpload};
     m_launcher.emplace(
-        m_loop, remote(), *std::move(route), m_hasConnected ? kRestartTimeout : kFirstStartTimeout,
+        m_loop, launcherSettings, *std::move(route),
+        m_hasConnected ? kRestartTimeout : kFirstStartTimeout,
         Launcher::Handlers{std::bind_front(&RemoteDriver::reportProgress, this),
                            [this] { sendRequest(); }, onMessage,
                            [this](const Launcher::Failure& failure) { handleClosed(failure); }});
 }
 
 void RemoteDriver::handlePods(const diagnosis::PodsListed& pods) {
-    m_request.settings.pods = pods;
+    m_request.pods = pods;
     if (m_phase == Phase::Requested || m_phase == Phase::Streaming) {
         m_launcher->send(pods);
     }
@@ -111,7 +116,7 @@ void RemoteDriver::approve(swim::CommandId id) {
     reply(id, true, base::phrase("Approved"));
     reportProgress(base::phrase("Connecting to the remote host."));
     if (approval == Approval::Upload) {
-        m_request.settings.remote.allowUpload = true;
+        m_request.settings.allowUpload = true;
         m_launcher->approveUpload();
     } else {
         m_router->setApproved(true);
@@ -127,9 +132,9 @@ void RemoteDriver::sendRequest() {
     m_isCatchingUp = m_hasConnected;
     m_lag = {};
     watchResults();
-    m_request.settings.history = m_follower.beginConnection(readWallClock());
-    if (remote().attach) {
-        AttachRequest attach{*remote().attach};
+    m_request.history = m_follower.beginConnection(readWallClock());
+    if (settings().attach()) {
+        AttachRequest attach{*settings().attach()};
         if (!m_recorder || !m_history.beginDownload()) {
             attach.settings.history = {};
         }
@@ -146,14 +151,14 @@ base::Status RemoteDriver::handleMessage(const Message& message) {
     if (const auto* refusal = std::get_if<Refusal>(&message)) {
         return base::Error{refusal->reason};
     }
-    if (const auto* chunk = std::get_if<HistoryChunk>(&message); chunk && remote().attach) {
+    if (const auto* chunk = std::get_if<HistoryChunk>(&message); chunk && settings().attach()) {
         return handleHistory(*chunk);
     }
-    if (const auto* report = std::get_if<StateReport>(&message); report && !remote().attach) {
+    if (const auto* report = std::get_if<StateReport>(&message); report && !settings().attach()) {
         handleState(*report);
         return {};
     }
-    if (std::holds_alternative<KeyRequest>(message) && !remote().attach) {
+    if (std::holds_alternative<KeyRequest>(message) && !settings().attach()) {
         if (const auto keys = rereadKeyFile(m_request.settings.keyFile); keys && !keys->empty()) {
             m_launcher->send(KeyList{*keys});
         }
@@ -213,7 +218,7 @@ void RemoteDriver::adoptHistory() {
     }
     // The history has the times of the service's clock, which may be ahead.
     m_recorder->reconfigure({.file = m_history.path(),
-                             .clusterName = remote().attach->cluster,
+                             .clusterName = settings().attach()->cluster,
                              .retention = {std::chrono::seconds(0), kMaxHistoryBytes},
                              .clockTolerance = std::chrono::hours(24),
                              .isLiveCopy = true},
@@ -324,7 +329,7 @@ void RemoteDriver::execute(swim::CommandId id, SessionCommand command) {
     if (!isConnected && m_phase != Phase::Ended && std::holds_alternative<LeaveCommand>(command)) {
         return endByLeave(id);
     }
-    if (!remote().attach && (isConnected || isStarting)) {
+    if (!settings().attach() && (isConnected || isStarting)) {
         m_pending.add(id, command);
         if (isConnected) {
             m_launcher->send(CommandRequest{id, std::move(command)});
@@ -335,15 +340,15 @@ void RemoteDriver::execute(swim::CommandId id, SessionCommand command) {
         m_follower.report(*std::move(sent), readWallClock());
     }
     reply(id, false,
-          remote().attach ? base::phrase("A session that is attached to a service is read-only")
-                          : base::phrase("The remote host is not connected"));
+          settings().attach() ? base::phrase("A session that is attached to a service is read-only")
+                              : base::phrase("The remote host is not connected"));
     deliverEvents();
 }
 
 void RemoteDriver::finish(std::function<void()> done) {
     m_onFinished = std::move(done);
     m_timer.cancel();
-    const bool hasEngine = m_launcher && m_phase != Phase::Launching && !remote().attach;
+    const bool hasEngine = m_launcher && m_phase != Phase::Launching && !settings().attach();
     if (hasEngine) {
         m_launcher->closeOutput();
     } else {
@@ -357,7 +362,7 @@ void RemoteDriver::reportProgress(base::Phrase text, Approval approval) {
     const events::ConnectionState& previous = m_follower.connection();
     events::ConnectionState state;
     state.mode = m_request.previous ? m_request.previous->state.mode : m_request.settings.mode;
-    if (remote().attach) {
+    if (settings().attach()) {
         state.mode = AccessMode::Observe;
     }
     state.kind = kind;

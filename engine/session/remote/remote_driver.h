@@ -11,6 +11,7 @@
 #include "engine/session/remote/launcher.h"
 #include "engine/session/remote/pending_commands.h"
 #include "engine/session/remote/stream_follower.h"
+#include "engine/session/settings.h"
 
 namespace swimscope::session::remote {
 
@@ -22,7 +23,7 @@ class RemoteDriver {
 public:
     using Sink = std::function<void(events::EventRecord)>;
 
-    RemoteDriver(net::Loop& loop, LiveSettings settings, Sink sink);
+    RemoteDriver(net::Loop& loop, SessionConfig config, Sink sink);
 
     base::Status bind() { return {}; }
     void start();
@@ -37,7 +38,7 @@ public:
 private:
     enum class Phase : std::uint8_t { Launching, Requested, Streaming, Waiting, Ended };
 
-    const RemoteSettings& remote() const { return m_request.settings.remote; }
+    const LiveSettings& settings() const { return m_request.settings; }
     bool isPollingPaused() const {
         return m_request.previous && m_request.previous->state.isPollingPaused;
     }
@@ -67,6 +68,7 @@ private:
     net::Loop& m_loop;
     const Sink m_sink;
     StartRequest m_request;
+    const std::vector<std::string> m_askpassEnvironment;
     PendingCommands m_pending;
     /// Outlives the recorder that writes to it.
     AttachedHistory m_history;

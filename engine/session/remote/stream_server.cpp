@@ -111,7 +111,7 @@ base::Status StreamServer::handleMessage(Message message) {
 
 base::Status StreamServer::startEngine(StartRequest request) {
     LiveSettings& settings = request.settings;
-    const std::string file = std::exchange(settings.remote, {}).keyFile;
+    const std::string file = settings.remoteKeyFile;
     if (!file.empty()) {
         const auto keys = readKeySources({{}, file}, std::nullopt);
         if (!keys) {
@@ -132,8 +132,9 @@ base::Status StreamServer::startEngine(StartRequest request) {
     }
     const auto feed = std::make_shared<EntryFeed>();
     m_sender.emplace(m_loop, feed, *m_client, /*includePayloads=*/true);
-    settings.entrySink = feed;
-    auto config = checkSettings(std::move(settings));
+    auto config = checkSettings(std::move(settings), {.entrySink = feed,
+                                                      .history = std::move(request.history),
+                                                      .pods = std::move(request.pods)});
     if (!config) {
         return base::Error{config.error()};
     }

@@ -199,13 +199,13 @@ void BannerController::showEditor(std::optional<ConnectionForm::Field> field) {
         m_editor->setText(formatKeys(settings.keys));
     } else if (field == ConnectionForm::Field::Label) {
         m_editor->setPlaceholderText(tr("Label"));
-        m_editor->setText(settings.label);
-    } else if (settings.kube) {
+        m_editor->setText(QString::fromStdString(settings.label));
+    } else if (settings.kube()) {
         m_editor->setPlaceholderText(tr("Kubernetes target"));
-        m_editor->setText(QString::fromStdString(settings.kube->target));
+        m_editor->setText(QString::fromStdString(settings.kube()->target));
     } else {
         m_editor->setPlaceholderText(tr("Address of a node"));
-        m_editor->setText(settings.seeds.join(QStringLiteral(", ")));
+        m_editor->setText(formatSeeds(settings.seeds));
     }
     m_editor->setAccessibleName(m_editor->placeholderText());
     // The address is not selected, so that a pasted key cannot replace it.
@@ -222,20 +222,20 @@ QString BannerController::applyEditor(ConnectionSettings& settings) const {
         const auto keys = parseKeys(m_editor->text());
         settings.keys = keys.value;
         settings.keyFile.clear();
-        settings.encrypted = !keys.value.isEmpty();
+        settings.encrypted = !keys.value.empty();
         return keys.error;
     }
     if (m_editedField == ConnectionForm::Field::Label) {
-        settings.label = m_editor->text();
-        return validateLabel(settings.label);
+        settings.label = m_editor->text().toStdString();
+        return validateLabel(m_editor->text());
     }
-    if (settings.kube) {
-        settings.kube->target = m_editor->text().trimmed().toStdString();
+    if (settings.kube()) {
+        settings.kube()->target = m_editor->text().trimmed().toStdString();
         return {};
     }
     const auto seeds = parseSeeds(m_editor->text());
     settings.seeds = seeds.value;
-    return seeds.value.isEmpty() && seeds.error.isEmpty()
+    return seeds.value.empty() && seeds.error.isEmpty()
                ? tr("Enter the address of any node in the cluster")
                : seeds.error;
 }

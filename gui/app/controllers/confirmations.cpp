@@ -20,7 +20,7 @@ ConfirmationContext::ConfirmationContext(const ClusterProfile& cluster, int live
     : name(profileDisplayName(cluster)),
       production(cluster.production),
       livePeers(livePeerCount),
-      application(cluster.settings.app),
+      application(QString::fromStdString(cluster.settings.app)),
       command(cluster.settings.routeText()) {
     if (name.isEmpty()) {
         name = Confirmations::tr("this cluster");

@@ -19,7 +19,7 @@ struct ConfirmationContext {
     bool production = false;
     /// Number of live nodes other than the local node.
     int livePeers = 0;
-    /// The detected or configured application; see ConnectionSettings::app.
+    /// The detected or configured application; see session::LiveSettings::app.
     QString application;
     /// See ConnectionSettings::routeText(). Empty if the engine runs on this host.
     QString command;

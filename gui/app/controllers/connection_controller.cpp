@@ -100,17 +100,17 @@ void ConnectionController::onSessionStopped() {
     if (m_bridge.isIdle() && status.remote().state() == RemoteStatus::State::Connecting &&
         !reason.isEmpty() && QApplication::activeModalWidget() == nullptr) {
         using Field = ConnectionForm::Field;
-        openDialog(m_cluster, reason, m_cluster.settings.kube ? Field::Kube : Field::Via);
+        openDialog(m_cluster, reason, m_cluster.settings.kube() ? Field::Kube : Field::Via);
     }
 }
 
 bool ConnectionController::approveCommand(ClusterProfile& cluster, QWidget& parent) {
-    RemoteCommand& via = cluster.settings.via;
-    if (via.needsApproval() && confirmRunCommand(ConfirmationContext(cluster), &parent)) {
-        via = RemoteCommand::approved(via.text());
-        m_store.approveCommand(cluster.id, via.text());
+    ConnectionSettings& settings = cluster.settings;
+    if (settings.needsApproval() && confirmRunCommand(ConfirmationContext(cluster), &parent)) {
+        settings.approveCommand();
+        m_store.approveCommand(cluster.id, QString::fromStdString(settings.via()));
     }
-    return !via.needsApproval();
+    return !settings.needsApproval();
 }
 
 QString ConnectionController::clusterName() const {
@@ -118,7 +118,7 @@ QString ConnectionController::clusterName() const {
 }
 
 QString ConnectionController::start(const ClusterProfile& cluster) {
-    m_pendingProfileId.clear();
+    m_pendingProfile.reset();
     m_sessionDoctor.cancel();
     Q_EMIT diagnosingChanged();
     // The bridge emits started() before start() returns, so the cluster name must be set first.
@@ -132,7 +132,7 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
     if (!m_cluster.settings.joinConsent) {
         m_cluster.settings.joinConsent = m_store.findJoinConsent(m_cluster);
     }
-    m_cluster.settings.clusterName = cluster.settings.isDemo ? tr("Demo cluster") : clusterName();
+    m_cluster.settings.clusterName = cluster.settings.isDemo() ? tr("Demo cluster") : clusterName();
     m_measurementConfirmed = false;
     QString error = m_bridge.start(m_sessionPrompts.prepare(m_cluster.settings));
     m_cluster.settings.clearPermissions();
@@ -144,7 +144,7 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
     }
     m_requestedMode = cluster.settings.mode;
     m_observeMode = std::min(m_requestedMode, AccessMode::Observe);
-    m_awaitsResponse = cluster.settings.hasSeeds() || cluster.settings.attach;
+    m_awaitsResponse = cluster.settings.hasSeeds() || cluster.settings.attach();
     Q_EMIT started(isSameCluster);
     return {};
 }
@@ -183,7 +183,7 @@ void ConnectionController::rememberJoinConsent(const JoinConsent& edits) {
 }
 
 void ConnectionController::restoreKeys(ConnectionSettings& settings) const {
-    if (settings.keys.isEmpty()) {
+    if (settings.keys.empty()) {
         settings.keys = m_workingKeys.value(describeTarget(settings));
     }
 }
@@ -202,29 +202,27 @@ void ConnectionController::reconnect(const ConnectionSettings& settings) {
     }
 }
 
-void ConnectionController::startSavedProfile(const QString& id, const QVector<QByteArray>& keys) {
-    const ClusterProfile* found = m_store.find(id);
-    if (!found) {
+void ConnectionController::startSavedProfile(const QString& id) {
+    if (const ClusterProfile* found = m_store.find(id)) {
+        startProfile(*found);
+    }
+}
+
+void ConnectionController::startProfile(ClusterProfile profile) {
+    if (!profile.settings.keys.empty()) {
+        startOrOpenDialog(std::move(profile));
         return;
     }
-    ClusterProfile cluster = *found;
-    if (!keys.isEmpty()) {
-        cluster.settings.keys = keys;
-        startOrOpenDialog(cluster);
-        return;
-    }
-    m_pendingProfileId = id;
-    m_keyStore.fetch(id);
+    m_pendingProfile = profile;
+    m_keyStore.fetch(profile.id);
 }
 
 void ConnectionController::onKeysFetched(const QString& id, const QVector<QByteArray>& keys) {
-    const ClusterProfile* found = m_store.find(id);
-    if (m_pendingProfileId != id || !found) {
+    if (!m_pendingProfile || m_pendingProfile->id != id || !m_store.find(id)) {
         return;
     }
-    m_pendingProfileId.clear();
-    ClusterProfile cluster = *found;
-    cluster.settings.keys = keys;
+    ClusterProfile cluster = *std::exchange(m_pendingProfile, std::nullopt);
+    cluster.settings.keys = toSessionKeys(keys);
     startOrOpenDialog(cluster);
 }
 
@@ -257,7 +255,7 @@ void ConnectionController::openDialog() {
 }
 
 void ConnectionController::editCurrentConnection() {
-    ClusterProfile cluster = m_cluster.settings.isDemo ? makeDefaultProfile() : m_cluster;
+    ClusterProfile cluster = m_cluster.settings.isDemo() ? makeDefaultProfile() : m_cluster;
     // Prefer the stored profile, which may have been edited since the session began.
     if (const ClusterProfile* saved = m_store.find(cluster.id)) {
         const auto keys = cluster.settings.keys;
@@ -301,8 +299,8 @@ void ConnectionController::openDialog(ClusterProfile cluster, const QString& fai
             cluster.settings.encrypted = !confirmed;
         }
         if (confirmed && hasUnconfirmedServerRole(cluster.settings)) {
-            confirmed =
-                confirmServerRole(cluster.settings.tags.value(QStringLiteral("role")), &m_window);
+            confirmed = confirmServerRole(QString::fromStdString(cluster.settings.tags.at("role")),
+                                          &m_window);
             cluster.settings.allowServerTags = confirmed;
         }
         confirmed = confirmed && approveCommand(cluster, m_window);
@@ -314,9 +312,9 @@ void ConnectionController::openDialog(ClusterProfile cluster, const QString& fai
 void ConnectionController::connectDialogSignals(ConnectionDialog& dialog) {
     // A profile without a context would follow kubectl's current context to another cluster.
     connect(&dialog, &ConnectionDialog::aboutToSave, &dialog, [&dialog] {
-        if (ConnectionSettings settings = dialog.settings(); settings.kube) {
+        if (ConnectionSettings settings = dialog.settings(); settings.kube()) {
             resolveKubeContext(settings);
-            dialog.setKubeContext(QString::fromStdString(settings.kube->context));
+            dialog.setKubeContext(QString::fromStdString(settings.kube()->context));
         }
     });
     connect(&dialog, &ConnectionDialog::testRequested, &dialog,
@@ -339,7 +337,7 @@ void ConnectionController::connectDialogSignals(ConnectionDialog& dialog) {
 
 void ConnectionController::testConnection(ConnectionDialog& dialog) {
     ClusterProfile cluster = dialog.profile();
-    if (cluster.settings.via.needsApproval() && approveCommand(cluster, dialog)) {
+    if (cluster.settings.needsApproval() && approveCommand(cluster, dialog)) {
         dialog.approveCommand();
     }
     resolveKubeContext(cluster.settings);

@@ -40,9 +40,11 @@ public:
     /// Starts a session. Returns an error message on failure, in which case a running session
     /// continues. A command that needs approval is such a failure.
     QString start(const ClusterProfile& cluster);
-    /// Starts a saved profile with `keys`, or with its stored keys if `keys` is empty. A failure
-    /// opens the connection dialog.
-    void startSavedProfile(const QString& id, const QVector<QByteArray>& keys = {});
+    /// Starts a saved profile, whose settings the caller may have changed. If they have no keys,
+    /// the stored keys apply. A failure opens the connection dialog.
+    void startProfile(ClusterProfile profile);
+    /// Does nothing if there is no profile with this ID.
+    void startSavedProfile(const QString& id);
     void startRecentCluster(const RecentCluster& recent);
     /// Each of the next four functions runs the connection dialog until the user cancels it or a
     /// session starts. They differ in what the dialog shows first: a new connection, the current
@@ -109,14 +111,14 @@ private:
     /// True from the start of a session until rememberCluster() has stored `m_cluster`.
     bool m_awaitsResponse = false;
     /// Keys that have worked, by describeTarget(). They are never saved.
-    QMap<QStringList, QVector<QByteArray>> m_workingKeys;
+    QMap<QStringList, std::vector<base::Bytes>> m_workingKeys;
     bool m_measurementConfirmed = false;
     /// The access mode that the user chose last.
     AccessMode m_requestedMode = AccessMode::ObserveTcp;
     /// The mode to which a declined join returns.
     AccessMode m_observeMode = AccessMode::Observe;
-    /// ID of the profile to start once its keys have been fetched.
-    QString m_pendingProfileId;
+    /// The profile to start once its keys have been fetched.
+    std::optional<ClusterProfile> m_pendingProfile;
     /// True if the user has declined an approval during the current outage.
     bool m_hasDeclined = false;
     JoinPrompt m_joinPrompt{m_bridge, m_cluster, m_window};

@@ -49,7 +49,7 @@ void DemoController::start() {
         return;
     }
     ClusterProfile cluster;
-    cluster.settings.isDemo = true;
+    cluster.settings.source = session::DemoSource{};
     m_widgets.status->showTemporaryMessage(m_connections.start(cluster));
 }
 

@@ -142,7 +142,7 @@ void RecordingController::showRecording(const QString& path) {
         return;
     }
     ConnectionSettings settings;
-    settings.recordingFile = path;
+    settings.source = session::FileSource{QFile::encodeName(path).toStdString()};
     m_bridge.start(settings);
 }
 

@@ -12,7 +12,7 @@ RemotePrompts::RemotePrompts(QWidget& window) : m_window(window) {
 
 ConnectionSettings RemotePrompts::prepare(ConnectionSettings settings) {
     m_command = settings.routeText();
-    m_usesKube = settings.kube.has_value();
+    m_usesKube = settings.kube() != nullptr;
     if (settings.isRemote()) {
         settings.askpassEnvironment = m_askpass.listen();
     }

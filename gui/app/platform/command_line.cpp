@@ -1,5 +1,6 @@
 #include "gui/app/platform/command_line.h"
 
+#include <QCoreApplication>
 #include <QFile>
 #include <utility>
 
@@ -7,7 +8,7 @@
 #include "engine/command_line/shared_options.h"
 #include "engine/lab/limits.h"
 #include "engine/session/settings.h"
-#include "gui/models/common/text_format.h"
+#include "gui/models/common/engine_text.h"
 
 namespace swimscope::gui {
 namespace {
@@ -17,36 +18,24 @@ using command_line::rejectCombination;
 
 constexpr int kMaxScreenshotDelaySeconds = 600;
 
-/// Option values that select what to connect to.
+/// The values of the options that open a profile or the lab.
 struct ConnectionArguments {
-    session::LiveSettings settings;
-    std::vector<std::string> observe;
-    bool tcpOnly = false;
-    bool demo = false;
     std::string profile;
-    std::string recording;
     /// Empty if the option is absent or has no value.
     std::string simulate;
     std::optional<std::uint64_t> seed;
 };
 
 void addConnectionOptions(CLI::App& app, ConnectionArguments& given,
-                          const command_line::EnvironmentKeys& keys) {
-    app.add_option("recording", given.recording,
-                   "Open this recording, lesson or lab run instead of connecting")
-        ->type_name("FILE");
-    app.add_option("--observe", given.observe,
-                   "Observe the cluster through this node without joining; repeatable")
-        ->type_name("HOST[:PORT]");
-    command_line::addTcpOnly(app, given.tcpOnly);
-    command_line::addJoinOptions(app, given.settings);
-    command_line::addClusterOptions(app, given.settings, keys);
-    command_line::addRemoteOptions(app, given.settings.remote);
-    command_line::addAttachOptions(app, given.settings.remote);
+                          command_line::GivenSettings& settings) {
+    command_line::addSeedOption(
+        app, settings, "--observe",
+        "Observe the cluster through this node without joining; repeatable");
+    command_line::addSettingOptions(app, settings);
     app.add_option("--profile", given.profile,
-                   "Connect with this saved profile and its keys from the system keyring")
+                   "Connect with this saved profile and its keys from the system keyring; other "
+                   "options override its settings")
         ->type_name("NAME");
-    app.add_flag("--demo", given.demo, "Start a demo cluster on this host and join it");
     app.add_option("--simulate", given.simulate,
                    "Open the lab with N simulated nodes, a lesson or a saved run")
         ->type_name("N|FILE")
@@ -84,25 +73,35 @@ void addWindowOptions(CLI::App& app, StartOptions& start) {
         ->type_name("SECONDS");
 }
 
-/// Returns the option's value as it was given, or `fallback` if the option is absent.
-QString givenValue(const CLI::App& app, const std::string& option, const QString& fallback) {
-    return app.count(option) > 0 ? QString::fromStdString(app[option]->results().back()) : fallback;
-}
-
 void rejectMissingFile(const std::string& path, const std::string& advice = {}) {
     if (!QFile::exists(QFile::decodeName(path.c_str()))) {
         reject("Cannot open " + path + ": no such file" + advice);
     }
 }
 
-/// Handles --simulate and a positional lab file, which exclude the connection options.
-LabArguments readLab(const CLI::App& app, const ConnectionArguments& given) {
+/// Returns the name of the first option that sets a setting other than `exceptKey`, or an empty
+/// string.
+std::string findSettingOption(const command_line::GivenSettings& settings,
+                              std::string_view exceptKey = {}) {
+    for (const session::Setting& setting : session::settingTable()) {
+        if (settings.values.contains(setting.key) && setting.key != exceptKey) {
+            return settings.nameOption(setting);
+        }
+    }
+    return {};
+}
+
+/// Handles --simulate and a positional lab file. No setting applies to the lab.
+LabArguments readLab(const CLI::App& app, const ConnectionArguments& given,
+                     const command_line::GivenSettings& settings) {
     const bool isPositional = app.count("--simulate") == 0;
-    rejectCombination(app, isPositional ? "recording" : "--simulate",
-                      {"--join", "--observe", "--demo", "--name", "--bind", "--advertise",
-                       "--label", "--app", "--timing", "--rate-limit", "--expect", "--tag",
-                       "--meta", "--key", "--key-file", "--merge"});
-    const std::string& value = isPositional ? given.recording : given.simulate;
+    const std::string name = isPositional ? "recording" : "--simulate";
+    rejectCombination(app, name, {"--profile"});
+    if (const std::string other = findSettingOption(settings, isPositional ? "file" : "");
+        !other.empty()) {
+        reject("Cannot combine " + name + " with " + other);
+    }
+    const std::string& value = isPositional ? settings.values.at("file").front() : given.simulate;
     LabArguments arguments;
     arguments.seed = given.seed;
     if (value.find_first_not_of("0123456789") != std::string::npos) {
@@ -115,127 +114,76 @@ LabArguments readLab(const CLI::App& app, const ConnectionArguments& given) {
     return arguments;
 }
 
-/// Copies the values of the shared options into the settings of the connection dialog.
-ConnectionSettings toConnectionSettings(const CLI::App& app, const session::LiveSettings& live) {
-    ConnectionSettings settings;
-    settings.mode = live.mode;
-    for (const std::string& seed : base::splitAddresses(live.seeds)) {
-        settings.seeds << QString::fromStdString(seed);
+base::Status applyOptions(const command_line::GivenSettings& given, ConnectionSettings& settings) {
+    if (given.values.contains("seeds")) {
+        settings.mode = given.seedOption == "--join" ? AccessMode::Join : AccessMode::Observe;
     }
-    settings.allowMerge = live.allowMerge;
-    settings.name = QString::fromStdString(live.name);
-    settings.bind = QString::fromStdString(live.bind);
-    settings.advertise = QString::fromStdString(live.advertise);
-    settings.label = QString::fromStdString(live.label);
-    settings.app = QString::fromStdString(live.app);
-    settings.expectedNodes = live.expectedNodes;
-    settings.rateLimit = live.rateLimit;
-    settings.timing = givenValue(app, "--timing", settings.timing);
-    settings.meta = givenValue(app, "--meta", settings.meta);
-    settings.via = RemoteCommand::approved(QString::fromStdString(live.remote.via));
-    settings.kube = live.remote.kube;
-    settings.allowUpload = live.remote.allowUpload;
-    settings.remoteKeyFile = QString::fromStdString(live.remote.keyFile);
-    settings.keyFile = QByteArray::fromStdString(live.keyFile);
-    settings.attach = live.remote.attach;
-    for (const base::Bytes& key : live.keys) {
-        settings.keys << toByteArray(key);
+    if (base::Status status = given.applyTo(settings); !status) {
+        return status;
     }
-    for (const auto& [key, value] : live.tags) {
-        settings.tags.insert(QString::fromStdString(key), QString::fromStdString(value));
+    settings.seeds = base::splitAddresses(settings.seeds);
+    if (given.values.contains("via")) {
+        settings.approveCommand();
     }
-    return settings;
+    const bool canJoin = settings.app != "alertmanager" && settings.app != "dskit";
+    if (settings.mode == AccessMode::Join && !canJoin) {
+        return base::Error{base::verbatim("--app " + settings.app + " requires --observe")};
+    }
+    return {};
 }
 
-ConnectionSettings readCluster(const CLI::App& app, const ConnectionArguments& given) {
-    session::LiveSettings live = given.settings;
-    if (given.observe.empty() && !live.remote.kube) {
-        live.mode = AccessMode::Join;
-    } else if (given.tcpOnly) {
-        live.mode = AccessMode::ObserveTcp;
-    } else {
-        live.mode = AccessMode::Observe;
+/// Returns nullopt if the options select no connection.
+std::optional<ConnectionSettings> readCluster(const CLI::App& app,
+                                              const command_line::GivenSettings& given) {
+    if (app.count("--tcp-only") > 0 && app.count("--observe") + app.count("--kube") == 0) {
+        reject("--tcp-only requires --observe or --kube");
     }
-    live.seeds.insert(live.seeds.end(), given.observe.begin(), given.observe.end());
-    if (live.mode == AccessMode::Join && (live.app == "alertmanager" || live.app == "dskit")) {
-        reject("--app " + live.app + " requires --observe");
+    ConnectionSettings settings;
+    if (given.values.contains("kube")) {
+        settings.mode = AccessMode::Observe;
     }
+    command_line::rejectIfFailed(applyOptions(given, settings));
+    if (settings.file()) {
+        rejectMissingFile(settings.file()->path,
+                          ". To connect to a cluster, use --observe HOST[:PORT]");
+        return settings;
+    }
+    // --bind without --join starts a new cluster that other nodes can join.
+    if (!settings.hasSeeds() && !settings.attach() && !settings.isDemo() &&
+        app.count("--bind") == 0) {
+        if (const std::string option = findSettingOption(given); !option.empty()) {
+            reject(option + " requires a connection, such as --observe HOST[:PORT]");
+        }
+        return std::nullopt;
+    }
+    session::LiveSettings trial = settings;
     // The connection dialog asks for confirmation of a server tag.
-    live.allowServerTags = true;
-    if (const auto checked = session::checkSettings(live); !checked) {
+    trial.allowServerTags = true;
+    if (const auto checked = session::checkSettings(std::move(trial)); !checked) {
         reject(checked.error());
     }
-    ConnectionSettings settings = toConnectionSettings(app, live);
-    settings.isDemo = given.demo;
     return settings;
-}
-
-/// Rejects the options that a remote or attached session would ignore.
-void checkRemoteOptions(const CLI::App& app, const ConnectionArguments& given) {
-    for (const char* option : {"--via", "--attach", "--kube"}) {
-        rejectCombination(app, option, {"--demo", "--simulate", "--profile", "recording"});
-    }
-    rejectCombination(
-        app, "--attach",
-        {"--join", "--observe", "--name", "--bind", "--advertise", "--label", "--app", "--timing",
-         "--tag", "--meta", "--merge", "--key", "--key-file", "--remote-key-file", "--rate-limit"});
-    rejectCombination(app, "--kube", {"--join", "--observe", "--via", "--attach"});
-    if (app.count("--via") == 0) {
-        return;
-    }
-    const QString via = QString::fromStdString(given.settings.remote.via).trimmed();
-    if (via.isEmpty() || via.size() > RemoteCommand::kMaxLength) {
-        reject("Invalid --via: expected a command of 1 to " +
-               std::to_string(RemoteCommand::kMaxLength) + " characters");
-    }
-    if (app.count("--observe") + app.count("--join") + app.count("--bind") +
-            app.count("--attach") ==
-        0) {
-        reject("--via requires --observe, --join or --attach");
-    }
 }
 
 void readConnection(const CLI::App& app, const ConnectionArguments& given, StartOptions& start) {
-    rejectCombination(app, "--demo", {"--join", "--observe"});
-    rejectCombination(app, "--observe", {"--join"});
-    rejectCombination(
-        app, "--profile",
-        {"--join", "--observe", "--demo", "--simulate", "--name", "--bind", "--advertise",
-         "--label", "--app", "--timing", "--tag", "--meta", "--merge"});
-    if (given.tcpOnly && given.observe.empty() && !given.settings.remote.kube) {
-        reject("--tcp-only requires --observe or --kube");
-    }
-    checkRemoteOptions(app, given);
-    rejectCombination(app, "recording",
-                      {"--join", "--observe", "--demo", "--simulate", "--profile", "--bind"});
-    if (app.count("--simulate") > 0 || isLabFile(given.recording)) {
-        start.lab = readLab(app, given);
+    const auto file = start.settings.values.find("file");
+    if (app.count("--simulate") > 0 ||
+        (file != start.settings.values.end() && isLabFile(file->second.front()))) {
+        start.lab = readLab(app, given, start.settings);
         return;
     }
     if (given.seed) {
         reject("--seed requires --simulate");
     }
-    if (given.settings.remote.attach) {
-        start.connection = toConnectionSettings(app, given.settings);
-        start.connection->mode = AccessMode::Observe;
-        start.connection->keys.clear();
+    rejectCombination(app, "--observe", {"--join"});
+    if (app.count("--profile") == 0) {
+        start.connection = readCluster(app, start.settings);
         return;
     }
-    if (app.count("recording") > 0) {
-        rejectMissingFile(given.recording, ". To connect to a cluster, use --observe HOST[:PORT]");
-        start.connection.emplace().recordingFile = QFile::decodeName(given.recording.c_str());
-        return;
-    }
-    const ConnectionSettings settings = readCluster(app, given);
-    if (app.count("--profile") > 0) {
-        start.profile = QString::fromStdString(given.profile).simplified();
-        start.profileKeys = settings.keys;
-        if (start.profile.isEmpty()) {
-            reject("Invalid --profile: expected a profile name");
-        }
-    } else if (settings.isDemo || settings.hasSeeds() || app.count("--bind") > 0) {
-        // --bind without --join starts a new cluster that other nodes can join.
-        start.connection = settings;
+    rejectCombination(app, "--join", {"--tcp-only"});
+    start.profile = QString::fromStdString(given.profile).simplified();
+    if (start.profile.isEmpty()) {
+        reject("Invalid --profile: expected a profile name");
     }
 }
 
@@ -251,7 +199,8 @@ command_line::Parsed<StartOptions> parseCommandLine(command_line::Arguments argu
     StartOptions start;
     ConnectionArguments given;
     command_line::addVersion(app);
-    addConnectionOptions(app, given, keys);
+    start.settings = {session::SettingRoute::Gui, keys};
+    addConnectionOptions(app, given, start.settings);
     addWindowOptions(app, start);
     app.footer(command_line::kKeyPrivacyNote);
     return command_line::parse(app, std::move(arguments), start, [&] {
@@ -259,6 +208,27 @@ command_line::Parsed<StartOptions> parseCommandLine(command_line::Arguments argu
                                  kMaxScreenshotDelaySeconds);
         readConnection(app, given, start);
     });
+}
+
+QString loadProfile(const ProfileStore& store, const StartOptions& options,
+                    ClusterProfile& profile) {
+    QString error;
+    const ClusterProfile* saved = store.findByName(options.profile, error);
+    if (saved == nullptr) {
+        return error;
+    }
+    profile = *saved;
+    if (const base::Status status = applyOptions(options.settings, profile.settings); !status) {
+        return translatePhrase(status.error().phrase());
+    }
+    // The other settings of the profile might not apply to the new source.
+    if (profile.settings.source.index() != saved->settings.source.index()) {
+        return QCoreApplication::translate(
+                   "CommandLine",
+                   "Cannot combine %1 with profile “%2”, which connects in another way")
+            .arg(QString::fromStdString(findSettingOption(options.settings)), saved->name);
+    }
+    return {};
 }
 
 }  // namespace swimscope::gui

@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <optional>
 
-#include "engine/command_line/parsed.h"
-#include "gui/models/connection/connection_settings.h"
+#include "engine/command_line/given_settings.h"
+#include "gui/models/connection/profile_store.h"
 
 namespace swimscope::gui {
 
@@ -24,10 +24,10 @@ struct StartOptions {
     std::optional<ConnectionSettings> connection;
     /// If set, the lab opens instead of a connection.
     std::optional<LabArguments> lab;
-    /// Name of a saved profile; mutually exclusive with `connection`. `profileKeys` take precedence
-    /// over the profile's stored keys.
+    /// Name of a saved profile; mutually exclusive with `connection`. `settings` override those of
+    /// the profile; see loadProfile().
     QString profile;
-    QVector<QByteArray> profileKeys;
+    command_line::GivenSettings settings;
     /// "light", "dark" or "system". Empty uses the saved setting.
     QString theme;
     /// "en", "zh_CN" or "system". Empty uses the saved setting.
@@ -47,5 +47,10 @@ bool isLabFile(const std::string& path);
 /// encryption by accident.
 command_line::Parsed<StartOptions> parseCommandLine(command_line::Arguments arguments,
                                                     const command_line::EnvironmentKeys& keys);
+
+/// Finds the profile that `options` names and applies the other options to it. Returns an error
+/// message, or an empty string. An option cannot change the type of the profile's source.
+QString loadProfile(const ProfileStore& store, const StartOptions& options,
+                    ClusterProfile& profile);
 
 }  // namespace swimscope::gui

@@ -5,7 +5,6 @@
 
 #include "engine/logging/log.h"
 #include "engine/session/session_log.h"
-#include "gui/bridge/settings_mapping.h"
 
 namespace swimscope::gui {
 
@@ -27,11 +26,6 @@ void logQtMessage(QtMsgType type, const QMessageLogContext& context, const QStri
     if (type == QtFatalMsg || !logging::isEnabled(level) || !logging::isWritingToStderr()) {
         previousMessageHandler(type, context, message);
     }
-}
-
-std::string describeConnectionSettings(const ConnectionSettings& settings) {
-    const auto mapped = toLiveSettings(settings);
-    return mapped ? session::describeSettings(*mapped) : "invalid";
 }
 
 std::string describeActiveFindings(const diagnosis::ClusterStatus* status) {
@@ -66,7 +60,7 @@ QString collectDiagnostics(const ConnectionSettings& settings,
                                   : std::string(events::connectionStateName(connection.kind)) +
                                         " (" + session::redact(connection.text, status) + ")";
     return versions +
-           QString::fromStdString("Settings: " + describeConnectionSettings(settings) +
+           QString::fromStdString("Settings: " + session::describeSettings(settings) +
                                   "\nConnection state: " + state + "\n\nActive findings:\n" +
                                   describeActiveFindings(status) + "\nRecent log:\n" +
                                   logging::recentLines());

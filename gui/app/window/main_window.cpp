@@ -25,6 +25,7 @@
 #include "gui/app/window/main_tool_bar.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/bridge/settings_mapping.h"
+#include "gui/pages/connect/connection_fields.h"
 #include "gui/pages/connect/welcome_page.h"
 #include "gui/pages/connectivity/connectivity_page.h"
 #include "gui/pages/findings/findings_page.h"
@@ -128,13 +129,13 @@ void MainWindow::connectStartPage() {
             [this](const QString& seed, AccessMode mode) {
                 ClusterProfile cluster;
                 cluster.settings.mode = mode;
-                cluster.settings.seeds = QStringList{seed};
+                cluster.settings.seeds = parseSeeds(seed).value;
                 cluster.settings.isOneClick = true;
                 m_widgets.welcome->setError(startSession(cluster.settings));
             });
     connect(welcome, &WelcomePage::connectRequested, this, [this](const QString& seed) {
         ClusterProfile cluster = makeDefaultProfile();
-        cluster.settings.seeds = seed.isEmpty() ? QStringList() : QStringList{seed};
+        cluster.settings.seeds = parseSeeds(seed).value;
         m_connections.openDialog(cluster);
     });
     connect(welcome, &WelcomePage::recentClusterRequested, &m_connections,
@@ -264,8 +265,8 @@ void MainWindow::addHelpActions() {
 }
 
 QString MainWindow::startSession(const ConnectionSettings& settings) {
-    if (!settings.recordingFile.isEmpty()) {
-        m_recordings->openRecording(settings.recordingFile);
+    if (settings.file()) {
+        m_recordings->openRecording(QFile::decodeName(settings.file()->path.c_str()));
         return {};
     }
     ClusterProfile cluster;
@@ -274,8 +275,8 @@ QString MainWindow::startSession(const ConnectionSettings& settings) {
     return m_connections.start(cluster);
 }
 
-void MainWindow::startProfile(const QString& id, const QVector<QByteArray>& keys) {
-    m_connections.startSavedProfile(id, keys);
+void MainWindow::startProfile(const ClusterProfile& profile) {
+    m_connections.startProfile(profile);
 }
 
 void MainWindow::openFile() {

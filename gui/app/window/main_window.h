@@ -33,9 +33,8 @@ public:
     /// the caller to show, or an empty string. A recording opens in the background, and the window
     /// shows its errors.
     QString startSession(const ConnectionSettings& settings);
-    /// Starts a saved profile with `keys`, or with its stored keys if `keys` is empty. A failure
-    /// opens the connection dialog.
-    void startProfile(const QString& id, const QVector<QByteArray>& keys);
+    /// See ConnectionController::startProfile().
+    void startProfile(const ClusterProfile& profile);
     void openConnectionDialog(const ConnectionSettings& settings, const QString& failure = {});
     LabController& lab() { return m_lab; }
     void showView(int view) { m_navigator.showPage(view); }

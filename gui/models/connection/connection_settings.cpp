@@ -5,11 +5,12 @@
 namespace swimscope::gui {
 
 QString ConnectionSettings::routeText() const {
-    if (!kube) {
-        return via.displayText();
+    if (!kube()) {
+        // A long run of spaces would move the rest of the command out of view.
+        return TextFormat::nodeName(via()).replace(QLatin1String("  "), QLatin1String(" \\x20"));
     }
-    return TextFormat::nodeName(kube->context.empty() ? "kubectl"
-                                                      : "kubectl --context " + kube->context);
+    return TextFormat::nodeName(kube()->context.empty() ? "kubectl"
+                                                        : "kubectl --context " + kube()->context);
 }
 
 }  // namespace swimscope::gui

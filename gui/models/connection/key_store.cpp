@@ -4,6 +4,8 @@
 
 #include <qt6keychain/keychain.h>
 
+#include "gui/models/common/text_format.h"
+
 namespace swimscope::gui {
 
 namespace {
@@ -74,6 +76,22 @@ private:
 
 std::unique_ptr<SecretService> makeKeyring() {
     return std::make_unique<Keyring>();
+}
+
+std::vector<base::Bytes> toSessionKeys(const QVector<QByteArray>& keys) {
+    std::vector<base::Bytes> converted;
+    for (const QByteArray& key : keys) {
+        converted.push_back(base::toBytes(toBytesView(key)));
+    }
+    return converted;
+}
+
+QVector<QByteArray> toStoredKeys(const std::vector<base::Bytes>& keys) {
+    QVector<QByteArray> converted;
+    for (const base::Bytes& key : keys) {
+        converted << toByteArray(key);
+    }
+    return converted;
 }
 
 KeyStore::KeyStore(std::unique_ptr<SecretService> service, QObject* parent)

@@ -7,6 +7,9 @@
 #include <QVector>
 #include <functional>
 #include <memory>
+#include <vector>
+
+#include "engine/base/bytes.h"
 
 namespace swimscope::gui {
 
@@ -26,6 +29,10 @@ public:
 /// Creates a service backed by the system keyring. If there is no keyring, every call completes
 /// with NoService after a few milliseconds; there is no insecure fallback.
 std::unique_ptr<SecretService> makeKeyring();
+
+/// Convert between the keys of a KeyStore and session::LiveSettings::keys.
+std::vector<base::Bytes> toSessionKeys(const QVector<QByteArray>& keys);
+QVector<QByteArray> toStoredKeys(const std::vector<base::Bytes>& keys);
 
 /// Stores the gossip encryption keys of profiles in memory and, if available, in the system keyring
 /// with one entry per key. Keys are never written to a file.

@@ -8,120 +8,129 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QRegularExpression>
 #include <QSaveFile>
 #include <QSettings>
 #include <QUrl>
 #include <QUuid>
 #include <algorithm>
-#include <limits>
 
+#include "engine/session/setting_table.h"
+#include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
 
 namespace {
 
-constexpr int kFormat = 1;
+constexpr int kFormat = 2;
 /// A profile is a few hundred bytes, so a larger file than this is rejected.
 constexpr qint64 kMaxFileBytes = 256 * 1024;
 constexpr int kMaxProfiles = 1000;
 constexpr int kMaxNameChars = 100;
 
-/// Reads typed values from a JSON object and records the first invalid field.
-class ProfileReader {
-public:
-    ProfileReader(QJsonObject object, QString& error)
-        : m_object(std::move(object)), m_error(error) {}
+constexpr auto kProfileRoute = session::SettingRoute::Profile;
 
-    QString readString(const char* field) {
-        const QJsonValue value = lookup(field);
-        return value.isUndefined() || checkField(value.isString(), field) ? value.toString()
-                                                                          : QString();
-    }
-    bool readBool(const char* field) {
-        const QJsonValue value = lookup(field);
-        return !value.isUndefined() && checkField(value.isBool(), field) && value.toBool();
-    }
-    quint32 readCount(const char* field) {
-        const QJsonValue value = lookup(field);
-        return !value.isUndefined() && checkField(value.toInt(-1) >= 0, field)
-                   ? static_cast<quint32>(value.toInt())
-                   : 0;
-    }
-    QString readChoice(const char* field, const QStringList& choices) {
-        const QString choice = readString(field);
-        if (choice.isEmpty()) {
-            return choices.first();
+QString describeInvalidField(const QString& field) {
+    return ProfileStore::tr("invalid value for field “%1”")
+        .arg(TextFormat::nodeName(field.left(kMaxNameChars).toStdString()));
+}
+
+QJsonObject settingsToJson(const session::LiveSettings& settings) {
+    using Type = session::Setting::Type;
+    QJsonObject object;
+    for (const auto& [key, texts] :
+         session::listSettings(settings, kProfileRoute, makeDefaultProfile().settings)) {
+        QJsonArray list;
+        for (const std::string& text : texts) {
+            list << QString::fromStdString(text);
         }
-        return checkField(choices.contains(choice), field) ? choice : choices.first();
-    }
-    QStringList readList(const char* field) {
-        const QJsonValue value = lookup(field);
-        QStringList texts;
-        if (value.isUndefined() || !checkField(value.isArray(), field)) {
-            return texts;
+        const Type type = session::findSetting(key)->codec.type;
+        QJsonValue value = type == Type::List ? QJsonValue(list) : list.at(0);
+        if (type == Type::Flag) {
+            value = value == QLatin1String("true");
+        } else if (type == Type::Integer) {
+            value = value.toString().toLongLong();
         }
-        for (const QJsonValue item : value.toArray()) {
-            if (checkField(item.isString(), field)) {
-                texts << item.toString();
+        object.insert(QString::fromStdString(key), value);
+    }
+    return object;
+}
+
+/// Returns an error message, or an empty string.
+QString settingsFromJson(const QJsonObject& object, session::LiveSettings& settings) {
+    session::SettingValues values;
+    for (auto item = object.begin(); item != object.end(); ++item) {
+        const std::string key = item.key().toStdString();
+        const QJsonValue value = item.value();
+        session::SettingValue& texts = values[key];
+        const session::Setting* setting = session::findSetting(key);
+        if (setting == nullptr) {
+            continue;
+        }
+        if (value.isArray() != (setting->codec.type == session::Setting::Type::List)) {
+            return describeInvalidField(item.key());
+        }
+        for (const QJsonValue element : value.isArray() ? value.toArray() : QJsonArray{value}) {
+            if (!element.isString() && !element.isDouble() && !element.isBool()) {
+                return describeInvalidField(item.key());
             }
+            texts.push_back(element.toVariant().toString().toStdString());
         }
-        return texts;
     }
-    QMap<QString, QString> readMap(const char* field) {
-        const QJsonValue value = lookup(field);
-        QMap<QString, QString> texts;
-        if (value.isUndefined() || !checkField(value.isObject(), field)) {
-            return texts;
-        }
-        const QJsonObject object = value.toObject();
-        for (auto item = object.begin(); item != object.end(); ++item) {
-            if (checkField(item.value().isString(), field)) {
-                texts.insert(item.key(), item.value().toString());
-            }
-        }
-        return texts;
-    }
-    std::optional<session::AttachSettings> readAttach(const char* field) {
-        const QJsonValue value = lookup(field);
-        if (value.isUndefined() || !checkField(value.isObject(), field)) {
-            return std::nullopt;
-        }
-        ProfileReader read(value.toObject(), m_error);
-        session::AttachSettings attach;
-        attach.cluster = read.readString("cluster").toStdString();
-        if (const QString socket = read.readString("socket"); !socket.isEmpty()) {
-            attach.socket = socket.toStdString();
-        }
-        if (const QJsonValue history = read.lookup("historySeconds"); !history.isUndefined()) {
-            checkField(history.toInt(-1) >= 0, "historySeconds");
-            attach.history = std::chrono::seconds(history.toInt());
-        }
-        return attach;
-    }
-    std::optional<session::KubeSettings> readKube(const char* field) {
-        if (lookup(field).isUndefined()) {
-            return std::nullopt;
-        }
-        const QMap<QString, QString> values = readMap(field);
-        checkField(!values["target"].isEmpty(), field);
-        return session::KubeSettings{values["target"].toStdString(),
-                                     values["context"].toStdString(),
-                                     values["image"].toStdString()};
-    }
-    bool checkField(bool valid, const char* field) {
-        if (!valid && m_error.isEmpty()) {
-            m_error = ProfileStore::tr("invalid value for field “%1”").arg(QLatin1String(field));
-        }
-        return valid;
-    }
+    const base::Status status = session::applySettings(values, kProfileRoute, settings);
+    return status ? QString() : translatePhrase(status.error().phrase());
+}
 
-private:
-    QJsonValue lookup(const char* field) const { return m_object.value(QLatin1String(field)); }
+/// Converts a profile of Swimscope 0.2, which has every setting at the top level.
+QJsonObject upgradeFormat1(const QJsonObject& old) {
+    QJsonObject settings;
+    const auto copy = [&settings](const QJsonValue& value, const char* key) {
+        if (!value.isUndefined() && value != QJsonValue(QString()) && value != QJsonArray()) {
+            settings.insert(QLatin1String(key), value);
+        }
+    };
+    copy(old["via"], "via");
+    if (const QJsonValue attach = old["attach"]; attach.isObject()) {
+        settings.insert("attach", attach["cluster"].toString());
+        copy(attach["socket"], "socket");
+        if (const QJsonValue seconds = attach["historySeconds"]; seconds.isDouble()) {
+            const int count = seconds.toInt(-1);
+            copy(count % 3600 == 0 ? QString::number(count / 3600) + u'h'
+                                   : QString::number(count) + u's',
+                 "history");
+        }
+    } else {
+        for (const char* key : {"mode", "seeds", "bind", "advertise", "label", "timing", "app"}) {
+            copy(old[key], key);
+        }
+        copy(old["nodeName"], "name");
+        copy(old["expectedNodes"], "expect");
+        copy(old["metadata"], "meta");
+        copy(old["remoteKeyFile"], "remote_key_file");
+        copy(old["kube"]["target"], "kube");
+        copy(old["kube"]["context"], "kube_context");
+        copy(old["kube"]["image"], "kube_image");
+        const QJsonObject oldTags = old["tags"].toObject();
+        QJsonArray tags;
+        for (const QString& key : oldTags.keys()) {
+            tags << QString(key + u'=' + oldTags[key].toString());
+        }
+        copy(tags, "tags");
+    }
+    QJsonObject upgraded{{"settings", settings}};
+    for (const char* key : {"name", "color", "production", "encrypted"}) {
+        upgraded.insert(QLatin1String(key), old[key]);
+    }
+    return upgraded;
+}
 
-    QJsonObject m_object;
-    QString& m_error;
-};
+/// Returns the name of the profile in a file that may not be valid JSON, or an empty string.
+QString guessProfileName(const QByteArray& text) {
+    static const QRegularExpression field(QStringLiteral("\"name\"\\s*:\\s*\"([^\"]*)\""));
+    const QString parsed = QJsonDocument::fromJson(text).object().value("name").toString();
+    return parsed.isEmpty() ? field.match(QString::fromUtf8(text)).captured(1) : parsed;
+}
 
 constexpr QFile::Permissions kOwnerOnly = QFile::ReadOwner | QFile::WriteOwner;
 
@@ -145,13 +154,6 @@ QString writeProfileFile(const QString& path, const QByteArray& text) {
     return {};
 }
 
-QJsonObject attachToJson(const session::AttachSettings& attach) {
-    const qint64 seconds = std::chrono::ceil<std::chrono::seconds>(attach.history).count();
-    return {{"cluster", QString::fromStdString(attach.cluster)},
-            {"socket", QString::fromStdString(attach.socket)},
-            {"historySeconds", std::min<qint64>(seconds, std::numeric_limits<int>::max())}};
-}
-
 /// Percent-encodes the ID, which can be any file name, because QSettings interprets backslashes.
 QString profileKey(const char* group, const QString& id) {
     return QLatin1String(group) + u'/' + QString::fromLatin1(QUrl::toPercentEncoding(id));
@@ -169,8 +171,7 @@ QString joinConsentKey(const QString& id) {
 QByteArray digestJoinTarget(const ConnectionSettings& settings) {
     ClusterProfile target;
     target.settings.seeds = settings.seeds;
-    target.settings.via = settings.via;
-    target.settings.kube = settings.kube;
+    target.settings.source = settings.source;
     target.settings.label = settings.label;
     target.settings.tags = settings.tags;
     target.settings.meta = settings.meta;
@@ -191,24 +192,30 @@ ClusterProfile makeDefaultProfile() {
 
 QString profileDisplayName(const ClusterProfile& cluster) {
     const ConnectionSettings& settings = cluster.settings;
-    if (cluster.name.isEmpty() && settings.attach) {
-        return settings.attach->cluster.empty() ? ProfileStore::tr("Service")
-                                                : TextFormat::nodeName(settings.attach->cluster);
-    }
     if (!cluster.name.isEmpty()) {
         return cluster.name;
     }
-    if (!settings.label.isEmpty()) {
-        return settings.label;
+    if (const session::AttachSource* attach = settings.attach()) {
+        return attach->cluster.empty() ? ProfileStore::tr("Service")
+                                       : TextFormat::nodeName(attach->cluster);
     }
-    return settings.kube ? TextFormat::nodeName(settings.kube->target) : settings.seeds.value(0);
+    if (!settings.label.empty()) {
+        return QString::fromStdString(settings.label);
+    }
+    if (settings.kube()) {
+        return TextFormat::nodeName(settings.kube()->target);
+    }
+    return settings.seeds.empty() ? QString() : QString::fromStdString(settings.seeds.front());
 }
 
 QStringList describeTarget(const ConnectionSettings& settings) {
-    QStringList lines = settings.attach ? QStringList{TextFormat::nodeName(settings.attach->socket)}
-                                        : settings.seeds;
-    if (settings.kube) {
-        lines << TextFormat::nodeName(settings.kube->target);
+    QStringList lines;
+    if (settings.attach()) {
+        lines << TextFormat::nodeName(settings.attach()->socket);
+    } else if (settings.kube()) {
+        lines << TextFormat::nodeName(settings.kube()->target);
+    } else {
+        lines = TextFormat::nodeNames(settings.seeds);
     }
     if (settings.isRemote()) {
         lines << ProfileStore::tr("via %1").arg(settings.routeText());
@@ -217,93 +224,58 @@ QStringList describeTarget(const ConnectionSettings& settings) {
 }
 
 QByteArray profileToJson(const ClusterProfile& profile) {
-    const ConnectionSettings& s = profile.settings;
-    QJsonObject tags;
-    for (auto tag = s.tags.begin(); tag != s.tags.end(); ++tag) {
-        tags.insert(tag.key(), tag.value());
-    }
-    QJsonObject object{
+    const QJsonObject object{
         {"swimscopeProfile", kFormat},
         {"name", profile.name},
         {"color", profile.color},
         {"production", profile.production},
-        {"mode", QLatin1String(events::accessModeName(s.mode))},
-        {"seeds", QJsonArray::fromStringList(s.seeds)},
-        {"nodeName", s.name},
-        {"bind", s.bind},
-        {"advertise", s.advertise},
-        {"label", s.label},
-        {"encrypted", s.encrypted || !s.keys.isEmpty()},
-        {"timing", s.timing},
-        {"app", s.app},
-        {"expectedNodes", qint64{s.expectedNodes}},
-        {"tags", tags},
-        {"metadata", s.meta},
-        {"via", s.via.text()},
-        {"remoteKeyFile", s.remoteKeyFile},
+        {"encrypted", profile.settings.encrypted || !profile.settings.keys.empty()},
+        {"settings", settingsToJson(profile.settings)},
     };
-    if (s.attach) {
-        object.insert(QLatin1String("attach"), attachToJson(*s.attach));
-    }
-    if (s.kube) {
-        object.insert(QLatin1String("kube"), QJsonObject{{"target", s.kube->target.c_str()},
-                                                         {"context", s.kube->context.c_str()},
-                                                         {"image", s.kube->image.c_str()}});
-    }
     return QJsonDocument(object).toJson();
 }
 
 ClusterProfile profileFromJson(const QByteArray& text, QString& error) {
-    error.clear();
     QJsonParseError parsed{};
-    const QJsonDocument document = QJsonDocument::fromJson(text, &parsed);
+    QJsonObject object = QJsonDocument::fromJson(text, &parsed).object();
     if (parsed.error != QJsonParseError::NoError) {
         error = ProfileStore::tr("invalid JSON (%1)").arg(parsed.errorString());
         return {};
     }
-    const QJsonValue format = document.object().value(QLatin1String("swimscopeProfile"));
-    if (!format.isDouble()) {
+    const int format = object.take("swimscopeProfile").toInt();
+    if (format < 1) {
         error = ProfileStore::tr("not a Swimscope profile");
         return {};
     }
-    if (format.toInt() != kFormat) {
+    if (format > kFormat) {
         error = ProfileStore::tr("created by a newer version of Swimscope");
         return {};
     }
-    ProfileReader read(document.object(), error);
-    ClusterProfile profile;
-    profile.name = read.readString("name").simplified().left(kMaxNameChars);
-    read.checkField(!profile.name.isEmpty(), "name");
-    profile.color = read.readString("color");
-    read.checkField(profile.color.isEmpty() || QColor::isValidColorName(profile.color), "color");
-    profile.production = read.readBool("production");
-    ConnectionSettings& s = profile.settings;
-    const QStringList modes{QStringLiteral("observe"), QStringLiteral("observe-tcp"),
-                            QStringLiteral("join")};
-    s.mode = events::parseAccessMode(read.readChoice("mode", modes).toStdString())
-                 .value_or(AccessMode::Observe);
-    s.seeds = read.readList("seeds");
-    s.name = read.readString("nodeName");
-    s.bind = read.readString("bind");
-    s.advertise = read.readString("advertise");
-    s.label = read.readString("label");
-    s.encrypted = read.readBool("encrypted");
-    s.timing = read.readChoice("timing", {QStringLiteral("auto"), QStringLiteral("lan"),
-                                          QStringLiteral("wan"), QStringLiteral("local")});
-    s.app = read.readChoice(
-        "app", {QStringLiteral("auto"), QStringLiteral("plain"), QStringLiteral("serf"),
-                QStringLiteral("alertmanager"), QStringLiteral("dskit")});
-    s.expectedNodes = read.readCount("expectedNodes");
-    s.tags = read.readMap("tags");
-    s.meta = read.readString("metadata");
-    s.via = RemoteCommand::unapproved(read.readString("via"));
-    read.checkField(s.via.text().size() <= RemoteCommand::kMaxLength, "via");
-    s.attach = read.readAttach("attach");
-    s.kube = read.readKube("kube");
-    read.checkField(!s.kube || (s.seeds.isEmpty() && s.via.isEmpty() && !s.attach), "kube");
-    s.remoteKeyFile = s.isRemote() ? read.readString("remoteKeyFile") : QString();
-    if (s.attach) {
-        s.mode = AccessMode::Observe;
+    if (format == 1) {
+        object = upgradeFormat1(object);
+    }
+    static const QMap<QString, QJsonValue::Type> kFieldTypes{{"name", QJsonValue::String},
+                                                             {"color", QJsonValue::String},
+                                                             {"production", QJsonValue::Bool},
+                                                             {"encrypted", QJsonValue::Bool},
+                                                             {"settings", QJsonValue::Object}};
+    for (const QString& field : object.keys()) {
+        if (object.value(field).type() != kFieldTypes.value(field, QJsonValue::Undefined)) {
+            error = describeInvalidField(field);
+            return {};
+        }
+    }
+    ClusterProfile profile = makeDefaultProfile();
+    profile.name = object.value("name").toString().simplified().left(kMaxNameChars);
+    profile.color = object.value("color").toString();
+    profile.production = object.value("production").toBool();
+    profile.settings.encrypted = object.value("encrypted").toBool();
+    if (profile.name.isEmpty()) {
+        error = describeInvalidField("name");
+    } else if (!profile.color.isEmpty() && !QColor::isValidColorName(profile.color)) {
+        error = describeInvalidField("color");
+    } else {
+        error = settingsFromJson(object.value("settings").toObject(), profile.settings);
     }
     return profile;
 }
@@ -324,9 +296,25 @@ const ClusterProfile* ProfileStore::find(const QString& id) const {
     return found == m_profiles.end() ? nullptr : &*found;
 }
 
+const ClusterProfile* ProfileStore::findByName(const QString& name, QString& error) const {
+    for (const ClusterProfile& profile : m_profiles) {
+        if (isSameName(profile.name, name)) {
+            return &profile;
+        }
+    }
+    error = tr("Profile “%1” not found").arg(name);
+    for (qsizetype i = 0; i < m_invalidNames.size(); ++i) {
+        if (isSameName(m_invalidNames[i], name)) {
+            error = m_loadErrors[i];
+        }
+    }
+    return nullptr;
+}
+
 void ProfileStore::reload() {
     m_profiles.clear();
     m_loadErrors.clear();
+    m_invalidNames.clear();
     const QFileInfoList files =
         QDir(m_directory).entryInfoList({QStringLiteral("*.json")}, QDir::Files, QDir::Name);
     for (const QFileInfo& file : files.mid(0, kMaxProfiles)) {
@@ -340,13 +328,13 @@ void ProfileStore::reload() {
         if (!error.isEmpty()) {
             m_loadErrors << tr("Cannot load profile %1: %2. The file was not modified.")
                                 .arg(file.fileName(), error);
+            const QString name = guessProfileName(text).simplified();
+            m_invalidNames << (name.isEmpty() ? file.completeBaseName() : name);
             continue;
         }
         profile.id = file.completeBaseName();
-        if (RemoteCommand& via = profile.settings.via;
-            via.needsApproval() && QSettings().value(approvalKey(profile.id)) == via.text()) {
-            via = RemoteCommand::approved(via.text());
-        }
+        profile.settings.approvedCommand =
+            QSettings().value(approvalKey(profile.id)).toString().toStdString();
         m_profiles << profile;
     }
     std::sort(m_profiles.begin(), m_profiles.end(),
@@ -372,23 +360,31 @@ QString ProfileStore::save(ClusterProfile& profile) {
     if (!QDir().mkpath(m_directory)) {
         return tr("Cannot create directory %1").arg(m_directory);
     }
+    if (profile.settings.isDemo()) {
+        profile.settings.source = session::DirectSource{};
+    }
+    QString error;
+    profileFromJson(profileToJson(profile), error);
+    if (!error.isEmpty()) {
+        return error;
+    }
     const bool isNew = profile.id.isEmpty();
     if (isNew) {
         profile.id = QUuid::createUuid().toString(QUuid::WithoutBraces);
     }
     profile.settings.clearKeys();
-    profile.settings.isDemo = false;
-    QString error = writeProfileFile(profilePath(profile.id), profileToJson(profile));
+    error = writeProfileFile(profilePath(profile.id), profileToJson(profile));
     if (!error.isEmpty()) {
         if (isNew) {
             profile.id.clear();
         }
         return error;
     }
-    if (const RemoteCommand& via = profile.settings.via; via.isEmpty() || via.needsApproval()) {
+    if (profile.settings.via().empty() || profile.settings.needsApproval()) {
         QSettings().remove(approvalKey(profile.id));
     } else {
-        QSettings().setValue(approvalKey(profile.id), via.text());
+        QSettings().setValue(approvalKey(profile.id),
+                             QString::fromStdString(profile.settings.via()));
     }
     reload();
     return {};
@@ -396,7 +392,7 @@ QString ProfileStore::save(ClusterProfile& profile) {
 
 void ProfileStore::approveCommand(const QString& id, const QString& command) {
     if (const ClusterProfile* profile = find(id);
-        profile != nullptr && profile->settings.via.text() == command) {
+        profile != nullptr && profile->settings.via() == command.toStdString()) {
         QSettings().setValue(approvalKey(id), command);
         reload();
     }

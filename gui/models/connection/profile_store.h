@@ -35,8 +35,8 @@ QStringList describeTarget(const ConnectionSettings& settings);
 
 /// Serializes a profile, without its keys, its ID and any approval.
 QByteArray profileToJson(const ClusterProfile& profile);
-/// Parses the output of profileToJson(). Sets `error` to a message on failure and clears it on
-/// success. The profile's command is never approved.
+/// Parses the output of profileToJson(), or the format of Swimscope 0.2. Sets `error` to a message
+/// on failure and clears it on success. The profile's command is never approved.
 ClusterProfile profileFromJson(const QByteArray& text, QString& error);
 
 /// Stores profiles in a directory, one JSON file each. Files are written atomically. An unreadable
@@ -56,12 +56,16 @@ public:
     /// Returns the profiles, sorted by name.
     const QVector<ClusterProfile>& profiles() const { return m_profiles; }
     const ClusterProfile* find(const QString& id) const;
+    /// Finds a profile by its name, ignoring case. If there is none, sets `error` to the reason why
+    /// the file of that profile cannot be loaded, or else to "not found".
+    const ClusterProfile* findByName(const QString& name, QString& error) const;
     /// Returns one message for each file that could not be loaded.
     const QStringList& loadErrors() const { return m_loadErrors; }
 
     void reload();
     /// Saves a profile. A profile without an ID is added and assigned one; otherwise the existing
-    /// profile is replaced. The approval of its command is stored too.
+    /// profile is replaced. The approval of its command is stored too. Fails on a setting that
+    /// could not be loaded again.
     QString save(ClusterProfile& profile);
     /// Stores the approval of `command`, if that is the saved command of the profile.
     void approveCommand(const QString& id, const QString& command);
@@ -85,6 +89,8 @@ private:
     QString m_directory;
     QVector<ClusterProfile> m_profiles;
     QStringList m_loadErrors;
+    /// The name of the profile that each load error refers to.
+    QStringList m_invalidNames;
 };
 
 }  // namespace swimscope::gui

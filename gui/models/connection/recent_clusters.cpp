@@ -30,7 +30,7 @@ void copyProfileFields(RecentCluster& recent, const ClusterProfile& profile) {
 bool isSameCluster(const RecentCluster& a, const RecentCluster& b) {
     return a.profile == b.profile &&
            (!a.profile.isEmpty() || (describeTarget(a.settings) == describeTarget(b.settings) &&
-                                     (!a.settings.attach || a.name == b.name)));
+                                     (!a.settings.attach() || a.name == b.name)));
 }
 
 }  // namespace
@@ -107,7 +107,7 @@ void RecentClusters::restore() {
         recent.name = stored.name;
         recent.settings = stored.settings;
         if (settings.value(settingsKey("commandApproved")).toBool()) {
-            recent.settings.via = RemoteCommand::approved(stored.settings.via.text());
+            recent.settings.approveCommand();
         }
         if (error.isEmpty()) {
             m_recent << recent;
@@ -130,7 +130,7 @@ void RecentClusters::save() const {
         stored.name = recent.name;
         stored.settings = recent.settings;
         settings.setValue(settingsKey("settings"), profileToJson(stored));
-        settings.setValue(settingsKey("commandApproved"), !recent.settings.via.needsApproval());
+        settings.setValue(settingsKey("commandApproved"), !recent.settings.needsApproval());
     }
     settings.endArray();
 }
@@ -163,7 +163,7 @@ QString accessModeLabel(AccessMode mode) {
 }
 
 QString accessModeLabel(const ConnectionSettings& settings) {
-    return settings.attach ? RecentClusters::tr("Attach") : accessModeLabel(settings.mode);
+    return settings.attach() ? RecentClusters::tr("Attach") : accessModeLabel(settings.mode);
 }
 
 }  // namespace swimscope::gui

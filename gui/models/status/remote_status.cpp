@@ -6,9 +6,9 @@
 namespace swimscope::gui {
 
 RemoteStatus::RemoteStatus(const ConnectionSettings& settings)
-    : m_state(!settings.isRemote() && !settings.attach ? State::Connected : State::Connecting),
+    : m_state(settings.hasExternalEngine() ? State::Connecting : State::Connected),
       m_command(settings.routeText()),
-      m_isAttached(settings.attach.has_value()) {}
+      m_isAttached(settings.attach() != nullptr) {}
 
 QString RemoteStatus::commandBlockReason() const {
     if (m_isAttached) {

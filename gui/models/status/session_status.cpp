@@ -83,10 +83,10 @@ MessageSizeLimits SessionStatus::envelopePayloadLimits() const {
 }
 
 void SessionStatus::setStarting(const ConnectionSettings& settings) {
-    m_isDemo = settings.isDemo;
+    m_isDemo = settings.isDemo();
     m_remote = RemoteStatus(settings);
     m_connectionState = {};
-    const bool isFile = !settings.recordingFile.isEmpty();
+    const bool isFile = settings.file() != nullptr;
     m_connectionState.mode = isFile ? AccessMode::Observe : settings.mode;
     if (!isObserving()) {
         m_connectionState.kind = events::ConnectionState::Kind::Connecting;
@@ -95,7 +95,7 @@ void SessionStatus::setStarting(const ConnectionSettings& settings) {
     m_clock.start();
     m_phase = isFile ? Phase::Offline : Phase::Starting;
     m_hasReachedCluster = isFile;
-    m_name = settings.name;
+    m_name = QString::fromStdString(settings.name);
     m_address.clear();
     m_cluster = {};
     m_metrics = {};

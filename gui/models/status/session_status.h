@@ -58,7 +58,8 @@ public:
     QString nodeName() const { return m_name; }
     QString address() const { return m_address; }
     const ClusterProperties& cluster() const { return m_cluster; }
-    /// See ConnectionSettings::isDemo.
+    /// Returns true for the demo cluster, whose session is not saved in the history folder or as a
+    /// recent connection, and causes no alerts.
     bool isDemo() const { return m_isDemo; }
     /// Payload size limits for an outgoing message, without and with the envelope (Swimscope's
     /// optional message wrapper).

@@ -92,8 +92,8 @@ void ConnectionCheck::showDiagnoses(const diagnosis::EndpointDiagnoses& findings
     const auto answering = std::count_if(findings.begin(), findings.end(),
                                          [](const auto& finding) { return finding.responds; });
     if (findings.size() > 1) {
-        const QString summary =
-            settings.kube ? tr("%1 of %2 sampled pods responded") : tr("%1 of %2 seeds responded");
+        const QString summary = settings.kube() ? tr("%1 of %2 sampled pods responded")
+                                                : tr("%1 of %2 seeds responded");
         notes.prepend(summary.arg(answering).arg(findings.size()));
     }
     m_statusLabel->setText(notes.join(QLatin1Char('\n')));
@@ -140,7 +140,7 @@ void ConnectionCheck::reset() {
 
 void ConnectionCheck::updateButton() {
     QString reason = m_running ? tr("A test is in progress") : m_form.validationError();
-    if (reason.isEmpty() && m_form.settings().attach) {
+    if (reason.isEmpty() && m_form.settings().attach()) {
         reason = tr("A connection to a service cannot be tested");
     } else if (reason.isEmpty() && !m_form.settings().hasSeeds()) {
         reason = tr("Enter a seed address to test");

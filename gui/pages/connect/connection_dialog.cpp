@@ -105,7 +105,7 @@ void ConnectionDialog::editProfile(const ClusterProfile& profile) {
     if (!isVisible() && profile.settings.isMissingKeys()) {
         m_form->lineEdit(ConnectionForm::Field::Keys).setFocus();
     }
-    if (!m_baseline.id.isEmpty() && profile.settings.keys.isEmpty()) {
+    if (!m_baseline.id.isEmpty() && profile.settings.keys.empty()) {
         m_keyStore.fetch(m_baseline.id);
     }
 }
@@ -184,7 +184,8 @@ void ConnectionDialog::saveDraft() {
     }
 }
 
-void ConnectionDialog::onKeysLoaded(const QString& id, const QVector<QByteArray>& keys) {
+void ConnectionDialog::onKeysLoaded(const QString& id, const QVector<QByteArray>& stored) {
+    const std::vector<base::Bytes> keys = toSessionKeys(stored);
     if (id != m_baseline.id || m_form->areKeysEdited() || keys == m_baseline.settings.keys) {
         return;
     }
@@ -196,7 +197,7 @@ void ConnectionDialog::onKeysLoaded(const QString& id, const QVector<QByteArray>
 void ConnectionDialog::save() {
     Q_EMIT aboutToSave();
     ClusterProfile saved = profile();
-    const QVector<QByteArray> keys = saved.settings.keys;
+    const std::vector<base::Bytes> keys = saved.settings.keys;
     const bool isNew = saved.id.isEmpty();
     if (saved.name.isEmpty()) {
         const QString derived = profileDisplayName(saved);
@@ -208,8 +209,8 @@ void ConnectionDialog::save() {
     }
     // Store keys only if they were edited or are new. A locked keyring leaves the field empty,
     // which must not erase the stored keys.
-    if (m_form->areKeysEdited() || (isNew && !keys.isEmpty())) {
-        m_keyStore.store(saved.id, keys);
+    if (m_form->areKeysEdited() || (isNew && !keys.empty())) {
+        m_keyStore.store(saved.id, toStoredKeys(keys));
     }
     m_drafts.remove(saved.id);
     m_baseline = saved;
@@ -294,7 +295,7 @@ void ConnectionDialog::validate() {
     m_form->validate();
     const ConnectionSettings settings = m_form->settings();
     setDisabledReason(*m_connect, validationError());
-    if (settings.attach) {
+    if (settings.attach()) {
         m_connect->setText(tr("Attach to service"));
     } else if (settings.mode != AccessMode::Join) {
         m_connect->setText(tr("Observe cluster"));

@@ -61,7 +61,7 @@ private:
     void connectSignals();
     void selectProfile(const QString& id);
     void saveDraft();
-    void onKeysLoaded(const QString& id, const QVector<QByteArray>& keys);
+    void onKeysLoaded(const QString& id, const QVector<QByteArray>& stored);
     void save();
     void copyProfile();
     void deleteProfile();

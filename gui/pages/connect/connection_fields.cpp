@@ -36,8 +36,8 @@ QString validateLength(const QString& text, int maxBytes) {
 
 }  // namespace
 
-ParseResult<QStringList> parseSeeds(const QString& text) {
-    ParseResult<QStringList> result;
+ParseResult<std::vector<std::string>> parseSeeds(const QString& text) {
+    ParseResult<std::vector<std::string>> result;
     if (text.trimmed().isEmpty()) {
         return result;
     }
@@ -48,9 +48,17 @@ ParseResult<QStringList> parseSeeds(const QString& text) {
             result.error = QStringLiteral("%1: %2").arg(QString::fromStdString(token),
                                                         translatePhrase(seed.error()));
         }
-        result.value << QString::fromStdString(token);
+        result.value.push_back(token);
     }
     return result;
+}
+
+QString formatSeeds(const std::vector<std::string>& seeds) {
+    QStringList texts;
+    for (const std::string& seed : seeds) {
+        texts << QString::fromStdString(seed);
+    }
+    return texts.join(QStringLiteral(", "));
 }
 
 QString validateBind(const QString& text) {
@@ -68,7 +76,7 @@ QString validateAdvertise(const QString& text) {
                                         : validateBind(text);
 }
 
-ParseResult<QVector<QByteArray>> parseKeys(const QString& text) {
+ParseResult<std::vector<base::Bytes>> parseKeys(const QString& text) {
     if (text.trimmed().isEmpty()) {
         return {};
     }
@@ -76,38 +84,34 @@ ParseResult<QVector<QByteArray>> parseKeys(const QString& text) {
     if (!keys) {
         return {{}, translatePhrase(keys.error())};
     }
-    ParseResult<QVector<QByteArray>> result;
-    for (const base::Bytes& key : *keys) {
-        result.value << toByteArray(key);
-    }
-    return result;
+    return {*keys, {}};
 }
 
-ParseResult<QMap<QString, QString>> parseTags(const QString& text) {
-    ParseResult<QMap<QString, QString>> result;
+ParseResult<apps::Tags> parseTags(const QString& text) {
+    ParseResult<apps::Tags> result;
     for (const QString& piece : splitTokens(text)) {
         const auto equals = piece.indexOf(QLatin1Char('='));
         if (equals <= 0) {
             result.error = ConnectionFields::tr("Invalid tag “%1”: expected key=value").arg(piece);
             return result;
         }
-        result.value.insert(piece.left(equals), piece.mid(equals + 1));
+        result.value[piece.left(equals).toStdString()] = piece.mid(equals + 1).toStdString();
     }
     return result;
 }
 
-QString formatKeys(const QVector<QByteArray>& keys) {
+QString formatKeys(const std::vector<base::Bytes>& keys) {
     QStringList texts;
-    for (const QByteArray& key : keys) {
-        texts << QString::fromLatin1(key.toBase64());
+    for (const base::Bytes& key : keys) {
+        texts << QString::fromStdString(base::toBase64(key));
     }
     return texts.join(QLatin1Char(' '));
 }
 
-QString formatTags(const QMap<QString, QString>& tags) {
+QString formatTags(const apps::Tags& tags) {
     QStringList pairs;
-    for (auto tag = tags.begin(); tag != tags.end(); ++tag) {
-        pairs << tag.key() + QLatin1Char('=') + tag.value();
+    for (const auto& [key, value] : tags) {
+        pairs << QString::fromStdString(key + "=" + value);
     }
     return pairs.join(QLatin1Char(' '));
 }
@@ -124,13 +128,6 @@ ParseResult<std::optional<base::Duration>> parseHours(const QString& text) {
                     .arg(TextFormat::number(kMaxHours))};
     }
     return {std::chrono::seconds(qRound64(hours * 3600)), {}};
-}
-
-ParseResult<quint32> parseNodeCount(const QString& text) {
-    if (text.toInt() <= 0 && !text.trimmed().isEmpty()) {
-        return {0, ConnectionFields::tr("Invalid node count: expected a positive whole number")};
-    }
-    return {text.toUInt(), {}};
 }
 
 QString formatHours(base::Duration duration) {

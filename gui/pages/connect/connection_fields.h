@@ -1,12 +1,11 @@
 #pragma once
 
-#include <QByteArray>
-#include <QMap>
 #include <QString>
-#include <QStringList>
-#include <QVector>
 #include <optional>
+#include <string>
+#include <vector>
 
+#include "engine/apps/event.h"
 #include "engine/base/time.h"
 
 namespace swimscope::gui {
@@ -19,24 +18,23 @@ struct ParseResult {
 };
 
 /// Parses addresses separated by spaces or commas, each in the format of base::parseSeed.
-ParseResult<QStringList> parseSeeds(const QString& text);
+ParseResult<std::vector<std::string>> parseSeeds(const QString& text);
+QString formatSeeds(const std::vector<std::string>& seeds);
 /// Validates addresses of the form "IP:PORT", "IP" or ":PORT" and returns an error message, or an
 /// empty string if valid. Several bind addresses are allowed, but only one advertise address. Empty
 /// input is valid.
 QString validateBind(const QString& text);
 QString validateAdvertise(const QString& text);
 /// Parses keys in the format of base::parseKeys, primary key first. Empty input is valid.
-ParseResult<QVector<QByteArray>> parseKeys(const QString& text);
-QString formatKeys(const QVector<QByteArray>& keys);
+ParseResult<std::vector<base::Bytes>> parseKeys(const QString& text);
+QString formatKeys(const std::vector<base::Bytes>& keys);
 /// Parses "key=value" pairs separated by spaces or commas.
-ParseResult<QMap<QString, QString>> parseTags(const QString& text);
-QString formatTags(const QMap<QString, QString>& tags);
+ParseResult<apps::Tags> parseTags(const QString& text);
+QString formatTags(const apps::Tags& tags);
 /// Parses a number of hours from 0 to 100,000, rounded to seconds. Empty input is valid and has no
 /// value.
 ParseResult<std::optional<base::Duration>> parseHours(const QString& text);
 QString formatHours(base::Duration duration);
-/// Returns 0 for an empty text.
-ParseResult<quint32> parseNodeCount(const QString& text);
 QString validateLabel(const QString& text);
 QString validateName(const QString& text);
 QString validateMeta(const QString& text);

@@ -12,6 +12,8 @@
 #include <QSysInfo>
 #include <QToolButton>
 
+#include "engine/session/setting_table.h"
+#include "gui/models/common/engine_text.h"
 #include "gui/models/connection/key_store.h"
 #include "gui/pages/connect/connection_fields.h"
 #include "gui/pages/connect/mode_selector.h"
@@ -26,6 +28,26 @@ constexpr int kFieldWidth = 240;
 constexpr int kLineHeight = 28;
 
 using Field = ConnectionForm::Field;
+
+/// The advanced fields that the settings table parses and formats, with their keys.
+constexpr std::pair<Field, const char*> kTableFields[] = {{Field::ExpectedNodes, "expect"},
+                                                          {Field::RateLimit, "rate_limit"}};
+
+QString formatSetting(const char* key, const session::LiveSettings& settings) {
+    return QString::fromStdString(session::findSetting(key)->codec.format(settings).front());
+}
+
+/// Returns an error message that refers to the setting as `name`, or an empty string.
+QString parseSetting(const char* key, const QString& text, const QString& name,
+                     session::LiveSettings& settings) {
+    const base::Status status =
+        session::findSetting(key)->codec.parse({text.toStdString()}, name.toStdString(), settings);
+    return status ? QString() : translatePhrase(status.error().phrase());
+}
+
+bool hasDefaultValue(const char* key, const session::LiveSettings& settings) {
+    return formatSetting(key, settings) == formatSetting(key, {});
+}
 
 void addFormRow(QGridLayout& form, QLabel* label, QWidget* field) {
     const int row = form.rowCount();
@@ -42,13 +64,13 @@ QLineEdit* makeLineEdit(QWidget* parent, const QString& objectName) {
 
 /// Describes the number and size of the keys. Whether they match the cluster is known only after
 /// decrypting a response.
-QString describeKeys(const QString& typed, const QVector<QByteArray>& keys) {
+QString describeKeys(const QString& typed, const std::vector<base::Bytes>& keys) {
     static const QRegularExpression separators(QStringLiteral("[\\s,]+"));
     if (keys.size() == 2 && typed.split(separators, Qt::SkipEmptyParts).size() == 1) {
         return ConnectionForm::tr("1 key (will be tried as both hex and base64)");
     }
     QStringList sizes;
-    for (const QByteArray& key : keys) {
+    for (const base::Bytes& key : keys) {
         sizes << QString::number(key.size());
     }
     sizes.removeDuplicates();
@@ -58,20 +80,24 @@ QString describeKeys(const QString& typed, const QVector<QByteArray>& keys) {
     return count < 2 ? remark : ConnectionForm::tr("%1 (the first is the primary key)").arg(remark);
 }
 
-QString describeCommand(const RemoteCommand& via) {
-    if (via.isEmpty()) {
+QString describeCommand(const ConnectionSettings& settings) {
+    if (settings.via().empty()) {
         return ConnectionForm::tr("Leave empty to connect from this host.");
     }
-    return via.needsApproval()
+    return settings.needsApproval()
                ? ConnectionForm::tr(
                      "This command is from a file. Swimscope asks before running it.")
                : ConnectionForm::tr("Addresses and paths refer to the remote host.");
 }
 
 bool hasAdvancedSettings(const ConnectionSettings& settings) {
-    return settings.expectedNodes > 0 || settings.timing != QLatin1String("auto") ||
-           !settings.bind.isEmpty() || !settings.advertise.isEmpty() || !settings.tags.isEmpty() ||
-           !settings.meta.isEmpty();
+    for (const auto& entry : kTableFields) {
+        if (!hasDefaultValue(entry.second, settings)) {
+            return true;
+        }
+    }
+    return settings.timing || !settings.bind.empty() || !settings.advertise.empty() ||
+           !settings.tags.empty() || settings.meta;
 }
 
 }  // namespace
@@ -99,7 +125,7 @@ ConnectionForm::ConnectionForm(KeyStore& keyStore, QWidget* parent)
     addField(Field::Socket, QStringLiteral("socket"));
     addField(Field::History, QStringLiteral("history"));
     addField(Field::Via, QStringLiteral("via"));
-    lineEdit(Field::Via).setMaxLength(RemoteCommand::kMaxLength);
+    lineEdit(Field::Via).setMaxLength(static_cast<int>(session::kMaxViaLength));
     m_app = addChoice(QStringLiteral("app"), {});
     addField(Field::Name, QStringLiteral("name"));
     addField(Field::Label, QStringLiteral("label"));
@@ -210,6 +236,7 @@ void ConnectionForm::addAdvancedSection() {
     m_advanced = makeButton(this, QStringLiteral("advancedButton"), "link");
     m_form->addWidget(m_advanced, m_form->rowCount(), 1, Qt::AlignLeft);
     addField(Field::ExpectedNodes, QStringLiteral("expectedNodes"));
+    addField(Field::RateLimit, QStringLiteral("rateLimit"));
     m_timing =
         addChoice(QStringLiteral("timing"), {QStringLiteral("auto"), QStringLiteral("lan"),
                                              QStringLiteral("wan"), QStringLiteral("local")});
@@ -234,13 +261,15 @@ void ConnectionForm::updateRows(bool showsAdvanced) {
     const ConnectionSettings entered = settings();
     setRowsVisible({Field::Seeds, Field::Kube, Field::Name, Field::Label, Field::Keys}, !attaches);
     // The row stays, so that the field below does not move while the user types.
-    lineEdit(Field::Seeds).setEnabled(!entered.kube);
-    setRowsVisible({Field::KubeContext, Field::KubeImage}, entered.kube.has_value());
-    setRowsVisible({Field::Via}, !entered.kube);
+    lineEdit(Field::Seeds).setEnabled(!entered.kube());
+    setRowsVisible({Field::KubeContext, Field::KubeImage}, entered.kube() != nullptr);
+    setRowsVisible({Field::Via}, !entered.kube());
     setRowsVisible({Field::RemoteKeyFile}, !attaches && entered.isRemote());
-    setRowsVisible(
-        {Field::ExpectedNodes, Field::Bind, Field::Advertise, Field::Tags, Field::Metadata},
-        !attaches && showsAdvanced);
+    setRowsVisible({Field::Bind, Field::Advertise, Field::Tags, Field::Metadata},
+                   !attaches && showsAdvanced);
+    for (const auto& entry : kTableFields) {
+        setRowsVisible({entry.first}, !attaches && showsAdvanced);
+    }
     m_app.label->setVisible(!attaches);
     m_app.box->setVisible(!attaches);
     m_advanced->setVisible(!attaches);
@@ -263,32 +292,44 @@ void ConnectionForm::loadProfile(const ClusterProfile& profile) {
     selectColor(profile.color);
     m_profileInfo.production->setChecked(profile.production);
     m_modeSelector->setMode(settings.mode);
-    lineEdit(Field::Seeds).setText(settings.seeds.join(QStringLiteral(", ")));
-    lineEdit(Field::Name).setText(settings.name);
-    lineEdit(Field::Label).setText(settings.label);
-    lineEdit(Field::ExpectedNodes)
-        .setText(settings.expectedNodes > 0 ? QString::number(settings.expectedNodes) : QString());
-    lineEdit(Field::Bind).setText(settings.bind);
-    lineEdit(Field::Advertise).setText(settings.advertise);
+    constexpr auto kRoute = session::SettingRoute::Profile;
+    m_loaded = {};
+    // The fields show an invalid value, so the error is not needed here.
+    static_cast<void>(
+        session::applySettings(session::listSettings(settings, kRoute), kRoute, m_loaded));
+    const auto setText = [this](Field field, std::string_view text) {
+        lineEdit(field).setText(QString::fromStdString(std::string(text)));
+    };
+    lineEdit(Field::Seeds).setText(formatSeeds(settings.seeds));
+    setText(Field::Name, settings.name);
+    setText(Field::Label, settings.label);
+    for (const auto& [field, key] : kTableFields) {
+        lineEdit(field).setText(hasDefaultValue(key, settings) ? QString()
+                                                               : formatSetting(key, settings));
+    }
+    setText(Field::Bind, settings.bind);
+    setText(Field::Advertise, settings.advertise);
     lineEdit(Field::Tags).setText(formatTags(settings.tags));
-    lineEdit(Field::Metadata).setText(settings.meta);
-    lineEdit(Field::Via).setText(settings.via.text());
-    m_isCommandApproved = !settings.via.needsApproval();
-    lineEdit(Field::RemoteKeyFile).setText(settings.remoteKeyFile);
-    const session::KubeSettings kube = settings.kube.value_or(session::KubeSettings());
-    lineEdit(Field::Kube).setText(QString::fromStdString(kube.target));
-    lineEdit(Field::KubeContext).setText(QString::fromStdString(kube.context));
-    lineEdit(Field::KubeImage).setText(QString::fromStdString(kube.image));
-    const session::AttachSettings attach = settings.attach.value_or(session::AttachSettings());
-    lineEdit(Field::Cluster).setText(QString::fromStdString(attach.cluster));
-    lineEdit(Field::Socket).setText(QString::fromStdString(attach.socket));
+    setText(Field::Metadata, base::asText(settings.meta.value_or(base::Bytes())));
+    setText(Field::Via, settings.via());
+    m_isCommandApproved = !settings.needsApproval();
+    setText(Field::RemoteKeyFile, settings.remoteKeyFile);
+    const session::KubeSource kube = settings.kube() ? *settings.kube() : session::KubeSource();
+    setText(Field::Kube, kube.target);
+    setText(Field::KubeContext, kube.context);
+    setText(Field::KubeImage, kube.image);
+    const session::AttachSource attach =
+        settings.attach() ? *settings.attach() : session::AttachSource();
+    setText(Field::Cluster, attach.cluster);
+    setText(Field::Socket, attach.socket);
     lineEdit(Field::History).setText(formatHours(attach.history));
-    if (settings.attach) {
+    if (settings.attach()) {
         m_modeSelector->selectAttach();
     }
-    m_requestedApp = settings.app;
+    m_requestedApp = QString::fromStdString(settings.app);
     fillAppChoices();
-    m_timing.box->setCurrentIndex(qMax(0, m_timing.box->findData(settings.timing)));
+    m_timing.box->setCurrentIndex(
+        qMax(0, m_timing.box->findData(formatSetting("timing", settings))));
     setKeys(settings.keys);
     m_keys = {/*edited=*/false, settings.encrypted};
     m_filling = false;
@@ -306,7 +347,7 @@ void ConnectionForm::selectColor(const QString& color) {
     colors.setCurrentIndex(index);
 }
 
-void ConnectionForm::setKeys(const QVector<QByteArray>& keys) {
+void ConnectionForm::setKeys(const std::vector<base::Bytes>& keys) {
     const QSignalBlocker blocker(lineEdit(Field::Keys));
     lineEdit(Field::Keys).setText(formatKeys(keys));
 }
@@ -328,44 +369,72 @@ ClusterProfile ConnectionForm::profile() const {
     return profile;
 }
 
-ConnectionSettings ConnectionForm::settings() const {
-    ConnectionSettings settings;
-    settings.mode = m_modeSelector->mode();
-    const QString via = lineEdit(Field::Via).text();
-    settings.via =
-        m_isCommandApproved ? RemoteCommand::approved(via) : RemoteCommand::unapproved(via);
+session::Source ConnectionForm::enteredSource() const {
+    const std::string via = trimmedText(Field::Via);
     if (m_modeSelector->isAttachSelected()) {
-        session::AttachSettings& attach = settings.attach.emplace();
-        attach.cluster = lineEdit(Field::Cluster).text().trimmed().toStdString();
-        if (const QString socket = lineEdit(Field::Socket).text().trimmed(); !socket.isEmpty()) {
-            attach.socket = socket.toStdString();
+        session::AttachSource attach{.cluster = trimmedText(Field::Cluster), .via = via};
+        if (const std::string socket = trimmedText(Field::Socket); !socket.empty()) {
+            attach.socket = socket;
         }
         attach.history = parseHours(lineEdit(Field::History).text()).value.value_or(attach.history);
+        return attach;
+    }
+    if (const std::string target = trimmedText(Field::Kube); !target.empty()) {
+        return session::KubeSource{target, trimmedText(Field::KubeContext),
+                                   trimmedText(Field::KubeImage)};
+    }
+    if (via.empty()) {
+        return session::DirectSource{};
+    }
+    return session::ViaSource{via};
+}
+
+ConnectionSettings ConnectionForm::settings() const {
+    ConnectionSettings settings;
+    if (!m_modeSelector->isAttachSelected()) {
+        static_cast<session::LiveSettings&>(settings) = m_loaded;
+    }
+    settings.mode = m_modeSelector->mode();
+    settings.source = enteredSource();
+    if (m_isCommandApproved) {
+        settings.approveCommand();
+    }
+    if (settings.attach()) {
         return settings;
     }
-    if (const QString target = lineEdit(Field::Kube).text().trimmed(); target.isEmpty()) {
-        settings.seeds = parseSeeds(lineEdit(Field::Seeds).text()).value;
-    } else {
-        settings.via = {};
-        settings.kube.emplace().target = target.toStdString();
-        settings.kube->context = lineEdit(Field::KubeContext).text().trimmed().toStdString();
-        settings.kube->image = lineEdit(Field::KubeImage).text().trimmed().toStdString();
+    settings.seeds = parseSeeds(settings.kube() ? QString() : lineEdit(Field::Seeds).text()).value;
+    settings.remoteKeyFile =
+        settings.isRemote() ? trimmedText(Field::RemoteKeyFile) : std::string();
+    settings.name = trimmedText(Field::Name);
+    for (const auto& [field, key] : kTableFields) {
+        parseField(field, key, settings);
     }
-    if (settings.isRemote()) {
-        settings.remoteKeyFile = lineEdit(Field::RemoteKeyFile).text().trimmed();
-    }
-    settings.name = lineEdit(Field::Name).text().trimmed();
-    settings.expectedNodes = parseNodeCount(lineEdit(Field::ExpectedNodes).text()).value;
-    settings.bind = lineEdit(Field::Bind).text().trimmed();
-    settings.advertise = lineEdit(Field::Advertise).text().trimmed();
-    settings.label = lineEdit(Field::Label).text();
+    settings.bind = trimmedText(Field::Bind);
+    settings.advertise = trimmedText(Field::Advertise);
+    settings.label = lineEdit(Field::Label).text().toStdString();
     settings.keys = parseKeys(lineEdit(Field::Keys).text()).value;
-    settings.encrypted = m_keys.required || !settings.keys.isEmpty();
-    settings.timing = m_timing.box->currentData().toString();
-    settings.app = m_app.box->currentData().toString();
+    settings.encrypted = m_keys.required || !settings.keys.empty();
+    parseSetting("timing", m_timing.box->currentData().toString(), {}, settings);
+    settings.app = m_app.box->currentData().toString().toStdString();
     settings.tags = parseTags(lineEdit(Field::Tags).text()).value;
-    settings.meta = lineEdit(Field::Metadata).text();
+    // The field cannot show that the profile has empty metadata, which differs from none.
+    if (const std::string meta = lineEdit(Field::Metadata).text().toStdString(); !meta.empty()) {
+        settings.meta = base::toBytes(std::string_view(meta));
+    } else if (settings.meta != base::Bytes() || !settings.tags.empty()) {
+        settings.meta.reset();
+    }
     return settings;
+}
+
+std::string ConnectionForm::trimmedText(Field field) const {
+    return lineEdit(field).text().trimmed().toStdString();
+}
+
+QString ConnectionForm::parseField(Field field, const char* key,
+                                   session::LiveSettings& settings) const {
+    const QString text = lineEdit(field).text().trimmed();
+    return parseSetting(key, text.isEmpty() ? formatSetting(key, {}) : text,
+                        lineEdit(field).accessibleName(), settings);
 }
 
 bool ConnectionForm::setFieldStatus(Field which, const QString& error, const QString& hint) {
@@ -388,11 +457,11 @@ void ConnectionForm::validate() {
     const auto seeds = parseSeeds(lineEdit(Field::Seeds).text());
     const bool joins = m_modeSelector->mode() == AccessMode::Join;
     QString empty;
-    if (seeds.value.isEmpty()) {
+    if (seeds.value.empty()) {
         empty = joins ? tr("Leave empty to start a new cluster that other nodes can join")
                       : tr("Enter the address of any node in the cluster");
     }
-    const bool usesKube = settings().kube.has_value();
+    const bool usesKube = settings().kube() != nullptr;
     if (usesKube) {
         setFieldStatus(Field::Seeds, {}, tr("The pods of the Kubernetes target are the seeds."));
     } else if (setFieldStatus(Field::Seeds, seeds.error, empty) && !joins) {
@@ -416,9 +485,9 @@ void ConnectionForm::validate() {
         keyHint =
             tr("The encryption key for this connection could not be stored on this "
                "host. Enter the key again.");
-    } else if (!keys.value.isEmpty()) {
+    } else if (!keys.value.empty()) {
         keyHint = describeKeys(typed, keys.value);
-    } else if (!settings().remoteKeyFile.isEmpty()) {
+    } else if (!settings().remoteKeyFile.empty()) {
         keyHint = tr("Base64-encoded. Leave empty to use only the remote key file.");
     }
     setFieldStatus(Field::Keys, keys.error, keyHint);
@@ -427,14 +496,16 @@ void ConnectionForm::validate() {
     }
     lineEdit(Field::Keys).setPlaceholderText(lost ? tr("Required") : tr("None"));
     m_keyringWarning->setText(m_keyStore.warning());
-    m_keyringWarning->setVisible(!keys.value.isEmpty() && !m_keyStore.warning().isEmpty());
+    m_keyringWarning->setVisible(!keys.value.empty() && !m_keyStore.warning().isEmpty());
     const QString addedTag = joins && lineEdit(Field::Metadata).text().isEmpty()
                                  ? tr("The tag swimscope=%1 is added automatically.")
                                        .arg(QCoreApplication::applicationVersion())
                                  : QString();
     bool advancedValid = setFieldStatus(Field::Bind, validateBind(lineEdit(Field::Bind).text()));
-    advancedValid &= setFieldStatus(Field::ExpectedNodes,
-                                    parseNodeCount(lineEdit(Field::ExpectedNodes).text()).error);
+    for (const auto& [field, key] : kTableFields) {
+        session::LiveSettings parsed;
+        advancedValid &= setFieldStatus(field, parseField(field, key, parsed));
+    }
     advancedValid &=
         setFieldStatus(Field::Advertise, validateAdvertise(lineEdit(Field::Advertise).text()));
     advancedValid &=
@@ -446,13 +517,12 @@ void ConnectionForm::validate() {
         m_validationError.clear();
         setFieldStatus(Field::History, parseHours(lineEdit(Field::History).text()).error);
     }
-    const RemoteCommand via = settings().via;
-    setFieldStatus(Field::Via, {}, describeCommand(via));
+    setFieldStatus(Field::Via, {}, describeCommand(settings()));
     setFieldStatus(Field::Cluster, {});
     setFieldStatus(Field::Socket, {});
     setFieldStatus(Field::RemoteKeyFile, {});
     lineEdit(Field::Name)
-        .setPlaceholderText(via.isEmpty() && !usesKube
+        .setPlaceholderText(!settings().isRemote()
                                 ? QStringLiteral("swimscope-") + QSysInfo::machineHostName()
                                 : tr("Derived from the name of the remote host"));
     updateRows(m_advancedVisible || !advancedValid);
@@ -502,6 +572,8 @@ void ConnectionForm::labelFields() {
     setTexts(Field::Label, tr("Label"), tr("None"));
     setTexts(Field::Keys, tr("Keys"), tr("None"));
     setTexts(Field::ExpectedNodes, tr("Expected nodes"), tr("Warn if fewer are alive (optional)"));
+    setTexts(Field::RateLimit, tr("Rate limit"),
+             tr("Bytes per second for polls and probes (default: 256k)"));
     setTexts(Field::Bind, tr("Bind"), QStringLiteral("0.0.0.0:7946"));
     setTexts(Field::Advertise, tr("Advertise"), tr("Derived from the bind address"));
     setTexts(Field::Tags, tr("Tags"), tr("key=value (space-separated)"));
@@ -514,7 +586,7 @@ void ConnectionForm::labelFields() {
     setTexts(Field::Cluster, tr("Cluster"),
              tr("Name in the service (optional if there is only one)"));
     setTexts(Field::Socket, tr("Socket"), QLatin1String(session::kDefaultServiceSocket));
-    setTexts(Field::History, tr("History (hours)"), formatHours(session::AttachSettings().history));
+    setTexts(Field::History, tr("History (hours)"), formatHours(session::AttachSource().history));
     m_app.label->setText(tr("Application"));
     m_timing.label->setText(tr("Timing"));
     m_timing.box->setItemText(0, tr("Automatic (as measured, otherwise LAN)"));

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <QVector>
 #include <QWidget>
 #include <array>
 
@@ -29,6 +28,7 @@ public:
         Label,
         Keys,
         ExpectedNodes,
+        RateLimit,
         Bind,
         Advertise,
         Tags,
@@ -46,7 +46,7 @@ public:
     explicit ConnectionForm(KeyStore& keyStore, QWidget* parent = nullptr);
     /// Fills the fields from `profile`. The profile's ID is ignored.
     void loadProfile(const ClusterProfile& profile);
-    void setKeys(const QVector<QByteArray>& keys);
+    void setKeys(const std::vector<base::Bytes>& keys);
     /// Updates the form after the profile has been saved under `name`.
     void onSaved(const QString& name);
     /// Marks the entered command as approved, after the user has confirmed it.
@@ -94,6 +94,11 @@ private:
     void addAdvancedSection();
     void onFieldChanged();
     bool setFieldStatus(Field field, const QString& error, const QString& hint = {});
+    session::Source enteredSource() const;
+    std::string trimmedText(Field field) const;
+    /// Parses a field with the row `key` of the settings table. An empty field selects the default.
+    /// Returns an error message, or an empty string.
+    QString parseField(Field field, const char* key, session::LiveSettings& settings) const;
     /// Disables the fields that apply only to Join mode when another mode is selected.
     void updateModeFields();
     void selectColor(const QString& color);
@@ -114,13 +119,15 @@ private:
     /// False if the form was filled with a command that needs approval. Editing such a command does
     /// not approve it, because the field may show only a part of it.
     bool m_isCommandApproved = true;
+    /// The stored settings of the loaded profile. Those without a field stay unchanged.
+    session::LiveSettings m_loaded;
     bool m_filling = false;
     QString m_validationError;
 
     QGridLayout* m_form;
     ProfileInfoFields m_profileInfo;
     ModeSelector* m_modeSelector;
-    std::array<Row, 17> m_fields;
+    std::array<Row, static_cast<std::size_t>(Field::History) + 1> m_fields;
     QLabel* m_keyringWarning;
     Choice m_app;
     /// The application protocol that the user selected last. It is stored so that the choice

@@ -34,7 +34,7 @@ ConnectionForm::Field findFaultyField(const diagnosis::EndpointDiagnosis& findin
         case CauseCode::Label:
             return ConnectionForm::Field::Label;
         default:
-            return settings.kube ? ConnectionForm::Field::Kube : ConnectionForm::Field::Seeds;
+            return settings.kube() ? ConnectionForm::Field::Kube : ConnectionForm::Field::Seeds;
     }
 }
 

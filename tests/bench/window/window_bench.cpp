@@ -107,7 +107,7 @@ void measure(const Capture& capture, gui::SideBar::View page, const char* name) 
     });
     gui::ConnectionSettings settings;
     settings.mode = gui::AccessMode::Observe;
-    settings.seeds = QStringList{QStringLiteral("127.0.0.1")};
+    settings.seeds = {"127.0.0.1"};
     fixture.window->resize(1440, 900);
     base::check(fixture.window->startSession(settings).isEmpty());
     fixture.window->showView(page);

@@ -49,7 +49,7 @@ TEST(Config, DefaultsToLoopbackAndARecordedObserveSession) {
     ASSERT_TRUE(config) << config.error();
     EXPECT_EQ(config->listen.toString(), "127.0.0.1:9946");
     EXPECT_EQ(config->socket, "/run/s.sock");
-    const session::LiveSettings settings = config->clusters.at(0).toLiveSettings();
+    const session::LiveSettings settings = config->clusters.at(0).settings;
     EXPECT_EQ(settings.mode, session::AccessMode::Observe);
     EXPECT_EQ(settings.recording->file, "/state/prod.swimscope");
     EXPECT_EQ(settings.recording->retention, recording::Retention());
@@ -60,7 +60,7 @@ TEST(Config, EveryKeyReachesTheSession) {
     ASSERT_TRUE(config) << config.error();
     EXPECT_EQ(config->listen.toString(), "[::1]:1234");
     EXPECT_EQ(config->socket, "");
-    const session::LiveSettings settings = config->clusters.at(0).toLiveSettings();
+    const session::LiveSettings settings = config->clusters.at(0).settings;
     EXPECT_EQ(settings.recording->file, "/etc/data/a.b_c-1.swimscope");
     EXPECT_EQ(settings.recording->retention, (recording::Retention{90 * 24h, 5'000'000'000}));
     EXPECT_EQ(settings.seeds, (std::vector<std::string>{"10.0.0.5:8301", "consul.example"}));
@@ -100,7 +100,8 @@ TEST(Config, ErrorsNameTheFileAndTheLine) {
         {kMinimalCluster + "rate_limit = '1'", "4: Invalid rate_limit"},
         {kMinimalCluster + "key_file = ''", "4: Invalid key_file"},
         {kMinimalCluster + "key_file = 'absent'", "4: Cannot read /etc/absent"},
-        {kMinimalCluster + "app = 'other'", "1: Cluster prod: Invalid application"},
+        {kMinimalCluster + "app = 'other'", "4: Invalid app"},
+        {kMinimalCluster + "bind = 'other'", "1: Cluster prod: Invalid bind"},
         {kMinimalCluster + kMinimalCluster, "5: Invalid name"},
     };
     for (const auto& [text, expected] : cases) {
@@ -126,7 +127,7 @@ TEST(Config, PassesTheKeyFileToTheSession) {
         parseConfig(kMinimalCluster + "key_file = '" + path + "'", "/etc/s.toml", {"/var", {}});
     std::remove(path.c_str());
     ASSERT_TRUE(config) << config.error();
-    EXPECT_EQ(config->clusters.front().toLiveSettings().keyFile, path);
+    EXPECT_EQ(config->clusters.front().settings.keyFile, path);
 }
 
 TEST(Config, ErrorsNeverQuoteAPastedKey) {

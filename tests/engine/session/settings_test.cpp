@@ -37,13 +37,11 @@ TEST(Settings, MapsToNodeOptions) {
     settings.allow = {"10.0.0.0/8"};
     settings.verifyIncoming = false;
     settings.skipInboundLabelCheck = true;
-    settings.tuneNode = [](swim::Options& options) { options.suspicionMult = 9; };
     ASSERT_TRUE(checkSettings(settings));
     const auto options = makeOptions(settings);
     ASSERT_TRUE(options);
     EXPECT_EQ(options->versions.pCur, 1);
     EXPECT_FALSE(options->allowed.allows(base::IpAddress::v4(127, 0, 0, 1)));
-    EXPECT_EQ(options->suspicionMult, 9u);
     const auto security = makeSecurity(settings);
     ASSERT_TRUE(security);
     EXPECT_FALSE(security->verifyIncoming);

@@ -19,7 +19,9 @@ class ConnectionDoctorTest : public QObject {
     static ConnectionSettings makeSettings(const QStringList& seeds) {
         ConnectionSettings settings;
         settings.mode = AccessMode::ObserveTcp;
-        settings.seeds = seeds;
+        for (const QString& seed : seeds) {
+            settings.seeds.push_back(seed.toStdString());
+        }
         return settings;
     }
     static diagnosis::EndpointDiagnoses runCheck(const ConnectionSettings& settings) {
@@ -45,8 +47,8 @@ private Q_SLOTS:
     void reportsResultsInSeedOrder() {
         SessionBridge peer;
         ConnectionSettings peerSettings;
-        peerSettings.bind = anyPort(2);
-        peerSettings.timing = "local";
+        peerSettings.bind = anyPort(2).toStdString();
+        peerSettings.timing = swimscope::swim::Timing::Local;
         QCOMPARE(peer.start(peerSettings), QString());
         QTRY_VERIFY_WITH_TIMEOUT(!peer.status().address().isEmpty(), kTimeoutMs);
         const auto findings = runCheck(makeSettings({closedAddress(1), peer.status().address()}));
@@ -60,7 +62,7 @@ private Q_SLOTS:
         ConnectionDoctor doctor;
         QVERIFY(!doctor.checkSeeds(makeSettings({})).isEmpty());
         ConnectionSettings wrong = makeSettings({"127.0.0.1:1"});
-        wrong.keys = {QByteArray(7, 'k')};
+        wrong.keys = {swimscope::base::Bytes(7, 'k')};
         QVERIFY(!doctor.checkSeeds(wrong).isEmpty());
         QVERIFY(!doctor.isBusy());
     }
@@ -68,7 +70,7 @@ private Q_SLOTS:
     void rejectsUnapprovedCommand() {
         ConnectionDoctor doctor;
         ConnectionSettings settings = makeSettings({closedAddress(1)});
-        settings.via = RemoteCommand::unapproved("false");
+        settings.source = swimscope::session::ViaSource{"false"};
         QVERIFY(doctor.checkSeeds(settings).contains("not been approved"));
         QVERIFY(!doctor.isBusy());
     }

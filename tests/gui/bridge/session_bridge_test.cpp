@@ -24,9 +24,9 @@ class SessionBridgeTest : public QObject {
     static ConnectionSettings demo() {
         ConnectionSettings settings;
         settings.name = "scope";
-        settings.bind = test::anyPort();
-        settings.timing = "local";
-        settings.isDemo = true;
+        settings.bind = test::anyPort().toStdString();
+        settings.timing = swimscope::swim::Timing::Local;
+        settings.source = swimscope::session::DemoSource{};
         return settings;
     }
     /// Returns the number of alive nodes, or 0 until the local node has joined.
@@ -194,13 +194,13 @@ private Q_SLOTS:
         // Only another Swimscope node accepts messages in a Serf cluster.
         SessionBridge other;
         ConnectionSettings serf = demo();
-        serf.isDemo = false;
+        serf.source = {};
         serf.app = "serf";
         serf.name = "other";
         QCOMPARE(other.start(serf), QString());
         QTRY_VERIFY_WITH_TIMEOUT(!other.status().address().isEmpty(), kTimeoutMs);
         serf.name = "scope";
-        serf.seeds = QStringList{other.status().address()};
+        serf.seeds = {other.status().address().toStdString()};
         QCOMPARE(m_bridge->start(serf), QString());
         QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
         const MessageSizeLimits limits = m_bridge->status().envelopePayloadLimits();
@@ -246,13 +246,13 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), kDemoMembers, kTimeoutMs);
         ConnectionSettings again = demo();
         again.name = "second";
-        again.bind = m_bridge->status().address();
+        again.bind = m_bridge->status().address().toStdString();
         QSignalSpy started(m_bridge.get(), &SessionBridge::started);
         QCOMPARE(m_bridge->start(again), QString());
         QTRY_COMPARE_WITH_TIMEOUT(started.count(), 1, kTimeoutMs);
         QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), kDemoMembers, kTimeoutMs);
         QCOMPARE(m_bridge->status().nodeName(), QStringLiteral("second"));
-        QCOMPARE(m_bridge->status().address(), again.bind);
+        QCOMPARE(m_bridge->status().address().toStdString(), again.bind);
         QVERIFY(m_bridge->nodes().record("scope") == nullptr);
     }
 

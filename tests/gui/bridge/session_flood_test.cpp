@@ -48,9 +48,9 @@ private Q_SLOTS:
             });
         ConnectionSettings settings;
         settings.name = "scope";
-        settings.bind = test::anyPort();
+        settings.bind = test::anyPort().toStdString();
         settings.mode = AccessMode::Join;
-        settings.seeds = QStringList{"127.0.0.1:7946"};
+        settings.seeds = {"127.0.0.1:7946"};
         QCOMPARE(m_bridge->start(settings), QString());
     }
     void cleanup() { m_bridge.reset(); }
@@ -104,8 +104,8 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(updated.count() > 0, kTimeoutMs);
         ConnectionSettings next;
         next.name = "second";
-        next.bind = test::anyPort();
-        next.seeds = QStringList{"127.0.0.1:7946"};
+        next.bind = test::anyPort().toStdString();
+        next.seeds = {"127.0.0.1:7946"};
         QCOMPARE(m_bridge->start(next), QString());
         QTRY_COMPARE_WITH_TIMEOUT(started.count(), 1, kTimeoutMs);
         QVERIFY(m_bridge->isRunning());

@@ -51,9 +51,10 @@ void runActions(std::uint64_t seed, int steps) {
     while (true) {
         fixture.bridge->recorder().setFolder(QDir::current().filePath(QStringLiteral("history")));
         for (ConnectionDoctor* doctor : fixture.window->findChildren<ConnectionDoctor*>()) {
-            doctor->setSessionFactory([&sessions](session::LiveSettings settings, const auto&) {
-                return sessions.startSimulated(std::move(settings));
-            });
+            doctor->setSessionFactory(
+                [&sessions](session::LiveSettings settings, const auto&, const auto&) {
+                    return sessions.startSimulated(std::move(settings));
+                });
         }
         user.run();
         fixture.close();

@@ -268,10 +268,10 @@ void RandomUser::startSession() {
     settings.mode = draw(QList{AccessMode::ObserveTcp, AccessMode::Observe, AccessMode::Join});
     QString kind = QLatin1String(events::accessModeName(settings.mode));
     if (draw(4) == 0) {
-        settings.isDemo = true;
+        settings.source = swimscope::session::DemoSource{};
         kind = QStringLiteral("demo");
     } else {
-        settings.seeds = QStringList{QStringLiteral("10.0.0.1")};
+        settings.seeds = {"10.0.0.1"};
     }
     log(QStringLiteral("start ") + kind);
     m_fixture.window->startSession(settings);

@@ -45,7 +45,7 @@ public:
 
     base::Status start(session::LiveSettings settings) {
         settings.seeds = {m_cluster.addressOf(1).toString()};
-        settings.remote = {};
+        settings.source = {};
         // The loopback address of a demo session cannot reach the simulated nodes.
         settings.bind.clear();
         return m_host.start(std::move(settings));
@@ -124,7 +124,7 @@ private:
 }  // namespace
 
 SessionFactory::Result SessionFactory::start(ConnectionSettings settings) {
-    auto live = toLiveSettings(settings);
+    auto live = applyConsents(settings);
     if (!live) {
         return base::Error{live.error()};
     }

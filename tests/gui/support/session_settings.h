@@ -6,7 +6,7 @@ namespace swimscope::gui::test {
 
 inline ConnectionSettings sessionSettings(const QString& name, AccessMode mode = AccessMode::Join) {
     ConnectionSettings settings;
-    settings.name = name;
+    settings.name = name.toStdString();
     settings.mode = mode;
     return settings;
 }

@@ -57,12 +57,12 @@ public:
     }
 
     /// Starts a demo cluster and opens the Nodes page.
-    QString startDemo(const QString& timing = QStringLiteral("local")) {
+    QString startDemo(swim::Timing timing = swim::Timing::Local) {
         ConnectionSettings settings;
-        settings.name = QStringLiteral("scope");
-        settings.bind = anyPort();
+        settings.name = "scope";
+        settings.bind = anyPort().toStdString();
         settings.timing = timing;
-        settings.isDemo = true;
+        settings.source = swimscope::session::DemoSource{};
         QString error = window->startSession(settings);
         window->showView(SideBar::Nodes);
         return error;

@@ -45,8 +45,9 @@ class CliRun:
     stderr."""
 
     def __init__(self, subcommand, *addresses, more=(), home=None):
+        bind = ["--bind", home] if home else bind_option()
         command = [built("SWIMSCOPE_NODE", "swimscope-node"), subcommand, *addresses, "--json",
-                   *(["--bind", home] if home else bind_option()), *more]
+                   *([] if "--attach" in more else bind), *more]
         done = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True,
                               timeout=TIMEOUT, check=False,
                               preexec_fn=enter_host(home or poller_host()))

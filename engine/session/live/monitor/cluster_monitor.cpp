@@ -42,9 +42,9 @@ ClusterMonitor::ClusterMonitor(base::Instant now, SessionConfig config, Environm
       m_seedChecker(m_config, m_poller) {}
 
 void ClusterMonitor::start(base::Instant now) {
-    m_analyzer.start(now, m_history.start());
+    m_analyzer.start(now, m_history.start(m_config.context.history));
     m_analyzer.apply(now, diagnosis::NodeCountExpected{m_config.settings.expectedNodes});
-    m_analyzer.apply(now, m_config.settings.pods);
+    m_analyzer.apply(now, m_config.context.pods);
     updateUdpProbing(now);
     updateAddresses(now);
     m_poller.transport().start();

@@ -52,8 +52,8 @@ poller::FallbackNodes makeFallbackNodes(const diagnosis::HistoryRestored& histor
 
 }  // namespace
 
-diagnosis::HistoryRestored HistoryRestorer::start() {
-    diagnosis::HistoryRestored history = m_loader.load(nullptr).value_or(m_settings.history);
+diagnosis::HistoryRestored HistoryRestorer::start(const diagnosis::HistoryRestored& received) {
+    diagnosis::HistoryRestored history = m_loader.load(nullptr).value_or(received);
     if (history.requiresEncryption) {
         requireEncryption();
     }

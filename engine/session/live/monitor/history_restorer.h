@@ -32,8 +32,9 @@ public:
           m_analyzer(analyzer),
           m_loader(settings.recording) {}
 
-    /// Prepares the polls, and returns the history with which the analyzer starts.
-    diagnosis::HistoryRestored start();
+    /// Prepares the polls, and returns the history with which the analyzer starts. `received` is
+    /// SessionContext::history.
+    diagnosis::HistoryRestored start(const diagnosis::HistoryRestored& received);
     /// Call it after the analyzer has received `view` and before the next evaluation, which would
     /// begin new findings instead of continuing the saved ones.
     void handleView(base::Instant now, const poller::MemberView& view);

@@ -23,14 +23,25 @@ base::Status PollerHost::bind() {
     poller::PollerOptions options;
     options.contacts = m_contacts;
     options.tcpOnly = m_config.settings.app == "dskit";
-    options.self = m_address;
+    if (m_config.settings.allowReverseProbes) {
+        options.self = m_address;
+    }
     options.bytesPerSecond = static_cast<double>(m_config.settings.rateLimit);
     options.otherSelf = selectSecondaryAddress();
     if (!m_config.settings.allowAnySubnet) {
         options.maxOutsideHosts = kMaxOutOfSubnetHosts;
     }
-    if (m_config.settings.tunePoller) {
-        m_config.settings.tunePoller(options);
+    if (m_config.settings.pollInterval > base::Duration::zero()) {
+        options.minInterval = std::min(options.minInterval, m_config.settings.pollInterval);
+    }
+    if (m_config.settings.pingRate > 0) {
+        options.samplesPerSecond = m_config.settings.pingRate;
+    }
+    if (m_config.settings.probeRate > 0) {
+        options.linksPerHelper = m_config.settings.probeRate;
+    }
+    if (m_config.context.tunePoller) {
+        m_config.context.tunePoller(options);
     }
     m_poller =
         std::make_unique<poller::Poller>(options, *std::move(security), m_environment.drawSeed());
@@ -90,7 +101,9 @@ std::optional<base::Endpoint> PollerHost::selectSecondaryAddress() const {
 void PollerHost::updateAddress() {
     if (const base::Endpoint address = selectAddress(); address != m_address) {
         m_address = address;
-        m_poller->setLocalAddresses(address, selectSecondaryAddress());
+        if (m_config.settings.allowReverseProbes) {
+            m_poller->setLocalAddresses(address, selectSecondaryAddress());
+        }
     }
 }
 

@@ -26,11 +26,12 @@ std::string describeConfiguration(const KubePod& pod) {
 
 }  // namespace
 
-KubeRouter::KubeRouter(net::Loop& loop, const RemoteSettings& settings, Handlers handlers)
-    : m_settings(*settings.kube),
+KubeRouter::KubeRouter(net::Loop& loop, KubeSource source, std::vector<std::string> environment,
+                       Handlers handlers)
+    : m_settings(std::move(source)),
       m_target(*parseKubeTarget(m_settings.target)),
       m_handlers(std::move(handlers)),
-      m_kubectl(std::in_place, loop, settings.askpassEnvironment),
+      m_kubectl(std::in_place, loop, std::move(environment)),
       m_timer(loop) {
     m_kubectl->context = m_settings.context;
     m_kubectl->namespaceName = m_target.namespaceName;

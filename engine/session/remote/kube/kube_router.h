@@ -34,8 +34,9 @@ public:
         std::function<void(base::Result<Route>)> onRoute;
     };
 
-    /// `settings.kube` must be set and have a valid target.
-    KubeRouter(net::Loop& loop, const RemoteSettings& settings, Handlers handlers);
+    /// `source` must have a valid target. `environment` is SessionContext::askpassEnvironment.
+    KubeRouter(net::Loop& loop, KubeSource source, std::vector<std::string> environment,
+               Handlers handlers);
 
     void search();
     /// Continues the last search, because its route has no shell or no writable folder.
@@ -54,7 +55,7 @@ private:
     void addDebugContainer();
     void endSearch(base::Result<Route> route);
 
-    KubeSettings m_settings;
+    KubeSource m_settings;
     const KubeTarget m_target;
     const Handlers m_handlers;
     std::optional<Kubectl> m_kubectl;

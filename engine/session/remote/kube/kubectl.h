@@ -20,7 +20,7 @@ public:
     /// The standard output, or kubectl's error message.
     using Output = base::Result<std::string>;
 
-    /// `environment` is RemoteSettings::askpassEnvironment.
+    /// `environment` is SessionContext::askpassEnvironment.
     Kubectl(net::Loop& loop, std::vector<std::string> environment);
     ~Kubectl();
 

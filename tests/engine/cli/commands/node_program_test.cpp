@@ -352,9 +352,9 @@ TEST(NodeProgram, LeavesTheTerminalToTheViaCommandWhileConnecting) {
     const std::string device = ::ptsname(terminal);
     program.input.ends[0] = ::open(device.c_str(), O_RDWR | O_NOCTTY | O_CLOEXEC);
     const std::string pidFile = testing::TempDir() + "via-pid-" + std::to_string(::getpid());
-    program.options.settings.remote.via = "echo $$ >" + pidFile + "; read -r script; head -n 1 " +
-                                          device + " | grep -qx password || exit 255; " +
-                                          "exec '" SWIMSCOPE_NODE "' stream #";
+    program.options.settings.source = session::ViaSource{
+        "echo $$ >" + pidFile + "; read -r script; head -n 1 " + device +
+        " | grep -qx password || exit 255; " + "exec '" SWIMSCOPE_NODE "' stream #"};
     program.input.write("password\n");
     program.start();
     ASSERT_TRUE(program.await("started").is_object());

@@ -27,9 +27,6 @@ TEST(PollOptions, ParsesAddressesAndOptions) {
     EXPECT_TRUE(options.json);
     EXPECT_EQ(options.interval, base::Duration(200ms));
     EXPECT_EQ(options.duration, base::Duration(1min));
-    poller::PollerOptions poller;
-    options.settings.tunePoller(poller);
-    EXPECT_EQ(poller.minInterval, base::Duration(200ms));
 }
 
 TEST(PollOptions, KeyOptionDoesNotConsumeAddress) {
@@ -42,12 +39,10 @@ TEST(PollOptions, KeyOptionDoesNotConsumeAddress) {
 
 TEST(PollOptions, ParsesSubcommandSpecificOptions) {
     EXPECT_EQ(parse({"a", "--name", "node-a"}, PollSubcommand::Doctor).options->name, "node-a");
-    EXPECT_EQ(parse({"a", "--rate", "20"}, PollSubcommand::Status).options->perSecond, 20);
+    EXPECT_EQ(parse({"a", "--rate", "20"}, PollSubcommand::Status).options->settings.pingRate, 20);
     const auto links = parse({"a", "--rate", "5"}, PollSubcommand::Connectivity);
     ASSERT_TRUE(links.options);
-    poller::PollerOptions poller;
-    links.options->settings.tunePoller(poller);
-    EXPECT_EQ(poller.linksPerHelper, 5);
+    EXPECT_EQ(links.options->settings.probeRate, 5);
     EXPECT_FALSE(parse({"a", "--name", "b"}, PollSubcommand::Members).options);
     EXPECT_FALSE(parse({"a", "--watch", "1s"}, PollSubcommand::Members).options);
 }

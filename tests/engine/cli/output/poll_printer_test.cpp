@@ -15,6 +15,7 @@ using namespace std::chrono_literals;
 PollProgramOptions printerOptions(PollSubcommand subcommand, bool asJson, bool repeats) {
     PollProgramOptions options;
     options.subcommand = subcommand;
+    options.settings.mode = session::AccessMode::Observe;
     options.json = asJson;
     if (repeats) {
         options.interval = 1s;
@@ -213,7 +214,7 @@ TEST(PollPrinter, StatusShowsPingResultsInRttColumn) {
 
 TEST(PollPrinter, TcpOnlyStatusHasNoRttColumn) {
     PollProgramOptions options = printerOptions(PollSubcommand::Status, false, false);
-    options.tcpOnly = true;
+    options.settings.mode = session::AccessMode::ObserveTcp;
     PollPrinter printer(options);
     printer.handle(verdictRecord(diagnosis::Verdict::Alive));
     const std::string text = endRound(printer);

@@ -175,8 +175,8 @@ TEST(JoinSession, UsesTheMeasuredTimingUnlessOneIsSet) {
         settings.mode = AccessMode::Observe;
         settings.timing = chosen;
         std::atomic<base::Duration> probeTimeout{};
-        settings.tuneNode = [&](swim::Options& node) { probeTimeout = node.probeTimeout; };
-        SessionHarness observer(settings);
+        const auto readTimeout = [&](swim::Options& node) { probeTimeout = node.probeTimeout; };
+        SessionHarness observer(settings, {.tuneNode = readTimeout});
         ASSERT_TRUE(observer.awaitEvent<poller::ReverseProbeReceived>(
             [](const auto& probe) { return probe.probeTimeout.has_value(); }));
         ASSERT_TRUE(observer.execute(SetModeCommand{AccessMode::Join}).ok);

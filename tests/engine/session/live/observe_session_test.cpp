@@ -83,8 +83,7 @@ diagnosis::HistoryRestored makeHistory(const std::string& name, const std::strin
 TEST(ObserveSession, AcknowledgesADeadNodeFromTheHistory) {
     SessionHarness survivor(memberSettings("stays"));
     LiveSettings settings = observerSettings(addressOf(survivor));
-    settings.history = makeHistory("gone", "127.0.0.1:1");
-    SessionHarness observing(settings);
+    SessionHarness observing(settings, {.history = makeHistory("gone", "127.0.0.1:1")});
     const auto isDead = [](bool acknowledged) {
         return [=](const events::StatusUpdated& now) {
             const diagnosis::MemberStatus* stopped = now.status->find("gone");
@@ -105,8 +104,7 @@ TEST(ObserveSession, FindsPartitionedNodeFromHistory) {
     SessionHarness here(memberSettings("here"));
     SessionHarness there(memberSettings("there"));
     LiveSettings settings = observerSettings(addressOf(here));
-    settings.history = makeHistory("there", addressOf(there));
-    SessionHarness observing(settings);
+    SessionHarness observing(settings, {.history = makeHistory("there", addressOf(there))});
     EXPECT_TRUE(observing.awaitEvent<events::StatusUpdated>([](const events::StatusUpdated& now) {
         const diagnosis::MemberStatus* member = now.status->find("there");
         return now.status->find("here") && member && member->verdict() == diagnosis::Verdict::Alive;

@@ -19,8 +19,15 @@ namespace swimscope::session {
 /// Runs a session for a test and records its events.
 class SessionHarness {
 public:
-    explicit SessionHarness(LiveSettings settings) {
-        auto started = startLive(std::move(settings), makeWakeHandler());
+    explicit SessionHarness(LiveSettings settings, SessionContext context = {}) {
+        // The poller's default spacing would defeat the rates of observerSettings().
+        if (settings.pingRate > 0) {
+            context.tunePoller = [](poller::PollerOptions& options) {
+                options.minInterval = std::chrono::milliseconds(50);
+                options.sampleSpacing = {};
+            };
+        }
+        auto started = startLive(std::move(settings), makeWakeHandler(), std::move(context));
         if (started) {
             m_session = *std::move(started);
         } else {
@@ -179,11 +186,7 @@ inline LiveSettings observerSettings(const std::string& seed) {
     settings.seeds = {seed};
     settings.bind = test::anyPort();
     settings.pollInterval = std::chrono::milliseconds(100);
-    settings.tunePoller = [](poller::PollerOptions& options) {
-        options.minInterval = std::chrono::milliseconds(50);
-        options.samplesPerSecond = 50;
-        options.sampleSpacing = {};
-    };
+    settings.pingRate = 50;
     return settings;
 }
 

@@ -32,7 +32,7 @@ struct TappedSession {
     explicit TappedSession(AccessMode mode, const sim::ClusterOptions& options = threeNodeCluster())
         : cluster(options), host(cluster), settings(host.makeSettings(mode)) {
         settings.seeds = {cluster.addressOf(1).toString()};
-        settings.tuneNode = [](swim::Options& node) { node.enableCompression = false; };
+        host.context.tuneNode = [](swim::Options& node) { node.enableCompression = false; };
         host.onAction = [this](const io::Action& action) { record(action); };
     }
     void record(const io::Action& action) {

@@ -42,7 +42,7 @@ public:
     LiveSettings route(LiveSettings settings, const std::string& prologue = {}) const {
         writeScript("via", "cd " + folder.string() + "; echo $$ >pid\n" + prologue +
                                "\nexec env -i HOME=$PWD PATH=$PWD/bin:/usr/bin \"$@\"");
-        settings.remote.via = folder / "via";
+        settings.source = ViaSource{folder / "via"};
         return settings;
     }
     void killEngine(int signal = SIGKILL) const {
@@ -66,8 +66,8 @@ bool awaitAlive(SessionHarness& session, std::size_t count) {
     });
 }
 
-std::string awaitEndReason(LiveSettings settings) {
-    SessionHarness session(std::move(settings));
+std::string awaitEndReason(LiveSettings settings, SessionContext context = {}) {
+    SessionHarness session(std::move(settings), std::move(context));
     const auto* ended = session.awaitEvent<events::SessionEnded>();
     return ended ? ended->reason.text() : "the session did not end";
 }
@@ -162,7 +162,7 @@ TEST(RemoteSession, IsNotCurrentWhileOnlyHeartbeatsOrSingleBytesArrive) {
         host.writeScript(name, "cd " + host.folder.string() + "; cat start\n" +
                                    "for i in $(seq 200); do " + filler + " || exit; sleep 1; done");
         LiveSettings settings = observerSettings("127.0.0.1:1");
-        settings.remote.via = host.folder / name;
+        settings.source = ViaSource{host.folder / name};
         sessions.emplace_back(settings);
     }
     for (SessionHarness& session : sessions) {
@@ -238,7 +238,7 @@ TEST(RemoteSession, KeepsKeysMetadataAndSeedsAfterReconnection) {
     SessionHarness peer(settings);
     std::ofstream(host.folder / "keys") << base::toHex(primary);
     settings = host.route(memberSettings("remote"));
-    settings.remote.keyFile = "keys";
+    settings.remoteKeyFile = "keys";
     SessionHarness session(settings);
     ASSERT_TRUE(session.execute(JoinCommand{{addressOf(peer)}}).ok);
     ASSERT_TRUE(awaitConnection(session, ConnectionKind::Joined));
@@ -276,7 +276,7 @@ TEST(RemoteSession, NeverReceivesTheKeysOfTheRemoteKeyFile) {
     std::ofstream(host.folder / "keys") << base::toHex(encrypted.keys.front());
     host.writeScript("bin/swimscope-node", "'" SWIMSCOPE_NODE "' \"$@\" | tee output");
     LiveSettings settings = host.route(joinerSettings(peer));
-    settings.remote.keyFile = "keys";
+    settings.remoteKeyFile = "keys";
     SessionHarness session(settings);
     ASSERT_TRUE(awaitConnection(session, ConnectionKind::Joined));
     session.end();
@@ -342,7 +342,7 @@ TEST(RemoteSession, AcceptsAssignmentsAndListsInCommand) {
     SessionHarness peer(memberSettings("peer"));
     for (const char* prefix : {"A=1 ", "export A=1; ", "cd / && A=1 "}) {
         LiveSettings settings = host.route(observerSettings(addressOf(peer)), "[ $A ] || exit 255");
-        settings.remote.via.insert(0, prefix);
+        std::get<ViaSource>(settings.source).command.insert(0, prefix);
         SessionHarness session(settings);
         EXPECT_TRUE(awaitAlive(session, 1)) << prefix;
     }
@@ -368,13 +368,13 @@ TEST(RemoteSession, UsesKeysFromPipeOrRemoteFile) {
     SessionHarness peer(encrypted);
     LiveSettings settings = host.route(observerSettings(addressOf(peer)));
 
-    settings.remote.keyFile = "keys";
+    settings.remoteKeyFile = "keys";
     EXPECT_THAT(awaitEndReason(settings), HasSubstr("No such file"));
     std::ofstream(host.folder / "keys") << base::toHex(encrypted.keys.front());
     SessionHarness fromFile(settings);
     EXPECT_TRUE(awaitAlive(fromFile, 1));
 
-    settings.remote.keyFile.clear();
+    settings.remoteKeyFile.clear();
     settings.keys = encrypted.keys;
     SessionHarness fromPipe(settings);
     EXPECT_TRUE(awaitAlive(fromPipe, 1));
@@ -391,7 +391,7 @@ TEST(RemoteSession, ReadsEitherKeyFileAgainAfterADecryptionFailure) {
         std::ofstream(host.folder / "keys") << base::toHex(outdated);
         LiveSettings settings = host.route(observerSettings(addressOf(peer)));
         settings.keys = {outdated};
-        (isRemote ? settings.remote.keyFile : settings.keyFile) = host.folder / "keys";
+        (isRemote ? settings.remoteKeyFile : settings.keyFile) = host.folder / "keys";
         SessionHarness session(settings);
         ASSERT_TRUE(session.awaitEvent<poller::FetchFailed>());
         std::ofstream(host.folder / "keys") << base::toHex(encrypted.keys.front());
@@ -452,15 +452,18 @@ LiveSettings installKubectl(const RemoteHost& host, const std::string& address) 
         esac)sh");
     LiveSettings settings = observerSettings(address);
     settings.seeds.clear();
-    settings.remote.kube = {.target = "svc/app" + address.substr(colon)};
-    settings.remote.askpassEnvironment = {"PATH=" + host.folder.string() + "/bin:/usr/bin"};
+    settings.source = KubeSource{.target = "svc/app" + address.substr(colon)};
     return settings;
+}
+
+SessionContext findKubectlOn(const RemoteHost& host) {
+    return {.askpassEnvironment = {"PATH=" + host.folder.string() + "/bin:/usr/bin"}};
 }
 
 TEST(RemoteSession, AddsEachDebugContainerOnlyAfterItsApproval) {
     const RemoteHost host;
     SessionHarness peer(memberSettings("peer"));
-    SessionHarness session(installKubectl(host, addressOf(peer)));
+    SessionHarness session(installKubectl(host, addressOf(peer)), findKubectlOn(host));
     for (const ConnectionKind kind : {ConnectionKind::Connecting, ConnectionKind::Reconnecting}) {
         ASSERT_TRUE(session.awaitEvent<events::ConnectionState>([kind](const auto& state) {
             return state.kind == kind &&
@@ -484,12 +487,13 @@ TEST(RemoteSession, AddsEachDebugContainerOnlyAfterItsApproval) {
 TEST(RemoteSession, DoesNotRepeatADebugContainerThatCannotStart) {
     const RemoteHost host;
     LiveSettings settings = installKubectl(host, "127.0.0.1:1");
-    settings.remote.kube->allowDebugContainer = true;
+    settings.kube()->allowDebugContainer = true;
     std::ofstream(host.folder / "debug") << R"({"name": "swimscope-1", "image": "busybox",
         "state": {"waiting": {"reason": "ErrImagePull", "message": "no route"}}})";
-    EXPECT_THAT(awaitEndReason(settings), HasSubstr("busybox (ErrImagePull: no route)"));
-    settings.remote.askpassEnvironment = {"PATH=/nonexistent"};
-    EXPECT_THAT(awaitEndReason(settings), HasSubstr("kubectl is not installed"));
+    EXPECT_THAT(awaitEndReason(settings, findKubectlOn(host)),
+                HasSubstr("busybox (ErrImagePull: no route)"));
+    EXPECT_THAT(awaitEndReason(settings, {.askpassEnvironment = {"PATH=/nonexistent"}}),
+                HasSubstr("kubectl is not installed"));
 }
 
 TEST(RemoteSession, CommandDoesNotInheritKeys) {
@@ -503,7 +507,7 @@ TEST(RemoteSession, CommandDoesNotInheritKeys) {
 
 TEST(RemoteSession, RejectsCommandWithControlCharacters) {
     LiveSettings settings = observerSettings("127.0.0.1:1");
-    settings.remote.via = "ssh bastion\nrm file";
+    settings.source = ViaSource{"ssh bastion\nrm file"};
     EXPECT_THAT(SessionHarness(settings).error, HasSubstr("expected one line"));
 }
 
@@ -525,9 +529,8 @@ TEST(AttachedSession, ShowsServiceHistoryAndIsReadOnly) {
     SessionHarness peer(memberSettings("peer"));
     LiveSettings monitored = observerSettings(addressOf(peer));
     const auto feed = std::make_shared<EntryFeed>();
-    monitored.entrySink = feed;
     monitored.recording = {.file = host.folder / "service.swimscope"};
-    SessionHarness service(monitored);
+    SessionHarness service(monitored, {.entrySink = feed});
     const auto serviceStart = awaitRecordingStart(service);
     ASSERT_TRUE(serviceStart);
 
@@ -540,7 +543,7 @@ TEST(AttachedSession, ShowsServiceHistoryAndIsReadOnly) {
     std::thread thread = platform::startThreadWithoutSignals([&loop] { loop.run(); });
 
     LiveSettings settings;
-    settings.remote.attach = {.socket = host.folder / "socket"};
+    settings.source = AttachSource{.socket = host.folder / "socket"};
     settings.recording.emplace();
     SessionHarness attached(settings);
     EXPECT_TRUE(awaitAlive(attached, 1));
@@ -574,7 +577,7 @@ TEST(AttachedSession, FollowsLiveDataDuringTheDownload) {
         << encodeMessage(HistoryChunk{"history", 8}) << encodeFirstResults();
     ASSERT_EQ(::mkfifo((host.folder / "rest").c_str(), 0600), 0);
     LiveSettings settings = host.route({}, "exec cat start rest");
-    settings.remote.attach.emplace();
+    settings.source = AttachSource{.via = settings.via()};
     settings.recording.emplace();
     SessionHarness attached(settings);
     EXPECT_TRUE(attached.awaitEvent<events::StatusUpdated>());
@@ -586,7 +589,7 @@ TEST(AttachedSession, FollowsLiveDataDuringTheImport) {
                                          << encodeMessage(HistoryChunk{"history", 8});
     ASSERT_EQ(::mkfifo((host.folder / "rest").c_str(), 0600), 0);
     LiveSettings settings = host.route({}, "exec cat start rest");
-    settings.remote.attach.emplace();
+    settings.source = AttachSource{.via = settings.via()};
     settings.recording.emplace();
     SessionHarness attached(settings);
     ASSERT_TRUE(attached.awaitEvent<events::SessionNotice>(

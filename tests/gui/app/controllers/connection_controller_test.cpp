@@ -34,9 +34,9 @@ class ConnectionControllerTest : public QObject {
         m_peer = std::make_unique<SessionBridge>();
         ConnectionSettings peerSettings;
         peerSettings.name = "peer";
-        peerSettings.bind = address;
-        peerSettings.timing = "local";
-        peerSettings.keys = keys;
+        peerSettings.bind = address.toStdString();
+        peerSettings.timing = swimscope::swim::Timing::Local;
+        peerSettings.keys = toSessionKeys(keys);
         QCOMPARE(m_peer->start(peerSettings), QString());
         QTRY_VERIFY_WITH_TIMEOUT(!m_peer->status().address().isEmpty(), kTimeoutMs);
     }
@@ -91,7 +91,7 @@ class ConnectionControllerTest : public QObject {
     void observe(const QString& address) {
         ConnectionSettings settings;
         settings.mode = AccessMode::ObserveTcp;
-        settings.seeds = QStringList{address};
+        settings.seeds = {address.toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
     }
     void awaitPeer() {
@@ -118,8 +118,8 @@ private Q_SLOTS:
             auto& dialog = static_cast<ConnectionDialog&>(widget);
             ClusterProfile cluster;
             cluster.settings.mode = AccessMode::Join;
-            cluster.settings.seeds = {m_peer->status().address()};
-            cluster.settings.bind = anyPort(12);
+            cluster.settings.seeds = {m_peer->status().address().toStdString()};
+            cluster.settings.bind = anyPort(12).toStdString();
             cluster.settings.tags = {{"role", "node"}};
             dialog.editProfile(cluster);
             press(dialog, "connectButton");
@@ -179,9 +179,9 @@ private Q_SLOTS:
         ConnectionSettings settings;
         settings.mode = AccessMode::Join;
         settings.name = "scope";
-        settings.bind = anyPort(12);
-        settings.timing = "local";
-        settings.seeds = QStringList{closedAddress(13)};
+        settings.bind = anyPort(12).toStdString();
+        settings.timing = swimscope::swim::Timing::Local;
+        settings.seeds = {closedAddress(13).toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         QTRY_VERIFY_WITH_TIMEOUT(showsFailure(), kTimeoutMs);
         QVERIFY2(failureText().contains("Connection refused"), qPrintable(failureText()));
@@ -194,7 +194,7 @@ private Q_SLOTS:
     void diagnosesAgainOnRequest() {
         ConnectionSettings settings;
         settings.mode = AccessMode::ObserveTcp;
-        settings.seeds = QStringList{closedAddress(14)};
+        settings.seeds = {closedAddress(14).toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         QTRY_VERIFY_WITH_TIMEOUT(showsFailure(), kTimeoutMs);
         auto& button = *strip().findChild<QAbstractButton*>("diagnoseButton");
@@ -282,14 +282,15 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->window->windowTitle(), QStringLiteral("lab - Swimscope"));
         withConnectionDialog([](ConnectionDialog& dialog) {
             const ClusterProfile fresh = dialog.profile();
-            QCOMPARE(fresh.id + fresh.name + fresh.settings.seeds.join(','), QString());
-            QVERIFY(fresh.settings.keys.isEmpty());
+            QCOMPARE(fresh.id + fresh.name, QString());
+            QVERIFY(fresh.settings.seeds.empty());
+            QVERIFY(fresh.settings.keys.empty());
         });
         Q_EMIT m_fixture->find<QMenu>("savedMenu").aboutToShow();
         withConnectionDialog(
             [](ConnectionDialog& dialog) {
                 QCOMPARE(dialog.profile().name, QStringLiteral("lab"));
-                QCOMPARE(dialog.profile().settings.keys.size(), 1);
+                QCOMPARE(dialog.profile().settings.keys.size(), 1u);
             },
             "actionEditConnection");
     }
@@ -299,9 +300,10 @@ private Q_SLOTS:
         ClusterProfile profile;
         profile.name = "lab";
         profile.settings.mode = AccessMode::ObserveTcp;
-        profile.settings.seeds = QStringList{closedAddress(16)};
+        profile.settings.seeds = {closedAddress(16).toStdString()};
         QCOMPARE(m_fixture->profiles->save(profile), QString());
-        m_fixture->window->startProfile(profile.id, {QByteArray(32, 'k')});
+        profile.settings.keys = {swimscope::base::Bytes(32, 'k')};
+        m_fixture->window->startProfile(profile);
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().metrics().observerCount() > 0,
                                  kTimeoutMs);
         QVERIFY(m_fixture->keyring.entries.isEmpty());
@@ -319,8 +321,8 @@ private Q_SLOTS:
         });
         ConnectionSettings unsaved;
         unsaved.mode = AccessMode::ObserveTcp;
-        unsaved.seeds = QStringList{address};
-        unsaved.keys = {QByteArray(32, 'k')};
+        unsaved.seeds = {address.toStdString()};
+        unsaved.keys = {swimscope::base::Bytes(32, 'k')};
         QCOMPARE(m_fixture->window->startSession(unsaved), QString());
         awaitPeer();
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->window->close(), kTimeoutMs);
@@ -340,7 +342,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->find<QListWidget>("recentList").count(), 2);
         const std::vector<std::function<void()>> entryPoints{
             [&] { openRecent(0); }, [&] { openRecent(1); }, fromTheMenu,
-            [&] { m_fixture->window->startProfile(saved, {}); }};
+            [&] { m_fixture->window->startProfile(*m_fixture->profiles->find(saved)); }};
         for (const auto& open : entryPoints) {
             QString hint;
             QString failure;

@@ -24,7 +24,7 @@ class JoinPromptTest : public QObject {
     std::optional<events::JoinPlan> m_plan;
 
     std::unique_ptr<session::Session> startSession(const ConnectionSettings& settings) {
-        m_plan = session::planJoin(*session::checkSettings(*toLiveSettings(settings)), {}).plan;
+        m_plan = session::planJoin(*session::checkSettings(*applyConsents(settings)), {}).plan;
         events::ConnectionState state;
         state.mode = AccessMode::Join;
         state.kind = events::ConnectionState::Kind::Refused;
@@ -41,7 +41,7 @@ class JoinPromptTest : public QObject {
     void start(const QString& id) {
         m_fixture->close();
         m_fixture->open();
-        m_fixture->window->startProfile(id, {});
+        m_fixture->window->startProfile(*m_fixture->profiles->find(id));
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().isJoinRefused(), kTimeoutMs);
     }
     static bool isAsking() { return QApplication::activeModalWidget() != nullptr; }
@@ -68,7 +68,7 @@ private Q_SLOTS:
     void onlyTheUnchangedProfileRemembersTheConsent() {
         ClusterProfile profile;
         profile.name = "kv";
-        profile.settings.seeds = QStringList{"10.0.0.1"};
+        profile.settings.seeds = {"10.0.0.1"};
         QCOMPARE(m_fixture->profiles->save(profile), QString());
         start(profile.id);
         QVERIFY(isAsking());
@@ -98,7 +98,7 @@ private Q_SLOTS:
         QVERIFY(isAsking() && !m_fixture->find<QPushButton>("confirmDo").isEnabled());
 
         profile.production = false;
-        profile.settings.seeds = QStringList{"10.0.0.2"};
+        profile.settings.seeds = {"10.0.0.2"};
         m_fixture->profiles->save(profile);
         start(profile.id);
         QVERIFY(isAsking());

@@ -54,7 +54,7 @@ private Q_SLOTS:
         });
         ConnectionSettings settings;
         settings.mode = AccessMode::Observe;
-        settings.seeds = QStringList{closedAddress(31)};
+        settings.seeds = {closedAddress(31).toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         m_fixture->window->showView(SideBar::Nodes);
     }

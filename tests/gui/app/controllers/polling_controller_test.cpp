@@ -1,6 +1,5 @@
 #include <QPushButton>
 
-#include "gui/bridge/settings_mapping.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
@@ -13,12 +12,6 @@ class PollingControllerTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void pollsLikeTheCliByDefault() {
-        const auto mapped = toLiveSettings({});
-        QVERIFY(mapped->pollInterval == session::LiveSettings().pollInterval);
-        QCOMPARE(mapped->rateLimit, session::LiveSettings().rateLimit);
-    }
-
     void controlsChangeTheSession() {
         WindowFixture fixture;
         const SessionStatus& status = fixture.bridge->status();

@@ -21,12 +21,14 @@ class RemotePromptsTest : public QObject {
     /// continues with an empty answer if the askpass program fails.
     void start(const QString& prompts) {
         ConnectionSettings settings = makeDefaultProfile().settings;
-        settings.seeds = QStringList{"127.0.0.1:1"};
+        settings.seeds = {"127.0.0.1:1"};
         // SSH_ASKPASS links to this test program, so the script starts the GUI under that name.
-        settings.via = RemoteCommand::approved(
+        settings.source = swimscope::session::ViaSource{
             QString("bash -c 'for p in %1; do a=$(exec -a \"$SSH_ASKPASS\" \"%2\" \"$p\"); "
                     "echo \"$a\" >>\"%3\"; done; cat >/dev/null'")
-                .arg(prompts, SWIMSCOPE_GUI_PROGRAM, m_files->filePath("answers")));
+                .arg(prompts, SWIMSCOPE_GUI_PROGRAM, m_files->filePath("answers"))
+                .toStdString()};
+        settings.approveCommand();
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         QTRY_VERIFY_WITH_TIMEOUT(QApplication::activeModalWidget(), kTimeoutMs);
     }

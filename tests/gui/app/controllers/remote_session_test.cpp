@@ -37,7 +37,7 @@ class RemoteSessionTest : public QObject {
     Script m_script;
     EventBuilder m_events;
     /// The settings that each started session received.
-    std::vector<session::RemoteSettings> m_started;
+    std::vector<session::LiveSettings> m_started;
     /// The route that identifies the history of each started session.
     QStringList m_identities;
     /// One handler for each expected dialog. Any further dialog is closed.
@@ -51,8 +51,9 @@ class RemoteSessionTest : public QObject {
     static ConnectionSettings viaBastion(AccessMode mode) {
         ConnectionSettings settings;
         settings.mode = mode;
-        settings.seeds = QStringList{"10.0.0.5:8301"};
-        settings.via = RemoteCommand::approved("ssh bastion");
+        settings.seeds = {"10.0.0.5:8301"};
+        settings.source = session::ViaSource{"ssh bastion"};
+        settings.approveCommand();
         return settings;
     }
     static Handler pressing(const char* button) {
@@ -143,10 +144,14 @@ class RemoteSessionTest : public QObject {
         return id;
     }
     void startProfile(const QString& id) {
-        m_fixture->window->startProfile(id, {QByteArray(16, 'k')});
+        if (const ClusterProfile* saved = m_fixture->profiles->find(id)) {
+            ClusterProfile profile = *saved;
+            profile.settings.keys = {base::Bytes(16, 'k')};
+            m_fixture->window->startProfile(profile);
+        }
     }
     bool needsApproval(const QString& id) const {
-        return m_fixture->profiles->find(id)->settings.via.needsApproval();
+        return m_fixture->profiles->find(id)->settings.needsApproval();
     }
 
 private Q_SLOTS:
@@ -165,8 +170,7 @@ private Q_SLOTS:
         m_fixture =
             std::make_unique<WindowFixture>([this](const ConnectionSettings& settings)
                                                 -> base::Result<std::unique_ptr<session::Session>> {
-                m_started.push_back(toLiveSettings(settings)->remote);
-                m_started.back().askpassEnvironment.clear();
+                m_started.push_back(*applyConsents(settings));
                 m_identities << QString::fromStdString(settings.recording->via);
                 return std::unique_ptr<session::Session>(
                     std::make_unique<ScriptedSession>(m_script));
@@ -282,14 +286,14 @@ private Q_SLOTS:
         };
         m_fixture->action("actionConnect").trigger();
         ClusterProfile profile = m_fixture->profiles->profiles().value(0);
-        QVERIFY(profile.settings.kube);
-        profile.settings.allowUpload = profile.settings.kube->allowDebugContainer = true;
+        QVERIFY(profile.settings.kube());
+        profile.settings.allowUpload = profile.settings.kube()->allowDebugContainer = true;
         QCOMPARE(m_fixture->profiles->save(profile), QString());
         m_fixture->open();
         startProfile(profile.id);
-        const session::RemoteSettings expected{
-            .kube = session::KubeSettings{"loki/svc/ring", "prod", "alpine"}};
-        QVERIFY(m_started == std::vector{expected});
+        const session::Source expected = session::KubeSource{"loki/svc/ring", "prod", "alpine"};
+        QCOMPARE(m_started.size(), 1u);
+        QVERIFY(m_started[0].source == expected && !m_started[0].allowUpload);
         QVERIFY(m_fixture->window->windowTitle().contains("loki/svc/ring"));
         QCOMPARE(text("statusRoute"), "via kubectl --context prod");
     }
@@ -298,12 +302,12 @@ private Q_SLOTS:
         const auto restore = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
         qputenv("PATH", m_files->path().toUtf8());
         ConnectionSettings settings = makeDefaultProfile().settings;
-        settings.kube = session::KubeSettings{"svc/ring"};
+        settings.source = session::KubeSource{"svc/ring"};
         for (const char* context : {"prod", "staging"}) {
             writeKubectl(context);
             m_fixture->open();
             QCOMPARE(m_fixture->window->startSession(settings), QString());
-            QCOMPARE(m_started.back().kube->context, context);
+            QCOMPARE(m_started.back().kube()->context, context);
         }
         QVERIFY(m_identities[0] != m_identities[1]);
     }
@@ -321,12 +325,12 @@ private Q_SLOTS:
         writeKubectl("staging");
         startProfile(m_fixture->profiles->profiles().value(0).id);
         QCOMPARE(m_started.size(), 1u);
-        QCOMPARE(m_started.back().kube->context, "prod");
+        QCOMPARE(m_started.back().kube()->context, "prod");
     }
 
     void showsKubectlAsAFootnoteOfAnApproval() {
         ConnectionSettings settings = makeDefaultProfile().settings;
-        settings.kube = session::KubeSettings{"svc/ring", "prod"};
+        settings.source = session::KubeSource{"svc/ring", "prod"};
         QString footnote;
         m_handlers << [&footnote](QWidget& dialog) {
             footnote = dialog.findChild<QLabel*>("confirmFootnote")->text();
@@ -367,14 +371,14 @@ private Q_SLOTS:
         RecentClusters recents(*m_fixture->profiles);
         recents.restore();
         const ConnectionSettings recent = recents.list(1).first().settings;
-        QCOMPARE(recent.via.text(), "ssh bastion");
-        QVERIFY(!recent.via.needsApproval() && !recent.allowUpload);
+        QCOMPARE(recent.via(), "ssh bastion");
+        QVERIFY(!recent.needsApproval() && !recent.allowUpload);
     }
 
     void attachedSessionIsReadOnly() {
         ConnectionSettings settings;
         settings.mode = AccessMode::Observe;
-        settings.attach = session::AttachSettings{.cluster = "prod"};
+        settings.source = session::AttachSource{.cluster = "prod"};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         establish(AccessMode::Observe);
         QVERIFY(m_fixture->window->windowTitle().contains("prod"));
@@ -387,7 +391,7 @@ private Q_SLOTS:
     void dropsEventsOfARestartedService() {
         ConnectionSettings settings;
         settings.mode = AccessMode::Observe;
-        settings.attach.emplace();
+        settings.source = session::AttachSource{};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         m_events.after(1'000'000);
         establish(AccessMode::Observe);
@@ -415,10 +419,10 @@ private Q_SLOTS:
         m_fixture->action("actionConnect").trigger();
         m_fixture->open();
         startProfile(m_fixture->profiles->profiles().value(0).id);
-        const session::RemoteSettings expected{
-            .via = "ssh monitor",
-            .attach = session::AttachSettings{"prod", "/s", std::chrono::minutes(30)}};
-        QVERIFY(m_started == std::vector{expected});
+        const session::Source expected =
+            session::AttachSource{"prod", "/s", std::chrono::minutes(30), "ssh monitor"};
+        QCOMPARE(m_started.size(), 1u);
+        QVERIFY(m_started[0].source == expected && !m_started[0].allowUpload);
         QCOMPARE(m_questions, QStringList());
     }
 
@@ -473,7 +477,7 @@ private Q_SLOTS:
     void showsHiddenPartsOfACommand() {
         startProfile(importProfile(QStringLiteral("ssh <b>a</b>\n\u202erm   x")));
         QCOMPARE(m_questions, QStringList{"ssh <b>a</b>\\x0a\\xe2\\x80\\xaerm \\x20 x"});
-        QCOMPARE(importProfile(QString(RemoteCommand::kMaxLength + 1, u'x')), QString());
+        QCOMPARE(importProfile(QString(session::kMaxViaLength + 1, u'x')), QString());
     }
 };
 

@@ -95,7 +95,7 @@ private Q_SLOTS:
     }
 
     void getsOneEchoPerNodeForABroadcast() {
-        QCOMPARE(m_fixture->startDemo("lan"), QString());
+        QCOMPARE(m_fixture->startDemo(swimscope::swim::Timing::Lan), QString());
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
         const QStringList nodes{"api-1", "cache-1", "db-1", "web-1", "web-2"};
         button("demoSendButton").click();
@@ -134,8 +134,8 @@ private Q_SLOTS:
         SessionBridge program;
         ConnectionSettings settings;
         settings.name = "my-program";
-        settings.bind = anyPort(2);
-        settings.seeds = QStringList{joinAddress()};
+        settings.bind = anyPort(2).toStdString();
+        settings.seeds = {joinAddress().toStdString()};
         QCOMPARE(program.start(settings), QString());
         QTRY_COMPARE_WITH_TIMEOUT(shownState("my-program"), QString("alive"), kTimeoutMs);
     }

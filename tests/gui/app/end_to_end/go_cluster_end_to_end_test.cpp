@@ -41,9 +41,9 @@ private Q_SLOTS:
         ConnectionSettings settings;
         settings.mode = AccessMode::Join;
         settings.name = "scope";
-        settings.bind = anyPort(2);
-        settings.timing = "local";
-        settings.seeds = QStringList{ownHost(1) + ":7946"};
+        settings.bind = anyPort(2).toStdString();
+        settings.timing = swimscope::swim::Timing::Local;
+        settings.seeds = {QString(ownHost(1) + ":7946").toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 3, kTimeoutMs);
     }

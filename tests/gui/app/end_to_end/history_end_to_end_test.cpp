@@ -106,15 +106,15 @@ class HistoryEndToEndTest : public QObject {
         if (!m_cluster) {
             m_cluster = std::make_unique<SessionBridge>();
             ConnectionSettings demo;
-            demo.bind = anyPort();
-            demo.isDemo = true;
+            demo.bind = anyPort().toStdString();
+            demo.source = swimscope::session::DemoSource{};
             QCOMPARE(m_cluster->start(demo), QString());
             WAIT_FOR_HISTORY(m_cluster->nodes().countByState(MemberState::Alive) == kDemoMembers &&
                              m_cluster->status().isMember());
         }
         ConnectionSettings settings;
         settings.mode = AccessMode::ObserveTcp;
-        settings.seeds = QStringList{m_cluster->status().address()};
+        settings.seeds = {m_cluster->status().address().toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         WAIT_FOR_HISTORY(bridge().recorder().state().isPersistent && history().isAvailable());
     }
@@ -278,7 +278,7 @@ private Q_SLOTS:
         QCOMPARE(deadCount(), 0);
 
         const auto parsed = parseCommandLine({path.toStdString()}, {});
-        QCOMPARE(parsed.options->connection->recordingFile, path);
+        QCOMPARE(parsed.options->connection->file()->path, path.toStdString());
         QVERIFY(!parseCommandLine({path.toStdString(), "--observe", "a"}, {}).options);
 
         QCOMPARE(m_fixture->startDemo(), QString());
@@ -291,7 +291,7 @@ private Q_SLOTS:
         QFile file(m_folder->filePath("text.swimscope"));
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write("text") == 4 && file.flush());
         ConnectionSettings settings;
-        settings.recordingFile = file.fileName();
+        settings.source = swimscope::session::FileSource{file.fileName().toStdString()};
         QString shown;
         QTimer closer;
         connect(&closer, &QTimer::timeout, this, [&shown] {
@@ -311,8 +311,9 @@ private Q_SLOTS:
 
     void slowRecordingShowsProgressAndCanBeCanceled() {
         ConnectionSettings settings;
-        settings.recordingFile = m_folder->filePath("slow.swimscope");
-        writeSlowRecording(settings.recordingFile.toStdString());
+        settings.source =
+            swimscope::session::FileSource{m_folder->filePath("slow.swimscope").toStdString()};
+        writeSlowRecording(settings.file()->path);
         const auto findDialog = [this] { return m_fixture->window->findChild<QProgressDialog*>(); };
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         WAIT_FOR_HISTORY(findDialog() && findDialog()->isVisible() &&
@@ -324,7 +325,7 @@ private Q_SLOTS:
         // Destroying the bridge cancels the reads too.
         HistoryModel model;
         auto reader = std::make_unique<HistoryBridge>(model);
-        reader->open(settings.recordingFile.toStdString());
+        reader->open(settings.file()->path);
         std::atomic<bool> hasStarted = false;
         std::string error;
         reader->read(
@@ -418,8 +419,8 @@ private Q_SLOTS:
         ConnectionSettings connection;
         connection.profileId = "id";
         connection.label = "label";
-        connection.via = RemoteCommand::approved("ssh host");
-        connection.seeds = QStringList{"seed"};
+        connection.source = swimscope::session::ViaSource{"ssh host"};
+        connection.seeds = {"seed"};
         connection.clusterName = "prod";
         const swimscope::recording::RecordingSettings expected{
             .folder = m_folder->path().toStdString(),

@@ -18,7 +18,8 @@ class IncidentEndToEndTest : public QObject {
     HistoryModel& history() const { return m_fixture->bridge->history(); }
     void openRecording() {
         ConnectionSettings settings;
-        settings.recordingFile = SWIMSCOPE_RESOURCES "/../tests/vectors/recording_v2.swimscope";
+        settings.source = swimscope::session::FileSource{
+            SWIMSCOPE_RESOURCES "/../tests/vectors/recording_v2.swimscope"};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         QTRY_VERIFY_WITH_TIMEOUT(!history().summary()->nodes.empty(), kTimeoutMs);
     }

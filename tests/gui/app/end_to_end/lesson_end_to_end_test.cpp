@@ -157,7 +157,7 @@ private Q_SLOTS:
         test::WindowFixture fixture;
         ConnectionSettings settings;
         settings.name = "scope";
-        settings.bind = test::anyPort();
+        settings.bind = test::anyPort().toStdString();
         QCOMPARE(fixture.window->startSession(settings), QString());
         QTRY_COMPARE_WITH_TIMEOUT(fixture.bridge->nodes().nodeNames(), QStringList{"scope"},
                                   test::kTimeoutMs);

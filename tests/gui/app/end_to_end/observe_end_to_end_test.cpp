@@ -130,9 +130,9 @@ private Q_SLOTS:
         ConnectionSettings settings;
         settings.mode = AccessMode::Join;
         settings.name = "scope";
-        settings.bind = anyPort(4);
-        settings.timing = "local";
-        settings.seeds = QStringList{ownHost(1)};
+        settings.bind = anyPort(4).toStdString();
+        settings.timing = swimscope::swim::Timing::Local;
+        settings.seeds = {ownHost(1).toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 4, kTimeoutMs);
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->find<QWidget>("how0").isHidden(), kTimeoutMs);

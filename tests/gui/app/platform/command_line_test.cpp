@@ -2,7 +2,9 @@
 
 #include <QTemporaryDir>
 
+#include "gui/models/connection/key_store.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/support/setting_routes.h"
 
 using namespace swimscope::gui;
 
@@ -26,7 +28,98 @@ class CommandLineTest : public QObject {
         return QString::fromLatin1(QByteArray(bytes, letter).toBase64());
     }
 
+    using Routes = swimscope::test::SettingRoutes;
+    using Values = swimscope::session::SettingValues;
+    using Passed = std::optional<swimscope::session::LiveSettings>;
+
+    static QByteArray toProfileFile(const Values& values) {
+        QByteArrayList fields;
+        for (const auto& [name, value] : values) {
+            fields << QByteArray::fromStdString("\"" + name +
+                                                "\": " + Routes::toLiteral(name, value));
+        }
+        return "{\"swimscopeProfile\": 2, \"name\": \"prod\", \"settings\": {" + fields.join(',') +
+               "}}";
+    }
+    /// Parses `arguments` and loads their profile from a store that contains only `file`.
+    static QString load(const QByteArray& file, const std::vector<std::string>& arguments,
+                        ClusterProfile& profile) {
+        const QTemporaryDir directory;
+        QFile out(directory.filePath("id.json"));
+        if (out.open(QIODevice::WriteOnly | QIODevice::Unbuffered)) {
+            out.write(file);
+        }
+        const auto parsed = parseCommandLine(arguments, {});
+        if (!parsed.options) {
+            return QString::fromStdString(parsed.error);
+        }
+        return loadProfile(ProfileStore(directory.path()), *parsed.options, profile);
+    }
+
 private Q_SLOTS:
+    void appliesOrRejectsEverySetting() {
+        const auto pass = [](const Values& values) -> Passed {
+            const auto parsed = parseCommandLine(Routes::toArguments(values, "--observe=", ""), {});
+            return parsed.options ? parsed.options->connection : std::nullopt;
+        };
+        QCOMPARE(Routes().findFaults(swimscope::session::SettingRoute::Gui, pass).c_str(), "");
+    }
+
+    void profileStoresOrRejectsEverySetting() {
+        const auto pass = [](const Values& values) -> Passed {
+            QString error;
+            const ClusterProfile loaded = profileFromJson(toProfileFile(values), error);
+            if (!error.isEmpty()) {
+                return std::nullopt;
+            }
+            return profileFromJson(profileToJson(loaded), error).settings;
+        };
+        QCOMPARE(Routes().findFaults(swimscope::session::SettingRoute::Profile, pass).c_str(), "");
+    }
+
+    void everyOptionOverridesAProfileOrIsRejected() {
+        const Routes routes;
+        for (const Values& source : routes.listSources()) {
+            ClusterProfile saved;
+            if (!load(toProfileFile(source), {"--profile=prod"}, saved).isEmpty()) {
+                continue;
+            }
+            for (const auto& row : swimscope::session::settingTable()) {
+                auto arguments =
+                    Routes::toArguments({{row.key, routes.findSample(row)}}, "--observe=", "");
+                arguments.emplace_back("--profile=prod");
+                ClusterProfile profile;
+                const QString error = load(toProfileFile(source), arguments, profile);
+                QVERIFY2(!error.isEmpty() || profile.settings != saved.settings, row.key.c_str());
+            }
+        }
+    }
+
+    void optionsOverrideAProfile() {
+        const QByteArray file =
+            toProfileFile({{"seeds", {"a:1"}}, {"label", {"eu"}}, {"expect", {"3"}}});
+        ClusterProfile profile;
+        QCOMPARE(load(file,
+                      {"--profile", " PROD ", "--expect", "9", "--rate-limit", "20000", "--key",
+                       key(16).toStdString()},
+                      profile),
+                 QString());
+        QCOMPARE(profile.settings.expectedNodes, 9u);
+        QCOMPARE(profile.settings.rateLimit, 20'000u);
+        QCOMPARE(profile.settings.keys, toSessionKeys({QByteArray(16, 'k')}));
+        QCOMPARE(profile.settings.label, "eu");
+        QVERIFY(load(file, {"--profile=prod", "--kube=svc/a"}, profile)
+                    .startsWith("Cannot combine --kube"));
+    }
+
+    void distinguishesInvalidFromMissingProfile() {
+        const QByteArray file = toProfileFile({{"timing", {"soon"}}});
+        ClusterProfile profile;
+        QVERIFY(load(file, {"--profile=prod"}, profile).contains("Invalid timing"));
+        QVERIFY(load(file.chopped(1), {"--profile=prod"}, profile).contains("invalid JSON"));
+        QVERIFY(load(file, {"--profile=other"}, profile).contains("not found"));
+    }
+
     void startsAtTheWelcomeScreen() {
         const Start start = parse({});
         QVERIFY(!start.connection);
@@ -35,9 +128,9 @@ private Q_SLOTS:
     }
 
     void startsTheDemo() {
-        QVERIFY(parse({"--demo"}).connection->isDemo);
+        QVERIFY(parse({"--demo"}).connection->isDemo());
         QCOMPARE(parse({"--demo", "--timing", "local"}).connection->timing,
-                 QStringLiteral("local"));
+                 swimscope::swim::Timing::Local);
     }
 
     void opensTheLab() {
@@ -59,8 +152,8 @@ private Q_SLOTS:
         const Start start = parse({"--via", "ssh bastion", "--upload", "--remote-key-file",
                                    "/etc/k", "--observe", "a:1"});
         QCOMPARE(start.error, QString());
-        QCOMPARE(start.connection->via.text(), "ssh bastion");
-        QVERIFY(!start.connection->via.needsApproval());
+        QCOMPARE(start.connection->via(), "ssh bastion");
+        QVERIFY(!start.connection->needsApproval());
         QVERIFY(start.connection->allowUpload);
         QCOMPARE(start.connection->remoteKeyFile, "/etc/k");
         QVERIFY(parse({"--via", "ssh bastion"}).error.contains("--via requires"));
@@ -71,7 +164,7 @@ private Q_SLOTS:
         const Start start = parse({"--kube", "loki/svc/ring", "--kube-context", "prod"});
         QCOMPARE(start.error, QString());
         QVERIFY(start.connection->mode == AccessMode::Observe);
-        QCOMPARE(start.connection->kube->context, "prod");
+        QCOMPARE(start.connection->kube()->context, "prod");
         QVERIFY(parse({"--kube", "svc/ring", "--observe", "a:1"}).error.contains("--kube"));
         QVERIFY(parse({"--kube", "svc/ring", "--demo"}).error.contains("--kube"));
     }
@@ -80,18 +173,18 @@ private Q_SLOTS:
         const Start start =
             parse({"--attach", "prod", "--socket", "/s", "--history", "2h"}, key(16).toStdString());
         QCOMPARE(start.error, QString());
-        const swimscope::session::AttachSettings expected{"prod", "/s", std::chrono::hours(2)};
-        QVERIFY(start.connection->attach == expected);
+        const swimscope::session::AttachSource expected{"prod", "/s", std::chrono::hours(2)};
+        QVERIFY(*start.connection->attach() == expected);
         QVERIFY(start.connection->mode == AccessMode::Observe);
-        QVERIFY(start.connection->keys.isEmpty());
+        QVERIFY(start.connection->keys.empty());
         QVERIFY(
             parse({"--attach", "prod", "--join", "a:1"}).error.contains("--attach with --join"));
     }
 
     void rejectsRemoteOptionsWithOtherSources() {
         for (const QString option : {"--via", "--attach"}) {
-            for (const QString other : {"--demo", "--simulate", "--profile=p", "a.swimscope"}) {
-                QVERIFY2(parse({option, "x", other}).error.contains("Cannot combine " + option),
+            for (const QString other : {"--demo", "--simulate", "a.swimscope"}) {
+                QVERIFY2(parse({option, "x", other}).error.contains("Cannot combine "),
                          qPrintable(other));
             }
         }
@@ -104,15 +197,15 @@ private Q_SLOTS:
                    "--tag",      "role=x",  "--tag",  "dc=y",  "--key",  key(16),    "--merge"});
         QCOMPARE(start.error, QString());
         const ConnectionSettings& settings = *start.connection;
-        QCOMPARE(settings.seeds, (QStringList{"a:1", "b:2"}));
+        QCOMPARE(settings.seeds, (std::vector<std::string>{"a:1", "b:2"}));
         QVERIFY(settings.allowMerge);
-        QCOMPARE(settings.name, QStringLiteral("scope"));
-        QCOMPARE(settings.bind, QStringLiteral("10.0.0.7:0"));
-        QCOMPARE(settings.label, QStringLiteral("blue"));
-        QCOMPARE(settings.app, QStringLiteral("serf"));
-        QCOMPARE(settings.timing, QStringLiteral("wan"));
-        QCOMPARE(settings.tags.size(), 2);
-        QCOMPARE(settings.keys.size(), 1);
+        QCOMPARE(settings.name, "scope");
+        QCOMPARE(settings.bind, "10.0.0.7:0");
+        QCOMPARE(settings.label, "blue");
+        QCOMPARE(settings.app, "serf");
+        QCOMPARE(settings.timing, swimscope::swim::Timing::Wan);
+        QCOMPARE(settings.tags.size(), 2u);
+        QCOMPARE(settings.keys.size(), 1u);
     }
 
     void takesKeysFromOptionFileAndEnvironment() {
@@ -125,17 +218,8 @@ private Q_SLOTS:
             parse({"--join", "a:1", "--key", key(16, 'o'), "--key-file", file.fileName()},
                   key(32, 'e').toStdString());
         QCOMPARE(start.error, QString());
-        QCOMPARE(
-            start.connection->keys,
-            (QVector<QByteArray>{QByteArray(16, 'o'), QByteArray(24, 'f'), QByteArray(32, 'e')}));
-    }
-
-    void acceptsProfileWithExplicitKeys() {
-        const Start start = parse({"--profile", " prod-eu ", "--key", key(16, 'o')});
-        QCOMPARE(start.error, QString());
-        QCOMPARE(start.profile, QStringLiteral("prod-eu"));
-        QCOMPARE(start.profileKeys, QVector<QByteArray>{QByteArray(16, 'o')});
-        QVERIFY(!start.connection);
+        QCOMPARE(start.connection->keys,
+                 toSessionKeys({QByteArray(16, 'o'), QByteArray(24, 'f'), QByteArray(32, 'e')}));
     }
 
     void tcpOnlyModifiesObserveMode() {
@@ -149,8 +233,8 @@ private Q_SLOTS:
     void observeModeAcceptsEveryApp() {
         const Start start = parse({"--observe", "a:1", "--app", "alertmanager"});
         QCOMPARE(start.error, QString());
-        QCOMPARE(start.connection->app, QStringLiteral("alertmanager"));
-        QCOMPARE(parse({"--observe", "a:1"}).connection->app, QStringLiteral("auto"));
+        QCOMPARE(start.connection->app, "alertmanager");
+        QCOMPARE(parse({"--observe", "a:1"}).connection->app, "auto");
         const Start member = parse({"--join", "a:1", "--app", "auto"});
         QCOMPARE(member.error, QString());
         QCOMPARE(member.connection->app, parse({"--join", "a:1"}).connection->app);
@@ -175,7 +259,7 @@ private Q_SLOTS:
         const Start right = parse(
             join + QStringList{fileWith("# production keys\n" + key(16).toLatin1() + " # new\n")});
         QCOMPARE(right.error, QString());
-        QCOMPARE(right.connection->keys, QVector<QByteArray>{QByteArray(16, 'k')});
+        QCOMPARE(right.connection->keys, toSessionKeys({QByteArray(16, 'k')}));
     }
 
     void explainsBadOptionsInOneLine_data() {
@@ -194,8 +278,8 @@ private Q_SLOTS:
         QTest::newRow("unknown application") << QStringList{"--join", "a:1", "--app", "klingon"};
         QTest::newRow("alertmanager with join")
             << QStringList{"--join", "a:1", "--app", "alertmanager"};
-        QTest::newRow("profile and observe") << QStringList{"--profile", "a", "--observe", "a:1"};
-        QTest::newRow("profile and label") << QStringList{"--profile", "a", "--label", "eu"};
+        QTest::newRow("profile and lab") << QStringList{"--profile", "a", "--simulate"};
+        QTest::newRow("setting without a connection") << QStringList{"--label", "eu"};
         QTest::newRow("profile without a name") << QStringList{"--profile", " "};
         QTest::newRow("timing") << QStringList{"--join", "a:1", "--timing", "soon"};
         QTest::newRow("timing of a simulation") << QStringList{"--simulate", "--timing", "soon"};

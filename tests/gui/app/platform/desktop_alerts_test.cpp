@@ -67,7 +67,7 @@ class DesktopAlertsTest : public QObject {
 
     static ConnectionSettings demoSettings() {
         ConnectionSettings settings;
-        settings.isDemo = true;
+        settings.source = swimscope::session::DemoSource{};
         return settings;
     }
     void startSession(const ConnectionSettings& settings = {}) {

@@ -17,10 +17,10 @@ private Q_SLOTS:
         swimscope::gui::test::WindowFixture fixture;
         const QByteArray key("0123456789abcdef");
         ConnectionSettings settings;
-        settings.isDemo = true;
-        settings.bind = swimscope::gui::test::anyPort();
+        settings.source = swimscope::session::DemoSource{};
+        settings.bind = swimscope::gui::test::anyPort().toStdString();
         settings.mode = AccessMode::Join;
-        settings.keys = {key};
+        settings.keys = toSessionKeys({key});
         QCOMPARE(fixture.window->startSession(settings), QString());
         QTRY_COMPARE_WITH_TIMEOUT(fixture.bridge->status().connectionState().kind,
                                   swimscope::events::ConnectionState::Kind::Joined, 60000);

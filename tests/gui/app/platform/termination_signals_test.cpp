@@ -31,7 +31,7 @@ private Q_SLOTS:
         SessionBridge peer;
         ConnectionSettings settings;
         settings.name = "peer";
-        settings.bind = anyPort(1);
+        settings.bind = anyPort(1).toStdString();
         QCOMPARE(peer.start(settings), QString());
         const QTemporaryDir home;
         QProcessEnvironment environment;

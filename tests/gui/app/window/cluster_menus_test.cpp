@@ -25,9 +25,9 @@ class ClusterMenusTest : public QObject {
         profile.name = name;
         profile.production = production;
         profile.settings.mode = mode;
-        profile.settings.timing = "local";
-        profile.settings.bind = anyPort(41);
-        profile.settings.seeds = QStringList{closedAddress(42)};
+        profile.settings.timing = swimscope::swim::Timing::Local;
+        profile.settings.bind = anyPort(41).toStdString();
+        profile.settings.seeds = {closedAddress(42).toStdString()};
         QCOMPARE(m_fixture->profiles->save(profile), QString());
     }
 
@@ -77,7 +77,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->isRunning(), kTimeoutMs);
         SessionBridge peer;
         ConnectionSettings settings;
-        settings.bind = closedAddress(42);
+        settings.bind = closedAddress(42).toStdString();
         QCOMPARE(peer.start(settings), QString());
         m_fixture->bridge->pollNow();
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->find<QMenu>("recentMenu").menuAction()->isEnabled(),
@@ -91,7 +91,7 @@ private Q_SLOTS:
         SessionBridge peer;
         ConnectionSettings settings;
         settings.name = "peer";
-        settings.bind = closedAddress(42);
+        settings.bind = closedAddress(42).toStdString();
         QCOMPARE(peer.start(settings), QString());
         choose("savedMenu", 0);
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->isRunning(), kTimeoutMs);

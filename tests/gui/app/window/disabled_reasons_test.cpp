@@ -76,7 +76,7 @@ private Q_SLOTS:
     void duringAndAfterObserveSession() {
         ConnectionSettings settings;
         settings.mode = AccessMode::ObserveTcp;
-        settings.seeds = QStringList{closedAddress(31)};
+        settings.seeds = {closedAddress(31).toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         checkEveryPage();
         m_fixture->bridge->stop();

@@ -39,13 +39,13 @@ class MainWindowAccessModeTest : public QObject {
         profile.production = production;
         profile.settings.mode = AccessMode::Join;
         profile.settings.name = "scope";
-        profile.settings.bind = anyPort(21);
-        profile.settings.timing = "local";
+        profile.settings.bind = anyPort(21).toStdString();
+        profile.settings.timing = swimscope::swim::Timing::Local;
         m_fixture->profiles->save(profile);
         return profile;
     }
     void startWithoutPeers(bool production) {
-        m_fixture->window->startProfile(saveJoinProfile(production).id, {});
+        m_fixture->window->startProfile(saveJoinProfile(production));
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().phase(), SessionStatus::Phase::Joined,
                                   kTimeoutMs);
     }
@@ -55,9 +55,11 @@ class MainWindowAccessModeTest : public QObject {
     void startPeer(const QStringList& seeds) {
         ConnectionSettings peerSettings;
         peerSettings.name = "peer";
-        peerSettings.bind = anyPort(24);
-        peerSettings.timing = "local";
-        peerSettings.seeds = seeds;
+        peerSettings.bind = anyPort(24).toStdString();
+        peerSettings.timing = swimscope::swim::Timing::Local;
+        for (const QString& seed : seeds) {
+            peerSettings.seeds.push_back(seed.toStdString());
+        }
         m_peer = std::make_unique<SessionBridge>();
         QCOMPARE(m_peer->start(peerSettings), QString());
         QTRY_VERIFY_WITH_TIMEOUT(!m_peer->status().address().isEmpty(), kTimeoutMs);
@@ -99,9 +101,9 @@ private Q_SLOTS:
         startPeer({});
         ClusterProfile profile = saveJoinProfile(true);
         profile.settings.mode = AccessMode::Observe;
-        profile.settings.seeds = QStringList{m_peer->status().address()};
+        profile.settings.seeds = {m_peer->status().address().toStdString()};
         m_fixture->profiles->save(profile);
-        m_fixture->window->startProfile(profile.id, {});
+        m_fixture->window->startProfile(profile);
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 1, kTimeoutMs);
         type("send peer locked");
         onNextDialog([](QWidget& dialog) { press(dialog, "confirmDo"); });
@@ -115,7 +117,7 @@ private Q_SLOTS:
     void disablesMeasurementForTcpOnlyCluster() {
         ConnectionSettings settings;
         settings.mode = AccessMode::ObserveTcp;
-        settings.seeds = QStringList{closedAddress(22)};
+        settings.seeds = {closedAddress(22).toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         const auto& measure = m_fixture->find<QPushButton>("measureLinks");
         QTRY_VERIFY_WITH_TIMEOUT(measure.isEnabled(), kTimeoutMs);
@@ -142,9 +144,9 @@ private Q_SLOTS:
         ConnectionSettings settings;
         settings.mode = AccessMode::ObserveTcp;
         settings.name = "scope";
-        settings.bind = anyPort(23);
-        settings.timing = "local";
-        settings.seeds = QStringList{closedAddress(22)};
+        settings.bind = anyPort(23).toStdString();
+        settings.timing = swimscope::swim::Timing::Local;
+        settings.seeds = {closedAddress(22).toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         m_fixture->action("actionModeJoin").trigger();
         QCOMPARE(level(), AccessMode::ObserveTcp);
@@ -160,10 +162,10 @@ private Q_SLOTS:
         ConnectionSettings settings;
         settings.mode = AccessMode::Join;
         settings.name = "scope";
-        settings.bind = anyPort(23);
-        settings.advertise = closedAddress(25);
-        settings.timing = "local";
-        settings.seeds = QStringList{m_peer->status().address()};
+        settings.bind = anyPort(23).toStdString();
+        settings.advertise = closedAddress(25).toStdString();
+        settings.timing = swimscope::swim::Timing::Local;
+        settings.seeds = {m_peer->status().address().toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         QTRY_COMPARE_WITH_TIMEOUT(kind(), Kind::Refused, kTimeoutMs);
         QVERIFY(m_peer->nodes().record("scope") == nullptr);

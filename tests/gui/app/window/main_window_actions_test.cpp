@@ -91,12 +91,12 @@ private Q_SLOTS:
 
     void neverWritesKeysToTheSettings() {
         ConnectionSettings settings;
-        settings.keys = {QByteArray(32, 'k')};
-        settings.bind = closedAddress(51);
+        settings.keys = {swimscope::base::Bytes(32, 'k')};
+        settings.bind = closedAddress(51).toStdString();
         SessionBridge peer;
         QCOMPARE(peer.start(settings), QString());
         settings.mode = AccessMode::ObserveTcp;
-        settings.seeds = QStringList{std::exchange(settings.bind, {})};
+        settings.seeds = {std::exchange(settings.bind, {})};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().hasReachedCluster(), kTimeoutMs);
         m_fixture->bridge->stop();

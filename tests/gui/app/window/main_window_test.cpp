@@ -48,7 +48,7 @@ private Q_SLOTS:
         window().showView(SideBar::Events);
         ConnectionSettings settings;
         settings.mode = AccessMode::ObserveTcp;
-        settings.seeds = QStringList{closedAddress(173)};
+        settings.seeds = {closedAddress(173).toStdString()};
         QCOMPARE(window().startSession(settings), QString());
         QCOMPARE(view(), int(SideBar::Overview));
     }

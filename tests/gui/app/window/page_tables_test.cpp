@@ -59,7 +59,7 @@ private Q_SLOTS:
         });
         ConnectionSettings settings;
         settings.mode = AccessMode::Observe;
-        settings.seeds = QStringList{"127.0.0.1:1"};
+        settings.seeds = {"127.0.0.1:1"};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
     }
     void cleanup() { m_fixture.reset(); }

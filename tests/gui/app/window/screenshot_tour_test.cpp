@@ -36,16 +36,16 @@ private Q_SLOTS:
     void sendsNothingToRealCluster() {
         SessionBridge peer;
         ConnectionSettings peerSettings;
-        peerSettings.name = QStringLiteral("peer");
-        peerSettings.bind = anyPort();
-        peerSettings.timing = QStringLiteral("local");
+        peerSettings.name = "peer";
+        peerSettings.bind = anyPort().toStdString();
+        peerSettings.timing = swimscope::swim::Timing::Local;
         QCOMPARE(peer.start(peerSettings), QString());
         QTRY_VERIFY_WITH_TIMEOUT(!peer.status().address().isEmpty(), kTimeoutMs);
 
         WindowFixture fixture;
         ConnectionSettings localSettings = peerSettings;
-        localSettings.name = QStringLiteral("scope");
-        localSettings.seeds = QStringList{peer.status().address()};
+        localSettings.name = "scope";
+        localSettings.seeds = {peer.status().address().toStdString()};
         QCOMPARE(fixture.window->startSession(localSettings), QString());
         QTRY_COMPARE_WITH_TIMEOUT(fixture.aliveCount(), 2, kTimeoutMs);
         QTemporaryDir directory;

@@ -257,7 +257,7 @@ class TextClippingTest : public QObject {
             ClusterProfile profile;
             profile.name = QString::fromStdString(nodeName(number));
             profile.production = number == 1;
-            profile.settings.seeds << profile.name + QStringLiteral(":7946");
+            profile.settings.seeds.push_back(profile.name.toStdString() + ":7946");
             QCOMPARE(m_fixture->profiles->save(profile), QString());
         }
     }
@@ -463,8 +463,7 @@ private Q_SLOTS:
         saveProfiles();
         ConnectionDialog remote(*m_fixture->profiles, *m_fixture->vault, &window());
         ClusterProfile attached;
-        attached.settings.via = RemoteCommand::unapproved("ssh bastion");
-        attached.settings.attach.emplace();
+        attached.settings.source = swimscope::session::AttachSource{.via = "ssh bastion"};
         remote.editProfile(attached);
         remote.show();
         checkDialog(QStringLiteral("connection, attach"), remote);

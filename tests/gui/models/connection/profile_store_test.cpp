@@ -31,17 +31,18 @@ class ProfileStoreTest : public QObject {
         profile.production = true;
         ConnectionSettings& s = profile.settings;
         s.mode = AccessMode::Observe;
-        s.seeds = QStringList{"10.0.0.5:7946", "b"};
+        s.seeds = {"10.0.0.5:7946", "b"};
         s.name = "scope";
         s.bind = "10.0.0.7:0";
         s.advertise = "10.0.9.9";
         s.label = "eu";
-        s.keys = {QByteArray(32, 'k')};
-        s.timing = "wan";
+        s.keys = {swimscope::base::Bytes(32, 'k')};
+        s.timing = swimscope::swim::Timing::Wan;
         s.app = "serf";
         s.tags = {{"role", "scope"}};
         s.expectedNodes = 7;
-        s.meta = "text";
+        s.meta = swimscope::base::toBytes("text");
+        s.rateLimit = 20'500;
         return profile;
     }
 
@@ -62,22 +63,13 @@ private Q_SLOTS:
         QCOMPARE(again.profiles().size(), 1);
         const ClusterProfile& loaded = again.profiles().first();
         const ConnectionSettings& s = loaded.settings;
-        const ConnectionSettings expected = makeFullProfile().settings;
+        ConnectionSettings expected = makeFullProfile().settings;
         QCOMPARE(loaded.name, QStringLiteral("prod-eu"));
         QCOMPARE(loaded.color, QStringLiteral("#0072b2"));
         QVERIFY(loaded.production);
-        QVERIFY(s.keys.isEmpty());
-        QCOMPARE(s.mode, expected.mode);
-        QCOMPARE(s.seeds, expected.seeds);
-        QCOMPARE(s.name, expected.name);
-        QCOMPARE(s.bind, expected.bind);
-        QCOMPARE(s.advertise, expected.advertise);
-        QCOMPARE(s.label, expected.label);
-        QCOMPARE(s.timing, expected.timing);
-        QCOMPARE(s.app, expected.app);
-        QCOMPARE(s.tags, expected.tags);
-        QCOMPARE(s.expectedNodes, expected.expectedNodes);
-        QCOMPARE(s.meta, expected.meta);
+        QVERIFY(s.keys.empty() && s.encrypted);
+        expected.keys.clear();
+        QVERIFY(s == expected);
     }
 
     void renamesCopiesAndDeletes() {
@@ -112,6 +104,8 @@ private Q_SLOTS:
             << QByteArray("{\"swimscopeProfile\": 1, \"name\": \"a\", \"seeds\": 3}");
         QTest::newRow("unknown mode")
             << QByteArray("{\"swimscopeProfile\": 1, \"name\": \"a\", \"mode\": \"invalid\"}");
+        QTest::newRow("misplaced setting")
+            << QByteArray("{\"swimscopeProfile\": 2, \"name\": \"a\", \"expect\": 3}");
         QTest::newRow("too large") << QByteArray(300 * 1024, ' ');
     }
     void leavesInvalidFileUnchanged() {
@@ -142,6 +136,41 @@ private Q_SLOTS:
         QCOMPARE(store.find(id)->name, QStringLiteral("prod-eu 2"));
         QCOMPARE(store.find(id)->settings.seeds, profile.settings.seeds);
         QVERIFY(!store.exportFile(id, path("no/such/place.json")).isEmpty());
+    }
+
+    void doesNotSaveWhatItCannotLoad() {
+        ProfileStore store(m_directory->path());
+        ClusterProfile profile = makeFullProfile();
+        profile.settings.source = swimscope::session::KubeSource{"no target"};
+        QVERIFY(store.save(profile).contains("Invalid Kubernetes target"));
+        QVERIFY(store.profiles().isEmpty() && store.loadErrors().isEmpty());
+    }
+
+    void readsTheFormatOfTheLastRelease() {
+        namespace session = swimscope::session;
+        const auto parse = [](const QByteArray& fields) {
+            QByteArray text = "{'swimscopeProfile': 1, 'name': 'a', " + fields + "}";
+            QString error;
+            const ClusterProfile profile = profileFromJson(text.replace('\'', '"'), error);
+            return error.isEmpty() ? profile.settings : ConnectionSettings();
+        };
+        ConnectionSettings expected = makeFullProfile().settings;
+        expected.keys.clear();
+        expected.rateLimit = ConnectionSettings().rateLimit;
+        expected.source = session::ViaSource{"ssh a"};
+        expected.remoteKeyFile = "k";
+        QVERIFY(
+            parse("'mode': 'observe', 'seeds': ['10.0.0.5:7946', 'b'], 'nodeName': 'scope', "
+                  "'bind': '10.0.0.7:0', 'advertise': '10.0.9.9', 'label': 'eu', 'timing': 'wan', "
+                  "'app': 'serf', 'expectedNodes': 7, 'tags': {'role': 'scope'}, "
+                  "'metadata': 'text', 'via': 'ssh a', 'remoteKeyFile': 'k'") == expected);
+        const session::Source attach = session::AttachSource{"", "/s", std::chrono::days(90)};
+        QVERIFY(parse("'mode': 'observe', 'via': '', 'app': 'auto', 'attach': {'cluster': '', "
+                      "'socket': '/s', 'historySeconds': 7776000}")
+                    .source == attach);
+        const session::Source kube = session::KubeSource{"svc/a", "prod"};
+        QVERIFY(parse("'seeds': [], 'kube': {'target': 'svc/a', 'context': 'prod', 'image': ''}")
+                    .source == kube);
     }
 
     void defaultsToObserveMode() {

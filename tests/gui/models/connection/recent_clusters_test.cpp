@@ -20,8 +20,8 @@ class RecentClustersTest : public QObject {
                                            AccessMode mode = AccessMode::ObserveTcp) {
         ConnectionSettings settings;
         settings.mode = mode;
-        settings.seeds = QStringList{seed};
-        settings.keys = {QByteArray(32, 'k')};
+        settings.seeds = {seed.toStdString()};
+        settings.keys = {swimscope::base::Bytes(32, 'k')};
         return settings;
     }
     QString profile(const QString& name) {
@@ -79,7 +79,7 @@ private Q_SLOTS:
             settings.bind = "10.0.0.9:7946";
             settings.tags = {{"role", "monitor"}};
             recents.add({}, settings, 2000);
-            QVERIFY(recents.list(1).first().settings.keys.isEmpty());
+            QVERIFY(recents.list(1).first().settings.keys.empty());
             recents.save();
         }
         QSettings().sync();
@@ -91,9 +91,9 @@ private Q_SLOTS:
         const RecentCluster recent = again.list(1).value(0);
         QCOMPARE(recent.name, QStringLiteral("10.0.0.1:7946"));
         QCOMPARE(recent.settings.mode, AccessMode::Observe);
-        QCOMPARE(recent.settings.name, QStringLiteral("scope"));
-        QCOMPARE(recent.settings.bind, QStringLiteral("10.0.0.9:7946"));
-        QCOMPARE(recent.settings.tags.value("role"), QStringLiteral("monitor"));
+        QCOMPARE(recent.settings.name, "scope");
+        QCOMPARE(recent.settings.bind, "10.0.0.9:7946");
+        QCOMPARE(recent.settings.tags.at("role"), "monitor");
         QCOMPARE(recent.lastUsedAt, qint64(2000));
     }
 

@@ -194,7 +194,7 @@ private Q_SLOTS:
         QSignalSpy changed(&status, &SessionStatus::changed);
         QCOMPARE(status.phase(), Phase::Offline);
         ConnectionSettings settings = swimscope::gui::test::sessionSettings("me");
-        settings.isDemo = true;
+        settings.source = swimscope::session::DemoSource{};
         status.setStarting(settings);
         QCOMPARE(status.phase(), Phase::Starting);
         QVERIFY(status.isDemo());

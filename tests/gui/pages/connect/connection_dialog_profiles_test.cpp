@@ -143,7 +143,7 @@ private Q_SLOTS:
         selectRow(1);
         QCOMPARE(edit("labelEdit").text(), QStringLiteral("draft"));
         QVERIFY(find<QPushButton>("saveButton").isEnabled());
-        QCOMPARE(m_store->profiles().first().settings.label, QString());
+        QCOMPARE(m_store->profiles().first().settings.label, "");
     }
 
     void copiesWithoutKeysAndConfirmsDelete() {
@@ -240,7 +240,7 @@ private Q_SLOTS:
             "10.0.0.1:7946", swimscope::diagnosis::CauseCode::OtherTransport, "dskit");
         pod.responds = true;
         ClusterProfile profile;
-        profile.settings.kube.emplace().target = "svc/ring";
+        profile.settings.source = swimscope::session::KubeSource{"svc/ring"};
         for (const bool joins : {false, true}) {
             profile.settings.mode = joins ? AccessMode::Join : AccessMode::Observe;
             m_dialog->editProfile(profile);

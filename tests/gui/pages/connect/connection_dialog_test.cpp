@@ -56,10 +56,22 @@ private Q_SLOTS:
 
     void readsTheExpectedNodeCount() {
         edit("expectedNodesEdit").setText("-1");
-        QVERIFY(m_dialog->validationError().startsWith("Invalid node count"));
+        QVERIFY(m_dialog->validationError().startsWith("Invalid Expected nodes"));
         edit("expectedNodesEdit").setText("7");
         QVERIFY(connectButton().isEnabled());
         QCOMPARE(m_dialog->settings().expectedNodes, 7U);
+    }
+
+    void editsTheRateLimit() {
+        ClusterProfile profile;
+        profile.settings.rateLimit = 20'000;
+        m_dialog->editProfile(profile);
+        QVERIFY(edit("rateLimitEdit").isVisible());
+        QCOMPARE(edit("rateLimitEdit").text(), "20k");
+        edit("rateLimitEdit").setText("1");
+        QVERIFY(!connectButton().isEnabled());
+        edit("rateLimitEdit").clear();
+        QCOMPARE(m_dialog->settings().rateLimit, ConnectionSettings().rateLimit);
     }
 
     void rejectsInvalidKeyWithReason() {
@@ -113,22 +125,22 @@ private Q_SLOTS:
         connectButton().click();
         QCOMPARE(m_dialog->result(), int(QDialog::Accepted));
         const ConnectionSettings settings = m_dialog->settings();
-        QCOMPARE(settings.seeds, (QStringList{"10.0.0.1:7946", "b:1"}));
-        QCOMPARE(settings.name, QStringLiteral("scope"));
-        QCOMPARE(settings.keys, QVector<QByteArray>{QByteArray(32, 'k')});
-        QCOMPARE(settings.label, QStringLiteral("blue"));
-        QCOMPARE(settings.bind, QStringLiteral("10.0.0.7:0"));
-        QCOMPARE(settings.tags.value("role"), QStringLiteral("scope"));
-        QCOMPARE(settings.app, QStringLiteral("serf"));
-        QCOMPARE(settings.timing, QStringLiteral("local"));
-        QVERIFY(!settings.isDemo);
+        QCOMPARE(settings.seeds, (std::vector<std::string>{"10.0.0.1:7946", "b:1"}));
+        QCOMPARE(settings.name, "scope");
+        QCOMPARE(settings.keys, toSessionKeys({QByteArray(32, 'k')}));
+        QCOMPARE(settings.label, "blue");
+        QCOMPARE(settings.bind, "10.0.0.7:0");
+        QCOMPARE(settings.tags.at("role"), "scope");
+        QCOMPARE(settings.app, "serf");
+        QCOMPARE(settings.timing, swimscope::swim::Timing::Local);
+        QVERIFY(!settings.isDemo());
     }
 
     void savingRestoredDraftKeepsKeysInLockedKeyring() {
         FakeKeyringStore keyring;
         ClusterProfile profile;
         profile.name = "locked";
-        profile.settings.seeds = QStringList{"a:1"};
+        profile.settings.seeds = {"a:1"};
         QTemporaryDir directory;
         ProfileStore store(directory.path());
         QCOMPARE(store.save(profile), QString());
@@ -145,16 +157,16 @@ private Q_SLOTS:
         Q_EMIT profiles.profileSelected(QString());
         Q_EMIT profiles.profileSelected(profile.id);
         dialog.findChild<QPushButton*>("saveButton")->click();
-        QCOMPARE(store.find(profile.id)->settings.seeds, QStringList{"b:1"});
+        QCOMPARE(store.find(profile.id)->settings.seeds, std::vector<std::string>{"b:1"});
         QCOMPARE(keyring.entries.size(), 1);
     }
 
     void loadsGivenProfile() {
         ClusterProfile profile;
         ConnectionSettings& settings = profile.settings;
-        settings.seeds = QStringList{"a:1"};
-        settings.keys = {QByteArray(16, 'x')};
-        settings.timing = "wan";
+        settings.seeds = {"a:1"};
+        settings.keys = {swimscope::base::Bytes(16, 'x')};
+        settings.timing = swimscope::swim::Timing::Wan;
         ConnectionDialog dialog(m_store, m_vault);
         QCOMPARE(dialog.settings().mode, AccessMode::Observe);
         dialog.editProfile(profile);
@@ -190,12 +202,12 @@ private Q_SLOTS:
         auto& app = *m_dialog->findChild<QComboBox*>("appChoice");
         QCOMPARE(app.count(), 3);
         selector.setMode(AccessMode::ObserveTcp);
-        QCOMPARE(m_dialog->settings().app, QStringLiteral("auto"));
+        QCOMPARE(m_dialog->settings().app, "auto");
         app.setCurrentIndex(app.findData("alertmanager"));
         selector.setMode(AccessMode::Join);
-        QCOMPARE(m_dialog->settings().app, QStringLiteral("auto"));
+        QCOMPARE(m_dialog->settings().app, "auto");
         selector.setMode(AccessMode::Observe);
-        QCOMPARE(m_dialog->settings().app, QStringLiteral("alertmanager"));
+        QCOMPARE(m_dialog->settings().app, "alertmanager");
     }
 
     void showsAdvancedSettingsOnRequestOrIfSet() {

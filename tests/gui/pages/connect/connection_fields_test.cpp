@@ -1,5 +1,6 @@
 #include "gui/pages/connect/connection_fields.h"
 
+#include "gui/models/connection/key_store.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
@@ -11,9 +12,9 @@ private Q_SLOTS:
     void parsesSeeds() {
         const auto seeds = parseSeeds("a:7946, web/b:1 [::1]:7946  plain.host fd00::1");
         QCOMPARE(seeds.error, QString());
-        QCOMPARE(seeds.value,
-                 (QStringList{"a:7946", "web/b:1", "[::1]:7946", "plain.host", "fd00::1"}));
-        QCOMPARE(parseSeeds("  ").value, QStringList());
+        QCOMPARE(seeds.value, (std::vector<std::string>{"a:7946", "web/b:1", "[::1]:7946",
+                                                        "plain.host", "fd00::1"}));
+        QVERIFY(parseSeeds("  ").value.empty());
     }
 
     void rejectsSeedWithInvalidPort_data() {
@@ -44,9 +45,9 @@ private Q_SLOTS:
         const QByteArray second(32, 'b');
         const auto keys = parseKeys(first.toBase64() + ",\n" + second.toBase64());
         QCOMPARE(keys.error, QString());
-        QCOMPARE(keys.value, (QVector<QByteArray>{first, second}));
-        QCOMPARE(parseKeys("[\"" + first.toBase64() + "\"]").value, QVector<QByteArray>{first});
-        QCOMPARE(parseKeys("").value.size(), 0);
+        QCOMPARE(keys.value, toSessionKeys({first, second}));
+        QCOMPARE(parseKeys("[\"" + first.toBase64() + "\"]").value, toSessionKeys({first}));
+        QCOMPARE(parseKeys("").value.size(), 0u);
     }
 
     void identifiesInvalidKey() {
@@ -64,7 +65,7 @@ private Q_SLOTS:
     void parsesAndFormatsTags() {
         const auto tags = parseTags("role=db dc=eu,empty=");
         QCOMPARE(tags.error, QString());
-        QCOMPARE(tags.value.value("role"), QStringLiteral("db"));
+        QCOMPARE(tags.value.at("role"), "db");
         QVERIFY(tags.value.contains("empty"));
         QCOMPARE(formatTags(tags.value), QStringLiteral("dc=eu empty= role=db"));
         QVERIFY(!parseTags("role").error.isEmpty());

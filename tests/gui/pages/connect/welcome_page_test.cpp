@@ -79,7 +79,7 @@ private Q_SLOTS:
         RecentCluster recent;
         recent.name = "consul-server-3.node.eu-west.cluster.local";
         recent.production = true;
-        recent.settings.seeds = QStringList{"10.0.0.1:7946"};
+        recent.settings.seeds = {"10.0.0.1:7946"};
         recent.lastUsedAt = 1;
         m_view->setStyleSheet(styleSheet(Theme::light()));
         m_view->setLessons(QStringList(9, "The probe and the indirect probe"));

@@ -1,0 +1,25 @@
+#pragma once
+
+#include <string>
+
+#include "engine/command_line/parsed.h"
+#include "engine/session/setting_table.h"
+
+namespace swimscope::command_line {
+
+/// The settings that a command line contains, before they are parsed; see addSettingOptions().
+struct GivenSettings {
+    session::SettingRoute route = session::SettingRoute::Node;
+    EnvironmentKeys environmentKeys{};
+    session::SettingValues values{};
+    /// Name of the option that has supplied the seeds.
+    std::string seedOption{};
+
+    /// Returns the name of the option that sets `setting`.
+    std::string nameOption(const session::Setting& setting) const;
+    /// Calls session::applySettings(), and appends the keys from the environment if the source uses
+    /// keys.
+    base::Status applyTo(session::LiveSettings& settings) const;
+};
+
+}  // namespace swimscope::command_line

@@ -1,0 +1,98 @@
+#include "tests/support/setting_routes.h"
+
+#include <gtest/gtest.h>
+
+#include "engine/cli/commands/node_program.h"
+#include "engine/cli/commands/poll_program.h"
+#include "engine/cli/commands/send_program.h"
+#include "engine/service/config.h"
+#include "engine/session/remote/message_codec.h"
+
+// tests/gui/app/platform/command_line_test.cpp covers the routes of the GUI.
+namespace swimscope::cli {
+namespace {
+
+using session::SettingRoute;
+using session::SettingValues;
+using test::SettingRoutes;
+
+template <typename Options>
+std::optional<session::LiveSettings> takeSettings(const command_line::Parsed<Options>& parsed) {
+    return parsed.options ? std::optional(parsed.options->settings) : std::nullopt;
+}
+
+TEST(SettingRoute, NodeAppliesOrRejectsEveryRow) {
+    const auto pass = [](const SettingValues& values) {
+        return takeSettings(parseNodeOptions(SettingRoutes::toArguments(values, "--join="), {}));
+    };
+    EXPECT_EQ(SettingRoutes().findFaults(SettingRoute::Node, pass), "");
+}
+
+TEST(SettingRoute, PollCommandsApplyOrRejectEveryRow) {
+    for (const auto& command : {std::pair(PollSubcommand::Status, SettingRoute::Status),
+                                std::pair(PollSubcommand::Members, SettingRoute::Poll),
+                                std::pair(PollSubcommand::Connectivity, SettingRoute::Poll)}) {
+        const auto pass = [&command](const SettingValues& values) {
+            return takeSettings(
+                parsePollOptions(command.first, SettingRoutes::toArguments(values, ""), {}));
+        };
+        EXPECT_EQ(SettingRoutes().findFaults(command.second, pass), "");
+    }
+}
+
+TEST(SettingRoute, SendAppliesOrRejectsEveryRow) {
+    const auto pass = [](const SettingValues& values) {
+        command_line::Arguments arguments = SettingRoutes::toArguments(values, "");
+        arguments.insert(arguments.end(), {"--all", "payload"});
+        return takeSettings(parseSendOptions(arguments, {}));
+    };
+    EXPECT_EQ(SettingRoutes().findFaults(SettingRoute::Send, pass), "");
+}
+
+TEST(SettingRoute, ServiceFileAppliesOrRejectsEveryRow) {
+    const auto pass = [](const SettingValues& values) -> std::optional<session::LiveSettings> {
+        // The setting `name` is rejected as a duplicate of the cluster's name.
+        std::string text = "[[cluster]]\nname = 'prod'\n";
+        for (const auto& [key, value] : values) {
+            text += key + " = " + SettingRoutes::toLiteral(key, value) + "\n";
+        }
+        const auto config = service::parseConfig(text, "/etc/s.toml", {"/state", ""});
+        return config ? std::optional(config->clusters.front().settings) : std::nullopt;
+    };
+    EXPECT_EQ(SettingRoutes().findFaults(SettingRoute::Service, pass), "");
+}
+
+TEST(SettingRoute, RemoteEngineReceivesTheEffectOfEveryRow) {
+    namespace remote = session::remote;
+    const SettingRoutes routes;
+    for (const session::Setting& row : session::settingTable()) {
+        remote::StartRequest request{SettingRoutes::makeBase(row)};
+        ASSERT_TRUE(row.codec.parse(routes.findSample(row), row.key, request.settings));
+        if (!session::findSetting("seeds")->appliesTo(request.settings.source)) {
+            continue;
+        }
+        const auto received = remote::decodeFrame(remote::encodeFrame(request));
+        ASSERT_TRUE(received) << row.key << ": " << received.error();
+        // These fields describe how this host reaches the engine and obtains the keys.
+        request.settings.source = {};
+        request.settings.allowUpload = false;
+        request.settings.keyFile.clear();
+        EXPECT_TRUE(std::get<remote::StartRequest>(*received).settings == request.settings)
+            << row.key;
+    }
+}
+
+TEST(SettingRoute, ErrorsNameTheSourceThatAnOptionNeeds) {
+    const auto findError = [](const command_line::Arguments& arguments) {
+        const std::string error = parsePollOptions(PollSubcommand::Status, arguments, {}).error;
+        return error.substr(error.find(' ') + 1);
+    };
+    EXPECT_EQ(findError({"a", "--upload"}), "--upload requires --via or --kube\n");
+    EXPECT_EQ(findError({"--attach=a", "--upload"}), "--upload requires --via\n");
+    EXPECT_EQ(findError({"a", "--socket=s"}), "--socket requires --attach\n");
+    EXPECT_EQ(findError({"a", "--kube=svc/a"}), "Cannot combine --kube with address\n");
+    EXPECT_EQ(findError({"--attach=a", "--label=b"}), "Cannot combine --attach with --label\n");
+}
+
+}  // namespace
+}  // namespace swimscope::cli
