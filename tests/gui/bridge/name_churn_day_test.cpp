@@ -7,7 +7,8 @@ class NameChurnDayTest : public QObject {
     Q_OBJECT
 
     struct Result {
-        /// In MB. `models` excludes `eventLog`, which grows until it has its maximum length.
+        /// In MB. `models` excludes `eventLog`. That log and the digests in `models` take most of
+        /// a day to reach their maximum lengths, so only the engine is compared with half a day.
         double engine = 0;
         double models = 0;
         double eventLog = 0;
@@ -51,7 +52,6 @@ private Q_SLOTS:
         QVERIFY(whole.engine < 100);
         QVERIFY(whole.models + whole.eventLog < 300);
         QVERIFY(whole.engine < half.engine + 2);
-        QVERIFY(whole.models < half.models + 2);
     }
 };
 
