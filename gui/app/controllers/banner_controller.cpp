@@ -38,6 +38,7 @@ BannerController::BannerController(SessionBridge& bridge, ConnectionController& 
     m_observe = m_connection->addButton("observeInstead", tr("Observe"));
     m_diagnose = m_connection->addButton("diagnose", tr("Diagnose"));
     m_edit = m_connection->addButton("editConnection", tr("Edit connection…"));
+    connect(&m_bridge.history(), &HistoryModel::summaryChanged, this, &BannerController::refresh);
     connect(m_editor, &QLineEdit::textEdited, this, &BannerController::refresh);
     connect(m_editor, &QLineEdit::returnPressed, m_retry, &QAction::trigger);
     connect(m_retry, &QAction::triggered, this, &BannerController::retry);
@@ -136,7 +137,8 @@ void BannerController::refresh() {
     const bool isBlocked = failure != nullptr && !m_status.hasReachedCluster();
     const bool isEmpty = isBlocked || (canReconnect() && !m_status.hasReachedCluster());
     m_widgets.headline->parentWidget()->setVisible(!isEmpty);
-    m_widgets.pages->overview().setContentVisible(!isEmpty);
+    const bool hasHistory = !m_bridge.history().summary()->nodes.empty();
+    m_widgets.pages->overview().setContentVisible(!isEmpty || hasHistory);
 
     m_retry->setVisible(failure != nullptr);
     m_diagnose->setVisible(failure != nullptr && !m_status.isDemo());
