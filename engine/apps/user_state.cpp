@@ -5,6 +5,7 @@
 #include <set>
 
 #include "engine/apps/consul/consul_event.h"
+#include "engine/apps/protobuf_limits.h"
 #include "engine/apps/serf/serf_state_codec.h"
 
 namespace swimscope::apps {
@@ -78,12 +79,20 @@ std::optional<RingState> readRings(base::BytesView bytes) {
     }
     RingState state;
     std::size_t capacity = apps::kMaxRingInstances;
+    // All rings share one budget, because a small state can decompress to many large rings.
+    std::uint64_t remainingBytes = kMaxProtobuf;
     for (const apps::DskitPair& pair : pairs) {
         if (pair.deleted) {
             continue;
         }
-        auto ring =
-            pair.codec == apps::kRingCodec ? apps::decodeRing(pair.value, capacity) : std::nullopt;
+        std::optional<std::vector<RingInstance>> ring;
+        // Snappy data starts with its decompressed size.
+        base::BytesView compressed = pair.value;
+        const std::uint64_t size = base::takeVarint(compressed).value_or(0);
+        if (pair.codec == apps::kRingCodec && size <= remainingBytes) {
+            remainingBytes -= size;
+            ring = apps::decodeRing(pair.value, capacity);
+        }
         if (!ring) {
             state.undecoded.push_back({pair.key, pair.value.size()});
             continue;

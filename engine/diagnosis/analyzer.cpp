@@ -5,7 +5,6 @@
 #include <optional>
 #include <utility>
 
-#include "engine/diagnosis/archive/state_layout.h"
 #include "engine/diagnosis/coverage.h"
 #include "engine/diagnosis/findings/finding_tracker.h"
 #include "engine/diagnosis/formatting.h"
@@ -370,54 +369,12 @@ std::vector<SuspectedNode> Analyzer::takeSuspicionChanges() {
     return all;
 }
 
-HistoryRestored Analyzer::saveHistory() const {
-    const ObservationStore& store = m_impl->store;
-    HistoryRestored history;
-    for (const MemberStatus& member : store.tracker.members()) {
-        if (member.isSwimscopeNode()) {
-            continue;
-        }
-        const base::BytesView meta = member.identity()->meta();
-        const auto successor = store.successors.find(member.name());
-        history.members.push_back({std::string(member.name()), member.address(), member.verdict(),
-                                   store.toWallTime(member.verdictSince()),
-                                   member.isStartTimeEstimated(),
-                                   base::Bytes(meta.begin(), meta.end()), member.isAcknowledged(),
-                                   successor == store.successors.end() ? "" : successor->second});
-    }
-    for (const Finding& finding : m_impl->findingTracker.findings()) {
-        const base::Instant observedUntil = m_impl->status ? m_impl->status->at : finding.since;
-        history.findings.push_back(
-            {finding, store.toWallTime(finding.since), store.toWallTime(observedUntil)});
-    }
-    return history;
-}
-
 bool Analyzer::isUdpUnavailable() const {
     return m_impl->store.reachability.isUdpUnavailable();
 }
 
 base::Duration Analyzer::probeTimeout() const {
     return m_impl->store.paths.probeTimeout();
-}
-
-base::Bytes Analyzer::saveState() const {
-    return Archive::save(*m_impl);
-}
-
-base::Status Analyzer::loadState(base::BytesView state) {
-    auto loaded = std::make_unique<Impl>();
-    switch (Archive::load(state, *loaded)) {
-        case Archive::LoadResult::OtherLayout:
-            return base::Error{
-                base::phrase("Cannot load the analyzer state: it was saved by another version")};
-        case Archive::LoadResult::Malformed:
-            return base::Error{base::phrase("Cannot load the analyzer state: the data is damaged")};
-        case Archive::LoadResult::Loaded:
-            break;
-    }
-    m_impl = std::move(loaded);
-    return {};
 }
 
 }  // namespace swimscope::diagnosis

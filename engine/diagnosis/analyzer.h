@@ -3,8 +3,6 @@
 #include <memory>
 #include <vector>
 
-#include "engine/base/bytes.h"
-#include "engine/base/result.h"
 #include "engine/base/time.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/input.h"
@@ -46,22 +44,10 @@ public:
     /// with those suspicions. A node that is no longer suspected has an empty list.
     std::vector<SuspectedNode> takeSuspicionChanges();
 
-    /// Returns the members and unresolved findings in a form that does not depend on the version.
-    /// Omits the nodes that Swimscope itself runs.
-    HistoryRestored saveHistory() const;
     /// Returns true if nodes respond over TCP but none acks this host's UDP pings.
     bool isUdpUnavailable() const;
     /// Returns the median of the measured probe timeouts, or that of the LAN preset.
     base::Duration probeTimeout() const;
-
-    /// Serializes the complete state. It contains no keys or message payloads. The format is
-    /// specific to this version of the analyzer.
-    base::Bytes saveState() const;
-    /// Replaces the state with the result of saveState(). The same later calls then produce the
-    /// same results as in the analyzer that saved it. `state` is untrusted. Fails and leaves the
-    /// analyzer unchanged if the state is malformed or comes from another version. The views in
-    /// ClusterStatus::matrix are restored without their poller::MemberView::userState.
-    base::Status loadState(base::BytesView state);
 
 private:
     struct Impl;

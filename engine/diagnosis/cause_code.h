@@ -12,9 +12,12 @@ enum class CauseCode : std::uint8_t {
 #define SWIMSCOPE_RULE(name) name,
 #include "engine/diagnosis/rule_list.inc"
 #undef SWIMSCOPE_RULE
+    /// A code that another version has recorded and this version lacks. No rule reports it.
+    Unknown,
 };
 
-inline constexpr std::size_t kCauseCodeCount = static_cast<std::size_t>(CauseCode::Suspected) + 1;
+/// Number of codes that have a rule.
+inline constexpr std::size_t kCauseCodeCount = static_cast<std::size_t>(CauseCode::Unknown);
 
 /// Returns the stable name of a code for use in scripts, for example "dead".
 const char* causeName(CauseCode code);

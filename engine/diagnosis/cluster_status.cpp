@@ -114,4 +114,16 @@ bool ClusterStatus::hasPendingCheck() const {
     return std::ranges::find(checks, Check::State::Pending, &Check::state) != checks.end();
 }
 
+ClusterStatusRef markOutdated(const ClusterStatus& status, base::Phrase reason) {
+    auto outdated = std::make_shared<ClusterStatus>(status);
+    outdated->isPaused = true;
+    // Otherwise, the last known node states would be displayed as current.
+    outdated->connectionLostSince = status.connectionLostSince.value_or(status.at);
+    outdated->headline = {};
+    outdated->headline.health = Health::Warning;
+    outdated->headline.text = std::move(reason);
+    outdated->headline.since = status.at;
+    return outdated;
+}
+
 }  // namespace swimscope::diagnosis

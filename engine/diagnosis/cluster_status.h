@@ -141,6 +141,8 @@ struct StateVersion {
     base::Instant since{};
     /// False if the node's first poll already returned this content.
     bool hasChanged = false;
+
+    bool operator==(const StateVersion&) const = default;
 };
 /// By observer. A node whose state has always been empty has no entry.
 using StateVersions = std::map<std::string, StateVersion>;
@@ -201,5 +203,9 @@ struct ClusterStatus {
     bool hasUndecidedCause() const;
 };
 using ClusterStatusRef = std::shared_ptr<const ClusterStatus>;
+
+/// Returns a copy of `status` for a time at which no current data is available. The copy is paused,
+/// its connection is lost, and its headline is a warning with the text `reason`.
+ClusterStatusRef markOutdated(const ClusterStatus& status, base::Phrase reason);
 
 }  // namespace swimscope::diagnosis

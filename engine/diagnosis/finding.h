@@ -89,7 +89,13 @@ struct Finding {
     bool isAcknowledged = false;
     /// Oldest first, at most kMaxFindingStages.
     std::vector<FindingStage> stages;
+    /// The recorded name of the code if `cause` is CauseCode::Unknown. Otherwise empty.
+    std::string unknownCode = {};
 
+    /// Returns the stable name of the code, also if this version lacks it.
+    const char* code() const {
+        return unknownCode.empty() ? causeName(cause) : unknownCode.c_str();
+    }
     /// Returns true for an active finding of severity warning or critical.
     bool isAlarm() const { return state == FindingState::Active && severity != Severity::Info; }
     bool operator==(const Finding&) const = default;

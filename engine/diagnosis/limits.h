@@ -47,10 +47,5 @@ inline constexpr std::size_t kMaxLinks = 65536;
 inline constexpr std::size_t kMaxStateRecords = 16384;
 /// Maximum number of Consul leader announcements stored per agent. Serf buffers 512 events.
 inline constexpr std::size_t kMaxLeaderAnnouncements = 512;
-/// Loading a saved state may allocate kMinLoadedBytes, plus kMaxLoadExpansion bytes for each saved
-/// byte, up to kMaxLoadedBytes. The view matrix expands most, because it is saved as differences.
-inline constexpr std::uint64_t kMinLoadedBytes = std::uint64_t{16} << 20;
-inline constexpr std::uint64_t kMaxLoadExpansion = 512;
-inline constexpr std::uint64_t kMaxLoadedBytes = std::uint64_t{2} << 30;
 
 }  // namespace swimscope::diagnosis

@@ -64,7 +64,7 @@ struct StateOmission {
     std::uint32_t digest = 0;
     /// True if the payloads of user events are filler, and silences lack their authors.
     bool isRedacted = false;
-    /// True if the view comes from a saved analyzer, which stores no state.
+    /// True if the view comes from a keyframe of a recording that had no room for the state.
     bool isRestored = false;
 };
 
@@ -104,7 +104,7 @@ struct MemberView {
     /// True if rows or user state are missing. `reason` gives the cause.
     bool partial = false;
     base::LocalizedText reason;
-    /// This view's share of the poller's ViewBudget. Empty for a view from another source.
+    /// This view's share of the ViewBudget of a poller or decoder. Empty for another source.
     std::shared_ptr<const void> lease = {};
     StateOmission omitted = {};
 

@@ -1,7 +1,5 @@
 #include "engine/recording/entry.h"
 
-#include <algorithm>
-#include <iterator>
 #include <type_traits>
 #include <utility>
 
@@ -26,6 +24,11 @@ std::size_t estimateInputSize(const Input& input) {
     }
 }
 
+bool isPastChange(const events::SessionEvent& event) {
+    return std::holds_alternative<diagnosis::Change>(event) ||
+           std::holds_alternative<diagnosis::FindingEvent>(event);
+}
+
 }  // namespace
 
 std::size_t estimateSize(const Entry& entry) {
@@ -34,8 +37,6 @@ std::size_t estimateSize(const Entry& entry) {
         size += std::visit([](const auto& value) { return estimateInputSize(value); }, *input);
     } else if (const auto* event = std::get_if<events::SessionEvent>(&entry.content)) {
         size += events::estimateSize({0, {}, {}, *event});
-    } else if (const auto* keyframe = std::get_if<Keyframe>(&entry.content)) {
-        size += keyframe->analyzerState.size() + estimateInputSize(keyframe->history);
     }
     return size;
 }
@@ -55,24 +56,34 @@ std::optional<events::SessionEvent> toSessionEvent(diagnosis::Input input) {
         input);
 }
 
-std::vector<events::SessionEvent> takeAnalyzerEvents(diagnosis::Analyzer& analyzer,
-                                                     const diagnosis::ClusterStatus& status,
-                                                     bool isFirst) {
-    using diagnosis::FindingEvent;
-    std::vector<events::SessionEvent> all;
-    std::vector<FindingEvent> findingEvents = analyzer.takeFindingEvents();
-    for (const diagnosis::Finding& finding : status.findings) {
-        const auto introduces = [&](const FindingEvent& event) {
-            return event.finding->id == finding.id && event.kind != FindingEvent::Kind::Changed;
-        };
-        if (isFirst && std::ranges::none_of(findingEvents, introduces)) {
-            all.emplace_back(FindingEvent{FindingEvent::Kind::Restored, finding});
-        }
+bool canFollowKeyframe(const Entry& entry) {
+    const auto* event = std::get_if<events::SessionEvent>(&entry.content);
+    if (event == nullptr) {
+        return std::holds_alternative<diagnosis::Input>(entry.content);
     }
-    std::ranges::move(analyzer.takeChanges(), std::back_inserter(all));
-    std::ranges::move(findingEvents, std::back_inserter(all));
-    std::ranges::move(analyzer.takeSuspicionChanges(), std::back_inserter(all));
-    return all;
+    return isPastChange(*event) || std::holds_alternative<events::StatusUpdated>(*event);
+}
+
+Keyframe makeKeyframe(const events::EventDigest& digest) {
+    Keyframe keyframe{digest.records()};
+    std::erase_if(keyframe.context,
+                  [](const events::EventRecord& record) { return isPastChange(record.event); });
+    return keyframe;
+}
+
+std::vector<events::EventRecord> listStartEvents(Keyframe keyframe) {
+    using diagnosis::FindingEvent;
+    std::vector<events::EventRecord> records;
+    for (events::EventRecord& record : keyframe.context) {
+        if (const auto* updated = std::get_if<events::StatusUpdated>(&record.event)) {
+            for (const diagnosis::Finding& finding : updated->status->findings) {
+                records.push_back({record.observer, record.instant, record.wallTime,
+                                   FindingEvent{FindingEvent::Kind::Restored, finding}});
+            }
+        }
+        records.push_back(std::move(record));
+    }
+    return records;
 }
 
 }  // namespace swimscope::recording

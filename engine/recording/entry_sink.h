@@ -10,8 +10,6 @@ public:
     virtual ~EntrySink() = default;
 
     virtual void add(Entry entry) = 0;
-    /// Returns true if the sink discards entries until it receives a Keyframe.
-    virtual bool needsKeyframe() const = 0;
 };
 
 }  // namespace swimscope::recording

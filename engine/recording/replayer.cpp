@@ -4,10 +4,9 @@
 #include <optional>
 #include <utility>
 
-#include "engine/diagnosis/analyzer.h"
+#include "engine/base/format.h"
 #include "engine/events/event_digest.h"
 #include "engine/platform/process.h"
-#include "engine/poller/fetch/view_budget.h"
 #include "engine/recording/codec/segment_codec.h"
 #include "engine/recording/store/files.h"
 
@@ -23,13 +22,6 @@ constexpr auto kMaxContinuedStep = std::chrono::minutes(2);
 constexpr std::size_t kStepEvents = 10'000;
 constexpr std::size_t kStepBytes = 32'000'000;
 
-/// Returns a reference to `view` that holds `lease` until the last copy is destroyed.
-poller::MemberViewRef attachLease(poller::MemberViewRef view, poller::ViewBudget::Lease lease) {
-    const auto owner = std::make_shared<std::pair<poller::MemberViewRef, decltype(lease)>>(
-        std::move(view), std::move(lease));
-    return {owner, owner->first.get()};
-}
-
 }  // namespace
 
 struct Replayer::Impl {
@@ -37,10 +29,9 @@ struct Replayer::Impl {
 
     StoreReader& store;
     const ReplayLimits limits;
-    poller::ViewBudget budget{limits.maxBytes};
     /// CPU time that the current segment has used.
     std::chrono::nanoseconds cpuTime{};
-    /// The current segment, unset before the first step and after an error.
+    /// The current segment, unset before the first step and after a cancellation.
     std::optional<SegmentInfo> segment;
     base::Bytes bytes;
     std::size_t offset = 0;
@@ -48,9 +39,13 @@ struct Replayer::Impl {
     /// The first entry after `position`.
     std::optional<Entry> next;
     base::WallTime position{};
-    /// Null until a keyframe has been read.
-    std::unique_ptr<diagnosis::Analyzer> analyzer;
-    base::Instant analyzerTime{};
+    /// Why the rest of the current segment cannot be read, or empty.
+    base::Phrase damage;
+    /// True if the consumer has the events before the next keyframe, and so needs no context.
+    bool isContinuous = false;
+    /// The times of the last entry that was applied.
+    base::Instant now{};
+    base::WallTime lastEntryTime{};
     diagnosis::ClusterStatusRef status;
     bool isJoined = false;
 
@@ -61,7 +56,9 @@ struct Replayer::Impl {
     base::Status decodeNext();
     base::Status checkLimits();
     void apply(Entry entry, const EventHandler& onEvent);
-    void restore(const Entry& entry, const Keyframe& keyframe, const EventHandler& onEvent);
+    void report(const events::EventRecord& record, const EventHandler& onEvent);
+    /// Turns the rest of the current segment into a gap.
+    void skipSegment(const base::Phrase& reason, const EventHandler& onEvent);
 };
 
 base::Status Replayer::Impl::advance(const SegmentInfo& info, base::WallTime time,
@@ -72,23 +69,51 @@ base::Status Replayer::Impl::advance(const SegmentInfo& info, base::WallTime tim
         cpuTime = {};
         decoder.emplace();
         next.reset();
+        damage = {};
+        lastEntryTime = info.time.from;
+        isContinuous = isContinuous && !info.startsSession;
+    }
+    const bool needsRead = !isCurrent || segment->time != info.time;
+    segment = info;
+    position = time;
+    if (!damage.empty()) {
+        return {};
     }
     base::Status result;
-    if (!isCurrent || segment->time != info.time) {
+    if (needsRead) {
         auto read = store.readSegment(info.id);
         result = read ? base::Status() : base::Error{read.error()};
         bytes = read ? *std::move(read) : base::Bytes();
     }
-    segment = info;
-    position = time;
-    result = result ? decodeUntil(time, onEvent) : result;
-    if (!result) {
-        segment.reset();
-        analyzer.reset();
-        status = nullptr;
-        next.reset();
+    if (result) {
+        result = decodeUntil(time, onEvent);
     }
-    return result;
+    if (result) {
+        return {};
+    }
+    next.reset();
+    isContinuous = false;
+    if (store.progress().isCanceled) {
+        segment.reset();
+        status = nullptr;
+        return storage::makeCanceledError();
+    }
+    skipSegment(result.error().phrase(), onEvent);
+    return {};
+}
+
+void Replayer::Impl::skipSegment(const base::Phrase& reason, const EventHandler& onEvent) {
+    damage = reason;
+    const base::Phrase notice =
+        base::phrase("The history has a gap of {0}. {1}",
+                     base::formatDuration(segment->time.until - lastEntryTime), reason);
+    const auto outdated =
+        diagnosis::markOutdated(status ? *status : diagnosis::ClusterStatus(),
+                                base::phrase("No data: this part of the history cannot be read"));
+    report({0, now, lastEntryTime,
+            events::SessionNotice{events::SessionNotice::Severity::Warning, notice}},
+           onEvent);
+    report({0, now, lastEntryTime, events::StatusUpdated{outdated}}, onEvent);
 }
 
 base::Status Replayer::Impl::decodeUntil(base::WallTime time, const EventHandler& onEvent) {
@@ -96,8 +121,8 @@ base::Status Replayer::Impl::decodeUntil(base::WallTime time, const EventHandler
         if (base::Status decoded = next ? base::Status() : decodeNext(); !decoded) {
             return decoded;
         }
-        const auto now = platform::threadCpuTime();
-        cpuTime += now - std::exchange(before, now);
+        const auto after = platform::threadCpuTime();
+        cpuTime += after - std::exchange(before, after);
         if (base::Status checked = checkLimits(); !checked) {
             return checked;
         }
@@ -111,7 +136,6 @@ base::Status Replayer::Impl::decodeUntil(base::WallTime time, const EventHandler
 base::Status Replayer::Impl::decodeNext() {
     base::BytesView rest = base::BytesView(bytes).subspan(std::min(offset, bytes.size()));
     const bool isFirst = offset == 0;
-    const std::uint64_t expansion = decoder->expansion();
     auto decoded = decoder->decode(rest);
     if (!decoded) {
         return base::Error{decoded.error()};
@@ -124,13 +148,6 @@ base::Status Replayer::Impl::decodeNext() {
     if (isFirst != std::holds_alternative<Keyframe>(next->content)) {
         return base::Error{base::phrase("Invalid recording: misplaced keyframe")};
     }
-    if (auto* fetch =
-            std::get_if<poller::FetchSucceeded>(std::get_if<diagnosis::Input>(&next->content))) {
-        // The estimate includes shared rows, and the expansion includes temporary objects.
-        const std::uint64_t size =
-            std::min<std::uint64_t>(estimateSize(*next), decoder->expansion() - expansion);
-        fetch->view = attachLease(fetch->view, budget.lease(sizeof(poller::MemberView) + size));
-    }
     store.progress().percent = static_cast<int>(100 * std::uint64_t{offset} / bytes.size());
     return {};
 }
@@ -140,7 +157,7 @@ base::Status Replayer::Impl::checkLimits() {
         return storage::makeCanceledError();
     }
     // The decoder copies the definitions, which can fill the segment.
-    if (2 * bytes.size() >= budget.availableBytes()) {
+    if (2 * bytes.size() + decoder->retainedBytes() >= limits.maxBytes) {
         return base::Error{
             base::phrase("Cannot replay this part of the recording: it needs too much memory")};
     }
@@ -151,61 +168,35 @@ base::Status Replayer::Impl::checkLimits() {
     return {};
 }
 
+void Replayer::Impl::report(const events::EventRecord& record, const EventHandler& onEvent) {
+    if (const auto* state = std::get_if<events::ConnectionState>(&record.event)) {
+        isJoined = state->mode == events::AccessMode::Join;
+    } else if (const auto* updated = std::get_if<events::StatusUpdated>(&record.event)) {
+        status = updated->status;
+    }
+    onEvent(record);
+}
+
 void Replayer::Impl::apply(Entry entry, const EventHandler& onEvent) {
-    const auto report = [&](events::SessionEvent event) {
-        if (const auto* state = std::get_if<events::ConnectionState>(&event)) {
-            isJoined = state->mode == events::AccessMode::Join;
-        }
-        onEvent({0, entry.at, entry.wallTime, std::move(event)});
-    };
-    if (const auto* keyframe = std::get_if<Keyframe>(&entry.content)) {
-        return restore(entry, *keyframe, onEvent);
-    }
+    now = entry.at;
+    lastEntryTime = std::max(lastEntryTime, entry.wallTime);
     if (auto* event = std::get_if<events::SessionEvent>(&entry.content)) {
-        return report(std::move(*event));
-    }
-    analyzerTime = std::max(analyzerTime, entry.at);
-    if (auto* input = std::get_if<diagnosis::Input>(&entry.content)) {
-        analyzer->apply(analyzerTime, *input);
+        report({0, entry.at, entry.wallTime, std::move(*event)}, onEvent);
+    } else if (auto* input = std::get_if<diagnosis::Input>(&entry.content)) {
         // A joined session does not emit the member lists of its peers.
         const bool isFetch = std::holds_alternative<poller::FetchSucceeded>(*input) ||
                              std::holds_alternative<poller::FetchFailed>(*input);
-        if (auto event = isFetch && isJoined ? std::nullopt : toSessionEvent(std::move(*input))) {
-            report(*std::move(event));
+        if (auto repeated =
+                isFetch && isJoined ? std::nullopt : toSessionEvent(std::move(*input))) {
+            report({0, entry.at, entry.wallTime, *std::move(repeated)}, onEvent);
         }
-        return;
-    }
-    const bool isFirst = !std::exchange(status, analyzer->evaluate(analyzerTime));
-    for (events::SessionEvent& event : takeAnalyzerEvents(*analyzer, *status, isFirst)) {
-        report(std::move(event));
-    }
-    report(events::StatusUpdated{status});
-}
-
-void Replayer::Impl::restore(const Entry& entry, const Keyframe& keyframe,
-                             const EventHandler& onEvent) {
-    if (analyzer && !segment->startsSession && !keyframe.analyzerState.empty()) {
-        // The running analyzer already has this state, unless entries were lost while recording.
-        if (analyzer->loadState(keyframe.analyzerState)) {
-            analyzerTime = entry.at;
+    } else if (!std::exchange(isContinuous, true)) {
+        status = nullptr;
+        isJoined = false;
+        for (const events::EventRecord& record :
+             listStartEvents(std::get<Keyframe>(std::move(entry.content)))) {
+            report(record, onEvent);
         }
-        return;
-    }
-    analyzer = std::make_unique<diagnosis::Analyzer>();
-    analyzerTime = entry.at;
-    status = nullptr;
-    isJoined = false;
-    for (const events::EventRecord& record : keyframe.context) {
-        apply({record.instant, record.wallTime, record.event}, onEvent);
-    }
-    if (!keyframe.analyzerState.empty() && !analyzer->loadState(keyframe.analyzerState)) {
-        analyzer->apply(entry.at, diagnosis::WallClockSynced{entry.wallTime});
-        analyzer->apply(entry.at, keyframe.history);
-        onEvent({0, entry.at, entry.wallTime,
-                 events::SessionNotice{
-                     events::SessionNotice::Severity::Warning,
-                     base::phrase("Another version of Swimscope made this recording. Findings can "
-                                  "be incomplete for a few minutes after a jump.")}});
     }
 }
 
@@ -229,7 +220,8 @@ base::Result<ReplayStep> Replayer::seek(base::WallTime time) {
         return m_impl->segment && m_impl->segment->id == info.id;
     };
     const bool entersNext = target != segments->begin() && isCurrent(target[-1]) &&
-                            !target->startsSession && time <= m_impl->position + kMaxContinuedStep;
+                            !target->startsSession && m_impl->damage.empty() &&
+                            time <= m_impl->position + kMaxContinuedStep;
     ReplayStep step;
     step.isReset = time < m_impl->position || !(isCurrent(*target) || entersNext);
     if (step.isReset) {
@@ -250,6 +242,7 @@ base::Result<ReplayStep> Replayer::seek(base::WallTime time) {
         }
     }
     std::ranges::move(digest.records(), std::back_inserter(step.records));
+    step.damage = m_impl->damage;
     return step;
 }
 

@@ -18,18 +18,25 @@ struct ReplayStep {
     bool isReset = false;
     /// The events that a live session emitted, with only the last events::StatusUpdated.
     std::vector<events::EventRecord> records;
+    /// If not empty, the time is in a gap because a segment cannot be read, and this is the reason.
+    /// The status is then marked as outdated; see diagnosis::markOutdated().
+    base::Phrase damage = {};
 };
 
 /// Limits on the replay of one segment, whose contents are untrusted.
 struct ReplayLimits {
     /// Memory for the segment, its definitions and the member views that remain in use.
     std::size_t maxBytes = std::size_t{512} << 20;
-    /// A live session ends a segment after a small fraction of this time.
+    /// The segments of a live session need a small fraction of this time.
     std::chrono::nanoseconds maxCpuTime = std::chrono::seconds(30);
 };
 
-/// Runs the recorded inputs through a diagnosis::Analyzer. All methods block, and fail if a segment
-/// exceeds the limits or StoreReader::progress() is canceled. Not thread-safe.
+/// Returns the recorded events and statuses. It runs no analyzer, so the findings are those of the
+/// live session, whichever version reads them.
+///
+/// The part of a segment that is damaged or exceeds the limits is a gap. It is reported as a
+/// warning and an outdated status. All methods block, and fail if the segments cannot be listed or
+/// StoreReader::progress() is canceled. Not thread-safe.
 class Replayer {
 public:
     /// `store` must outlive the replayer.
@@ -38,13 +45,12 @@ public:
 
     /// Moves to `time`. A short step forward continues from the current position, and any other
     /// step starts at the preceding keyframe. In a gap, the result is the state at the gap's start.
-    /// Fails if the segment is damaged; other segments remain usable.
     base::Result<ReplayStep> seek(base::WallTime time);
     /// Moves forward to `time` without skipping to a keyframe, and passes every event to `onEvent`.
     /// A new replayer starts at the beginning of the recording.
     base::Status play(base::WallTime time,
                       const std::function<void(const events::EventRecord&)>& onEvent);
-    /// Returns the cluster status at the current position, or null before the first evaluation.
+    /// Returns the cluster status at the current position, or null before the first one.
     diagnosis::ClusterStatusRef status() const;
 
 private:

@@ -22,8 +22,10 @@ constexpr auto kSetbackConfirmation = std::chrono::seconds(30);
 constexpr Retention kMemoryRetention{std::chrono::hours(24), 32'000'000};
 /// Session events are dropped beyond this size, which bounds a segment during a message flood.
 constexpr std::size_t kMaxSegmentEventBytes = 32'000'000;
-/// A segment ends early at this size.
+constexpr auto kSegmentDuration = std::chrono::minutes(10);
+/// A segment ends early at this size, or at this decoded size, which determines the time of a seek.
 constexpr std::size_t kMaxWrittenSegmentBytes = 48'000'000;
+constexpr std::uint64_t kMaxWrittenSegmentExpansion = 1'000'000'000;
 /// Limits on the events that a keyframe repeats.
 constexpr std::size_t kContextEvents = 100;
 constexpr std::size_t kContextBytes = 64'000;
@@ -73,10 +75,11 @@ void SessionWriter::add(Entry entry) {
     followClock(time);
     entry.wallTime = m_now;
     const auto* event = std::get_if<events::SessionEvent>(&entry.content);
-    if (auto* keyframe = std::get_if<Keyframe>(&entry.content); keyframe && m_store) {
-        beginSegment(*keyframe);
+    const bool isKeyframe = std::holds_alternative<Keyframe>(entry.content);
+    if (m_store && (isKeyframe || (canFollowKeyframe(entry) && isSegmentDue()))) {
+        beginSegment(entry.at);
     }
-    if (m_store && m_encoder) {
+    if (m_store && m_encoder && !isKeyframe) {
         encode(entry);
     }
     if (const auto* input = std::get_if<diagnosis::Input>(&entry.content)) {
@@ -92,9 +95,6 @@ void SessionWriter::add(Entry entry) {
         if (m_store && m_encoder) {
             m_store->summarize(record);
         }
-    }
-    if (m_segment.size() > kMaxWrittenSegmentBytes) {
-        interrupt();
     }
 }
 
@@ -155,8 +155,9 @@ base::Status SessionWriter::rewindIfAhead(StoreWriter& store, const std::string&
 
 void SessionWriter::encode(const Entry& entry) {
     const std::size_t offset = m_segment.size();
-    const bool hasRoom = offset < kMaxSegmentEventBytes ||
-                         !std::holds_alternative<events::SessionEvent>(entry.content);
+    const bool hasRoom =
+        canFollowKeyframe(entry) || (offset < kMaxSegmentEventBytes &&
+                                     m_encoder->expansion() < 2 * kMaxWrittenSegmentExpansion);
     if (hasRoom && m_encoder->encode(entry, m_segment)) {
         m_store->append(base::BytesView(m_segment).subspan(offset));
     } else if (!std::exchange(m_hasDroppedEntry, true)) {
@@ -165,8 +166,14 @@ void SessionWriter::encode(const Entry& entry) {
     }
 }
 
-void SessionWriter::beginSegment(Keyframe& keyframe) {
-    keyframe.context = m_digest.records();
+bool SessionWriter::isSegmentDue() const {
+    return !m_encoder || m_now >= m_segmentStart + kSegmentDuration ||
+           m_segment.size() > kMaxWrittenSegmentBytes ||
+           m_encoder->expansion() > kMaxWrittenSegmentExpansion;
+}
+
+void SessionWriter::beginSegment(base::Instant at) {
+    Keyframe keyframe = makeKeyframe(m_digest);
     std::erase_if(keyframe.context, [this](const events::EventRecord& record) {
         const bool isLogged = std::holds_alternative<apps::AppEvent>(record.event) ||
                               std::holds_alternative<swim::Event>(record.event);
@@ -177,6 +184,11 @@ void SessionWriter::beginSegment(Keyframe& keyframe) {
     m_segmentStart = m_now;
     m_hasDroppedEntry = false;
     m_store->beginSegment(m_now);
+    // A segment without its context is still readable.
+    if (!m_encoder->encode({at, m_now, std::move(keyframe)}, m_segment)) {
+        m_encoder->encode({at, m_now, Keyframe{}}, m_segment);
+    }
+    m_store->append(m_segment);
 }
 
 void SessionWriter::handleInput(const diagnosis::Input& input) {

@@ -34,12 +34,11 @@ class SessionWriter final : public EntrySink {
 public:
     explicit SessionWriter(RecordingSettings settings);
 
-    /// Adds an entry. Entries are discarded while needsKeyframe() is true.
+    /// Adds an entry. The writer starts the segments by itself; see canFollowKeyframe(). A Keyframe
+    /// starts one at once, and its context is ignored.
     void add(Entry entry) override;
     /// Stores the entries added so far and applies the retention limits.
     void commit();
-    /// Returns true until the first Keyframe, and after interrupt() or reconfigure().
-    bool needsKeyframe() const override { return !m_encoder; }
     /// Ends the segment because entries were lost.
     void interrupt();
     /// Closes the database and continues with `settings`. If `clear` is set, deletes the database.
@@ -56,7 +55,9 @@ private:
     base::Status rewindIfAhead(StoreWriter& store, const std::string& location);
     bool isAhead(const StoreWriter& store) const;
     void encode(const Entry& entry);
-    void beginSegment(Keyframe& keyframe);
+    bool isSegmentDue() const;
+    /// Starts a segment with a keyframe at the monotonic time `at`.
+    void beginSegment(base::Instant at);
     void handleInput(const diagnosis::Input& input);
     /// Selects `m_path` if `m_lastView` is the first list that identifies the cluster.
     void identifyCluster();

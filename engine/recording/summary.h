@@ -14,8 +14,6 @@
 /// replay. Stored times are whole milliseconds and never decrease within a recording.
 namespace swimscope::recording {
 
-using base::WallTime;
-
 /// A closed interval of wall-clock time.
 struct TimeRange {
     base::WallTime from{};

@@ -35,8 +35,8 @@ void handleFinding(ClusterState& state, const diagnosis::FindingEvent& event,
             event.kind == Kind::Restored ? "restored" : diagnosis::findingStateName(finding.state);
         log(finding.isAlarm() ? levelOf(finding.severity) : Level::Info,
             "finding " + finding.id + " " + step + ": " +
-                diagnosis::severityName(finding.severity) + " " +
-                diagnosis::causeName(finding.cause) + ": " + finding.text.english());
+                diagnosis::severityName(finding.severity) + " " + finding.code() + ": " +
+                finding.text.english());
     }
 }
 

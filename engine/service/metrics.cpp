@@ -205,7 +205,7 @@ void addFindingCounts(MetricWriter& out, const ClusterStatus& status) {
     }
     for (const diagnosis::Finding& finding : status.findings) {
         if (finding.state == diagnosis::FindingState::Active) {
-            ++counts[{diagnosis::causeName(finding.cause), finding.severity}];
+            ++counts[{finding.code(), finding.severity}];
         }
     }
     for (const auto& [key, count] : counts) {
@@ -223,7 +223,7 @@ void addFindingDetails(MetricWriter& out, const ClusterState& cluster) {
         }
         out.add({"finding_info", "Description of a finding. The value is always 1."}, 1,
                 {{"id", finding.id},
-                 {"cause", diagnosis::causeName(finding.cause)},
+                 {"cause", finding.code()},
                  {"title", finding.text.english()},
                  {"nodes", nodes},
                  {"advice", finding.advice.english()}});

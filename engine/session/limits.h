@@ -55,12 +55,6 @@ inline constexpr base::Duration kLocalViewInterval = std::chrono::seconds(5);
 /// Minimum time between two changed member lists that the local node passes to the analyzer, per
 /// member. The total is capped at kLocalViewInterval.
 inline constexpr base::Duration kLocalViewSpacingPerRow = std::chrono::microseconds(60);
-/// Longest interval between the keyframes of a recording.
-inline constexpr base::Duration kKeyframeInterval = std::chrono::minutes(10);
-/// A keyframe is also due when the evaluations since the last one have used this much CPU time,
-/// which a seek must spend again. The limit grows with the cluster, because keyframes do.
-inline constexpr base::Duration kMinSegmentCpuTime = std::chrono::milliseconds(120);
-inline constexpr base::Duration kSegmentCpuTimePerNode = std::chrono::microseconds(600);
 /// Interval between the commits of a recording, which bounds what a crash can lose.
 inline constexpr base::Duration kCommitInterval = std::chrono::seconds(2);
 /// A change of a node is committed after this time, because the lanes display the recording.

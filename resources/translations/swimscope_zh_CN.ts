@@ -5082,14 +5082,6 @@
             <translation>无法发送：进行中的查询过多。</translation>
         </message>
         <message>
-            <source>Cannot load the analyzer state: it was saved by another version</source>
-            <translation>无法加载分析器状态：该状态由其他版本保存</translation>
-        </message>
-        <message>
-            <source>Cannot load the analyzer state: the data is damaged</source>
-            <translation>无法加载分析器状态：数据已损坏</translation>
-        </message>
-        <message>
             <source>Ack after {0}</source>
             <translation>{0}后收到应答</translation>
         </message>
@@ -5108,10 +5100,6 @@
         <message>
             <source>Invalid recording: misplaced keyframe</source>
             <translation>录制数据无效：关键帧位置错误</translation>
-        </message>
-        <message>
-            <source>Another version of Swimscope made this recording. Findings can be incomplete for a few minutes after a jump.</source>
-            <translation>此录制数据由其他版本的 Swimscope 生成。跳转后的几分钟内，诊断可能不完整。</translation>
         </message>
         <message>
             <source>Cannot replay: the recording is empty</source>
@@ -7164,6 +7152,22 @@
         <message>
             <source>{0} requires {1} or {2}</source>
             <translation>{0} 需要 {1} 或 {2}</translation>
+        </message>
+        <message>
+            <source>a cause from another version</source>
+            <translation>来自其他版本的原因</translation>
+        </message>
+        <message>
+            <source>Cannot read the recording: an older version of Swimscope made it</source>
+            <translation>无法读取录制数据：它由较旧版本的 Swimscope 生成</translation>
+        </message>
+        <message>
+            <source>The history has a gap of {0}. {1}</source>
+            <translation>历史记录存在 {0} 的中断。{1}</translation>
+        </message>
+        <message>
+            <source>No data: this part of the history cannot be read</source>
+            <translation>无数据：无法读取这部分历史记录</translation>
         </message>
     </context>
     <context>

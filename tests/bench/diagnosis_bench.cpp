@@ -78,20 +78,6 @@ void HandleViewWithTenChanges(benchmark::State& state) {
 }
 BENCHMARK(HandleViewWithTenChanges)->Unit(benchmark::kMicrosecond);
 
-void LoadState(benchmark::State& state) {
-    diagnosis::Analyzer analyzer;
-    fill(analyzer, makeIdentities());
-    analyzer.evaluate(base::Instant{} + 2s);
-    const base::Bytes saved = analyzer.saveState();
-    for (auto _ : state) {
-        if (!analyzer.loadState(saved)) {
-            state.SkipWithError("Cannot load the state");
-        }
-    }
-    state.counters["bytes"] = static_cast<double>(saved.size());
-}
-BENCHMARK(LoadState)->Unit(benchmark::kMillisecond);
-
 void EvaluateAfterOneView(benchmark::State& state) {
     const auto all = makeIdentities();
     diagnosis::Analyzer analyzer;

@@ -4,10 +4,9 @@
 #include "engine/lab/run/saved_run.h"
 #include "engine/session/console.h"
 #include "tests/fuzz/fuzz_security.h"
-#include "tests/support/loaded_state.h"
 
 /// Fuzzes the text parsers for lab scripts, saved runs, keys and console commands.
-/// Also fuzzes the analyzer's saved state. Each must succeed or return an error message.
+/// Each must succeed or return an error message.
 namespace swimscope::fuzz {
 namespace {
 
@@ -26,10 +25,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     fuzz::requireValueOrError(lab::readRun(text));
     fuzz::requireValueOrError(base::parseKeys(text));
     fuzz::requireValueOrError(session::parseConsoleLine(text.substr(0, text.find('\n'))));
-    // The input follows the current layout hash, so that a seed outlasts small layout changes.
-    static const base::Bytes kEmptyState = diagnosis::Analyzer().saveState();
-    base::Bytes state(kEmptyState.begin(), kEmptyState.begin() + test::kLayoutHashBytes);
-    state.insert(state.end(), data, data + size);
-    fuzz::requireValueOrError(test::loadAndExercise(state));
     return 0;
 }

@@ -10,25 +10,34 @@
 #include "engine/recording/session_writer.h"
 #include "tests/studies/incident.h"
 #include "tests/studies/scenario.h"
+#include "tests/support/same_status.h"
 
 namespace swimscope::sim {
 namespace {
 
 using namespace std::chrono_literals;
 
-/// Records in memory with a keyframe every 30 seconds, and keeps the live results.
+/// Records in memory with a keyframe every 30 seconds, and keeps the live results. All rules
+/// are disabled in the recording, but not in the live session.
 class ComparingSink final : public recording::EntrySink {
 public:
     void add(recording::Entry entry) override {
-        m_now = entry.at;
-        if (std::holds_alternative<recording::Keyframe>(entry.content)) {
+        if (recording::canFollowKeyframe(entry) && entry.at >= m_keyframeAt + 30s) {
             m_keyframeAt = entry.at;
-        } else if (const auto* event = std::get_if<events::SessionEvent>(&entry.content)) {
+            writer.add({entry.at, entry.wallTime, recording::Keyframe{}});
+        }
+        if (const auto* event = std::get_if<events::SessionEvent>(&entry.content)) {
             live.add({0, entry.at, entry.wallTime, *event});
+        }
+        const bool isFirstInput = std::holds_alternative<diagnosis::Input>(entry.content) &&
+                                  !std::exchange(m_hasInput, true);
+        // A reader that recomputed the findings from these inputs would find none.
+        for (std::size_t code = 0; isFirstInput && code < diagnosis::kCauseCodeCount; ++code) {
+            const diagnosis::RuleDisabled disabled{static_cast<diagnosis::CauseCode>(code)};
+            writer.add({entry.at, entry.wallTime, diagnosis::Input(disabled)});
         }
         writer.add(std::move(entry));
     }
-    bool needsKeyframe() const override { return m_now >= m_keyframeAt + 30s; }
 
     struct Results {
         void add(const events::EventRecord& record) {
@@ -37,6 +46,8 @@ public:
                 times.push_back(std::chrono::floor<std::chrono::milliseconds>(record.wallTime));
             } else if (const auto* change = std::get_if<diagnosis::Change>(&record.event)) {
                 changes.push_back(change->text.english());
+            } else if (const auto* event = std::get_if<diagnosis::FindingEvent>(&record.event)) {
+                changes.push_back(test::dumpFields(std::tuple(event->kind, event->finding)));
             }
         }
 
@@ -47,31 +58,14 @@ public:
     recording::SessionWriter writer{recording::RecordingSettings{}};
 
 private:
-    base::Instant m_now{};
+    bool m_hasInput = false;
     base::Instant m_keyframeAt{};
 };
 
-testing::AssertionResult isSameStatus(const diagnosis::ClusterStatus& live,
-                                      const diagnosis::ClusterStatus& replayed) {
-    const auto isSameMember = [](const auto& a, const auto& b) {
-        return a.name() == b.name() && *a.evaluation() == *b.evaluation();
-    };
-    const char* difference =
-        live.at != replayed.at                       ? "time"
-        : live.findings != replayed.findings         ? "findings"
-        : live.pendingNodes != replayed.pendingNodes ? "pending nodes"
-        : live.headline != replayed.headline         ? "headline"
-        : live.partitions != replayed.partitions     ? "partitions"
-        : !std::equal(live.members.begin(), live.members.end(), replayed.members.begin(),
-                      replayed.members.end(), isSameMember)
-            ? "members"
-            : nullptr;
-    return difference == nullptr ? testing::AssertionSuccess()
-                                 : testing::AssertionFailure()
-                                       << "different " << difference << " at "
-                                       << base::toSeconds(live.at.time_since_epoch())
-                                       << " s; live: " << live.headline.text.english()
-                                       << "; replay: " << replayed.headline.text.english();
+void expectSameStatus(const diagnosis::ClusterStatus& live,
+                      const diagnosis::ClusterStatus& replayed) {
+    SCOPED_TRACE("at " + base::formatDuration(live.at.time_since_epoch()).english());
+    test::expectSameStatus(replayed, test::roundAsRecorded(live));
 }
 
 void checkReplay(const std::string& scenario, AccessMode mode) {
@@ -88,8 +82,8 @@ void checkReplay(const std::string& scenario, AccessMode mode) {
         sink.live.times.back(), [&](const events::EventRecord& record) { replayed.add(record); });
     ASSERT_TRUE(played) << played.error().text();
     ASSERT_EQ(replayed.statuses.size(), sink.live.statuses.size());
-    for (std::size_t i = 0; i < replayed.statuses.size(); ++i) {
-        ASSERT_TRUE(isSameStatus(*sink.live.statuses[i], *replayed.statuses[i]));
+    for (std::size_t i = 0; i < replayed.statuses.size() && !testing::Test::HasFailure(); ++i) {
+        expectSameStatus(*sink.live.statuses[i], *replayed.statuses[i]);
     }
     EXPECT_EQ(replayed.changes, sink.live.changes);
 
@@ -100,7 +94,7 @@ void checkReplay(const std::string& scenario, AccessMode mode) {
         ASSERT_TRUE(step) << step.error().text();
         const auto last = std::ranges::upper_bound(sink.live.times, time) - 1;
         const auto index = static_cast<std::size_t>(last - sink.live.times.begin());
-        EXPECT_TRUE(isSameStatus(*sink.live.statuses[index], *replayer.status()));
+        expectSameStatus(*sink.live.statuses[index], *replayer.status());
     }
 }
 

@@ -10,14 +10,12 @@
 #include <gtest/gtest.h>
 
 #include "engine/diagnosis/analyzer.h"
-#include "tests/support/restored_analyzer.h"
+#include "engine/diagnosis/saved_history.h"
 #include "tests/support/view_builder.h"
 
 namespace swimscope::test {
 
-/// Feeds hand-made inputs to an analyzer on a virtual clock and inspects its findings. The inputs
-/// between two evaluations also go to an analyzer that has loaded the saved state, so every test of
-/// a rule checks that the rule's state survives saving and loading.
+/// Feeds hand-made inputs to an analyzer on a virtual clock and inspects its findings.
 class AnalyzerFixture {
 public:
     using ViewEditor = std::function<void(ViewBuilder&)>;
@@ -28,10 +26,7 @@ public:
         return *this;
     }
     AnalyzerFixture& feed(const diagnosis::Input& input) {
-        if (!m_restored) {
-            m_restored = restoreAnalyzer(m_analyzer);
-        }
-        EXPECT_EQ(m_restored->apply(m_now, copyDeeply(input)), m_analyzer.apply(m_now, input));
+        m_analyzer.apply(m_now, input);
         return *this;
     }
     AnalyzerFixture& feedView(ViewBuilder view) {
@@ -78,16 +73,14 @@ public:
         return *this;
     }
 
-    diagnosis::Analyzer& analyzer() {
-        m_restored.reset();
-        return m_analyzer;
+    diagnosis::Analyzer& analyzer() { return m_analyzer; }
+    /// `wallTime` is the wall time of now().
+    diagnosis::HistoryRestored saveHistory(base::WallTime wallTime = {}) {
+        const diagnosis::ClusterStatus& last = status();
+        return diagnosis::saveHistory(last, wallTime - (m_now - last.at));
     }
     const diagnosis::ClusterStatus& status() {
         const diagnosis::ClusterStatus& status = *m_analyzer.evaluate(m_now);
-        if (const auto restored = std::move(m_restored)) {
-            expectSameStatus(*restored->evaluate(m_now), status);
-            EXPECT_TRUE(restored->saveState() == m_analyzer.saveState());
-        }
         for (const diagnosis::Finding& finding : status.findings) {
             EXPECT_FALSE(finding.evidence.empty())
                 << finding.text.english() << ": finding has no evidence";
@@ -153,7 +146,6 @@ public:
 private:
     diagnosis::Analyzer m_analyzer;
     std::vector<diagnosis::Finding> m_active;
-    std::unique_ptr<diagnosis::Analyzer> m_restored;
     base::Instant m_now = base::Instant{} + std::chrono::seconds(100);
 };
 

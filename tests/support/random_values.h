@@ -184,10 +184,11 @@ private:
         fill(metrics.encrypted);
         fill(metrics.payloadLimits);
     }
-    /// A replay derives these events, so their contents are irrelevant.
-    void fill(events::StatusUpdated&) {}
-    void fill(diagnosis::Change&) {}
-    void fill(diagnosis::SuspectedNode&) {}
+    /// Statuses have their own tests.
+    void fill(events::StatusUpdated& event) {
+        event.status = std::make_shared<diagnosis::ClusterStatus>();
+    }
+    void fill(std::string_view& serfStatus) { serfStatus = "leaving"; }
 
     /// Establish the invariants between fields.
     template <typename T>
@@ -196,7 +197,12 @@ private:
         result.responses[0].request.kind = poller::CheckKind::AsConfigured;
     }
     static void repair(diagnosis::FindingStage& stage) { stage.offset = abs(stage.offset); }
-    static void repair(diagnosis::Finding& finding) { finding.culpritCount = 1; }
+    static void repair(diagnosis::Finding& finding) {
+        finding.culpritCount = 1;
+        finding.unknownCode.clear();
+    }
+    static void repair(diagnosis::FindingEvent& event) { event.trace.clear(); }
+    static void repair(diagnosis::NodeEvaluation& evaluation) { evaluation.lossRate = 1.0 / 3; }
     static void repair(swim::PushPullDone& event) { event.join = true; }
 
     base::Random m_random;
@@ -231,10 +237,8 @@ std::string dumpFields(const T& value) {
                                      base::toHex(value->meta()),
                                      base::toHex(value->versionBytes())));
     } else if constexpr (std::is_same_v<T, diagnosis::ClusterStatusRef> ||
-                         std::is_same_v<T, std::shared_ptr<const void>> ||
-                         std::is_same_v<T, diagnosis::Change> ||
-                         std::is_same_v<T, diagnosis::SuspectedNode>) {
-        return "derived";
+                         std::is_same_v<T, std::shared_ptr<const void>>) {
+        return "not compared";
     } else if constexpr (kIsInstanceOf<T, std::optional> || kIsInstanceOf<T, std::shared_ptr>) {
         return value ? dumpFields(*value) : "none";
     } else if constexpr (kIsInstanceOf<T, base::Shared>) {

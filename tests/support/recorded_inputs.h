@@ -35,8 +35,9 @@ inline base::Status analyzeRecordedInputs(
             const recording::Entry& entry = **next;
             if (const auto* input = std::get_if<diagnosis::Input>(&entry.content)) {
                 analyzer.apply(entry.at, *input);
-            } else if (std::holds_alternative<recording::Evaluation>(entry.content)) {
-                onStatus(analyzer.evaluate(entry.at));
+            } else if (const auto* updated = std::get_if<events::StatusUpdated>(
+                           std::get_if<events::SessionEvent>(&entry.content))) {
+                onStatus(analyzer.evaluate(updated->status->at));
             }
         }
         if (!next) {

@@ -2,13 +2,28 @@
 
 #include "engine/diagnosis/analyzer.h"
 #include "engine/diagnosis/endpoint/endpoint_diagnosis.h"
+#include "engine/diagnosis/formatting.h"
 #include "engine/events/event_description.h"
 #include "engine/recording/codec/segment_codec.h"
 
 namespace swimscope::test {
 
-/// Decodes a segment up to its first error, and passes the entries to the code that consumes them
-/// in a replay. Returns true if the whole segment is valid.
+/// Reads a status as the front ends do, which index the matrix with the rows of the members.
+inline void readStatus(const diagnosis::ClusterStatus& status) {
+    for (std::size_t row = 0; row < status.members.size(); ++row) {
+        status.matrix.tally(row);
+        for (std::size_t column = 0; column < status.matrix.observers().size(); ++column) {
+            status.matrix.cell(row, column);
+        }
+    }
+    for (const diagnosis::Finding& finding : status.findings) {
+        diagnosis::formatCandidates(finding.candidates);
+    }
+}
+
+/// Decodes a segment up to its first error, and passes the entries to the code that consumes them:
+/// the events to a replay, and the inputs to an analyzer. Returns true if the whole segment is
+/// valid.
 inline bool replaySegment(base::BytesView bytes) {
     recording::SegmentDecoder decoder;
     diagnosis::Analyzer analyzer;
@@ -17,7 +32,7 @@ inline bool replaySegment(base::BytesView bytes) {
     for (; next && *next; next = decoder.decode(bytes)) {
         const recording::Entry& entry = **next;
         if (const auto* input = std::get_if<diagnosis::Input>(&entry.content)) {
-            now = entry.at;
+            now = std::max(now, entry.at);
             analyzer.apply(now, *input);
             if (const auto* checked = std::get_if<poller::EndpointChecked>(input)) {
                 diagnosis::diagnoseEndpoint(*checked->result);
@@ -27,9 +42,11 @@ inline bool replaySegment(base::BytesView bytes) {
                     events::describeEvent({0, entry.at, entry.wallTime, *event}, "")) {
                 description->text().english();
             }
-        } else if (std::holds_alternative<recording::Evaluation>(entry.content)) {
-            now = entry.at;
-            analyzer.evaluate(now);
+            if (const auto* updated = std::get_if<events::StatusUpdated>(event)) {
+                readStatus(*updated->status);
+                now = std::max(now, entry.at);
+                analyzer.evaluate(now);
+            }
         }
     }
     analyzer.evaluate(now);

@@ -12,6 +12,7 @@
 
 #include "engine/base/check.h"
 #include "engine/base/time.h"
+#include "engine/diagnosis/saved_history.h"
 #include "engine/session/live/live_engine.h"
 #include "engine/sim/cluster/cluster.h"
 #include "engine/sim/network/tcp_simulator.h"
@@ -44,6 +45,7 @@ public:
         if (!config) {
             return base::Error{config.error()};
         }
+        config->isRemote = isRemote;
         m_engine = std::make_unique<LiveEngine>(now(), *std::move(config), *this);
         m_isInEngine = true;
         const base::Status status = m_engine->bind();
@@ -122,7 +124,7 @@ public:
     }
     /// Kills the session, and starts it again after `downtime` with its members and findings.
     void restart(base::Duration downtime) {
-        context.history = m_engine->analyzer().saveHistory();
+        context.history = diagnosis::saveHistory(status(), clocksAt(status().at).wall);
         crashAndStart(downtime, m_settings);
     }
     /// Kills the session, and starts an unrelated one after `downtime`.
@@ -180,6 +182,8 @@ public:
     std::function<base::Duration()> readCpuTime;
     /// If set before start(), receives the recording of the session.
     recording::EntrySink* entrySink = nullptr;
+    /// See SessionConfig::isRemote.
+    bool isRemote = false;
 
 private:
     class Socket;

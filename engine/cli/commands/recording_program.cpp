@@ -113,6 +113,9 @@ base::Status printStatusAt(const OpenRecording& source, const ReplayOptions& opt
     if (!step) {
         return base::Error{step.error()};
     }
+    if (!step->damage.empty()) {
+        return base::Error{step->damage};
+    }
     if (!replayer.status() || replayer.status()->members.empty()) {
         return makeError("Cannot show the status at " +
                          base::formatTime(*time, base::TimeStyle::Zoned) +

@@ -32,9 +32,8 @@ std::string FindingFeed::abbreviate(std::string text) const {
         const std::string explanation =
             base::printable(finding.evidence.front().english() + " " + finding.advice.english());
         if (const std::size_t at = text.find(explanation); at != std::string::npos) {
-            text.replace(
-                at, explanation.size(),
-                std::string("See the finding ") + diagnosis::causeName(finding.cause) + ".");
+            text.replace(at, explanation.size(),
+                         std::string("See the finding ") + finding.code() + ".");
         }
     }
     return text;

@@ -75,7 +75,7 @@ std::vector<JsonLine> candidatesJson(const std::vector<diagnosis::Candidate>& ca
 }
 
 std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now) {
-    const char* const cause = diagnosis::causeName(finding.cause);
+    const char* const cause = finding.code();
     std::vector<std::string> related;
     for (const diagnosis::CauseCode code : finding.relatedCauses) {
         related.emplace_back(diagnosis::causeName(code));

@@ -209,7 +209,7 @@ std::string findingTitleText(const diagnosis::Finding& finding, const WallAnchor
         text = style.colored(diagnosis::findingStateName(finding.state),
                              finding.until ? Color::Green : Color::Default);
     }
-    text += std::string(" ") + diagnosis::causeName(finding.cause) + " ";
+    text += std::string(" ") + finding.code() + " ";
     if (finding.until) {
         const bool isLowerBound = finding.isStartTimeEstimated || finding.isEndTimeEstimated;
         text += (isLowerBound ? "after at least " : "after ") +

@@ -7,8 +7,6 @@
 
 namespace swimscope::diagnosis {
 
-class Archive;
-
 /// An observation about a node, an endpoint or the whole cluster. A fact states what was measured
 /// and never which rule matched. An absent fact may be false or untested, so a test whose negative
 /// result matters has a fact for each result.
@@ -230,8 +228,6 @@ public:
     constexpr bool operator==(const Facts&) const = default;
 
 private:
-    friend void transfer(Archive&, Facts&);
-
     /// One bit for each value of Fact's underlying type.
     std::array<std::uint64_t, 4> m_words{};
 };

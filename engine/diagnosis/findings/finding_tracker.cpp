@@ -457,8 +457,9 @@ void FindingTracker::emitEvent(const Context& context, const Finding& before,
 
 void FindingTracker::restore(Finding finding, base::Instant observedUntil) {
     const auto hasSameId = [&finding](auto& tracked) { return tracked.finding.id == finding.id; };
-    if (finding.id.empty() || m_findings.size() >= kMaxFindings ||
-        std::ranges::any_of(m_findings, hasSameId)) {
+    // Without its rule, a finding can be neither confirmed nor resolved.
+    if (finding.id.empty() || finding.cause == CauseCode::Unknown ||
+        m_findings.size() >= kMaxFindings || std::ranges::any_of(m_findings, hasSameId)) {
         return;
     }
     const std::vector<FindingStage> stages = std::exchange(finding.stages, {});

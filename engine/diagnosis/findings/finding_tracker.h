@@ -14,8 +14,6 @@
 
 namespace swimscope::diagnosis {
 
-class Archive;
-
 /// Turns the matches of successive evaluations into one finding per fault.
 ///
 /// Terms. A *match* is the result of one rule in one evaluation. It states a *cause* or only a
@@ -99,8 +97,6 @@ public:
     bool checkInvariants() const;
 
 private:
-    friend void transfer(Archive&, FindingTracker&);
-
     /// A run of matches about one node that belong to no finding.
     struct PendingSymptom {
         base::Instant since{};

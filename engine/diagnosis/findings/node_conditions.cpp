@@ -4,7 +4,7 @@
 #include <set>
 
 #include "engine/base/allow_list.h"
-#include "engine/diagnosis/archive/reflection.h"
+#include "engine/diagnosis/findings/enumerator_names.h"
 #include "engine/diagnosis/rules/network/group_text.h"
 #include "engine/diagnosis/rules/registry.h"
 
@@ -68,7 +68,7 @@ std::string findExclusiveSubnet(const ClusterSnapshot& snapshot,
 }
 
 std::string joinFactNames(const Facts& facts) {
-    static const std::vector<std::string_view> kNames = reflection::listEnumerators<Fact>();
+    static const std::vector<std::string_view> kNames = listEnumerators<Fact>();
     std::string text;
     for (std::size_t i = 0; i < kNames.size(); ++i) {
         if (facts.has(static_cast<Fact>(i))) {

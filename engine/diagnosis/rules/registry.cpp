@@ -246,6 +246,11 @@ std::span<const Rule> allRules() {
 }
 
 const Rule& findRule(CauseCode code) {
+    if (code == CauseCode::Unknown) {
+        static const Rule kUnknownRule{
+            .code = "unknown", .candidate = {.name = base::phrase("a cause from another version")}};
+        return kUnknownRule;
+    }
     return allRules()[static_cast<std::size_t>(code)];
 }
 

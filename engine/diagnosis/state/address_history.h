@@ -13,8 +13,6 @@
 
 namespace swimscope::diagnosis {
 
-class Archive;
-
 /// Records which node names have responded at each address. A change of name indicates a restart
 /// under a new name, two hosts with one address, a load balancer or swapped addresses. Also
 /// records the addresses that each node uses in gossip and in reverse probes.
@@ -72,8 +70,6 @@ public:
     std::string_view lastResponderName(const base::Endpoint& address) const;
 
 private:
-    friend void transfer(Archive&, AddressHistory&);
-
     void recordName(const poller::MemberView& view, const std::string& name);
 
     /// Each map has at most kMaxTracked entries.

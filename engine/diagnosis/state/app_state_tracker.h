@@ -13,8 +13,6 @@
 
 namespace swimscope::diagnosis {
 
-class Archive;
-
 /// Information about a member that is derived from its application state.
 struct AppStateInfo {
     /// "Alertmanager" or "Grafana". These products cannot be identified from node metadata.
@@ -52,8 +50,6 @@ public:
     std::optional<base::Instant> differsSince() const { return m_differsSince; }
 
 private:
-    friend void transfer(Archive&, AppStateTracker&);
-
     AppStateInfo decodeState(const poller::MemberView& view);
     void updateVersion(const poller::MemberView& view);
 

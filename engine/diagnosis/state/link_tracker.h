@@ -13,8 +13,6 @@
 
 namespace swimscope::diagnosis {
 
-class Archive;
-
 /// Numbers of directed links between live nodes.
 struct LinkCoverage {
     /// Links with a conclusive result that is at most kLinkRetention old.
@@ -88,8 +86,6 @@ public:
     LinkCoverage coverage(std::size_t possible) const;
 
 private:
-    friend void transfer(Archive&, LinkTracker&);
-
     Links m_links;
 };
 

@@ -15,8 +15,6 @@
 
 namespace swimscope::diagnosis {
 
-class Archive;
-
 /// Keeps the status of every member up to date, one per matrix row. A member keeps its row until it
 /// has left and no observer lists it.
 ///
@@ -57,8 +55,6 @@ public:
     void restore(MemberStatus status);
 
 private:
-    friend void transfer(Archive&, MemberTracker&, const ViewMatrix&);
-
     /// The cluster-wide inputs that affect every member's verdict. If one of them changes, all
     /// members are reevaluated.
     struct EvaluationSettings {

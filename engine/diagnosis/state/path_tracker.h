@@ -13,8 +13,6 @@
 
 namespace swimscope::diagnosis {
 
-class Archive;
-
 /// A sample of lost and successful round trips.
 struct LossCount {
     std::size_t sent = 0;
@@ -84,8 +82,6 @@ public:
     const std::map<std::string, PathRecord, std::less<>>& all() const { return m_records; }
 
 private:
-    friend void transfer(Archive&, PathTracker&);
-
     PathRecord* findOrAdd(const std::string& node, const base::Endpoint& address);
 
     std::map<std::string, PathRecord, std::less<>> m_records;

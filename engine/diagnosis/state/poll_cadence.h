@@ -8,8 +8,6 @@
 
 namespace swimscope::diagnosis {
 
-class Archive;
-
 /// Tracks how often the nodes are polled, based on the poller's progress events.
 class PollCadence {
 public:
@@ -64,8 +62,6 @@ public:
     }
 
 private:
-    friend void transfer(Archive&, PollCadence&);
-
     static constexpr base::Duration kSlack = std::chrono::seconds(5);
     static constexpr base::Instant kDistantPast{-std::chrono::years(10)};
 

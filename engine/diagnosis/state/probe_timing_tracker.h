@@ -10,8 +10,6 @@
 
 namespace swimscope::diagnosis {
 
-class Archive;
-
 /// The measurements of one node's failure detector.
 struct ProbeTiming {
     /// The recent delays between an indirect probe request and its nack, oldest first.
@@ -40,8 +38,6 @@ public:
     const std::map<std::string, ProbeTiming>& all() const { return m_timings; }
 
 private:
-    friend void transfer(Archive&, ProbeTimingTracker&);
-
     ProbeTiming* recordNack(const std::string& node, std::optional<base::Duration> delay);
 
     std::map<std::string, ProbeTiming> m_timings;

@@ -8,8 +8,6 @@
 
 namespace swimscope::diagnosis {
 
-class Archive;
-
 /// Stores the endpoint check of each address that accepts connections but returns no member list. A
 /// result expires when the address returns a member list or stops accepting connections.
 class ProtocolCheckTracker {
@@ -31,8 +29,6 @@ public:
     const Entry* find(const base::Endpoint& address) const;
 
 private:
-    friend void transfer(Archive&, ProtocolCheckTracker&);
-
     /// At most kMaxTracked entries.
     std::map<base::Endpoint, Entry> m_entries;
 };

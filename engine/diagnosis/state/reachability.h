@@ -9,8 +9,6 @@
 
 namespace swimscope::diagnosis {
 
-class Archive;
-
 /// How well this host reaches one node. Polls and UDP pings each have a state.
 ///
 ///     Polls:  Untested --> Succeeding <--> Failing    (the last poll decides)
@@ -146,8 +144,6 @@ public:
     const std::optional<Restart>& lastRestart() const { return m_restart; }
 
 private:
-    friend void transfer(Archive&, Reachability&);
-
     struct Addresses {
         base::Endpoint polled;
         base::Endpoint fetched;

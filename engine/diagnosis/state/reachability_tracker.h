@@ -60,8 +60,6 @@ public:
     const std::map<std::string, Reachability, std::less<>>& all() const { return m_members; }
 
 private:
-    friend void transfer(Archive&, ReachabilityTracker&);
-
     Reachability* findOrAdd(const std::string& member);
     /// Returns true if `ip` is in the same subnet (/24 for IPv4, /64 for IPv6) as a node that has
     /// responded at its advertised address.

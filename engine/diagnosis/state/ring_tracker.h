@@ -14,8 +14,6 @@
 
 namespace swimscope::diagnosis {
 
-class Archive;
-
 /// Merges the copies of dskit's hash rings and rates their instances.
 ///
 /// Terms. Each node returns a *copy* of all rings. A heartbeat *advances* if a later poll returns a
@@ -99,8 +97,6 @@ public:
     std::set<std::string> takeReleasedNodes() { return std::exchange(m_released, {}); }
 
 private:
-    friend void transfer(Archive&, RingTracker&);
-
     /// The times of the first and the latest response with a node's copy.
     struct Copy {
         base::Instant firstAt{};

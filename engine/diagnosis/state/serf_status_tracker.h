@@ -20,8 +20,6 @@
 
 namespace swimscope::diagnosis {
 
-class Archive;
-
 /// Stores the Serf state that agents send in a push/pull: Lamport clocks, leave intents, leader
 /// announcements, and the failed and left nodes. Serf keeps those nodes for a day or more, while
 /// memberlist reaps them within a minute. A response costs two hash lookups per member.
@@ -102,8 +100,6 @@ public:
     const apps::MemberRole* findRole(std::string_view node) const;
 
 private:
-    friend void transfer(Archive&, SerfStatusTracker&);
-
     struct Member {
         /// The numbers of the last responses that listed the member as live and as left.
         std::uint64_t liveIn = 0;

@@ -15,8 +15,6 @@
 
 namespace swimscope::diagnosis {
 
-class Archive;
-
 /// Formats a suspicion and its source as a line of evidence. `self` is the name of the local node,
 /// or empty.
 base::Phrase formatEvidence(const SuspicionRecord& suspicion, const std::string& self);
@@ -75,8 +73,6 @@ public:
     std::string firstSuspecter(const ClusterSnapshot& snapshot, std::size_t member) const;
 
 private:
-    friend void transfer(Archive&, SuspicionTracker&);
-
     struct TargetState {
         std::vector<SuspicionRecord> suspicions;
         std::uint32_t incarnation = 0;

@@ -101,7 +101,14 @@ bool ViewMatrix::updateView(poller::MemberViewRef view) {
     if (!m_epoch) {
         m_epoch = view->receivedAt;
     }
-    Column& column = m_columns[findOrAddColumn(observer, view->receivedAt)];
+    const base::Instant receivedAt = view->receivedAt;
+    storeView(std::move(view), receivedAt);
+    return true;
+}
+
+void ViewMatrix::storeView(poller::MemberViewRef view, base::Instant first) {
+    const std::string observer = observerKey(*view);
+    Column& column = m_columns[findOrAddColumn(observer, first)];
     fillColumn(column, observer, *view);
     m_revision += column.responding && column.view->partial == view->partial ? 0 : 1;
     if (column.responding) {
@@ -113,7 +120,29 @@ bool ViewMatrix::updateView(poller::MemberViewRef view) {
     column.responding = true;
     column.view = std::move(view);
     sortNames();
-    return true;
+}
+
+std::vector<std::uint64_t> ViewMatrix::stamps(std::size_t observer) const {
+    std::vector<std::uint64_t> all;
+    all.reserve(m_names->order.size());
+    for (const Id id : m_names->order) {
+        const Slot slot = m_columns[observer].slot(id);
+        all.push_back(2 * std::uint64_t{slot.since} + slot.hasEntryChanged);
+    }
+    return all;
+}
+
+void ViewMatrix::setStamps(std::size_t observer, std::span<const std::uint64_t> stamps) {
+    Column& column = m_columns[observer];
+    std::vector<Slot> slots(column.slotSpan.begin(), column.slotSpan.end());
+    slots.resize(m_names->byId.size());
+    for (std::size_t member = 0; member < stamps.size(); ++member) {
+        Slot& slot = slots[m_names->order[member]];
+        slot.since = stamps[member] / 2;
+        slot.hasEntryChanged = stamps[member] % 2;
+    }
+    column.slots = std::make_shared<const std::vector<Slot>>(std::move(slots));
+    column.slotSpan = *column.slots;
 }
 
 std::size_t ViewMatrix::findOrAddColumn(const std::string& observer, base::Instant first) {
@@ -256,6 +285,14 @@ void ViewMatrix::removeObserver(std::string_view observer) {
 void ViewMatrix::addMember(const std::string& member) {
     if (!findMember(member)) {
         allocateId(wire::Identity::create({member}));
+    }
+    sortNames();
+}
+
+void ViewMatrix::addMembers(std::span<const wire::IdentityRef> sorted) {
+    std::size_t from = 0;
+    for (const wire::IdentityRef& identity : sorted) {
+        findOrAddId(identity, from);
     }
     sortNames();
 }

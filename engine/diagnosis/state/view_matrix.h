@@ -217,9 +217,35 @@ public:
     /// several threads can read a copy.
     void computeSummaries() const;
 
-private:
-    friend class SavedMatrix;
+    // A recording copies a matrix with the following methods. A *stamp* is a compact form of
+    // ViewCell::since and ViewCell::changed: twice the milliseconds since epoch(), plus 1 if
+    // changed.
 
+    /// Returns the time of the first view, or nullopt before that view.
+    std::optional<base::Instant> epoch() const { return m_epoch; }
+    void setEpoch(base::Instant epoch) { m_epoch = epoch; }
+    base::Instant firstViewTime(std::size_t observer) const { return m_columns[observer].first; }
+    /// Returns the stamp of the entries in the observer's first view.
+    std::uint64_t firstStamp(std::size_t observer) const {
+        return 2 * toTimestamp(firstViewTime(observer));
+    }
+    /// Returns one stamp per row.
+    std::vector<std::uint64_t> stamps(std::size_t observer) const;
+    /// `stamps` has one element per row.
+    void setStamps(std::size_t observer, std::span<const std::uint64_t> stamps);
+    /// Returns true if a column of `other`, which is an earlier or later copy of this matrix, is
+    /// known to have the same view and stamps.
+    bool sharesColumn(std::size_t observer, const ViewMatrix& other,
+                      std::size_t otherObserver) const {
+        return m_columns[observer].slots == other.m_columns[otherObserver].slots;
+    }
+    /// Adds a row for each member that has none. `sorted` is sorted by name.
+    void addMembers(std::span<const wire::IdentityRef> sorted);
+    /// Like updateView(), but accepts every view. `first` applies to a new column. Requires an
+    /// epoch.
+    void storeView(poller::MemberViewRef view, base::Instant first);
+
+private:
     struct Column {
         poller::MemberViewRef view;
         /// When the observer's first view was received.

@@ -270,6 +270,160 @@ std::optional<pb::FindingState> toWire(diagnosis::FindingState value) {
     return std::nullopt;
 }
 
+std::optional<pb::Health> toWire(diagnosis::Health value) {
+    switch (value) {
+        case diagnosis::Health::Critical:
+            return pb::HEALTH_CRITICAL;
+        case diagnosis::Health::Warning:
+            return pb::HEALTH_WARNING;
+        case diagnosis::Health::Converging:
+            return pb::HEALTH_CONVERGING;
+        case diagnosis::Health::Incomplete:
+            return pb::HEALTH_INCOMPLETE;
+        case diagnosis::Health::Alone:
+            return pb::HEALTH_ALONE;
+        case diagnosis::Health::Healthy:
+            return pb::HEALTH_HEALTHY;
+    }
+    return std::nullopt;
+}
+
+std::optional<pb::HeadlinePage> toWire(diagnosis::Headline::Page value) {
+    switch (value) {
+        case diagnosis::Headline::Page::Nodes:
+            return pb::HEADLINE_PAGE_NODES;
+        case diagnosis::Headline::Page::MemberViews:
+            return pb::HEADLINE_PAGE_MEMBER_VIEWS;
+        case diagnosis::Headline::Page::Connectivity:
+            return pb::HEADLINE_PAGE_CONNECTIVITY;
+        case diagnosis::Headline::Page::Findings:
+            return pb::HEADLINE_PAGE_FINDINGS;
+        case diagnosis::Headline::Page::Checks:
+            return pb::HEADLINE_PAGE_CHECKS;
+    }
+    return std::nullopt;
+}
+
+std::optional<pb::CoverageKind> toWire(diagnosis::Check::Kind value) {
+    switch (value) {
+        case diagnosis::Check::Kind::MemberViews:
+            return pb::COVERAGE_KIND_MEMBER_VIEWS;
+        case diagnosis::Check::Kind::SkippedNodes:
+            return pb::COVERAGE_KIND_SKIPPED_NODES;
+        case diagnosis::Check::Kind::Pods:
+            return pb::COVERAGE_KIND_PODS;
+        case diagnosis::Check::Kind::Udp:
+            return pb::COVERAGE_KIND_UDP;
+        case diagnosis::Check::Kind::Links:
+            return pb::COVERAGE_KIND_LINKS;
+        case diagnosis::Check::Kind::SerfStatuses:
+            return pb::COVERAGE_KIND_SERF_STATUSES;
+        case diagnosis::Check::Kind::Servers:
+            return pb::COVERAGE_KIND_SERVERS;
+        case diagnosis::Check::Kind::Ring:
+            return pb::COVERAGE_KIND_RING;
+        case diagnosis::Check::Kind::RingSettings:
+            return pb::COVERAGE_KIND_RING_SETTINGS;
+        case diagnosis::Check::Kind::UserState:
+            return pb::COVERAGE_KIND_USER_STATE;
+        case diagnosis::Check::Kind::Raft:
+            return pb::COVERAGE_KIND_RAFT;
+    }
+    return std::nullopt;
+}
+
+std::optional<pb::CoverageState> toWire(diagnosis::Check::State value) {
+    switch (value) {
+        case diagnosis::Check::State::Checked:
+            return pb::COVERAGE_STATE_CHECKED;
+        case diagnosis::Check::State::Partial:
+            return pb::COVERAGE_STATE_PARTIAL;
+        case diagnosis::Check::State::Pending:
+            return pb::COVERAGE_STATE_PENDING;
+        case diagnosis::Check::State::NotChecked:
+            return pb::COVERAGE_STATE_NOT_CHECKED;
+    }
+    return std::nullopt;
+}
+
+std::optional<pb::RequestedProbe> toWire(diagnosis::Probe value) {
+    switch (value) {
+        case diagnosis::Probe::Poll:
+            return pb::REQUESTED_PROBE_POLL;
+        case diagnosis::Probe::AddressPoll:
+            return pb::REQUESTED_PROBE_ADDRESS_POLL;
+        case diagnosis::Probe::PingSeries:
+            return pb::REQUESTED_PROBE_PING_SERIES;
+        case diagnosis::Probe::PaddedPings:
+            return pb::REQUESTED_PROBE_PADDED_PINGS;
+        case diagnosis::Probe::IndirectProbes:
+            return pb::REQUESTED_PROBE_INDIRECT_PROBES;
+        case diagnosis::Probe::AddressLookup:
+            return pb::REQUESTED_PROBE_ADDRESS_LOOKUP;
+        case diagnosis::Probe::StatusLookup:
+            return pb::REQUESTED_PROBE_STATUS_LOOKUP;
+        case diagnosis::Probe::ProtocolCheck:
+            return pb::REQUESTED_PROBE_PROTOCOL_CHECK;
+    }
+    return std::nullopt;
+}
+
+std::optional<pb::ChangeKind> toWire(diagnosis::Change::Kind value) {
+    switch (value) {
+        case diagnosis::Change::Kind::Joined:
+            return pb::CHANGE_KIND_JOINED;
+        case diagnosis::Change::Kind::Suspected:
+            return pb::CHANGE_KIND_SUSPECTED;
+        case diagnosis::Change::Kind::Died:
+            return pb::CHANGE_KIND_DIED;
+        case diagnosis::Change::Kind::Returned:
+            return pb::CHANGE_KIND_RETURNED;
+        case diagnosis::Change::Kind::Left:
+            return pb::CHANGE_KIND_LEFT;
+        case diagnosis::Change::Kind::Disputed:
+            return pb::CHANGE_KIND_DISPUTED;
+        case diagnosis::Change::Kind::Replaced:
+            return pb::CHANGE_KIND_REPLACED;
+        case diagnosis::Change::Kind::TagsChanged:
+            return pb::CHANGE_KIND_TAGS_CHANGED;
+        case diagnosis::Change::Kind::Moved:
+            return pb::CHANGE_KIND_MOVED;
+        case diagnosis::Change::Kind::Restarted:
+            return pb::CHANGE_KIND_RESTARTED;
+        case diagnosis::Change::Kind::ConnectionLost:
+            return pb::CHANGE_KIND_CONNECTION_LOST;
+        case diagnosis::Change::Kind::ConnectionRestored:
+            return pb::CHANGE_KIND_CONNECTION_RESTORED;
+    }
+    return std::nullopt;
+}
+
+std::optional<pb::FindingEventKind> toWire(diagnosis::FindingEvent::Kind value) {
+    switch (value) {
+        case diagnosis::FindingEvent::Kind::Began:
+            return pb::FINDING_EVENT_KIND_BEGAN;
+        case diagnosis::FindingEvent::Kind::Restored:
+            return pb::FINDING_EVENT_KIND_RESTORED;
+        case diagnosis::FindingEvent::Kind::Changed:
+            return pb::FINDING_EVENT_KIND_CHANGED;
+        case diagnosis::FindingEvent::Kind::Ended:
+            return pb::FINDING_EVENT_KIND_ENDED;
+    }
+    return std::nullopt;
+}
+
+std::optional<pb::SuspicionSource> toWire(diagnosis::SuspicionSource value) {
+    switch (value) {
+        case diagnosis::SuspicionSource::Direct:
+            return pb::SUSPICION_SOURCE_DIRECT;
+        case diagnosis::SuspicionSource::Relayed:
+            return pb::SUSPICION_SOURCE_RELAYED;
+        case diagnosis::SuspicionSource::PushPull:
+            return pb::SUSPICION_SOURCE_PUSH_PULL;
+    }
+    return std::nullopt;
+}
+
 std::optional<pb::InboundStatus> toWire(diagnosis::InboundStatus value) {
     switch (value) {
         case diagnosis::InboundStatus::NotRequested:

@@ -1,7 +1,6 @@
 #include <algorithm>
 
 #include "engine/base/key_parser.h"
-#include "engine/diagnosis/archive/archive.h"
 #include "engine/recording/codec/mapping.h"
 
 namespace swimscope::recording::codec {
@@ -104,25 +103,72 @@ void map(Mapper& mapper, pb::PollerMetrics& pb, events::PollerMetrics& value) {
     PB_DELTA(total_bytes_received, totalBytesReceived);
 }
 
+/// Elements that the other side lacks stay zero.
+template <std::size_t Size>
+void mapCounts(Mapper& mapper, google::protobuf::RepeatedField<std::uint64_t>& field,
+               std::array<std::uint64_t, Size>& counts) {
+    if (mapper.isEncoding()) {
+        field.Add(counts.begin(), counts.end());
+    } else {
+        std::copy_n(field.begin(), std::min(Size, static_cast<std::size_t>(field.size())),
+                    counts.begin());
+    }
+}
+
+void map(Mapper& mapper, pb::DurationStats& pb, swim::DurationStats& value) {
+    PB_FIELD(count, count);
+    PB_FIELD(total, total);
+    PB_FIELD(last, last);
+    PB_FIELD(max, max);
+}
+
 void map(Mapper& mapper, pb::NodeCounters& pb, swim::Counters& value) {
     PB_FIELD(rejected, rejected);
     PB_FIELD(health, health);
+    // A recording keeps only the counters that the GUI displays.
+    if (mapper.isEncoding() && !mapper.isStream()) {
+        return;
+    }
+    PB_FIELD(packets_in, packetsIn);
+    PB_FIELD(packets_out, packetsOut);
+    PB_FIELD(bytes_in, bytesIn);
+    PB_FIELD(bytes_out, bytesOut);
+    PB_FIELD(streams_in, streamsIn);
+    PB_FIELD(streams_out, streamsOut);
+    PB_FIELD(stream_bytes_in, streamBytesIn);
+    PB_FIELD(stream_bytes_out, streamBytesOut);
+    PB_FIELD(duplicates, duplicates);
+    PB_FIELD(stream_faults, streamFaults);
+    PB_FIELD(misdirected_pings, misdirectedPings);
+    PB_FIELD(probes, probes);
+    PB_FIELD(probes_failed, probesFailed);
+    PB_FIELD(refutations, refutations);
+    PB_FIELD(alive_applied, aliveApplied);
+    PB_FIELD(suspect_applied, suspectApplied);
+    PB_FIELD(dead_applied, deadApplied);
+    PB_FIELD(probes_degraded, probesDegraded);
+    PB_FIELD(timeouts_degraded, timeoutsDegraded);
+    PB_FIELD(push_pulls_refused, pushPullsRefused);
+    PB_FIELD(gossip_rounds, gossipRounds);
+    PB_FIELD(queued, queued);
+    PB_FIELD(size_local, sizeLocal);
+    PB_FIELD(size_remote, sizeRemote);
+    mapCounts(mapper, *pb.mutable_messages(), value.messages);
+    mapCounts(mapper, *pb.mutable_packet_faults(), value.packetFaults);
+    PB_MESSAGE(probe_times, probeTimes);
+    PB_MESSAGE(push_pull_times, pushPullTimes);
 }
 
 void map(Mapper& mapper, pb::NodeMetrics& pb, events::NodeMetrics& value) {
-    using diagnosis::Archive;
-    if (mapper.isStream()) {
-        return pb.set_archive(std::string(base::asText(Archive::save(value))));
-    }
-    if (!pb.archive().empty()) {
-        mapper.require(Archive::load(base::asBytes(pb.archive()), value) ==
-                       Archive::LoadResult::Loaded);
-        return;
-    }
     PB_FIELD(dropped, dropped);
     PB_FIELD(encrypted, encrypted);
     PB_MESSAGE(payload_limits, payloadLimits);
     value.counters.modify([&](auto& counters) { map(mapper, *pb.mutable_counters(), counters); });
+    if (mapper.isDecoding() || mapper.isStream()) {
+        PB_FIELD(lost, lost);
+        mapCounts(mapper, *pb.mutable_members(), value.members);
+        PB_FIELD(id, id);
+    }
 }
 
 void map(Mapper& mapper, pb::MemberListing& pb, events::MemberListing& value) {
@@ -199,21 +245,13 @@ void map(Mapper& mapper, pb::QueryReceived& pb, apps::QueryReceived& value) {
     PB_OPTIONAL(conflicts_with, conflictsWith);
 }
 
-void map(Mapper& mapper, pb::TagFilter& pb, std::pair<std::string, std::string>& value) {
-    PB_FIELD(key, first);
-    PB_FIELD(value, second);
-}
-
 void map(Mapper& mapper, pb::MessageSent& pb, events::MessageSent& value) {
     value.omitted += mapper.redact(value.payload);
     PB_FIELD(id, id);
     PB_FIELD(group_id, group);
     PB_FIELD(delivery, delivery);
     PB_REPEATED(nodes, nodes);
-    std::vector<std::pair<std::string, std::string>> tags(value.tags->begin(), value.tags->end());
-    mapper.mapEach(*pb.mutable_tags(), tags,
-                   [&](auto& stored, auto& tag) { map(mapper, stored, tag); });
-    value.tags = apps::Tags(tags.begin(), tags.end());
+    mapTags(mapper, *pb.mutable_tags(), value.tags);
     PB_FIELD(name, name);
     PB_FIELD(payload, payload);
     PB_FIELD(omitted, omitted);
@@ -363,6 +401,10 @@ bool map(Mapper& mapper, pb::SessionEvent& pb, events::SessionEvent& value) {
     PB_ALTERNATIVE(message_sent, events::MessageSent);
     PB_ALTERNATIVE(query_response, apps::QueryResponse);
     PB_ALTERNATIVE(query_finished, apps::QueryFinished);
+    PB_ALTERNATIVE(status, events::StatusUpdated);
+    PB_ALTERNATIVE(change, diagnosis::Change);
+    PB_ALTERNATIVE(finding_event, diagnosis::FindingEvent);
+    PB_ALTERNATIVE(suspected_node, diagnosis::SuspectedNode);
     if (mapper.isEncoding() && !mapper.isStream()) {
         return false;
     }

@@ -42,31 +42,12 @@ void mapAckPayload(Mapper& mapper, pb::AckPayload& pb, Reference node, base::Byt
     }
 }
 
-void map(Mapper& mapper, pb::FetchSucceeded& pb, poller::MemberView& value) {
-    PB_FIELD(observer, observer);
-    PB_FIELD(address, address);
-    PB_FIELD(expected_name, expectedName);
-    PB_FIELD(name_before, nameBefore);
-    PB_FIELD(name_after, nameAfter);
-    PB_MESSAGE(rows, rows);
-    PB_FIELD(requested_at, requestedAt);
-    PB_FIELD(received_at, receivedAt);
-    PB_DELTA(wire_bytes, wireBytes);
-    PB_FIELD(encrypted, encrypted);
-    PB_FIELD(key_index, keyIndex);
-    PB_FIELD(expects_encryption, expectsEncryption);
-    PB_FIELD(compressed, compressed);
-    PB_FIELD(tcp_only, tcpOnly);
-    PB_FIELD(partial, partial);
-    PB_FIELD(reason, reason);
-    map(mapper, *pb.mutable_user_state(), value);
-    mapper.require(value.requestedAt <= value.receivedAt);
-}
-
 void map(Mapper& mapper, pb::FetchSucceeded& pb, poller::FetchSucceeded& value) {
     auto view = copyOrDefault(value.view);
     map(mapper, pb, *view);
-    value.view = std::move(view);
+    if (mapper.isDecoding()) {
+        value.view = std::move(view);
+    }
 }
 
 void map(Mapper& mapper, pb::FetchFailed& pb, poller::FetchFailed& value) {
@@ -304,21 +285,6 @@ void map(Mapper& mapper, pb::ProbeFailed& pb, swim::ProbeFailed& value) {
     PB_FIELD(nacks_received, nacksReceived);
 }
 
-void map(Mapper& mapper, pb::MemberRole& pb, apps::MemberRole& value) {
-    PB_FIELD(product, product);
-    PB_FIELD(role, role);
-    PB_FIELD(datacenter, datacenter);
-    PB_FIELD(region, region);
-    PB_FIELD(segment, segment);
-    PB_FIELD(partition, partition);
-    PB_FIELD(version, version);
-    PB_FIELD(node_id, nodeId);
-    PB_FIELD(expect, expect);
-    PB_FIELD(is_bootstrap, isBootstrap);
-    PB_FIELD(is_non_voter, isNonVoter);
-    PB_FIELD(advertises_wan_port, advertisesWanPort);
-}
-
 void map(Mapper& mapper, pb::SerfMemberAddress& pb, apps::SerfMemberAddress& value) {
     PB_FIELD(name, name);
     PB_FIELD(address, address);
@@ -383,6 +349,49 @@ void map(Mapper& mapper, pb::RuleDisabled& pb, diagnosis::RuleDisabled& value) {
 }
 
 }  // namespace
+
+void map(Mapper& mapper, pb::FetchSucceeded& pb, poller::MemberView& value) {
+    const std::uint64_t start = mapper.expansion();
+    PB_FIELD(observer, observer);
+    PB_FIELD(address, address);
+    PB_FIELD(expected_name, expectedName);
+    PB_FIELD(name_before, nameBefore);
+    PB_FIELD(name_after, nameAfter);
+    PB_MESSAGE(rows, rows);
+    PB_FIELD(requested_at, requestedAt);
+    PB_FIELD(received_at, receivedAt);
+    PB_DELTA(wire_bytes, wireBytes);
+    PB_FIELD(encrypted, encrypted);
+    PB_FIELD(key_index, keyIndex);
+    PB_FIELD(expects_encryption, expectsEncryption);
+    PB_FIELD(compressed, compressed);
+    PB_FIELD(tcp_only, tcpOnly);
+    PB_FIELD(partial, partial);
+    PB_FIELD(reason, reason);
+    map(mapper, *pb.mutable_user_state(), value);
+    mapper.require(value.requestedAt <= value.receivedAt);
+    if (mapper.isDecoding()) {
+        // The size of the view includes shared rows, and the expansion includes temporary objects.
+        const std::uint64_t size =
+            value.rows.size() * sizeof(poller::ViewRow) + value.userState.size();
+        value.lease = mapper.retain(sizeof(value) + std::min(size, mapper.expansion() - start));
+    }
+}
+
+void map(Mapper& mapper, pb::MemberRole& pb, apps::MemberRole& value) {
+    PB_FIELD(product, product);
+    PB_FIELD(role, role);
+    PB_FIELD(datacenter, datacenter);
+    PB_FIELD(region, region);
+    PB_FIELD(segment, segment);
+    PB_FIELD(partition, partition);
+    PB_FIELD(version, version);
+    PB_FIELD(node_id, nodeId);
+    PB_FIELD(expect, expect);
+    PB_FIELD(is_bootstrap, isBootstrap);
+    PB_FIELD(is_non_voter, isNonVoter);
+    PB_FIELD(advertises_wan_port, advertisesWanPort);
+}
 
 bool map(Mapper& mapper, pb::Input& pb, diagnosis::Input& value) {
     static_assert(std::variant_size_v<diagnosis::Input> == 33,

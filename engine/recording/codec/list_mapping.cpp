@@ -145,6 +145,8 @@ void encodeList(Mapper& mapper, pb::List& pb, ListKind kind, Items items) {
                 pb.set_base(i);
             }
         }
+        mapper.charge(recent[pb.base()].items.size() + items.size(), sizeof(ListItem));
+        mapper.charge(items.size(), sizeof(poller::ViewRow));
     }
     updateRecentLists(recent, pb, [&] { return std::move(items); });
 }
@@ -160,6 +162,9 @@ RecentList& decodeList(Mapper& mapper, const pb::List& pb, ListKind kind) {
 
 void map(Mapper& mapper, pb::List& pb, poller::ViewRows& value) {
     if (mapper.isEncoding()) {
+        mapper.require(value.size() <= poller::kMaxRows);
+        mapper.require(std::ranges::adjacent_find(value, {}, &poller::ViewRow::name) ==
+                       value.end());
         Items items;
         items.reserve(value.size());
         for (poller::ViewRow row : value) {

@@ -19,6 +19,7 @@ template <typename Element, typename Map>
 void mapList(Mapper& mapper, pb::List& pb, ListKind kind, std::vector<Element>& elements,
              Map mapItem) {
     if (mapper.isEncoding()) {
+        mapper.charge(elements.size(), sizeof(Element));
         std::vector<ListItem> items(elements.size());
         for (std::size_t i = 0; i < items.size(); ++i) {
             mapItem(items[i], elements[i]);

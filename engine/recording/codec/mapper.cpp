@@ -42,10 +42,11 @@ std::optional<Record> takeRecord(base::BytesView& bytes) {
 }  // namespace
 
 bool Mapper::charge(std::uint64_t count, std::size_t size) {
-    if (isDecoding() && require(count <= kMaxEntryExpansion)) {
+    if (require(count <= kMaxEntryExpansion)) {
         m_expansion += count * size;
-        require(m_expansion - m_entryStart <= kMaxEntryExpansion &&
-                m_expansion <= kMaxSegmentExpansion);
+        require(m_expansion - m_entryStart <= maxEntryExpansion());
+        // The owner of an encoder ends the segment in time, and a stream has no end.
+        require(isEncoding() || m_expansion <= kMaxSegmentExpansion);
     }
     return m_isValid;
 }
@@ -55,7 +56,7 @@ std::size_t Mapper::redact(base::Bytes& payload) const {
 }
 
 Reference Mapper::define(std::string_view content) {
-    if (content.empty()) {
+    if (content.empty() || !charge(content.size())) {
         return 0;
     }
     if (const auto known = m_tables.references.find(content); known != m_tables.references.end()) {
@@ -99,7 +100,7 @@ bool Mapper::write(int number, const google::protobuf::MessageLite& message, bas
 }
 
 std::optional<Record> Mapper::read(base::BytesView& bytes) {
-    m_entryStart = m_expansion;
+    beginEntry();
     while (m_isValid && !bytes.empty()) {
         const std::optional<Record> record = takeRecord(bytes);
         if (!require(record &&
@@ -109,7 +110,9 @@ std::optional<Record> Mapper::read(base::BytesView& bytes) {
         if (record->number == pb::Segment::kHeaderFieldNumber) {
             reset();
             pb::Header header;
-            m_isNewerVersion = parse(header, record->content) && header.version() > kFormatVersion;
+            if (parse(header, record->content) && header.version() > 0) {
+                m_version = header.version();
+            }
             m_hasHeader = require(header.version() == kFormatVersion) && charge(kHeaderCost);
         } else if (record->number == pb::Segment::kDefinitionFieldNumber) {
             addDefinition(record->content);
@@ -126,10 +129,14 @@ bool Mapper::parse(google::protobuf::MessageLite& message, std::string_view cont
 }
 
 base::Error Mapper::error() const {
-    return {
-        m_isNewerVersion
-            ? base::phrase("Cannot read the recording: it requires a newer version of Swimscope")
-            : base::phrase("Cannot read the recording: the data is damaged")};
+    if (m_version > kFormatVersion) {
+        return {
+            base::phrase("Cannot read the recording: it requires a newer version of Swimscope")};
+    }
+    if (m_version < kFormatVersion) {
+        return {base::phrase("Cannot read the recording: an older version of Swimscope made it")};
+    }
+    return {base::phrase("Cannot read the recording: the data is damaged")};
 }
 
 void Mapper::addDefinition(std::string_view content) {

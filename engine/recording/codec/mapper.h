@@ -1,6 +1,7 @@
 #pragma once
 
 #include <any>
+#include <array>
 #include <cstdint>
 #include <deque>
 #include <map>
@@ -16,6 +17,8 @@
 
 #include "engine/base/bytes.h"
 #include "engine/base/result.h"
+#include "engine/diagnosis/cluster_status.h"
+#include "engine/poller/fetch/view_budget.h"
 #include "engine/recording/codec/limits.h"
 #include "engine/wire/identity.h"
 #include "recording.pb.h"
@@ -35,6 +38,15 @@ enum class ListKind : std::uint8_t {
     Silences,
     Notifications,
     RingInstances,
+    Findings,
+    Checks,
+    Partitions,
+    PendingNodes,
+    ProbeRequests,
+    Successors,
+    PodNames,
+    StateVersions,
+    RingRows,
 };
 
 struct ListItem {
@@ -51,6 +63,22 @@ struct RecentList {
     /// The decoder's result for `items`, and the number of bytes that a copy of it costs.
     std::any decoded = {};
     std::uint64_t decodedBytes = 0;
+};
+
+/// One member of a status; see pb::MemberDelta.
+struct MemberRow {
+    enum Field : std::uint8_t {
+        Identity,
+        Evaluation,
+        UncountedObservers,
+        DisagreeingObservers,
+        LastResponse,
+        LossRate,
+        FieldCount
+    };
+    std::array<std::uint64_t, FieldCount> numbers{};
+    /// The decoded size of the evaluation.
+    std::uint64_t bytes = 0;
 };
 
 /// A field of pb::Segment.
@@ -84,6 +112,11 @@ public:
         std::map<FieldId, std::uint64_t> previousValues;
         /// The last quantized coordinate for each node name.
         std::unordered_map<Reference, std::vector<std::int64_t>> coordinates;
+        /// The base of the next pb::StatusDelta, and the numbers of its members.
+        diagnosis::ClusterStatusRef status = std::make_shared<diagnosis::ClusterStatus>();
+        std::vector<MemberRow> members;
+        /// The last input of each observer since that status.
+        std::map<std::string, poller::MemberViewRef> polledViews;
     };
 
     /// See SegmentEncoder::Purpose for `isStream`, and SegmentDecoder for `origin`.
@@ -95,16 +128,27 @@ public:
     bool omitsPayloads() const { return m_mode == Mode::EncodeWithoutPayloads; }
     bool isStream() const { return m_isStream; }
     bool isValid() const { return m_isValid; }
+    base::Instant origin() const { return m_origin; }
     Tables& tables() { return m_tables; }
 
     /// Makes the mapper invalid unless `condition` is true. Returns isValid().
     bool require(bool condition) { return m_isValid = m_isValid && condition; }
     /// Counts `count` decoded objects of `size` bytes toward the expansion limits. Returns
-    /// isValid(). Call it before allocating an amount of memory that the input controls.
+    /// isValid(). Call it before allocating an amount of memory that the input controls. The
+    /// encoder must count at least as much as the decoder, so that it writes only readable entries.
     bool charge(std::uint64_t count, std::size_t size = 1);
     /// Returns the number of bytes charged so far.
     std::uint64_t expansion() const { return m_expansion; }
     void resetExpansion() { m_expansion = 0; }
+    /// Restarts the count toward the limit of one entry.
+    void beginEntry() { m_entryStart = m_expansion; }
+    /// Returns the limit on the decoded size of one entry, which is lower for the encoder.
+    std::uint64_t maxEntryExpansion() const {
+        return kMaxEntryExpansion / (isEncoding() ? kEncoderMargin : 1);
+    }
+    /// Counts `bytes` toward retainedBytes() until the result is destroyed.
+    poller::ViewBudget::Lease retain(std::size_t bytes) { return m_views.lease(bytes); }
+    std::size_t retainedBytes() const { return SIZE_MAX - m_views.availableBytes(); }
     /// Clears a payload that must not be recorded. Returns the number of bytes removed.
     std::size_t redact(base::Bytes& payload) const;
 
@@ -129,14 +173,24 @@ public:
     template <typename Pb, typename Value, typename Map = void (*)(Mapper&, Pb&, Value&)>
     Reference mapDefinition(Reference stored, Value& value, Map mapFields) {
         Pb message;
+        charge(sizeof(Pb) + sizeof(Value));
         if (isEncoding()) {
             mapFields(*this, message, value);
             require(message.ByteSizeLong() <= kMaxMessageBytes);
             return define(message.SerializeAsString());
         }
-        if (charge(sizeof(Pb) + sizeof(Value)) && parse(message, resolve(stored))) {
+        if (parse(message, resolve(stored))) {
             mapFields(*this, message, value);
         }
+        return stored;
+    }
+
+    /// Like mapDefinition(), but the instants do not depend on the time of the entry.
+    template <typename Pb, typename Value, typename Map = void (*)(Mapper&, Pb&, Value&)>
+    Reference mapShared(Reference stored, Value& value, Map mapFields) {
+        const base::Instant now = std::exchange(m_tables.now, m_origin);
+        stored = mapDefinition<Pb>(stored, value, mapFields);
+        m_tables.now = now;
         return stored;
     }
 
@@ -152,8 +206,10 @@ public:
     /// Calls `mapElement(stored, value)` for each element of a repeated field.
     template <typename Field, typename Value, typename Map>
     void mapEach(Field& field, std::vector<Value>& values, Map mapElement) {
-        if (isDecoding() && charge(static_cast<std::size_t>(field.size()), sizeof(Value))) {
-            values.resize(static_cast<std::size_t>(field.size()));
+        const std::size_t count =
+            isEncoding() ? values.size() : static_cast<std::size_t>(field.size());
+        if (charge(count, sizeof(Value))) {
+            values.resize(count);
         }
         for (std::size_t i = 0; i < values.size() && m_isValid; ++i) {
             if (isEncoding()) {
@@ -197,9 +253,11 @@ private:
     bool m_isStream;
     base::Instant m_origin;
     Tables m_tables;
+    poller::ViewBudget m_views{SIZE_MAX};
     bool m_isValid = true;
     bool m_hasHeader = false;
-    bool m_isNewerVersion = false;
+    /// The version of the last header.
+    std::uint32_t m_version = kFormatVersion;
     /// Number of definitions that the encoder has written.
     std::size_t m_writtenCount = 0;
     std::uint64_t m_expansion = 0;

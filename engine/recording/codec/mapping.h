@@ -3,6 +3,7 @@
 #include <concepts>
 #include <memory>
 
+#include "engine/apps/user_state.h"
 #include "engine/recording/codec/enum_mapping.h"
 #include "engine/recording/codec/mapper.h"
 #include "engine/recording/entry.h"
@@ -35,6 +36,7 @@ Reference convert(Mapper& mapper, Reference stored, base::IpAddress& value);
 Reference convert(Mapper& mapper, Reference stored, wire::IdentityRef& value);
 Reference convert(Mapper& mapper, Reference stored, base::Phrase& value);
 Reference convert(Mapper& mapper, Reference stored, base::LocalizedText& value);
+/// A code that this version lacks is decoded as CauseCode::Unknown.
 Reference convert(Mapper& mapper, Reference stored, diagnosis::CauseCode& value);
 
 /// Convert a field that is stored as the difference from its previous value.
@@ -47,6 +49,18 @@ void map(Mapper& mapper, pb::Member& pb, swim::Member& value);
 void map(Mapper& mapper, pb::SavedMember& pb, diagnosis::SavedMember& value);
 void map(Mapper& mapper, pb::HistoryRestored& pb, diagnosis::HistoryRestored& value);
 void map(Mapper& mapper, pb::List& pb, poller::ViewRows& value);
+void map(Mapper& mapper, pb::FetchSucceeded& pb, poller::MemberView& value);
+void map(Mapper& mapper, pb::MemberRole& pb, apps::MemberRole& value);
+void map(Mapper& mapper, pb::UndecodedPart& pb, apps::UndecodedPart& value);
+/// Omits the heartbeat, which is the value of a list item.
+void map(Mapper& mapper, pb::RingInstance& pb, apps::RingInstance& value);
+void mapTags(Mapper& mapper, google::protobuf::RepeatedPtrField<pb::Tag>& field,
+             base::Shared<apps::Tags>& tags);
+/// Maps a status as the difference from Mapper::Tables::status, and replaces that status.
+void map(Mapper& mapper, pb::StatusDelta& pb, events::StatusUpdated& value);
+void map(Mapper& mapper, pb::Change& pb, diagnosis::Change& value);
+void map(Mapper& mapper, pb::FindingEvent& pb, diagnosis::FindingEvent& value);
+void map(Mapper& mapper, pb::SuspectedNode& pb, diagnosis::SuspectedNode& value);
 /// Maps a push/pull user state. The decoded bytes are equivalent to the original, not identical.
 void map(Mapper& mapper, pb::UserState& pb, poller::MemberView& value);
 /// Return false if the type of the alternative is unknown or not on the allow-list.

@@ -11,8 +11,6 @@ namespace codec {
 namespace {
 
 void mapKeyframe(Mapper& mapper, pb::Keyframe& pb, Keyframe& value) {
-    PB_FIELD(analyzer_state, analyzerState);
-    PB_MESSAGE(history, history);
     const auto mapRecord = [&mapper](pb::EventRecord& stored, events::EventRecord& record) {
         stored.set_observer(convert(mapper, stored.observer(), record.observer));
         stored.set_instant(convert(mapper, stored.instant(), record.instant));
@@ -45,10 +43,6 @@ bool mapContent(Mapper& mapper, pb::Entry& pb, decltype(Entry::content)& value) 
     }
     if (auto* keyframe = mapper.select<Keyframe>(pb.has_keyframe(), value)) {
         mapKeyframe(mapper, *pb.mutable_keyframe(), *keyframe);
-        return true;
-    }
-    if (mapper.select<Evaluation>(pb.has_evaluation(), value)) {
-        pb.mutable_evaluation();
         return true;
     }
     return false;
@@ -103,6 +97,14 @@ bool isRoutine(const Entry& entry, bool isStream) {
     return fetch && !fetch->view;
 }
 
+/// Lets the next status refer to the view of an input.
+void rememberView(Mapper& mapper, const Entry& entry) {
+    const auto* input = std::get_if<diagnosis::Input>(&entry.content);
+    if (const auto* fetch = std::get_if<poller::FetchSucceeded>(input)) {
+        mapper.tables().polledViews[diagnosis::observerKey(*fetch->view)] = fetch->view;
+    }
+}
+
 }  // namespace
 
 }  // namespace codec
@@ -138,20 +140,24 @@ bool SegmentEncoder::encode(const Entry& entry, base::Bytes& out) {
     codec::Mapper& mapper = m_impl->mapper;
     codec::Mapper::Tables& tables = mapper.tables();
     const std::pair previousTimes(tables.now, tables.wallOffset);
+    mapper.beginEntry();
     Entry copy = entry;
     pb::Entry message;
     codec::mapTimes(mapper, message, copy);
     if (codec::mapContent(mapper, message, copy.content)) {
+        codec::rememberView(mapper, entry);
         return mapper.write(pb::Segment::kEntryFieldNumber, message, out);
     }
     std::tie(tables.now, tables.wallOffset) = previousTimes;
     return true;
 }
 
+std::uint64_t SegmentEncoder::expansion() const {
+    return m_impl->mapper.expansion();
+}
+
 struct SegmentDecoder::Impl {
     codec::Mapper mapper;
-    /// Time of the last input or evaluation.
-    base::Instant analyzerTime = codec::kMinInstant;
 };
 
 SegmentDecoder::SegmentDecoder(base::Instant origin)
@@ -162,6 +168,10 @@ SegmentDecoder::~SegmentDecoder() = default;
 
 void SegmentDecoder::resetExpansionLimit() {
     m_impl->mapper.resetExpansion();
+}
+
+std::size_t SegmentDecoder::retainedBytes() const {
+    return m_impl->mapper.retainedBytes();
 }
 
 std::uint64_t SegmentDecoder::expansion() const {
@@ -183,10 +193,8 @@ base::Result<std::optional<Entry>> SegmentDecoder::decode(base::BytesView& bytes
         if (!codec::mapContent(mapper, message, entry.content)) {
             continue;
         }
-        if (message.has_input() || message.has_evaluation()) {
-            mapper.require(entry.at >= std::exchange(m_impl->analyzerTime, entry.at));
-        }
         if (mapper.isValid()) {
+            codec::rememberView(mapper, entry);
             return std::optional(std::move(entry));
         }
     }

@@ -35,7 +35,7 @@ void map(Mapper& mapper, pb::SerfEvent& pb, apps::SerfSlotEvent& value) {
         pb.set_omitted(pb.omitted() + mapper.redact(value.payload));
     }
     PB_FIELD(payload, payload);
-    if (mapper.isDecoding() && pb.omitted() > 0 && mapper.charge(pb.omitted())) {
+    if (mapper.charge(pb.omitted()) && mapper.isDecoding() && pb.omitted() > 0) {
         value.payload.assign(pb.omitted(), 0);
     }
 }
@@ -43,12 +43,6 @@ void map(Mapper& mapper, pb::SerfEvent& pb, apps::SerfSlotEvent& value) {
 void map(Mapper& mapper, pb::SerfEventSlot& pb, apps::SerfEventSlot& value) {
     PB_FIELD(ltime, ltime);
     PB_REPEATED_MESSAGE(events, events);
-}
-
-void map(Mapper& mapper, pb::UndecodedPart& pb, apps::UndecodedPart& value) {
-    PB_FIELD(name, name);
-    PB_FIELD(size, size);
-    mapper.charge(value.size);
 }
 
 void map(Mapper& mapper, pb::Matcher& pb, apps::AlertmanagerMatcher& value) {
@@ -83,20 +77,6 @@ void map(Mapper& mapper, pb::Notification& pb, apps::AlertmanagerNotification& v
     PB_FIELD(firing, firing);
     PB_FIELD(resolved, resolved);
     PB_FIELD(organization, organization);
-    mapper.charge(value.firing, sizeof(std::uint64_t));
-    mapper.charge(value.resolved, sizeof(std::uint64_t));
-}
-
-void map(Mapper& mapper, pb::RingInstance& pb, apps::RingInstance& value) {
-    PB_FIELD(id, id);
-    PB_FIELD(address, address);
-    PB_FIELD(state, state);
-    PB_FIELD(zone, zone);
-    PB_FIELD(read_only, readOnly);
-    PB_FIELD(token_count, tokenCount);
-    PB_FIELD(registered, registered);
-    PB_FIELD(ownership, ownership);
-    mapper.charge(value.tokenCount, sizeof(std::uint32_t));
 }
 
 /// Maps records whose order has no meaning. Each record is stored once as a definition.
@@ -156,7 +136,7 @@ void map(Mapper& mapper, pb::Ring& pb, apps::RingState::Ring& value) {
     PB_FIELD(key, key);
     mapList(mapper, *pb.mutable_instances(), ListKind::RingInstances, value.instances,
             [&](ListItem& item, apps::RingInstance& instance) {
-                item.key = mapper.mapDefinition<pb::RingInstance>(item.key, instance, map);
+                item.key = mapper.mapDefinition<pb::RingInstance>(item.key, instance, codec::map);
                 item.value = convert(mapper, item.value, instance.heartbeat);
             });
 }
@@ -173,6 +153,31 @@ bool map(Mapper& mapper, pb::UserState& pb, apps::UserState& value) {
     return false;
 }
 
+/// Returns the number of bytes that apps::encodeUserState() creates for data of which only the size
+/// is stored. The result cannot overflow.
+std::uint64_t countFillerBytes(const apps::UserState& state) {
+    std::uint64_t total = 0;
+    const auto add = [&total](std::uint64_t count, std::size_t size) {
+        total += std::min(count, kMaxFillerBytes + 1) * size;
+    };
+    for (const apps::UndecodedPart& part : apps::undecodedParts(state, {})) {
+        add(part.size, 1);
+    }
+    if (const auto* alertmanager = std::get_if<apps::AlertmanagerState>(&state)) {
+        for (const apps::AlertmanagerNotification& notification : alertmanager->notifications) {
+            add(notification.firing, sizeof(std::uint64_t));
+            add(notification.resolved, sizeof(std::uint64_t));
+        }
+    } else if (const auto* rings = std::get_if<apps::RingState>(&state)) {
+        for (const apps::RingState::Ring& ring : rings->rings) {
+            for (const apps::RingInstance& instance : ring.instances) {
+                add(instance.tokenCount, sizeof(std::uint32_t));
+            }
+        }
+    }
+    return total;
+}
+
 bool hasEventWithKeys(const apps::UserState& state) {
     const auto* serf = std::get_if<apps::SerfPushPull>(&state);
     return serf && std::ranges::any_of(serf->events, [](const auto& slot) {
@@ -183,36 +188,66 @@ bool hasEventWithKeys(const apps::UserState& state) {
 
 }  // namespace
 
-void map(Mapper& mapper, pb::UserState& pb, poller::MemberView& value) {
-    base::Bytes& bytes = value.userState;
+void map(Mapper& mapper, pb::UndecodedPart& pb, apps::UndecodedPart& value) {
+    PB_FIELD(name, name);
+    PB_FIELD(size, size);
+}
+
+void map(Mapper& mapper, pb::RingInstance& pb, apps::RingInstance& value) {
+    PB_FIELD(id, id);
+    PB_FIELD(address, address);
+    PB_FIELD(state, state);
+    PB_FIELD(zone, zone);
+    PB_FIELD(read_only, readOnly);
+    PB_FIELD(token_count, tokenCount);
+    PB_FIELD(registered, registered);
+    PB_FIELD(ownership, ownership);
+}
+
+static void decodeState(Mapper& mapper, pb::UserState& pb, poller::MemberView& view) {
+    mapper.require(pb.omitted() <= wire::kMaxStream);
+    view.omitted = {pb.omitted(), pb.omitted_digest(), pb.is_redacted(), pb.is_restored()};
+    apps::UserState state;
+    if (!map(mapper, pb, state)) {
+        convert(mapper, pb.bytes(), view.userState);
+        return;
+    }
+    const std::uint64_t filler = countFillerBytes(state);
+    if (mapper.require(filler <= kMaxFillerBytes) && mapper.charge(filler)) {
+        view.userState = apps::encodeUserState(state);
+        mapper.charge(view.userState.size());
+    }
+}
+
+static void encodeState(Mapper& mapper, pb::UserState& pb, poller::MemberView& view) {
+    base::Bytes& bytes = view.userState;
     apps::UserState state = apps::decodeUserState(bytes);
+    const std::uint64_t filler = countFillerBytes(state);
+    const bool isTooLarge = filler > kMaxFillerBytes;
     const bool isRedacted =
-        value.omitted.isRedacted || mapper.omitsPayloads() || hasEventWithKeys(state);
-    const bool isRecognized = map(mapper, pb, state);
-    if (mapper.isDecoding()) {
-        mapper.require(pb.omitted() <= wire::kMaxStream);
-        value.omitted = {pb.omitted(), pb.omitted_digest(), pb.is_redacted()};
-        if (isRecognized && mapper.isValid()) {
-            bytes = apps::encodeUserState(state);
-            mapper.charge(bytes.size());
-        } else if (pb.has_bytes()) {
-            convert(mapper, pb.bytes(), bytes);
-        } else {
-            // Older recordings have a size without a digest, which cannot be compared.
-            value.omitted.isRestored = pb.omitted() > 0 && pb.omitted_digest() == 0;
-        }
-    } else if (isRecognized) {
+        view.omitted.isRedacted || mapper.omitsPayloads() || hasEventWithKeys(state);
+    pb.set_is_restored(view.omitted.isRestored);
+    if (!isTooLarge && map(mapper, pb, state)) {
+        mapper.charge(filler + bytes.size());
         pb.set_is_redacted(isRedacted);
-    } else if (value.omitted.size > 0) {
-        pb.set_omitted(value.omitted.size);
-        pb.set_omitted_digest(value.omitted.digest);
+    } else if (view.omitted.size > 0) {
+        pb.set_omitted(std::min(view.omitted.size, wire::kMaxStream));
+        pb.set_omitted_digest(view.omitted.digest);
     } else if (bytes.empty()) {
         return;
-    } else if (!mapper.omitsPayloads() && !apps::containsKeys(bytes)) {
+    } else if (!isTooLarge && !mapper.omitsPayloads() && !apps::containsKeys(bytes)) {
         pb.set_bytes(convert(mapper, 0, bytes));
-    } else if (!value.partial) {
-        pb.set_omitted(bytes.size());
+    } else if (!view.partial) {
+        pb.set_omitted(std::min(bytes.size(), wire::kMaxStream));
         pb.set_omitted_digest(apps::digestByValue(bytes));
+    }
+}
+
+void map(Mapper& mapper, pb::UserState& pb, poller::MemberView& value) {
+    if (mapper.isEncoding()) {
+        encodeState(mapper, pb, value);
+    } else {
+        decodeState(mapper, pb, value);
     }
 }
 

@@ -124,9 +124,10 @@ Reference convertPhrase(Mapper& mapper, Reference stored, base::Phrase& phrase, 
 }  // namespace
 
 double convert(Mapper& mapper, double stored, double& value) {
-    if (mapper.isDecoding() && mapper.require(std::abs(stored) <= kMaxMagnitude)) {
+    if (mapper.isDecoding()) {
         value = stored;
     }
+    mapper.require(std::abs(value) <= kMaxMagnitude);
     return value;
 }
 
@@ -198,9 +199,8 @@ Reference convert(Mapper& mapper, Reference stored, diagnosis::CauseCode& value)
     if (mapper.isEncoding()) {
         return mapper.define(diagnosis::causeName(value));
     }
-    const auto code = diagnosis::parseCauseCode(mapper.resolve(stored));
-    mapper.require(code.has_value());
-    value = code.value_or(value);
+    value =
+        diagnosis::parseCauseCode(mapper.resolve(stored)).value_or(diagnosis::CauseCode::Unknown);
     return stored;
 }
 
@@ -234,8 +234,22 @@ static void map(Mapper& mapper, pb::FindingStage& pb, diagnosis::FindingStage& v
     PB_FIELD(text, text);
 }
 
+/// A code is printed without escaping, so it may contain only the characters of the known codes.
+static bool isValidCode(std::string_view code) {
+    constexpr std::size_t kMaxCodeBytes = 64;
+    return code.size() <= kMaxCodeBytes &&
+           code.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") ==
+               std::string_view::npos;
+}
+
 void map(Mapper& mapper, pb::Finding& pb, diagnosis::Finding& value) {
-    PB_FIELD(cause, cause);
+    if (value.unknownCode.empty()) {
+        PB_FIELD(cause, cause);
+    }
+    if (value.cause == diagnosis::CauseCode::Unknown) {
+        PB_FIELD(cause, unknownCode);
+        mapper.require(isValidCode(value.unknownCode));
+    }
     PB_FIELD(severity, severity);
     PB_FIELD(subject, subject);
     PB_FIELD(text, text);
@@ -256,6 +270,18 @@ void map(Mapper& mapper, pb::Finding& pb, diagnosis::Finding& value) {
     PB_FIELD(is_acknowledged, isAcknowledged);
     PB_REPEATED_MESSAGE(stages, stages);
     mapper.require(value.occurrences > 0 && value.culpritCount <= value.nodes.size());
+}
+
+void mapTags(Mapper& mapper, google::protobuf::RepeatedPtrField<pb::Tag>& field,
+             base::Shared<apps::Tags>& tags) {
+    std::vector<std::pair<std::string, std::string>> pairs(tags->begin(), tags->end());
+    mapper.mapEach(field, pairs, [&](pb::Tag& pb, auto& value) {
+        PB_FIELD(key, first);
+        PB_FIELD(value, second);
+    });
+    if (mapper.isDecoding()) {
+        tags = apps::Tags(pairs.begin(), pairs.end());
+    }
 }
 
 void map(Mapper& mapper, pb::Member& pb, swim::Member& value) {

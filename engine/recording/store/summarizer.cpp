@@ -114,7 +114,7 @@ void Summarizer::writeFinding(const OpenFinding& row, const Value& until) {
         {"INSERT INTO findings VALUES (?1, ?2, max(?2, ?3), ?3 NOTNULL, ?4, ?5, ?6, ?7, ?8) "
          "ON CONFLICT (id) DO UPDATE SET until_ms = max(from_ms, ?3), is_resolved = ?3 NOTNULL, "
          "code = ?5, severity = ?6, title = ?7, data = ?8",
-         {finding.id, row.since, until, row.detectedAt, diagnosis::causeName(finding.cause),
+         {finding.id, row.since, until, row.detectedAt, finding.code(),
           diagnosis::severityName(finding.severity), toEnglishColumn(finding.text),
           encodeFinding(finding)}});
 }

@@ -279,7 +279,6 @@ diagnosis::HistoryRestored queryLastState(Database& database) {
         "SELECT from_ms, data FROM findings "
         "WHERE NOT is_resolved AND coalesce(until_ms, ?) = ? LIMIT ?",
         {observedUntil, end, diagnosis::kMaxFindings}, [&](const Row& row) {
-            // This version may lack the finding's code.
             if (auto finding = decodeFinding(row.blob(1))) {
                 FindingSpan span{{row.time(0), end}, false, *std::move(finding)};
                 removeLaterStages(span);

@@ -41,21 +41,19 @@ public:
 };
 
 /// The clocks and the recording, which a session needs even if its engine runs elsewhere.
-class AnalyzerEnvironment {
+class RecordingEnvironment {
 public:
-    virtual ~AnalyzerEnvironment() = default;
+    virtual ~RecordingEnvironment() = default;
 
     /// Returns the readings of the other clocks at the session's time `now`.
     virtual ClockReading clocksAt(base::Instant now) const = 0;
-    /// Returns the CPU time that the session has used.
-    virtual base::Duration cpuTime() const = 0;
     /// Returns the destination of the session's recording, or null if it is not recorded.
     virtual recording::EntrySink* recorder() const = 0;
 };
 
 /// Everything that a live session needs from this host. LiveDriver implements it with the
 /// operating system, and the tests implement it with the simulator.
-class Environment : public AnalyzerEnvironment {
+class Environment : public RecordingEnvironment {
 public:
     /// Binds TCP and UDP on all addresses; see net::Sockets::bind().
     virtual base::Result<std::unique_ptr<Transport>> openTransport(
@@ -65,6 +63,8 @@ public:
     /// Returns the source address of the route to `peer`, or nullopt if there is no route.
     virtual std::optional<base::IpAddress> findRoute(const base::IpAddress& peer) const = 0;
     virtual std::uint64_t drawSeed() = 0;
+    /// Returns the CPU time that the session has used.
+    virtual base::Duration cpuTime() const = 0;
 };
 
 }  // namespace swimscope::session

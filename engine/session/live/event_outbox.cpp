@@ -19,7 +19,7 @@ void EventOutbox::report(events::SessionEvent event) {
         m_connection = *state;
     }
     flush();
-    m_ready.push_back(makeRecord(std::move(event)));
+    release(makeRecord(std::move(event)));
 }
 
 void EventOutbox::reportAppEvent(apps::AppEvent event) {
@@ -33,13 +33,11 @@ void EventOutbox::reportAppEvent(apps::AppEvent event) {
     }
 }
 
-std::vector<events::EventRecord> EventOutbox::take() {
+void EventOutbox::release(events::EventRecord record) {
     if (recording::EntrySink* recorder = m_environment.recorder()) {
-        for (const events::EventRecord& record : m_ready) {
-            recorder->add({record.instant, record.wallTime, record.event});
-        }
+        recorder->add({record.instant, record.wallTime, record.event});
     }
-    return std::exchange(m_ready, {});
+    m_ready.push_back(std::move(record));
 }
 
 void EventOutbox::batchJoins(std::vector<swim::Member> members) {
@@ -59,15 +57,16 @@ void EventOutbox::defer(events::SessionEvent event) {
 }
 
 void EventOutbox::flush() {
-    std::move(m_deferred.begin(), m_deferred.end(), std::back_inserter(m_ready));
-    m_deferred.clear();
+    for (events::EventRecord& record : std::exchange(m_deferred, {})) {
+        release(std::move(record));
+    }
     m_batchDeadline.reset();
     std::vector<swim::Member> members = std::exchange(m_joins, {});
     if (members.size() >= kMinJoinBatch) {
-        return m_ready.push_back(makeRecord(swim::Event(swim::NodeJoinBatch{std::move(members)})));
+        return release(makeRecord(swim::Event(swim::NodeJoinBatch{std::move(members)})));
     }
     for (swim::Member& member : members) {
-        m_ready.push_back(makeRecord(swim::Event(swim::NodeJoined{std::move(member)})));
+        release(makeRecord(swim::Event(swim::NodeJoined{std::move(member)})));
     }
 }
 

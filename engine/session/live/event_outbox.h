@@ -20,7 +20,7 @@ inline constexpr swim::CommandId kInternalIds = swim::CommandId{1} << 63;
 /// event releases both first, which preserves the order.
 class EventOutbox {
 public:
-    explicit EventOutbox(const AnalyzerEnvironment& environment) : m_environment(environment) {}
+    explicit EventOutbox(const RecordingEnvironment& environment) : m_environment(environment) {}
 
     /// Sets the time of the events that follow.
     void setTime(base::Instant now) { m_now = now; }
@@ -41,8 +41,8 @@ public:
     void flush();
     /// Returns when flush() must be called to report the batched joins.
     std::optional<base::Instant> deadline() const { return m_batchDeadline; }
-    /// Returns the events that are ready, and adds them to the recording.
-    std::vector<events::EventRecord> take();
+    /// Returns the events that are ready. They are already part of the recording.
+    std::vector<events::EventRecord> take() { return std::exchange(m_ready, {}); }
 
     /// Returns the last reported connection state.
     const events::ConnectionState& connection() const { return m_connection; }
@@ -50,8 +50,10 @@ public:
 
 private:
     events::EventRecord makeRecord(events::SessionEvent event) const;
+    /// Makes an event ready. It is recorded at once, so that a status precedes all later inputs.
+    void release(events::EventRecord record);
 
-    const AnalyzerEnvironment& m_environment;
+    const RecordingEnvironment& m_environment;
     base::Instant m_now{};
     std::vector<events::EventRecord> m_ready;
     std::vector<events::EventRecord> m_deferred;

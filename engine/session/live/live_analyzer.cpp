@@ -1,6 +1,7 @@
 #include "engine/session/live/live_analyzer.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "engine/session/limits.h"
@@ -10,7 +11,7 @@ namespace swimscope::session {
 namespace {
 
 /// A routine input rarely changes the status of a healthy cluster. Its evaluation waits this
-/// many times longer than kEvaluateDelayFactor, which saves CPU time in a session and in a replay.
+/// many times longer than kEvaluateDelayFactor, which saves CPU time.
 constexpr int kRoutineDelayFactor = 10;
 
 /// Returns true for successful probes and for the inputs that the session repeats on every tick.
@@ -28,29 +29,29 @@ bool isRoutineInput(const diagnosis::Input& input) {
 
 }  // namespace
 
-LiveAnalyzer::LiveAnalyzer(base::Instant now, const AnalyzerEnvironment& environment,
-                           EventOutbox& outbox)
+LiveAnalyzer::LiveAnalyzer(base::Instant now, const Environment& environment, EventOutbox& outbox)
     : m_environment(environment),
       m_outbox(outbox),
-      m_analyzer(environment),
       m_status(std::make_shared<const diagnosis::ClusterStatus>()),
       m_clocks(environment.clocksAt(now)) {}
 
 void LiveAnalyzer::start(base::Instant now, const diagnosis::HistoryRestored& history) {
-    m_analyzer.apply(now, diagnosis::WallClockSynced{m_environment.clocksAt(now).wall});
+    recordAndApply(now, diagnosis::WallClockSynced{m_environment.clocksAt(now).wall});
     if (history != diagnosis::HistoryRestored()) {
-        m_analyzer.apply(now, history);
+        recordAndApply(now, history);
     }
     evaluate(now);
 }
 
-base::Status LiveAnalyzer::startFromState(base::Instant now, base::BytesView state) {
-    m_now = now;
-    return m_analyzer.load(now, state);
+bool LiveAnalyzer::recordAndApply(base::Instant now, const diagnosis::Input& input) {
+    if (recording::EntrySink* recorder = m_environment.recorder()) {
+        recorder->add({now, m_environment.clocksAt(now).wall, input});
+    }
+    return m_analyzer.apply(now, input);
 }
 
 void LiveAnalyzer::apply(base::Instant now, const diagnosis::Input& input) {
-    if (m_analyzer.apply(syncClocks(now), input)) {
+    if (recordAndApply(syncClocks(now), input)) {
         m_changed = true;
         scheduleEvaluation(now, m_status->headline.isHealthy() && isRoutineInput(input));
     }
@@ -68,18 +69,23 @@ bool LiveAnalyzer::acknowledge(base::Instant now, const std::string& member, boo
 void LiveAnalyzer::scheduleEvaluation(base::Instant now, bool isRoutine) {
     const int factor = kEvaluateDelayFactor * (isRoutine ? kRoutineDelayFactor : 1);
     const base::Instant due =
-        now + std::clamp(factor * m_analyzer.evaluationTime(), m_delay, kMaxEvaluateDelay);
+        now + std::clamp(factor * m_evaluationTime, m_delay, kMaxEvaluateDelay);
     m_deadline = std::min(due, m_deadline.value_or(due));
 }
 
 void LiveAnalyzer::evaluate(base::Instant now) {
     m_deadline.reset();
-    if (m_phase == Phase::CatchingUp || isClosed()) {
+    if (m_phase == Phase::CatchingUp || m_isHeld || isClosed()) {
         return;
     }
-    diagnosis::ClusterStatusRef status = m_analyzer.evaluate(syncClocks(now));
-    std::vector<events::SessionEvent> changes =
-        recording::takeAnalyzerEvents(*m_analyzer, *status, !std::exchange(m_hasEvaluated, true));
+    const base::Instant analyzerTime = syncClocks(now);
+    const base::Duration start = m_environment.cpuTime();
+    diagnosis::ClusterStatusRef status = m_analyzer.evaluate(analyzerTime);
+    m_evaluationTime = m_environment.cpuTime() - start;
+    std::vector<events::SessionEvent> changes;
+    std::ranges::move(m_analyzer.takeChanges(), std::back_inserter(changes));
+    std::ranges::move(m_analyzer.takeFindingEvents(), std::back_inserter(changes));
+    std::ranges::move(m_analyzer.takeSuspicionChanges(), std::back_inserter(changes));
     const bool idle = std::exchange(m_changed, false) && changes.empty();
     m_delay = idle ? std::min(2 * m_delay, kTickInterval) : kEvaluateDelay;
     for (events::SessionEvent& change : changes) {
@@ -89,6 +95,11 @@ void LiveAnalyzer::evaluate(base::Instant now) {
         m_status = std::move(status);
         m_outbox.report(events::StatusUpdated{m_status});
     }
+}
+
+void LiveAnalyzer::setHeld(base::Instant now, bool isHeld) {
+    m_isHeld = isHeld;
+    evaluateIfChanged(now);
 }
 
 void LiveAnalyzer::tick(base::Instant now) {
@@ -138,16 +149,17 @@ base::Instant LiveAnalyzer::syncClocks(base::Instant now) {
     m_now = std::max(m_now, now);
     const ClockReading reading = m_environment.clocksAt(m_now);
     if (m_clocks.detectSuspend(reading)) {
-        m_analyzer.apply(m_now, diagnosis::SystemResumed{});
+        recordAndApply(m_now, diagnosis::SystemResumed{});
     }
     if (m_clocks.detectWallClockJump(reading)) {
-        m_analyzer.apply(m_now, diagnosis::WallClockSynced{reading.wall});
+        recordAndApply(m_now, diagnosis::WallClockSynced{reading.wall});
     }
     return m_now;
 }
 
 void LiveAnalyzer::close(base::Instant now) {
     if (!isClosed()) {
+        m_isHeld = false;
         evaluate(now);
         m_phase = Phase::Closed;
     }

@@ -4,22 +4,20 @@
 #include <optional>
 #include <string>
 
+#include "engine/diagnosis/analyzer.h"
 #include "engine/session/limits.h"
 #include "engine/session/live/event_outbox.h"
-#include "engine/session/live/recording_analyzer.h"
 
 namespace swimscope::session {
 
-/// Drives the Analyzer of a live cluster. It batches events into evaluations and reports the
-/// results.
+/// Drives the Analyzer of a live cluster. It records the inputs, batches them into evaluations and
+/// reports the results.
 class LiveAnalyzer {
 public:
-    LiveAnalyzer(base::Instant now, const AnalyzerEnvironment& environment, EventOutbox& outbox);
+    LiveAnalyzer(base::Instant now, const Environment& environment, EventOutbox& outbox);
 
     /// Restores `history` and evaluates.
     void start(base::Instant now, const diagnosis::HistoryRestored& history);
-    /// Starts from the result of diagnosis::Analyzer::saveState() instead. Fails if it is invalid.
-    base::Status startFromState(base::Instant now, base::BytesView state);
     /// Re-evaluates periodically, because a missing response produces no event. Called from
     /// ClusterMonitor::tick().
     void tick(base::Instant now);
@@ -39,8 +37,8 @@ public:
     }
     /// Passes an input to the analyzer and schedules an evaluation if one is required.
     void apply(base::Instant now, const diagnosis::Input& input);
-    bool isUdpUnavailable() const { return m_analyzer->isUdpUnavailable(); }
-    base::Duration probeTimeout() const { return m_analyzer->probeTimeout(); }
+    bool isUdpUnavailable() const { return m_analyzer.isUdpUnavailable(); }
+    base::Duration probeTimeout() const { return m_analyzer.probeTimeout(); }
     /// Applies diagnosis::NodeAcknowledged and reports the new status at once. Returns false if the
     /// node is not dead or, when clearing, not acknowledged.
     bool acknowledge(base::Instant now, const std::string& member, bool acknowledged);
@@ -56,7 +54,8 @@ public:
     std::optional<base::Instant> deadline() const { return m_deadline; }
     /// Returns the status from the last evaluation. It is empty before the first one.
     const diagnosis::ClusterStatus& status() const { return *m_status; }
-    diagnosis::HistoryRestored saveHistory() const { return m_analyzer->saveHistory(); }
+    /// While held, inputs are applied but not evaluated. Releasing the hold evaluates them.
+    void setHeld(base::Instant now, bool isHeld);
     /// Runs a final evaluation and stops evaluating.
     void close(base::Instant now);
     bool isClosed() const { return m_phase == Phase::Closed; }
@@ -64,14 +63,16 @@ public:
 private:
     enum class Phase : std::uint8_t { Running, Paused, CatchingUp, Closed };
 
+    /// Adds the input to the recording and applies it. Returns true if an evaluation is required.
+    bool recordAndApply(base::Instant now, const diagnosis::Input& input);
     void scheduleEvaluation(base::Instant now, bool isRoutine);
     /// Checks for suspend and wall clock jumps, and returns the analyzer's current time. Called
     /// before each event and evaluation.
     base::Instant syncClocks(base::Instant now);
 
-    const AnalyzerEnvironment& m_environment;
+    const Environment& m_environment;
     EventOutbox& m_outbox;
-    RecordingAnalyzer m_analyzer;
+    diagnosis::Analyzer m_analyzer;
     diagnosis::ClusterStatusRef m_status;
     ClockJumpDetector m_clocks;
     /// The analyzer's time. It never decreases, although events can arrive slightly late.
@@ -81,7 +82,9 @@ private:
     std::optional<base::Instant> m_deadline;
     bool m_changed = false;
     Phase m_phase = Phase::Running;
-    bool m_hasEvaluated = false;
+    bool m_isHeld = false;
+    /// The CPU time of the last evaluation.
+    base::Duration m_evaluationTime{};
 };
 
 }  // namespace swimscope::session

@@ -190,10 +190,6 @@ void LiveDriver::add(recording::Entry entry) {
     m_recorder->add(std::move(entry));
 }
 
-bool LiveDriver::needsKeyframe() const {
-    return m_extraSink->needsKeyframe() || m_recorder->needsKeyframe();
-}
-
 std::uint64_t LiveDriver::drawSeed() {
     return randomSeed();
 }

@@ -44,7 +44,6 @@ private:
     std::uint64_t drawSeed() override;
     recording::EntrySink* recorder() const override { return m_entrySink; }
     void add(recording::Entry entry) override;
-    bool needsKeyframe() const override;
 
     /// Calls `input` with the current time, delivers the events and arms the timer.
     void run(const std::function<void(base::Instant)>& input);

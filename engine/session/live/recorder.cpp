@@ -20,14 +20,11 @@ Recorder::~Recorder() {
 
 void Recorder::add(recording::Entry entry) {
     const std::lock_guard lock(m_mutex);
-    const bool isKeyframe = std::holds_alternative<recording::Keyframe>(entry.content);
     if (std::get_if<diagnosis::Change>(std::get_if<events::SessionEvent>(&entry.content))) {
         m_hasChange = true;
         m_wakeUp.notify_one();
     }
-    if (m_queue.push(std::move(entry)) && isKeyframe) {
-        m_needsKeyframe = false;
-    }
+    m_queue.push(std::move(entry));
     if (m_queue.bytes() >= kEarlyCommitBytes) {
         m_wakeUp.notify_one();
     }
@@ -113,9 +110,6 @@ void Recorder::run(recording::RecordingSettings settings) {
             writer.interrupt();
         } else if (!entries.empty()) {
             writer.commit();
-        }
-        if (writer.needsKeyframe() && (reconfiguration || hasOverflowed || !entries.empty())) {
-            m_needsKeyframe = true;
         }
     }
 }

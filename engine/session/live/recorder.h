@@ -1,6 +1,5 @@
 #pragma once
 
-#include <atomic>
 #include <condition_variable>
 #include <deque>
 #include <mutex>
@@ -23,7 +22,6 @@ public:
     ~Recorder() override;
 
     void add(recording::Entry entry) override;
-    bool needsKeyframe() const override { return m_needsKeyframe; }
     /// See recording::SessionWriter::reconfigure(). Returns before the change takes effect.
     void reconfigure(recording::RecordingSettings settings, bool clear);
     recording::RecordingState state() const;
@@ -46,7 +44,6 @@ private:
     std::uint32_t m_changeCommits = 0;
     recording::RecordingState m_state;
     std::deque<events::SessionNotice> m_notices;
-    std::atomic<bool> m_needsKeyframe = true;
     std::thread m_thread;
 };
 

@@ -1,6 +1,5 @@
 #include "engine/session/remote/entry_feed.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "engine/session/entry_queue.h"
@@ -15,29 +14,22 @@ struct EntryFeed::Subscription {
 
 void EntryFeed::add(recording::Entry entry) {
     const std::lock_guard lock(m_mutex);
-    auto* keyframe = std::get_if<recording::Keyframe>(&entry.content);
-    if (keyframe) {
-        keyframe->context = m_context.records();
-    } else if (const auto* event = std::get_if<events::SessionEvent>(&entry.content)) {
-        m_context.add({0, entry.at, entry.wallTime, *event});
-    }
+    const bool canStart = !std::exchange(m_hasEntries, true) || recording::canFollowKeyframe(entry);
     std::erase_if(m_subscriptions, [](const auto& subscription) { return subscription.expired(); });
     for (const std::weak_ptr<Subscription>& weak : m_subscriptions) {
         const std::shared_ptr<Subscription> subscription = weak.lock();
-        if (!subscription || subscription->hasKeyframe == (keyframe != nullptr)) {
+        if (!subscription || !(subscription->hasKeyframe || canStart)) {
             continue;
         }
-        subscription->hasKeyframe = true;
+        if (!std::exchange(subscription->hasKeyframe, true)) {
+            subscription->entries.push(
+                {entry.at, entry.wallTime, recording::makeKeyframe(m_context)});
+        }
         subscription->entries.push(entry);
     }
-}
-
-bool EntryFeed::needsKeyframe() const {
-    const std::lock_guard lock(m_mutex);
-    return std::ranges::any_of(m_subscriptions, [](const std::weak_ptr<Subscription>& weak) {
-        const std::shared_ptr<Subscription> subscription = weak.lock();
-        return subscription && !subscription->hasKeyframe;
-    });
+    if (const auto* event = std::get_if<events::SessionEvent>(&entry.content)) {
+        m_context.add({0, entry.at, entry.wallTime, *event});
+    }
 }
 
 std::shared_ptr<EntryFeed::Subscription> EntryFeed::subscribe() {
@@ -77,6 +69,7 @@ void EntrySender::flush() {
         return m_channel.send(Refusal{entries.error().phrase()});
     }
     base::Bytes block;
+    std::uint64_t blockStart = m_encoder.expansion();
     for (const recording::Entry& entry : *entries) {
         if (!m_encoder.encode(entry, block)) {
             const events::SessionNotice notice{
@@ -84,7 +77,10 @@ void EntrySender::flush() {
                 base::phrase("The remote host omitted data that exceeds the size limits.")};
             m_encoder.encode({entry.at, entry.wallTime, notice}, block);
         }
-        if (!block.empty() && (&entry == &entries->back() || block.size() >= kHistoryChunkBytes)) {
+        const bool isFull = block.size() >= kHistoryChunkBytes ||
+                            m_encoder.expansion() - blockStart >= kMaxBlockExpansion / 16;
+        if (!block.empty() && (&entry == &entries->back() || isFull)) {
+            blockStart = m_encoder.expansion();
             m_channel.send(EntryBlock{std::string(base::asText(block))});
             block.clear();
         }

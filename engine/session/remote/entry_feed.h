@@ -14,13 +14,12 @@
 namespace swimscope::session::remote {
 
 /// Passes the entries of a live session to other threads; see SessionContext::entrySink. Each
-/// subscriber receives one keyframe and then all later entries except keyframes. Thread-safe.
+/// subscriber receives a keyframe and then all later entries. Thread-safe.
 class EntryFeed final : public recording::EntrySink {
 public:
     struct Subscription;
 
     void add(recording::Entry entry) override;
-    bool needsKeyframe() const override;
 
     /// The subscription ends when the returned object is destroyed.
     std::shared_ptr<Subscription> subscribe();
@@ -35,6 +34,7 @@ private:
     std::list<std::weak_ptr<Subscription>> m_subscriptions;
     /// The events that describe the current state, for the keyframe of a new subscriber.
     events::EventDigest m_context{0, 0};
+    bool m_hasEntries = false;
     bool m_isClosed = false;
 };
 

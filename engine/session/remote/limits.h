@@ -17,6 +17,8 @@ inline constexpr std::size_t kMaxServiceRequestBytes = 16'384;
 /// Maximum decoded size of one block of entries, and the CPU time that applying the block may take.
 inline constexpr std::size_t kMaxBlockExpansion = std::size_t{320} << 20;
 inline constexpr base::Duration kMaxBlockCpuTime = std::chrono::seconds(5);
+/// Maximum size of the member views that a client retains. It exceeds the budget of a poller.
+inline constexpr std::size_t kMaxRetainedViewBytes = std::size_t{1} << 30;
 /// Maximum amount of text before the greeting, such as the output of a login script.
 inline constexpr std::size_t kMaxPreambleBytes = 65'536;
 /// A connection is closed if this much output is waiting for the peer.

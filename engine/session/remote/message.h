@@ -30,6 +30,8 @@ struct StartRequest {
     diagnosis::PodsListed pods{};
     /// The last report of the previous engine. It overrides `settings`.
     std::optional<StateReport> previous{};
+    /// The client's clock, to which the times of the history refer.
+    base::WallTime sentAt{};
 };
 /// Requests the history and then the entries of a service's cluster.
 struct AttachRequest {

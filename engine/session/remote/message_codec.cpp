@@ -125,6 +125,14 @@ std::int64_t convert(Mapper& mapper, std::int64_t stored, base::Duration& value)
     return std::clamp(value, -kLimit, kLimit).count();
 }
 
+std::int64_t convert(Mapper& mapper, std::int64_t stored, base::WallTime& value) {
+    if (mapper.isDecoding) {
+        value = base::WallTime(base::Duration(stored));
+        mapper.require(stored >= 0);
+    }
+    return value.time_since_epoch().count();
+}
+
 std::string convert(Mapper& mapper, const std::string& stored, std::string& value) {
     if (mapper.isDecoding) {
         value = stored;
@@ -475,6 +483,7 @@ void map(Mapper& mapper, pb::StartRequest& pb, StartRequest& value) {
     MAP_NESTED(settings, settings);
     MAP_FIELD(pods, pods);
     MAP_IF_PRESENT(MAP_NESTED, previous, previous);
+    MAP_FIELD(sent_at, sentAt);
     mapData(mapper, value.history);
 }
 

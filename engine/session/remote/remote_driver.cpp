@@ -26,18 +26,6 @@ std::unique_ptr<Recorder> makeRecorder(const LiveSettings& settings) {
                                                         : *settings.recording);
 }
 
-/// Returns a copy of a paused status that gives the broken connection as the cause.
-diagnosis::ClusterStatusRef markDisconnected(const diagnosis::ClusterStatus& paused) {
-    auto status = std::make_shared<diagnosis::ClusterStatus>(paused);
-    // Otherwise, the last known node states would be displayed as current.
-    status->connectionLostSince = paused.connectionLostSince.value_or(paused.at);
-    status->headline = {};
-    status->headline.health = diagnosis::Health::Warning;
-    status->headline.text = base::phrase("Remote connection lost, showing earlier data");
-    status->headline.since = paused.at;
-    return status;
-}
-
 }  // namespace
 
 RemoteDriver::RemoteDriver(net::Loop& loop, SessionConfig config, Sink sink)
@@ -140,6 +128,7 @@ void RemoteDriver::sendRequest() {
         }
         return m_launcher->send(attach);
     }
+    m_request.sentAt = readWallClock();
     m_launcher->send(m_request);
     // These commands were submitted during the first attempt to connect.
     for (const auto& [id, command] : m_pending.all()) {
@@ -258,7 +247,6 @@ void RemoteDriver::handleClosed(const Launcher::Failure& failure) {
         if (m_router) {
             m_router->stop();
         }
-        m_follower.close();
         deliverEvents();
         if (m_onFinished) {
             std::exchange(m_onFinished, {})();
@@ -297,7 +285,6 @@ void RemoteDriver::end(const base::Phrase& reason) {
     if (m_router) {
         m_router->stop();
     }
-    m_follower.close();
     m_follower.report(events::SessionEnded{reason}, readWallClock());
     failPendingCommands(reason);
 }
@@ -389,10 +376,7 @@ void RemoteDriver::deliverEvents() {
         m_pending.handleEvent(record.event);
         const auto* round =
             std::get_if<poller::PollProgress>(std::get_if<poller::PollerEvent>(&record.event));
-        auto* update = std::get_if<events::StatusUpdated>(&record.event);
-        if (update && update->status->isPaused && m_phase == Phase::Waiting) {
-            update->status = markDisconnected(*update->status);
-        } else if (std::holds_alternative<events::SessionEnded>(record.event)) {
+        if (std::holds_alternative<events::SessionEnded>(record.event)) {
             m_phase = Phase::Ended;
         } else if (round && round->done && m_launcher && std::exchange(m_isCatchingUp, false)) {
             m_reconnectDelay = kMinReconnectDelay;

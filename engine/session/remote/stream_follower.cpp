@@ -3,8 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/member_conversion.h"
+#include "engine/diagnosis/saved_history.h"
 #include "engine/platform/process.h"
+#include "engine/recording/history_lookup.h"
 #include "engine/session/remote/message.h"
 
 namespace swimscope::session::remote {
@@ -18,51 +21,47 @@ StreamFollower::StreamFollower(const std::optional<recording::RecordingSettings>
 
 diagnosis::HistoryRestored StreamFollower::beginConnection(base::WallTime now) {
     m_hasKeyframe = false;
-    m_awaitsRestore = false;
+    m_isIdentified = m_isAttached;
     if (m_isAttached) {
         m_decoder.emplace(base::Instant());
         return {};
     }
+    // The wall time of the last status must be determined before the epoch changes.
+    auto history = m_history.load(nullptr).value_or(
+        diagnosis::saveHistory(*m_status, clocksAt(m_status->at).wall));
+    history.requiresEncryption = history.requiresEncryption || m_history.requiresEncryption();
     m_now = timeAt(now);
     m_epoch = now - m_now.time_since_epoch();
     m_outbox.setTime(m_now);
     // The clock of a new engine starts at zero.
     m_decoder.emplace(m_now);
-    if (m_analyzer) {
-        m_analyzer->beginCatchUp(m_now);
-        if (!m_localNodeAddress.empty()) {
-            applyInput(m_now, diagnosis::LocalNodeStopped{m_localNodeAddress});
-        }
-    } else {
-        m_analyzer.emplace(m_now, *this, m_outbox).start(m_now, {});
-    }
-    auto history = m_history.load(nullptr).value_or(m_analyzer->saveHistory());
-    history.requiresEncryption = history.requiresEncryption || m_history.requiresEncryption();
+    m_isCatchingUp = m_status->isPaused;
+    m_heldStatus = nullptr;
     return history;
 }
 
 base::Status StreamFollower::applyBlock(base::BytesView block, base::WallTime now,
                                         base::Duration maxCpuTime) {
     m_decoder->resetExpansionLimit();
-    const base::Duration cpuDeadline = cpuTime() + maxCpuTime;
+    const base::Duration cpuDeadline = platform::threadCpuTime() + maxCpuTime;
     while (true) {
         auto decoded = m_decoder->decode(block);
         if (!decoded || !*decoded) {
             return decoded ? base::Status() : protocolError();
         }
-        if (m_decoder->expansion() > kMaxBlockExpansion || cpuTime() > cpuDeadline) {
+        if (m_decoder->expansion() > kMaxBlockExpansion ||
+            m_decoder->retainedBytes() > kMaxRetainedViewBytes ||
+            platform::threadCpuTime() > cpuDeadline) {
             return base::Error{
                 base::phrase("The results of the remote engine need too much memory or CPU time")};
         }
         recording::Entry& entry = **decoded;
-        if (std::holds_alternative<recording::Keyframe>(entry.content) ==
-            std::exchange(m_hasKeyframe, true)) {
+        const bool isKeyframe = std::holds_alternative<recording::Keyframe>(entry.content);
+        if (isKeyframe == std::exchange(m_hasKeyframe, true)) {
             return protocolError();
         }
-        if (std::holds_alternative<recording::Keyframe>(entry.content)) {
-            if (base::Status status = applyKeyframe(entry, now); !status) {
-                return status;
-            }
+        if (isKeyframe) {
+            applyKeyframe(std::move(entry), now);
             continue;
         }
         if (clocksAt(entry.at).wall > now + kMaxClockLead) {
@@ -70,80 +69,87 @@ base::Status StreamFollower::applyBlock(base::BytesView block, base::WallTime no
         }
         m_now = std::max(m_now, entry.at);
         m_outbox.setTime(m_now);
-        if (const auto* input = std::get_if<diagnosis::Input>(&entry.content)) {
-            applyInput(entry.at, *input);
-        } else if (auto* event = std::get_if<events::SessionEvent>(&entry.content)) {
-            if (const auto* started = std::get_if<events::SessionStarted>(event);
-                started && !started->name.empty()) {
-                m_localNodeAddress = started->address.toString();
-            }
-            m_outbox.report(std::move(*event));
-        } else if (!m_awaitsRestore) {
-            m_analyzer->evaluate(entry.at);
+        if (auto* input = std::get_if<diagnosis::Input>(&entry.content)) {
+            applyInput(entry.at, std::move(*input));
+        } else {
+            applyEvent(std::get<events::SessionEvent>(std::move(entry.content)));
         }
     }
 }
 
-base::Status StreamFollower::applyKeyframe(const recording::Entry& entry, base::WallTime now) {
+void StreamFollower::applyKeyframe(recording::Entry entry, base::WallTime now) {
+    // An engine that the session has started has no earlier events.
     if (!m_isAttached) {
-        return {};
+        return;
     }
-    const auto& keyframe = std::get<recording::Keyframe>(entry.content);
     m_now = entry.at;
     // If the clocks agree, the delay of the connection must not shift the service's times.
     const bool isSameClock = entry.wallTime <= now && entry.wallTime >= now - kMaxKeyframeDelay;
     m_epoch = (isSameClock ? entry.wallTime : now) - m_now.time_since_epoch();
     m_outbox.setTime(m_now);
-    m_analyzer.emplace(m_now, *this, m_outbox);
-    if (!m_analyzer->startFromState(m_now, keyframe.analyzerState)) {
-        return protocolError();
+    for (events::EventRecord& record :
+         recording::listStartEvents(std::get<recording::Keyframe>(std::move(entry.content)))) {
+        applyEvent(std::move(record.event));
     }
-    for (const events::EventRecord& record : keyframe.context) {
-        m_outbox.report(record.event);
-    }
-    return {};
 }
 
-void StreamFollower::applyInput(base::Instant at, const diagnosis::Input& input) {
-    // The engine has received this history from this analyzer.
-    if (std::holds_alternative<diagnosis::HistoryRestored>(input) && !m_isAttached) {
-        m_awaitsRestore = false;
-        return;
-    }
-    if (m_awaitsRestore && std::holds_alternative<poller::PollProgress>(input)) {
-        return;
-    }
-    if (std::holds_alternative<diagnosis::LocalNodeStopped>(input)) {
-        m_localNodeAddress.clear();
-    }
-    m_analyzer->apply(at, input);
+void StreamFollower::applyInput(base::Instant at, diagnosis::Input input) {
     if (const auto* synced = std::get_if<diagnosis::WallClockSynced>(&input)) {
         m_clockLead = synced->time - clocksAt(at).wall;
     }
-    const auto* fetched = std::get_if<poller::FetchSucceeded>(&input);
-    if (auto history = fetched ? m_history.load(fetched->view.get()) : std::nullopt) {
-        // The history has the times of this host's clock.
-        m_analyzer->apply(at, diagnosis::WallClockSynced{clocksAt(at).wall});
-        m_analyzer->apply(at, *history);
-        m_analyzer->apply(at, diagnosis::WallClockSynced{clocksAt(at).wall + m_clockLead});
-        m_awaitsRestore = !history->members.empty();
-        m_lateHistory = std::move(history);
+    if (const auto* fetched = std::get_if<poller::FetchSucceeded>(&input)) {
+        auto history = m_history.load(fetched->view.get());
+        if (!m_isIdentified && !recording::listIdentifyingNodes(*fetched->view).empty()) {
+            m_isIdentified = true;
+            m_lateHistory = std::move(history).value_or(diagnosis::HistoryRestored());
+            diagnosis::shiftHistory(*m_lateHistory, m_clockLead);
+        }
     }
-    if (const auto* round = std::get_if<poller::PollProgress>(&input); round && round->done) {
-        m_analyzer->endRound(at, /*isPaused=*/false);
+    if (m_sink != nullptr) {
+        m_sink->add({at, clocksAt(at).wall, std::move(input)});
     }
+}
+
+void StreamFollower::applyEvent(events::SessionEvent event) {
+    using diagnosis::FindingEvent;
+    if (auto* updated = std::get_if<events::StatusUpdated>(&event)) {
+        if (m_isCatchingUp) {
+            m_heldStatus = std::move(updated->status);
+        } else {
+            reportStatus(std::move(updated->status));
+        }
+        return;
+    }
+    const auto* round = std::get_if<poller::PollProgress>(std::get_if<poller::PollerEvent>(&event));
+    if (round && round->done && std::exchange(m_isCatchingUp, false) && m_heldStatus) {
+        reportStatus(std::exchange(m_heldStatus, nullptr));
+    }
+    // A new engine restores the findings that this session has already reported.
+    const auto* finding = std::get_if<FindingEvent>(&event);
+    if (finding && finding->kind == FindingEvent::Kind::Restored && m_isCatchingUp) {
+        return;
+    }
+    if (const auto* suspected = std::get_if<diagnosis::SuspectedNode>(&event)) {
+        if (suspected->suspicions.empty()) {
+            m_suspectedNodes.erase(suspected->node);
+        } else if (m_suspectedNodes.size() < diagnosis::kMaxTracked) {
+            m_suspectedNodes.insert(suspected->node);
+        }
+    }
+    m_outbox.report(std::move(event));
+}
+
+void StreamFollower::reportStatus(diagnosis::ClusterStatusRef status) {
+    m_status = std::move(status);
+    m_outbox.report(events::StatusUpdated{m_status});
 }
 
 void StreamFollower::endConnection() {
-    if (m_analyzer) {
-        m_analyzer->pause(m_now);
+    for (const std::string& node : std::exchange(m_suspectedNodes, {})) {
+        m_outbox.report(diagnosis::SuspectedNode{node, {}});
     }
-}
-
-void StreamFollower::close() {
-    if (m_analyzer) {
-        m_analyzer->close(m_now);
-    }
+    reportStatus(diagnosis::markOutdated(
+        *m_status, base::phrase("Remote connection lost, showing earlier data")));
 }
 
 void StreamFollower::report(events::SessionEvent event, base::WallTime now) {
@@ -157,20 +163,14 @@ base::Instant StreamFollower::timeAt(base::WallTime now) const {
 
 events::MemberListing StreamFollower::memberListing() const {
     events::MemberListing listing;
-    if (m_analyzer) {
-        for (const diagnosis::MemberStatus& member : m_analyzer->status().members) {
-            listing.members.push_back(diagnosis::toMember(member));
-        }
+    for (const diagnosis::MemberStatus& member : m_status->members) {
+        listing.members.push_back(diagnosis::toMember(member));
     }
     return listing;
 }
 
 ClockReading StreamFollower::clocksAt(base::Instant now) const {
     return {now, m_epoch + now.time_since_epoch()};
-}
-
-base::Duration StreamFollower::cpuTime() const {
-    return platform::threadCpuTime();
 }
 
 }  // namespace swimscope::session::remote

@@ -1,24 +1,26 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "engine/base/time.h"
 #include "engine/recording/codec/segment_codec.h"
 #include "engine/recording/history_loader.h"
-#include "engine/session/live/live_analyzer.h"
+#include "engine/session/live/event_outbox.h"
 #include "engine/session/remote/limits.h"
 
 namespace swimscope::session::remote {
 
-/// Turns the entries of a remote engine into the events of a local session, with its own analyzer.
+/// Turns the entries of a remote engine into the events and the recording of a local session. Only
+/// the engine runs an analyzer.
 ///
-/// For an engine that the session has started, the analyzer and its time continue across
-/// connections, like a paused session that resumes. For a service, each connection starts from the
-/// service's analyzer state and time. The analyzer evaluates at the same instants as the
-/// engine's, so that their findings agree. The class has no socket or clock. Not thread-safe.
-class StreamFollower final : public AnalyzerEnvironment {
+/// For an engine that the session has started, time continues across connections, like a paused
+/// session that resumes. The next engine restores the last status, and its own statuses are
+/// reported from the end of its first poll round. For a service, each connection starts from the
+/// service's status and time. The class has no socket or clock. Not thread-safe.
+class StreamFollower final : public RecordingEnvironment {
 public:
     /// `sink` receives the recording and may be null. It must outlive the follower.
     StreamFollower(const std::optional<recording::RecordingSettings>& settings, bool isAttached,
@@ -31,18 +33,17 @@ public:
     /// that exceeds kMaxBlockExpansion or takes more than `maxCpuTime` is an error.
     base::Status applyBlock(base::BytesView block, base::WallTime now,
                             base::Duration maxCpuTime = kMaxBlockCpuTime);
-    /// Returns a history that the last block has identified. The engine should restore it too.
+    /// Returns the history of the cluster that the last block has identified, or an empty one. The
+    /// engine waits for it; see HistoryRestorer.
     std::optional<diagnosis::HistoryRestored> takeLateHistory() {
         return std::exchange(m_lateHistory, std::nullopt);
     }
-    /// Pauses the status as of the last entry, which starts a gap in the recording.
+    /// Marks the last status as outdated, which starts a gap in the recording.
     void endConnection();
-    /// Stops the analyzer.
-    void close();
 
     /// Reports an event of the session itself.
     void report(events::SessionEvent event, base::WallTime now);
-    /// Returns the events reported since the last call, and adds them to the recording.
+    /// Returns the events reported since the last call.
     std::vector<events::EventRecord> takeEvents() { return m_outbox.take(); }
     const events::ConnectionState& connection() const { return m_outbox.connection(); }
     /// Returns the time of the latest entry.
@@ -53,11 +54,12 @@ public:
 
 private:
     ClockReading clocksAt(base::Instant now) const override;
-    base::Duration cpuTime() const override;
     recording::EntrySink* recorder() const override { return m_sink; }
 
-    base::Status applyKeyframe(const recording::Entry& entry, base::WallTime now);
-    void applyInput(base::Instant at, const diagnosis::Input& input);
+    void applyKeyframe(recording::Entry entry, base::WallTime now);
+    void applyInput(base::Instant at, diagnosis::Input input);
+    void applyEvent(events::SessionEvent event);
+    void reportStatus(diagnosis::ClusterStatusRef status);
 
     recording::HistoryLoader m_history;
     std::optional<diagnosis::HistoryRestored> m_lateHistory;
@@ -65,19 +67,23 @@ private:
     recording::EntrySink* const m_sink;
     /// The wall time at instant zero. This host's clock is used, because the remote one may differ.
     base::WallTime m_epoch;
-    /// The lead of the remote wall clock, which the analyzer uses, over this host's.
+    /// The lead of the remote wall clock over this host's.
     base::Duration m_clockLead{};
     /// Time of the latest entry or event.
     base::Instant m_now{};
     EventOutbox m_outbox{*this};
-    std::optional<LiveAnalyzer> m_analyzer;
     std::optional<recording::SegmentDecoder> m_decoder;
-    /// True until the engine has restored `m_lateHistory`. Its rounds omit the restored nodes until
-    /// then, so an evaluation would report those nodes as down.
-    bool m_awaitsRestore = false;
     bool m_hasKeyframe = false;
-    /// Advertised address of the remote engine's local node, while it runs one.
-    std::string m_localNodeAddress;
+    /// True once a member list of this connection has identified the cluster.
+    bool m_isIdentified = false;
+    /// The last reported status.
+    diagnosis::ClusterStatusRef m_status = std::make_shared<diagnosis::ClusterStatus>();
+    /// True from a reconnection to the end of the first poll round. `m_heldStatus` is the last
+    /// status of that time, or null.
+    bool m_isCatchingUp = false;
+    diagnosis::ClusterStatusRef m_heldStatus;
+    /// The nodes with reported suspicions, which the next engine does not know.
+    std::set<std::string> m_suspectedNodes;
 };
 
 }  // namespace swimscope::session::remote

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/diagnosis/saved_history.h"
 #include "engine/session/key_sources.h"
 #include "engine/session/settings.h"
 
@@ -130,6 +131,7 @@ base::Status StreamServer::startEngine(StartRequest request) {
         }
         previous->state.applyTo(settings);
     }
+    diagnosis::shiftHistory(request.history, std::chrono::system_clock::now() - request.sentAt);
     const auto feed = std::make_shared<EntryFeed>();
     m_sender.emplace(m_loop, feed, *m_client, /*includePayloads=*/true);
     auto config = checkSettings(std::move(settings), {.entrySink = feed,

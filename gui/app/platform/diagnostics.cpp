@@ -34,9 +34,8 @@ std::string describeActiveFindings(const diagnosis::ClusterStatus* status) {
     }
     std::string text;
     for (const diagnosis::Finding& finding : status->findings) {
-        text += std::string(diagnosis::severityName(finding.severity)) + " " +
-                diagnosis::causeName(finding.cause) + ": " + session::redact(finding.text, status) +
-                "\n";
+        text += std::string(diagnosis::severityName(finding.severity)) + " " + finding.code() +
+                ": " + session::redact(finding.text, status) + "\n";
     }
     return text;
 }

@@ -22,8 +22,7 @@ constexpr std::size_t kMaxEndedFindings = 1000;
 QString makeMuteKey(const diagnosis::Finding& finding) {
     const QStringList culprits =
         TextFormat::nodeNames(finding.nodes).mid(0, static_cast<qsizetype>(finding.culpritCount));
-    return QLatin1String(diagnosis::causeName(finding.cause)) + QLatin1Char(' ') +
-           culprits.join(QLatin1Char(' '));
+    return QLatin1String(finding.code()) + QLatin1Char(' ') + culprits.join(QLatin1Char(' '));
 }
 
 qint64 FindingsModel::Row::timeOf(const diagnosis::FindingStage& stage) const {
@@ -304,7 +303,7 @@ ExportTable FindingsModel::exportRows(const QList<int>& rows) const {
              return findingStateName(r.until != 0 ? diagnosis::FindingState::Resolved
                                                   : r.finding->state);
          }},
-        {"cause", [](const Row& r) { return causeName(r.finding->cause); }},
+        {"cause", [](const Row& r) { return r.finding->code(); }},
         {"severity", [](const Row& r) { return severityName(r.finding->severity); }},
         {"text", [](const Row& r) { return englishText(r.finding->text); }},
         {"evidence", [](const Row& r) { return englishText(r.finding->evidence); }},

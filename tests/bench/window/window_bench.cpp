@@ -27,7 +27,6 @@ constexpr auto kMeasuredTime = 20s;
 /// The output of a simulated session.
 struct Capture final : recording::EntrySink {
     void add(recording::Entry entry) override { entries.push_back(std::move(entry)); }
-    bool needsKeyframe() const override { return entries.empty(); }
 
     std::vector<recording::Entry> entries;
     std::deque<events::EventRecord> records;

@@ -961,7 +961,7 @@ TEST(Analyzer, RestoredDeadNodeIsNeverUnknown) {
         EXPECT_EQ(after.findings().front().id, before.findings().front().id);
         EXPECT_EQ(after.text(CauseCode::Dead), before.text(CauseCode::Dead));
     };
-    after.feed(WallClockSynced{now + 1min}).feed(before.analyzer().saveHistory());
+    after.feed(WallClockSynced{now + 1min}).feed(before.saveHistory(now + 30s));
     expectUnchanged();
     after.feed(poller::PollProgress{.interval = 5s});
     after.feedView(ViewBuilder("a-01").alive("a-01").alive("a-02").alive("a-03"));
@@ -1067,7 +1067,7 @@ TEST(Analyzer, RestoresOnsetFromEarlierRun) {
         EXPECT_EQ(scenario.status().find("a-03")->isStartTimeEstimated(), before);
         EXPECT_EQ(scenario.status().headline.since, died);
         EXPECT_EQ(scenario.status().headline.isStartTimeEstimated, before);
-        EXPECT_EQ(scenario.analyzer().saveHistory().members.back().isStartTimeEstimated, before);
+        EXPECT_EQ(scenario.saveHistory().members.back().isStartTimeEstimated, before);
     }
 }
 

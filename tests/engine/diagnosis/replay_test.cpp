@@ -5,7 +5,7 @@
 
 #include "engine/diagnosis/analyzer.h"
 #include "tests/support/analyzed_cluster.h"
-#include "tests/support/restored_analyzer.h"
+#include "tests/support/same_status.h"
 
 namespace swimscope::diagnosis {
 namespace {

@@ -134,7 +134,7 @@ TEST(SerfState, AcknowledgedNodeStaysDeadUntilItReturns) {
     EXPECT_FALSE(scenario.status().headline.isHealthy());
     EXPECT_TRUE(scenario.status().headline.text.english().starts_with(
         "[Acknowledged] Node reported dead: db-3"));
-    EXPECT_TRUE(scenario.analyzer().saveHistory().members.front().isAcknowledged);
+    EXPECT_TRUE(scenario.saveHistory().members.front().isAcknowledged);
     scenario.feed(NodeAcknowledged{"db-3", false});
     EXPECT_EQ(scenario.status().headline.health, Health::Warning);
     EXPECT_FALSE(scenario.analyzer().apply(scenario.now(), NodeAcknowledged{"db-3", false}));

@@ -233,7 +233,7 @@ TEST(ServerRules, RemovedServerIsOneLostServerAfterARestart) {
     pollConsul(before, {pool});
     before.status();
     test::AnalyzerFixture after;
-    after.feed(HistoryRestored{before.analyzer().saveHistory().members}).feed(NodeCountExpected{3});
+    after.feed(HistoryRestored{before.saveHistory().members}).feed(NodeCountExpected{3});
     pollConsul(after.pollRound({}), {pool});
     EXPECT_EQ(after.status().headline.text.english(), "Consul server lost in dc1: s3");
 }

@@ -14,6 +14,7 @@
 #include "tests/support/random_values.h"
 #include "tests/support/ring_state.h"
 #include "tests/support/segment_replay.h"
+#include "tests/support/status_entry.h"
 #include "tests/support/view_builder.h"
 
 namespace swimscope::recording::codec_test {
@@ -95,9 +96,8 @@ std::size_t measureGrowth(Entries entries, Entry next) {
 }
 
 /// The session events that are deliberately not recorded, in addition to those that are inputs.
-using OmittedEvents = std::tuple<swim::MessageReceived, poller::PollerResult, events::MemberListing,
-                                 events::StatusUpdated, diagnosis::Change, diagnosis::SuspectedNode,
-                                 diagnosis::FindingEvent>;
+using OmittedEvents =
+    std::tuple<swim::MessageReceived, poller::PollerResult, events::MemberListing>;
 
 template <typename Event, typename... Omitted>
 constexpr bool isOmitted(std::tuple<Omitted...>*) {
@@ -108,13 +108,12 @@ constexpr bool isOmitted(std::tuple<Omitted...>*) {
 Entries makeAllEntries(std::uint64_t seed) {
     test::ValueGenerator values(seed);
     Entries entries;
-    Keyframe keyframe{values.make<base::Bytes>(), values.make<diagnosis::HistoryRestored>(), {}};
+    Keyframe keyframe;
     const auto add = [&](auto content) {
         entries.push_back(
             makeEntry(std::move(content), values.make<base::Instant>().time_since_epoch()));
     };
     values.makeAlternatives<Input>([&](auto input) { add(Input(std::move(input))); });
-    add(Evaluation{});
     values.makeAlternatives<SessionEvent>([&]<typename Event>(Event event) {
         if constexpr (std::is_same_v<Event, events::ConnectionState>) {
             // Not recorded, so that neither a file nor a remote engine can request an approval.
@@ -155,21 +154,25 @@ base::Bytes makeAlertmanagerState(std::string_view comment) {
         .build();
 }
 
-/// Returns the inputs and evaluations of a small Serf cluster in which a node fails.
+/// Returns the inputs and statuses of a small Serf cluster in which a node fails.
 Entries recordNodeFailure(std::size_t nodes, base::Duration duration) {
     sim::ClusterOptions options = test::convergedCluster(nodes, 1);
     options.simulateSerf = true;
     test::AnalyzedCluster analysis(options);
     sim::Cluster& cluster = analysis.polled.cluster;
     Entries entries;
+    diagnosis::Analyzer analyzer;
     analysis.polled.onEvent = [&](const poller::PollerEvent& event) {
         if (const auto input = diagnosis::toInput(event)) {
+            analyzer.apply(cluster.now(), *input);
             entries.push_back(makeEntry(*input, cluster.now().time_since_epoch()));
         }
     };
     for (base::Duration elapsed{}; elapsed < duration; elapsed += 1s) {
         cluster.runFor(1s);
-        entries.push_back(makeEntry(Evaluation{}, cluster.now().time_since_epoch()));
+        entries.push_back(
+            makeEntry(SessionEvent(events::StatusUpdated{analyzer.evaluate(cluster.now())}),
+                      cluster.now().time_since_epoch()));
         if (elapsed == 3s) {
             EXPECT_TRUE(cluster.apply(sim::Kill{3}));
         }
@@ -244,7 +247,7 @@ TEST(SegmentCodec, StoresOnlyTheChangesOfAMemberListAndItsState) {
 }
 
 TEST(SegmentCodec, FollowsChangesOfTheWallClock) {
-    Entries entries{makeEntry(Evaluation{}, 1s), makeEntry(Evaluation{}, 2s),
+    Entries entries{makeEntry(test::makeStatusEvent(), 1s), makeEntry(test::makeStatusEvent(), 2s),
                     makeEntry(SessionEvent(events::SessionEnded{}), 1s)};
     entries[1].wallTime -= 24h;
     expectRoundTrip(entries);
@@ -299,7 +302,7 @@ Entries makePayloadEntries(const base::Bytes& payload) {
             makeFetch(ViewBuilder("a").state(apps::encode(state))),
             makeEntry(SessionEvent(sent)),
             makeEntry(SessionEvent(apps::QueryResponse{.payload = payload})),
-            makeEntry(Keyframe{{}, {}, {{0, {}, {}, message}}})};
+            makeEntry(Keyframe{{{0, {}, {}, message}}})};
 }
 
 TEST(SegmentCodec, KeepsOnlyTheSizeOfPayloadsByDefault) {
@@ -351,7 +354,6 @@ TEST(SegmentCodec, NeverWritesKeys) {
 TEST(SegmentCodec, OmitsRoutineEventsAndLimitsRejections) {
     Entries entries(500, makeEntry(SessionEvent(poller::InputRejected{})));
     entries.push_back(makeEntry(SessionEvent(swim::PushPullDone{}), 30s));
-    entries.push_back(makeEntry(SessionEvent(events::StatusUpdated{}), 40s));
     entries.push_back(makeEntry(SessionEvent(swim::PeerInputRejected{}), 61s));
     const Entries decoded = decodeAll(encodeAll(entries));
     ASSERT_EQ(decoded.size(), 21u);
@@ -360,8 +362,9 @@ TEST(SegmentCodec, OmitsRoutineEventsAndLimitsRejections) {
 
 TEST(SegmentCodec, StartsOverWhenTheDefinitionsGrowTooLarge) {
     const Entry fetch = makeFetch(ViewBuilder("a").alive("a").state(makeSerfState()));
-    const Entries decoded =
-        decodeAll(encodeAll({fetch, makeEntry(Keyframe{base::Bytes(65 << 20), {}, {}}), fetch}));
+    apps::AppMessage large;
+    large.bytes.resize(65 << 20);
+    const Entries decoded = decodeAll(encodeAll({fetch, makeEntry(SessionEvent(large)), fetch}));
     ASSERT_EQ(decoded.size(), 3u);
     EXPECT_EQ(dumpFields(decoded[2]), dumpFields(fetch));
 }
@@ -369,18 +372,18 @@ TEST(SegmentCodec, StartsOverWhenTheDefinitionsGrowTooLarge) {
 /// Decodes records that are given in hexadecimal and follow a valid header.
 bool isValidAfterHeader(const std::string& hex) {
     base::Bytes bytes;
-    EXPECT_TRUE(base::fromHex("0a020801" + hex, bytes));
+    EXPECT_TRUE(base::fromHex("0a020802" + hex, bytes));
     return test::replaySegment(bytes);
 }
 
 TEST(SegmentCodec, SkipsUnknownRecordsAndEntries) {
     base::Bytes bytes;
-    // An unknown record, an unknown entry at 5 ns, and an evaluation 1 ns later.
+    // An unknown record, an unknown entry at 5 ns, and a keyframe 1 ns later.
     ASSERT_TRUE(
-        base::fromHex("0a020801"
+        base::fromHex("0a020802"
                       "7a0100"
                       "1a04080a7a00"
-                      "1a0408022200",
+                      "1a0408023200",
                       bytes));
     const Entries decoded = decodeAll(bytes);
     ASSERT_EQ(decoded.size(), 1u);
@@ -395,7 +398,7 @@ TEST(SegmentCodec, LimitsRecordsWithoutAnEntry) {
         }
         return repeated;
     };
-    for (const char* record : {"7a00", "0a020801"}) {
+    for (const char* record : {"7a00", "0a020802"}) {
         EXPECT_TRUE(isValidAfterHeader(repeat(record, 100)));
         EXPECT_FALSE(isValidAfterHeader(repeat(record, 110'000)));
     }
@@ -416,19 +419,54 @@ TEST(SegmentCodec, RejectsMalformedRecords) {
     EXPECT_FALSE(isValidAfterHeader("1a05")) << "truncated record";
 }
 
-TEST(SegmentCodec, RejectsInputsThatViolateInvariants) {
-    const auto isValid = [](const Entries& entries) {
-        return test::replaySegment(encodeAll(entries));
-    };
-    EXPECT_FALSE(isValid({makeEntry(Evaluation{}, 2s), makeEntry(Evaluation{}, 1s)}));
+TEST(SegmentCodec, NeverWritesWhatTheReaderRejects) {
+    auto duplicates = std::make_shared<poller::MemberView>(*ViewBuilder("a").alive("a").build());
+    duplicates->rows.edit().push_back(ViewBuilder("a").alive("a").meta("other").build()->rows[0]);
+    poller::ReverseProbeReceived probe;
+    probe.probeCount = poller::ProbeCount{1e300, 1s};
+    // One definition expands to 300 MB.
+    diagnosis::HistoryRestored history;
+    history.members.resize(
+        300, {.name = "a", .address = {}, .since = {}, .meta = base::Bytes(1'000'000)});
+    const Entry valid = makeFetch(ViewBuilder("a").alive("a"));
 
-    auto view = std::make_shared<poller::MemberView>(*ViewBuilder("a").alive("a").build());
-    view->rows.edit().push_back(ViewBuilder("a").alive("a").meta("other").build()->rows[0]);
-    EXPECT_FALSE(isValid({makeEntry(Input(poller::FetchSucceeded{view}))}));
+    for (const Input& input :
+         {Input(poller::FetchSucceeded{duplicates}), Input(probe), Input(history)}) {
+        EXPECT_EQ(decodeAll(encodeAll({valid, makeEntry(input), valid})).size(), 2u);
+    }
+}
+
+TEST(SegmentCodec, KeepsOnlyTheSizeOfAStateWithTooManyTokens) {
+    apps::RingInstance instance;
+    instance.id = "a";
+    instance.tokenCount = 9'000'000;
+    const base::Bytes state = apps::encodeUserState(apps::RingState{{{"ring", {instance}}}, {}});
+    const Entries decoded = decodeAll(encodeAll({makeFetch(ViewBuilder("a").state(state))}));
+    EXPECT_EQ(getInput<poller::FetchSucceeded>(decoded.at(0)).view->omitted.size, state.size());
+}
+
+TEST(SegmentCodec, StreamHasAllCountersOfTheLocalNode) {
+    swim::Counters counters;
+    std::uint64_t number = 0;
+    const auto fill = [&number]<typename Field>(Field& field) {
+        if constexpr (std::is_integral_v<Field>) {
+            field = static_cast<Field>(++number);
+        } else if constexpr (std::is_same_v<Field, swim::DurationStats>) {
+            field = {++number, 3s, 1s, 2s};
+        } else {
+            field.fill(++number);
+        }
+    };
+    std::apply([&](auto&... fields) { (fill(fields), ...); }, test::tieFields(counters));
+    const Entry entry =
+        makeEntry(SessionEvent(events::NodeMetrics{counters, 1, 2, {3, 4, 5, 6}, 7}));
+    base::Bytes bytes;
+    SegmentEncoder(true, SegmentEncoder::Purpose::Stream).encode(entry, bytes);
+    EXPECT_EQ(dumpFields(decodeAll(bytes).at(0)), dumpFields(entry));
 }
 
 TEST(SegmentCodec, ReportsANewerVersion) {
-    const base::Bytes header{0x0a, 2, 8, 2};
+    const base::Bytes header{0x0a, 2, 8, 3};
     base::BytesView bytes = header;
     const auto result = SegmentDecoder().decode(bytes);
     ASSERT_FALSE(result);
@@ -476,6 +514,20 @@ TEST(TextCodec, RoundTripsFindingsAndPhrases) {
         ASSERT_TRUE(decoded);
         EXPECT_EQ(*decoded, phrase);
     }
+}
+
+TEST(TextCodec, KeepsAFindingWithAnUnknownCode) {
+    auto finding = test::ValueGenerator(1).make<diagnosis::Finding>();
+    finding.cause = diagnosis::CauseCode::Unknown;
+    finding.unknownCode = "retired-code";
+    const auto decoded = decodeFinding(encodeFinding(finding));
+    ASSERT_TRUE(decoded);
+    EXPECT_EQ(*decoded, finding);
+    EXPECT_STREQ(decoded->code(), "retired-code");
+
+    base::Bytes bytes = encodeFinding(finding);
+    bytes[base::asText(bytes).find("retired")] = 0x1b;
+    EXPECT_FALSE(decodeFinding(bytes)) << "a code cannot contain a control character";
 }
 
 TEST(TextCodec, FlattensAPhraseThatIsNestedTooDeeply) {

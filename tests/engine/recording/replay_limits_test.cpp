@@ -1,8 +1,10 @@
 // Tests the replay of recordings that are small but expensive.
 #include <gtest/gtest.h>
 
+#include "engine/diagnosis/analyzer.h"
 #include "engine/recording/replayer.h"
 #include "engine/recording/session_writer.h"
+#include "tests/support/status_entry.h"
 #include "tests/support/view_builder.h"
 
 namespace swimscope::recording::replay_limits_test {
@@ -19,21 +21,22 @@ protected:
         const std::string name = "n" + std::to_string(observer);
         const apps::RingState state{{}, {{"key", 1'000'000}}};
         const auto view = test::ViewBuilder(name).alive(name).state(apps::encodeUserState(state));
-        writer.add({{}, {}, diagnosis::Input(view.buildEvent())});
-        writer.add({{}, {}, Evaluation{}});
+        const diagnosis::Input input = view.buildEvent();
+        analyzer.apply({}, input);
+        writer.add({{}, {}, input});
+        writer.add({{}, {}, events::SessionEvent(events::StatusUpdated{analyzer.evaluate({})})});
     }
     std::unique_ptr<StoreReader> open() {
         writer.commit();
         return *StoreReader::open(writer.state().location);
     }
-    /// Returns the error of a replay, or an empty string.
+    /// Returns the reason why the segment is a gap, or an empty string.
     std::string replay(ReplayLimits limits) {
         const auto store = open();
-        const base::Status played =
-            Replayer(*store, limits).play(base::WallTime{}, [](const auto&) {});
-        return played ? "" : played.error().text();
+        return Replayer(*store, limits).seek(base::WallTime{})->damage.english();
     }
 
+    diagnosis::Analyzer analyzer;
     SessionWriter writer{RecordingSettings{}};
 };
 
@@ -50,14 +53,14 @@ TEST_F(CraftedRecording, RetainedViewsShareOneMemoryBudget) {
 
 TEST_F(CraftedRecording, CpuTimeIsLimited) {
     for (int i = 0; i < 5'000; ++i) {
-        writer.add({base::Instant(i * 1min), {}, Evaluation{}});
+        writer.add({base::Instant(i * 1min), {}, test::makeStatusEvent()});
     }
     EXPECT_TRUE(replay({.maxCpuTime = 1ms}).ends_with("too much CPU time"));
 }
 
 TEST_F(CraftedRecording, ReplayReportsProgressAndCanBeCanceled) {
     for (int i = 0; i < 100; ++i) {
-        writer.add({base::Instant(i * 1min), {}, Evaluation{}});
+        writer.add({base::Instant(i * 1min), {}, test::makeStatusEvent()});
     }
     const auto store = open();
     LoadProgress& progress = store->progress();

@@ -77,16 +77,6 @@ TEST_F(RecordedSession, ReconnectingContinuesTheHistoryAfterAGap) {
     EXPECT_GE(summary.observed[1].from, killedAt + 60s);
 }
 
-TEST_F(RecordedSession, ExpensiveEvaluationsShortenTheSegments) {
-    connect({});
-    run(2min);
-    ASSERT_EQ(openReader()->listSegments()->size(), 1u);
-    hosts.back()->readCpuTime = [time = base::Duration()]() mutable { return time += 20ms; };
-    run(2min);
-
-    EXPECT_GT(openReader()->listSegments()->size(), 2u);
-}
-
 TEST_F(RecordedSession, HealthyClusterIsEvaluatedLessOftenIfEvaluationsAreExpensive) {
     connect({});
     hosts.back()->readCpuTime = [time = base::Duration()]() mutable { return time += 2ms; };

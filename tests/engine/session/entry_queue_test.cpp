@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/session/remote/entry_feed.h"
+#include "tests/support/status_entry.h"
 #include "tests/support/view_builder.h"
 
 namespace swimscope::session::entry_queue_test {
@@ -21,7 +22,7 @@ TEST(EntryQueue, DiscardsAllEntriesAfterTheByteBudgetIsExceeded) {
     for (std::size_t i = 0; i < kPollsOverBudget; ++i) {
         queue.push(poll);
     }
-    EXPECT_FALSE(queue.push({{}, {}, recording::Evaluation{}}));
+    EXPECT_FALSE(queue.push({{}, {}, test::makeStatusEvent()}));
     EXPECT_TRUE(queue.hasOverflowed());
     EXPECT_EQ(queue.take().size(), 15u);
     EXPECT_TRUE(queue.push(poll));
@@ -32,7 +33,6 @@ TEST(EntryQueue, SlowSubscriberIsDisconnectedAtTheByteBudget) {
     remote::EntryFeed feed;
     const auto slow = feed.subscribe();
     const auto fast = feed.subscribe();
-    feed.add({{}, {}, recording::Keyframe{}});
     for (std::size_t i = 0; i < kPollsOverBudget; ++i) {
         feed.add(poll);
         EXPECT_TRUE(feed.take(*fast));

@@ -36,7 +36,7 @@ ClusterMonitor::ClusterMonitor(base::Instant now, SessionConfig config, Environm
       m_analyzer(now, environment, outbox),
       m_poller(m_config, environment),
       m_polls(m_config.settings, m_poller, outbox),
-      m_history(m_config.settings, m_poller, m_polls, m_analyzer),
+      m_history(m_config, m_poller, m_polls, m_analyzer),
       m_probes(m_config.settings, m_poller, m_analyzer, outbox),
       m_dispatcher(m_poller, environment.drawSeed()),
       m_seedChecker(m_config, m_poller) {}
@@ -53,7 +53,16 @@ void ClusterMonitor::start(base::Instant now) {
 }
 
 void ClusterMonitor::restore(base::Instant now, const diagnosis::HistoryRestored& history) {
-    m_history.restore(now, history);
+    const bool hasRestarted = m_history.handleClientHistory(now, history);
+    const std::vector<poller::PollProgress> held = std::exchange(m_heldProgress, {});
+    // The end of a round without the restored nodes would make those nodes appear down.
+    if (hasRestarted) {
+        return;
+    }
+    for (const poller::PollProgress& progress : held) {
+        Output unused;
+        handleEvent(now, progress, unused);
+    }
 }
 
 void ClusterMonitor::setPods(base::Instant now, const diagnosis::PodsListed& pods) {
@@ -213,6 +222,9 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
     const auto* pinged = std::get_if<poller::PingCompleted>(&event);
     if (isFromIgnoredNode(event)) {
         return;
+    }
+    if (std::holds_alternative<poller::PollProgress>(event) && m_history.isAwaitingClient()) {
+        return m_heldProgress.push_back(std::get<poller::PollProgress>(event));
     }
     m_probes.handleEvent(now, event);
     m_polls.handleEvent(event);

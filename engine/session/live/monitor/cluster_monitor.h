@@ -31,7 +31,7 @@ public:
     ClusterMonitor(const ClusterMonitor&) = delete;
 
     void start(base::Instant now);
-    /// See HistoryRestorer::restore().
+    /// See HistoryRestorer::handleClientHistory().
     void restore(base::Instant now, const diagnosis::HistoryRestored& history);
     /// Replaces LiveSettings::pods.
     void setPods(base::Instant now, const diagnosis::PodsListed& pods);
@@ -99,6 +99,8 @@ private:
     ProbeSchedule m_probes;
     ProbeDispatcher m_dispatcher;
     SeedChecker m_seedChecker;
+    /// The progress of the polls while HistoryRestorer::isAwaitingClient() is true.
+    std::vector<poller::PollProgress> m_heldProgress;
     /// The last diagnosis. The poller emits a check's result right after the check.
     events::EndpointDiagnosed m_lastDiagnosis;
     std::optional<std::pair<std::string, base::Endpoint>> m_ignoredNode;

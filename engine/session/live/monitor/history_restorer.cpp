@@ -58,6 +58,8 @@ diagnosis::HistoryRestored HistoryRestorer::start(const diagnosis::HistoryRestor
         requireEncryption();
     }
     if (!history.isUnconfirmed) {
+        // After a reconnection, the client has already sent its history.
+        m_isRestored = !history.members.empty();
         m_polls.addRestoredSeeds(selectNodesToPoll(history, nullptr));
         return history;
     }
@@ -70,6 +72,25 @@ void HistoryRestorer::handleView(base::Instant now, const poller::MemberView& vi
     if (const auto history = m_loader.load(&view)) {
         restore(now, *history, &view);
     }
+    confirm(now, view);
+    if (m_answer == Answer::Expected && !m_isRestored &&
+        !recording::listIdentifyingNodes(view).empty()) {
+        m_answer = Answer::Awaited;
+        m_analyzer.setHeld(now, true);
+    }
+}
+
+bool HistoryRestorer::handleClientHistory(base::Instant now,
+                                          const diagnosis::HistoryRestored& history) {
+    const bool hasRestarted =
+        history != diagnosis::HistoryRestored() && restore(now, history, nullptr);
+    if (std::exchange(m_answer, Answer::None) == Answer::Awaited) {
+        m_analyzer.setHeld(now, false);
+    }
+    return hasRestarted;
+}
+
+void HistoryRestorer::confirm(base::Instant now, const poller::MemberView& view) {
     if (!m_unconfirmed) {
         return;
     }
@@ -92,16 +113,18 @@ void HistoryRestorer::handleView(base::Instant now, const poller::MemberView& vi
     }
 }
 
-void HistoryRestorer::restore(base::Instant now, const diagnosis::HistoryRestored& history,
+bool HistoryRestorer::restore(base::Instant now, const diagnosis::HistoryRestored& history,
                               const poller::MemberView* view) {
     if (std::exchange(m_isRestored, true)) {
-        return;
+        return false;
     }
     if (history.requiresEncryption) {
         requireEncryption();
     }
     m_analyzer.apply(now, history);
-    m_polls.addRestoredSeeds(selectNodesToPoll(history, view));
+    const auto nodes = selectNodesToPoll(history, view);
+    m_polls.addRestoredSeeds(nodes);
+    return !nodes.empty();
 }
 
 void HistoryRestorer::requireEncryption() {

@@ -21,16 +21,19 @@ namespace swimscope::session {
 /// 4. The list of such a node is discarded unless it passes the identity check with addresses. A
 ///    discarded list never reaches the local node, so it cannot lead to a join.
 /// 5. The first accepted list restores the history that it matches, and ends rules 3 and 4.
+/// 6. The history of a remote engine is on the client, which responds to that list.
+///    The analyzer is held until then, because it would begin new findings.
 class HistoryRestorer {
 public:
     /// All arguments must outlive the restorer.
-    HistoryRestorer(const LiveSettings& settings, PollerHost& poller, PollSchedule& polls,
+    HistoryRestorer(const SessionConfig& config, PollerHost& poller, PollSchedule& polls,
                     LiveAnalyzer& analyzer)
-        : m_settings(settings),
+        : m_settings(config.settings),
           m_poller(poller),
           m_polls(polls),
           m_analyzer(analyzer),
-          m_loader(settings.recording) {}
+          m_loader(config.settings.recording),
+          m_answer(config.isRemote ? Answer::Expected : Answer::None) {}
 
     /// Prepares the polls, and returns the history with which the analyzer starts. `received` is
     /// SessionContext::history.
@@ -38,13 +41,22 @@ public:
     /// Call it after the analyzer has received `view` and before the next evaluation, which would
     /// begin new findings instead of continuing the saved ones.
     void handleView(base::Instant now, const poller::MemberView& view);
-    /// Restores a history that a remote client has identified, unless one has been restored.
-    void restore(base::Instant now, const diagnosis::HistoryRestored& history,
-                 const poller::MemberView* view = nullptr);
+    /// Restores a history that a remote client has identified, unless it is empty or one has been
+    /// restored. Returns true if that has restarted the poll round.
+    bool handleClientHistory(base::Instant now, const diagnosis::HistoryRestored& history);
+    /// Returns true between the first accepted list and handleClientHistory().
+    bool isAwaitingClient() const { return m_answer == Answer::Awaited; }
     /// Returns true if a history has restricted plaintext.
     bool requiresEncryption() const { return m_requiresEncryption; }
 
 private:
+    /// The state of the client's response in rule 6.
+    enum class Answer : std::uint8_t { None, Expected, Awaited };
+
+    /// Returns true if the poll round was restarted.
+    bool restore(base::Instant now, const diagnosis::HistoryRestored& history,
+                 const poller::MemberView* view);
+    void confirm(base::Instant now, const poller::MemberView& view);
     void requireEncryption();
 
     const LiveSettings& m_settings;
@@ -52,6 +64,7 @@ private:
     PollSchedule& m_polls;
     LiveAnalyzer& m_analyzer;
     recording::HistoryLoader m_loader;
+    Answer m_answer;
     std::optional<diagnosis::HistoryRestored> m_unconfirmed;
     bool m_isRestored = false;
     bool m_requiresEncryption = false;

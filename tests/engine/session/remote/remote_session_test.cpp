@@ -17,6 +17,7 @@
 #include "engine/session/remote/message.h"
 #include "engine/session/remote/stream_follower.h"
 #include "tests/engine/session/live/session_harness.h"
+#include "tests/support/status_entry.h"
 
 namespace swimscope::session::remote {
 namespace {
@@ -147,7 +148,7 @@ std::string encodeFirstResults() {
     recording::SegmentEncoder encoder(true, recording::SegmentEncoder::Purpose::Stream);
     base::Bytes block;
     encoder.encode({{}, {}, recording::Keyframe{}}, block);
-    encoder.encode({{}, {}, recording::Evaluation{}}, block);
+    encoder.encode({{}, {}, test::makeStatusEvent()}, block);
     return encodeMessage(EntryBlock{std::string(base::asText(block))});
 }
 
@@ -628,12 +629,12 @@ TEST(StreamFollower, RejectsMissingKeyframeAndFutureTimes) {
         return static_cast<bool>(follower.applyBlock(block, now));
     };
     const recording::Entry keyframe{{}, now, recording::Keyframe{}};
-    const recording::Entry evaluation{{}, now, recording::Evaluation{}};
+    const recording::Entry evaluation{{}, now, test::makeStatusEvent()};
     EXPECT_TRUE(apply({keyframe, evaluation}));
     EXPECT_FALSE(apply({evaluation}));
     EXPECT_FALSE(apply({keyframe, keyframe}));
     EXPECT_FALSE(
-        apply({keyframe, {base::Instant(2 * kMaxClockLead), now, recording::Evaluation{}}}));
+        apply({keyframe, {base::Instant(2 * kMaxClockLead), now, test::makeStatusEvent()}}));
 }
 
 TEST(StreamFollower, LimitsTheMemoryAndCpuTimeOfABlock) {
@@ -656,7 +657,7 @@ TEST(StreamFollower, LimitsTheMemoryAndCpuTimeOfABlock) {
     const recording::Entry large{{}, now, events::SessionEvent(notice)};
     EXPECT_TRUE(apply(large, 10, std::chrono::hours(1)));
     EXPECT_FALSE(apply(large, kMaxBlockExpansion / kTextBytes + 1, std::chrono::hours(1)));
-    EXPECT_FALSE(apply({{}, now, recording::Evaluation{}}, 1000, base::Duration::zero()));
+    EXPECT_FALSE(apply({{}, now, test::makeStatusEvent()}, 1000, base::Duration::zero()));
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 #include "engine/session/remote/stream_follower.h"
 
+#include <deque>
 #include <filesystem>
 #include <random>
 #include <tuple>
@@ -86,6 +87,7 @@ TEST(StreamFollower, WaitsUntilTheEnginePollsTheRestoredNodes) {
     const auto subscription = feed.subscribe();
     SimulatedHost host(earlier.cluster);
     host.setAddress(base::IpAddress::v4(10, 9, 0, 2));
+    host.isRemote = true;
     host.entrySink = &feed;
     LiveSettings settings = host.makeSettings(AccessMode::Observe);
     settings.seeds = {earlier.cluster.addressOf(1).toString()};
@@ -113,6 +115,68 @@ TEST(StreamFollower, WaitsUntilTheEnginePollsTheRestoredNodes) {
         EXPECT_EQ(finding.id, earlier.hosts[0]->status().findings.at(0).id);
         EXPECT_TRUE(finding.isAlarm());
     }
+}
+
+TEST(StreamFollower, FindingContinuesAcrossAReconnection) {
+    sim::Cluster cluster(test::RecordedCluster::makeOptions(5));
+    const base::WallTime start(std::chrono::years(55));
+    const auto wallNow = [&] { return start + cluster.now().time_since_epoch(); };
+    StreamFollower follower({}, /*isAttached=*/false, nullptr, start);
+    std::vector<events::EventRecord> records;
+    // The simulator cannot detach a host.
+    std::deque<SimulatedHost> hosts;
+    std::deque<EntryFeed> feeds;
+    const auto connectFor = [&](base::Duration duration) {
+        SimulatedHost& host = hosts.emplace_back(cluster);
+        host.setAddress(base::IpAddress::v4(10, 9, 0, static_cast<std::uint8_t>(hosts.size())));
+        host.bootTime = start;
+        host.isRemote = true;
+        host.entrySink = &feeds.emplace_back();
+        const auto subscription = feeds.back().subscribe();
+        LiveSettings settings = host.makeSettings(AccessMode::Observe);
+        settings.seeds = {cluster.addressOf(1).toString()};
+        settings.allowAnySubnet = true;
+        // The clock of a simulated engine does not start at zero, so the follower's does not run.
+        host.context.history = follower.beginConnection(start);
+        ASSERT_TRUE(host.start(settings));
+        recording::SegmentEncoder encoder(true, recording::SegmentEncoder::Purpose::Stream);
+        for (const base::Instant end = cluster.now() + duration; cluster.now() < end;) {
+            cluster.runFor(kBatchInterval);
+            const auto entries = feeds.back().take(*subscription);
+            base::Bytes block;
+            for (const recording::Entry& entry : *entries) {
+                encoder.encode(entry, block);
+            }
+            ASSERT_TRUE(follower.applyBlock(block, wallNow()));
+            if (const auto restored = follower.takeLateHistory()) {
+                host.restore(*restored);
+            }
+        }
+        host.entrySink = nullptr;
+        follower.endConnection();
+        std::ranges::move(follower.takeEvents(), std::back_inserter(records));
+    };
+    ASSERT_TRUE(cluster.apply(sim::Kill{3}));
+    connectFor(40s);
+    const std::size_t firstCount = records.size();
+    const auto first = listFindingEvents(records);
+    ASSERT_FALSE(first.empty());
+    connectFor(20s);
+
+    for (const auto& [at, kind, finding] :
+         listFindingEvents(std::span(records).subspan(firstCount))) {
+        EXPECT_EQ(kind, diagnosis::FindingEvent::Kind::Changed) << finding.text.english();
+    }
+    std::size_t statusCount = 0;
+    for (const events::EventRecord& record : std::span(records).subspan(firstCount)) {
+        if (const auto* updated = std::get_if<events::StatusUpdated>(&record.event)) {
+            ++statusCount;
+            EXPECT_EQ(updated->status->counts.alive, 4U);
+            ASSERT_EQ(updated->status->findings.size(), 1U);
+            EXPECT_EQ(updated->status->findings[0].id, std::get<2>(first.back()).id);
+        }
+    }
+    EXPECT_GT(statusCount, 1U);
 }
 
 }  // namespace

@@ -57,18 +57,26 @@ class HistoryEndToEndTest : public QObject {
     static void writeSlowRecording(const std::string& path) {
         using namespace swimscope;
         const swimscope::base::WallTime now = std::chrono::system_clock::now();
-        diagnosis::HistoryRestored restored;
-        for (int i = 0; i < 2'000; ++i) {
-            restored.members.push_back({std::to_string(i), {}, diagnosis::Verdict::Dead, now});
+        recording::SegmentEncoder encoder(/*includePayloads=*/false);
+        swimscope::base::Bytes bytes;
+        encoder.encode({{}, now, recording::Keyframe{}}, bytes);
+        diagnosis::ClusterStatus status;
+        const auto evaluation = swimscope::base::Ref<diagnosis::NodeEvaluation>::make();
+        for (int i = 10'000; i < 30'000; ++i) {
+            status.members.append({wire::Identity::create({std::to_string(i)}), evaluation});
         }
-        recording::SessionWriter writer({.file = path});
-        writer.add({{}, now, recording::Keyframe{}});
-        writer.add({{}, now, diagnosis::Input(diagnosis::WallClockSynced{now})});
-        writer.add({{}, now, diagnosis::Input(restored)});
+        const recording::Entry entry{{}, now, swimscope::test::makeStatusEvent(status)};
+        encoder.encode(entry, bytes);
+        // A repeated status is short, but the reader compares all of its members.
+        swimscope::base::Bytes unchanged;
+        encoder.encode(entry, unchanged);
         for (int i = 0; i < 100'000; ++i) {
-            writer.add({swimscope::base::Instant(i * diagnosis::kReevaluateInterval), now,
-                        recording::Evaluation{}});
+            bytes.insert(bytes.end(), unchanged.begin(), unchanged.end());
         }
+        const auto store = *recording::StoreWriter::open(path, {}, /*hasPayloads=*/false);
+        store->beginSegment(now);
+        store->append(bytes);
+        store->summarize({0, {}, now, swimscope::test::makeStatusEvent()});
     }
     void recordHealthyDemo() {
         QCOMPARE(m_fixture->startDemo(), QString());
@@ -436,3 +444,4 @@ private Q_SLOTS:
 
 SWIMSCOPE_GUI_TEST(HistoryEndToEndTest)
 #include "history_end_to_end_test.moc"
+#include "tests/support/status_entry.h"

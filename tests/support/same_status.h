@@ -1,13 +1,15 @@
 #pragma once
 
+#include <cmath>
 #include <memory>
 #include <vector>
 
 #include <gtest/gtest.h>
 
 #include "engine/diagnosis/analyzer.h"
+#include "tests/support/random_values.h"
 
-/// Helpers that compare an analyzer with one that replays its inputs or has loaded its state.
+/// Helpers that compare a status with a recomputed or a recorded one.
 namespace swimscope::test {
 
 /// Returns a copy that shares no object with `input`, like an input that was read from a file.
@@ -28,6 +30,10 @@ inline diagnosis::Input copyDeeply(diagnosis::Input input) {
 inline void expectSameMatrix(const diagnosis::ViewMatrix& a, const diagnosis::ViewMatrix& b) {
     ASSERT_EQ(a.observers(), b.observers());
     ASSERT_EQ(a.members().size(), b.members().size());
+    for (std::size_t column = 0; column < a.observers().size(); ++column) {
+        EXPECT_EQ(a.isResponding(column), b.isResponding(column)) << column;
+        EXPECT_EQ(a.view(column)->receivedAt, b.view(column)->receivedAt) << column;
+    }
     EXPECT_EQ(a.conflictingMembers(), b.conflictingMembers());
     for (std::size_t row = 0; row < a.members().size(); ++row) {
         EXPECT_EQ(a.tally(row), b.tally(row));
@@ -38,6 +44,8 @@ inline void expectSameMatrix(const diagnosis::ViewMatrix& a, const diagnosis::Vi
 }
 
 inline void expectSameStatus(const diagnosis::ClusterStatus& a, const diagnosis::ClusterStatus& b) {
+    static_assert(countFields<diagnosis::ClusterStatus>() == 21,
+                  "Compare the new field here, and add it to pb::StatusDelta");
     EXPECT_EQ(a.at, b.at);
     EXPECT_EQ(a.connectionLostSince, b.connectionLostSince);
     EXPECT_EQ(a.isPaused, b.isPaused);
@@ -48,6 +56,10 @@ inline void expectSameStatus(const diagnosis::ClusterStatus& a, const diagnosis:
     EXPECT_EQ(a.successors, b.successors);
     EXPECT_EQ(a.probeRequests, b.probeRequests);
     EXPECT_EQ(a.pools, b.pools);
+    EXPECT_EQ(a.podNames, b.podNames);
+    EXPECT_EQ(dumpFields(a.rings), dumpFields(b.rings));
+    EXPECT_TRUE(a.stateVersions == b.stateVersions);
+    EXPECT_EQ(a.isForwarded, b.isForwarded);
     EXPECT_EQ(a.checks, b.checks);
     EXPECT_EQ(a.skippedNodeCount, b.skippedNodeCount);
     EXPECT_EQ(a.failedPollCount, b.failedPollCount);
@@ -61,12 +73,20 @@ inline void expectSameStatus(const diagnosis::ClusterStatus& a, const diagnosis:
     }
 }
 
-/// Returns a new analyzer that has loaded the state of `original`.
-inline std::unique_ptr<diagnosis::Analyzer> restoreAnalyzer(const diagnosis::Analyzer& original) {
-    auto restored = std::make_unique<diagnosis::Analyzer>();
-    const base::Status loaded = restored->loadState(original.saveState());
-    EXPECT_TRUE(loaded) << loaded.error();
-    return restored;
+/// Returns `status` with the values rounded as in a recording.
+inline diagnosis::ClusterStatus roundAsRecorded(diagnosis::ClusterStatus status) {
+    for (std::size_t row = 0; row < status.members.size(); ++row) {
+        diagnosis::NodeEvaluation evaluation = *status.members[row].evaluation();
+        if (evaluation.lastResponse) {
+            using Tenths = std::chrono::duration<std::int64_t, std::deci>;
+            evaluation.lastResponse = std::chrono::floor<Tenths>(*evaluation.lastResponse);
+        }
+        if (evaluation.lossRate) {
+            evaluation.lossRate = std::round(*evaluation.lossRate * 1000) / 1000;
+        }
+        status.members.edit(row) = {status.members[row].identity(), std::move(evaluation)};
+    }
+    return status;
 }
 
 }  // namespace swimscope::test

@@ -1,0 +1,293 @@
+#include <algorithm>
+
+#include "engine/recording/codec/list_mapping.h"
+#include "engine/recording/codec/mapping.h"
+#include "engine/recording/codec/member_delta.h"
+
+namespace swimscope::recording::codec {
+
+namespace {
+
+using diagnosis::ClusterStatus;
+
+void map(Mapper& mapper, pb::PoolSummary& pb, diagnosis::PoolSummary& value) {
+    PB_FIELD(application, application);
+    PB_FIELD(pool, pool);
+    PB_REPEATED(datacenters, datacenters);
+    PB_FIELD(node_count, nodeCount);
+    PB_FIELD(alive_servers, aliveServers);
+    PB_FIELD(expected_servers, expectedServers);
+    PB_FIELD(announced_leader, announcedLeader);
+    PB_FIELD(elections, elections);
+}
+
+/// The fields of a status that are stored together as a pb::StatusSummary.
+struct StatusSummary {
+    std::optional<base::Instant> connectionLostSince;
+    bool isPaused = false;
+    std::vector<diagnosis::PoolSummary> pools;
+    bool isForwarded = false;
+    std::size_t skippedNodeCount = 0;
+    std::size_t failedPollCount = 0;
+    std::optional<base::Instant> undecidedUntil;
+
+    bool operator==(const StatusSummary&) const = default;
+};
+
+StatusSummary summarize(const ClusterStatus& status) {
+    return {status.connectionLostSince, status.isPaused,         status.pools,
+            status.isForwarded,         status.skippedNodeCount, status.failedPollCount,
+            status.undecidedUntil};
+}
+
+void applySummary(StatusSummary summary, ClusterStatus& status) {
+    status.connectionLostSince = summary.connectionLostSince;
+    status.isPaused = summary.isPaused;
+    status.pools = std::move(summary.pools);
+    status.isForwarded = summary.isForwarded;
+    status.skippedNodeCount = summary.skippedNodeCount;
+    status.failedPollCount = summary.failedPollCount;
+    status.undecidedUntil = summary.undecidedUntil;
+}
+
+void map(Mapper& mapper, pb::StatusSummary& pb, StatusSummary& value) {
+    PB_OPTIONAL(connection_lost_since, connectionLostSince);
+    PB_FIELD(is_paused, isPaused);
+    PB_REPEATED_MESSAGE(pools, pools);
+    PB_FIELD(is_forwarded, isForwarded);
+    PB_FIELD(skipped_node_count, skippedNodeCount);
+    PB_FIELD(failed_poll_count, failedPollCount);
+    PB_OPTIONAL(undecided_until, undecidedUntil);
+}
+
+void map(Mapper& mapper, pb::Headline& pb, diagnosis::Headline& value) {
+    PB_FIELD(health, health);
+    PB_FIELD(is_acknowledged, isAcknowledged);
+    PB_FIELD(text, text);
+    PB_FIELD(page, page);
+    PB_REPEATED(nodes, nodes);
+    PB_OPTIONAL(since, since);
+    PB_FIELD(is_start_time_estimated, isStartTimeEstimated);
+}
+
+void map(Mapper& mapper, pb::Check& pb, diagnosis::Check& value) {
+    PB_FIELD(kind, kind);
+    PB_FIELD(state, state);
+    PB_FIELD(text, text);
+}
+
+void map(Mapper& mapper, pb::NameList& pb, std::vector<std::string>& names) {
+    mapper.mapEach(*pb.mutable_names(), names, [&](Reference& stored, std::string& name) {
+        stored = convert(mapper, stored, name);
+    });
+}
+
+void map(Mapper& mapper, pb::ProbeRequest& pb, diagnosis::ProbeRequest& value) {
+    PB_FIELD(probe, probe);
+    PB_FIELD(node, node);
+    PB_FIELD(address, address);
+}
+
+void map(Mapper& mapper, pb::StateVersion& pb, diagnosis::StateVersion& value) {
+    PB_FIELD(size, size);
+    PB_FIELD(digest, digest);
+    PB_FIELD(since, since);
+    PB_FIELD(has_changed, hasChanged);
+}
+
+void map(Mapper& mapper, pb::SuspicionRecord& pb, diagnosis::SuspicionRecord& value) {
+    PB_FIELD(suspecter, suspecter);
+    PB_FIELD(incarnation, incarnation);
+    PB_FIELD(source, source);
+    PB_FIELD(dead, dead);
+    PB_FIELD(sender, sender);
+    PB_FIELD(at, at);
+}
+
+/// Convert an element of a status to the key or the value of a list item.
+Reference convertItem(Mapper& mapper, Reference stored, std::string& value) {
+    return convert(mapper, stored, value);
+}
+Reference convertItem(Mapper& mapper, Reference stored, diagnosis::Finding& value) {
+    return mapper.mapShared<pb::Finding>(stored, value, codec::map);
+}
+Reference convertItem(Mapper& mapper, Reference stored, diagnosis::Check& value) {
+    return mapper.mapShared<pb::Check>(stored, value, map);
+}
+Reference convertItem(Mapper& mapper, Reference stored, std::vector<std::string>& value) {
+    return mapper.mapShared<pb::NameList>(stored, value, map);
+}
+Reference convertItem(Mapper& mapper, Reference stored, diagnosis::ProbeRequest& value) {
+    return mapper.mapShared<pb::ProbeRequest>(stored, value, map);
+}
+Reference convertItem(Mapper& mapper, Reference stored, diagnosis::StateVersion& value) {
+    return mapper.mapShared<pb::StateVersion>(stored, value, map);
+}
+
+/// Maps distinct elements and their order.
+template <typename Element>
+void mapItems(Mapper& mapper, pb::List& pb, ListKind kind, std::vector<Element>& elements) {
+    std::vector<std::pair<std::uint64_t, Element>> numbered;
+    for (std::size_t i = 0; mapper.isEncoding() && i < elements.size(); ++i) {
+        numbered.emplace_back(i, std::move(elements[i]));
+    }
+    mapList(mapper, pb, kind, numbered, [&](ListItem& item, auto& each) {
+        item.key = convertItem(mapper, item.key, each.second);
+        item.value = convert(mapper, item.value, each.first);
+    });
+    std::ranges::stable_sort(numbered, {}, [](const auto& each) { return each.first; });
+    elements.clear();
+    for (auto& each : numbered) {
+        elements.push_back(std::move(each.second));
+    }
+}
+
+/// Maps values by node name.
+template <typename Value, typename Compare>
+void mapItems(Mapper& mapper, pb::List& pb, ListKind kind,
+              std::map<std::string, Value, Compare>& values) {
+    std::vector<std::pair<std::string, Value>> pairs;
+    if (mapper.isEncoding()) {
+        pairs.assign(values.begin(), values.end());
+    }
+    mapList(mapper, pb, kind, pairs, [&](ListItem& item, auto& each) {
+        item.key = convert(mapper, item.key, each.first);
+        item.value = convertItem(mapper, static_cast<Reference>(item.value), each.second);
+    });
+    if (mapper.isDecoding()) {
+        values = {pairs.begin(), pairs.end()};
+    }
+}
+
+/// Returns the time of a heartbeat in nanoseconds since the Unix epoch.
+std::uint64_t toHeartbeatTime(const diagnosis::RingRow& row) {
+    return std::uint64_t{row.entry.heartbeat} * std::nano::den;
+}
+
+/// While a row is mapped, `heartbeatAge` is pb::RingRow::age_correction.
+void map(Mapper& mapper, pb::RingRow& pb, diagnosis::RingRow& value) {
+    codec::map(mapper, *pb.mutable_entry(), value.entry);
+    PB_FIELD(node, node);
+    PB_FIELD(state, state);
+    if (mapper.isEncoding()) {
+        pb.set_age_correction(value.heartbeatAge.count());
+    }
+    value.heartbeatAge = base::Duration(pb.age_correction());
+    PB_FIELD(is_healthy, isHealthy);
+    PB_REPEATED(outdated_copies, outdatedCopies);
+}
+
+/// Adds a number of nanoseconds to the age of a heartbeat, modulo 2^64.
+void addToAge(diagnosis::RingRow& row, std::uint64_t change) {
+    const std::uint64_t sum = static_cast<std::uint64_t>(row.heartbeatAge.count()) + change;
+    row.heartbeatAge = base::Duration(static_cast<std::int64_t>(sum));
+}
+
+/// All ages change with each response, so they are stored as one time.
+void map(Mapper& mapper, pb::RingStatus& pb, diagnosis::RingStatus& value) {
+    PB_FIELD(key, key);
+    PB_FIELD(left_count, leftCount);
+    std::uint64_t time = 0;
+    if (!value.rows.empty()) {
+        const diagnosis::RingRow& first = value.rows.front();
+        time = toHeartbeatTime(first) + static_cast<std::uint64_t>(first.heartbeatAge.count());
+    }
+    pb.set_time(convertDelta(mapper, {typeid(pb), "time"}, pb.time(), time));
+    for (diagnosis::RingRow& row : value.rows) {
+        addToAge(row, toHeartbeatTime(row) - time);
+    }
+    mapList(mapper, *pb.mutable_rows(), ListKind::RingRows, value.rows,
+            [&](ListItem& item, diagnosis::RingRow& row) {
+                item.key = mapper.mapShared<pb::RingRow>(item.key, row, map);
+                item.value = convert(mapper, item.value, row.entry.heartbeat);
+            });
+    const base::Duration maxAge = kMaxWallTime.time_since_epoch();
+    for (diagnosis::RingRow& row : value.rows) {
+        addToAge(row, time - toHeartbeatTime(row));
+        row.heartbeatAge = std::clamp(row.heartbeatAge, -maxAge, maxAge);
+    }
+    std::ranges::sort(value.rows, {}, [](const diagnosis::RingRow& row) -> const std::string& {
+        return row.entry.id;
+    });
+}
+
+/// Maps a list of the status `value` if it differs from that of `before`.
+#define PB_CHANGED_LIST(field, member, kind)                                    \
+    if (mapper.isEncoding() ? value.member != before.member : pb.has_##field()) \
+    mapItems(mapper, *pb.mutable_##field(), ListKind::kind, value.member)
+
+/// Maps everything except the members and the matrix. The decoder passes a copy of `before`.
+void mapClusterFields(Mapper& mapper, pb::StatusDelta& pb, const ClusterStatus& before,
+                      ClusterStatus& value) {
+    PB_FIELD(at, at);
+    if (mapper.isEncoding() ? summarize(value) != summarize(before) : pb.has_summary()) {
+        StatusSummary summary = mapper.isEncoding() ? summarize(value) : StatusSummary();
+        pb.set_summary(mapper.mapShared<pb::StatusSummary>(pb.summary(), summary, map));
+        applySummary(std::move(summary), value);
+    }
+    if (mapper.isEncoding() ? value.headline != before.headline : pb.has_headline()) {
+        if (mapper.isDecoding()) {
+            value.headline = {};
+        }
+        pb.set_headline(mapper.mapShared<pb::Headline>(pb.headline(), value.headline, map));
+    }
+    PB_CHANGED_LIST(findings, findings, Findings);
+    PB_CHANGED_LIST(checks, checks, Checks);
+    PB_CHANGED_LIST(partitions, partitions, Partitions);
+    PB_CHANGED_LIST(pending_nodes, pendingNodes, PendingNodes);
+    PB_CHANGED_LIST(probe_requests, probeRequests, ProbeRequests);
+    PB_CHANGED_LIST(successors, successors, Successors);
+    PB_CHANGED_LIST(pod_names, podNames, PodNames);
+    PB_CHANGED_LIST(state_versions, stateVersions, StateVersions);
+    if (mapper.isDecoding()) {
+        value.rings.clear();
+    }
+    PB_REPEATED_MESSAGE(rings, rings);
+}
+
+}  // namespace
+
+void map(Mapper& mapper, pb::StatusDelta& pb, events::StatusUpdated& value) {
+    Mapper::Tables& tables = mapper.tables();
+    const ClusterStatus& before = *tables.status;
+    if (mapper.isEncoding()) {
+        ClusterStatus copy = *value.status;
+        mapClusterFields(mapper, pb, before, copy);
+        encodeMembersAndMatrix(mapper, pb, before, *value.status);
+    } else {
+        auto status = std::make_shared<ClusterStatus>(before);
+        mapClusterFields(mapper, pb, before, *status);
+        decodeMembersAndMatrix(mapper, pb, before, *status);
+        value.status = std::move(status);
+    }
+    tables.status = value.status;
+    tables.polledViews.clear();
+}
+
+void map(Mapper& mapper, pb::Change& pb, diagnosis::Change& value) {
+    PB_FIELD(kind, kind);
+    PB_FIELD(at, at);
+    PB_FIELD(node, node);
+    PB_FIELD(severity, severity);
+    PB_FIELD(text, text);
+    PB_REPEATED(newcomers, newcomers);
+}
+
+void map(Mapper& mapper, pb::FindingEvent& pb, diagnosis::FindingEvent& value) {
+    PB_FIELD(kind, kind);
+    value.finding.modify([&](diagnosis::Finding& finding) {
+        pb.set_finding(convertItem(mapper, pb.finding(), finding));
+    });
+    PB_FIELD(has_new_stage, hasNewStage);
+    // Only the log of a running session needs the trace.
+    if (mapper.isDecoding() || mapper.isStream()) {
+        PB_REPEATED(trace, trace);
+    }
+}
+
+void map(Mapper& mapper, pb::SuspectedNode& pb, diagnosis::SuspectedNode& value) {
+    PB_FIELD(node, node);
+    PB_REPEATED_MESSAGE(suspicions, suspicions);
+}
+
+}  // namespace swimscope::recording::codec

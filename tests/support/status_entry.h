@@ -1,0 +1,16 @@
+#pragma once
+
+#include <memory>
+#include <utility>
+
+#include "engine/recording/entry.h"
+
+namespace swimscope::test {
+
+/// Returns the event that reports `status`.
+inline events::SessionEvent makeStatusEvent(diagnosis::ClusterStatus status = {}) {
+    return events::StatusUpdated{
+        std::make_shared<const diagnosis::ClusterStatus>(std::move(status))};
+}
+
+}  // namespace swimscope::test
