@@ -8133,10 +8133,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>无法写入 %1：%2</translation>
         </message>
         <message>
-            <source>invalid JSON (%1)</source>
-            <translation>JSON 无效（%1）</translation>
-        </message>
-        <message>
             <source>not a Swimscope profile</source>
             <translation>不是 Swimscope 连接配置</translation>
         </message>
@@ -8187,6 +8183,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Profile “%1” not found</source>
             <translation>找不到连接配置“%1”</translation>
+        </message>
+        <message>
+            <source>invalid JSON</source>
+            <translation>JSON 无效</translation>
         </message>
     </context>
     <context>

@@ -5,9 +5,6 @@
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
 #include <QRegularExpression>
 #include <QSaveFile>
 #include <QSettings>
@@ -15,6 +12,7 @@
 #include <QUuid>
 #include <algorithm>
 
+#include "engine/json/json.h"
 #include "engine/session/setting_table.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
@@ -28,54 +26,64 @@ constexpr int kFormat = 2;
 constexpr qint64 kMaxFileBytes = 256 * 1024;
 constexpr int kMaxProfiles = 1000;
 constexpr int kMaxNameChars = 100;
+constexpr std::size_t kMaxProfileDepth = 8;
 
 constexpr auto kProfileRoute = session::SettingRoute::Profile;
 
-QString describeInvalidField(const QString& field) {
+QString describeInvalidField(const std::string& field) {
     return ProfileStore::tr("invalid value for field “%1”")
-        .arg(TextFormat::nodeName(field.left(kMaxNameChars).toStdString()));
+        .arg(TextFormat::nodeName(field.substr(0, kMaxNameChars)));
 }
 
-QJsonObject settingsToJson(const session::LiveSettings& settings) {
+std::optional<json::Value> parseProfileText(const QByteArray& text) {
+    return json::parse(text.toStdString(), kMaxProfileDepth);
+}
+
+json::Value settingToJson(session::Setting::Type type, const session::SettingValue& texts) {
     using Type = session::Setting::Type;
-    QJsonObject object;
+    if (type == Type::List) {
+        json::Value list{json::Type::Array};
+        for (const std::string& text : texts) {
+            list.children.push_back(json::makeString(text));
+        }
+        return list;
+    }
+    const std::string text = texts.empty() ? std::string() : texts.front();
+    if (type == Type::Flag) {
+        return json::makeBool(text == "true");
+    }
+    return type == Type::Integer ? json::makeNumber(text) : json::makeString(text);
+}
+
+json::Value settingsToJson(const session::LiveSettings& settings) {
+    json::Value object{json::Type::Object};
     for (const auto& [key, texts] :
          session::listSettings(settings, kProfileRoute, makeDefaultProfile().settings)) {
-        QJsonArray list;
-        for (const std::string& text : texts) {
-            list << QString::fromStdString(text);
-        }
-        const Type type = session::findSetting(key)->codec.type;
-        QJsonValue value = type == Type::List ? QJsonValue(list) : list.at(0);
-        if (type == Type::Flag) {
-            value = value == QLatin1String("true");
-        } else if (type == Type::Integer) {
-            value = value.toString().toLongLong();
-        }
-        object.insert(QString::fromStdString(key), value);
+        object.add(key, settingToJson(session::findSetting(key)->codec.type, texts));
     }
     return object;
 }
 
 /// Returns an error message, or an empty string.
-QString settingsFromJson(const QJsonObject& object, session::LiveSettings& settings) {
+QString settingsFromJson(const json::Value& object, session::LiveSettings& settings) {
+    using enum json::Type;
     session::SettingValues values;
-    for (auto item = object.begin(); item != object.end(); ++item) {
-        const std::string key = item.key().toStdString();
-        const QJsonValue value = item.value();
-        session::SettingValue& texts = values[key];
-        const session::Setting* setting = session::findSetting(key);
+    for (const json::Value& value : object.children) {
+        session::SettingValue& texts = values[value.key] = {};
+        const session::Setting* setting = session::findSetting(value.key);
         if (setting == nullptr) {
             continue;
         }
-        if (value.isArray() != (setting->codec.type == session::Setting::Type::List)) {
-            return describeInvalidField(item.key());
+        const bool isList = value.type == Array;
+        if (isList != (setting->codec.type == session::Setting::Type::List)) {
+            return describeInvalidField(value.key);
         }
-        for (const QJsonValue element : value.isArray() ? value.toArray() : QJsonArray{value}) {
-            if (!element.isString() && !element.isDouble() && !element.isBool()) {
-                return describeInvalidField(item.key());
+        for (const json::Value& element :
+             isList ? std::span(value.children) : std::span(&value, 1)) {
+            if (element.type != String && element.type != Number && element.type != Bool) {
+                return describeInvalidField(value.key);
             }
-            texts.push_back(element.toVariant().toString().toStdString());
+            texts.push_back(element.text);
         }
     }
     const base::Status status = session::applySettings(values, kProfileRoute, settings);
@@ -83,44 +91,47 @@ QString settingsFromJson(const QJsonObject& object, session::LiveSettings& setti
 }
 
 /// Converts a profile of Swimscope 0.2, which has every setting at the top level.
-QJsonObject upgradeFormat1(const QJsonObject& old) {
-    QJsonObject settings;
-    const auto copy = [&settings](const QJsonValue& value, const char* key) {
-        if (!value.isUndefined() && value != QJsonValue(QString()) && value != QJsonArray()) {
-            settings.insert(QLatin1String(key), value);
+json::Value upgradeFormat1(const json::Value& old) {
+    json::Value settings{json::Type::Object};
+    const auto copy = [&settings](const json::Value& value, const char* key) {
+        if (!value.text.empty() || !value.children.empty()) {
+            settings.add(key, value);
         }
     };
-    copy(old["via"], "via");
-    if (const QJsonValue attach = old["attach"]; attach.isObject()) {
-        settings.insert("attach", attach["cluster"].toString());
-        copy(attach["socket"], "socket");
-        if (const QJsonValue seconds = attach["historySeconds"]; seconds.isDouble()) {
-            const int count = seconds.toInt(-1);
-            copy(count % 3600 == 0 ? QString::number(count / 3600) + u'h'
-                                   : QString::number(count) + u's',
+    copy(old.at("via"), "via");
+    if (old.at("attach").type == json::Type::Object) {
+        settings.add("attach", json::makeString(old.at("attach/cluster").text));
+        copy(old.at("attach/socket"), "socket");
+        if (const json::Value& seconds = old.at("attach/historySeconds");
+            seconds.type == json::Type::Number) {
+            const std::int64_t count = seconds.toInteger().value_or(-1);
+            copy(json::makeString(count % 3600 == 0 ? std::to_string(count / 3600) + 'h'
+                                                    : std::to_string(count) + 's'),
                  "history");
         }
     } else {
         for (const char* key : {"mode", "seeds", "bind", "advertise", "label", "timing", "app"}) {
-            copy(old[key], key);
+            copy(old.at(key), key);
         }
-        copy(old["nodeName"], "name");
-        copy(old["expectedNodes"], "expect");
-        copy(old["metadata"], "meta");
-        copy(old["remoteKeyFile"], "remote_key_file");
-        copy(old["kube"]["target"], "kube");
-        copy(old["kube"]["context"], "kube_context");
-        copy(old["kube"]["image"], "kube_image");
-        const QJsonObject oldTags = old["tags"].toObject();
-        QJsonArray tags;
-        for (const QString& key : oldTags.keys()) {
-            tags << QString(key + u'=' + oldTags[key].toString());
+        copy(old.at("nodeName"), "name");
+        copy(old.at("expectedNodes"), "expect");
+        copy(old.at("metadata"), "meta");
+        copy(old.at("remoteKeyFile"), "remote_key_file");
+        copy(old.at("kube/target"), "kube");
+        copy(old.at("kube/context"), "kube_context");
+        copy(old.at("kube/image"), "kube_image");
+        json::Value tags{json::Type::Array};
+        for (const json::Value& tag : old.at("tags").children) {
+            tags.children.push_back(json::makeString(tag.key + '=' + tag.text));
         }
         copy(tags, "tags");
     }
-    QJsonObject upgraded{{"settings", settings}};
+    json::Value upgraded{json::Type::Object};
+    upgraded.add("settings", std::move(settings));
     for (const char* key : {"name", "color", "production", "encrypted"}) {
-        upgraded.insert(QLatin1String(key), old[key]);
+        if (old.at(key).type != json::Type::Null) {
+            upgraded.add(key, old.at(key));
+        }
     }
     return upgraded;
 }
@@ -128,8 +139,9 @@ QJsonObject upgradeFormat1(const QJsonObject& old) {
 /// Returns the name of the profile in a file that may not be valid JSON, or an empty string.
 QString guessProfileName(const QByteArray& text) {
     static const QRegularExpression field(QStringLiteral("\"name\"\\s*:\\s*\"([^\"]*)\""));
-    const QString parsed = QJsonDocument::fromJson(text).object().value("name").toString();
-    return parsed.isEmpty() ? field.match(QString::fromUtf8(text)).captured(1) : parsed;
+    const std::string parsed = parseProfileText(text).value_or(json::Value()).at("name").text;
+    return parsed.empty() ? field.match(QString::fromUtf8(text)).captured(1)
+                          : QString::fromStdString(parsed);
 }
 
 constexpr QFile::Permissions kOwnerOnly = QFile::ReadOwner | QFile::WriteOwner;
@@ -224,25 +236,25 @@ QStringList describeTarget(const ConnectionSettings& settings) {
 }
 
 QByteArray profileToJson(const ClusterProfile& profile) {
-    const QJsonObject object{
-        {"swimscopeProfile", kFormat},
-        {"name", profile.name},
-        {"color", profile.color},
-        {"production", profile.production},
-        {"encrypted", profile.settings.encrypted || !profile.settings.keys.empty()},
-        {"settings", settingsToJson(profile.settings)},
-    };
-    return QJsonDocument(object).toJson();
+    json::Value object{json::Type::Object};
+    object.add("swimscopeProfile", json::makeNumber(std::to_string(kFormat)));
+    object.add("name", json::makeString(profile.name.toStdString()));
+    object.add("color", json::makeString(profile.color.toStdString()));
+    object.add("production", json::makeBool(profile.production));
+    object.add("encrypted",
+               json::makeBool(profile.settings.encrypted || !profile.settings.keys.empty()));
+    object.add("settings", settingsToJson(profile.settings));
+    return QByteArray::fromStdString(json::write(object, json::Layout::Indented) + '\n');
 }
 
 ClusterProfile profileFromJson(const QByteArray& text, QString& error) {
-    QJsonParseError parsed{};
-    QJsonObject object = QJsonDocument::fromJson(text, &parsed).object();
-    if (parsed.error != QJsonParseError::NoError) {
-        error = ProfileStore::tr("invalid JSON (%1)").arg(parsed.errorString());
+    std::optional<json::Value> parsed = parseProfileText(text);
+    if (!parsed) {
+        error = ProfileStore::tr("invalid JSON");
         return {};
     }
-    const int format = object.take("swimscopeProfile").toInt();
+    json::Value object = *std::move(parsed);
+    const std::int64_t format = object.at("swimscopeProfile").toInteger().value_or(0);
     if (format < 1) {
         error = ProfileStore::tr("not a Swimscope profile");
         return {};
@@ -254,28 +266,31 @@ ClusterProfile profileFromJson(const QByteArray& text, QString& error) {
     if (format == 1) {
         object = upgradeFormat1(object);
     }
-    static const QMap<QString, QJsonValue::Type> kFieldTypes{{"name", QJsonValue::String},
-                                                             {"color", QJsonValue::String},
-                                                             {"production", QJsonValue::Bool},
-                                                             {"encrypted", QJsonValue::Bool},
-                                                             {"settings", QJsonValue::Object}};
-    for (const QString& field : object.keys()) {
-        if (object.value(field).type() != kFieldTypes.value(field, QJsonValue::Undefined)) {
-            error = describeInvalidField(field);
+    static const std::map<std::string, json::Type> kFieldTypes{
+        {"swimscopeProfile", json::Type::Number},
+        {"name", json::Type::String},
+        {"color", json::Type::String},
+        {"production", json::Type::Bool},
+        {"encrypted", json::Type::Bool},
+        {"settings", json::Type::Object}};
+    for (const json::Value& field : object.children) {
+        const auto expected = kFieldTypes.find(field.key);
+        if (expected == kFieldTypes.end() || field.type != expected->second) {
+            error = describeInvalidField(field.key);
             return {};
         }
     }
     ClusterProfile profile = makeDefaultProfile();
-    profile.name = object.value("name").toString().simplified().left(kMaxNameChars);
-    profile.color = object.value("color").toString();
-    profile.production = object.value("production").toBool();
-    profile.settings.encrypted = object.value("encrypted").toBool();
+    profile.name = QString::fromStdString(object.at("name").text).simplified().left(kMaxNameChars);
+    profile.color = QString::fromStdString(object.at("color").text);
+    profile.production = object.at("production").text == "true";
+    profile.settings.encrypted = object.at("encrypted").text == "true";
     if (profile.name.isEmpty()) {
         error = describeInvalidField("name");
     } else if (!profile.color.isEmpty() && !QColor::isValidColorName(profile.color)) {
         error = describeInvalidField("color");
     } else {
-        error = settingsFromJson(object.value("settings").toObject(), profile.settings);
+        error = settingsFromJson(object.at("settings"), profile.settings);
     }
     return profile;
 }
