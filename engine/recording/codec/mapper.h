@@ -115,6 +115,10 @@ public:
         /// The base of the next pb::StatusDelta, and the numbers of its members.
         diagnosis::ClusterStatusRef status = std::make_shared<diagnosis::ClusterStatus>();
         std::vector<MemberRow> members;
+        /// The decoded size of each list of that status, and of its summary and headline.
+        std::map<std::string_view, std::uint64_t> statusFieldBytes;
+        /// The highest number of rows so far. Each column of a matrix has room for that many.
+        std::size_t peakRowCount = 0;
         /// The last input of each observer since that status.
         std::map<std::string, poller::MemberViewRef> polledViews;
     };
@@ -137,6 +141,13 @@ public:
     /// isValid(). Call it before allocating an amount of memory that the input controls. The
     /// encoder must count at least as much as the decoder, so that it writes only readable entries.
     bool charge(std::uint64_t count, std::size_t size = 1);
+    /// Like charge(), but does not count toward the limit of one entry. Use it for memory that has
+    /// a limit of its own.
+    void chargeSegment(std::uint64_t bytes) {
+        m_entryStart += bytes;
+        m_expansion += bytes;
+        charge(0);
+    }
     /// Returns the number of bytes charged so far.
     std::uint64_t expansion() const { return m_expansion; }
     void resetExpansion() { m_expansion = 0; }

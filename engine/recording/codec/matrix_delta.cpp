@@ -11,8 +11,27 @@ namespace {
 
 using diagnosis::ViewMatrix;
 
-bool isValidMatrixSize(std::uint64_t rows, std::uint64_t columns) {
-    return columns <= diagnosis::kMaxObservers && rows * columns <= kMaxMatrixCells;
+/// The memory of a cell, and of a column in each copy of the matrix.
+constexpr std::uint64_t kCellBytes = 13;
+constexpr std::uint64_t kColumnBytes = 128;
+
+bool isValidMatrixSize(Mapper& mapper, std::uint64_t columns) {
+    return columns <= diagnosis::kMaxObservers &&
+           mapper.tables().peakRowCount * columns <= kMaxMatrixCells;
+}
+
+/// Counts the memory that a matrix does not share with the previous one. A removal of members
+/// replaces the cells of all columns.
+void chargeMatrix(Mapper& mapper, const pb::MatrixDelta& pb, const ViewMatrix& after,
+                  bool hasRemovedMembers) {
+    const std::uint64_t columns = after.observers().size();
+    const std::uint64_t replaced =
+        hasRemovedMembers ? columns : static_cast<std::uint64_t>(pb.changed_size());
+    mapper.chargeSegment(columns * kColumnBytes +
+                         replaced * mapper.tables().peakRowCount * kCellBytes);
+    for (const std::string& observer : after.observers()) {
+        mapper.charge(observer.size());
+    }
 }
 
 /// Returns the column of `before` that a column of `after` continues. An observer that was removed
@@ -76,8 +95,7 @@ std::string decodeColumn(Mapper& mapper, const pb::ColumnDelta& pb, ViewMatrix& 
         base::Instant first{};
         convert(mapper, pb.first_view_time(), first);
         poller::MemberViewRef view = loadView(mapper, pb, observer);
-        if (mapper.require(
-                view && isValidMatrixSize(view->rows.size(), matrix.observers().size() + isNew))) {
+        if (mapper.require(view && isValidMatrixSize(mapper, matrix.observers().size() + isNew))) {
             matrix.storeView(std::move(view), first);
         }
     }
@@ -92,7 +110,7 @@ std::string decodeColumn(Mapper& mapper, const pb::ColumnDelta& pb, ViewMatrix& 
 void encodeMatrix(Mapper& mapper, pb::MatrixDelta& pb, const ViewMatrix& before,
                   const ViewMatrix& after, const RowOrigins& origins) {
     const std::size_t columns = after.observers().size();
-    if (!mapper.require(isValidMatrixSize(origins.size(), columns) &&
+    if (!mapper.require(isValidMatrixSize(mapper, columns) &&
                         (columns == 0 || after.members().size() == origins.size()))) {
         return;
     }
@@ -141,6 +159,9 @@ void encodeMatrix(Mapper& mapper, pb::MatrixDelta& pb, const ViewMatrix& before,
         }
         *pb.add_changed() = std::move(delta);
     }
+    const auto keptRows =
+        origins.size() - static_cast<std::size_t>(std::ranges::count(origins, kNewRow));
+    chargeMatrix(mapper, pb, after, /*hasRemovedMembers=*/keptRows < before.members().size());
 }
 
 void decodeMatrix(Mapper& mapper, const pb::MatrixDelta& pb, const ViewMatrix& before,
@@ -161,13 +182,16 @@ void decodeMatrix(Mapper& mapper, const pb::MatrixDelta& pb, const ViewMatrix& b
     after.addMembers(members.inserted);
 
     const std::size_t rows = origins.size() + members.removed.size();
+    if (!mapper.require(after.members().size() == rows &&
+                        isValidMatrixSize(mapper, after.observers().size()))) {
+        return;
+    }
     std::vector<std::string> observers;
     for (const pb::ColumnDelta& column : pb.changed()) {
         std::string observer = decodeColumn(mapper, column, after);
         // A view adds a row for each name that is not a member.
         if (!mapper.require((observers.empty() || observers.back() < observer) &&
-                            after.members().size() == rows &&
-                            isValidMatrixSize(origins.size(), after.observers().size()))) {
+                            after.members().size() == rows)) {
             return;
         }
         observers.push_back(std::move(observer));
@@ -175,10 +199,10 @@ void decodeMatrix(Mapper& mapper, const pb::MatrixDelta& pb, const ViewMatrix& b
     if (!members.removed.empty()) {
         after.removeMembers(members.removed);
     }
-    if (!mapper.require(after.members().size() == origins.size() &&
-                        isValidMatrixSize(origins.size(), after.observers().size()))) {
+    if (!mapper.require(after.members().size() == origins.size())) {
         return;
     }
+    chargeMatrix(mapper, pb, after, !members.removed.empty());
     for (std::size_t i = 0; i < observers.size(); ++i) {
         const std::size_t column = *after.findObserver(observers[i]);
         std::vector<std::uint64_t> stamps = predictStamps(earlierMatrix, after, column, origins);

@@ -143,6 +143,16 @@ void checkRetainedSize(Mapper& mapper, const std::vector<MemberRow>& rows) {
     mapper.require(bytes <= mapper.maxEntryExpansion());
 }
 
+/// Accounts for the rows that a delta inserts and removes.
+void chargeRows(Mapper& mapper, const pb::MemberDelta& pb, std::size_t rowsBefore) {
+    const std::size_t rows = rowsBefore + static_cast<std::size_t>(pb.inserted_size());
+    mapper.tables().peakRowCount = std::max(mapper.tables().peakRowCount, rows);
+    if (pb.inserted_size() > 0 || pb.removed_size() > 0) {
+        // The members and the names of the matrix are no longer shared with the previous status.
+        mapper.charge(rows, 2 * sizeof(MemberStatus));
+    }
+}
+
 /// The accessors of the fields of pb::MemberDelta, indexed by MemberRow::Field.
 using Delta = pb::MemberDelta;
 constexpr std::array kReadFields{&Delta::identity,
@@ -245,6 +255,8 @@ void encodeMembersAndMatrix(Mapper& mapper, pb::StatusDelta& pb, const ClusterSt
                             const ClusterStatus& after) {
     pb::MemberDelta members;
     const RowOrigins origins = encodeRowOrigins(members, before.members, after.members);
+    chargeRows(mapper, members, before.members.size());
+    const bool hasOtherResponders = before.matrix.responderCount() != after.matrix.responderCount();
     const std::vector<MemberRow> oldRows = reorderRows(mapper.tables().members, origins);
     std::vector<MemberRow> rows = oldRows;
     // In a large cluster, most members share their evaluation with the previous member.
@@ -255,14 +267,14 @@ void encodeMembersAndMatrix(Mapper& mapper, pb::StatusDelta& pb, const ClusterSt
         if (previous && previous->evaluation() == member.evaluation()) {
             rows[row] = rows[row - 1];
             rows[row].bytes = 0;
-        } else if (!old || old->evaluation() != member.evaluation()) {
+        } else if (!old || old->evaluation() != member.evaluation() || hasOtherResponders) {
             NodeEvaluation evaluation = *member.evaluation();
             mapEvaluation(mapper, rows[row], evaluation);
         }
         wire::IdentityRef identity = member.identity();
         rows[row].numbers[MemberRow::Identity] = convert(mapper, 0, identity);
         writeVolatileFields(*member.evaluation(), after.matrix.responderCount(), rows[row]);
-        if (!old || *old != member) {
+        if (!old || *old != member || hasOtherResponders) {
             mapper.charge(sizeof(MemberRow) + 2 * sizeof(NodeEvaluation));
         }
         mapper.require(!previous || previous->name() < member.name());
@@ -296,6 +308,7 @@ void decodeMembersAndMatrix(Mapper& mapper, const pb::StatusDelta& pb, const Clu
                             ClusterStatus& after) {
     MemberChanges changes;
     const RowOrigins origins = decodeRowOrigins(mapper, pb.members(), before.members, changes);
+    chargeRows(mapper, pb.members(), before.members.size());
     if (!mapper.isValid()) {
         return;
     }
@@ -336,6 +349,7 @@ void decodeMembersAndMatrix(Mapper& mapper, const pb::StatusDelta& pb, const Clu
             if (old != kNewRow && oldRows[old].bytes > 0 &&
                 rows[row].numbers[MemberRow::Evaluation] ==
                     oldRows[old].numbers[MemberRow::Evaluation]) {
+                mapper.charge(oldRows[old].bytes);
                 evaluation = *before.members[old].evaluation();
             } else {
                 mapEvaluation(mapper, rows[row], evaluation);
@@ -346,6 +360,7 @@ void decodeMembersAndMatrix(Mapper& mapper, const pb::StatusDelta& pb, const Clu
         after.counts.add(shared->nodeVerdict);
         if (MemberStatus member(std::move(identities[row]), std::move(shared));
             after.members[row] != member) {
+            mapper.charge(sizeof(MemberStatus));
             after.members.edit(row) = std::move(member);
         }
     }

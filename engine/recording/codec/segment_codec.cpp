@@ -10,6 +10,10 @@ namespace codec {
 
 namespace {
 
+bool hasStatus(const events::EventRecord& record) {
+    return std::holds_alternative<events::StatusUpdated>(record.event);
+}
+
 void mapKeyframe(Mapper& mapper, pb::Keyframe& pb, Keyframe& value) {
     const auto mapRecord = [&mapper](pb::EventRecord& stored, events::EventRecord& record) {
         stored.set_observer(convert(mapper, stored.observer(), record.observer));
@@ -18,6 +22,7 @@ void mapKeyframe(Mapper& mapper, pb::Keyframe& pb, Keyframe& value) {
         return map(mapper, *stored.mutable_event(), record.event);
     };
     if (mapper.isEncoding()) {
+        mapper.require(std::ranges::count_if(value.context, hasStatus) <= 1);
         for (events::EventRecord& record : value.context) {
             if (!mapRecord(*pb.add_context(), record)) {
                 pb.mutable_context()->RemoveLast();
@@ -25,6 +30,10 @@ void mapKeyframe(Mapper& mapper, pb::Keyframe& pb, Keyframe& value) {
         }
         return;
     }
+    // Each status can have a matrix of the maximum size.
+    mapper.require(std::ranges::count_if(pb.context(), [](const pb::EventRecord& stored) {
+                       return stored.event().has_status();
+                   }) <= 1);
     for (pb::EventRecord& stored : *pb.mutable_context()) {
         events::EventRecord record;
         if (mapper.charge(sizeof(record)) && mapRecord(stored, record)) {

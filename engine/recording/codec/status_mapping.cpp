@@ -211,26 +211,44 @@ void map(Mapper& mapper, pb::RingStatus& pb, diagnosis::RingStatus& value) {
     });
 }
 
+/// Calls `mapField` if a field has changed. Otherwise, counts the copy of its previous value.
+template <typename Map>
+void mapIfChanged(Mapper& mapper, std::string_view field, bool hasChanged, Map mapField) {
+    std::uint64_t& bytes = mapper.tables().statusFieldBytes[field];
+    if (!hasChanged) {
+        mapper.charge(bytes);
+        return;
+    }
+    const std::uint64_t start = mapper.expansion();
+    mapField();
+    bytes = mapper.expansion() - start;
+}
+
 /// Maps a list of the status `value` if it differs from that of `before`.
-#define PB_CHANGED_LIST(field, member, kind)                                    \
-    if (mapper.isEncoding() ? value.member != before.member : pb.has_##field()) \
-    mapItems(mapper, *pb.mutable_##field(), ListKind::kind, value.member)
+#define PB_CHANGED_LIST(field, member, kind)                                             \
+    mapIfChanged(mapper, #field,                                                         \
+                 mapper.isEncoding() ? value.member != before.member : pb.has_##field(), \
+                 [&] { mapItems(mapper, *pb.mutable_##field(), ListKind::kind, value.member); })
 
 /// Maps everything except the members and the matrix. The decoder passes a copy of `before`.
 void mapClusterFields(Mapper& mapper, pb::StatusDelta& pb, const ClusterStatus& before,
                       ClusterStatus& value) {
     PB_FIELD(at, at);
-    if (mapper.isEncoding() ? summarize(value) != summarize(before) : pb.has_summary()) {
-        StatusSummary summary = mapper.isEncoding() ? summarize(value) : StatusSummary();
-        pb.set_summary(mapper.mapShared<pb::StatusSummary>(pb.summary(), summary, map));
-        applySummary(std::move(summary), value);
-    }
-    if (mapper.isEncoding() ? value.headline != before.headline : pb.has_headline()) {
-        if (mapper.isDecoding()) {
-            value.headline = {};
-        }
-        pb.set_headline(mapper.mapShared<pb::Headline>(pb.headline(), value.headline, map));
-    }
+    const bool isEncoding = mapper.isEncoding();
+    mapIfChanged(
+        mapper, "summary", isEncoding ? summarize(value) != summarize(before) : pb.has_summary(),
+        [&] {
+            StatusSummary summary = isEncoding ? summarize(value) : StatusSummary();
+            pb.set_summary(mapper.mapShared<pb::StatusSummary>(pb.summary(), summary, map));
+            applySummary(std::move(summary), value);
+        });
+    mapIfChanged(mapper, "headline",
+                 isEncoding ? value.headline != before.headline : pb.has_headline(), [&] {
+                     diagnosis::Headline headline =
+                         isEncoding ? value.headline : diagnosis::Headline();
+                     pb.set_headline(mapper.mapShared<pb::Headline>(pb.headline(), headline, map));
+                     value.headline = std::move(headline);
+                 });
     PB_CHANGED_LIST(findings, findings, Findings);
     PB_CHANGED_LIST(checks, checks, Checks);
     PB_CHANGED_LIST(partitions, partitions, Partitions);

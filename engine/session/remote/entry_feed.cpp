@@ -72,6 +72,10 @@ void EntrySender::flush() {
     std::uint64_t blockStart = m_encoder.expansion();
     for (const recording::Entry& entry : *entries) {
         if (!m_encoder.encode(entry, block)) {
+            // The client requires a keyframe as the first entry.
+            if (std::holds_alternative<recording::Keyframe>(entry.content)) {
+                m_encoder.encode({entry.at, entry.wallTime, recording::Keyframe{}}, block);
+            }
             const events::SessionNotice notice{
                 events::SessionNotice::Severity::Warning,
                 base::phrase("The remote host omitted data that exceeds the size limits.")};

@@ -27,8 +27,8 @@ diagnosis::HistoryRestored StreamFollower::beginConnection(base::WallTime now) {
         return {};
     }
     // The wall time of the last status must be determined before the epoch changes.
-    auto history = m_history.load(nullptr).value_or(
-        diagnosis::saveHistory(*m_status, clocksAt(m_status->at).wall));
+    auto history = m_history.load(nullptr).value_or(m_unreportedHistory.value_or(
+        diagnosis::saveHistory(*m_status, clocksAt(m_status->at).wall)));
     history.requiresEncryption = history.requiresEncryption || m_history.requiresEncryption();
     m_now = timeAt(now);
     m_epoch = now - m_now.time_since_epoch();
@@ -101,6 +101,9 @@ void StreamFollower::applyInput(base::Instant at, diagnosis::Input input) {
         auto history = m_history.load(fetched->view.get());
         if (!m_isIdentified && !recording::listIdentifyingNodes(*fetched->view).empty()) {
             m_isIdentified = true;
+            if (history) {
+                m_unreportedHistory = history;
+            }
             m_lateHistory = std::move(history).value_or(diagnosis::HistoryRestored());
             diagnosis::shiftHistory(*m_lateHistory, m_clockLead);
         }
@@ -126,7 +129,8 @@ void StreamFollower::applyEvent(events::SessionEvent event) {
     }
     // A new engine restores the findings that this session has already reported.
     const auto* finding = std::get_if<FindingEvent>(&event);
-    if (finding && finding->kind == FindingEvent::Kind::Restored && m_isCatchingUp) {
+    if (finding && finding->kind == FindingEvent::Kind::Restored && m_isCatchingUp &&
+        std::ranges::count(m_status->findings, finding->finding->id, &diagnosis::Finding::id) > 0) {
         return;
     }
     if (const auto* suspected = std::get_if<diagnosis::SuspectedNode>(&event)) {
@@ -141,6 +145,9 @@ void StreamFollower::applyEvent(events::SessionEvent event) {
 
 void StreamFollower::reportStatus(diagnosis::ClusterStatusRef status) {
     m_status = std::move(status);
+    if (!m_status->members.empty()) {
+        m_unreportedHistory.reset();
+    }
     m_outbox.report(events::StatusUpdated{m_status});
 }
 

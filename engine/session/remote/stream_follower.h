@@ -63,6 +63,9 @@ private:
 
     recording::HistoryLoader m_history;
     std::optional<diagnosis::HistoryRestored> m_lateHistory;
+    /// The identified history until a status contains it, in case the connection breaks before
+    /// that.
+    std::optional<diagnosis::HistoryRestored> m_unreportedHistory;
     const bool m_isAttached;
     recording::EntrySink* const m_sink;
     /// The wall time at instant zero. This host's clock is used, because the remote one may differ.

@@ -136,6 +136,40 @@ TEST(StatusCodec, SizeOfADeltaDoesNotDependOnTheNumberOfNodes) {
     }
 }
 
+TEST(StatusCodec, UnchangedFieldsCountTowardTheDecodedSize) {
+    ClusterStatus status;
+    status.pendingNodes = {std::string(1'000'000, 'x')};
+    SegmentEncoder encoder(/*includePayloads=*/false);
+    base::Bytes bytes;
+    for (int i = 0; i < 10; ++i) {
+        encoder.encode({{}, {}, test::makeStatusEvent(status)}, bytes);
+    }
+    SegmentDecoder decoder;
+    for (base::BytesView rest = bytes; !rest.empty();) {
+        ASSERT_TRUE(decoder.decode(rest));
+    }
+    EXPECT_GT(decoder.expansion(), 10'000'000u);
+    EXPECT_GT(encoder.expansion(), 10'000'000u);
+}
+
+TEST(StatusCodec, RemovedMembersCountTowardTheSizeOfTheMatrix) {
+    ClusterStatus wide;
+    const auto evaluation = base::Ref<diagnosis::NodeEvaluation>::make();
+    for (int i = 100'000; i < 150'000; ++i) {
+        wide.members.append({wire::Identity::create({std::to_string(i)}), evaluation});
+    }
+    ClusterStatus tall;
+    for (int i = 0; i < 1'000; ++i) {
+        tall.matrix.updateView(test::ViewBuilder("n" + std::to_string(i)).build());
+    }
+    SegmentEncoder encoder(/*includePayloads=*/false);
+    base::Bytes bytes;
+    EXPECT_TRUE(encoder.encode({{}, {}, test::makeStatusEvent(wide)}, bytes));
+    EXPECT_FALSE(encoder.encode({{}, {}, test::makeStatusEvent(tall)}, bytes));
+    EXPECT_TRUE(encoder.encode({{}, {}, test::makeStatusEvent(tall)}, bytes))
+        << "after a new header";
+}
+
 TEST(Replayer, DamagedSegmentIsAGap) {
     const std::string path =
         testing::TempDir() + "swimscope-damaged-" + std::to_string(std::random_device()());

@@ -117,6 +117,28 @@ TEST(StreamFollower, WaitsUntilTheEnginePollsTheRestoredNodes) {
     }
 }
 
+TEST(StreamFollower, KeepsTheHistoryIfTheConnectionBreaksBeforeTheFirstStatus) {
+    const recording::RecordingSettings history{.folder = testing::TempDir() + "swimscope-break-" +
+                                                         std::to_string(std::random_device()())};
+    test::RecordedCluster earlier(5);
+    earlier.connect(history);
+    earlier.run(20s);
+    earlier.kill();
+
+    StreamFollower follower(history, /*isAttached=*/false, nullptr, earlier.now());
+    follower.beginConnection(earlier.now());
+    recording::SegmentEncoder encoder(true, recording::SegmentEncoder::Purpose::Stream);
+    base::Bytes block;
+    encoder.encode({{}, {}, recording::Keyframe{}}, block);
+    const poller::FetchSucceeded fetch{earlier.hosts[0]->status().matrix.view(0)};
+    encoder.encode({{}, {}, diagnosis::Input(fetch)}, block);
+    ASSERT_TRUE(follower.applyBlock(block, earlier.now()));
+    follower.endConnection();
+    std::filesystem::remove_all(history.folder);
+
+    EXPECT_EQ(follower.beginConnection(earlier.now()).members.size(), 5U);
+}
+
 TEST(StreamFollower, FindingContinuesAcrossAReconnection) {
     sim::Cluster cluster(test::RecordedCluster::makeOptions(5));
     const base::WallTime start(std::chrono::years(55));
