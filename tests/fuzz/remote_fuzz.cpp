@@ -17,7 +17,6 @@ void follow(base::BytesView block, bool isAttached) {
         (void)follower.applyBlock(block, now);
         follower.endConnection();
     }
-    follower.close();
 }
 
 /// Does what a server or a client does with a message before any network access.

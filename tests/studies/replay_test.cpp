@@ -6,6 +6,7 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/base/format.h"
 #include "engine/recording/replayer.h"
 #include "engine/recording/session_writer.h"
 #include "tests/studies/incident.h"

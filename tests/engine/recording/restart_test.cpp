@@ -180,7 +180,7 @@ TEST_P(Restart, RemoteEngineChecksTheHistoryOfItsClient) {
         const auto history = HistoryLoader(settings).load(nullptr);
         world->connect({}, [&](session::LiveSettings& live) {
             live.recording.reset();
-            live.history = history.value();
+            world->hosts.back()->context.history = history.value();
         });
         world->run(10s);
     };

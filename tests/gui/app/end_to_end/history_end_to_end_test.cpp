@@ -11,7 +11,6 @@
 #include <QPushButton>
 #include <QSpinBox>
 
-#include "engine/diagnosis/analyzer.h"
 #include "engine/recording/session_writer.h"
 #include "gui/app/platform/command_line.h"
 #include "gui/pages/frame/session_pages.h"
@@ -21,6 +20,7 @@
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
+#include "tests/support/status_entry.h"
 
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
@@ -444,4 +444,3 @@ private Q_SLOTS:
 
 SWIMSCOPE_GUI_TEST(HistoryEndToEndTest)
 #include "history_end_to_end_test.moc"
-#include "tests/support/status_entry.h"

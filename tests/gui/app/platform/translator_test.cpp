@@ -4,6 +4,7 @@
 #include <QLocale>
 #include <QRegularExpression>
 
+#include "engine/base/format.h"
 #include "gui/models/common/engine_text.h"
 #include "tests/gui/support/test_program.h"
 
