@@ -91,7 +91,7 @@ class JsonTest(unittest.TestCase):
         self.assertEqual({key for key in keys if f"`{key}`" not in self.page}, set())
 
     def test_schema_version_matches_the_sources(self):
-        version = re.search(r'"schema":(\d+)', read("engine/cli/output/json_line.h"))[1]
+        version = re.search(r"kJsonSchemaVersion = (\d+)", read("engine/cli/output/json_line.cpp"))[1]
         self.assertIn(f"schema version is **{version}**", self.page)
 
 

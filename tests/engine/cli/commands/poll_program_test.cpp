@@ -323,7 +323,7 @@ TEST(PollProgram, ParsesTheRateLimit) {
     EXPECT_EQ(parse("2g"), 2'000'000'000u);
     for (const auto& [rate, expected] :
          {std::pair("9999999G", "expected 1k to 100G"), std::pair("0.5k", "expected 1k to 100G"),
-          std::pair("1.2.3", "expected bytes per second")}) {
+          std::pair("1.2.3", "expected 1k to 100G")}) {
         const auto parsed = parsePollOptions(PollSubcommand::Status,
                                              {"10.0.0.1", "--rate-limit", rate}, std::nullopt);
         EXPECT_NE(parsed.error.find(expected), std::string::npos) << parsed.error;

@@ -125,10 +125,10 @@ TEST_F(RecordingProgram, StatusFailsAtTheStartIfItCannotRecord) {
 }
 
 // The file must never be regenerated. See tests/vectors/README.md.
-TEST_F(RecordingProgram, ReadsARealRecordingInFormatVersion2) {
-    EXPECT_NE(replay({SWIMSCOPE_VECTORS "/recording_v1.swimscope"}), 0);
+TEST_F(RecordingProgram, ReadsARealRecordingInFormatVersion3) {
+    EXPECT_NE(replay({SWIMSCOPE_VECTORS "/recording_v2.swimscope"}), 0);
     EXPECT_TRUE(has(errors, "requires an older version"));
-    const std::string fixture = SWIMSCOPE_VECTORS "/recording_v2.swimscope";
+    const std::string fixture = SWIMSCOPE_VECTORS "/recording_v3.swimscope";
     ASSERT_EQ(replay({fixture, "--json"}), 0) << errors;
     std::set<std::string> causes;
     for (const nlohmann::json& line : linesOf("finding")) {

@@ -79,7 +79,7 @@ private Q_SLOTS:
         QVERIFY(candidates.isVisible());
         QVERIFY(candidates.text().contains("pings"));
         QVERIFY(find<QLabel>(view, "findingStages").text().contains("&lt;b&gt;"));
-        QVERIFY(view.selectedText().contains("03:04:09Z  <b>"));
+        QVERIFY(view.selectedText().contains(QRegularExpression("03:04:09\\.\\d{3}Z  <b>")));
         QVERIFY(find<QLabel>(view, "findingSince").text().contains("3 occurrence"));
         QVERIFY(view.selectedText().contains("Possible cause: "));
         view.select(1);
