@@ -23,13 +23,21 @@ constexpr Retention kMemoryRetention{std::chrono::hours(24), 32'000'000};
 /// Session events are dropped beyond this size, which bounds a segment during a message flood.
 constexpr std::size_t kMaxSegmentEventBytes = 32'000'000;
 constexpr auto kSegmentDuration = std::chrono::minutes(10);
-/// A segment ends early at this size, or at this decoded size, which determines the time of a seek.
+/// A segment ends early at this size.
 constexpr std::size_t kMaxWrittenSegmentBytes = 48'000'000;
 constexpr std::uint64_t kMaxWrittenSegmentExpansion = 1'000'000'000;
 /// Limits on the events that a keyframe repeats.
 constexpr std::size_t kContextEvents = 100;
 constexpr std::size_t kContextBytes = 64'000;
 constexpr auto kContextMessageAge = std::chrono::hours(1);
+
+/// Returns the decoded size at which a segment ends, because that size determines the time of a
+/// seek. It grows with the square of the cluster, as the view matrix in a keyframe does.
+std::uint64_t findMaxExpansion(std::uint64_t nodes) {
+    constexpr std::uint64_t kBaseBytes = 10'000'000;
+    constexpr std::uint64_t kBytesPerCell = 80;
+    return std::min(kBaseBytes + nodes * nodes * kBytesPerCell, kMaxWrittenSegmentExpansion);
+}
 
 }  // namespace
 
@@ -169,7 +177,7 @@ void SessionWriter::encode(const Entry& entry) {
 bool SessionWriter::isSegmentDue() const {
     return !m_encoder || m_now >= m_segmentStart + kSegmentDuration ||
            m_segment.size() > kMaxWrittenSegmentBytes ||
-           m_encoder->expansion() > kMaxWrittenSegmentExpansion;
+           m_encoder->expansion() > findMaxExpansion(m_lastView ? m_lastView->rows.size() : 0);
 }
 
 void SessionWriter::beginSegment(base::Instant at) {
