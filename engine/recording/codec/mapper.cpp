@@ -80,6 +80,8 @@ std::string_view Mapper::resolve(Reference reference) {
 
 bool Mapper::write(int number, const google::protobuf::MessageLite& message, base::Bytes& out) {
     if (!require(message.ByteSizeLong() <= kMaxMessageBytes)) {
+        // No decoder will see this entry.
+        m_expansion = m_entryStart;
         reset();
         return false;
     }

@@ -16,10 +16,10 @@ class CraftedRecording : public testing::Test {
 protected:
     CraftedRecording() { writer.add({{}, {}, Keyframe{}}); }
 
-    /// Adds a poll with 1 MB of state, of which the recording has only the size.
+    /// Adds a poll with 50 kB of state, of which the recording has only the size.
     void addPoll(int observer) {
         const std::string name = "n" + std::to_string(observer);
-        const apps::RingState state{{}, {{"key", 1'000'000}}};
+        const apps::RingState state{{}, {{"key", 50'000}}};
         const auto view = test::ViewBuilder(name).alive(name).state(apps::encodeUserState(state));
         const diagnosis::Input input = view.buildEvent();
         analyzer.apply({}, input);
@@ -44,11 +44,11 @@ TEST_F(CraftedRecording, RetainedViewsShareOneMemoryBudget) {
     for (int poll = 0; poll < 20; ++poll) {
         addPoll(1);
     }
-    EXPECT_EQ(replay({.maxBytes = 8'000'000}), "") << "replaced views do not count";
+    EXPECT_EQ(replay({.maxBytes = 400'000}), "") << "replaced views do not count";
     for (int observer = 2; observer < 20; ++observer) {
         addPoll(observer);
     }
-    EXPECT_TRUE(replay({.maxBytes = 8'000'000}).ends_with("too much memory"));
+    EXPECT_TRUE(replay({.maxBytes = 400'000}).ends_with("too much memory"));
 }
 
 TEST_F(CraftedRecording, CpuTimeIsLimited) {
