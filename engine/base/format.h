@@ -36,7 +36,7 @@ enum class DurationStyle : std::uint8_t {
     Milliseconds,  ///< "1250.0 ms"
 };
 /// Formats a duration. A negative one counts as zero. `decimals` applies only to the styles Seconds
-/// and Milliseconds. The first argument of the phrase is its leading number.
+/// and Milliseconds. Argument 0 of the result is the first number in its text.
 Phrase formatDuration(Duration duration, DurationStyle style = DurationStyle::Rounded,
                       int decimals = 1);
 

@@ -231,7 +231,8 @@ struct TagFormat {
     }
 };
 
-/// Returns the codec of a value with accessors.
+/// Returns a codec that reads a setting with `get`, writes it with `set`, and converts its text
+/// with `format`.
 template <typename Format, typename Get, typename Set>
 Codec bindAccessors(Format format, Get get, Set set) {
     const auto parse = [=](const SettingValue& texts, Name name, LiveSettings& settings) {

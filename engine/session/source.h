@@ -30,7 +30,7 @@ struct ViaSource {
     bool operator==(const ViaSource&) const = default;
 };
 
-/// Kubernetes pods form the cluster and replace the seeds. The engine runs in one of them.
+/// A cluster of Kubernetes pods. Their addresses are the seeds, and the engine runs in one pod.
 struct KubeSource {
     /// "[NAMESPACE/]KIND/NAME[:PORT]"; see remote::parseKubeTarget().
     std::string target{};

@@ -16,7 +16,7 @@ public:
 
     void handleProgress(const poller::PollProgress& progress) {
         m_staleBefore = progress.staleBefore;
-        // The poller starts with Instant::min(), which recordings and saved states do not preserve.
+        // The poller starts with Instant::min(), which recordings do not preserve.
         if (m_staleBefore) {
             m_staleBefore = std::max(*m_staleBefore, kDistantPast);
         }

@@ -15,7 +15,7 @@ base::Bytes encodeFinding(const diagnosis::Finding& finding);
 base::Result<diagnosis::Finding> decodeFinding(base::BytesView bytes);
 base::Bytes encodeMember(const diagnosis::SavedMember& member);
 base::Result<diagnosis::SavedMember> decodeMember(base::BytesView bytes);
-/// Returns no bytes if the input exceeds a limit of the format.
+/// Encodes one analyzer input. Returns an empty result if it exceeds a limit in codec/limits.h.
 base::Bytes encodeInput(const diagnosis::Input& input);
 base::Result<diagnosis::Input> decodeInput(base::BytesView bytes);
 

@@ -25,7 +25,8 @@ protected:
         std::filesystem::remove_all(folder);
     }
 
-    /// Replaces the cluster by one at the same addresses. Short names make it another cluster.
+    /// Starts a new cluster at the same addresses. With `hasShortNames`, its nodes have other
+    /// names, so it fails the identity check.
     void startCluster(bool hasShortNames = false, std::vector<base::Bytes> keys = {}) {
         sim::ClusterOptions options = test::RecordedCluster::makeOptions(5);
         options.hasShortNames = hasShortNames;

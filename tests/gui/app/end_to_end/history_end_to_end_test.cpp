@@ -67,7 +67,8 @@ class HistoryEndToEndTest : public QObject {
         }
         const recording::Entry entry{{}, now, swimscope::test::makeStatusEvent(status)};
         encoder.encode(entry, bytes);
-        // A repeated status is short, but the reader compares all of its members.
+        // An unchanged status takes a few bytes, but decoding it visits every member. Many copies
+        // therefore make a small file that is slow to replay.
         swimscope::base::Bytes unchanged;
         encoder.encode(entry, unchanged);
         for (int i = 0; i < 100'000; ++i) {
