@@ -19,7 +19,7 @@ endif()
 # tests/lint/rules.py lists what each layer may include.
 set(layers platform base wire io swim net cluster)
 if(SWIMSCOPE_PROGRAMS)
-  list(APPEND layers json poller apps diagnosis events recording sim lab logging session service
+  list(APPEND layers json poller apps diagnosis products events recording sim lab logging session service
     command_line cli)
 endif()
 foreach(layer ${layers})

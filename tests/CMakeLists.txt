@@ -15,7 +15,7 @@ set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES
 add_custom_target(unit_tests)
 
 # One test program per engine layer, from every *_test.cpp below tests/engine/<layer>.
-foreach(layer platform base json wire io swim poller apps diagnosis events net cluster sim lab
+foreach(layer platform base json wire io swim poller apps diagnosis products events net cluster sim lab
         logging recording session service cli)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/engine/${layer}/*_test.cpp)
   if(sources AND TARGET swimscope_${layer})
@@ -37,6 +37,7 @@ foreach(layer platform base json wire io swim poller apps diagnosis events net c
   endif()
 endforeach()
 
+target_link_libraries(products_test PRIVATE swimscope_events)
 # These tests run against simulated clusters.
 target_link_libraries(poller_test PRIVATE swimscope_sim)
 foreach(test diagnosis_test recording_test session_test)

@@ -136,7 +136,5 @@ struct AppOptions {
 
 std::unique_ptr<AppProtocol> makePlainProtocol(AppOptions options);
 std::unique_ptr<AppProtocol> makeSerfProtocol(AppOptions options);
-/// Creates the protocol named "plain" or "serf". Returns null for any other name.
-std::unique_ptr<AppProtocol> makeAppProtocol(std::string_view name, AppOptions options);
 
 }  // namespace swimscope::apps

@@ -11,6 +11,7 @@
 
 #include "engine/base/address.h"
 #include "engine/base/bytes.h"
+#include "engine/base/shared.h"
 #include "engine/base/time.h"
 #include "engine/swim/event.h"
 
@@ -38,23 +39,22 @@ struct AppMessage {
     base::Bytes bytes;
     /// Short description of the content, such as "text", "Alertmanager silence" or "Serf query".
     std::string kind;
-    /// Number of payload bytes truncated because the event queue was not drained in time.
+    /// Number of payload bytes that were truncated, or withheld because they contain gossip keys.
     std::size_t omitted = 0;
     /// Equal for the copies of one UDP message, which gossip delivers several times. A live session
     /// sets it. Zero means that copies are not tracked.
     std::uint64_t copyGroup = 0;
+    /// The ID of the cluster's product if `bytes` is one of its messages. A live session sets it.
+    base::Shared<std::string> productId = {};
 };
 
-/// The fields of Consul's event envelope other than the name and the payload.
-struct ConsulEventFields {
+/// The fields of a product's event envelope other than the name and the payload.
+struct EventEnvelope {
+    /// The name of the product, such as "Consul".
+    std::string product;
     std::string id;
-    /// Regular expressions that select the agents that handle the event. Empty selects all.
-    std::string nodeFilter;
-    std::string serviceFilter;
-    std::string tagFilter;
-
-    /// Returns the filters as `consul event` options, for example "-node=web.*", or "".
-    std::string formatFilters() const;
+    /// The options that select the receiving agents, such as "-node=web.*". Empty selects all.
+    std::string filters = {};
 };
 
 /// A Serf user event. Emitted only on first receipt.
@@ -68,8 +68,8 @@ struct UserEvent {
     /// True if the event predates the local node's join and was recovered from a peer's push/pull
     /// state.
     bool historical = false;
-    /// Set if `name` and `payload` were decoded from Consul's envelope.
-    std::shared_ptr<const ConsulEventFields> consul{};
+    /// Set if `name` and `payload` were decoded from a product's envelope.
+    std::shared_ptr<const EventEnvelope> envelope{};
     /// See AppMessage::isSample.
     bool isSample = false;
 };

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "engine/apps/consul/consul_event.h"
 #include "engine/apps/envelope/envelope.h"
 #include "engine/apps/limits.h"
 #include "engine/apps/message_kind.h"
@@ -16,10 +15,13 @@ void handleUserMessage(const swim::MessageReceived& received, SeenIds& seen, App
     message.via = received.via;
     auto envelope = apps::decodeEnvelope(received.bytes);
     if (!envelope) {
-        if (!containsKeys(received.bytes)) {
+        if (containsKeys(received.bytes)) {
+            message.kind = "gossip keys (redacted)";
+            message.omitted = received.bytes.size();
+        } else {
+            message.kind = base::isPrintableUtf8(received.bytes) ? "text" : "bytes";
             message.bytes = received.bytes;
         }
-        message.kind = describeRawMessage(received.bytes);
         out.events.emplace_back(std::move(message));
         return;
     }
@@ -48,8 +50,8 @@ std::optional<AppEvent> decodeSampledBroadcast(const base::Endpoint& from, base:
         if (bytes[0] != static_cast<std::uint8_t>(SerfType::UserEvent) || !event) {
             return std::nullopt;
         }
-        UserEvent sample = decodeConsulEvent(
-            {std::move(event->name), std::move(event->payload), event->ltime, event->coalesce});
+        UserEvent sample{std::move(event->name), std::move(event->payload), event->ltime,
+                         event->coalesce};
         sample.isSample = true;
         return sample;
     }

@@ -7,8 +7,8 @@ namespace swimscope::apps {
 
 /// Converts a received user message into an AppMessage event. Swimscope envelopes are decoded, and
 /// duplicate envelopes are dropped. Other messages are passed through, but a payload that contains
-/// gossip keys is blanked. If an envelope requests a rebroadcast, it is rebroadcast on first
-/// receipt, so that it reaches nodes that the sender never contacts.
+/// gossip keys is withheld and labeled. If an envelope requests a rebroadcast, it is rebroadcast on
+/// first receipt, so that it reaches nodes that the sender never contacts.
 void handleUserMessage(const swim::MessageReceived& received, SeenIds& seen, AppOutput& out);
 
 /// Decodes a broadcast that a non-member has received on an ack, as an AppMessage or a UserEvent

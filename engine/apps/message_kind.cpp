@@ -1,31 +1,66 @@
 #include "engine/apps/message_kind.h"
 
-#include "engine/apps/alertmanager/alertmanager.h"
+#include <algorithm>
+#include <initializer_list>
+#include <set>
+
 #include "engine/apps/serf/msgpack.h"
 #include "engine/apps/serf/serf_codec.h"
 #include "engine/apps/serf/serf_keys.h"
 
 namespace swimscope::apps {
 
+namespace {
+
+using FieldNames = std::initializer_list<std::string_view>;
+
+bool hasAllFields(base::BytesView body, FieldNames required) {
+    std::set<std::string_view> missing(required);
+    Unpacker reader(body);
+    reader.readMap([&](std::string_view field) {
+        missing.erase(field);
+        return reader.skip();
+    });
+    return missing.empty();
+}
+
+/// Returns true if `body` has one of `keyFields`, and otherwise only `otherFields`. The map may be
+/// truncated, because a part of a key is secret too.
+bool hasKeyFields(base::BytesView body, FieldNames keyFields, FieldNames otherFields) {
+    bool hasKey = false;
+    bool hasForeignField = false;
+    Unpacker reader(body);
+    reader.readMap([&](std::string_view field) {
+        if (std::ranges::count(keyFields, field) > 0) {
+            hasKey = true;
+        } else if (std::ranges::count(otherFields, field) == 0) {
+            hasForeignField = true;
+        }
+        return reader.skip();
+    });
+    return hasKey && !hasForeignField;
+}
+
+}  // namespace
+
 bool looksLikeSerfMessage(base::BytesView bytes) {
-    // In every Serf message, a msgpack map follows the type byte.
-    if (bytes.size() < 2 || ((bytes[1] & 0xf0) != 0x80 && bytes[1] != 0xde)) {
+    if (bytes.empty()) {
         return false;
     }
     const base::BytesView body = bytes.subspan(1);
     switch (static_cast<SerfType>(bytes[0])) {
         case SerfType::Leave:
-            return static_cast<bool>(decodeSerfLeave(body));
+            return hasAllFields(body, {"LTime", "Node"}) && decodeSerfLeave(body);
         case SerfType::Join:
-            return static_cast<bool>(decodeSerfJoin(body));
+            return hasAllFields(body, {"LTime", "Node"}) && decodeSerfJoin(body);
         case SerfType::UserEvent:
-            return static_cast<bool>(decodeSerfUserEvent(body));
+            return hasAllFields(body, {"LTime", "Name"}) && decodeSerfUserEvent(body);
         case SerfType::Query:
-            return static_cast<bool>(decodeSerfQuery(body));
+            return hasAllFields(body, {"LTime", "ID", "Name"}) && decodeSerfQuery(body);
         case SerfType::QueryResponse:
-            return static_cast<bool>(decodeSerfQueryResponse(body));
+            return hasAllFields(body, {"LTime", "ID", "From"}) && decodeSerfQueryResponse(body);
         case SerfType::Relay:
-            return static_cast<bool>(decodeSerfRelay(body));
+            return hasAllFields(body, {"DestAddr"}) && decodeSerfRelay(body);
         case SerfType::PushPull:
         case SerfType::ConflictResponse:
         case SerfType::KeyRequest:
@@ -34,34 +69,6 @@ bool looksLikeSerfMessage(base::BytesView bytes) {
     }
     return false;
 }
-
-namespace {
-
-/// Returns true if the body of a key request or key response has a field for keys.
-bool hasKeyField(base::BytesView body) {
-    Unpacker reader(body);
-    bool found = false;
-    reader.readMap([&](std::string_view field) {
-        found = found || field == "Key" || field == "Keys" || field == "PrimaryKey";
-        return reader.skip();
-    });
-    return found;
-}
-
-std::string describePart(const apps::AlertmanagerKey& key) {
-    std::string product = key.organization.empty() ? "Alertmanager " : "Grafana ";
-    switch (key.kind) {
-        case apps::AlertmanagerKey::Kind::Silences:
-            return product + "silence";
-        case apps::AlertmanagerKey::Kind::Notifications:
-            return product + "notification log";
-        case apps::AlertmanagerKey::Kind::Flushes:
-            return product + "flush log";
-    }
-    return product;
-}
-
-}  // namespace
 
 std::string describeContentType(std::string_view contentType) {
     if (contentType.starts_with("text/")) {
@@ -76,16 +83,6 @@ std::string describeContentType(std::string_view contentType) {
     return std::string(contentType);
 }
 
-std::string describeRawMessage(base::BytesView bytes) {
-    if (const auto part = apps::decodePart(bytes)) {
-        return describePart(*apps::parsePartKey(part->key));
-    }
-    if (looksLikeSerfMessage(bytes)) {
-        return std::string("Serf ") + serfTypeName(bytes[0]);
-    }
-    return base::isPrintableUtf8(bytes) ? "text" : "bytes";
-}
-
 bool containsKeys(base::BytesView bytes) {
     if (bytes.empty()) {
         return false;
@@ -97,7 +94,8 @@ bool containsKeys(base::BytesView bytes) {
         }
         case SerfType::QueryResponse: {
             const auto response = decodeSerfQueryResponse(bytes.subspan(1));
-            return response && hasSerfType(response->payload, SerfType::KeyResponse);
+            return response && looksLikeSerfMessage(bytes) &&
+                   hasSerfType(response->payload, SerfType::KeyResponse);
         }
         case SerfType::Relay: {
             const auto relay = decodeSerfRelay(bytes.subspan(1));
@@ -108,8 +106,9 @@ bool containsKeys(base::BytesView bytes) {
                    containsKeys(relay->inner);
         }
         case SerfType::KeyRequest:
+            return hasKeyFields(bytes.subspan(1), {"Key"}, {});
         case SerfType::KeyResponse:
-            return hasKeyField(bytes.subspan(1));
+            return hasKeyFields(bytes.subspan(1), {"Keys", "PrimaryKey"}, {"Result", "Message"});
         default:
             return false;
     }

@@ -9,12 +9,11 @@ namespace swimscope::apps {
 
 /// Returns a short label for a content type: "text", "JSON", "bytes" or the type itself.
 std::string describeContentType(std::string_view contentType);
-/// Returns a short label for another program's message, such as "Alertmanager silence", "Serf
-/// query", "text" or "bytes". Names a product only if the message decodes successfully.
-std::string describeRawMessage(base::BytesView bytes);
-/// Returns true if the bytes decode as a Serf message that nodes send to each other.
+/// Returns true for a Serf message that nodes send to each other, if it has the fields that every
+/// Serf version sets.
 bool looksLikeSerfMessage(base::BytesView bytes);
-/// Returns true for a Serf message that contains gossip keys and must not be displayed.
+/// Returns true for a Serf message that contains gossip keys and must not be displayed. Applies in
+/// every cluster. A message with a field that Serf's key messages lack belongs to another program.
 bool containsKeys(base::BytesView bytes);
 
 }  // namespace swimscope::apps

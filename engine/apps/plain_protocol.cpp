@@ -108,4 +108,8 @@ base::Status PlainProtocol::setMeta(base::BytesView meta) {
     return {};
 }
 
+std::unique_ptr<AppProtocol> makePlainProtocol(AppOptions options) {
+    return std::make_unique<PlainProtocol>(std::move(options));
+}
+
 }  // namespace swimscope::apps

@@ -17,21 +17,6 @@ bool hasWhitespace(std::string_view text) {
     return text.find_first_of(" \t\r\n") != std::string_view::npos;
 }
 
-/// Decodes dskit's zone-aware routing metadata: version 1, the role and the length-prefixed zone
-/// (dskit, kv/memberlist/node_meta.go).
-Tags decodeDskitZoneMeta(base::BytesView meta) {
-    constexpr std::size_t kHead = 3;
-    constexpr std::uint8_t kBridge = 2;
-    if (meta.size() <= kHead || meta[0] != 1 || meta.size() != kHead + meta[2]) {
-        return {};
-    }
-    Tags tags{{"zone", std::string(base::asText(meta.subspan(kHead)))}};
-    if (meta[1] == kBridge) {
-        tags.emplace("routing", "bridge");
-    }
-    return tags;
-}
-
 }  // namespace
 
 Tags LocalTags::advertisedTags() const {
@@ -40,6 +25,10 @@ Tags LocalTags::advertisedTags() const {
         tags.emplace(kSwimscopeTag, swimscopeVersion);
     }
     return tags;
+}
+
+bool isTagMap(base::BytesView meta) {
+    return !meta.empty() && meta[0] == kTagMark;
 }
 
 base::Bytes encodeTagMap(const Tags& tags) {
@@ -55,7 +44,7 @@ base::Bytes encodeTagMap(const Tags& tags) {
 
 Tags decodeTagMap(base::BytesView meta) {
     Tags tags;
-    if (meta.empty() || meta[0] != kTagMark) {
+    if (!isTagMap(meta)) {
         return tags;
     }
     Unpacker reader(meta.subspan(1));
@@ -133,15 +122,11 @@ base::Result<base::Bytes> encodeTags(const Tags& tags, PayloadFormat format) {
 }
 
 Tags readTags(base::BytesView meta) {
-    if (Tags zone = decodeDskitZoneMeta(meta); !zone.empty()) {
-        return zone;
-    }
-    return !meta.empty() && meta[0] == kTagMark ? decodeTagMap(meta) : decodeTagText(meta);
+    return isTagMap(meta) ? decodeTagMap(meta) : decodeTagText(meta);
 }
 
 Tags readTagsAsSerf(base::BytesView meta) {
-    return !meta.empty() && meta[0] == kTagMark ? decodeTagMap(meta)
-                                                : Tags{{"role", std::string(base::asText(meta))}};
+    return isTagMap(meta) ? decodeTagMap(meta) : Tags{{"role", std::string(base::asText(meta))}};
 }
 
 base::BytesView displayableMeta(base::BytesView meta) {

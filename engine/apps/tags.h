@@ -18,6 +18,8 @@ struct LocalTags {
     Tags advertisedTags() const;
 };
 
+/// Returns true if `meta` starts with the marker of Serf's tag map.
+bool isTagMap(base::BytesView meta);
 /// Encodes tags in Serf's format: the byte 0xff followed by a msgpack map with sorted keys.
 base::Bytes encodeTagMap(const Tags& tags);
 /// Decodes Serf's tag map up to the first malformed entry, as Serf agents do. Returns no tags if

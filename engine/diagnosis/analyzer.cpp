@@ -12,6 +12,7 @@
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/observation_store.h"
 #include "engine/diagnosis/rules/registry.h"
+#include "engine/poller/fetch/view_budget.h"
 
 namespace swimscope::diagnosis {
 
@@ -56,6 +57,10 @@ void addHistoryEvidence(const ClusterSnapshot& snapshot, Finding& finding) {
 }  // namespace
 
 struct Analyzer::Impl {
+    Impl(const ProductList& products, std::string_view app) : application(app), store(products) {}
+
+    const std::string application;
+    poller::ViewBudget stateBudget{kMaxRetainedStateBytes};
     ObservationStore store;
     FindingTracker findingTracker;
     Topology topology = Topology::Connected;
@@ -136,7 +141,7 @@ void Analyzer::Impl::updateFindings(const ClusterSnapshot& snapshot, const Parti
     } else if (hasBaseline && isConnected && store.firstResponseAt) {
         visibility = Visibility::Full;
     }
-    findingTracker.update({now, store.toWallTime(now), visibility, {snapshot, evidence}},
+    findingTracker.update({now, store.toWallTime(now), visibility, {observed, evidence}},
                           std::move(results.matches));
     recordEvidence(now, partitions, evidence, next);
 }
@@ -166,7 +171,6 @@ void Analyzer::Impl::recordEvidence(base::Instant now, const Partitions& partiti
     for (const Symptom& symptom : evidence.symptoms) {
         store.gossipLags.lags.erase(symptom.node);
     }
-    next.rings = evidence.rings;
     next.isForwarded = evidence.cluster.has(Fact::Forwarded);
 }
 
@@ -175,14 +179,8 @@ void Analyzer::Impl::recordReplacement(base::Instant now, const NodeEvidence& no
     const std::string successor(node.successor);
     changes.push_back({Change::Kind::Replaced, now, name, Severity::Info,
                        base::phrase("{0} was replaced by {1}", name, successor)});
-    if (!store.appStates.rings().rings().empty() &&
-        stripRandomSuffix(name) == stripRandomSuffix(successor) &&
-        node.status.verdict() != Verdict::Left && store.earlierCrashes.size() < kMaxTracked) {
-        std::vector<base::Instant>& exits = store.earlierCrashes[successor];
-        if (auto earlier = store.earlierCrashes.extract(name)) {
-            exits.insert(exits.end(), earlier.mapped().begin(), earlier.mapped().end());
-        }
-        exits.push_back(node.status.lastResponseTime().value_or(now));
+    if (InstanceRegistry* instances = store.appStates.instances()) {
+        instances->handleReplacement(now, node.status, successor);
     }
 }
 
@@ -218,22 +216,18 @@ void Analyzer::Impl::compareStates(ClusterStatus& next) {
 void Analyzer::Impl::evaluate(base::Instant now) {
     store.removeFailedLoneNodes();
     store.updateResponders(now);
-    const SerfStatusTracker::StatusCounts serfCounts =
-        store.appStates.serf().statusCounts([this](const std::string& agent) {
-            const auto column = store.matrix.findObserver(agent);
-            return column && store.matrix.isResponding(*column);
-        });
-    for (const auto& entry : serfCounts) {
+    const RetainedMembers::StatusCounts retained = store.countRetainedMembers();
+    for (const auto& entry : retained) {
         store.matrix.addMember(entry.first);
     }
-    store.updateRings(now);
+    store.updateInstances(now);
     const base::Instant responseCutoff =
         std::min(store.freshnessCutoff(now), store.viewCutoff(now));
     const bool isSampled = store.cadence.staleBefore() && store.cadence.hasCompletedRound();
     const bool isAfterGap = status && status->at <= store.cadence.lastResumeTime();
     const auto updateVerdicts = [&] {
         store.tracker.evaluate({now, responseCutoff, store.matrix, store.reachability,
-                                store.suspicions, store.appStates, serfCounts,
+                                store.suspicions, store.appStates, retained,
                                 !store.cadence.isOneShot(), store.cadence.hasCompletedRound(),
                                 store.self, topology, isSampled, isAfterGap,
                                 store.isLocalNodeDegraded()});
@@ -282,8 +276,16 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     compareStates(*next);
     next->skippedNodeCount = store.cadence.skippedCount();
     next->failedPollCount = countFailedPolls(*next, store);
-    next->checks = listChecks(*next, store, store.links.coverage(linkCount));
-    next->headline = makeHeadline(*next);
+    if (store.appStates.isProductKnown()) {
+        next->productId = store.appStates.product().traits().id;
+    }
+    ProductSummary summary;
+    for (const ProductTracker* tracker : store.appStates.trackers()) {
+        tracker->summarize(*next, store, summary);
+    }
+    next->mergedState = summary.mergedState;
+    next->checks = listChecks(*next, store, store.links.coverage(linkCount), summary.checks);
+    next->headline = makeHeadline(*next, summary);
     collectChanges(now, *next);
     if (status && now.time_since_epoch() / 1min != status->at.time_since_epoch() / 1min) {
         store.pruneDepartedNodes(now);
@@ -333,13 +335,39 @@ void Analyzer::Impl::applyToHistory(base::Instant now, const Input& input) {
     }
 }
 
-Analyzer::Analyzer() : m_impl(std::make_unique<Impl>()) {}
+Analyzer::Analyzer(const ProductList& products, std::string_view application)
+    : m_impl(std::make_unique<Impl>(products, application)) {}
 Analyzer::~Analyzer() = default;
+
+poller::MemberViewRef Analyzer::decodeState(poller::MemberViewRef view) {
+    if (!view || view->state) {
+        return view;
+    }
+    // One state takes only a part of the memory, so that large states leave room for small ones.
+    const poller::DecodedStateRef state = m_impl->store.appStates.products().decodeState(
+        *view, m_impl->application, m_impl->stateBudget.availableBytes() / 8);
+    if (!state) {
+        return view;
+    }
+    const auto owner =
+        std::make_shared<std::pair<poller::DecodedStateRef, poller::ViewBudget::Lease>>(
+            state, m_impl->stateBudget.lease(state->byteSize()));
+    auto decoded = std::make_shared<poller::MemberView>(*view);
+    decoded->userState = base::Bytes();
+    decoded->state = {owner, state.get()};
+    return decoded;
+}
 
 bool Analyzer::apply(base::Instant now, const Input& input) {
     m_impl->coverageGap.from = std::min(m_impl->coverageGap.from, now);
     m_impl->applyToHistory(now, input);
-    m_impl->dirty |= m_impl->store.apply(now, input);
+    if (const auto* fetched = std::get_if<poller::FetchSucceeded>(&input)) {
+        poller::FetchSucceeded decoded = *fetched;
+        decoded.view = decodeState(fetched->view);
+        m_impl->dirty |= m_impl->store.apply(now, decoded);
+    } else {
+        m_impl->dirty |= m_impl->store.apply(now, input);
+    }
     return m_impl->dirty;
 }
 
@@ -367,6 +395,15 @@ std::vector<SuspectedNode> Analyzer::takeSuspicionChanges() {
         all.push_back({std::move(node), std::move(open)});
     }
     return all;
+}
+
+const Product& Analyzer::product() const {
+    return m_impl->store.appStates.product();
+}
+
+bool Analyzer::isRegisteredInstance(const poller::MemberView& view) const {
+    const InstanceRegistry* instances = m_impl->store.appStates.instances();
+    return instances && instances->isInstance(view);
 }
 
 bool Analyzer::isUdpUnavailable() const {

@@ -6,6 +6,7 @@
 #include "engine/base/time.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/input.h"
+#include "engine/diagnosis/product/product_list.h"
 #include "engine/diagnosis/suspicion_record.h"
 
 namespace swimscope::diagnosis {
@@ -25,11 +26,18 @@ inline constexpr base::Duration kReevaluateInterval = std::chrono::seconds(1);
 /// produces the same results. `now` must never decrease. Not thread-safe.
 class Analyzer {
 public:
-    Analyzer();
+    /// `products` must outlive the analyzer. `application` is a value of `--app`, which limits the
+    /// products that may decode a state.
+    explicit Analyzer(const ProductList& products,
+                      std::string_view application = kDetectApplication);
     ~Analyzer();
     Analyzer(const Analyzer&) = delete;
     Analyzer& operator=(const Analyzer&) = delete;
 
+    /// Returns a copy of `view` with `state` instead of `userState`. Returns `view` itself if it is
+    /// already decoded or no product recognizes it. apply() calls this function too, but a caller
+    /// that passes the view on calls it first, so that each response is decoded once.
+    poller::MemberViewRef decodeState(poller::MemberViewRef view);
     /// Stores an input. Returns true if this or an earlier input requires a new evaluation.
     bool apply(base::Instant now, const Input& input);
 
@@ -44,6 +52,10 @@ public:
     /// with those suspicions. A node that is no longer suspected has an empty list.
     std::vector<SuspectedNode> takeSuspicionChanges();
 
+    /// Returns the cluster's product according to the inputs so far. Plain until one is detected.
+    const Product& product() const;
+    /// Returns true if the sender of `view` runs an instance that is registered in the cluster.
+    bool isRegisteredInstance(const poller::MemberView& view) const;
     /// Returns true if nodes respond over TCP but none acks this host's UDP pings.
     bool isUdpUnavailable() const;
     /// Returns the median of the measured probe timeouts, or that of the LAN preset.

@@ -1,21 +1,25 @@
 #include "engine/diagnosis/cause_code.h"
 
-#include <algorithm>
+#include <string_view>
 
 #include "engine/diagnosis/rules/registry.h"
 
 namespace swimscope::diagnosis {
 
-const char* causeName(CauseCode code) {
-    return findRule(code).code;
+CauseCode::CauseCode(const Rule& rule) : m_position(rule.precedes), m_productRule(&rule) {}
+
+std::strong_ordering CauseCode::operator<=>(const CauseCode& other) const {
+    if (m_position != other.m_position) {
+        return m_position <=> other.m_position;
+    }
+    if (m_productRule && other.m_productRule) {
+        return std::string_view(m_productRule->code) <=> other.m_productRule->code;
+    }
+    return (m_productRule == nullptr) <=> (other.m_productRule == nullptr);
 }
 
-std::optional<CauseCode> parseCauseCode(std::string_view name) {
-    const std::span<const Rule> rules = allRules();
-    const auto found = std::find_if(rules.begin(), rules.end(),
-                                    [name](const Rule& rule) { return rule.code == name; });
-    return found == rules.end() ? std::nullopt
-                                : std::optional(static_cast<CauseCode>(found - rules.begin()));
+const char* causeName(CauseCode code) {
+    return findRule(code).code;
 }
 
 bool isSymptom(CauseCode code) {

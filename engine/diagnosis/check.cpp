@@ -2,14 +2,12 @@
 
 namespace swimscope::diagnosis {
 
-const char* checkName(Check::Kind kind) {
-    switch (kind) {
+const char* checkName(const Check& check) {
+    switch (check.kind) {
         case Check::Kind::MemberViews:
             return "member-views";
         case Check::Kind::SkippedNodes:
             return "skipped-nodes";
-        case Check::Kind::RingSettings:
-            return "ring-settings";
         case Check::Kind::UserState:
             return "user-state";
         case Check::Kind::Pods:
@@ -18,12 +16,10 @@ const char* checkName(Check::Kind kind) {
             return "udp";
         case Check::Kind::Links:
             return "links";
-        case Check::Kind::SerfStatuses:
-            return "serf-statuses";
+        case Check::Kind::Product:
+            return check.name.c_str();
         case Check::Kind::Servers:
             return "servers";
-        case Check::Kind::Ring:
-            return "ring";
         case Check::Kind::Raft:
             break;
     }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 
 #include "engine/base/phrase.h"
 
@@ -15,10 +16,8 @@ struct Check {
         Pods,
         Udp,
         Links,
-        SerfStatuses,
+        Product,
         Servers,
-        Ring,
-        RingSettings,
         UserState,
         Raft
     };
@@ -32,12 +31,14 @@ struct Check {
     State state = State::Pending;
     /// Names the aspect and its coverage, for example "Member views: 5 of 6 nodes, up to 4 s old".
     base::Phrase text;
+    /// The stable name of a check of kind Product, such as "ring". Otherwise empty.
+    std::string name = {};
 
     bool operator==(const Check&) const = default;
 };
 
 /// Returns the stable name of a check for use in scripts, for example "member-views".
-const char* checkName(Check::Kind kind);
+const char* checkName(const Check& check);
 /// Returns "checked", "partial", "pending" or "not-checked".
 const char* checkStateName(Check::State state);
 

@@ -16,7 +16,6 @@
 #include "engine/diagnosis/finding.h"
 #include "engine/diagnosis/member_status.h"
 #include "engine/diagnosis/probe_request.h"
-#include "engine/diagnosis/ring_status.h"
 #include "engine/diagnosis/state/verdict.h"
 #include "engine/diagnosis/state/view_matrix.h"
 
@@ -126,9 +125,11 @@ struct PoolSummary {
     std::string announcedLeader;
     /// Number of leader announcements seen.
     std::size_t elections = 0;
+    /// True if the product's servers form a Raft quorum.
+    bool hasServers = false;
+    /// True if the product calls the `datacenters` regions.
+    bool hasRegions = false;
 
-    /// Returns true for Consul and Nomad, whose servers form a Raft quorum.
-    bool hasServers() const { return application == "Consul" || application == "Nomad"; }
     bool operator==(const PoolSummary&) const = default;
 };
 
@@ -177,8 +178,11 @@ struct ClusterStatus {
     std::vector<ProbeRequest> probeRequests;
     /// The gossip pools that the members belong to, largest first.
     std::vector<PoolSummary> pools;
-    /// The hash rings of Loki, Mimir or Tempo, the ingester ring first.
-    std::vector<RingStatus> rings;
+    /// The ID of the cluster's product; see ProductList::find(). Empty until it is known. It stays
+    /// the same while no node responds.
+    std::string productId;
+    /// What the product has concluded from the states of all nodes, for its tables. May be null.
+    poller::DecodedStateRef mergedState;
     StateVersions stateVersions;
     /// True if a port forward leads to one node, and this host reaches no other.
     bool isForwarded = false;

@@ -10,7 +10,6 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-constexpr std::size_t kMaxSummarizedRings = 12;
 /// The push/pull interval of memberlist's LAN preset, after which a lost update is usually
 /// repaired.
 constexpr std::chrono::seconds kLastingStateDifference{30};
@@ -38,7 +37,8 @@ public:
           m_liveCount(status.counts.alive + status.counts.suspect + status.counts.disputed +
                       status.counts.unknown) {}
 
-    std::vector<Check> list(const LinkCoverage& links) {
+    std::vector<Check> list(const LinkCoverage& links, const std::vector<Check>& productChecks) {
+        m_checks = productChecks;
         addMemberViews();
         if (m_status.isForwarded) {
             add(Kind::SkippedNodes, State::NotChecked,
@@ -53,7 +53,6 @@ public:
         addPods();
         addUdpChecks(links);
         addServerChecks();
-        addRing();
         addUserState();
         std::ranges::stable_sort(m_checks, {}, &Check::kind);
         return std::move(m_checks);
@@ -163,11 +162,6 @@ private:
         }
         if (!m_store.probingSince || m_status.isForwarded) {
             add(Kind::Udp, State::NotChecked, phrase("UDP not tested: TCP only"));
-            if (m_store.appStates.serf().hasData()) {
-                add(Kind::SerfStatuses, State::NotChecked,
-                    phrase("Serf statuses not looked up: TCP only, so a node stuck in leaving can "
-                           "be missed"));
-            }
             return add(Kind::Links, State::NotChecked, phrase("Links not tested: TCP only"));
         }
         const std::size_t acking = countAliveNodes(
@@ -190,7 +184,7 @@ private:
         std::size_t alive = 0;
         std::size_t expected = 0;
         for (const PoolSummary& pool : m_status.pools) {
-            hasRaft = hasRaft || pool.hasServers();
+            hasRaft = hasRaft || pool.hasServers;
             // A server is in both of Consul's pools, so the counts must not be added.
             if (std::pair(pool.expectedServers, pool.aliveServers) > std::pair(expected, alive)) {
                 alive = pool.aliveServers;
@@ -205,41 +199,11 @@ private:
         }
     }
 
-    void addRing() {
-        if (m_status.rings.empty()) {
-            return;
-        }
-        std::vector<std::string> healthy;
-        Phrase text = m_status.rings.front().summary();
-        for (const RingStatus& ring :
-             std::span(m_status.rings)
-                 .subspan(1, std::min(m_status.rings.size() - 1, kMaxSummarizedRings))) {
-            if (ring.healthyCount() < ring.rows.size()) {
-                text = phrase("{0}; {1}", text, ring.summary());
-            } else if (!ring.rows.empty()) {
-                healthy.emplace_back(ring.name());
-            }
-        }
-        if (!healthy.empty()) {
-            text = phrase("{0}; all healthy: {1}", text, formatList(healthy, kMaxSummarizedRings));
-        }
-        const std::vector<std::string> undecoded = m_store.appStates.undecodedRings();
-        if (!undecoded.empty()) {
-            text = phrase("{0}; not decoded: {1}", text, formatList(undecoded));
-        }
-        add(Kind::Ring, undecoded.empty() ? State::Checked : State::Partial,
-            phrase("Rings: {0}", text));
-        add(Kind::RingSettings, State::NotChecked,
-            phrase("Writes not tested: gossip does not show the replication factor, the heartbeat "
-                   "timeout or the state of the gRPC ports"));
-    }
-
     /// Compares the state of an unknown application. A difference is not a finding, because nodes
     /// may differ on purpose.
     void addUserState() {
         const AppStateTracker& states = m_store.appStates;
-        if (states.versions().empty() || states.serf().hasData() || !states.replicas().empty() ||
-            !m_status.rings.empty()) {
+        if (states.versions().empty() || &states.product() != &states.products().plain()) {
             return;
         }
         const std::vector<poller::MemberViewRef> views = m_status.applicationViews();
@@ -296,8 +260,9 @@ private:
 }  // namespace
 
 std::vector<Check> listChecks(const ClusterStatus& status, const ObservationStore& store,
-                              const LinkCoverage& links) {
-    return status.members.empty() ? std::vector<Check>() : CheckLister(status, store).list(links);
+                              const LinkCoverage& links, const std::vector<Check>& productChecks) {
+    return status.members.empty() ? std::vector<Check>()
+                                  : CheckLister(status, store).list(links, productChecks);
 }
 
 std::size_t countFailedPolls(const ClusterStatus& status, const ObservationStore& store) {

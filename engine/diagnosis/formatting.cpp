@@ -51,7 +51,7 @@ Phrase formatPoolName(const PoolSummary& pool) {
     if (count == 0) {
         return name;
     }
-    if (pool.application == "Nomad") {
+    if (pool.hasRegions) {
         return plural(count, "{0}, region {1}", "{0}, regions {1}", name, places);
     }
     return plural(count, "{0}, datacenter {1}", "{0}, datacenters {1}", name, places);

@@ -74,7 +74,8 @@ std::optional<Headline> describeStaleData(const ClusterStatus& status) {
     return headline;
 }
 
-std::optional<Headline> describeConvergence(const ClusterStatus& status) {
+std::optional<Headline> describeConvergence(const ClusterStatus& status,
+                                            const ProductSummary& product) {
     const auto recovering =
         std::ranges::find(status.findings, FindingState::Recovering, &Finding::state);
     if (recovering != status.findings.end()) {
@@ -82,15 +83,9 @@ std::optional<Headline> describeConvergence(const ClusterStatus& status) {
         headline.text = phrase("Converging: recovering from \"{0}\"", recovering->text);
         return headline;
     }
-    for (const RingStatus& ring : status.rings) {
-        const auto row = std::ranges::find(ring.rows, false, &RingRow::isHealthy);
-        if (row != ring.rows.end()) {
-            const Phrase reason = row->state == "ACTIVE"
-                                      ? phrase("no response from {0}", row->entry.id)
-                                      : phrase("{0} is {1}", row->entry.id, row->state);
-            return describeStatus(Health::Converging, phrase("{0} ({1})", reason, ring.summary()),
-                                  Headline::Page::Nodes, {row->node});
-        }
+    if (!product.transition.empty()) {
+        return describeStatus(Health::Converging, product.transition, Headline::Page::Nodes,
+                              product.transitionNodes);
     }
     std::vector<std::string> silent;
     std::vector<std::string> disputed;
@@ -124,7 +119,8 @@ std::optional<Headline> describeConvergence(const ClusterStatus& status) {
     return std::nullopt;
 }
 
-std::optional<Headline> describeMissingCoverage(const ClusterStatus& status) {
+std::optional<Headline> describeMissingCoverage(const ClusterStatus& status,
+                                                const ProductSummary& product) {
     const auto [responding, expected] = countResponses(status);
     const Phrase nodes = formatObserverCount(expected);
     // A node that was not part of the polled sample is alive according to the member views.
@@ -137,7 +133,7 @@ std::optional<Headline> describeMissingCoverage(const ClusterStatus& status) {
         detail = phrase("{0} discovered, none polled yet", nodes);
     } else if (status.isForwarded) {
         const Phrase result =
-            status.rings.empty() ? phrase("{0} alive", nodes) : status.rings.front().summary();
+            product.condition.empty() ? phrase("{0} alive", nodes) : product.condition;
         detail = phrase("{0}, according to one node behind a port forward", result);
     } else if (status.skippedNodeCount > 0) {
         detail = phrase("{0} of {1} not polled, no issues found in the rest",
@@ -147,16 +143,15 @@ std::optional<Headline> describeMissingCoverage(const ClusterStatus& status) {
                         nodes);
     } else if (status.hasPendingCheck()) {
         detail = phrase("{0} alive, checks in progress", nodes);
-    } else if (expected > 1 && !status.rings.empty() && status.rings.front().isIngesterRing() &&
-               status.rings.front().rows.size() == 1) {
-        detail = phrase("only one ingester, so writes fail unless the replication factor is 1");
+    } else if (!product.uncertainty.empty()) {
+        detail = product.uncertainty;
     } else {
         return std::nullopt;
     }
     return describeStatus(Health::Incomplete, detail, Headline::Page::Checks);
 }
 
-Headline describeNormalOperation(const ClusterStatus& status) {
+Headline describeNormalOperation(const ClusterStatus& status, const ProductSummary& product) {
     const std::size_t count = countResponses(status).expected;
     const std::size_t views = status.matrix.responderCount();
     if (count == 1) {
@@ -172,11 +167,10 @@ Headline describeNormalOperation(const ClusterStatus& status) {
             phrase("all {0} nodes alive, but their application state may differ", count),
             Headline::Page::Checks);
     }
-    if (!status.rings.empty()) {
-        return describeStatus(
-            Health::Healthy,
-            phrase("all {0} nodes alive, {1}", count, status.rings.front().summary()),
-            Headline::Page::Checks);
+    if (!product.condition.empty()) {
+        return describeStatus(Health::Healthy,
+                              phrase("all {0} nodes alive, {1}", count, product.condition),
+                              Headline::Page::Checks);
     }
     return describeStatus(Health::Healthy,
                           views < count
@@ -202,15 +196,19 @@ ResponseCount countResponses(const ClusterStatus& status) {
     return responses;
 }
 
-Headline makeHeadline(const ClusterStatus& status) {
+Headline makeHeadline(const ClusterStatus& status, const ProductSummary& product) {
     // Stale data precedes convergence, because it cannot show that anything converges.
-    for (const auto describe :
-         {describeAlarms, describeStaleData, describeConvergence, describeMissingCoverage}) {
+    for (const auto describe : {describeAlarms, describeStaleData}) {
         if (std::optional<Headline> headline = describe(status)) {
             return *std::move(headline);
         }
     }
-    return describeNormalOperation(status);
+    for (const auto describe : {describeConvergence, describeMissingCoverage}) {
+        if (std::optional<Headline> headline = describe(status, product)) {
+            return *std::move(headline);
+        }
+    }
+    return describeNormalOperation(status, product);
 }
 
 }  // namespace swimscope::diagnosis

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/product/product_tracker.h"
 
 namespace swimscope::diagnosis {
 
@@ -16,6 +17,6 @@ ResponseCount countResponses(const ClusterStatus& status);
 Headline::Page pageForCause(CauseCode cause);
 
 /// Computes the status that every front end shows. Does not read `status.headline`.
-Headline makeHeadline(const ClusterStatus& status);
+Headline makeHeadline(const ClusterStatus& status, const ProductSummary& product = {});
 
 }  // namespace swimscope::diagnosis

@@ -45,7 +45,12 @@ inline constexpr std::size_t kMaxSuspicionsPerNode = 64;
 inline constexpr std::size_t kMaxLinks = 65536;
 /// Maximum number of application state records of each kind that are compared between replicas.
 inline constexpr std::size_t kMaxStateRecords = 16384;
-/// Maximum number of Consul leader announcements stored per agent. Serf buffers 512 events.
-inline constexpr std::size_t kMaxLeaderAnnouncements = 512;
+/// Maximum number of rows in one table of the State page.
+inline constexpr std::size_t kMaxStateRows = 10'000;
+/// Budget for decoding one response, including its decompression. The state of 200,000 Serf agents
+/// fits.
+inline constexpr std::size_t kMaxDecodedStateBytes = std::size_t{32} << 20;
+/// Memory for the decoded states of all views, wherever they are retained.
+inline constexpr std::size_t kMaxRetainedStateBytes = std::size_t{512} << 20;
 
 }  // namespace swimscope::diagnosis

@@ -9,12 +9,12 @@
 
 #include "engine/apps/event.h"
 #include "engine/apps/member_role.h"
-#include "engine/apps/user_state.h"
 #include "engine/base/cow_array.h"
 #include "engine/base/shared.h"
 #include "engine/base/time.h"
 #include "engine/diagnosis/state/verdict.h"
 #include "engine/diagnosis/suspicion_record.h"
+#include "engine/poller/decoded_state.h"
 #include "engine/wire/identity.h"
 
 namespace swimscope::diagnosis {
@@ -90,10 +90,12 @@ struct NodeEvaluation {
     /// The status in Serf's member list: "alive", "leaving", "left" or "failed". Empty if there is
     /// none.
     std::string_view serfStatus;
-    /// The member's entries in the hash rings of Loki, Mimir, Tempo or Cortex. See RingTracker.
-    base::Shared<apps::Tags> ringTags;
+    /// Tags that only the product can read, such as the member's entries in hash rings.
+    base::Shared<apps::Tags> productTags;
+    /// True if the member runs a registered instance; see InstanceRegistry.
+    bool isRegistered = false;
     /// Parts of the member's application state that Swimscope cannot decode.
-    std::vector<apps::UndecodedPart> undecodedParts;
+    std::vector<poller::UndecodedPart> undecodedParts;
     /// When the member joined. Empty if it was already there when monitoring began.
     std::optional<base::Instant> joinedAt;
     /// Time since which no responding observer has listed the member.
@@ -146,7 +148,8 @@ public:
     bool isAcknowledged() const { return m_evaluation->isAcknowledged; }
     bool isSwimscopeNode() const { return m_evaluation->isSwimscopeNode; }
     std::string_view serfStatus() const { return m_evaluation->serfStatus; }
-    const base::Shared<apps::Tags>& ringTags() const { return m_evaluation->ringTags; }
+    const base::Shared<apps::Tags>& productTags() const { return m_evaluation->productTags; }
+    bool isRegistered() const { return m_evaluation->isRegistered; }
     const std::optional<base::Instant>& joinedAt() const { return m_evaluation->joinedAt; }
     const std::optional<base::Instant>& reapedSince() const { return m_evaluation->reapedSince; }
     bool isReapTimeEstimated() const { return m_evaluation->isReapTimeEstimated; }

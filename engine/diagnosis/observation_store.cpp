@@ -46,7 +46,7 @@ struct InputVisitor {
             store.pods.handleView(view);
             // The state of a lone node, such as its rings, is not the cluster's.
             if (!store.pods.loneNodes.contains(view.observer)) {
-                store.appStates.handleView(view);
+                store.appStates.handleView(view, /*isLocal=*/!isResponse);
             }
             if (isResponse) {
                 store.gossipLags.handleView(store.matrix, view);
@@ -240,7 +240,8 @@ struct InputVisitor {
             NodeEvaluation saved;
             saved.isAcknowledged = member.isAcknowledged;
             saved.wasEverListed = !member.meta.empty();
-            saved.role = apps::describeMember(member.meta);
+            saved.role = store.appStates.products().describeMember(member.meta);
+            store.appStates.handleRestoredRole(*saved.role);
             saved.nodeVerdict.verdict = member.verdict;
             // A node that was alive may have been down between the runs, so its uptime restarts
             // now.
@@ -443,15 +444,11 @@ void ObservationStore::pruneStaleState(base::Instant now) {
     links.prune(now);
     std::vector<std::string> expired = tracker.takeExpiredMembers();
     std::erase_if(expired,
-                  [this](const auto& name) { return !appStates.rings().nodeTags(name).empty(); });
+                  [this](const auto& name) { return !appStates.registryTags(name).empty(); });
     for (const std::string& name : findObsoleteViews(now, matrix, tracker.members(), expired)) {
         removeView(name);
     }
     removeNodes(expired);
-    for (auto& [node, exits] : earlierCrashes) {
-        std::erase_if(exits, [now](base::Instant at) { return now > at + kRestartWindow; });
-    }
-    std::erase_if(earlierCrashes, [](const auto& entry) { return entry.second.empty(); });
 }
 
 void ObservationStore::pruneDepartedNodes(base::Instant now) {
@@ -490,34 +487,23 @@ void ObservationStore::removeFailedLoneNodes() {
     }
 }
 
-void ObservationStore::updateRings(base::Instant now) {
-    RingTracker& rings = appStates.rings();
-    if (rings.rings().empty() || matrix.responderCount() == 0) {
-        return;
+RetainedMembers::StatusCounts ObservationStore::countRetainedMembers() const {
+    const RetainedMembers* retained = appStates.retainedMembers();
+    if (!retained) {
+        return {};
     }
-    rings.evaluate(RingNodes(matrix, reachability), findWallTime(rings.updatedAt()));
-    const std::set<std::string> released = rings.takeReleasedNodes();
-    std::vector<std::string> gone;
-    for (const MemberStatus& member : tracker.members()) {
-        const std::string name(member.name());
-        const auto successor = successors.find(name);
-        const bool hasRestarted = successor != successors.end() &&
-                                  stripRandomSuffix(successor->second) == stripRandomSuffix(name);
-        const auto row = matrix.findMember(name);
-        const bool isDown = member.verdict() == Verdict::Dead || member.verdict() == Verdict::Left;
-        if ((hasRestarted || released.contains(name)) && isDown && row &&
-            matrix.tally(*row).listedCount() == 0) {
-            gone.push_back(name);
-        }
-    }
-    removeNodes(gone);
-    for (const auto& [key, ring] : rings.rings()) {
-        for (const auto& [id, instance] : ring.instances) {
-            // The process may be running, so the result of the poll at its address is awaited.
-            if (instance.isOrphan() &&
-                (reachability.find(instance.node) || now >= instance.knownSince + kPollRoundTime)) {
-                matrix.addMember(instance.node);
-            }
+    return retained->statusCounts([this](const std::string& node) {
+        const auto column = matrix.findObserver(node);
+        return column && matrix.isResponding(*column);
+    });
+}
+
+void ObservationStore::updateInstances(base::Instant now) {
+    if (InstanceRegistry* instances = appStates.instances()) {
+        const InstanceRegistry::RowChanges rows = instances->updateInstances(now, *this);
+        removeNodes(rows.removed);
+        for (const std::string& name : rows.added) {
+            matrix.addMember(name);
         }
     }
 }

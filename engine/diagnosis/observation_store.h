@@ -24,6 +24,9 @@ namespace swimscope::diagnosis {
 /// The state that the analyzer has accumulated from its inputs. It passes each input to the
 /// trackers that use it, and decides which of the stored data is still current.
 struct ObservationStore {
+    /// `products` must outlive the store.
+    explicit ObservationStore(const ProductList& products) : appStates(products) {}
+
     /// Stores an input. Returns true if it requires a new evaluation.
     bool apply(base::Instant now, const Input& input);
 
@@ -42,9 +45,10 @@ struct ObservationStore {
     /// Removes the lone nodes (see PodTracker) that have stopped responding. They were never
     /// members, so they are not dead nodes of the cluster.
     void removeFailedLoneNodes();
-    /// Rates the rings and keeps one row per process: an instance has a row for as long as it is in
-    /// a ring, and the row of its previous process is removed once no member list has it.
-    void updateRings(base::Instant now);
+    /// Returns how the responding nodes list the failed and left members; see RetainedMembers.
+    RetainedMembers::StatusCounts countRetainedMembers() const;
+    /// Adds and removes the rows of registered instances; see InstanceRegistry.
+    void updateInstances(base::Instant now);
     /// Removes the member list and application state that the node has returned.
     void removeView(const std::string& name);
     /// Removes all data about the nodes, except for those that a stored member list includes.
@@ -69,8 +73,6 @@ struct ObservationStore {
     PathTracker paths;
     AppStateTracker appStates;
     GossipLagTracker gossipLags;
-    /// When the earlier processes of a dskit node failed, by the name of its current process.
-    std::map<std::string, std::vector<base::Instant>> earlierCrashes;
     SuspicionTracker suspicions;
     AddressHistory names;
     LinkTracker links;

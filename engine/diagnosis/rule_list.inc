@@ -1,5 +1,6 @@
 // The rule registry, in order of precedence: the first finding that explains a symptom claims it.
 // Each entry X defines CauseCode::X and refers to makeXRule() in engine/diagnosis/rules.
+// The rules of products are inserted according to Rule::precedes.
 // clang-format off
 
 // This host
@@ -69,7 +70,6 @@ SWIMSCOPE_RULE(LinkOneWay)
 SWIMSCOPE_RULE(LinkBroken)
 
 // Dead nodes and stale entries
-SWIMSCOPE_RULE(RingUnhealthy)
 SWIMSCOPE_RULE(Dead)
 SWIMSCOPE_RULE(StaleIncarnation)
 SWIMSCOPE_RULE(StaleMember)
@@ -82,9 +82,6 @@ SWIMSCOPE_RULE(ServerLost)
 SWIMSCOPE_RULE(TooFewNodes)
 SWIMSCOPE_RULE(BootstrapMismatch)
 SWIMSCOPE_RULE(NodeIdChanged)
-SWIMSCOPE_RULE(RingAddress)
-SWIMSCOPE_RULE(ClockSkew)
-SWIMSCOPE_RULE(StaleLeaveIntent)
 SWIMSCOPE_RULE(StateDiverged)
 SWIMSCOPE_RULE(MetadataDiffers)
 

@@ -267,9 +267,6 @@ inline constexpr base::Duration kLifeguardRecoveryTime = std::chrono::seconds(45
 
 // Applications
 
-/// Minimum lag of a Serf Lamport clock, in ticks. A smaller lag is normal, because gossip may lose
-/// a few events until the next push/pull.
-inline constexpr std::uint64_t kSerfClockLag = 16;
 /// Number of members with the latest status times whose Serf status is looked up. A leave intent
 /// has a later time than all joins before it, and each lookup advances an agent's query clock.
 inline constexpr std::size_t kStatusLookupCount = 8;
@@ -277,7 +274,7 @@ inline constexpr std::size_t kStatusLookupCount = 8;
 inline constexpr base::Duration kStatusLookupTime = std::chrono::seconds(4);
 /// Time for which a node keeps running after its leave intent: Serf's broadcast timeout.
 inline constexpr base::Duration kGracefulLeaveDuration = std::chrono::seconds(5);
-/// Time for an Alertmanager record to reach all replicas: 25 of its gossip intervals of 200 ms.
+/// Time for a record to reach all copies of a state: 25 gossip intervals of 200 ms.
 inline constexpr base::Duration kRecordPropagationTime = std::chrono::seconds(5);
 /// Time in which a complete set of servers elects a leader: twice the longest election timeout at
 /// Consul's default `raft_multiplier` of 5.
@@ -293,28 +290,6 @@ inline constexpr base::Duration kLateUpdateTime = std::chrono::seconds(5);
 /// a healthy node only rarely.
 inline constexpr std::size_t kMinLateUpdates = 3;
 inline constexpr base::Duration kLateUpdateWindow = std::chrono::minutes(5);
-/// Lag of a ring copy that is reported: half of the default heartbeat timeout.
-inline constexpr base::Duration kMinRingLag = std::chrono::seconds(30);
-/// Heartbeat age at which dskit stops using an instance (default of `ring.heartbeat-timeout`).
-inline constexpr base::Duration kRingHeartbeatTimeout = std::chrono::seconds(60);
-/// Heartbeat age that suffices if gossip does not list the instance's node as live either: twice
-/// Mimir's default heartbeat period, which is the longest among the dskit products.
-inline constexpr base::Duration kRingOrphanTimeout = std::chrono::seconds(30);
-/// Number of observed heartbeat periods without a heartbeat after which heartbeats have stopped.
-inline constexpr int kMissedHeartbeats = 2;
-/// Time for a heartbeat to spread by gossip and to be polled.
-inline constexpr base::Duration kHeartbeatSlack = std::chrono::seconds(2);
-/// Time for a new ring instance to reach every node: 100 of dskit's gossip intervals of 200 ms.
-inline constexpr base::Duration kRingPropagationTime = std::chrono::seconds(20);
-/// Time for which an old heartbeat is watched for progress. If no instance advances in this time,
-/// heartbeats are disabled or slower than any default.
-inline constexpr base::Duration kHeartbeatWatchTime = std::chrono::seconds(20);
-/// Time in LEAVING, JOINING or PENDING after which an instance counts as stuck. A flush or a WAL
-/// replay usually takes less.
-inline constexpr base::Duration kRingTransitionTimeout = std::chrono::minutes(2);
-/// Minimum clock offset that is reported: half of the heartbeat timeout, and well above the error
-/// of the estimate, which is one heartbeat period.
-inline constexpr base::Duration kMinClockSkew = std::chrono::seconds(30);
 
 // Coverage
 

@@ -251,7 +251,7 @@ Description describe(const apps::AppMessage& event, const Context&) {
 }
 
 Description describe(const apps::UserEvent& event, const Context&) {
-    const std::string filters = event.consul ? event.consul->formatFilters() : "";
+    const std::string filters = event.envelope ? event.envelope->filters : "";
     return EventDescription{.kind = phrase("user event"),
                             .category = Category::Messages,
                             .source = phrase("gossip"),

@@ -97,7 +97,7 @@ std::size_t estimateSize(const EventRecord& record) {
         const auto* answered = std::get_if<poller::FetchSucceeded>(pollerEvent);
         return answered == nullptr ? 0
                                    : answered->view->rows.size() * sizeof(poller::ViewRow) +
-                                         answered->view->userState.size();
+                                         answered->view->stateBytes();
     }
     const Payload payload = findPayload(const_cast<EventRecord&>(record));
     return payload.bytes == nullptr ? 0 : payload.bytes->size();

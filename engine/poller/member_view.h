@@ -12,6 +12,7 @@
 #include "engine/base/localized_text.h"
 #include "engine/base/ref.h"
 #include "engine/base/time.h"
+#include "engine/poller/decoded_state.h"
 #include "engine/wire/identity.h"
 #include "engine/wire/node_state.h"
 
@@ -62,7 +63,7 @@ struct StateOmission {
     /// is then empty. See apps::digestByValue().
     std::size_t size = 0;
     std::uint32_t digest = 0;
-    /// True if the payloads of user events are filler, and silences lack their authors.
+    /// True if the records of the decoded state lack their payloads.
     bool isRedacted = false;
     /// True if the view comes from a keyframe of a recording that had no room for the state.
     bool isRestored = false;
@@ -86,7 +87,7 @@ struct MemberView {
     std::string nameAfter;
     /// Sorted bytewise by name, without duplicates. As in memberlist, the last duplicate wins.
     ViewRows rows;
-    /// Opaque application state, decoded by the application protocol.
+    /// The application state. Empty once it has been decoded into `state`.
     base::Bytes userState;
     /// Times at which the request was sent and the response was complete.
     base::Instant requestedAt{};
@@ -107,6 +108,9 @@ struct MemberView {
     /// This view's share of the ViewBudget of a poller or decoder. Empty for another source.
     std::shared_ptr<const void> lease = {};
     StateOmission omitted = {};
+    /// The records of the application state. Null if no product has recognized the state. The
+    /// poller never sets it; see diagnosis::Analyzer::decodeState().
+    DecodedStateRef state = {};
 
     /// Returns the row for `name`, or null if the node is not listed.
     const ViewRow* find(std::string_view name) const;
@@ -114,6 +118,10 @@ struct MemberView {
     std::optional<std::size_t> key() const {
         return encrypted ? std::optional(keyIndex) : std::nullopt;
     }
+    /// Returns true if `state` has all records that the node has.
+    bool hasCompleteState() const { return state && !state->isTruncated && !partial; }
+    /// Returns the memory use of the application state in bytes.
+    std::size_t stateBytes() const { return userState.size() + (state ? state->byteSize() : 0); }
     base::Duration elapsed() const { return receivedAt - requestedAt; }
 };
 using MemberViewRef = std::shared_ptr<const MemberView>;

@@ -28,7 +28,7 @@ void handleFinding(ClusterState& state, const diagnosis::FindingEvent& event,
     using Kind = diagnosis::FindingEvent::Kind;
     const Finding& finding = *event.finding;
     if (event.kind == Kind::Began) {
-        ++state.findingsStarted[static_cast<std::size_t>(finding.cause)];
+        ++state.findingsStarted[finding.cause];
     }
     if (event.kind != Kind::Changed || event.hasNewStage) {
         const char* const step =

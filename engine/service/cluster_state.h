@@ -35,7 +35,7 @@ struct ClusterState {
     bool isSessionRunning = false;
     std::uint64_t sessionFailures = 0;
     recording::RecordingState history;
-    std::array<std::uint64_t, diagnosis::kCauseCodeCount> findingsStarted{};
+    std::map<diagnosis::CauseCode, std::uint64_t> findingsStarted;
     std::map<diagnosis::Change::Kind, std::uint64_t> changes;
 
     // The remaining fields belong to the current session.

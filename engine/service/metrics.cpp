@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "engine/diagnosis/rules/registry.h"
+#include "engine/products/products.h"
 #include "engine/service/limits.h"
 
 namespace swimscope::service {
@@ -151,9 +152,11 @@ void addEventCounters(MetricWriter& out, const ClusterState& cluster) {
                 count == cluster.changes.end() ? 0 : count->second,
                 {{"kind", diagnosis::changeName(kind)}});
     }
-    for (std::size_t i = 0; i < diagnosis::kCauseCodeCount; ++i) {
+    for (const diagnosis::CauseCode code : products::all().causes()) {
+        const auto count = cluster.findingsStarted.find(code);
         out.add({"findings_started_total", "Findings that became active, by cause."},
-                cluster.findingsStarted[i], {{"cause", diagnosis::allRules()[i].code}});
+                count == cluster.findingsStarted.end() ? 0 : count->second,
+                {{"cause", diagnosis::causeName(code)}});
     }
 }
 
@@ -188,7 +191,7 @@ void addServerMetrics(MetricWriter& out, const ClusterStatus& status) {
     // A server is in both of Consul's pools, so the counts must not be added.
     std::optional<std::pair<std::size_t, std::size_t>> servers;
     for (const diagnosis::PoolSummary& pool : status.pools) {
-        if (pool.hasServers()) {
+        if (pool.hasServers) {
             servers = std::max(servers, {{pool.expectedServers, pool.aliveServers}});
         }
     }
@@ -200,7 +203,8 @@ void addServerMetrics(MetricWriter& out, const ClusterStatus& status) {
 
 void addFindingCounts(MetricWriter& out, const ClusterStatus& status) {
     std::map<std::pair<std::string_view, diagnosis::Severity>, std::size_t> counts;
-    for (const diagnosis::Rule& rule : diagnosis::allRules()) {
+    for (const diagnosis::CauseCode code : products::all().causes()) {
+        const diagnosis::Rule& rule = diagnosis::findRule(code);
         counts[{rule.code, rule.severity}] = 0;
     }
     for (const diagnosis::Finding& finding : status.findings) {

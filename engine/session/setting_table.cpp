@@ -8,6 +8,7 @@
 #include "engine/base/duration_parser.h"
 #include "engine/base/key_parser.h"
 #include "engine/diagnosis/limits.h"
+#include "engine/products/products.h"
 #include "engine/session/key_sources.h"
 #include "engine/session/limits.h"
 #include "engine/session/remote/kube/kube_target.h"
@@ -439,11 +440,10 @@ std::vector<Setting> makeRows() {
     const ChoiceFormat<AccessMode> modes{{{"observe", AccessMode::Observe},
                                           {"observe-tcp", AccessMode::ObserveTcp},
                                           {"join", AccessMode::Join}}};
-    const ChoiceFormat<std::string> applications{{{"auto", "auto"},
-                                                  {"plain", "plain"},
-                                                  {"serf", "serf"},
-                                                  {"alertmanager", "alertmanager"},
-                                                  {"dskit", "dskit"}}};
+    ChoiceFormat<std::string> applications{{{"auto", "auto"}}};
+    for (const diagnosis::Product* product : products::all().listApplications()) {
+        applications.choices.emplace_back(product->traits().id, product->traits().id);
+    }
     const ChoiceFormat<std::optional<swim::Timing>> timings{{{"auto", std::nullopt},
                                                              {"lan", swim::Timing::Lan},
                                                              {"wan", swim::Timing::Wan},
@@ -511,7 +511,7 @@ std::vector<Setting> makeRows() {
         {"label", bindField(&S::label, text), kEveryRoute, kEngines, "TEXT",
          "Set the cluster label (default: none)"},
         {"app", bindField(&S::app, applications), kEveryRoute, kEngines,
-         "auto|plain|serf|alertmanager|dskit",
+         products::all().formatApplications(),
          "Set the application; use serf for Consul and Nomad, and dskit for Loki, Mimir and Tempo "
          "(default: auto)"},
         {"bind", bindField(&S::bind, TextFormat{Type::Words}), kEveryRoute, kEngines, "IP:PORT",

@@ -10,6 +10,7 @@
 #include "engine/base/key_parser.h"
 #include "engine/base/seed.h"
 #include "engine/platform/process.h"
+#include "engine/products/products.h"
 #include "engine/session/key_sources.h"
 #include "engine/session/limits.h"
 #include "engine/session/remote/kube/kube_target.h"
@@ -32,11 +33,6 @@ base::Status checkName(const std::string& name) {
     }
     return {};
 }
-
-constexpr std::array<std::string_view, 5> kApps{"auto", "plain", "serf", "alertmanager", "dskit"};
-
-/// Consul and Nomad agents treat a node with one of these roles as a server.
-constexpr std::array<std::string_view, 2> kServerRoles{"consul", "nomad"};
 
 base::Status checkSeeds(SessionConfig& config) {
     const LiveSettings& settings = config.settings;
@@ -193,8 +189,11 @@ base::Result<wire::Security> makeSecurity(const LiveSettings& settings) {
 
 std::optional<base::Phrase> checkServerTags(const LiveSettings& settings, const apps::Tags& tags) {
     const auto role = tags.find("role");
+    const auto isServerRole = [&role](const diagnosis::Product* product) {
+        return product->traits().servers && product->traits().servers->roleTag == role->second;
+    };
     if (role == tags.end() || settings.allowServerTags ||
-        std::find(kServerRoles.begin(), kServerRoles.end(), role->second) == kServerRoles.end()) {
+        std::ranges::none_of(products::all(), isServerRole)) {
         return std::nullopt;
     }
     return base::phrase(
@@ -204,21 +203,26 @@ std::optional<base::Phrase> checkServerTags(const LiveSettings& settings, const 
         role->second);
 }
 
-std::optional<base::Phrase> consulCatalogWarning(const LiveSettings& settings) {
+std::optional<base::Phrase> describeTagRisk(const LiveSettings& settings) {
     const apps::Tags tags = settings.meta ? apps::readTagsAsSerf(*settings.meta) : settings.tags;
-    const auto role = tags.find("role");
-    if (role == tags.end() || role->second != "node" || effectiveApp(settings, "serf") != "serf") {
-        return std::nullopt;
+    for (const diagnosis::Product* product : products::all()) {
+        const bool mayRun = settings.app == diagnosis::kDetectApplication ||
+                            settings.app == product->traits().application;
+        if (auto risk = mayRun ? product->describeTagRisk(tags) : std::nullopt) {
+            return risk;
+        }
     }
-    return base::phrase(
-        "Consul adds any node tagged role=node to its catalog. If Swimscope crashes, the entry "
-        "stays there with a critical serfHealth check. Without a matching dc tag, Consul rejects "
-        "the node and its tag updates. Joining Consul does not require the role tag.");
+    return std::nullopt;
 }
 
-std::string effectiveApp(const LiveSettings& settings, const std::string& detected) {
-    const std::string& app = settings.app == "auto" ? detected : settings.app;
-    return app == "serf" ? "serf" : "plain";
+std::string effectiveApp(const LiveSettings& settings, std::string_view detected) {
+    const bool isDetected = settings.app == diagnosis::kDetectApplication;
+    const diagnosis::Product& product = products::all().find(isDetected ? detected : settings.app);
+    return std::string(product.makeProtocol({})->name());
+}
+
+bool usesSerfProtocol(std::string_view application) {
+    return products::all().find(application).traits().usesSerfProtocol();
 }
 
 base::Result<swim::Options> makeOptions(const LiveSettings& settings) {
@@ -245,13 +249,13 @@ events::PayloadLimitsByKind findNonMemberPayloadLimits(const LiveSettings& setti
 }
 
 base::Bytes announcedVersions(const LiveSettings& settings, bool isSerfCluster) {
-    if (settings.app == "auto" || (settings.app != "serf" && !isSerfCluster)) {
+    if (settings.app == "auto" || (!usesSerfProtocol(settings.app) && !isSerfCluster)) {
         return {};
     }
     swim::Versions versions =
         swim::Options::preset(settings.timing.value_or(swim::Timing::Lan)).versions;
     versions.pCur = settings.protocolVersion;
-    versions.dCur = apps::makeAppProtocol(effectiveApp(settings), {})->delegateVersion();
+    versions.dCur = products::all().find(settings.app).makeProtocol({})->delegateVersion();
     const auto bytes = versions.bytes();
     return {bytes.begin(), bytes.end()};
 }
@@ -320,10 +324,11 @@ void usePodsAsSeeds(SessionConfig& config, const diagnosis::PodsListed& list) {
 }
 
 base::Status checkMetadata(const LiveSettings& settings) {
-    if (std::find(kApps.begin(), kApps.end(), settings.app) == kApps.end()) {
-        return base::Error{base::phrase(
-            "Invalid application \"{0}\": expected auto, plain, serf, alertmanager or dskit",
-            base::truncateText(settings.app, kMaxQuotedLength))};
+    const bool isDetected = settings.app == diagnosis::kDetectApplication;
+    if (!isDetected && products::all().find(settings.app).traits().application != settings.app) {
+        return base::Error{base::phrase("Invalid application \"{0}\": expected {1}",
+                                        base::truncateText(settings.app, kMaxQuotedLength),
+                                        products::all().formatApplications())};
     }
     if (settings.meta && settings.meta->size() > wire::kMaxMeta) {
         return base::Error{
@@ -341,10 +346,10 @@ base::Status checkMetadata(const LiveSettings& settings) {
             settings, settings.meta ? apps::readTagsAsSerf(*settings.meta) : settings.tags)) {
         return base::Error{*std::move(reason)};
     }
-    // With the application "auto", the tags may end up in the plain or the Serf encoding, so they
-    // must fit the metadata size limit in both.
-    for (const char* detected : {"plain", "serf"}) {
-        const auto trial = apps::makeAppProtocol(effectiveApp(settings, detected), {});
+    // With detection, the tags must fit the metadata size limit in the encoding of every protocol.
+    for (const diagnosis::Product* detected : products::all().listApplications()) {
+        const auto trial =
+            (isDetected ? *detected : products::all().find(settings.app)).makeProtocol({});
         if (base::Status status = trial->setTags(settings.tags); !status) {
             return status;
         }

@@ -83,17 +83,20 @@ events::PayloadLimitsByKind findNonMemberPayloadLimits(const LiveSettings& setti
 /// the peers, so that they cannot conflict.
 base::Bytes announcedVersions(const LiveSettings& settings, bool isSerfCluster);
 
-/// Returns an error message if the tags would make the local node appear as a Consul or Nomad
+/// Returns an error message if the tags would make the local node appear as a
 /// server, unless `allowServerTags` is set.
 std::optional<base::Phrase> checkServerTags(const LiveSettings& settings, const apps::Tags& tags);
 
-/// Returns a warning if Consul would register the local node in its catalog (protocol.md
-/// 8.6). Depends only on the settings, so that it can be shown before any connection is made.
-std::optional<base::Phrase> consulCatalogWarning(const LiveSettings& settings);
+/// Returns the lasting effect that the local node's tags would have on a cluster, such as an entry
+/// in Consul's catalog. Depends only on the settings, so that it can be shown before any connection
+/// is made.
+std::optional<base::Phrase> describeTagRisk(const LiveSettings& settings);
 
-/// Returns the local node's application protocol, "plain" or "serf". `detected` is the cluster's
-/// protocol, or empty if unknown.
-std::string effectiveApp(const LiveSettings& settings, const std::string& detected = {});
+/// Returns the name of the local node's apps::AppProtocol, which is also a product ID. `detected`
+/// is the cluster's application, or empty if unknown.
+std::string effectiveApp(const LiveSettings& settings, std::string_view detected = {});
+/// Returns true if the nodes of this application exchange Serf's messages.
+bool usesSerfProtocol(std::string_view application);
 
 /// Replaces the seeds, unless there is no pod. A pod that has just started becomes a seed only if
 /// all have, because it would look like a failed or separate node until it has joined.

@@ -25,7 +25,7 @@ session::LiveSettings applyJoinConsent(const ConnectionSettings& settings) {
     mapped.joinConfirmation = settings.isProduction ? session::JoinConfirmation::Always
                                                     : session::JoinConfirmation::Products;
     const bool isExplicitJoin = settings.mode == AccessMode::Join && !settings.isOneClick;
-    if (isExplicitJoin && !settings.isProduction && !session::consulCatalogWarning(mapped)) {
+    if (isExplicitJoin && !settings.isProduction && !session::describeTagRisk(mapped)) {
         mapped.acceptedRisks.insert(Risk::Membership);
     }
     if (const auto& consent = settings.joinConsent) {

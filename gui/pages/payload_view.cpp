@@ -73,16 +73,17 @@ PayloadView::PayloadView(QWidget* parent, QPushButton* action, const QString& pr
 }
 
 void PayloadView::setPayload(const QByteArray& payload, const QString& placeholder,
-                             const std::optional<QByteArray>& base) {
+                             const std::optional<QByteArray>& base, std::string_view productId) {
     m_editor->setPlaceholderText(placeholder);
-    if (m_defaultFormat && payload == m_payload && base == m_base) {
+    if (m_defaultFormat && payload == m_payload && base == m_base && productId == m_productId) {
         return;
     }
     m_payload = payload;
     m_base = base;
+    m_productId = productId;
     m_json = std::cmp_greater(payload.size(), apps::kMaxDecodedBytes)
                  ? std::nullopt
-                 : formatPayloadAsJson(payload);
+                 : formatPayloadAsJson(payload, productId);
     Format best = Json;
     if (!m_json) {
         best = base::isPrintableUtf8(toBytesView(payload)) ? Text : Hex;
@@ -106,8 +107,8 @@ QString PayloadView::format(const QByteArray& bytes, qsizetype start) const {
     }
     if (m_formats[Json]->isChecked()) {
         const auto sorted = m_base ? apps::toCanonicalJson(toBytesView(bytes)) : std::nullopt;
-        if (const auto json =
-                formatPayloadAsJson(sorted ? QByteArray::fromStdString(*sorted) : bytes)) {
+        if (const auto json = formatPayloadAsJson(
+                sorted ? QByteArray::fromStdString(*sorted) : bytes, m_productId)) {
             return json->text;
         }
     }

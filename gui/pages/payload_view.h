@@ -25,8 +25,9 @@ public:
     QPlainTextEdit* editor() const { return m_editor; }
     /// Shows `payload`, or `placeholder` if it is empty. With `base`, shows the changes from `base`
     /// to `payload`. Keeps the chosen format while the payloads are of the same kind.
+    /// `productId` selects the decoder of a product's message.
     void setPayload(const QByteArray& payload, const QString& placeholder,
-                    const std::optional<QByteArray>& base = {});
+                    const std::optional<QByteArray>& base = {}, std::string_view productId = {});
     const QByteArray& payload() const { return m_payload; }
     /// Returns a name such as "msgpack", or an empty string if the format is not known.
     QString formatName() const { return m_json ? m_json->format : QString(); }
@@ -43,6 +44,7 @@ private:
     QPushButton* m_copy;
     QPlainTextEdit* m_editor;
     QByteArray m_payload;
+    std::string m_productId;
     std::optional<QByteArray> m_base;
     std::optional<PayloadJson> m_json;
     std::optional<Format> m_defaultFormat;

@@ -16,40 +16,12 @@
             <translation>不是 Alertmanager 状态更新</translation>
         </message>
         <message>
-            <source>not an Alertmanager state</source>
-            <translation>不是 Alertmanager 状态</translation>
-        </message>
-        <message>
-            <source>too many parts in the Alertmanager state</source>
-            <translation>Alertmanager 状态的分片过多</translation>
-        </message>
-        <message>
             <source>The local node is already leaving</source>
             <translation>本地节点正在离开集群</translation>
         </message>
         <message>
-            <source>Cannot send: Serf and Consul agents parse every message as a Serf message. Send a user event instead (event NAME [PAYLOAD]).</source>
-            <translation>无法发送：Serf 和 Consul agent 会把每条消息按 Serf 协议解析。请改发用户事件（event NAME [PAYLOAD]）。</translation>
-        </message>
-        <message>
-            <source>Cannot send: Nomad servers and Consul&apos;s WAN pool parse every message as a Serf message.</source>
-            <translation>无法发送：Nomad 服务器和 Consul 的 WAN 池会把每条消息按 Serf 协议解析。</translation>
-        </message>
-        <message>
-            <source>Cannot send: Alertmanager discards every message that is not an encoded state update.</source>
-            <translation>无法发送：Alertmanager 会丢弃所有不是已编码状态更新的消息。</translation>
-        </message>
-        <message>
-            <source>Cannot send: dskit discards every message that is not an encoded key-value pair.</source>
-            <translation>无法发送：dskit 会丢弃所有不是已编码键值对的消息。</translation>
-        </message>
-        <message>
             <source>Cannot send: the message is empty.</source>
             <translation>无法发送：消息为空。</translation>
-        </message>
-        <message>
-            <source>Cannot send: Nomad servers and Consul&apos;s WAN pool ignore user events.</source>
-            <translation>无法发送：Nomad 服务器和 Consul 的 WAN 池会忽略用户事件。</translation>
         </message>
         <message>
             <source>missing Swimscope envelope marker</source>
@@ -276,10 +248,6 @@
             <translation>没有种子返回成员表</translation>
         </message>
         <message>
-            <source>Joining as {0}, because a name that sorts before an Alertmanager replica delays its notifications.</source>
-            <translation>以 {0} 的名称加入，因为排序在 Alertmanager 副本之前的名称会延迟该副本的通知。</translation>
-        </message>
-        <message>
             <source>Duplicate node name: {0} is already used by {1}</source>
             <translation>节点名称重复：{0} 已被 {1} 使用</translation>
         </message>
@@ -362,10 +330,6 @@
         <message>
             <source>Connection refused at {0}.</source>
             <translation>{0} 拒绝连接。</translation>
-        </message>
-        <message>
-            <source>Check that the node is running and listening on this port (defaults: Serf 7946, Consul 8301 and 8302, Nomad 4648, Alertmanager 9094).</source>
-            <translation>请检查节点是否正在运行并监听该端口（默认：Serf 7946，Consul 8301 和 8302，Nomad 4648，Alertmanager 9094）。</translation>
         </message>
         <message>
             <source>No route from this host to {0}: {1}.</source>
@@ -1932,10 +1896,6 @@
             <translation>无法发送：没有已知的其他节点。</translation>
         </message>
         <message>
-            <source>Encoded as a Consul event with ID {0}</source>
-            <translation>已编码为 Consul 事件，ID 为 {0}</translation>
-        </message>
-        <message>
             <source>Cannot broadcast: UDP is blocked between this host and the cluster. Send the message to a single node over TCP instead.</source>
             <translation>无法广播：本机与集群之间的 UDP 被阻断。请改用 TCP 向单个节点发送消息。</translation>
         </message>
@@ -2078,10 +2038,6 @@
         <message>
             <source>Consul rejects the local node. Check its tags: a node with a role tag needs a matching dc tag, and the WAN pool admits only servers.</source>
             <translation>Consul 拒绝了本地节点。请检查其标签：带有 role 标签的节点需要匹配的 dc 标签，而 WAN 池只接纳服务器。</translation>
-        </message>
-        <message>
-            <source>Nodes respond, but none lists the local node. {0} admits only its own servers and agents. Use Observe mode.</source>
-            <translation>各节点有响应，但都未列出本地节点。{0} 只接纳自己的服务器和 agent。请使用“观察”模式。</translation>
         </message>
         <message>
             <source>Nodes respond, but none lists the local node. An allowlist, a protocol version mismatch or an application rule is blocking the join. Use Observe mode.</source>
@@ -3732,10 +3688,6 @@
             <translation>请检查地址，并确认该主机上监听端口 {0} 的是哪个进程或代理（ss -ltnp）。</translation>
         </message>
         <message>
-            <source>Check that {0} is the gossip port (defaults: Serf 7946, Consul 8301 and 8302, Nomad 4648, Alertmanager 9094).</source>
-            <translation>请检查 {0} 是否为 Gossip 端口（默认：Serf 7946，Consul 8301 和 8302，Nomad 4648，Alertmanager 9094）。</translation>
-        </message>
-        <message>
             <source>Indirect probes between {0} and {1} fail</source>
             <translation>{0} 与 {1} 之间的间接探测失败</translation>
         </message>
@@ -3882,10 +3834,6 @@
             <translation>数据中心不一致：{0} 位于 {1}，而非 {2}</translation>
         </message>
         <message>
-            <source>Consul agents reject a LAN peer whose dc tag differs from their own</source>
-            <translation>Consul agent 会拒绝 dc 标签与自身不同的 LAN 节点</translation>
-        </message>
-        <message>
             <source>Set the datacenter of {0} to {1}. If {2} is intended, join the agent to the servers of that datacenter.</source>
             <translation>请将 {0} 的数据中心设为 {1}。如果确实应为 {2}，请让该 agent 加入该数据中心的服务器。</translation>
         </message>
@@ -3896,10 +3844,6 @@
         <message>
             <source>{0} To confirm, run: {1}</source>
             <translation>{0}如需确认，请运行：{1}</translation>
-        </message>
-        <message>
-            <source>No quorum in {0}: Consul has never elected a leader</source>
-            <translation>{0} 未达到法定人数：Consul 从未选出 leader</translation>
         </message>
         <message>
             <source>Servers alive</source>
@@ -5446,14 +5390,6 @@
             <translation>在本次会话之前发送</translation>
         </message>
         <message>
-            <source>Consul event</source>
-            <translation>Consul 事件</translation>
-        </message>
-        <message>
-            <source>Consul event ({0})</source>
-            <translation>Consul 事件（{0}）</translation>
-        </message>
-        <message>
             <source>Response</source>
             <translation>响应</translation>
         </message>
@@ -6596,10 +6532,6 @@
             <translation>请将应用设为自动检测。</translation>
         </message>
         <message>
-            <source>Invalid application &quot;{0}&quot;: expected auto, plain, serf, alertmanager or dskit</source>
-            <translation>应用“{0}”无效：应为 auto、plain、serf、alertmanager 或 dskit</translation>
-        </message>
-        <message>
             <source>Broadcast (relayed by the recipients, unacknowledged)</source>
             <translation>已广播（由接收方转发，无确认）</translation>
         </message>
@@ -6842,14 +6774,6 @@
         <message>
             <source>The host key has changed, which can indicate an attack. Run the ssh command in a terminal for details.</source>
             <translation>主机密钥已更改，这可能表示存在攻击。请在终端中运行该 ssh 命令以查看详情。</translation>
-        </message>
-        <message>
-            <source>Cannot send: Serf and Consul agents accept only user events and queries, which require Join mode.</source>
-            <translation>无法发送：Serf 和 Consul agent 只接受用户事件和查询，二者都需要加入模式。</translation>
-        </message>
-        <message>
-            <source>Cannot send: Alertmanager and dskit accept only their own state updates.</source>
-            <translation>无法发送：Alertmanager 和 dskit 只接受自身的状态更新。</translation>
         </message>
         <message>
             <source>Checking the cluster; listening on {0}</source>
@@ -7168,6 +7092,90 @@
         <message>
             <source>No data: this part of the history cannot be read</source>
             <translation>无数据：无法读取这部分历史记录</translation>
+        </message>
+        <message>
+            <source>Cannot send: {0} agents parse every message as a Serf message. Send a user event instead (event NAME [PAYLOAD]).</source>
+            <translation>无法发送：{0} agent 会把每条消息都当作 Serf 消息解析。请改为发送用户事件（event NAME [PAYLOAD]）。</translation>
+        </message>
+        <message>
+            <source>Check that {0} is the gossip port (defaults: {1}).</source>
+            <translation>请检查 {0} 是否为 Gossip 端口（默认：{1}）。</translation>
+        </message>
+        <message>
+            <source>Cannot send: {0} servers parse every message as a Serf message.</source>
+            <translation>无法发送：{0} 服务器会把每条消息都当作 Serf 消息解析。</translation>
+        </message>
+        <message>
+            <source>Cannot send: {0} discards every message that is not an encoded state update.</source>
+            <translation>无法发送：{0} 会丢弃所有不是已编码状态更新的消息。</translation>
+        </message>
+        <message>
+            <source>Cannot send: {0} agents accept only user events and queries, which require Join mode.</source>
+            <translation>无法发送：{0} agent 只接受用户事件和查询，这需要加入模式。</translation>
+        </message>
+        <message>
+            <source>Cannot send: {0} accepts only its own state updates.</source>
+            <translation>无法发送：{0} 只接受自身的状态更新。</translation>
+        </message>
+        <message>
+            <source>Cannot send: {0} servers ignore user events in this pool.</source>
+            <translation>无法发送：{0} 服务器会忽略此池中的用户事件。</translation>
+        </message>
+        <message>
+            <source>{0} agents reject a LAN peer whose dc tag differs from their own</source>
+            <translation>{0} agent 会拒绝 dc 标签与自己不同的 LAN 节点</translation>
+        </message>
+        <message>
+            <source>No quorum in {0}: {1} has never elected a leader</source>
+            <translation>{0} 未达到法定人数：{1} 从未选出 leader</translation>
+        </message>
+        <message>
+            <source>Check that the node is running and listening on this port (defaults: {0}).</source>
+            <translation>请检查节点是否正在运行并监听此端口（默认：{0}）。</translation>
+        </message>
+        <message>
+            <source>a name that sorts before an Alertmanager replica delays its notifications</source>
+            <translation>排在 Alertmanager 副本之前的名称会延迟该副本的通知</translation>
+        </message>
+        <message>
+            <source>the state of {0} is too large to be compared</source>
+            <translation>{0} 的状态过大，无法比较</translation>
+        </message>
+        <message>
+            <source>The rings of {0} are omitted, because that node has no peer.</source>
+            <translation>已省略 {0} 的哈希环，因为该节点没有其他节点。</translation>
+        </message>
+        <message>
+            <source>dskit (Loki, Mimir, Tempo)</source>
+            <translation>dskit（Loki、Mimir、Tempo）</translation>
+        </message>
+        <message>
+            <source>Nodes respond, but none lists the local node. Nomad admits only its own servers. Use Observe mode.</source>
+            <translation>节点有响应，但都没有列出本地节点。Nomad 只接纳自己的服务器。请使用“观察”模式。</translation>
+        </message>
+        <message>
+            <source>Serf (including Consul and Nomad)</source>
+            <translation>Serf（包括 Consul 和 Nomad）</translation>
+        </message>
+        <message>
+            <source>Encoded as a {0} event with ID {1}</source>
+            <translation>已编码为 {0} 事件，ID 为 {1}</translation>
+        </message>
+        <message>
+            <source>Joining as {0}, because {1}.</source>
+            <translation>以 {0} 的名称加入，因为{1}。</translation>
+        </message>
+        <message>
+            <source>Invalid application &quot;{0}&quot;: expected {1}</source>
+            <translation>应用“{0}”无效：应为 {1}</translation>
+        </message>
+        <message>
+            <source>{0} event</source>
+            <translation>{0} 事件</translation>
+        </message>
+        <message>
+            <source>{0} event ({1})</source>
+            <translation>{0} 事件（{1}）</translation>
         </message>
     </context>
     <context>
@@ -8288,18 +8296,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>No response yet</source>
             <translation>尚无响应</translation>
-        </message>
-        <message>
-            <source>Serf</source>
-            <translation>Serf</translation>
-        </message>
-        <message>
-            <source>Alertmanager</source>
-            <translation>Alertmanager</translation>
-        </message>
-        <message>
-            <source>dskit (e.g. Loki, Mimir)</source>
-            <translation>dskit（如 Loki、Mimir）</translation>
         </message>
         <message>
             <source>Plain memberlist</source>
@@ -10370,18 +10366,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>自动检测</translation>
         </message>
         <message>
-            <source>Plain memberlist</source>
-            <translation>普通 memberlist</translation>
-        </message>
-        <message>
-            <source>Serf (including Consul and Nomad)</source>
-            <translation>Serf（包括 Consul 和 Nomad）</translation>
-        </message>
-        <message>
-            <source>Alertmanager</source>
-            <translation>Alertmanager</translation>
-        </message>
-        <message>
             <source>Seeds</source>
             <translation>种子节点</translation>
         </message>
@@ -10560,10 +10544,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Warn if fewer are alive (optional)</source>
             <translation>存活节点少于此数时警告（可选）</translation>
-        </message>
-        <message>
-            <source>dskit (Loki, Mimir, Tempo)</source>
-            <translation>dskit（Loki、Mimir、Tempo）</translation>
         </message>
         <message>
             <source>Automatic (as measured, otherwise LAN)</source>
@@ -12123,12 +12103,12 @@ Samples: %4 (latest %5 ago)</source>
             <translation>每个接收方都会发送应答，以及其处理程序针对此查询的输出</translation>
         </message>
         <message>
-            <source>The event will be sent in Consul&apos;s format</source>
-            <translation>事件将以 Consul 的格式发送</translation>
-        </message>
-        <message>
             <source>Each agent runs its handlers for this event and gossips it to other agents</source>
             <translation>每个 agent 都会针对此事件运行处理程序，并通过 gossip 将事件传给其他 agent</translation>
+        </message>
+        <message>
+            <source>The event will be sent in %1&apos;s format</source>
+            <translation>事件将以 %1 的格式发送</translation>
         </message>
     </context>
     <context>
@@ -12875,20 +12855,16 @@ Samples: %4 (latest %5 ago)</source>
     <context>
         <name>SessionStatus</name>
         <message>
-            <source>Swimscope cannot send messages to a dskit cluster.</source>
-            <translation>Swimscope 无法向 dskit 集群发送消息。</translation>
-        </message>
-        <message>
-            <source>Alertmanager accepts only its own state updates.</source>
-            <translation>Alertmanager 只接受自身的状态更新。</translation>
-        </message>
-        <message>
             <source>Join the cluster to send user events and queries.</source>
             <translation>加入集群后才能发送用户事件和查询。</translation>
         </message>
         <message>
             <source>No node has responded yet.</source>
             <translation>尚无节点响应。</translation>
+        </message>
+        <message>
+            <source>%1 accepts only its own state updates.</source>
+            <translation>%1 只接受自身的状态更新。</translation>
         </message>
     </context>
     <context>

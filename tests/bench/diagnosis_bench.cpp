@@ -14,6 +14,7 @@
 #include "engine/apps/serf/serf_message.h"
 #include "engine/apps/tags.h"
 #include "engine/diagnosis/analyzer.h"
+#include "engine/products/products.h"
 
 namespace {
 
@@ -68,7 +69,7 @@ void fill(diagnosis::Analyzer& analyzer, const std::vector<wire::IdentityRef>& a
 
 void HandleViewWithTenChanges(benchmark::State& state) {
     const auto all = makeIdentities();
-    diagnosis::Analyzer analyzer;
+    diagnosis::Analyzer analyzer{products::all()};
     fill(analyzer, all);
     const diagnosis::Input tables[] = {makeFetchEvent(all, 5, 1), makeFetchEvent(all, 5, 2)};
     std::size_t turn = 0;
@@ -80,7 +81,7 @@ BENCHMARK(HandleViewWithTenChanges)->Unit(benchmark::kMicrosecond);
 
 void EvaluateAfterOneView(benchmark::State& state) {
     const auto all = makeIdentities();
-    diagnosis::Analyzer analyzer;
+    diagnosis::Analyzer analyzer{products::all()};
     fill(analyzer, all);
     const diagnosis::Input tables[] = {makeFetchEvent(all, 5, 1), makeFetchEvent(all, 5, 2)};
     std::size_t turn = 0;
@@ -110,7 +111,7 @@ std::vector<wire::IdentityRef> makeConsulIdentities() {
 /// indirect probe, a poll in every fifth second, and an evaluation.
 void EvaluateHealthyConsul(benchmark::State& state) {
     const auto all = makeConsulIdentities();
-    diagnosis::Analyzer analyzer;
+    diagnosis::Analyzer analyzer{products::all()};
     base::Instant now{};
     std::size_t second = 0;
     std::mt19937 random(1);
@@ -156,7 +157,7 @@ BENCHMARK(EvaluateHealthyConsul)->Unit(benchmark::kMillisecond);
 /// Ten members are reported dead by all observers.
 void EvaluateWithTenDead(benchmark::State& state) {
     const auto all = makeIdentities();
-    diagnosis::Analyzer analyzer;
+    diagnosis::Analyzer analyzer{products::all()};
     fill(analyzer, all, wire::NodeState::Dead);
     const diagnosis::Input tables[] = {makeFetchEvent(all, 5, 1, wire::NodeState::Dead),
                                        makeFetchEvent(all, 5, 2, wire::NodeState::Dead)};
@@ -171,7 +172,7 @@ BENCHMARK(EvaluateWithTenDead)->Unit(benchmark::kMillisecond);
 /// The cluster is partitioned into two halves.
 void EvaluatePartition(benchmark::State& state) {
     const auto all = makeIdentities();
-    diagnosis::Analyzer analyzer;
+    diagnosis::Analyzer analyzer{products::all()};
     for (std::size_t observer = 0; observer < kMembers; ++observer) {
         const poller::FetchSucceeded whole = makeFetchEvent(all, observer, 0);
         auto view = std::make_shared<poller::MemberView>(*whole.view);
@@ -225,7 +226,7 @@ void AnalyzeSerfRound(benchmark::State& state) {
                            apps::Field{"StatusLTimes", writeStatusTimes});
         round.emplace_back(poller::FetchSucceeded{std::move(view)});
     }
-    diagnosis::Analyzer analyzer;
+    diagnosis::Analyzer analyzer{products::all()};
     const auto analyzeRound = [&] {
         for (std::size_t i = 0; i < round.size(); ++i) {
             analyzer.apply(base::Instant{} + 5s, round[i]);
@@ -261,7 +262,7 @@ void populateAnalyzer(diagnosis::Analyzer& analyzer, const std::vector<wire::Ide
 void EvaluateFiftyThousandNew(benchmark::State& state) {
     const auto all = makeIdentities(kMany);
     for (auto _ : state) {
-        diagnosis::Analyzer analyzer;
+        diagnosis::Analyzer analyzer{products::all()};
         populateAnalyzer(analyzer, all);
         benchmark::DoNotOptimize(analyzer.evaluate(base::Instant{} + 5s));
     }
@@ -270,7 +271,7 @@ BENCHMARK(EvaluateFiftyThousandNew)->Unit(benchmark::kMillisecond);
 
 void EvaluateFiftyThousandAgain(benchmark::State& state) {
     const auto all = makeIdentities(kMany);
-    diagnosis::Analyzer analyzer;
+    diagnosis::Analyzer analyzer{products::all()};
     populateAnalyzer(analyzer, all);
     base::Instant now = base::Instant{} + 5s;
     for (auto _ : state) {
@@ -285,7 +286,7 @@ BENCHMARK(EvaluateFiftyThousandAgain)->Unit(benchmark::kMillisecond);
 void EvaluateHostileLists(benchmark::State& state) {
     const auto members = static_cast<std::size_t>(state.range(0));
     const auto perAddress = static_cast<std::size_t>(state.range(1));
-    diagnosis::Analyzer analyzer;
+    diagnosis::Analyzer analyzer{products::all()};
     for (std::size_t observer = 0; observer < 2; ++observer) {
         std::vector<wire::IdentityRef> all = makeIdentities(2);
         for (std::size_t i = 2; i < members; ++i) {

@@ -5,7 +5,7 @@ set(packet_needs swimscope_wire)
 set(stream_needs swimscope_wire)
 set(node_needs swimscope_swim)
 set(poller_needs swimscope_poller)
-set(fetch_response_needs swimscope_apps swimscope_poller)
+set(fetch_response_needs swimscope_events)
 set(file_needs swimscope_lab swimscope_session)
 set(recording_needs swimscope_recording)
 set(remote_needs swimscope_session)
@@ -36,7 +36,7 @@ if(SWIMSCOPE_FUZZ)
   # Instrument the code under test for coverage. The options propagate to dependent targets.
   foreach(library swimscope_platform swimscope_base swimscope_wire swimscope_swim swimscope_poller
           swimscope_apps swimscope_diagnosis swimscope_recording swimscope_sim swimscope_lab
-          swimscope_json swimscope_session)
+          swimscope_json swimscope_products swimscope_session)
     target_compile_options(${library} PUBLIC -fsanitize=address,fuzzer-no-link)
     target_link_options(${library} PUBLIC -fsanitize=address)
   endforeach()

@@ -1,7 +1,9 @@
 #include "engine/apps/app_protocol.h"
-#include "engine/apps/user_state.h"
+#include "engine/events/payload_decoder.h"
+#include "engine/events/state_report.h"
 #include "engine/poller/fetch/fetch_response.h"
 #include "engine/poller/limits.h"
+#include "engine/products/products.h"
 #include "tests/fuzz/fuzz_security.h"
 
 /// Fuzzes the poller's decoding of a push/pull response: rows, metadata, tags and the user state of
@@ -10,11 +12,13 @@ namespace swimscope::fuzz {
 namespace {
 
 void readState(base::BytesView state) {
-    for (const std::string_view protocol : {"auto", "serf", "alertmanager", "plain"}) {
-        const apps::UserState read = apps::decodeUserState(state, protocol);
-        if (const auto* serf = std::get_if<apps::SerfPushPull>(&read)) {
-            require(apps::recentUserEvents(*serf).size() <= state.size());
-        }
+    for (const diagnosis::Product* product : products::all()) {
+        auto view = std::make_shared<poller::MemberView>();
+        view->userState = base::toBytes(state);
+        view->state = products::all().decodeState(*view, product->traits().application);
+        require(!view->state || view->state->byteSize() <= 2 * diagnosis::kMaxDecodedStateBytes);
+        events::describeState({{view}});
+        events::decodePayload(state, product->traits().id);
     }
 }
 

@@ -22,7 +22,7 @@ class ConsulEventsTest(Case):
         consul, local = self.join_consul()
         fired = consul.api("event/fire/deploy?node=serv.*", b"v1.2.3")
         _, event = local.wait_event("userEvent", name="deploy")
-        self.assertEqual((event["text"], event["consulId"], event["consulFilters"]),
+        self.assertEqual((event["text"], event["id"], event["filters"]),
                          ("v1.2.3", fired["ID"], "-node=serv.*"))
         polled = {
             e["name"]: e.get("text")

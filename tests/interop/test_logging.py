@@ -53,10 +53,10 @@ class LoggingTest(Case):
         agent.keys(f"-install={self.key()}")
         agent.keys("-list")
         other.execute(f"send local {self.word()}")
-        other.execute(f"meta {self.word()}")
         for line in (f"send other {self.word()}", f"event restart {self.word()}",
                      f"tag token={self.word()}", f"meta {self.word()}", f"keys add {self.key()}"):
             local.execute(line)
+        other.execute(f"meta {self.word()}")
         for line in (f"keys use {self.key()}", f"keys add {self.key(17)}", f"kyes add {self.key()}",
                      f"keys {self.key()}", f"send {self.word()} {self.word()}",
                      f"ping {self.key()}"):

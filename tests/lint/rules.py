@@ -25,6 +25,9 @@ LAYERS = {
     "session": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis",
                 "events", "recording", "net", "logging"},
 }
+LAYERS["products"] = LAYERS["diagnosis"] | {"diagnosis"}
+LAYERS = {layer: allowed | {"products"} if "diagnosis" in allowed else allowed
+          for layer, allowed in LAYERS.items()}
 LAYERS["lab"] = LAYERS["sim"] | {"sim"}
 LAYERS["command_line"] = LAYERS["session"] | {"session"}
 LAYERS["service"] = LAYERS["session"] | {"session"}
@@ -39,7 +42,7 @@ LAYERS["platform"] = set()
 LAYERS["examples"] = set()
 
 # Models and views may include the engine's value types, but nothing stateful.
-VALUE_LAYERS = {"base", "json", "diagnosis", "events", "apps"}
+VALUE_LAYERS = {"base", "json", "diagnosis", "products", "events", "apps"}
 VALUE_HEADERS = {"engine/swim/member.h", "engine/swim/event.h", "engine/swim/counters.h",
                "engine/poller/member_view.h", "engine/poller/event.h",
                "engine/recording/summary.h",
@@ -65,7 +68,7 @@ LIBRARIES = {
     r"snappy\.h": {"wire"},
     r"openssl/": {"base", "wire", "session"},
     r"(zlib|zconf)\.h": {"wire"},
-    r"google/protobuf/|.*\.pb\.h$": {"apps", "recording", "session"},
+    r"google/protobuf/|.*\.pb\.h$": {"apps", "products", "recording", "session"},
     r"(sqlite3|zstd)\.h": {"recording"},
     r"CLI/": {"command_line", "cli"},
     r"(spdlog|fmt)/": {"logging"},
@@ -154,6 +157,26 @@ def gui_layers(tree):
             if not _gui_may_include(source.layer, include.target):
                 yield Violation(source.path, include.line,
                                 f"gui/{source.layer} may not include {include.target}")
+
+
+def product_boundary(tree):
+    """Code outside engine/products includes only the list of products, and never compares a value
+    with the name of one product."""
+    names = {source.path.split("/")[2] for source in tree.engine()
+             if source.layer == "products" and source.path.count("/") > 2}
+    literal = r'(?:\w+\()?"(?:%s)"' % "|".join(sorted(names | {"grafana", "loki", "mimir", "tempo"}))
+    comparison = re.compile(rf"[=!]=\s*{literal}|{literal}\)?\s*[=!]=|\.find\({literal}", re.I)
+    for source in tree.engine() + tree.gui():
+        if source.path.startswith("engine/products/"):
+            continue
+        for include in source.includes:
+            if (include.target.startswith("engine/products/")
+                    and include.target != "engine/products/products.h"):
+                yield Violation(source.path, include.line,
+                                f"include engine/products/products.h instead of {include.target}")
+        for number, line in enumerate(source.text.splitlines(), 1):
+            if comparison.search(line):
+                yield Violation(source.path, number, "test a trait of the product, not its name")
 
 
 def full_include_paths(tree):
@@ -438,7 +461,8 @@ def _walked_names(source):
         yield line, match[1] or match[2]
 
 
-RULES = [layers, gui_layers, full_include_paths, libraries, system_headers_in_platform,
+RULES = [layers, gui_layers, product_boundary,
+         full_include_paths, libraries, system_headers_in_platform,
          qt_free_engine, no_threads_below_session, one_wall_time_type,
          no_clocks_below_session, ordered_iteration, colors_in_theme,
          no_change_event_overrides, close_on_exec_sockets, no_work_markers, plain_statements,

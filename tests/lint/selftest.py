@@ -45,6 +45,19 @@ class IncludeRules(RuleTest):
                              ("cli/main.cpp", "engine/session/b.h"), ("base/a.h", "vector")]:
             self.assertPasses(rules.layers, f"engine/{path}", f'#include "{target}"\n')
 
+    def test_generic_code_knows_no_single_product(self):
+        product = {"engine/products/serf/a.h": '#include "engine/products/serf/b.h"\n'}
+        for text, expected in [('#include "engine/products/products.h"\n', []),
+                               ('#include "engine/products/serf/a.h"\n', ["gui/app/a.cpp"]),
+                               ('if (app == "serf") {}\n', ["gui/app/a.cpp"]),
+                               ('return name != QLatin1String("Serf");\n', ["gui/app/a.cpp"])]:
+            self.assertEqual(
+                self.found(rules.product_boundary, product | {"gui/app/a.cpp": text}), expected)
+        self.assertViolates(rules.product_boundary, "engine/cli/a.cpp",
+                            '#include "engine/products/serf/a.h"\n')
+        self.assertViolates(rules.layers, "engine/diagnosis/a.h",
+                            '#include "engine/products/products.h"\n')
+
     def test_commented_include_is_ignored(self):
         self.assertPasses(rules.layers, "engine/base/a.h",
                           '// #include "engine/wire/b.h"\n/*\n#include "engine/wire/b.h"\n*/\n')

@@ -39,8 +39,10 @@ class FindingsTest(unittest.TestCase):
                                 re.MULTILINE | re.DOTALL))
         self.assertTrue(registered)
         self.assertCountEqual(codes, registered)
+        products = "\n".join(map(read, (ROOT / "engine/products").rglob("*.cpp")))
+        product_codes = re.findall(r'\.code = "(.*?)"', products)
         headings = re.findall(r"^### (.*)", read("docs/findings.md"), re.MULTILINE)
-        self.assertCountEqual(headings, codes.values())
+        self.assertCountEqual(headings, [*codes.values(), *product_codes])
 
 
 class CliTest(unittest.TestCase):
@@ -79,8 +81,10 @@ class JsonTest(unittest.TestCase):
         emitted = set(re.findall(r'"(\w+)"', " ".join(calls)))
         emitted.update(re.findall(r'"event",\s*"(\w+)"', self.sources))
         # Each table of the state report starts with the event name of its rows.
+        reports = [ROOT / "engine/events/state_report.cpp",
+                   *(ROOT / "engine/products").rglob("*.cpp")]
         emitted.update(re.findall(r'(?:StateTable table|tables.push_back\()\{"(\w+)"',
-                                  read("engine/events/state_report.cpp")))
+                                  "\n".join(map(read, reports))))
         tables = re.findall(r"^\| Event \|.*\n(?:\|.*\n)+", self.page, re.MULTILINE)
         self.assertEqual(row_names("".join(tables)), emitted)
 

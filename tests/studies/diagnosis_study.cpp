@@ -4,6 +4,7 @@
 #include <map>
 #include <tuple>
 
+#include "engine/products/products.h"
 #include "tests/studies/scenario.h"
 
 namespace swimscope::sim {
@@ -33,8 +34,7 @@ std::vector<std::string> selectScenarios(const Incident& settings) {
 std::vector<CauseCode> unmeasuredCauses(const Incident& settings) {
     std::vector<CauseCode> causes;
     const auto measured = selectScenarios(settings);
-    for (std::size_t i = 0; i < diagnosis::kCauseCodeCount; ++i) {
-        const auto cause = static_cast<CauseCode>(i);
+    for (const CauseCode cause : products::all().causes()) {
         if (isSelected(settings, causeName(cause)) &&
             std::ranges::count(measured, causeName(cause)) == 0) {
             causes.push_back(cause);

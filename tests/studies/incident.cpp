@@ -10,6 +10,7 @@
 #include "engine/apps/app_protocol.h"
 #include "engine/apps/member_role.h"
 #include "engine/apps/tags.h"
+#include "engine/products/products.h"
 #include "tests/studies/incident_environment.h"
 #include "tests/studies/incident_oracle.h"
 #include "tests/studies/scenario.h"
@@ -301,7 +302,7 @@ void IncidentRunner::startSession() {
     base::check(static_cast<bool>(m_env.observer().start(std::move(settings))));
     if (m_result.incident.isAblation) {
         // Equivalent causes describe the same fault, so their rules are disabled too.
-        const auto injected = diagnosis::parseCauseCode(m_scenario->name).value();
+        const auto injected = products::all().parseCause(m_scenario->name).value();
         for (const auto cause : acceptedCauses(injected, m_result.incident.mode)) {
             if (!isSymptom(cause)) {
                 m_env.observer().apply(diagnosis::RuleDisabled{cause});

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "tests/studies/scenario.h"
+#include "tests/support/product_state.h"
 
 namespace swimscope::sim {
 
@@ -43,7 +44,7 @@ bool isDisruptive(const std::string& advice) {
 /// Returns true if the cause is in the state or the configuration of a process, so that a restart
 /// can be part of the repair. With any other cause, the nodes are healthy.
 bool isProcessFault(CauseCode cause) {
-    using enum CauseCode;
+    using enum CauseCode::Builtin;
     constexpr CauseCode kCauses[] = {Dead,
                                      Hung,
                                      GossipStalled,
@@ -61,9 +62,8 @@ bool isProcessFault(CauseCode cause) {
                                      PartlyEncrypted,
                                      SettingDiffers,
                                      VersionDiffers,
-                                     StaleLeaveIntent,
                                      StateDiverged};
-    return std::ranges::count(kCauses, cause) > 0;
+    return std::ranges::count(kCauses, cause) > 0 || cause == test::findCause("stale-leave-intent");
 }
 
 const std::string& currentNodeName(const ActualHostState& host) {
@@ -214,7 +214,7 @@ bool IncidentOracle::isCauseAccurate(CauseCode cause, const std::string& name) c
     if (isSymptom(cause) && isAffected(name)) {
         return true;
     }
-    switch (cause) {
+    switch (cause.builtin()) {
         case CauseCode::Dead:
         case CauseCode::NothingListens:
             return isWithinGracePeriod(history->lastDead) ||

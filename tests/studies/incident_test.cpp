@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/products/products.h"
 #include "tests/studies/diagnosis_study.h"
 #include "tests/studies/incident_oracle.h"
 #include "tests/studies/scenario.h"
@@ -151,7 +152,7 @@ TEST(DiagnosisStudy, ListsUnmeasurableCauses) {
     options.first.scenario = "link-broken";
     const DiagnosisStudy unseen = runDiagnosisStudy(options, [](double, const std::string&) {});
     EXPECT_EQ(unseen.all.incidents, 0u);
-    EXPECT_EQ(unseen.notMeasured, std::vector{CauseCode::LinkBroken});
+    EXPECT_EQ(unseen.notMeasured, std::vector<CauseCode>{CauseCode::LinkBroken});
 }
 
 TEST(Scenario, EachRunsAtMinimumClusterSize) {
@@ -174,7 +175,7 @@ TEST(Scenario, EachRunsAtMinimumClusterSize) {
         env.cluster().runFor(150s);
         ASSERT_FALSE(env.conditions().empty()) << scenario.name;
         const CauseCode injected = env.conditions().front().cause;
-        EXPECT_EQ(diagnosis::parseCauseCode(scenario.name).value_or(injected), injected);
+        EXPECT_EQ(products::all().parseCause(scenario.name).value_or(injected), injected);
         EXPECT_TRUE(!scenario.producesSymptom || scenario.name == causeName(injected));
         EXPECT_EQ(log.find("failed: "), std::string::npos) << log;
     }

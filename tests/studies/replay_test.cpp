@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/base/format.h"
+#include "engine/products/products.h"
 #include "engine/recording/replayer.h"
 #include "engine/recording/session_writer.h"
 #include "tests/studies/incident.h"
@@ -33,8 +34,8 @@ public:
         const bool isFirstInput = std::holds_alternative<diagnosis::Input>(entry.content) &&
                                   !std::exchange(m_hasInput, true);
         // A reader that recomputed the findings from these inputs would find none.
-        for (std::size_t code = 0; isFirstInput && code < diagnosis::kCauseCodeCount; ++code) {
-            const diagnosis::RuleDisabled disabled{static_cast<diagnosis::CauseCode>(code)};
+        for (std::size_t i = 0; isFirstInput && i < products::all().causes().size(); ++i) {
+            const diagnosis::RuleDisabled disabled{products::all().causes()[i]};
             writer.add({entry.at, entry.wallTime, diagnosis::Input(disabled)});
         }
         writer.add(std::move(entry));

@@ -8,6 +8,7 @@
 
 #include "engine/apps/tags.h"
 #include "engine/diagnosis/thresholds.h"
+#include "tests/support/product_state.h"
 
 namespace swimscope::sim {
 
@@ -207,7 +208,7 @@ void addStaleLeaveIntent(IncidentEnvironment& env) {
             --holders;
         }
     }
-    env.beginCondition(CauseCode::StaleLeaveIntent, {target});
+    env.beginCondition(test::findCause("stale-leave-intent"), {target});
 }
 /// Makes a node leave while one agent misses the leave message and keeps trying to reconnect.
 void dropLeaveMessage(IncidentEnvironment& env) {

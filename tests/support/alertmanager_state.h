@@ -5,9 +5,9 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/apps/alertmanager/alertmanager.h"
 #include "engine/base/bytes.h"
 #include "engine/base/time.h"
+#include "engine/products/alertmanager/alertmanager_codec.h"
 
 /// Helpers that build Alertmanager's push/pull state for tests (protocol.md 9).
 namespace swimscope::test {
@@ -36,7 +36,7 @@ inline void appendProtoTime(base::Bytes& out, int field, base::WallTime time) {
 }
 
 /// Encodes a part as a user message. Like proto3, omits empty data.
-inline base::Bytes encodePart(const apps::AlertmanagerPart& part) {
+inline base::Bytes encodePart(const products::AlertmanagerPart& part) {
     base::Bytes out;
     appendProtoField(out, 1, part.key);
     if (!part.data.empty()) {
@@ -46,9 +46,9 @@ inline base::Bytes encodePart(const apps::AlertmanagerPart& part) {
 }
 
 /// Encodes parts as a push/pull user state.
-inline base::Bytes encodeFullState(const std::vector<apps::AlertmanagerPart>& parts) {
+inline base::Bytes encodeFullState(const std::vector<products::AlertmanagerPart>& parts) {
     base::Bytes out;
-    for (const apps::AlertmanagerPart& part : parts) {
+    for (const products::AlertmanagerPart& part : parts) {
         appendProtoField(out, 1, encodePart(part));
     }
     return out;
@@ -87,6 +87,7 @@ public:
         appendProtoTime(record, 2, sentAt + std::chrono::hours(120));
         return append(m_notifications, record);
     }
+    const base::Bytes& silenceData() const { return m_silences; }
     base::Bytes build() const {
         return encodeFullState({{"nfl", m_notifications}, {"sil", m_silences}});
     }

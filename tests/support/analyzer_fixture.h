@@ -11,6 +11,7 @@
 
 #include "engine/diagnosis/analyzer.h"
 #include "engine/diagnosis/saved_history.h"
+#include "tests/support/product_state.h"
 #include "tests/support/view_builder.h"
 
 namespace swimscope::test {
@@ -144,7 +145,7 @@ public:
     }
 
 private:
-    diagnosis::Analyzer m_analyzer;
+    diagnosis::Analyzer m_analyzer{products::all()};
     std::vector<diagnosis::Finding> m_active;
     base::Instant m_now = base::Instant{} + std::chrono::seconds(100);
 };

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "engine/base/random.h"
+#include "engine/products/products.h"
 #include "engine/recording/entry.h"
 
 /// Fills and prints every field of the engine's value types. The fields are found with structured
@@ -145,15 +146,28 @@ private:
             repair(value);
         }
     }
-    /// A view has either its state or the size and digest of that state.
+    /// A view has either its decoded state, its opaque state, or the size and digest of that state.
     void fill(poller::MemberView& view) {
         fill<poller::MemberView>(view);
         if (make<bool>()) {
             view.omitted = {};
+            view.userState.clear();
+        } else if (make<bool>()) {
+            view.omitted = {};
+            view.state.reset();
         } else {
+            view.state.reset();
             view.omitted = {view.omitted.size, view.omitted.digest};
             view.userState.clear();
         }
+    }
+    void fill(poller::RecordList& records) {
+        for (int i = 0; i < 2; ++i) {
+            records.add({make<std::string>(), make<std::uint64_t>(), make<std::string>()});
+        }
+    }
+    void fill(diagnosis::CauseCode& code) {
+        code = products::all().causes()[m_random.nextBelow(products::all().causes().size())];
     }
     void fill(std::string& text) { text = "text-" + std::to_string(++m_textNumber); }
     void fill(base::Bytes& bytes) { bytes = base::toBytes(make<std::string>()); }
@@ -224,6 +238,8 @@ std::string dumpFields(const T& value) {
         return std::to_string(value.count());
     } else if constexpr (kIsInstanceOf<T, std::chrono::time_point>) {
         return dumpFields(value.time_since_epoch());
+    } else if constexpr (std::is_same_v<T, diagnosis::CauseCode>) {
+        return diagnosis::causeName(value);
     } else if constexpr (std::is_same_v<T, base::IpAddress>) {
         return base::toHex(value.bytes()) + "%" + std::to_string(value.scopeId());
     } else if constexpr (std::is_same_v<T, base::Phrase>) {

@@ -3,12 +3,18 @@
 #include <string>
 #include <string_view>
 
-#include "engine/apps/dskit/dskit.h"
 #include "engine/base/bytes.h"
+#include "engine/products/dskit/ring_status.h"
 #include "tests/support/alertmanager_state.h"
 
 /// Helpers that build the push/pull state of Loki, Mimir, Tempo and Cortex for tests.
 namespace swimscope::test {
+
+/// Returns the merged rings of a status, the ingester ring first.
+inline std::vector<products::RingStatus> readRings(const diagnosis::ClusterStatus& status) {
+    return status.mergedState ? products::readMergedRings(*status.mergedState)
+                              : std::vector<products::RingStatus>();
+}
 
 /// Encodes bytes as a Snappy block that contains only literals.
 inline base::Bytes snappyLiteralBlock(base::BytesView bytes) {
@@ -56,7 +62,7 @@ public:
         return *this;
     }
     base::Bytes build() {
-        add(m_key, apps::kRingCodec, snappyLiteralBlock(m_ring));
+        add(m_key, products::kRingCodec, snappyLiteralBlock(m_ring));
         return m_state;
     }
 

@@ -44,7 +44,7 @@ inline void expectSameMatrix(const diagnosis::ViewMatrix& a, const diagnosis::Vi
 }
 
 inline void expectSameStatus(const diagnosis::ClusterStatus& a, const diagnosis::ClusterStatus& b) {
-    static_assert(countFields<diagnosis::ClusterStatus>() == 21,
+    static_assert(countFields<diagnosis::ClusterStatus>() == 22,
                   "Compare the new field here, and add it to pb::StatusDelta");
     EXPECT_EQ(a.at, b.at);
     EXPECT_EQ(a.connectionLostSince, b.connectionLostSince);
@@ -57,7 +57,8 @@ inline void expectSameStatus(const diagnosis::ClusterStatus& a, const diagnosis:
     EXPECT_EQ(a.probeRequests, b.probeRequests);
     EXPECT_EQ(a.pools, b.pools);
     EXPECT_EQ(a.podNames, b.podNames);
-    EXPECT_EQ(dumpFields(a.rings), dumpFields(b.rings));
+    EXPECT_EQ(dumpFields(a.mergedState), dumpFields(b.mergedState));
+    EXPECT_EQ(a.productId, b.productId);
     EXPECT_TRUE(a.stateVersions == b.stateVersions);
     EXPECT_EQ(a.isForwarded, b.isForwarded);
     EXPECT_EQ(a.checks, b.checks);

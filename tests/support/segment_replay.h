@@ -4,6 +4,7 @@
 #include "engine/diagnosis/endpoint/endpoint_diagnosis.h"
 #include "engine/diagnosis/formatting.h"
 #include "engine/events/event_description.h"
+#include "engine/products/products.h"
 #include "engine/recording/codec/segment_codec.h"
 
 namespace swimscope::test {
@@ -26,7 +27,7 @@ inline void readStatus(const diagnosis::ClusterStatus& status) {
 /// valid.
 inline bool replaySegment(base::BytesView bytes) {
     recording::SegmentDecoder decoder;
-    diagnosis::Analyzer analyzer;
+    diagnosis::Analyzer analyzer{products::all()};
     base::Instant now{};
     auto next = decoder.decode(bytes);
     for (; next && *next; next = decoder.decode(bytes)) {
@@ -35,7 +36,7 @@ inline bool replaySegment(base::BytesView bytes) {
             now = std::max(now, entry.at);
             analyzer.apply(now, *input);
             if (const auto* checked = std::get_if<poller::EndpointChecked>(input)) {
-                diagnosis::diagnoseEndpoint(*checked->result);
+                diagnosis::diagnoseEndpoint(*checked->result, products::all());
             }
         } else if (const auto* event = std::get_if<events::SessionEvent>(&entry.content)) {
             if (const auto description =

@@ -3,6 +3,7 @@
 #include <chrono>
 
 #include "engine/apps/limits.h"
+#include "engine/apps/member_role.h"
 #include "engine/apps/serf/msgpack.h"
 #include "engine/apps/serf/serf_codec.h"
 #include "engine/apps/tags.h"
@@ -86,7 +87,9 @@ std::optional<SerfMemberAddress> decodeAddressResponse(base::BytesView message) 
     }
     member.address.ip = known->unmapped();
     member.isSwimscope = tags.contains(std::string(kSwimscopeTag));
-    member.role = describeMember(encodeTagMap(tags));
+    if (base::Bytes meta = encodeTagMap(tags); meta.size() <= kMaxMetaBytes) {
+        member.meta = std::move(meta);
+    }
     member.isLeaving = status == kStatusLeaving;
     member.agent = response->from;
     return member;

@@ -5,7 +5,6 @@
 #include <string>
 #include <string_view>
 
-#include "engine/apps/member_role.h"
 #include "engine/apps/serf/serf_message.h"
 #include "engine/base/address.h"
 #include "engine/base/bytes.h"
@@ -21,8 +20,8 @@ struct SerfMemberAddress {
     base::Endpoint address;
     /// True if the member is a Swimscope node, according to its last known tags.
     bool isSwimscope = false;
-    /// The role according to those tags.
-    MemberRole role = {};
+    /// Those tags in the form of node metadata.
+    base::Bytes meta = {};
     /// True if the agent has a leave intent for the member. Serf's push/pull state omits this.
     bool isLeaving = false;
     /// Name of the agent that responded.

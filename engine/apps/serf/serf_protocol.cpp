@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <iterator>
 
-#include "engine/apps/consul/consul_event.h"
 #include "engine/apps/delivery.h"
 #include "engine/apps/envelope/envelope.h"
 #include "engine/apps/envelope/outgoing.h"
@@ -132,8 +131,8 @@ bool SerfProtocol::handleUserEvent(base::BytesView bytes) {
     }
     if (recordUserEvent(*event)) {
         m_broadcasts.queue(RebroadcastQueue::Kind::UserEvents, base::toBytes(bytes));
-        m_deferred.events.emplace_back(decodeConsulEvent(
-            {std::move(event->name), std::move(event->payload), event->ltime, event->coalesce}));
+        m_deferred.events.emplace_back(UserEvent{std::move(event->name), std::move(event->payload),
+                                                 event->ltime, event->coalesce});
     }
     return true;
 }
@@ -190,9 +189,12 @@ base::Result<swim::Broadcast> SerfProtocol::startQuery(base::Instant now, const 
     return swim::Broadcast{std::move(bytes), swim::Broadcast::RelayedBy::All};
 }
 
-base::Result<swim::Broadcast> SerfProtocol::wrapBroadcast(base::BytesView payload, std::string_view,
+base::Result<swim::Broadcast> SerfProtocol::wrapBroadcast(base::BytesView, std::string_view,
                                                           base::WallTime) {
-    return base::Error{checkMessage(Application::Serf, payload, /*envelope=*/true).error()};
+    return base::Error{
+        base::phrase("Cannot send: {0} agents parse every message as a Serf message. Send a user "
+                     "event instead (event NAME [PAYLOAD]).",
+                     std::string_view("Serf"))};
 }
 
 swim::PayloadLimits SerfProtocol::payloadLimit(const swim::PayloadLimits& capacity,
@@ -267,7 +269,7 @@ void SerfProtocol::mergeRemoteState(base::BytesView bytes, bool join) {
             }
             if (recordUserEvent({slot->ltime, event.name, event.payload, false})) {
                 m_deferred.events.emplace_back(
-                    decodeConsulEvent({event.name, event.payload, slot->ltime, false, 0, join}));
+                    UserEvent{event.name, event.payload, slot->ltime, false, 0, join});
             }
         }
     }
@@ -275,6 +277,10 @@ void SerfProtocol::mergeRemoteState(base::BytesView bytes, bool join) {
 
 std::optional<base::Bytes> SerfProtocol::ackPayload() {
     return encodeAckPayload(m_coordinates.coordinate());
+}
+
+std::unique_ptr<AppProtocol> makeSerfProtocol(AppOptions options) {
+    return std::make_unique<SerfProtocol>(std::move(options));
 }
 
 }  // namespace swimscope::apps

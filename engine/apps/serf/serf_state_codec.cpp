@@ -1,6 +1,5 @@
 #include "engine/apps/serf/serf_state_codec.h"
 
-#include "engine/apps/limits.h"
 #include "engine/apps/serf/msgpack.h"
 
 namespace swimscope::apps {
@@ -50,28 +49,6 @@ bool readState(Unpacker& reader, SerfPushPull& state) {
                              Field{"StatusLTimes", readStatusTimes});
 }
 
-bool readLeaders(Unpacker& reader, SerfStateSummary& state) {
-    const std::size_t first = state.leaders.size();
-    const auto readEvents = [&] {
-        return reader.readArray([&] {
-            std::string_view name;
-            const auto readPayload = [&] {
-                if (name != kConsulLeaderEvent) {
-                    return reader.skip();
-                }
-                return reader.takeNil() || reader.read(state.leaders.emplace_back().second);
-            };
-            return reader.readFields(Field{"Name", name}, Field{"Payload", readPayload});
-        });
-    };
-    std::uint64_t ltime = 0;
-    const bool isValid = reader.readFields(Field{"Events", readEvents}, Field{"LTime", ltime});
-    for (std::size_t i = first; i < state.leaders.size(); ++i) {
-        state.leaders[i].first = ltime;
-    }
-    return isValid;
-}
-
 }  // namespace
 
 base::Bytes encode(const SerfPushPull& state) {
@@ -107,34 +84,6 @@ base::Result<SerfPushPull> decodeSerfPushPull(base::BytesView state) {
         return base::Error{base::phrase("malformed Serf state")};
     }
     return decoded;
-}
-
-std::optional<SerfStateSummary> summarizeSerfPushPull(base::BytesView state) {
-    if (!hasSerfType(state, SerfType::PushPull)) {
-        return std::nullopt;
-    }
-    SerfStateSummary summary;
-    Unpacker reader(state.subspan(1));
-    const auto readSlots = [&] {
-        return reader.readArray([&] { return reader.takeNil() || readLeaders(reader, summary); });
-    };
-    const auto readStatusTimes = [&] {
-        return reader.readMap([&](std::string_view name) {
-            return reader.read(summary.statusLTimes.emplace_back(name, 0).second);
-        });
-    };
-    const bool isValid = reader.readFields(
-        Field{"EventLTime", summary.eventLTime}, Field{"Events", readSlots},
-        Field{"LTime", summary.ltime}, Field{"LeftMembers", summary.leftMembers},
-        Field{"QueryLTime", summary.queryLTime}, Field{"StatusLTimes", readStatusTimes});
-    if (!isValid) {
-        return std::nullopt;
-    }
-    const auto isTooLong = [](std::string_view name) { return name.size() > kMaxSerfNameBytes; };
-    std::erase_if(summary.leftMembers, isTooLong);
-    std::erase_if(summary.statusLTimes, [&](const auto& entry) { return isTooLong(entry.first); });
-    std::erase_if(summary.leaders, [&](const auto& entry) { return isTooLong(entry.second); });
-    return summary;
 }
 
 }  // namespace swimscope::apps

@@ -14,6 +14,7 @@
 #include "engine/cli/terminal/event_loop.h"
 #include "engine/cli/terminal/join_prompt.h"
 #include "engine/command_line/shared_options.h"
+#include "engine/products/products.h"
 #include "engine/session/settings.h"
 
 namespace swimscope::cli {
@@ -300,7 +301,7 @@ ParsedNodeOptions parseNodeOptions(command_line::Arguments arguments,
             rejectUnknownArgument(app.remaining().front());
         }
         command_line::rejectIfFailed(given.applyTo(options.settings));
-        if (options.settings.app == "alertmanager" || options.settings.app == "dskit") {
+        if (!products::all().find(options.settings.app).traits().join.isUseful) {
             command_line::reject("Invalid application for a node: expected auto, plain or serf");
         }
         if (const auto checked = session::checkSettings(options.settings); !checked) {

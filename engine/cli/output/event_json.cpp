@@ -189,8 +189,8 @@ public:
         if (e.historical) {
             line.add("historical", true);
         }
-        if (e.consul) {
-            line.add("consulId", e.consul->id).add("consulFilters", e.consul->formatFilters());
+        if (e.envelope) {
+            line.add("id", e.envelope->id).add("filters", e.envelope->filters);
         }
         return finishWithPayload(line, e.payload, e.omitted);
     }

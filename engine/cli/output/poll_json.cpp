@@ -6,6 +6,7 @@
 #include "engine/cli/output/json_line.h"
 #include "engine/cli/output/status_json.h"
 #include "engine/cli/output/wall_time.h"
+#include "engine/products/products.h"
 
 namespace swimscope::cli {
 
@@ -13,6 +14,8 @@ namespace {
 
 std::string memberJson(const poller::MemberView& view, const poller::ViewRow& row,
                        base::Duration age, base::WallTime wall) {
+    apps::Tags tags = products::all().findProduct(view.state).decodeTags(row.identity->meta());
+    tags.merge(apps::readTags(row.identity->meta()));
     JsonLine json = beginLine("member", wall);
     json.add("observer", view.observer)
         .add("node", row.name())
@@ -20,7 +23,7 @@ std::string memberJson(const poller::MemberView& view, const poller::ViewRow& ro
         .add("state", wire::stateName(row.state))
         .add("incarnation", row.incarnation)
         .addBytes(apps::displayableMeta(row.identity->meta()), "meta", "metaHex")
-        .add("tags", apps::readTags(row.identity->meta()))
+        .add("tags", tags)
         .add("ageMs", base::toMilliseconds(age));
     return json.finish();
 }

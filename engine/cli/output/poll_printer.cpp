@@ -8,8 +8,6 @@
 #include "engine/cli/output/poll_text.h"
 #include "engine/cli/output/state_output.h"
 #include "engine/cli/output/status_json.h"
-#include "engine/diagnosis/state/pod_tracker.h"
-#include "engine/diagnosis/state/ring_tracker.h"
 
 namespace swimscope::cli {
 
@@ -21,24 +19,12 @@ constexpr std::size_t kMaxReportLines = 90;
 /// Maximum number of pools, and of failed addresses, that are listed without --all.
 constexpr std::size_t kMaxReportItems = 3;
 
-events::StateReport describeFetchedState(const PollResults& results, const std::string& app,
-                                         base::WallTime now) {
-    events::StateSources sources{.views = {}, .wallTime = now, .app = app};
-    std::vector<poller::MemberViewRef> joined;
-    std::vector<base::Phrase> notes;
+diagnosis::StateReport describeFetchedState(const PollResults& results, base::WallTime now) {
+    events::StateSources sources{.views = {}, .wallTime = now};
     for (const auto& [address, view] : results.views) {
         sources.views.push_back(view);
-        if (results.views.size() == 1 || diagnosis::showsPeer(*view)) {
-            joined.push_back(view);
-        } else if (!diagnosis::mergeRings({view}, now).empty()) {
-            notes.push_back(base::verbatim("The rings of " + view->observer +
-                                           " are omitted, because that node has no peer."));
-        }
     }
-    sources.rings = diagnosis::mergeRings(joined, now);
-    events::StateReport report = events::describeState(sources);
-    report.notes.insert(report.notes.end(), notes.begin(), notes.end());
-    return report;
+    return events::describeState(sources);
 }
 
 }  // namespace
@@ -181,8 +167,7 @@ std::string PollPrinter::finishRound() {
 std::string PollPrinter::reportJson() const {
     std::string text = verdictsJson(*m_results.status, m_now);
     if (m_options.subcommand == PollSubcommand::Members) {
-        text += stateReportJson(describeFetchedState(m_results, m_options.settings.app, m_now.wall),
-                                m_now.wall);
+        text += stateReportJson(describeFetchedState(m_results, m_now.wall), m_now.wall);
     }
     if (!m_options.interval) {
         for (const diagnosis::Finding& finding : m_results.status->findings) {
@@ -232,8 +217,7 @@ std::string PollPrinter::tableText() const {
         for (const auto& [address, view] : m_results.views) {
             text += (text.empty() ? "" : "\n") + viewText(*view, m_style);
         }
-        text += stateReportText(describeFetchedState(m_results, m_options.settings.app, m_now.wall),
-                                m_style);
+        text += stateReportText(describeFetchedState(m_results, m_now.wall), m_style);
     } else if (subcommand == PollSubcommand::Status && !m_results.status->members.empty()) {
         const PingResults* pings = m_options.sendsPings() ? &m_results.pings : nullptr;
         text = membersText(*m_results.status, m_now, pings, m_style, m_options.showAll);

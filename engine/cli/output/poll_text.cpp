@@ -5,6 +5,7 @@
 #include "engine/apps/app_protocol.h"
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/status_text.h"
+#include "engine/products/products.h"
 
 namespace swimscope::cli {
 
@@ -46,13 +47,13 @@ std::string observerName(const poller::MemberView& view) {
 }  // namespace
 
 apps::MemberRole agentRole(const apps::MemberRole& role) {
-    return role.product == "Consul" || role.product == "Nomad" ? role : apps::MemberRole();
+    return role.isAgent ? role : apps::MemberRole();
 }
 
-std::string metadataText(base::BytesView meta, const apps::Tags& ring) {
+std::string metadataText(base::BytesView meta, const apps::Tags& productTags) {
     std::string text;
     apps::Tags tags = apps::readTags(meta);
-    tags.insert(ring.begin(), ring.end());
+    tags.insert(productTags.begin(), productTags.end());
     for (const auto& [key, value] : tags) {
         text += (text.empty() ? "" : " ") + printable(key) + "=" + printable(value);
     }
@@ -86,14 +87,17 @@ std::string viewText(const poller::MemberView& view, const TextStyle& style) {
     if (view.partial) {
         text += "Incomplete response: " + printable(view.reason) + "\n";
     }
+    const diagnosis::Product& product = products::all().findProduct(view.state);
     std::vector<TableRow> rows{
         {"NODE", "ADDRESS", "STATE", "TYPE", "VERSION", "DC", "INCARNATION", "TAGS"}};
     for (const poller::ViewRow& row : view.rows) {
-        const apps::MemberRole role = agentRole(apps::describeMember(row.identity->meta()));
-        rows.push_back({printableName(row.name()), row.identity->address().toString(),
-                        TableCell(wire::stateName(row.state), stateColor(row.state)),
-                        printable(role.role), printable(role.version), printable(role.datacenter),
-                        std::to_string(row.incarnation), metadataText(row.identity->meta(), {})});
+        const apps::MemberRole role =
+            agentRole(products::all().describeMember(row.identity->meta()));
+        rows.push_back(
+            {printableName(row.name()), row.identity->address().toString(),
+             TableCell(wire::stateName(row.state), stateColor(row.state)), printable(role.role),
+             printable(role.version), printable(role.datacenter), std::to_string(row.incarnation),
+             metadataText(row.identity->meta(), product.decodeTags(row.identity->meta()))});
     }
     return text + formatTable(rows, style, {"TAGS", "INCARNATION", "VERSION", "DC", "TYPE"});
 }

@@ -23,7 +23,7 @@ std::string trafficText(const events::PollerMetrics& cost);
 apps::MemberRole agentRole(const apps::MemberRole& role);
 /// Formats a member's tags and the dskit hash rings that it belongs to, or its raw metadata if it
 /// has neither.
-std::string metadataText(base::BytesView meta, const apps::Tags& ring = {});
+std::string metadataText(base::BytesView meta, const apps::Tags& productTags = {});
 /// Joins names into text such as "a, b and 3 more".
 std::string namesText(const std::vector<std::string>& names);
 

@@ -13,13 +13,13 @@ namespace swimscope::cli {
 
 namespace {
 
-using Payloads = events::StateTable::Payloads;
+using Payloads = diagnosis::StateTable::Payloads;
 
 constexpr std::size_t kMaxPrintedStateRows = 200;
 constexpr std::size_t kMaxPrintedStateBytes = 2000;
 constexpr std::size_t kMaxPrintedEventBytes = 80;
 
-std::string formatStatePayload(const events::StateRow& row, std::size_t limit) {
+std::string formatStatePayload(const diagnosis::StateRow& row, std::size_t limit) {
     if (!row.payload) {
         return row.missingReason.english();
     }
@@ -31,7 +31,7 @@ std::string formatStatePayload(const events::StateRow& row, std::size_t limit) {
     return base::printable(base::truncateText(*text, limit));
 }
 
-std::string formatStateTable(const events::StateTable& table, const TextStyle& style) {
+std::string formatStateTable(const diagnosis::StateTable& table, const TextStyle& style) {
     const std::size_t count = std::min(table.rows.size(), kMaxPrintedStateRows);
     std::vector<TableRow> rows(count + 1);
     for (std::size_t column = 0; column < table.columns.size(); ++column) {
@@ -43,8 +43,8 @@ std::string formatStateTable(const events::StateTable& table, const TextStyle& s
                                [](char letter) { return static_cast<char>(std::toupper(letter)); });
         rows[0].emplace_back(title);
         for (std::size_t i = 0; i < count; ++i) {
-            const events::StateCell& cell = table.rows[i].cells[column];
-            rows[i + 1].emplace_back(events::formatStateValue(cell.value).english(),
+            const diagnosis::StateCell& cell = table.rows[i].cells[column];
+            rows[i + 1].emplace_back(diagnosis::formatStateValue(cell.value).english(),
                                      cell.isMarked ? Color::Yellow : Color::Default);
         }
     }
@@ -53,7 +53,7 @@ std::string formatStateTable(const events::StateTable& table, const TextStyle& s
         rows[0].emplace_back("PAYLOAD");
     }
     for (std::size_t i = 0; i < count; ++i) {
-        const events::StateRow& row = table.rows[i];
+        const diagnosis::StateRow& row = table.rows[i];
         if (table.payloads == Payloads::Events) {
             rows[i + 1].emplace_back(formatStatePayload(row, kMaxPrintedEventBytes));
         } else if (table.payloads == Payloads::States) {
@@ -74,7 +74,7 @@ struct StateValueWriter {
     void operator()(const auto& value) const { line.add(key, value); }
     void operator()(std::monostate) const {}
     void operator()(const base::Phrase& text) const { line.add(key, text.english()); }
-    void operator()(events::ByteCount size) const { line.add(key, size.bytes); }
+    void operator()(diagnosis::ByteCount size) const { line.add(key, size.bytes); }
     void operator()(base::WallTime time) const {
         line.add(key, base::formatTime(time, base::TimeStyle::Iso));
     }
@@ -83,9 +83,9 @@ struct StateValueWriter {
 
 }  // namespace
 
-std::string stateReportText(const events::StateReport& report, const TextStyle& style) {
+std::string stateReportText(const diagnosis::StateReport& report, const TextStyle& style) {
     std::string text;
-    for (const events::StateTable& table : report.tables) {
+    for (const diagnosis::StateTable& table : report.tables) {
         text += "\n" + table.summary.english() + "\n" +
                 (table.rows.empty() ? "" : formatStateTable(table, style));
     }
@@ -95,10 +95,10 @@ std::string stateReportText(const events::StateReport& report, const TextStyle& 
     return text;
 }
 
-std::string stateReportJson(const events::StateReport& report, base::WallTime wall) {
+std::string stateReportJson(const diagnosis::StateReport& report, base::WallTime wall) {
     std::string lines;
-    for (const events::StateTable& table : report.tables) {
-        for (const events::StateRow& row : table.rows) {
+    for (const diagnosis::StateTable& table : report.tables) {
+        for (const diagnosis::StateRow& row : table.rows) {
             JsonLine line = beginLine(table.event, wall);
             for (std::size_t i = 0; i < row.cells.size(); ++i) {
                 std::visit(StateValueWriter{line, table.columns[i].key}, row.cells[i].value);

@@ -8,8 +8,8 @@
 namespace swimscope::cli {
 
 /// Formats each table below a blank line and its summary. Long tables and payloads are truncated.
-std::string stateReportText(const events::StateReport& report, const TextStyle& style);
+std::string stateReportText(const diagnosis::StateReport& report, const TextStyle& style);
 /// Returns one line per row, with its complete payload.
-std::string stateReportJson(const events::StateReport& report, base::WallTime wall);
+std::string stateReportJson(const diagnosis::StateReport& report, base::WallTime wall);
 
 }  // namespace swimscope::cli

@@ -126,7 +126,7 @@ std::string statusJson(const diagnosis::ClusterStatus& status, const WallAnchor&
     std::vector<JsonLine> checks;
     for (const diagnosis::Check& check : status.checks) {
         checks.emplace_back()
-            .add("name", diagnosis::checkName(check.kind))
+            .add("name", diagnosis::checkName(check))
             .add("state", diagnosis::checkStateName(check.state))
             .add("text", check.text.english());
     }

@@ -136,7 +136,7 @@ TableRow makeRow(const diagnosis::ClusterStatus& status, const diagnosis::Member
             agreementCell(member),
             pings ? rttText(member, *pings) : "",
             now ? formatSinceTime(member.verdictSince(), member.isStartTimeEstimated(), *now) : "",
-            metadataText(member.identity()->meta(), member.ringTags())};
+            metadataText(member.identity()->meta(), member.productTags())};
 }
 
 /// Returns text such as "c: suspect according to a, b; alive according to d", or an empty string if

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "engine/diagnosis/endpoint/admission.h"
 #include "engine/diagnosis/endpoint/endpoint_format.h"
 #include "engine/diagnosis/endpoint/endpoint_observations.h"
 #include "engine/diagnosis/rules/registry.h"
@@ -83,12 +82,15 @@ EndpointMessage describeHealthy(const poller::EndpointCheckResult& check) {
 
 }  // namespace
 
-EndpointDiagnosis diagnoseEndpoint(const poller::EndpointCheckResult& check) {
-    const Facts signs = collectObservations(check);
+EndpointDiagnosis diagnoseEndpoint(const poller::EndpointCheckResult& check,
+                                   const ProductList& products) {
+    const Facts signs = collectObservations(check, products);
     EndpointDiagnosis finding;
     finding.cause = findEndpointCause(signs);
+    // The message points into `endpoint`.
+    const CheckedEndpoint endpoint{check, products};
     const EndpointMessage message =
-        finding.cause ? findRule(*finding.cause).endpoint.report(check) : describeHealthy(check);
+        finding.cause ? findRule(*finding.cause).endpoint.report(endpoint) : describeHealthy(check);
     if (finding.cause && isSymptom(*finding.cause)) {
         finding.candidates = listCandidates(signs);
     }
@@ -108,7 +110,7 @@ EndpointDiagnosis diagnoseEndpoint(const poller::EndpointCheckResult& check) {
     finding.advice = message.advice;
     finding.inbound = inboundStatus(check);
     finding.joinAdvice = formatJoinAdvice(finding.inbound);
-    if (const auto restriction = describeJoinRestriction(check.memberList);
+    if (const auto restriction = products.describeJoinRestriction(check.memberList);
         restriction && !finding.joinAdvice.empty()) {
         finding.joinAdvice = base::phrase("{0} Use Observe mode instead.", *restriction);
     }
@@ -122,7 +124,7 @@ EndpointDiagnosis diagnoseEndpoint(const poller::EndpointCheckResult& check) {
 }
 
 bool preventsJoin(const EndpointDiagnosis& finding) {
-    switch (finding.cause.value_or(CauseCode::Unreachable)) {
+    switch (finding.cause.value_or(CauseCode::Unreachable).builtin()) {
         case CauseCode::Label:
         case CauseCode::VersionDiffers:
         case CauseCode::Http:

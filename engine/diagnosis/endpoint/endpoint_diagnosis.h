@@ -13,6 +13,8 @@
 
 namespace swimscope::diagnosis {
 
+class ProductList;
+
 /// Whether the endpoint can ping this host. If it cannot, peers would constantly suspect a node
 /// that joins from this host.
 enum class InboundStatus : std::uint8_t { NotRequested, NotMeasured, Open, Closed };
@@ -52,7 +54,8 @@ bool preventsJoin(const EndpointDiagnosis& finding);
 using EndpointDiagnoses = std::vector<EndpointDiagnosis>;
 
 /// Diagnoses an endpoint. The cause is the first rule whose endpoint clause matches.
-EndpointDiagnosis diagnoseEndpoint(const poller::EndpointCheckResult& check);
+EndpointDiagnosis diagnoseEndpoint(const poller::EndpointCheckResult& check,
+                                   const ProductList& products);
 /// Returns the most severe diagnosis, or the first one in a tie. `findings` must not be empty.
 const EndpointDiagnosis& worstDiagnosis(const EndpointDiagnoses& findings);
 

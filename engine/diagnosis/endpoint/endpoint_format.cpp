@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/apps/product_port.h"
 #include "engine/base/bytes.h"
 #include "engine/base/format.h"
 #include "engine/diagnosis/endpoint/endpoint_observations.h"
@@ -159,19 +158,16 @@ std::string quoteUntrusted(std::string_view text) {
     return '\'' + base::truncateText(sanitize(text), 80) + '\'';
 }
 
-Phrase formatGossipPortAdvice(const EndpointCheckResult& check) {
-    const auto port = apps::findProductPort(check.address.port);
-    if (check.scope == poller::CheckScope::Protocol ||
-        (port && port->use == apps::PortService::Gossip)) {
+Phrase formatGossipPortAdvice(const CheckedEndpoint& check) {
+    const ProductPort* port = check.knownPort();
+    if (check.scope == poller::CheckScope::Protocol || (port && port->use == PortService::Gossip)) {
         return phrase(
             "Check the address, and which process or proxy listens on port {0} there (ss -ltnp).",
             check.address.port);
     }
-    return port ? phrase("Use the {0} gossip port (default: {1}).", port->product, port->gossip)
-                : phrase(
-                      "Check that {0} is the gossip port (defaults: Serf 7946, Consul 8301 and "
-                      "8302, Nomad 4648, Alertmanager 9094).",
-                      check.address.port);
+    return port ? phrase("Use the {0} gossip port (default: {1}).", port->program, port->gossip)
+                : phrase("Check that {0} is the gossip port (defaults: {1}).", check.address.port,
+                         check.products.formatGossipPorts());
 }
 
 std::vector<Phrase> formatEvidence(const EndpointCheckResult& check) {

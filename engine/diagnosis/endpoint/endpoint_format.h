@@ -5,16 +5,25 @@
 #include <vector>
 
 #include "engine/base/phrase.h"
+#include "engine/diagnosis/product/product_list.h"
 #include "engine/poller/doctor/endpoint_check_result.h"
 
 namespace swimscope::diagnosis {
+
+/// The input of a rule's endpoint clause.
+struct CheckedEndpoint : poller::EndpointCheckResult {
+    const ProductList& products;
+
+    /// Returns null unless the port is a default port of a product.
+    const ProductPort* knownPort() const { return products.findPort(address.port); }
+};
 
 /// Returns untrusted text in single quotes, truncated and without control characters.
 std::string quoteUntrusted(std::string_view text);
 
 /// Returns advice for a port at which another service responds. Suggests a different port only if
 /// the checked port is not known to be a gossip port.
-base::Phrase formatGossipPortAdvice(const poller::EndpointCheckResult& check);
+base::Phrase formatGossipPortAdvice(const CheckedEndpoint& check);
 
 /// Formats each request of an endpoint check and its response as one line.
 std::vector<base::Phrase> formatEvidence(const poller::EndpointCheckResult& check);

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "engine/apps/product_port.h"
 #include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::diagnosis {
@@ -187,7 +186,7 @@ PathRecord summarizePath(const EndpointCheckResult& check) {
     return tracker.all().empty() ? PathRecord() : tracker.all().begin()->second;
 }
 
-Facts collectObservations(const EndpointCheckResult& check) {
+Facts collectObservations(const EndpointCheckResult& check, const ProductList& products) {
     Facts signs;
     const CheckResponse* first = check.find(CheckKind::AsConfigured);
     if (check.unresolved || first == nullptr) {
@@ -204,8 +203,8 @@ Facts collectObservations(const EndpointCheckResult& check) {
     signs.add(Fact::TcpPingsAcked, signs.hasAll({Fact::Unresponsive, Fact::TcpAck}));
     signs.add(Fact::VersionConflict, check.versionConflict.has_value());
     signs.add(Fact::LocalVersionRejected, check.localVersionConflict.has_value());
-    const auto port = apps::findProductPort(check.address.port);
-    signs.add(Fact::OtherPort, port && port->use != apps::PortService::Gossip);
+    const ProductPort* port = products.findPort(check.address.port);
+    signs.add(Fact::OtherPort, port && port->use != PortService::Gossip);
     return signs;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/diagnosis/evidence/fact.h"
+#include "engine/diagnosis/product/product_list.h"
 #include "engine/diagnosis/state/path_tracker.h"
 #include "engine/poller/doctor/endpoint_check_result.h"
 
@@ -9,6 +10,6 @@ namespace swimscope::diagnosis {
 /// Returns the statistics of the check's ping series. The record has no series if none was sent.
 PathRecord summarizePath(const poller::EndpointCheckResult& check);
 /// Returns the facts that an endpoint check observed.
-Facts collectObservations(const poller::EndpointCheckResult& check);
+Facts collectObservations(const poller::EndpointCheckResult& check, const ProductList& products);
 
 }  // namespace swimscope::diagnosis

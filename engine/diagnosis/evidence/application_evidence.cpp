@@ -9,7 +9,6 @@ void collectApplicationEvidence(const Observations& observed, Evidence& evidence
     const ClusterSnapshot& snapshot = observed.snapshot;
     evidence.pools = findPools(observed, listNames(evidence.nodesWith({Fact::ProcessSilent})));
     evidence.foreignAgents = extractForeignAgents(observed, evidence.pools);
-    evidence.cluster.add(Fact::RunsSerf, observed.store.appStates.serf().hasData());
     evidence.cluster.add(Fact::PoolPartitioned,
                          observed.partitions.groups().size() > evidence.pools.size());
     for (const Pool& pool : evidence.pools) {

@@ -339,10 +339,10 @@ private:
                 peer == names.end() ? nullptr : findStatus(m_snapshot, *peer);
             if (status) {
                 const apps::MemberRole& role = status->role();
-                const bool isConsul = role.product == "Consul";
-                const bool isServerPool = apps::isInServerPool(role, status->name());
-                byPool[{isConsul || isServerPool ? role.product : "", isServerPool,
-                        isConsul && !isServerPool ? role.datacenter : ""}]
+                const bool isServerPool =
+                    m_observed.productOf(*status).isInServerPool(status->name(), role);
+                byPool[{role.isAgent ? role.product : "", isServerPool,
+                        role.isAgent && !isServerPool ? role.site() : ""}]
                     .push_back(std::move(names));
             }
         }

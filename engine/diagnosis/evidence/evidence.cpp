@@ -58,7 +58,9 @@ Evidence collectEvidence(const Observations& observed) {
     collectPathEvidence(observed, evidence);
     collectConnectivityEvidence(observed, evidence);
     collectLifecycleEvidence(observed, evidence);
-    collectRingEvidence(observed, evidence);
+    for (const ProductTracker* tracker : observed.store.appStates.trackers()) {
+        tracker->collectEvidence(observed, evidence);
+    }
     collectApplicationEvidence(observed, evidence);
     // The collectors may have added symptoms.
     addSymptomFacts();

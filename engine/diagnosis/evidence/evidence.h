@@ -23,6 +23,15 @@ struct Observations {
     const ClusterSnapshot& snapshot;
     const Partitions& partitions;
     const ObservationStore& store;
+
+    const ProductList& products() const { return store.appStates.products(); }
+    /// Returns the cluster's product.
+    const Product& product() const { return store.appStates.product(); }
+    /// Returns the product that a node's role names, or else the cluster's.
+    const Product& productOf(const MemberStatus& node) const {
+        const std::string& id = node.role()->productId;
+        return id.empty() ? product() : products().find(id);
+    }
 };
 
 /// An observation that is inconsistent with a healthy cluster.
@@ -82,8 +91,6 @@ struct Evidence {
     Facts cluster;
     /// The gossip pools, largest first.
     std::vector<Pool> pools;
-    /// See ClusterStatus::rings.
-    std::vector<RingStatus> rings;
     std::vector<ForeignAgent> foreignAgents;
     ConnectivityEvidence connectivity;
     /// One entry for each of ClusterSnapshot::nontrivialRows(), by row.
@@ -105,7 +112,7 @@ struct Evidence {
 std::vector<std::string> listNames(const std::vector<const NodeEvidence*>& nodes);
 
 /// Runs the collectors below in the order of their declaration. A collector may read the facts of
-/// earlier collectors.
+/// earlier collectors. The products add their evidence before the last collector.
 Evidence collectEvidence(const Observations& observed);
 
 void collectResponseEvidence(const Observations& observed, Evidence& evidence);
@@ -115,7 +122,6 @@ void collectAccessEvidence(const Observations& observed, Evidence& evidence);
 void collectPathEvidence(const Observations& observed, Evidence& evidence);
 void collectConnectivityEvidence(const Observations& observed, Evidence& evidence);
 void collectLifecycleEvidence(const Observations& observed, Evidence& evidence);
-void collectRingEvidence(const Observations& observed, Evidence& evidence);
 void collectApplicationEvidence(const Observations& observed, Evidence& evidence);
 
 /// Returns the symptoms of the members in member order. Nodes that are run by a Swimscope instance

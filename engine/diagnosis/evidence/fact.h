@@ -165,7 +165,6 @@ enum class Fact : std::uint8_t {
     AddressRejected,
 
     // Applications (evidence/application_evidence.cpp).
-    RunsSerf,  ///< Cluster: the nodes run Serf, Consul or Nomad.
     /// Cluster: one gossip pool has several groups, so its application state is expected to differ.
     PoolPartitioned,
     ForeignDatacenter,  ///< The agent has another datacenter or region than the servers.

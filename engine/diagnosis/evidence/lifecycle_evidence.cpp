@@ -246,10 +246,9 @@ void addSuccessorFacts(const Observations& observed, Evidence& evidence) {
         const MemberStatus* status = findStatus(snapshot, name);
         return status && status->joinedAt() > snapshot.now() - kRestartWindow;
     });
-    // The pods of a dskit product get a new name at each start, so one pair suffices.
-    const bool hasRings = !observed.store.appStates.rings().rings().empty();
-    const bool isRollout =
-        hasRings || pairs.size() + static_cast<std::size_t>(earlier) >= kMinReplacements;
+    // With a new name at each start, one pair suffices.
+    const bool isRollout = observed.product().traits().hasRandomNames ||
+                           pairs.size() + static_cast<std::size_t>(earlier) >= kMinReplacements;
     for (std::size_t i = 0; isRollout && i < pairs.size(); ++i) {
         pairs[i].first->facts.add(Fact::HasSuccessor);
         pairs[i].first->successor = pairs[i].second;
@@ -275,8 +274,8 @@ void collectLifecycleEvidence(const Observations& observed, Evidence& evidence) 
     }
     dateFailureSymptoms(snapshot, evidence);
     markClosedPorts(snapshot, evidence);
-    // collectRingEvidence() counts the exits by instance ID, which survives a new address.
-    if (observed.store.appStates.rings().rings().empty()) {
+    // An InstanceRegistry counts the exits by instance ID, which survives a new address.
+    if (!observed.store.appStates.instances()) {
         addRenamedRestartSymptoms(snapshot.now(), evidence);
     }
     addKnownSuccessors(observed, evidence);

@@ -16,10 +16,6 @@ namespace {
 
 using MemberList = std::vector<const MemberStatus*>;
 
-const std::string& getSite(const apps::MemberRole& role) {
-    return role.product == "Nomad" ? role.region : role.datacenter;
-}
-
 /// A suspect server counts as running unless it has also stopped responding to this host. Nomad's
 /// slow timing would otherwise report the quorum as intact for up to a minute after it was lost.
 bool isRunningServer(const MemberStatus& status) {
@@ -41,20 +37,21 @@ const MemberStatus* findPoolSample(const ClusterSnapshot& snapshot, std::size_t 
     return sample;
 }
 
-std::string detectApplication(const Observations& observed, const MemberStatus& sample) {
+/// Returns the product of the sample's metadata, of the responder's state, or of the cluster.
+const Product& findPoolProduct(const Observations& observed, const MemberStatus& sample,
+                               const poller::MemberView& view) {
+    if (sample.role()->productId.empty() && view.state) {
+        return observed.products().findProduct(view.state);
+    }
+    return observed.productOf(sample);
+}
+
+std::string findProgramName(const Observations& observed, const MemberStatus& sample,
+                            const poller::MemberView& view) {
     if (!sample.role()->product.empty()) {
         return sample.role()->product;
     }
-    const auto& rings = observed.store.appStates.rings().rings();
-    for (const auto& [key, ring] : rings) {
-        if (const std::string_view product = apps::findRingProduct(key); !product.empty()) {
-            return std::string(product);
-        }
-    }
-    if (observed.store.appStates.serf().findAgent(sample.name())) {
-        return "Serf";
-    }
-    return rings.empty() ? "" : "dskit";
+    return view.state ? view.state->programName : observed.store.appStates.programName();
 }
 
 std::vector<Pool> groupResponders(const Observations& observed) {
@@ -65,16 +62,21 @@ std::vector<Pool> groupResponders(const Observations& observed) {
         if (!sample) {
             continue;
         }
-        const bool hasOnlyServers = apps::isInServerPool(*sample->role(), sample->name());
-        const bool isWan = hasOnlyServers && sample->role()->product == "Consul";
+        const poller::MemberView& view = observed.snapshot.view(responder);
+        const Product& product = findPoolProduct(observed, *sample, view);
+        const std::optional<ServerTraits>& servers = product.traits().servers;
+        const bool hasOnlyServers = product.isInServerPool(sample->name(), *sample->role());
+        const bool isWan = hasOnlyServers && servers && !servers->sitePoolName.empty();
         Pool& pool = byKey[{isWan, areSeparate ? observed.partitions.groupIndex(responder) : 0}];
         if (pool.responders.empty()) {
+            pool.product = &product;
             pool.hasOnlyServers = hasOnlyServers;
-            pool.summary.application = detectApplication(observed, *sample);
-            if (isWan) {
-                pool.summary.pool = "WAN";
-            } else if (pool.summary.application == "Consul") {
-                pool.summary.pool = "LAN";
+            pool.isWan = isWan;
+            pool.summary.application = findProgramName(observed, *sample, view);
+            if (servers) {
+                pool.summary.pool = isWan ? servers->serverPoolName : servers->sitePoolName;
+                pool.summary.hasServers = true;
+                pool.summary.hasRegions = servers->hasRegions;
             }
         }
         pool.responders.push_back(responder);
@@ -86,36 +88,39 @@ std::vector<Pool> groupResponders(const Observations& observed) {
     return pools;
 }
 
-/// Returns true if a responder of the pool lists the member, in memberlist or in Serf.
+/// Returns true if a responder of the pool lists the member, in memberlist or as retained.
 bool isListedInPool(const Observations& observed, const Pool& pool, std::size_t member) {
     const ClusterSnapshot& snapshot = observed.snapshot;
     return std::any_of(pool.responders.begin(), pool.responders.end(), [&](std::size_t responder) {
         if (snapshot.reportedState(member, responder)) {
             return true;
         }
-        const auto* agent =
-            snapshot.verdict(member) == Verdict::Alive
-                ? nullptr
-                : observed.store.appStates.serf().findAgent(snapshot.responderName(responder));
-        return agent && agent->lists->findStatus(snapshot.memberName(member));
+        const RetainedMembers* retained = observed.store.appStates.retainedMembers();
+        return retained && snapshot.verdict(member) != Verdict::Alive &&
+               retained->isRetained(snapshot.responderName(responder), snapshot.memberName(member));
     });
 }
 
-/// Reads the leader announcements of a Consul LAN pool. Returns the announced servers.
+/// Reads the leader announcements in the pool of one site. Returns the announced servers.
 std::set<std::string_view> readElections(const Observations& observed, Pool& pool) {
-    std::set<const SerfStatusTracker::Lists*> lists;
-    std::uint64_t eventClock = 0;
-    for (const std::size_t responder : pool.responders) {
-        const std::string& name = observed.snapshot.responderName(responder);
-        if (const auto* agent = observed.store.appStates.serf().findAgent(name)) {
-            lists.insert(agent->lists);
-            eventClock = std::max(eventClock, agent->clocks[SerfStatusTracker::EventClock]);
-        }
-    }
     // An agent drops the events from before its join, so no single agent needs to have them all.
     std::set<std::pair<std::uint64_t, std::string_view>> elections;
-    for (const SerfStatusTracker::Lists* list : lists) {
-        elections.insert(list->leaders.begin(), list->leaders.end());
+    const poller::RecordList* previous = nullptr;
+    bool mayHaveElected = false;
+    for (const std::size_t responder : pool.responders) {
+        const poller::MemberView& view = observed.snapshot.view(responder);
+        const auto read =
+            view.hasCompleteState() ? pool.product->readElections(*view.state) : std::nullopt;
+        if (!read) {
+            continue;
+        }
+        mayHaveElected = mayHaveElected || read->mayHaveElected;
+        if (!previous || *previous != read->leaders) {
+            for (const poller::StateRecord leader : read->leaders) {
+                elections.emplace(leader.version, leader.value);
+            }
+        }
+        previous = &read->leaders;
     }
     std::set<std::string_view> leaders;
     for (const auto& [ltime, leader] : elections) {
@@ -123,8 +128,7 @@ std::set<std::string_view> readElections(const Observations& observed, Pool& poo
         pool.summary.announcedLeader = leader;
     }
     pool.summary.elections = elections.size();
-    // Serf starts the clock at 1, and every agent adopts the highest value of its peers.
-    pool.hasNeverElected = eventClock == 1;
+    pool.hasNeverElected = previous && !mayHaveElected;
     return leaders;
 }
 
@@ -310,14 +314,14 @@ std::map<std::string, MemberList> collectServers(const Observations& observed, P
         if (status.role()->product == pool.summary.application && !status.role()->isNonVoter &&
             status.verdict() != Verdict::Unknown &&
             (isOnlyPool || isListedInPool(observed, pool, member))) {
-            sites[getSite(*status.role())].push_back(&status);
+            sites[status.role()->site()].push_back(&status);
         }
     }
     std::set<std::string_view> leaders;
     std::string lanSite;
     if (!pool.hasOnlyServers) {
         leaders = readElections(observed, pool);
-        lanSite = sites.empty() ? getSite(*findPoolSample(snapshot, pool.responders[0])->role())
+        lanSite = sites.empty() ? findPoolSample(snapshot, pool.responders[0])->role()->site()
                                 : sites.begin()->first;
         sites[lanSite];
     }
@@ -396,7 +400,7 @@ void removeDuplicateServerSets(std::vector<Pool>& pools) {
     std::map<std::string, std::size_t> lanSites;
     for (const Pool& pool : pools) {
         for (const ServerSet& set : pool.serverSets) {
-            if (pool.summary.pool == "LAN") {
+            if (!pool.hasOnlyServers) {
                 lanSites[set.site] += set.alive.size();
             }
         }
@@ -407,8 +411,7 @@ void removeDuplicateServerSets(std::vector<Pool>& pools) {
             const auto lan = lanSites.find(set.site);
             // Clients that never joined the servers of their datacenter do not lack a quorum.
             return lan != lanSites.end() &&
-                   (pool.summary.pool == "WAN" ||
-                    (pool.hasNeverElected && set.alive.empty() && lan->second > 0));
+                   (pool.isWan || (pool.hasNeverElected && set.alive.empty() && lan->second > 0));
         });
         for (ServerSet& set : pool.serverSets) {
             if (const std::size_t earlier = uses[set.site]++; earlier > 0) {
@@ -435,7 +438,7 @@ std::vector<Pool> findPools(const Observations& observed,
                 pool.liveCount += verdict == Verdict::Dead || verdict == Verdict::Left ? 0 : 1;
             }
         }
-        if (pool.summary.application == "Consul" || pool.summary.application == "Nomad") {
+        if (pool.summary.hasServers) {
             addServerSets(observed, pool, pools.size() == 1, hungNodes);
         }
     }
@@ -483,8 +486,7 @@ std::vector<ForeignAgent> extractForeignAgents(const Observations& observed,
     const ServerSet* largest = nullptr;
     for (const Pool& pool : pools) {
         for (const ServerSet& set : pool.serverSets) {
-            if (pool.summary.pool != "WAN" &&
-                set.alive.size() > (largest ? largest->alive.size() : 0)) {
+            if (!pool.isWan && set.alive.size() > (largest ? largest->alive.size() : 0)) {
                 home = &pool;
                 largest = &set;
             }
@@ -496,7 +498,7 @@ std::vector<ForeignAgent> extractForeignAgents(const Observations& observed,
     const ServerSet main = *largest;
     std::vector<ForeignAgent> agents;
     for (Pool& pool : pools) {
-        if (pool.summary.application != home->summary.application || pool.summary.pool == "WAN") {
+        if (pool.summary.application != home->summary.application || pool.isWan) {
             continue;
         }
         // Regions share a pool, and two working datacenters can be observed together. Servers of
@@ -526,14 +528,15 @@ std::vector<ForeignAgent> extractForeignAgents(const Observations& observed,
                 const poller::MemberView& view = snapshot.view(responder);
                 const poller::ViewRow* row = view.find(view.observer);
                 const apps::MemberRole role =
-                    row ? apps::describeMember(row->identity->meta()) : apps::MemberRole();
-                if (role.product == "Consul" && role.datacenter != main.site) {
-                    sites.emplace(view.observer, role.datacenter);
+                    row ? observed.products().describeMember(row->identity->meta())
+                        : apps::MemberRole();
+                if (role.productId == pool.product->traits().id && role.site() != main.site) {
+                    sites.emplace(view.observer, role.site());
                 }
             }
         }
         for (const auto& [node, site] : sites) {
-            agents.push_back({node, site, main.site, pool.summary.application});
+            agents.push_back({node, site, main.site, pool.product});
         }
     }
     return agents;

@@ -8,6 +8,7 @@
 
 namespace swimscope::diagnosis {
 
+class Product;
 struct Observations;
 
 /// The voting servers of one Consul datacenter or Nomad region, which form one Raft cluster. Gossip
@@ -60,12 +61,16 @@ struct ServerSet {
 /// and unrelated clusters are separate pools.
 struct Pool {
     PoolSummary summary;
+    /// Never null.
+    const Product* product = nullptr;
     /// Indexes of the responders in the ClusterSnapshot.
     std::vector<std::size_t> responders;
     /// Number of nodes that are not known to be dead or to have left.
     std::size_t liveCount = 0;
     /// True for Consul's WAN pool and for Nomad, where a name is a server name and its site.
     bool hasOnlyServers = false;
+    /// True if the pool has only servers, and each of those is also in the pool of its site.
+    bool isWan = false;
     /// True if the event clocks show that no Consul leader has ever announced itself.
     bool hasNeverElected = false;
     /// A set that is visible in both a LAN and a WAN pool belongs to the LAN pool. Empty until all
@@ -87,7 +92,8 @@ struct ForeignAgent {
     std::string site;
     /// The site of most servers.
     std::string expectedSite;
-    std::string application;
+    /// The product of those servers. Never null.
+    const Product* product = nullptr;
 };
 /// Returns the foreign agents and removes their server sets from `pools`.
 std::vector<ForeignAgent> extractForeignAgents(const Observations& observed,

@@ -16,7 +16,9 @@ constexpr Facts kProtocolFacts{
 class ProtocolEvidenceCollector {
 public:
     ProtocolEvidenceCollector(const Observations& observed, Evidence& evidence)
-        : m_checks(observed.store.protocolChecks), m_evidence(evidence) {}
+        : m_products(observed.products()),
+          m_checks(observed.store.protocolChecks),
+          m_evidence(evidence) {}
 
     /// Returns the facts about the node or seed `name`.
     Facts examine(const std::string& name, const Reachability& reach) {
@@ -37,7 +39,8 @@ public:
             m_keyEntry = entry;
         }
 
-        const Facts observed = entry->result ? collectObservations(*entry->result) : Facts();
+        const Facts observed =
+            entry->result ? collectObservations(*entry->result, m_products) : Facts();
         Facts facts = observed & kProtocolFacts;
         if (!facts.isEmpty()) {
             m_evidence.mismatches.push_back({name, *entry->result, observed | m_evidence.cluster});
@@ -50,6 +53,7 @@ public:
     }
 
 private:
+    const ProductList& m_products;
     const ProtocolCheckTracker& m_checks;
     Evidence& m_evidence;
     const ProtocolCheckTracker::Entry* m_keyEntry = nullptr;

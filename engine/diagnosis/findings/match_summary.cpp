@@ -33,7 +33,7 @@ void describeNodeGroup(const Finding& lead, const std::vector<std::string>& node
 
 /// Returns true if overload or an unreliable network can produce the match.
 bool isSignOfInstability(const Match& match, const NodeConditions& conditions) {
-    using enum CauseCode;
+    using enum CauseCode::Builtin;
     constexpr CauseCode kCauses[] = {Stalls,   SlowNode,     PacketLoss,  Hung,
                                      Isolated, LinkOneWay,   LinkBroken,  FalseSuspicions,
                                      Flapping, Unresponsive, Unreachable, Suspected};

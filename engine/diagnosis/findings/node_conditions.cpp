@@ -95,8 +95,8 @@ std::size_t NodeConditions::nodeCount() const {
 }
 
 std::size_t NodeConditions::downCount() const {
-    // The ingester ring decides the impact, because dead pods stay listed beside their successors.
-    if (!m_evidence.rings.empty() && m_snapshot.responderCount() > 0) {
+    // The registry decides the impact, because dead pods stay listed beside their successors.
+    if (m_observed.store.appStates.instances() && m_snapshot.responderCount() > 0) {
         return 0;
     }
     std::size_t count = 0;
@@ -128,14 +128,14 @@ std::string NodeConditions::findCommonTrait(const std::vector<std::string>& node
     if (nodes.size() >= nodeCount()) {
         return {};
     }
-    const std::string tag = findExclusiveTag(m_snapshot, nodes);
+    const std::string tag = findExclusiveTag(m_observed, nodes);
     return tag.empty() ? findExclusiveSubnet(m_snapshot, nodes) : tag;
 }
 
 std::vector<std::string> NodeConditions::trace(const std::string& node) const {
     const Facts facts = m_evidence.factsOf(m_snapshot, node);
     std::vector<std::string> lines{"Facts about " + node + ": " + joinFactNames(facts)};
-    for (const Rule& rule : allRules()) {
+    for (const Rule& rule : builtinRules()) {
         const Facts exclusions = facts & (rule.candidate.excludedBy | rule.node.excludedBy);
         if (facts.hasAny(rule.candidate.requiresAny) && !exclusions.isEmpty() &&
             !rule.node.matches(facts)) {

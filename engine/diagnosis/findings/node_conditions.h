@@ -22,8 +22,8 @@ enum class NodeCondition : std::uint8_t {
 class NodeConditions {
 public:
     /// Both arguments must outlive the object.
-    NodeConditions(const ClusterSnapshot& snapshot, const Evidence& evidence)
-        : m_snapshot(snapshot), m_evidence(evidence) {}
+    NodeConditions(const Observations& observed, const Evidence& evidence)
+        : m_observed(observed), m_snapshot(observed.snapshot), m_evidence(evidence) {}
 
     NodeCondition of(std::string_view node) const;
     /// Returns the number of nodes that have neither left nor been replaced.
@@ -37,6 +37,7 @@ public:
     std::vector<std::string> trace(const std::string& node) const;
 
 private:
+    const Observations& m_observed;
     const ClusterSnapshot& m_snapshot;
     const Evidence& m_evidence;
 };

@@ -13,7 +13,7 @@ namespace {
 
 /// Failed and overloaded processes are far more common than faults of the network or of limits.
 void sortByLikelihood(std::vector<Candidate>& candidates) {
-    using enum CauseCode;
+    using enum CauseCode::Builtin;
     static constexpr CauseCode kCommonCauses[] = {
         Dead, Hung, CrashLoop, Stalls, UdpBlocked, PacketLoss, Partition, Isolated, SlowNode};
     std::ranges::stable_sort(candidates, {}, [](const Candidate& candidate) {
@@ -119,7 +119,8 @@ private:
                 continue;
             }
             if (!finding) {
-                const EndpointMessage message = rule.endpoint.report(mismatch.check);
+                const EndpointMessage message =
+                    rule.endpoint.report({mismatch.check, m_context.products()});
                 finding = &out.add("protocol").evidence(message.text).advice(message.advice);
             }
             if (!m_context.evidence.cluster.has(Fact::PeersReadable)) {
@@ -201,7 +202,7 @@ private:
                 return probe == Probe::PingSeries || probe == Probe::PaddedPings ||
                        probe == Probe::IndirectProbes;
             };
-            if (!m_context.evidence.rings.empty() &&
+            if (m_context.product().traits().isTcpOnly &&
                 std::ranges::any_of(findRule(candidate.cause).probes, needsUdp)) {
                 candidate.check = phrase("The logs and metrics of the node and its peers");
             }
@@ -236,8 +237,8 @@ private:
 
 }  // namespace
 
-std::span<const Rule> allRules() {
-    static const std::array<Rule, kCauseCodeCount> kRules{
+std::span<const Rule> builtinRules() {
+    static const std::array<Rule, kBuiltinCauseCount> kRules{
 #define SWIMSCOPE_RULE(name) make##name##Rule(),
 #include "engine/diagnosis/rule_list.inc"
 #undef SWIMSCOPE_RULE
@@ -246,18 +247,27 @@ std::span<const Rule> allRules() {
 }
 
 const Rule& findRule(CauseCode code) {
+    if (code.productRule()) {
+        return *code.productRule();
+    }
     if (code == CauseCode::Unknown) {
         static const Rule kUnknownRule{
             .code = "unknown", .candidate = {.name = base::phrase("a cause from another version")}};
         return kUnknownRule;
     }
-    return allRules()[static_cast<std::size_t>(code)];
+    return builtinRules()[code.builtin()];
+}
+
+void reportProductFindings(const RuleContext& context, Reporter& out) {
+    for (const ProductTracker* tracker : context.store.appStates.trackers()) {
+        tracker->report(out.code(), context, out);
+    }
 }
 
 std::optional<CauseCode> findEndpointCause(const Facts& facts) {
-    for (std::size_t i = 0; i < kCauseCodeCount; ++i) {
-        if (allRules()[i].endpoint.matches(facts)) {
-            return static_cast<CauseCode>(i);
+    for (std::size_t i = 0; i < kBuiltinCauseCount; ++i) {
+        if (builtinRules()[i].endpoint.matches(facts)) {
+            return static_cast<CauseCode::Builtin>(i);
         }
     }
     return std::nullopt;
@@ -265,11 +275,11 @@ std::optional<CauseCode> findEndpointCause(const Facts& facts) {
 
 std::vector<Candidate> listCandidates(const Facts& facts) {
     std::vector<Candidate> candidates;
-    for (std::size_t i = 0; i < kCauseCodeCount; ++i) {
-        const Rule& rule = allRules()[i];
+    for (std::size_t i = 0; i < kBuiltinCauseCount; ++i) {
+        const Rule& rule = builtinRules()[i];
         if (facts.hasAny(rule.candidate.requiresAny) &&
             !facts.hasAny(rule.candidate.excludedBy | rule.node.excludedBy)) {
-            candidates.push_back({static_cast<CauseCode>(i), rule.candidate.check});
+            candidates.push_back({static_cast<CauseCode::Builtin>(i), rule.candidate.check});
         }
     }
     sortByLikelihood(candidates);
@@ -279,8 +289,9 @@ std::vector<Candidate> listCandidates(const Facts& facts) {
 RuleResults applyRules(const Observations& observed, const Evidence& evidence,
                        const std::set<CauseCode>& disabled) {
     RuleRunner runner(observed, evidence, disabled);
-    for (std::size_t i = 0; i < kCauseCodeCount; ++i) {
-        if (const auto code = static_cast<CauseCode>(i); !disabled.contains(code)) {
+    for (const CauseCode code : observed.products().causes()) {
+        const Product* owner = observed.products().findOwner(code);
+        if (!disabled.contains(code) && (!owner || observed.store.appStates.hasDetected(*owner))) {
             runner.run(code);
         }
     }

@@ -8,8 +8,8 @@
 
 namespace swimscope::diagnosis {
 
-/// Returns all rules in order of precedence, indexed by CauseCode. Thread-safe.
-std::span<const Rule> allRules();
+/// Returns the built-in rules in order of precedence, indexed by CauseCode::Builtin. Thread-safe.
+std::span<const Rule> builtinRules();
 const Rule& findRule(CauseCode code);
 
 /// Returns the first rule whose endpoint clause matches, or nullopt if the endpoint is healthy.
@@ -25,8 +25,8 @@ struct RuleResults {
     std::vector<ProbeRequest> probeRequests;
 };
 
-/// Runs all rules except those in `disabled`. Each symptom becomes evidence of the first finding
-/// that explains it. The result is deterministic.
+/// Runs the built-in rules and those of the detected products, except for `disabled`. Each symptom
+/// becomes evidence of the first finding that explains it. The result is deterministic.
 RuleResults applyRules(const Observations& observed, const Evidence& evidence,
                        const std::set<CauseCode>& disabled);
 

@@ -27,6 +27,10 @@ struct RuleContext : Observations {
     std::vector<const Symptom*> unexplained = {};
 
     Facts factsOf(std::string_view node) const { return evidence.factsOf(snapshot, node); }
+    /// Peers do not gossip to a node that is dead or reaped, so its member list is out of date.
+    bool isExcludedFromGossip(std::string_view node) const {
+        return factsOf(node).hasAny({Fact::ReportedDead, Fact::Missing});
+    }
 };
 
 /// Collects the findings of one rule.
@@ -38,6 +42,7 @@ public:
     FindingBuilder& add(std::string_view subject) {
         return m_findings.emplace_back(m_code, m_severity, subject);
     }
+    CauseCode code() const { return m_code; }
     std::deque<FindingBuilder>& findings() { return m_findings; }
 
     /// Requests a probe that the rule needs before it can report a finding.
@@ -62,6 +67,9 @@ private:
     std::deque<FindingBuilder> m_findings;
     std::vector<std::pair<Probe, std::string>> m_requests;
 };
+
+/// Lets the detected products add findings to the running rule; see ProductTracker::report().
+void reportProductFindings(const RuleContext& context, Reporter& out);
 
 /// The text and advice for an endpoint, and the response that determined them.
 struct EndpointMessage {
@@ -127,6 +135,9 @@ struct Rule {
     const char* code = "";
     Severity severity = Severity::Warning;
     RuleKind kind = RuleKind::Cause;
+    /// For the rule of a product: the built-in rule before which it runs. Such a rule has only a
+    /// node or a cluster clause.
+    CauseCode::Builtin precedes = CauseCode::StateDiverged;
     /// The symptoms that the cause produces. A finding explains these symptoms of its nodes, and
     /// the suspicions that its culprits started.
     Facts explains = {};
@@ -135,7 +146,7 @@ struct Rule {
     /// Matched once against the facts about the cluster. Use it for rules that compare nodes.
     Clause<void(const RuleContext&, Reporter&)> cluster = {};
     /// Matched against the result of an endpoint check.
-    Clause<EndpointMessage(const poller::EndpointCheckResult&)> endpoint = {};
+    Clause<EndpointMessage(const CheckedEndpoint&)> endpoint = {};
     /// If set, the endpoint clause also applies to the protocol checks of nodes and seeds. All
     /// matches form one finding. This is its title, and the argument is the list of names.
     std::optional<base::Template<1>> mismatchTitle = {};

@@ -9,13 +9,6 @@
 
 namespace swimscope::diagnosis {
 
-namespace {
-
-/// Maximum number of records of all replicas. A record of 6 bytes takes about 500 after decoding.
-constexpr std::size_t kMaxReplicaRecords = 16 * kMaxStateRecords;
-
-}  // namespace
-
 std::optional<StateVersion> identifyState(const poller::MemberView& view) {
     // The poller digests the bytes of a dropped state, but a smaller state is compared by value.
     if (view.omitted.isRestored || (view.partial && view.omitted.size <= apps::kMaxDecodedBytes)) {
@@ -67,73 +60,136 @@ void AppStateTracker::compareVersions(base::Instant now,
     }
 }
 
-void AppStateTracker::handleView(const poller::MemberView& view) {
-    if (view.partial && view.userState.empty()) {
-        // Data decoded from an earlier state must not outlive its share of the memory budget.
-        m_serf.remove(view.observer);
-        m_replicas.erase(view.observer);
-        m_infos.erase(view.observer);
+void AppStateTracker::handleView(const poller::MemberView& view, bool isLocal) {
+    m_undecoded.erase(view.observer);
+    if (view.state || !(view.partial || isLocal)) {
+        updateProduct(view);
+    }
+    if (!view.state) {
         updateVersion(view);
+        const std::size_t size = std::max(view.userState.size(), view.omitted.size);
+        if (size > 0 && !view.partial) {
+            m_undecoded[view.observer] = {{"", size}};
+        }
+        // Data decoded from an earlier state must not outlive its share of the memory budget.
+        for (const auto& [application, tracker] : m_trackers) {
+            if (tracker && view.partial && view.userState.empty()) {
+                tracker->removeView(view.observer);
+            }
+        }
         return;
     }
-    AppStateInfo info = decodeState(view);
-    if (view.partial || (info.undecoded.empty() && info.product.empty())) {
-        m_infos.erase(view.observer);
+    m_versions.erase(observerKey(view));
+    if (!view.state->undecoded.empty() && !view.partial) {
+        m_undecoded[view.observer] = view.state->undecoded;
+    }
+    const std::string_view application = m_products.findProduct(view.state).traits().application;
+    const auto [entry, isNew] = m_trackers.try_emplace(application);
+    if (isNew) {
+        entry->second = m_products.find(application).makeTracker();
+    }
+    if (entry->second) {
+        entry->second->handleView(view);
+    }
+}
+
+void AppStateTracker::updateProduct(const poller::MemberView& view) {
+    const Product* reported = &m_products.findProduct(view.state);
+    const poller::ViewRow* sender = view.find(view.observer);
+    if (sender && apps::isSwimscope(sender->identity->meta())) {
+        if (&product() != &m_products.plain() || !m_votes.empty()) {
+            return;
+        }
+        m_product = reported;
     } else {
-        m_infos[view.observer] = std::move(info);
+        removeVote(observerKey(view));
+        m_votes[observerKey(view)] = reported;
+        ++m_voteCounts[reported];
+        // The first product of the list wins a tie.
+        m_product = *std::ranges::max_element(
+            m_products, {}, [this](const Product* each) { return m_voteCounts[each]; });
+    }
+    if (m_product == reported) {
+        m_programName = view.state ? view.state->programName : "";
     }
 }
 
-AppStateInfo AppStateTracker::decodeState(const poller::MemberView& view) {
-    if (const auto serf = apps::summarizeSerfPushPull(view.userState)) {
-        m_serf.handleView(view, *serf);
-        return {};
+void AppStateTracker::removeVote(const std::string& observer) {
+    if (const auto vote = m_votes.extract(observer)) {
+        --m_voteCounts[vote.mapped()];
     }
-    const apps::UserState state = apps::decodeUserState(view.userState);
-    AppStateInfo info{{}, apps::undecodedParts(state, view.userState)};
-    if (view.omitted.size > 0) {
-        info.undecoded = {{"", view.omitted.size}};
-    }
-    if (std::holds_alternative<std::monostate>(state)) {
-        updateVersion(view);
-    } else if (const auto* rings = std::get_if<apps::RingState>(&state)) {
-        m_rings.handleView(view, *rings);
-    } else if (const auto* replica = std::get_if<apps::AlertmanagerState>(&state)) {
-        info.product = replica->product;
-        if (!view.partial && !view.observer.empty() &&
-            (m_replicas.size() < kMaxTracked || m_replicas.contains(view.observer))) {
-            m_replicas[view.observer].update(view, *replica);
-            std::size_t records = 0;
-            for (const auto& entry : m_replicas) {
-                records += entry.second.records.size();
-            }
-            if (records > kMaxReplicaRecords) {
-                m_replicas.erase(view.observer);
-                info.undecoded = {{"", view.userState.size()}};
-            }
-        }
-    }
-    return info;
 }
 
-std::vector<std::string> AppStateTracker::undecodedRings() const {
-    std::set<std::string> keys;
-    for (const auto& [observer, info] : m_infos) {
-        for (const apps::UndecodedPart& part : info.undecoded) {
-            // The products gossip the ID for their usage reports in the same store.
-            if (!part.name.empty() && !part.name.ends_with("usagestats_token")) {
-                keys.insert(part.name);
-            }
-        }
+void AppStateTracker::handleLookup(base::Instant now, const apps::SerfMemberAddress& member) {
+    if (RetainedMembers* retained = findRetainedMembers()) {
+        retained->handleLookup(now, member, m_products.describeMember(member.meta));
     }
-    return {keys.begin(), keys.end()};
+}
+
+void AppStateTracker::handleRestoredRole(const apps::MemberRole& role) {
+    if (!m_product && !role.productId.empty()) {
+        m_product = &m_products.find(role.productId);
+        m_programName = role.product;
+    }
 }
 
 void AppStateTracker::remove(const std::string& observer) {
-    m_serf.remove(observer);
-    m_replicas.erase(observer);
-    m_infos.erase(observer);
+    for (const auto& [application, tracker] : m_trackers) {
+        if (tracker) {
+            tracker->removeView(observer);
+        }
+    }
+    removeVote(observer);
+    m_undecoded.erase(observer);
     m_versions.erase(observer);
+}
+
+bool AppStateTracker::hasDetected(const Product& product) const {
+    return m_trackers.contains(product.traits().application);
+}
+
+std::vector<const ProductTracker*> AppStateTracker::trackers() const {
+    std::vector<const ProductTracker*> all;
+    for (const auto& [application, tracker] : m_trackers) {
+        if (tracker) {
+            all.push_back(tracker.get());
+        }
+    }
+    return all;
+}
+
+RetainedMembers* AppStateTracker::findRetainedMembers() const {
+    for (const auto& [application, tracker] : m_trackers) {
+        if (RetainedMembers* retained = tracker ? tracker->retainedMembers() : nullptr) {
+            return retained;
+        }
+    }
+    return nullptr;
+}
+
+InstanceRegistry* AppStateTracker::findInstances() const {
+    for (const auto& [application, tracker] : m_trackers) {
+        if (InstanceRegistry* registry = tracker ? tracker->instanceRegistry() : nullptr) {
+            return registry;
+        }
+    }
+    return nullptr;
+}
+
+const apps::Tags& AppStateTracker::registryTags(std::string_view node) const {
+    static const apps::Tags kNone;
+    const InstanceRegistry* registry = findInstances();
+    return registry ? registry->nodeTags(node) : kNone;
+}
+
+std::optional<apps::MemberRole> AppStateTracker::refineRole(std::string_view node,
+                                                            const apps::MemberRole& role) const {
+    for (const auto& [application, tracker] : m_trackers) {
+        if (auto refined = tracker ? tracker->refineRole(node, role) : std::nullopt) {
+            return refined;
+        }
+    }
+    return std::nullopt;
 }
 
 }  // namespace swimscope::diagnosis

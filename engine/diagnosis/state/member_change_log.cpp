@@ -62,8 +62,8 @@ Phrase formatDeath(const MemberStatus& member) {
 }  // namespace
 
 void MemberChangeLog::addJoin(base::Instant at, const MemberStatus& now) {
-    const bool isOnlyInRing = !now.wasEverListed() && !now.ringTags()->empty();
-    if (now.verdict() == Verdict::Left || now.verdict() == Verdict::Unknown || isOnlyInRing) {
+    const bool isOnlyRegistered = !now.wasEverListed() && now.isRegistered();
+    if (now.verdict() == Verdict::Left || now.verdict() == Verdict::Unknown || isOnlyRegistered) {
         return;
     }
     if (m_changes.empty() || m_changes.back().kind != Change::Kind::Joined) {

@@ -81,7 +81,7 @@ VerdictInputs collectVerdictInputs(const EvaluationInputs& inputs, RowUpdate& up
     votes.responds = votes.responds || (!name.empty() && name == inputs.self);
     votes.isRecentJoin = isRecentJoin(inputs, update) && !(reach && reach->isFetchFailing());
     votes.reportsSelfAsLeft = reportsSelfAsLeft(inputs.matrix, row);
-    if (const auto counts = inputs.serf.find(name); counts != inputs.serf.end()) {
+    if (const auto counts = inputs.retained.find(name); counts != inputs.retained.end()) {
         votes.serfFailed = counts->second.failed;
         votes.serfLeft = counts->second.left;
     }
@@ -121,7 +121,7 @@ VerdictInputs collectVerdictInputs(const EvaluationInputs& inputs, RowUpdate& up
     return votes;
 }
 
-void updateIdentity(const poller::ViewRow* newest, RowUpdate& update) {
+void updateIdentity(const ProductList& products, const poller::ViewRow* newest, RowUpdate& update) {
     const MemberStatus* before = update.before;
     NodeEvaluation& now = update.evaluation;
     if (newest) {
@@ -143,22 +143,22 @@ void updateIdentity(const poller::ViewRow* newest, RowUpdate& update) {
         return;
     }
     // The role (such as server or client) is decoded from the member's metadata, so reuse it if the
-    // identity is unchanged. Decode it again if it includes hash ring data, which can change
+    // identity is unchanged. Decode it again if it includes registry data, which can change
     // independently. Also decode it again for a node run by Swimscope, because another node may
     // have taken that name.
     if (before && before->wasEverListed() && before->identity() == update.identity &&
-        before->ringTags()->empty() && !before->isSwimscopeNode()) {
+        !before->isRegistered() && !before->isSwimscopeNode()) {
         now.role = before->role();
         return;
     }
-    now.role = apps::describeMember(update.identity->meta());
-    now.isSwimscopeNode = apps::isSwimscope(update.identity->meta());
+    now.role = products.describeMember(update.identity->meta());
+    now.isSwimscopeNode = now.role->isSwimscope;
 }
 
 bool isKnownToCluster(const EvaluationInputs& inputs, const VerdictInputs& votes,
                       const RowUpdate& update) {
     return votes.responds || votes.localState || inputs.matrix.newestEntry(update.row) ||
-           inputs.serf.contains(update.name) || !update.evaluation.ringTags->empty();
+           inputs.retained.contains(update.name) || update.evaluation.isRegistered;
 }
 
 void countAgreeingObservers(const EvaluationInputs& inputs, const VerdictInputs& votes,
@@ -322,19 +322,27 @@ void updateLinkFailureCutoff(RowUpdate& update) {
     }
 }
 
-/// Names the node's rings as its role, and its zone as its datacenter.
-void applyRingTags(const apps::Tags& tags, apps::MemberRole& role) {
-    role.role.clear();
-    for (const auto& [key, value] : tags) {
-        const RingStatus ring{key, {}};
-        const std::string separator = role.role.empty() ? "" : ", ";
-        if (key == "zone") {
-            role.datacenter = value;
-        } else if (ring.isIngesterRing()) {
-            role.role.insert(0, std::string(ring.name()) + separator);
-        } else {
-            role.role.append(separator).append(ring.name());
-        }
+/// Adds what the application state shows about the member.
+void applyProductData(const AppStateTracker& states, RowUpdate& update) {
+    NodeEvaluation& now = update.evaluation;
+    const RetainedMembers* retained = states.retainedMembers();
+    if (const apps::MemberRole* role =
+            retained && !now.wasEverListed ? retained->findRole(update.name) : nullptr) {
+        now.role = *role;
+        now.isSwimscopeNode = role->isSwimscope;
+    }
+    apps::Tags tags = states.registryTags(update.name);
+    now.isRegistered = !tags.empty();
+    tags.merge(states.product().decodeTags(update.identity->meta()));
+    if (!tags.empty()) {
+        now.productTags = std::move(tags);
+    }
+    if (auto role = states.refineRole(update.name, *now.role)) {
+        now.role = *std::move(role);
+    }
+    if (const auto parts = states.undecodedParts().find(update.name);
+        parts != states.undecodedParts().end()) {
+        now.undecodedParts = parts->second;
     }
 }
 
@@ -349,13 +357,12 @@ bool updateReapState(const EvaluationInputs& inputs, bool unlisted, RowUpdate& u
                              update.reach->isHostReachable() &&
                              !update.reach->isConnectionRefused();
     if (!unlisted || now.verdict() != Verdict::Dead || !inputs.hasCompletedRound ||
-        (isListening && !now.isAcknowledged) ||
-        !inputs.apps.rings().nodeTags(update.name).empty()) {
+        (isListening && !now.isAcknowledged) || !inputs.apps.registryTags(update.name).empty()) {
         tracking.unlistedSince.reset();
         return false;
     }
     tracking.unlistedSince = tracking.unlistedSince.value_or(inputs.now);
-    const bool isFinal = inputs.apps.serf().hasData() || now.isAcknowledged;
+    const bool isFinal = inputs.apps.retainedMembers() || now.isAcknowledged;
     const bool isForgotten = tracking.isOnlyRestored && now.isAcknowledged;
     return isForgotten ||
            inputs.now > *tracking.unlistedSince + (isFinal ? kLeftRetention : kDeadRetention);
@@ -369,23 +376,8 @@ void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
     applyLocalReport(inputs, update, votes);
     NodeEvaluation& now = update.evaluation;
     TrackingState& tracking = update.tracking;
-    updateIdentity(selectNewestEntry(inputs, update.row), update);
-    if (const apps::MemberRole* role =
-            now.wasEverListed ? nullptr : inputs.apps.serf().findRole(update.name)) {
-        now.role = *role;
-        now.isSwimscopeNode = role->product == "Swimscope";
-    }
-    if (const apps::Tags& ring = inputs.apps.rings().nodeTags(update.name); !ring.empty()) {
-        now.ringTags = ring;
-        now.role.modify([&ring](apps::MemberRole& role) { applyRingTags(ring, role); });
-    }
-    if (const auto state = inputs.apps.infos().find(update.name);
-        state != inputs.apps.infos().end()) {
-        now.undecodedParts = state->second.undecoded;
-        if (const std::string& product = state->second.product; !product.empty()) {
-            now.role.modify([&product](apps::MemberRole& role) { role.product = product; });
-        }
-    }
+    updateIdentity(inputs.apps.products(), selectNewestEntry(inputs, update.row), update);
+    applyProductData(inputs.apps, update);
     // During the first poll round, few member lists are available. Leave the member's state unknown
     // until the member itself has been polled.
     const bool early =
@@ -421,7 +413,7 @@ void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
     now.flapCount += back ? 1 : 0;
     tracking.isOnlyRestored = tracking.isOnlyRestored && !isKnownToCluster(inputs, votes, update);
     countAgreeingObservers(inputs, votes, update);
-    if (inputs.apps.serf().hasData()) {
+    if (inputs.apps.retainedMembers()) {
         if (votes.serfLeft > votes.serfFailed) {
             now.serfStatus = "left";
         } else if (votes.serfFailed > 0) {
@@ -459,7 +451,7 @@ Expiry updateExpiry(const EvaluationInputs& inputs, RowUpdate& update) {
     const NodeEvaluation& now = update.evaluation;
     const bool unlisted = inputs.matrix.responderCount() > 0 &&
                           inputs.matrix.tally(update.row).listedCount() == 0 &&
-                          !inputs.serf.contains(update.name);
+                          !inputs.retained.contains(update.name);
     const auto column = inputs.matrix.selfColumn(update.row);
     const bool answers = column && inputs.matrix.isResponding(*column);
     const bool left = now.verdict() == Verdict::Left && now.reapedSince && !answers &&

@@ -27,8 +27,8 @@ struct EvaluationInputs {
     const ReachabilityTracker& reachability;
     const SuspicionTracker& suspicions;
     const AppStateTracker& apps;
-    /// The counts of the responding Serf agents.
-    const SerfStatusTracker::StatusCounts& serf;
+    /// See ObservationStore::countRetainedMembers().
+    const RetainedMembers::StatusCounts& retained;
     /// `isPolling` is true if polling is periodic. `hasCompletedRound` is true once every node has
     /// been polled. After that, a previously unknown node counts as newly joined.
     bool isPolling = false;

@@ -23,8 +23,12 @@ MemberTracker::MemberTracker(MemberStatuses evaluated) : m_members(std::move(eva
 }
 
 void MemberTracker::evaluate(const EvaluationInputs& inputs) {
-    const EvaluationSettings mode{inputs.self, inputs.isPolling, inputs.hasCompletedRound,
-                                  inputs.apps.serf().hasData(), m_hasBaseline};
+    const EvaluationSettings mode{inputs.self,
+                                  inputs.isPolling,
+                                  inputs.hasCompletedRound,
+                                  inputs.apps.retainedMembers() != nullptr,
+                                  m_hasBaseline,
+                                  &inputs.apps.product()};
     const bool sameMode = std::exchange(m_settings, mode) == mode;
     std::vector<std::size_t> rows = rowsWithOtherEvidence(inputs);
     m_hasOtherEvidence.assign(inputs.matrix.members().size(), false);
@@ -37,7 +41,7 @@ void MemberTracker::evaluate(const EvaluationInputs& inputs) {
     m_nontrivialRows.clear();
     const bool sameViews =
         std::exchange(m_matrixRevision, inputs.matrix.revision()) == inputs.matrix.revision();
-    if (sameMode && sameViews && inputs.apps.rings().rings().empty() &&
+    if (sameMode && sameViews && !inputs.apps.instances() &&
         kIncrementalRatio * rows.size() <= m_members.size()) {
         for (const std::size_t row : rows) {
             evaluate(inputs, row);
@@ -85,7 +89,7 @@ void MemberTracker::expireUnlistedMembers(const EvaluationInputs& inputs) {
     std::vector<std::size_t> unlisted;
     for (const std::size_t row : m_nontrivialRows) {
         if (inputs.matrix.tally(row).listedCount() == 0 && !inputs.matrix.selfColumn(row) &&
-            !inputs.serf.contains(m_members[row].name())) {
+            !inputs.retained.contains(m_members[row].name())) {
             unlisted.push_back(row);
         }
     }
@@ -122,8 +126,8 @@ std::vector<std::size_t> MemberTracker::rowsWithOtherEvidence(const EvaluationIn
         add(suspected);
     }
     addKeys(inputs.reachability.all());
-    addKeys(inputs.serf);
-    addKeys(inputs.apps.infos());
+    addKeys(inputs.retained);
+    addKeys(inputs.apps.undecodedParts());
     return rows;
 }
 
@@ -281,8 +285,8 @@ bool MemberTracker::isStillTriviallyAlive(const EvaluationInputs& inputs, std::s
     return newest && isSameIdentity(newest->identity, status.identity()) &&
            newest->incarnation == status.incarnation() && tally.alive > 0 &&
            tally.alive == tally.total() && tally.total() == status.observerCount() &&
-           !m_hasOtherEvidence[row] && !inputs.matrix.selfColumn(row) &&
-           status.ringTags()->empty() && inputs.apps.rings().nodeTags(status.name()).empty();
+           !m_hasOtherEvidence[row] && !inputs.matrix.selfColumn(row) && !status.isRegistered() &&
+           inputs.apps.registryTags(status.name()).empty();
 }
 
 std::string MemberTracker::findUniqueMemberByAddress(const base::Endpoint& address) const {

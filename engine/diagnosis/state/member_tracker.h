@@ -61,8 +61,9 @@ private:
         std::string self;
         bool isPolling = false;
         bool hasCompletedRound = false;
-        bool serfKnown = false;
+        bool retainsMembers = false;
         bool hasBaseline = false;
+        const Product* product = nullptr;
 
         bool operator==(const EvaluationSettings&) const = default;
     };

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/diagnosis/state/ring_nodes.h"
+#include "engine/diagnosis/state/random_names.h"
 #include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::diagnosis {
@@ -43,16 +43,7 @@ std::map<std::size_t, std::string> matchPods(const ClusterSnapshot& snapshot,
 }  // namespace
 
 bool showsPeer(const poller::MemberView& view) {
-    if (view.rows.size() > 1 || view.partial) {
-        return true;
-    }
-    const apps::UserState state = apps::decodeUserState(view.userState);
-    if (const auto* serf = std::get_if<apps::SerfPushPull>(&state)) {
-        return serf->statusLTimes.size() > 1;
-    }
-    const auto* dskit = std::get_if<apps::RingState>(&state);
-    return dskit && std::ranges::any_of(dskit->rings,
-                                        [](const auto& ring) { return ring.instances.size() > 1; });
+    return view.rows.size() > 1 || view.partial || (view.state && view.state->namesPeer);
 }
 
 void PodTracker::handleView(const poller::MemberView& view) {

@@ -316,14 +316,10 @@ std::optional<pb::CoverageKind> toWire(diagnosis::Check::Kind value) {
             return pb::COVERAGE_KIND_UDP;
         case diagnosis::Check::Kind::Links:
             return pb::COVERAGE_KIND_LINKS;
-        case diagnosis::Check::Kind::SerfStatuses:
-            return pb::COVERAGE_KIND_SERF_STATUSES;
+        case diagnosis::Check::Kind::Product:
+            return pb::COVERAGE_KIND_PRODUCT;
         case diagnosis::Check::Kind::Servers:
             return pb::COVERAGE_KIND_SERVERS;
-        case diagnosis::Check::Kind::Ring:
-            return pb::COVERAGE_KIND_RING;
-        case diagnosis::Check::Kind::RingSettings:
-            return pb::COVERAGE_KIND_RING_SETTINGS;
         case diagnosis::Check::Kind::UserState:
             return pb::COVERAGE_KIND_USER_STATE;
         case diagnosis::Check::Kind::Raft:

@@ -209,14 +209,18 @@ void map(Mapper& mapper, pb::AppMessage& pb, apps::AppMessage& value) {
     PB_FIELD(kind, kind);
     PB_FIELD(omitted, omitted);
     PB_FIELD(copy_group, copyGroup);
+    std::string productId = *value.productId;
+    pb.set_product_id(convert(mapper, pb.product_id(), productId));
+    if (!productId.empty()) {
+        value.productId = std::move(productId);
+    }
     PB_FIELD(is_sample, isSample);
 }
 
-void map(Mapper& mapper, pb::ConsulEventFields& pb, apps::ConsulEventFields& value) {
+void map(Mapper& mapper, pb::EventEnvelope& pb, apps::EventEnvelope& value) {
+    PB_FIELD(product, product);
     PB_FIELD(id, id);
-    PB_FIELD(node_filter, nodeFilter);
-    PB_FIELD(service_filter, serviceFilter);
-    PB_FIELD(tag_filter, tagFilter);
+    PB_FIELD(filters, filters);
 }
 
 void map(Mapper& mapper, pb::UserEvent& pb, apps::UserEvent& value) {
@@ -228,10 +232,10 @@ void map(Mapper& mapper, pb::UserEvent& pb, apps::UserEvent& value) {
     PB_FIELD(omitted, omitted);
     PB_FIELD(historical, historical);
     PB_FIELD(is_sample, isSample);
-    if (pb.has_consul() || value.consul) {
-        auto consul = copyOrDefault(value.consul);
-        map(mapper, *pb.mutable_consul(), *consul);
-        value.consul = std::move(consul);
+    if (pb.has_envelope() || value.envelope) {
+        auto envelope = copyOrDefault(value.envelope);
+        map(mapper, *pb.mutable_envelope(), *envelope);
+        value.envelope = std::move(envelope);
     }
 }
 

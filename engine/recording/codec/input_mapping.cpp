@@ -289,7 +289,7 @@ void map(Mapper& mapper, pb::SerfMemberAddress& pb, apps::SerfMemberAddress& val
     PB_FIELD(name, name);
     PB_FIELD(address, address);
     PB_FIELD(is_swimscope, isSwimscope);
-    PB_MESSAGE(role, role);
+    PB_FIELD(meta, meta);
     PB_FIELD(is_leaving, isLeaving);
     PB_FIELD(agent, agent);
 }
@@ -372,8 +372,7 @@ void map(Mapper& mapper, pb::FetchSucceeded& pb, poller::MemberView& value) {
     mapper.require(value.requestedAt <= value.receivedAt);
     if (mapper.isDecoding()) {
         // The size of the view includes shared rows, and the expansion includes temporary objects.
-        const std::uint64_t size =
-            value.rows.size() * sizeof(poller::ViewRow) + value.userState.size();
+        const std::uint64_t size = value.rows.size() * sizeof(poller::ViewRow) + value.stateBytes();
         value.lease = mapper.retain(sizeof(value) + std::min(size, mapper.expansion() - start));
     }
 }
@@ -391,6 +390,9 @@ void map(Mapper& mapper, pb::MemberRole& pb, apps::MemberRole& value) {
     PB_FIELD(is_bootstrap, isBootstrap);
     PB_FIELD(is_non_voter, isNonVoter);
     PB_FIELD(advertises_wan_port, advertisesWanPort);
+    PB_FIELD(product_id, productId);
+    PB_FIELD(is_agent, isAgent);
+    PB_FIELD(is_swimscope, isSwimscope);
 }
 
 bool map(Mapper& mapper, pb::Input& pb, diagnosis::Input& value) {

@@ -9,7 +9,7 @@
 /// Limits of the segment format. docs/recording.md lists them.
 namespace swimscope::recording::codec {
 
-inline constexpr std::uint32_t kFormatVersion = 2;
+inline constexpr std::uint32_t kFormatVersion = 3;
 
 /// Maximum size of one protobuf message. Text and bytes are definitions and do not count.
 inline constexpr std::size_t kMaxMessageBytes = std::size_t{4} << 20;
@@ -22,9 +22,6 @@ inline constexpr std::uint64_t kMaxEntryExpansion = std::uint64_t{256} << 20;
 inline constexpr std::uint64_t kMaxSegmentExpansion = std::uint64_t{8} << 30;
 /// The encoder only estimates the expansion, so it stays below the limit by this factor.
 inline constexpr std::uint64_t kEncoderMargin = 2;
-/// Maximum size of the filler that replaces tokens, payloads and undecoded parts in one application
-/// state. Of a state that needs more, only the size and digest are stored.
-inline constexpr std::uint64_t kMaxFillerBytes = std::uint64_t{32} << 20;
 /// Maximum size of the application states that one status stores itself, as in a keyframe. Further
 /// views lack their state until the next poll.
 inline constexpr std::size_t kMaxStoredStateBytes = std::size_t{1} << 20;
@@ -34,6 +31,8 @@ inline constexpr std::uint64_t kMaxMatrixCells = 40'000'000;
 inline constexpr std::size_t kMaxSkippedRecords = 100'000;
 /// Number of earlier lists of each kind that a list can use as its base.
 inline constexpr std::size_t kRecentLists = 8;
+/// Number of table positions in a decoded state that have their own recent lists.
+inline constexpr std::size_t kRecordListSlots = 16;
 /// Maximum number of recorded reports of rejected input per minute. The metrics count all of them.
 inline constexpr std::size_t kMaxRejectionsPerMinute = 20;
 

@@ -85,8 +85,8 @@ int countChanges(const pb::List& difference) {
 
 /// Returns the recent lists of one kind. The element at index 0 is always the empty list, so the
 /// indexes are the values of pb::List::base.
-std::vector<RecentList>& findRecentLists(Mapper& mapper, ListKind kind) {
-    return mapper.tables().lists.try_emplace(kind, 1).first->second;
+std::vector<RecentList>& findRecentLists(Mapper& mapper, ListKind kind, std::size_t slot) {
+    return mapper.tables().lists.try_emplace({kind, slot}, 1).first->second;
 }
 
 /// Updates the recent lists in the same way for both directions, and returns the resulting list.
@@ -129,11 +129,11 @@ poller::ViewRows decodeRows(Mapper& mapper, const Items& items) {
 
 }  // namespace
 
-void encodeList(Mapper& mapper, pb::List& pb, ListKind kind, Items items) {
+void encodeList(Mapper& mapper, pb::List& pb, ListKind kind, Items items, std::size_t slot) {
     std::ranges::stable_sort(items, {}, &ListItem::key);
     const auto hasSameKey = [](const ListItem& a, const ListItem& b) { return a.key == b.key; };
     items.erase(std::unique(items.begin(), items.end(), hasSameKey), items.end());
-    std::vector<RecentList>& recent = findRecentLists(mapper, kind);
+    std::vector<RecentList>& recent = findRecentLists(mapper, kind, slot);
     const auto equal = std::ranges::find(recent, items, &RecentList::items);
     if (equal != recent.end()) {
         pb.set_base(static_cast<std::uint32_t>(equal - recent.begin()));
@@ -151,8 +151,8 @@ void encodeList(Mapper& mapper, pb::List& pb, ListKind kind, Items items) {
     updateRecentLists(recent, pb, [&] { return std::move(items); });
 }
 
-RecentList& decodeList(Mapper& mapper, const pb::List& pb, ListKind kind) {
-    std::vector<RecentList>& recent = findRecentLists(mapper, kind);
+RecentList& decodeList(Mapper& mapper, const pb::List& pb, ListKind kind, std::size_t slot) {
+    std::vector<RecentList>& recent = findRecentLists(mapper, kind, slot);
     if (!mapper.require(pb.base() < recent.size())) {
         return recent[0];
     }

@@ -8,10 +8,11 @@
 namespace swimscope::recording::codec {
 
 /// Stores `items` as the difference from the most similar recent list. Of several items with the
-/// same key, the first one is kept.
-void encodeList(Mapper& mapper, pb::List& pb, ListKind kind, std::vector<ListItem> items);
+/// same key, the first one is kept. Each `slot` of a kind has its own recent lists.
+void encodeList(Mapper& mapper, pb::List& pb, ListKind kind, std::vector<ListItem> items,
+                std::size_t slot = 0);
 /// Applies a difference. The result is valid until the next list of this kind is decoded.
-RecentList& decodeList(Mapper& mapper, const pb::List& pb, ListKind kind);
+RecentList& decodeList(Mapper& mapper, const pb::List& pb, ListKind kind, std::size_t slot = 0);
 
 /// Maps a list whose order has no meaning. `mapItem(item, element)` maps one element. The decoder
 /// calls it only for a list that differs from its base.

@@ -32,12 +32,8 @@ using FieldId = std::pair<std::type_index, std::string_view>;
 
 enum class ListKind : std::uint8_t {
     Members,
-    StatusTimes,
-    LeftMembers,
-    EventSlots,
-    Silences,
-    Notifications,
-    RingInstances,
+    Records,
+    MergedRecords,
     Findings,
     Checks,
     Partitions,
@@ -46,7 +42,6 @@ enum class ListKind : std::uint8_t {
     Successors,
     PodNames,
     StateVersions,
-    RingRows,
 };
 
 struct ListItem {
@@ -107,8 +102,8 @@ public:
         /// The encoder's indexes of `definitions` and `identities`.
         std::unordered_map<std::string_view, Reference> references;
         std::unordered_map<const wire::Identity*, Reference> identityReferences;
-        /// The most recently used list is first.
-        std::map<ListKind, std::vector<RecentList>> lists;
+        /// By kind and slot. The most recently used list is first.
+        std::map<std::pair<ListKind, std::size_t>, std::vector<RecentList>> lists;
         std::map<FieldId, std::uint64_t> previousValues;
         /// The last quantized coordinate for each node name.
         std::unordered_map<Reference, std::vector<std::int64_t>> coordinates;

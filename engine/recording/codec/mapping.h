@@ -3,7 +3,6 @@
 #include <concepts>
 #include <memory>
 
-#include "engine/apps/user_state.h"
 #include "engine/recording/codec/enum_mapping.h"
 #include "engine/recording/codec/mapper.h"
 #include "engine/recording/entry.h"
@@ -51,9 +50,10 @@ void map(Mapper& mapper, pb::HistoryRestored& pb, diagnosis::HistoryRestored& va
 void map(Mapper& mapper, pb::List& pb, poller::ViewRows& value);
 void map(Mapper& mapper, pb::FetchSucceeded& pb, poller::MemberView& value);
 void map(Mapper& mapper, pb::MemberRole& pb, apps::MemberRole& value);
-void map(Mapper& mapper, pb::UndecodedPart& pb, apps::UndecodedPart& value);
-/// Omits the heartbeat, which is the value of a list item.
-void map(Mapper& mapper, pb::RingInstance& pb, apps::RingInstance& value);
+void map(Mapper& mapper, pb::UndecodedPart& pb, poller::UndecodedPart& value);
+/// `kind` selects the recent lists.
+void mapDecodedState(Mapper& mapper, pb::DecodedState& pb, ListKind kind,
+                     poller::DecodedStateRef& state);
 void mapTags(Mapper& mapper, google::protobuf::RepeatedPtrField<pb::Tag>& field,
              base::Shared<apps::Tags>& tags);
 /// Maps a status as the difference from Mapper::Tables::status, and replaces that status.
@@ -61,7 +61,7 @@ void map(Mapper& mapper, pb::StatusDelta& pb, events::StatusUpdated& value);
 void map(Mapper& mapper, pb::Change& pb, diagnosis::Change& value);
 void map(Mapper& mapper, pb::FindingEvent& pb, diagnosis::FindingEvent& value);
 void map(Mapper& mapper, pb::SuspectedNode& pb, diagnosis::SuspectedNode& value);
-/// Maps a push/pull user state. The decoded bytes are equivalent to the original, not identical.
+/// Maps the application state of a view.
 void map(Mapper& mapper, pb::UserState& pb, poller::MemberView& value);
 /// Return false if the type of the alternative is unknown or not on the allow-list.
 bool map(Mapper& mapper, pb::Input& pb, diagnosis::Input& value);

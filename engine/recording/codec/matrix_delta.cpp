@@ -64,10 +64,11 @@ std::vector<std::uint64_t> predictStamps(const ViewMatrix& before, const ViewMat
 
 /// Stores a view that is not among the recent inputs. Its state counts toward `stateBytes`.
 Reference storeView(Mapper& mapper, poller::MemberView view, std::size_t& stateBytes) {
-    if (stateBytes + view.userState.size() <= kMaxStoredStateBytes) {
-        stateBytes += view.userState.size();
+    if (stateBytes + view.stateBytes() <= kMaxStoredStateBytes) {
+        stateBytes += view.stateBytes();
     } else {
         view.userState.clear();
+        view.state.reset();
         view.omitted = {.isRestored = true};
     }
     return mapper.mapDefinition<pb::FetchSucceeded>(0, view, codec::map);

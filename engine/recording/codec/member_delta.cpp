@@ -77,7 +77,8 @@ void map(Mapper& mapper, pb::NodeEvaluation& pb, NodeEvaluation& value) {
     PB_FIELD(is_acknowledged, isAcknowledged);
     PB_FIELD(is_swimscope_node, isSwimscopeNode);
     pb.set_serf_status(convertSerfStatus(mapper, pb.serf_status(), value.serfStatus));
-    mapTags(mapper, *pb.mutable_ring_tags(), value.ringTags);
+    mapTags(mapper, *pb.mutable_product_tags(), value.productTags);
+    PB_FIELD(is_registered, isRegistered);
     PB_REPEATED_MESSAGE(undecoded_parts, undecodedParts);
     PB_OPTIONAL(joined_at, joinedAt);
     PB_OPTIONAL(reaped_since, reapedSince);

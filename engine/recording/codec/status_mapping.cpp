@@ -19,6 +19,8 @@ void map(Mapper& mapper, pb::PoolSummary& pb, diagnosis::PoolSummary& value) {
     PB_FIELD(expected_servers, expectedServers);
     PB_FIELD(announced_leader, announcedLeader);
     PB_FIELD(elections, elections);
+    PB_FIELD(has_servers, hasServers);
+    PB_FIELD(has_regions, hasRegions);
 }
 
 /// The fields of a status that are stored together as a pb::StatusSummary.
@@ -30,6 +32,7 @@ struct StatusSummary {
     std::size_t skippedNodeCount = 0;
     std::size_t failedPollCount = 0;
     std::optional<base::Instant> undecidedUntil;
+    std::string productId;
 
     bool operator==(const StatusSummary&) const = default;
 };
@@ -37,7 +40,7 @@ struct StatusSummary {
 StatusSummary summarize(const ClusterStatus& status) {
     return {status.connectionLostSince, status.isPaused,         status.pools,
             status.isForwarded,         status.skippedNodeCount, status.failedPollCount,
-            status.undecidedUntil};
+            status.undecidedUntil,      status.productId};
 }
 
 void applySummary(StatusSummary summary, ClusterStatus& status) {
@@ -48,6 +51,7 @@ void applySummary(StatusSummary summary, ClusterStatus& status) {
     status.skippedNodeCount = summary.skippedNodeCount;
     status.failedPollCount = summary.failedPollCount;
     status.undecidedUntil = summary.undecidedUntil;
+    status.productId = std::move(summary.productId);
 }
 
 void map(Mapper& mapper, pb::StatusSummary& pb, StatusSummary& value) {
@@ -58,6 +62,7 @@ void map(Mapper& mapper, pb::StatusSummary& pb, StatusSummary& value) {
     PB_FIELD(skipped_node_count, skippedNodeCount);
     PB_FIELD(failed_poll_count, failedPollCount);
     PB_OPTIONAL(undecided_until, undecidedUntil);
+    PB_FIELD(product_id, productId);
 }
 
 void map(Mapper& mapper, pb::Headline& pb, diagnosis::Headline& value) {
@@ -74,6 +79,7 @@ void map(Mapper& mapper, pb::Check& pb, diagnosis::Check& value) {
     PB_FIELD(kind, kind);
     PB_FIELD(state, state);
     PB_FIELD(text, text);
+    PB_FIELD(name, name);
 }
 
 void map(Mapper& mapper, pb::NameList& pb, std::vector<std::string>& names) {
@@ -159,58 +165,6 @@ void mapItems(Mapper& mapper, pb::List& pb, ListKind kind,
     }
 }
 
-/// Returns the time of a heartbeat in nanoseconds since the Unix epoch.
-std::uint64_t toHeartbeatTime(const diagnosis::RingRow& row) {
-    return std::uint64_t{row.entry.heartbeat} * std::nano::den;
-}
-
-/// While a row is mapped, `heartbeatAge` is pb::RingRow::age_correction.
-void map(Mapper& mapper, pb::RingRow& pb, diagnosis::RingRow& value) {
-    codec::map(mapper, *pb.mutable_entry(), value.entry);
-    PB_FIELD(node, node);
-    PB_FIELD(state, state);
-    if (mapper.isEncoding()) {
-        pb.set_age_correction(value.heartbeatAge.count());
-    }
-    value.heartbeatAge = base::Duration(pb.age_correction());
-    PB_FIELD(is_healthy, isHealthy);
-    PB_REPEATED(outdated_copies, outdatedCopies);
-}
-
-/// Adds a number of nanoseconds to the age of a heartbeat, modulo 2^64.
-void addToAge(diagnosis::RingRow& row, std::uint64_t change) {
-    const std::uint64_t sum = static_cast<std::uint64_t>(row.heartbeatAge.count()) + change;
-    row.heartbeatAge = base::Duration(static_cast<std::int64_t>(sum));
-}
-
-/// All ages change with each response, so they are stored as one time.
-void map(Mapper& mapper, pb::RingStatus& pb, diagnosis::RingStatus& value) {
-    PB_FIELD(key, key);
-    PB_FIELD(left_count, leftCount);
-    std::uint64_t time = 0;
-    if (!value.rows.empty()) {
-        const diagnosis::RingRow& first = value.rows.front();
-        time = toHeartbeatTime(first) + static_cast<std::uint64_t>(first.heartbeatAge.count());
-    }
-    pb.set_time(convertDelta(mapper, {typeid(pb), "time"}, pb.time(), time));
-    for (diagnosis::RingRow& row : value.rows) {
-        addToAge(row, toHeartbeatTime(row) - time);
-    }
-    mapList(mapper, *pb.mutable_rows(), ListKind::RingRows, value.rows,
-            [&](ListItem& item, diagnosis::RingRow& row) {
-                item.key = mapper.mapShared<pb::RingRow>(item.key, row, map);
-                item.value = convert(mapper, item.value, row.entry.heartbeat);
-            });
-    const base::Duration maxAge = kMaxWallTime.time_since_epoch();
-    for (diagnosis::RingRow& row : value.rows) {
-        addToAge(row, time - toHeartbeatTime(row));
-        row.heartbeatAge = std::clamp(row.heartbeatAge, -maxAge, maxAge);
-    }
-    std::ranges::sort(value.rows, {}, [](const diagnosis::RingRow& row) -> const std::string& {
-        return row.entry.id;
-    });
-}
-
 /// Calls `mapField` if a field has changed. Otherwise, counts the copy of its previous value.
 template <typename Map>
 void mapIfChanged(Mapper& mapper, std::string_view field, bool hasChanged, Map mapField) {
@@ -258,9 +212,12 @@ void mapClusterFields(Mapper& mapper, pb::StatusDelta& pb, const ClusterStatus& 
     PB_CHANGED_LIST(pod_names, podNames, PodNames);
     PB_CHANGED_LIST(state_versions, stateVersions, StateVersions);
     if (mapper.isDecoding()) {
-        value.rings.clear();
+        value.mergedState.reset();
     }
-    PB_REPEATED_MESSAGE(rings, rings);
+    if (pb.has_merged_state() || value.mergedState) {
+        mapDecodedState(mapper, *pb.mutable_merged_state(), ListKind::MergedRecords,
+                        value.mergedState);
+    }
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "engine/products/products.h"
 #include "engine/recording/codec/mapping.h"
 
 namespace swimscope::recording::codec {
@@ -200,7 +201,7 @@ Reference convert(Mapper& mapper, Reference stored, diagnosis::CauseCode& value)
         return mapper.define(diagnosis::causeName(value));
     }
     value =
-        diagnosis::parseCauseCode(mapper.resolve(stored)).value_or(diagnosis::CauseCode::Unknown);
+        products::all().parseCause(mapper.resolve(stored)).value_or(diagnosis::CauseCode::Unknown);
     return stored;
 }
 

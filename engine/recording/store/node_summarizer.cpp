@@ -85,7 +85,7 @@ void NodeSummarizer::compareMembers(base::WallTime now, const diagnosis::MemberS
         } else {
             if ((before->identity() != after->identity() &&
                  *before->identity() != *after->identity()) ||
-                before->ringTags() != after->ringTags()) {
+                before->productTags() != after->productTags()) {
                 writeIdentity(*after);
                 saveMember(now, *after);
             } else if (before->verdict() != after->verdict() ||
@@ -122,7 +122,7 @@ void NodeSummarizer::writeIdentity(const diagnosis::MemberStatus& member) {
          "ON CONFLICT (name) DO UPDATE SET address = ?2 WHERE ?2 != ''",
          {member.name(), hasAddress ? member.address().toString() : std::string()}});
     apps::Tags tags = apps::readDisplayTags(member.identity()->meta());
-    tags.insert(member.ringTags()->begin(), member.ringTags()->end());
+    tags.insert(member.productTags()->begin(), member.productTags()->end());
     // A reaped node that only the application still lists keeps its last recorded tags.
     if (member.wasEverListed() || !tags.empty()) {
         m_batch.push_back({"DELETE FROM node_tags WHERE node = ?", {member.name()}});

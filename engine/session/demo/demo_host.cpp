@@ -3,6 +3,7 @@
 #include <chrono>
 #include <utility>
 
+#include "engine/products/products.h"
 #include "engine/session/entropy.h"
 #include "engine/session/settings.h"
 
@@ -62,7 +63,7 @@ base::Status DemoHost::startNode() {
     appOptions.seed = randomSeed();
     m_node = std::make_unique<apps::AppNode>(
         std::move(options), *std::move(security),
-        apps::makeAppProtocol(effectiveApp(m_config.settings), std::move(appOptions)),
+        products::all().find(m_config.settings.app).makeProtocol(std::move(appOptions)),
         randomSeed());
     m_node->start(m_loop.now());
     return {};

@@ -45,7 +45,7 @@ std::vector<ExampleProgram> makeExamplePrograms(const LiveSettings& settings,
         return {};
     }
     const std::string address = seed.toString();
-    if (effectiveApp(settings) == "serf") {
+    if (usesSerfProtocol(settings.app)) {
         return {{"Serf", "", "serf agent -bind=127.0.0.1:7950 -join=" + address}};
     }
     return {{"Python", "external_node.py", fillTemplate(kPythonExample, address, settings.label)},

@@ -5,13 +5,13 @@
 #include <type_traits>
 #include <utility>
 
-#include "engine/apps/consul/consul_event.h"
 #include "engine/apps/envelope/outgoing.h"
 #include "engine/apps/member_role.h"
-#include "engine/apps/user_state.h"
 #include "engine/base/format.h"
 #include "engine/base/seed.h"
 #include "engine/diagnosis/formatting.h"
+#include "engine/products/products.h"
+#include "engine/session/live/join/join_planner.h"
 #include "engine/session/sent_message.h"
 #include "engine/session/settings.h"
 #include "engine/swim/limits.h"
@@ -161,29 +161,27 @@ void CommandRunner::operator()(const MembersCommand&) {
     reply(true, text);
 }
 
-std::string_view CommandRunner::userStateFormat() {
-    return app().name() == "serf" ? std::string_view("serf") : localNode().machine().detectedApp();
+const diagnosis::Product& CommandRunner::findClusterApplication() {
+    const diagnosis::Product& own = products::all().find(app().name());
+    return &own == &products::all().plain()
+               ? products::all().find(localNode().machine().detectedApp())
+               : own;
 }
 
-std::set<apps::Application> CommandRunner::findApplications(
+std::set<diagnosis::Recipient> CommandRunner::findRecipients(
     const std::optional<std::string>& recipient) {
-    std::set<apps::Application> applications;
+    const diagnosis::Product& cluster = findClusterApplication();
+    std::set<diagnosis::Recipient> recipients;
     for (const swim::Member& peer : node().members()) {
         const std::string name(peer.name());
         if (recipient ? name != *recipient
                       : name == m_settings.name || peer.state == swim::State::Left) {
             continue;
         }
-        apps::MemberRole role = apps::describeMember(peer.identity->meta());
-        if (const auto* polled = m_monitor.status().find(name);
-            polled != nullptr && role.product.empty()) {
-            // An Alertmanager node has no metadata. It can be identified only by the application
-            // state in its push/pull response.
-            role = *polled->role();
-        }
-        applications.insert(apps::detectApplication(name, role, userStateFormat()));
+        recipients.insert(diagnosis::findRecipient(
+            products::all(), cluster, name, products::all().describeMember(peer.identity->meta())));
     }
-    return applications;
+    return recipients;
 }
 
 base::Result<poller::SendMessage> CommandRunner::prepareNonMemberMessage(const SendCommand& send) {
@@ -198,9 +196,9 @@ base::Result<poller::SendMessage> CommandRunner::prepareNonMemberMessage(const S
     if (!view || (!member && !send.address)) {
         return base::Error{base::phrase("Unknown node: {0}", send.node)};
     }
-    const apps::Application application = apps::detectApplication(
-        send.node, member ? *member->role() : apps::MemberRole(),
-        view->tcpOnly ? "dskit" : apps::userStateName(apps::decodeUserState(view->userState)));
+    const diagnosis::Recipient recipient =
+        diagnosis::findRecipient(products::all(), detectProduct(*view), send.node,
+                                 member ? *member->role() : apps::MemberRole());
     poller::SendMessage message{send.node, {}, send.payload, send.reliable};
     if (send.envelope) {
         base::Random random(m_environment.drawSeed());
@@ -209,9 +207,9 @@ base::Result<poller::SendMessage> CommandRunner::prepareNonMemberMessage(const S
                                             m_environment.clocksAt(m_now).wall));
     }
     const swim::PayloadLimits limits = findNonMemberPayloadLimits(m_monitor.settings()).raw;
-    for (const base::Status& status : {apps::checkNonMemberMessage(application),
-                                       apps::checkMessage(application, send.payload, send.envelope),
-                                       limits.check(message.payload.size(), send.reliable)}) {
+    for (const base::Status& status :
+         {recipient.checkNonMemberMessage(), recipient.checkMessage(send.payload, send.envelope),
+          limits.check(message.payload.size(), send.reliable)}) {
         if (!status) {
             return base::Error{status.error()};
         }
@@ -239,8 +237,8 @@ void CommandRunner::operator()(const SendCommand& send) {
         }
         return m_monitor.submit(m_id, *std::move(message));
     }
-    for (const apps::Application application : findApplications(send.node)) {
-        if (auto status = apps::checkMessage(application, send.payload, send.envelope); !status) {
+    for (const diagnosis::Recipient& recipient : findRecipients(send.node)) {
+        if (auto status = recipient.checkMessage(send.payload, send.envelope); !status) {
             return reply(false, status.error());
         }
     }
@@ -257,16 +255,16 @@ void CommandRunner::operator()(const SendCommand& send) {
 }
 
 void CommandRunner::operator()(const BroadcastCommand& broadcast) {
-    using apps::Application;
-    const std::set<Application> applications = findApplications();
-    std::vector<Application> recipients(applications.begin(), applications.end());
+    std::set<diagnosis::Recipient> recipients = findRecipients();
+    const bool hasRelay = std::ranges::any_of(recipients, [](const diagnosis::Recipient& each) {
+        return each.isSwimscope && !each.product->traits().usesSerfProtocol();
+    });
     // The payload must be valid for the application (such as Serf) of every recipient. The
     // broadcast stays queued and may also reach a node that joins later. Assume that such a node
     // runs the application that the cluster's push/pull state indicates.
-    recipients.push_back(apps::detectApplication({}, {}, userStateFormat()));
-    for (const Application application : recipients) {
-        if (auto status = apps::checkMessage(application, broadcast.payload, broadcast.envelope);
-            !status) {
+    recipients.insert({&findClusterApplication()});
+    for (const diagnosis::Recipient& recipient : recipients) {
+        if (auto status = recipient.checkMessage(broadcast.payload, broadcast.envelope); !status) {
             return reply(false, status.error());
         }
     }
@@ -275,37 +273,35 @@ void CommandRunner::operator()(const BroadcastCommand& broadcast) {
     }
     auto wrapped = app().wrapBroadcast(broadcast.payload, broadcast.contentType,
                                        m_environment.clocksAt(m_now).wall);
-    if (wrapped && !applications.contains(Application::Swimscope)) {
+    if (wrapped && !hasRelay) {
         wrapped->relayedBy = swim::Broadcast::RelayedBy::None;
     }
     sendBroadcast(std::move(wrapped));
 }
 
 void CommandRunner::operator()(const UserEventCommand& event) {
-    const std::set<apps::Application> applications = findApplications();
-    if (applications.empty() && app().name() == "serf") {
+    const std::set<diagnosis::Recipient> recipients = findRecipients();
+    if (recipients.empty() && usesSerfProtocol(app().name())) {
         // Consul and plain Serf encode user events differently. Without a known peer, the right
         // encoding cannot be chosen.
         return reply(false, base::phrase("Cannot send: no other node is known."));
     }
-    for (const apps::Application application : applications) {
-        if (auto status = apps::checkUserEvent(application); !status) {
+    apps::UserEvent encoded{event.name, event.payload};
+    for (const diagnosis::Recipient& recipient : recipients) {
+        if (auto status = recipient.checkUserEvent(); !status) {
             return reply(false, status.error());
         }
-    }
-    std::string consulId;
-    apps::SerfSlotEvent encoded{event.name, event.payload};
-    if (applications.contains(apps::Application::Consul) && !event.name.empty()) {
-        base::Random random(m_environment.drawSeed());
-        consulId = apps::makeConsulEventId(random);
-        encoded = apps::encodeConsulEvent(consulId, event.name, event.payload);
+        if (!encoded.envelope && !event.name.empty()) {
+            recipient.product->wrapEvent(encoded, m_environment.drawSeed());
+        }
     }
     auto wrapped = app().wrapEvent(encoded.name, encoded.payload, event.coalesce);
     if (wrapped) {
         m_outbox.userEvents().recordSent(event.name, event.payload);
     }
-    if (wrapped && !consulId.empty()) {
-        reportProgress(base::phrase("Encoded as a Consul event with ID {0}", consulId));
+    if (wrapped && encoded.envelope) {
+        reportProgress(base::phrase("Encoded as a {0} event with ID {1}", encoded.envelope->product,
+                                    encoded.envelope->id));
     }
     sendBroadcast(std::move(wrapped));
 }
@@ -393,25 +389,13 @@ void CommandRunner::storeMetadata(apps::Tags tags, base::Bytes meta) {
 }
 
 std::optional<base::Phrase> CommandRunner::checkTags(const apps::Tags& tags) {
-    const auto valueOf = [&tags](const char* key) {
-        const auto tag = tags.find(key);
-        return tag == tags.end() ? std::string() : tag->second;
-    };
-    if (valueOf("role") != "node") {
-        return checkServerTags(m_settings, tags);
-    }
-    // Consul's merge delegate rejects a node whose `dc` tag names another datacenter. The delegate
-    // also filters alive messages, so Consul would discard such a tag update (protocol.md 8.6).
     for (const swim::Member& peer : node().members()) {
-        const apps::MemberRole role = apps::describeMember(peer.identity->meta());
-        if (role.product == "Consul" && role.datacenter != valueOf("dc")) {
-            return base::phrase(
-                "Cannot set tags: Consul ignores a node tagged role=node unless it is also tagged "
-                "dc={0}.",
-                role.datacenter);
+        const apps::MemberRole role = products::all().describeMember(peer.identity->meta());
+        if (auto reason = products::all().find(role.productId).checkTags(tags, role)) {
+            return reason;
         }
     }
-    return std::nullopt;
+    return checkServerTags(m_settings, tags);
 }
 
 void CommandRunner::operator()(const SetMetaCommand& set) {

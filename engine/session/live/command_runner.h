@@ -4,7 +4,7 @@
 #include <set>
 #include <string>
 
-#include "engine/apps/delivery.h"
+#include "engine/diagnosis/product/recipient.h"
 #include "engine/session/command.h"
 #include "engine/session/live/mode_machine.h"
 
@@ -63,11 +63,10 @@ private:
     void announceMetadata();
     /// Returns the application that `recipient` runs. Without a recipient, returns the applications
     /// of all peers that have not left.
-    std::set<apps::Application> findApplications(
+    std::set<diagnosis::Recipient> findRecipients(
         const std::optional<std::string>& recipient = std::nullopt);
-    /// Returns the name of the format of the cluster's push/pull user state, such as "serf", for
-    /// apps::detectApplication().
-    std::string_view userStateFormat();
+    /// Returns the product of the local node's protocol, or else the detected application.
+    const diagnosis::Product& findClusterApplication();
     /// Returns why the local node must not announce `tags`, if there is a reason.
     std::optional<base::Phrase> checkTags(const apps::Tags& tags);
     void reportProgress(base::Phrase text);

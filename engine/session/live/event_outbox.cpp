@@ -26,8 +26,16 @@ void EventOutbox::reportAppEvent(apps::AppEvent event) {
     if (auto* message = std::get_if<apps::AppMessage>(&event)) {
         message->copyGroup =
             m_copies.findGroup(m_now, m_environment.clocksAt(m_now).wall, *message);
+        if (const auto description =
+                message->hasEnvelope ? std::nullopt : m_product->describeMessage(message->bytes)) {
+            message->kind = description->format;
+            message->productId = std::string(m_product->traits().id);
+        }
     }
-    const auto* userEvent = std::get_if<apps::UserEvent>(&event);
+    auto* userEvent = std::get_if<apps::UserEvent>(&event);
+    if (userEvent != nullptr) {
+        m_product->unwrapEvent(*userEvent);
+    }
     if (userEvent == nullptr || userEvents().add(*userEvent)) {
         report(std::move(event));
     }

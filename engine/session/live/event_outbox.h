@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "engine/events/event_record.h"
+#include "engine/products/products.h"
 #include "engine/session/event_deduplicator.h"
 #include "engine/session/live/copy_detector.h"
 #include "engine/session/live/environment.h"
@@ -28,6 +29,8 @@ public:
     /// Reports an event of the application. Marks the copies of a message, and drops a user event
     /// that was already reported.
     void reportAppEvent(apps::AppEvent event);
+    /// Sets the cluster's product, which decodes the messages and user events from then on.
+    void setProduct(const diagnosis::Product& product) { m_product = &product; }
     void notify(events::SessionNotice::Severity severity, base::LocalizedText text) {
         report(events::SessionNotice{severity, std::move(text)});
     }
@@ -60,6 +63,7 @@ private:
     std::vector<swim::Member> m_joins;
     std::optional<base::Instant> m_batchDeadline;
     CopyDetector m_copies;
+    const diagnosis::Product* m_product = &products::all().plain();
     events::ConnectionState m_connection;
     UserEventDeduplicator m_userEvents;
 };

@@ -4,6 +4,7 @@
 #include <iterator>
 #include <utility>
 
+#include "engine/products/products.h"
 #include "engine/session/limits.h"
 
 namespace swimscope::session {
@@ -29,9 +30,11 @@ bool isRoutineInput(const diagnosis::Input& input) {
 
 }  // namespace
 
-LiveAnalyzer::LiveAnalyzer(base::Instant now, const Environment& environment, EventOutbox& outbox)
+LiveAnalyzer::LiveAnalyzer(base::Instant now, std::string_view application,
+                           const Environment& environment, EventOutbox& outbox)
     : m_environment(environment),
       m_outbox(outbox),
+      m_analyzer(products::all(), application),
       m_status(std::make_shared<const diagnosis::ClusterStatus>()),
       m_clocks(environment.clocksAt(now)) {}
 

@@ -14,7 +14,9 @@ namespace swimscope::session {
 /// reports the results.
 class LiveAnalyzer {
 public:
-    LiveAnalyzer(base::Instant now, const Environment& environment, EventOutbox& outbox);
+    /// `application` is the value of LiveSettings::app.
+    LiveAnalyzer(base::Instant now, std::string_view application, const Environment& environment,
+                 EventOutbox& outbox);
 
     /// Restores `history` and evaluates.
     void start(base::Instant now, const diagnosis::HistoryRestored& history);
@@ -37,6 +39,14 @@ public:
     }
     /// Passes an input to the analyzer and schedules an evaluation if one is required.
     void apply(base::Instant now, const diagnosis::Input& input);
+    /// See the functions of diagnosis::Analyzer.
+    poller::MemberViewRef decodeState(poller::MemberViewRef view) {
+        return m_analyzer.decodeState(std::move(view));
+    }
+    const diagnosis::Product& product() const { return m_analyzer.product(); }
+    bool isRegisteredInstance(const poller::MemberView& view) const {
+        return m_analyzer.isRegisteredInstance(view);
+    }
     bool isUdpUnavailable() const { return m_analyzer.isUdpUnavailable(); }
     base::Duration probeTimeout() const { return m_analyzer.probeTimeout(); }
     /// Applies diagnosis::NodeAcknowledged and reports the new status at once. Returns false if the

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/products/products.h"
 #include "engine/session/limits.h"
 #include "engine/session/live/message_nodes.h"
 #include "engine/swim/membership/member_table.h"
@@ -111,7 +112,7 @@ base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
     apps::AppOptions appOptions = makeAppOptions(settings, setup);
     appOptions.retransmitMult = options->retransmitMult;
     appOptions.seed = m_environment.drawSeed();
-    auto protocol = apps::makeAppProtocol(setup.app, std::move(appOptions));
+    auto protocol = products::all().find(setup.app).makeProtocol(std::move(appOptions));
     // The tags are larger in JSON than in the formats that checkSettings() has tried.
     if (base::Status status =
             settings.tags.empty() ? base::Status() : protocol->setTags(settings.tags);
@@ -214,9 +215,9 @@ base::Status LocalNode::expire(base::Instant now) {
     if (std::string name = m_machine.setup().name; name != m_config.settings.name) {
         m_outbox.notify(
             events::SessionNotice::Severity::Info,
-            base::phrase("Joining as {0}, because a name that sorts before an Alertmanager "
-                         "replica delays its notifications.",
-                         name));
+            base::phrase(
+                "Joining as {0}, because {1}.", name,
+                products::all().find(m_machine.detectedApp()).traits().join.lastNameReason));
         m_monitor.detachLocalNode(now);
         m_config.settings.name = std::move(name);
     }
@@ -414,7 +415,8 @@ void LocalNode::tick(base::Instant now) {
     if (m_machine.filter()->isAnsweringProbes()) {
         // Serf's payload is a network coordinate, which would become stale. Agents accept an empty
         // one.
-        auto ackPayload = protocol().name() == "plain" ? protocol().ackPayload() : std::nullopt;
+        auto ackPayload =
+            usesSerfProtocol(protocol().name()) ? std::nullopt : protocol().ackPayload();
         if (const auto status = m_transport->startFallbackResponder(node(), std::move(ackPayload));
             !status) {
             warn(status.error().phrase());

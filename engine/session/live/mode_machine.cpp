@@ -66,7 +66,7 @@ void ModeMachine::start(base::Instant now) {
 }
 
 void ModeMachine::warnAboutTags() {
-    if (auto warning = consulCatalogWarning(m_config.settings)) {
+    if (auto warning = describeTagRisk(m_config.settings)) {
         m_outbox.report(SessionNotice{SessionNotice::Severity::Warning, *std::move(warning),
                                       /*persistent=*/true});
     }
@@ -312,6 +312,7 @@ void ModeMachine::reportObserving(base::Instant now) {
 /// Replaces the local node without sending a leave. A leave would remove the other node with that
 /// name from the cluster and from Consul's catalog.
 void ModeMachine::resolveNameConflict(base::Instant now, join::NameConflict conflict) {
+    const std::string app(localNode()->protocol().name());
     destroyNode(now);
     std::optional<base::Endpoint> owner = conflict.other;
     if (conflict.isClaimed) {
@@ -330,7 +331,7 @@ void ModeMachine::resolveNameConflict(base::Instant now, join::NameConflict conf
         owner.reset();
         // Serf peers keep gossiping to this address, so the renamed node must decode Serf messages
         // from the start instead of waiting for a poll to detect the application.
-        settings.app = "serf";
+        settings.app = app;
     }
     if (!enterJoinMode(now, owner, {.isRenamed = conflict.isClaimed})) {
         enterObserveMode(now, AccessMode::ObserveTcp);

@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 
 #include "engine/events/connection_state.h"
+#include "engine/products/products.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/widgets/confirm_dialog.h"
 
@@ -20,7 +21,7 @@ ConfirmationContext::ConfirmationContext(const ClusterProfile& cluster, int live
     : name(profileDisplayName(cluster)),
       production(cluster.production),
       livePeers(livePeerCount),
-      application(QString::fromStdString(cluster.settings.app)),
+      usesSerfProtocol(products::all().find(cluster.settings.app).traits().usesSerfProtocol()),
       command(cluster.settings.routeText()) {
     if (name.isEmpty()) {
         name = Confirmations::tr("this cluster");
@@ -114,7 +115,7 @@ bool confirmBroadcast(const ConfirmationContext& cluster, QWidget* window) {
         {Confirmations::tr("Broadcast message"),
          Confirmations::tr("Send this message to %n node(s) in %1?", nullptr, cluster.livePeers)
              .arg(cluster.name),
-         cluster.application == QLatin1String("serf")
+         cluster.usesSerfProtocol
              ? Confirmations::tr("Agents will gossip the message to the entire cluster. The "
                                  "message cannot be recalled.")
              : Confirmations::tr("The message may not reach all nodes because memberlist does not "

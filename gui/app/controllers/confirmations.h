@@ -19,8 +19,8 @@ struct ConfirmationContext {
     bool production = false;
     /// Number of live nodes other than the local node.
     int livePeers = 0;
-    /// The detected or configured application; see session::LiveSettings::app.
-    QString application;
+    /// True if the nodes relay broadcasts, as Serf agents do.
+    bool usesSerfProtocol = false;
     /// See ConnectionSettings::routeText(). Empty if the engine runs on this host.
     QString command;
 };

@@ -365,7 +365,7 @@ ConfirmationContext ConnectionController::confirmationContext() const {
         nodes.countByVerdict(MemberState::Alive) + nodes.countByVerdict(MemberState::Suspect);
     const bool localNodeIsLive = isLive(nodes.record(m_bridge.status().nodeName()));
     ConfirmationContext context(m_cluster, liveCount - (localNodeIsLive ? 1 : 0));
-    context.application = m_bridge.status().cluster().application;
+    context.usesSerfProtocol = m_bridge.status().cluster().product().traits().usesSerfProtocol();
     return context;
 }
 

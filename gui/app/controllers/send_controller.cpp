@@ -7,7 +7,7 @@
 #include <utility>
 #include <variant>
 
-#include "engine/apps/delivery.h"
+#include "engine/products/products.h"
 #include "engine/session/sent_message.h"
 #include "gui/app/controllers/confirmations.h"
 #include "gui/app/controllers/connection_controller.h"
@@ -26,20 +26,11 @@
 namespace swimscope::gui {
 namespace {
 
-apps::Application detectNodeApplication(const NodeRecord& record, bool serf) {
-    apps::MemberRole role =
-        record.memberStatus ? *record.memberStatus->role() : apps::describeMember(record.meta);
-    if (apps::isSwimscope(record.meta)) {
-        role.product = "Swimscope";
-    }
-    const bool inRing = record.memberStatus && !record.memberStatus->ringTags()->empty();
-    const char* stateName = "";
-    if (serf) {
-        stateName = "serf";
-    } else if (inRing) {
-        stateName = "dskit";
-    }
-    return apps::detectApplication(TextFormat::unescapeNodeName(record.name), role, stateName);
+diagnosis::Recipient findRecipient(const NodeRecord& record, const diagnosis::Product& cluster) {
+    const bool hasRole = record.memberStatus && !apps::isSwimscope(record.meta);
+    return diagnosis::findRecipient(
+        products::all(), cluster, TextFormat::unescapeNodeName(record.name),
+        hasRole ? *record.memberStatus->role() : products::all().describeMember(record.meta));
 }
 
 }  // namespace
@@ -113,7 +104,7 @@ void SendController::refresh() {
     } else if (isNonMember() && !canSend()) {
         composer.setSendingAllowed(
             false, status.nonMemberSendReason(),
-            status.cluster().application == QLatin1String("serf") ? tr("Join…") : QString());
+            status.cluster().product().traits().usesSerfProtocol() ? tr("Join…") : QString());
     } else if (!isNonMember() && status.phase() != SessionStatus::Phase::Joined) {
         composer.setSendingAllowed(false, tr("Connect to a cluster to send messages."),
                                    tr("Connect…"));
@@ -170,10 +161,10 @@ void SendController::updateRecipients() {
         const NodeRecord* record = m_bridge.nodes().record(name);
         return record == nullptr || record->state() == MemberState::Left || record->reapedAt;
     });
-    const bool serf = m_bridge.status().rawPayloadLimits().broadcastIsUserEvent;
+    const diagnosis::Product& cluster = m_bridge.status().cluster().product();
     NodeApplicationMap applications;
     for (const QString& name : std::as_const(peers)) {
-        applications.insert(name, detectNodeApplication(*m_bridge.nodes().record(name), serf));
+        applications.insert(name, findRecipient(*m_bridge.nodes().record(name), cluster));
     }
     m_widgets.pages->messages().composer().setNodes(peers, applications);
     refresh();

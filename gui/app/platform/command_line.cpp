@@ -7,6 +7,7 @@
 #include "engine/base/seed.h"
 #include "engine/command_line/shared_options.h"
 #include "engine/lab/limits.h"
+#include "engine/products/products.h"
 #include "engine/session/settings.h"
 #include "gui/models/common/engine_text.h"
 
@@ -125,7 +126,7 @@ base::Status applyOptions(const command_line::GivenSettings& given, ConnectionSe
     if (given.values.contains("via")) {
         settings.approveCommand();
     }
-    const bool canJoin = settings.app != "alertmanager" && settings.app != "dskit";
+    const bool canJoin = products::all().find(settings.app).traits().join.isUseful;
     if (settings.mode == AccessMode::Join && !canJoin) {
         return base::Error{base::verbatim("--app " + settings.app + " requires --observe")};
     }

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <set>
 
-#include "engine/apps/consul/consul_event.h"
+#include "engine/apps/delivery.h"
 #include "engine/apps/limits.h"
 #include "engine/apps/serf/serf_codec.h"
 #include "engine/apps/serf/serf_query_tracker.h"
@@ -27,10 +27,16 @@ std::size_t estimateQuerySize(const OutgoingMessage& message) {
 
 }  // namespace
 
-bool MessageDraft::isConsulEvent() const {
-    return message.delivery == events::Delivery::UserEvent &&
-           std::find(applications.begin(), applications.end(), apps::Application::Consul) !=
-               applications.end();
+apps::UserEvent MessageDraft::encodedEvent() const {
+    apps::UserEvent event{message.name.toStdString(), base::toBytes(toBytesView(message.payload))};
+    for (const diagnosis::Recipient& recipient :
+         std::set(applications.begin(), applications.end())) {
+        if (recipient.product && !event.envelope) {
+            // The seed affects only the content of the ID, and not the size.
+            recipient.product->wrapEvent(event, 1);
+        }
+    }
+    return event;
 }
 
 QString MessageDraft::error() const {
@@ -65,11 +71,10 @@ QString MessageDraft::error() const {
 }
 
 QString MessageDraft::recipientError() const {
-    using apps::Application;
     if (message.delivery == events::Delivery::Query) {
         return {};
     }
-    std::set<Application> recipients;
+    std::set<diagnosis::Recipient> recipients;
     for (const QString& node : message.nodes) {
         recipients.insert(applications.value(node));
     }
@@ -77,19 +82,15 @@ QString MessageDraft::recipientError() const {
         recipients.insert(applications.begin(), applications.end());
     }
     const bool isEvent = message.delivery == events::Delivery::UserEvent;
-    for (const Application application : recipients) {
+    for (const diagnosis::Recipient& recipient : recipients) {
         // Do not report an empty message as a recipient error if the recipient accepts text.
         // error() has a separate message for an empty payload.
-        const bool acceptsText = application == Application::Unknown ||
-                                 application == Application::Swimscope ||
-                                 application == Application::SwimscopeOnSerf;
-        if (!isEvent && acceptsText && message.payload.isEmpty()) {
+        if (!isEvent && recipient.acceptsAnyPayload() && message.payload.isEmpty()) {
             continue;
         }
         const base::Status status =
-            isEvent
-                ? apps::checkUserEvent(application)
-                : apps::checkMessage(application, toBytesView(message.payload), message.envelope);
+            isEvent ? recipient.checkUserEvent()
+                    : recipient.checkMessage(toBytesView(message.payload), message.envelope);
         if (!status) {
             return translatePhrase(status.error().phrase());
         }
@@ -104,14 +105,7 @@ int MessageDraft::encodedSize() const {
     if (message.delivery != events::Delivery::UserEvent) {
         return static_cast<int>(message.payload.size());
     }
-    apps::SerfSlotEvent event{message.name.toStdString(),
-                              base::toBytes(toBytesView(message.payload))};
-    if (isConsulEvent()) {
-        // The event is encoded only to measure its size. Every event ID has the same length, so any
-        // random seed will do.
-        base::Random random(1);
-        event = apps::encodeConsulEvent(apps::makeConsulEventId(random), event.name, event.payload);
-    }
+    const apps::UserEvent event = encodedEvent();
     return static_cast<int>(apps::userEventSize(event.name, event.payload.size()));
 }
 

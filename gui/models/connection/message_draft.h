@@ -3,7 +3,7 @@
 #include <QCoreApplication>
 #include <QHash>
 
-#include "engine/apps/delivery.h"
+#include "engine/diagnosis/product/recipient.h"
 #include "gui/models/connection/message_size_limits.h"
 #include "gui/models/connection/outgoing_message.h"
 
@@ -11,7 +11,7 @@ namespace swimscope::gui {
 
 /// The application protocol of each node, by node name. A missing node counts as
 /// Application::Unknown.
-using NodeApplicationMap = QHash<QString, apps::Application>;
+using NodeApplicationMap = QHash<QString, diagnosis::Recipient>;
 
 /// A message that the user is composing, with the rules that decide whether it can be sent.
 struct MessageDraft {
@@ -28,7 +28,8 @@ public:
     MessageSizeLimits limits;
     NodeApplicationMap applications;
 
-    bool isConsulEvent() const;
+    /// Returns the user event as it will be sent, which may be in the envelope of a product.
+    apps::UserEvent encodedEvent() const;
     bool isTooLong() const { return encodedSize() > sizeLimit(); }
     /// Returns why the message cannot be sent, or an empty string if it can.
     QString error() const;

@@ -123,7 +123,7 @@ std::vector<NodeField> nodeFields() {
         {"tags", [](const NodeExportRow& n) { return makeTagsCell(n.tags); }},
         {"ring",
          [](const NodeExportRow& n) {
-             return n.memberStatus ? makeTagsCell(n.memberStatus->ringTags()) : QVariant();
+             return n.memberStatus ? makeTagsCell(n.memberStatus->productTags()) : QVariant();
          }},
         {"meta", [](const NodeExportRow& n) { return makePrintableCell(nonTagMetadata(n)); }},
         {"metaHex", [](const NodeExportRow& n) { return makeHexCell(nonTagMetadata(n)); }},

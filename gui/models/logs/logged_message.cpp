@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "engine/events/payload_decoder.h"
+#include "engine/products/products.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/event_access.h"
 #include "gui/models/common/text_format.h"
@@ -17,9 +17,6 @@ constexpr int kPreviewChars = 200;
 constexpr std::size_t kSendResultBytes = 512;
 
 QString previewPayload(base::BytesView stored, qsizetype size) {
-    if (const base::Phrase silences = events::summarizeSilences(stored); !silences.empty()) {
-        return translatePhrase(silences);
-    }
     return stored.empty() && size > 0 ? LoggedMessage::tr("(payload not recorded)")
                                       : TextFormat::preview(stored, kPreviewChars);
 }
@@ -119,6 +116,7 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
         row.setPayload(message->bytes, message->omitted);
         if (!message->hasEnvelope && message->kind != "text" && message->kind != "bytes") {
             row.kind = TextFormat::escapeForDisplay(message->kind);
+            row.productId = *message->productId;
         }
     } else if (const auto* user = std::get_if<apps::UserEvent>(appEvent)) {
         row.content = {.delivery = Delivery::UserEvent,
@@ -126,15 +124,15 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
                        .coalesce = user->coalesce};
         row.setPayload(user->payload, user->omitted);
         row.isSample = user->isSample;
-        const std::string filters = user->consul ? user->consul->formatFilters() : "";
         if (user->historical) {
             row.result.text = base::phrase("Sent before this session");
-        } else if (!user->consul) {
+        } else if (!user->envelope) {
             row.result.text = base::Phrase();
-        } else if (filters.empty()) {
-            row.result.text = base::phrase("Consul event");
+        } else if (user->envelope->filters.empty()) {
+            row.result.text = base::phrase("{0} event", user->envelope->product);
         } else {
-            row.result.text = base::phrase("Consul event ({0})", filters);
+            row.result.text =
+                base::phrase("{0} event ({1})", user->envelope->product, user->envelope->filters);
         }
     } else if (const auto* query = std::get_if<apps::QueryReceived>(appEvent);
                query != nullptr && !query->name.starts_with("_serf_")) {
@@ -269,7 +267,11 @@ QString LoggedMessage::deliveryText() const {
 }
 
 QString LoggedMessage::payloadPreview() const {
-    const QString text = previewPayload(toBytesView(content.payload), size);
+    const base::BytesView stored = toBytesView(content.payload);
+    const auto description = products::all().find(productId).describeMessage(stored);
+    const QString text = description && !description->summary.empty()
+                             ? translatePhrase(description->summary)
+                             : previewPayload(stored, size);
     const QString title =
         kind.isEmpty() ? QString::fromStdString(base::printable(content.name.toStdString())) : kind;
     return title.isEmpty() || text.isEmpty() ? title + text : tr("%1: %2").arg(title, text);

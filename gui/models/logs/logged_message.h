@@ -90,6 +90,8 @@ public:
     QString address;
     /// Format of another program's message, such as "Alertmanager silence".
     QString kind;
+    /// See apps::AppMessage::productId.
+    std::string productId;
     /// The result of a gossiped message, or a remark on a received one.
     SendResult result;
     /// The results of a direct message or a query, by node.

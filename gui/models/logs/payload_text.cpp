@@ -56,11 +56,12 @@ std::pair<std::size_t, std::size_t> findCommonLine(DiffLines before, DiffLines a
 
 }  // namespace
 
-std::optional<PayloadJson> formatPayloadAsJson(const QByteArray& payload) {
+std::optional<PayloadJson> formatPayloadAsJson(const QByteArray& payload,
+                                               std::string_view productId) {
     if (auto indented = indentJson("JSON", base::asText(toBytesView(payload)))) {
         return indented;
     }
-    const auto decoded = events::decodePayload(toBytesView(payload));
+    const auto decoded = events::decodePayload(toBytesView(payload), productId);
     return decoded ? indentJson(decoded->format, decoded->json) : std::nullopt;
 }
 

@@ -15,7 +15,8 @@ struct PayloadJson {
 
 /// Formats a JSON object or array, or a payload that events::decodePayload() accepts. Returns
 /// nullopt for other payloads.
-std::optional<PayloadJson> formatPayloadAsJson(const QByteArray& payload);
+std::optional<PayloadJson> formatPayloadAsJson(const QByteArray& payload,
+                                               std::string_view productId = {});
 
 /// Formats lines such as "0000  68 69 0a  hi." with `bytesPerLine` bytes each. `start` is the first
 /// offset.

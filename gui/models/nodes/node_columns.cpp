@@ -109,8 +109,7 @@ int flapCount(const Node& node) {
 }
 
 bool isProductNode(const Node& node) {
-    return node.memberStatus && (node.memberStatus->role()->product == "Consul" ||
-                                 node.memberStatus->role()->product == "Nomad");
+    return node.memberStatus && node.memberStatus->role()->isAgent;
 }
 
 bool hasSegment(const Node& node) {

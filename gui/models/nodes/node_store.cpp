@@ -57,7 +57,7 @@ unsigned copyIdentity(NodeRecord& record, const diagnosis::MemberStatus& status)
 /// data is merged into the tags.
 void updateTags(NodeRecord& record, const diagnosis::MemberStatus& status) {
     record.tags = apps::readDisplayTags(record.meta);
-    record.tags.insert(status.ringTags()->begin(), status.ringTags()->end());
+    record.tags.insert(status.productTags()->begin(), status.productTags()->end());
 }
 
 /// Returns true if `status` differs from the record of a polled node only in its response time.
@@ -289,10 +289,10 @@ void NodeStore::applyMemberStatus(NodeRecord& record, const diagnosis::MemberSta
     record.isPolled = m_localName.isEmpty();
     record.isLocal = isLocalNode(record);
     record.serfStatus = TextFormat::escapeForDisplay(std::string(status.serfStatus()));
-    const bool hasNewRingTags = before && !(status.ringTags() == before->ringTags());
-    if (!before || hasNewRingTags || before->identity() != status.identity() ||
+    const bool hasNewProductTags = before && !(status.productTags() == before->productTags());
+    if (!before || hasNewProductTags || before->identity() != status.identity() ||
         before->incarnation() != status.incarnation()) {
-        markChanged(record, copyIdentity(record, status) | (hasNewRingTags ? Metadata : 0u));
+        markChanged(record, copyIdentity(record, status) | (hasNewProductTags ? Metadata : 0u));
         updateTags(record, status);
     }
     m_changes.statesChanged =

@@ -6,19 +6,19 @@
 namespace swimscope::gui {
 namespace {
 
-QString stateValueText(const events::StateValue& value) {
+QString stateValueText(const diagnosis::StateValue& value) {
     if (const auto* time = std::get_if<base::WallTime>(&value)) {
         return TextFormat::shortTime(base::toUnixMilliseconds(*time));
     }
-    if (const auto* size = std::get_if<events::ByteCount>(&value)) {
+    if (const auto* size = std::get_if<diagnosis::ByteCount>(&value)) {
         return TextFormat::byteSize(static_cast<qint64>(size->bytes));
     }
-    const base::Phrase text = events::formatStateValue(value);
+    const base::Phrase text = diagnosis::formatStateValue(value);
     return text.empty() ? TextFormat::placeholder() : translatePhrase(text);
 }
 
-bool matchesStateRow(const FilterTerm& term, const events::StateRow& row) {
-    const auto matches = [&term](const events::StateCell& cell) {
+bool matchesStateRow(const FilterTerm& term, const diagnosis::StateRow& row) {
+    const auto matches = [&term](const diagnosis::StateCell& cell) {
         const auto* names = std::get_if<std::vector<std::string>>(&cell.value);
         return names ? term.matchesAny(TextFormat::nodeNames(*names))
                      : term.matchesText(stateValueText(cell.value));
@@ -37,7 +37,7 @@ struct StateValueExporter {
     QVariant operator()(bool flag) const { return flag; }
     QVariant operator()(std::uint64_t number) const { return qulonglong{number}; }
     QVariant operator()(double percent) const { return makeNumberCell(percent); }
-    QVariant operator()(events::ByteCount size) const { return qulonglong{size.bytes}; }
+    QVariant operator()(diagnosis::ByteCount size) const { return qulonglong{size.bytes}; }
     QVariant operator()(base::WallTime time) const {
         return makeTimeCell(base::toUnixMilliseconds(time));
     }
@@ -51,7 +51,7 @@ struct StateValueExporter {
 
 }  // namespace
 
-void StateTableModel::setTable(events::StateTable table, const Filter& filter) {
+void StateTableModel::setTable(diagnosis::StateTable table, const Filter& filter) {
     QList<std::size_t> columns;
     for (std::size_t i = 0; i < table.columns.size(); ++i) {
         if (table.isDisplayed(i)) {
@@ -77,18 +77,18 @@ void StateTableModel::setTable(events::StateTable table, const Filter& filter) {
         return;
     }
     // The key of a group changes with its content, so the selection follows the first node.
-    const bool isGrouped = table.payloads == events::StateTable::Payloads::States;
+    const bool isGrouped = table.payloads == diagnosis::StateTable::Payloads::States;
     changeRows(
         change, [&](int row) { return isGrouped ? rowAt(row)->nodes.front() : rowAt(row)->key; },
         [&](const std::string& key) {
             return findRowOf(m_rows, true, [&](std::size_t i) {
-                const events::StateRow& row = m_table.rows[i];
+                const diagnosis::StateRow& row = m_table.rows[i];
                 return isGrouped ? findRowOf(row.nodes, key) >= 0 : row.key == key;
             });
         });
 }
 
-const events::StateRow* StateTableModel::rowAt(int row) const {
+const diagnosis::StateRow* StateTableModel::rowAt(int row) const {
     return row >= 0 && row < m_rows.size() ? &m_table.rows[m_rows[row]] : nullptr;
 }
 
@@ -99,22 +99,23 @@ bool StateTableModel::isFreeText(int column) const {
 }
 
 ExportTable StateTableModel::exportRows(const QList<int>& rows) const {
-    std::vector<ExportField<events::StateRow>> fields;
+    std::vector<ExportField<diagnosis::StateRow>> fields;
     for (std::size_t i = 0; i < m_table.columns.size(); ++i) {
-        fields.push_back({QLatin1String(m_table.columns[i].key), [i](const events::StateRow& row) {
-                              return std::visit(StateValueExporter(), row.cells[i].value);
-                          }});
+        fields.push_back(
+            {QLatin1String(m_table.columns[i].key), [i](const diagnosis::StateRow& row) {
+                 return std::visit(StateValueExporter(), row.cells[i].value);
+             }});
     }
-    std::vector<events::StateRow> copies;
+    std::vector<diagnosis::StateRow> copies;
     for (const int row : rows) {
         copies.push_back(*rowAt(row));
     }
     return makeExportTable(QStringLiteral("state"), std::move(fields), std::move(copies));
 }
 
-FilterFields StateTableModel::filterFields(const events::StateTable& table) {
+FilterFields StateTableModel::filterFields(const diagnosis::StateTable& table) {
     FilterFields fields;
-    for (const events::StateColumn& column : table.columns) {
+    for (const diagnosis::StateColumn& column : table.columns) {
         fields.push_back(
             {static_cast<int>(fields.size()), QString::fromLatin1(column.key).toLower()});
     }
@@ -133,7 +134,7 @@ QVariant StateTableModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) {
         return {};
     }
-    const events::StateCell& cell = rowAt(index.row())->cells[m_columns[index.column()]];
+    const diagnosis::StateCell& cell = rowAt(index.row())->cells[m_columns[index.column()]];
     switch (role) {
         case Qt::DisplayRole:
             return stateValueText(cell.value);

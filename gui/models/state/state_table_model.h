@@ -9,22 +9,22 @@
 
 namespace swimscope::gui {
 
-/// The displayed columns of one events::StateTable, and its rows that match a filter.
+/// The displayed columns of one diagnosis::StateTable, and its rows that match a filter.
 class StateTableModel final : public KeyedModel<QAbstractTableModel> {
 public:
-    /// bool: see events::StateCell::isMarked.
+    /// bool: see diagnosis::StateCell::isMarked.
     static constexpr int kMarkedRole = Qt::UserRole;
     using KeyedModel::KeyedModel;
 
     /// Keeps the selection if `table` is an update of the current table.
-    void setTable(events::StateTable table, const Filter& filter);
-    const events::StateTable& table() const { return m_table; }
+    void setTable(diagnosis::StateTable table, const Filter& filter);
+    const diagnosis::StateTable& table() const { return m_table; }
     /// Returns null if `row` is out of range. Valid until the next setTable().
-    const events::StateRow* rowAt(int row) const;
+    const diagnosis::StateRow* rowAt(int row) const;
     bool isFreeText(int column) const;
     ExportTable exportRows(const QList<int>& rows) const;
     /// Returns the fields by which `table` can be filtered.
-    static FilterFields filterFields(const events::StateTable& table);
+    static FilterFields filterFields(const diagnosis::StateTable& table);
 
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;
@@ -32,7 +32,7 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 private:
-    events::StateTable m_table;
+    diagnosis::StateTable m_table;
     /// Indexes into the rows and columns of `m_table`.
     QList<std::size_t> m_rows;
     QList<std::size_t> m_columns;

@@ -1,6 +1,6 @@
 #include "gui/models/status/session_status.h"
 
-#include "engine/apps/user_state.h"
+#include "engine/products/products.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/event_access.h"
 #include "gui/models/common/text_format.h"
@@ -12,7 +12,8 @@ namespace {
 
 MessageSizeLimits toMessageSizeLimits(const swim::PayloadLimits& limits, const QString& app) {
     return {static_cast<int>(limits.reliable), static_cast<int>(limits.bestEffort),
-            static_cast<int>(limits.broadcast), app == QLatin1String("serf")};
+            static_cast<int>(limits.broadcast),
+            products::all().find(app.toStdString()).traits().usesSerfProtocol()};
 }
 
 void updateFromStart(ClusterProperties& cluster, const events::SessionStarted& event) {
@@ -23,23 +24,21 @@ void updateFromStart(ClusterProperties& cluster, const events::SessionStarted& e
     }
     cluster.label = TextFormat::escapeForDisplay(event.label);
     cluster.isEncrypted = event.encrypted;
-    cluster.isTcpOnly = cluster.isTcpOnly || event.app == "dskit";
+    cluster.isTcpOnly = cluster.isTcpOnly || products::all().find(event.app).traits().isTcpOnly;
 }
 
-void updateFromView(ClusterProperties& cluster, const poller::MemberView& view,
-                    const QString& localName) {
+void updateFromView(ClusterProperties& cluster, const poller::MemberView& view) {
     cluster.isEncrypted = view.encrypted;
     cluster.isTcpOnly = view.tcpOnly;
-    const bool isLocal = TextFormat::nodeName(view.observer) == localName;
-    if (cluster.application == QLatin1String("auto") && !view.partial && !isLocal) {
-        const auto found = apps::userStateName(apps::decodeUserState(view.userState));
-        cluster.application = found.empty()
-                                  ? QStringLiteral("plain")
-                                  : QString::fromLatin1(found.data(), qsizetype(found.size()));
-    }
 }
 
 }  // namespace
+
+const diagnosis::Product& ClusterProperties::product() const {
+    const diagnosis::Product& detected = products::all().find(productId);
+    return &detected == &products::all().plain() ? products::all().find(application.toStdString())
+                                                 : detected;
+}
 
 SessionStatus::SessionStatus(QObject* parent) : QObject(parent) {
     connect(&m_notices, &SessionNotices::failuresChanged, this, &SessionStatus::changed);
@@ -62,13 +61,12 @@ QString SessionStatus::commandBlockReason() const {
 }
 
 QString SessionStatus::nonMemberSendReason() const {
-    if (m_cluster.isTcpOnly) {
-        return tr("Swimscope cannot send messages to a dskit cluster.");
+    const diagnosis::ProductTraits& traits = m_cluster.product().traits();
+    if (traits.messages == diagnosis::AcceptedMessages::StateUpdates) {
+        return tr("%1 accepts only its own state updates.")
+            .arg(QString::fromStdString(std::string(traits.name)));
     }
-    if (m_cluster.application == QLatin1String("alertmanager")) {
-        return tr("Alertmanager accepts only its own state updates.");
-    }
-    if (m_cluster.application == QLatin1String("serf")) {
+    if (traits.usesSerfProtocol()) {
         return tr("Join the cluster to send user events and queries.");
     }
     return m_hasReachedCluster ? QString() : tr("No node has responded yet.");
@@ -144,14 +142,16 @@ bool SessionStatus::applyEvent(const events::EventRecord& report) {
         // Only in Observe mode does a successful poll mean that the session is connected. Polls
         // also run after a refused join, and must not change the phase then.
         advancePhase(isObserving() ? Phase::Observing : m_phase);
-        updateFromView(m_cluster, *fetched->view, m_name);
+        updateFromView(m_cluster, *fetched->view);
         m_hasReachedCluster |=
             isObserving() || TextFormat::nodeName(fetched->view->observer) != m_name;
     } else if (const auto* update = eventAs<events::StatusUpdated>(report)) {
         const int skipped = static_cast<int>(update->status->skippedNodeCount);
-        // A status has no pools while no node responds, so the last pools identify the product.
+        // A status has no pools while no node responds, so the last pools stay.
         const auto& pools = update->status->pools.empty() ? m_cluster.pools : update->status->pools;
-        const bool isSame = m_cluster.pools == pools && m_cluster.skippedNodeCount == skipped;
+        const bool isSame = m_cluster.pools == pools && m_cluster.skippedNodeCount == skipped &&
+                            m_cluster.productId == update->status->productId;
+        m_cluster.productId = update->status->productId;
         m_cluster.pools = pools;
         m_cluster.skippedNodeCount = skipped;
         return !isSame;

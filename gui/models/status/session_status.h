@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "engine/diagnosis/product/product.h"
 #include "engine/events/event_record.h"
 #include "gui/models/connection/connection_settings.h"
 #include "gui/models/connection/message_size_limits.h"
@@ -17,8 +18,10 @@ namespace swimscope::gui {
 
 /// Properties of the cluster, from the settings and from the responses of its nodes.
 struct ClusterProperties {
-    /// Application protocol, such as "serf". It is "auto" until a node has responded.
+    /// The configured application or that of the local node, such as "serf", or else "auto".
     QString application;
+    /// See diagnosis::ClusterStatus::productId.
+    std::string productId;
     QString label;
     bool isEncrypted = false;
     /// True if the cluster uses only TCP, as Loki does, so UDP measurements are unavailable.
@@ -26,6 +29,9 @@ struct ClusterProperties {
     /// See diagnosis::ClusterStatus.
     std::vector<diagnosis::PoolSummary> pools;
     int skippedNodeCount = 0;
+
+    /// Returns the detected product, or else that of `application`.
+    const diagnosis::Product& product() const;
 };
 
 /// Summary of the session's state for the banners, the status bar and the window title. It always

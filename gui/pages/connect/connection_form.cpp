@@ -12,6 +12,7 @@
 #include <QSysInfo>
 #include <QToolButton>
 
+#include "engine/products/products.h"
 #include "engine/session/setting_table.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/connection/key_store.h"
@@ -545,12 +546,16 @@ void ConnectionForm::updateModeFields() {
 }
 
 void ConnectionForm::fillAppChoices() {
-    QStringList values{QStringLiteral("auto"), QStringLiteral("plain"), QStringLiteral("serf")};
-    QStringList texts{tr("Auto-detect"), tr("Plain memberlist"),
-                      tr("Serf (including Consul and Nomad)")};
-    if (m_modeSelector->mode() != AccessMode::Join) {
-        values << QStringLiteral("alertmanager") << QStringLiteral("dskit");
-        texts << tr("Alertmanager") << tr("dskit (Loki, Mimir, Tempo)");
+    QStringList values{QStringLiteral("auto")};
+    QStringList texts{tr("Auto-detect")};
+    for (const diagnosis::Product* product : products::all().listApplications()) {
+        const diagnosis::ProductTraits& traits = product->traits();
+        if (traits.join.isUseful || m_modeSelector->mode() != AccessMode::Join) {
+            values << QString::fromStdString(std::string(traits.id));
+            texts << (traits.applicationLabel.empty()
+                          ? QString::fromStdString(std::string(traits.name))
+                          : translatePhrase(traits.applicationLabel));
+        }
     }
     const QSignalBlocker blocker(m_app.box);
     m_app.box->clear();

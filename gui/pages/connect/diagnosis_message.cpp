@@ -24,7 +24,7 @@ Banner::Message makeDiagnosisMessage(const diagnosis::EndpointDiagnosis& finding
 ConnectionForm::Field findFaultyField(const diagnosis::EndpointDiagnosis& finding,
                                       const ConnectionSettings& settings) {
     using diagnosis::CauseCode;
-    switch (finding.cause.value_or(CauseCode::Unreachable)) {
+    switch (finding.cause.value_or(CauseCode::Unreachable).builtin()) {
         case CauseCode::NoKey:
         case CauseCode::WrongKey:
         case CauseCode::KeyOrder:

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "engine/diagnosis/formatting.h"
+#include "engine/products/products.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/status/session_status.h"
@@ -191,20 +192,13 @@ QString StatusLine::applicationText() const {
         names.removeDuplicates();
         return names.join(QStringLiteral(" · "));
     }
-    // Without a detected product, only the application protocol is known.
-    if (cluster.application == QLatin1String("serf")) {
-        return tr("Serf");
-    }
-    if (cluster.application == QLatin1String("alertmanager")) {
-        return tr("Alertmanager");
-    }
-    if (cluster.application == QLatin1String("dskit")) {
-        return tr("dskit (e.g. Loki, Mimir)");
-    }
-    if (cluster.application == QLatin1String("auto")) {
+    if (cluster.productId.empty() && cluster.application == QLatin1String("auto")) {
         return {};
     }
-    return tr("Plain memberlist");
+    const diagnosis::ProductTraits& traits = cluster.product().traits();
+    return &cluster.product() == &products::all().plain()
+               ? tr("Plain memberlist")
+               : QString::fromStdString(std::string(traits.name));
 }
 
 QString StatusLine::clusterText() const {

@@ -31,10 +31,8 @@ constexpr int kWidePageWidth = 1240;
 constexpr int kFooterOptionsIndex = 1;
 
 /// Serf agents parse every user message as a Serf message.
-bool acceptsDirectMessages(apps::Application application) {
-    using enum apps::Application;
-    return application != Serf && application != Consul && application != ConsulWan &&
-           application != Nomad;
+bool acceptsDirectMessages(const diagnosis::Recipient& peer) {
+    return peer.acceptsAnyPayload() || !peer.product->traits().usesSerfProtocol();
 }
 
 }  // namespace
@@ -237,17 +235,16 @@ bool MessageComposer::isOffered(int button) const {
         return button != kQueryButton;
     }
     if (button == kGossipButton) {
-        return std::all_of(m_applications.begin(), m_applications.end(),
-                           [](apps::Application peer) { return bool(apps::checkUserEvent(peer)); });
+        return std::all_of(
+            m_applications.begin(), m_applications.end(),
+            [](const diagnosis::Recipient& peer) { return bool(peer.checkUserEvent()); });
     }
     return button == kQueryButton ||
            std::any_of(m_applications.begin(), m_applications.end(), acceptsDirectMessages);
 }
 
 bool MessageComposer::canUseEnvelope() const {
-    return std::any_of(m_applications.begin(), m_applications.end(), [](apps::Application peer) {
-        return peer == apps::Application::Swimscope || peer == apps::Application::SwimscopeOnSerf;
-    });
+    return std::ranges::any_of(m_applications, &diagnosis::Recipient::isSwimscope);
 }
 
 void MessageComposer::selectOfferedDelivery(bool isReset) {

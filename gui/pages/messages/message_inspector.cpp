@@ -176,7 +176,8 @@ void MessageInspector::setMessage(const LoggedMessage* message, const QString& t
     m_payload->setPayload(message ? message->content.payload : QByteArray(),
                           message && message->size > 0
                               ? tr("The payload was not recorded. Only its size is known.")
-                              : tr("The payload is empty."));
+                              : tr("The payload is empty."),
+                          {}, message ? message->productId : "");
     refresh();
 }
 

@@ -63,8 +63,11 @@ void SerfFields::refresh(const MessageDraft& draft, bool showHint) {
     if (isQuery) {
         m_hint->setText(
             tr("Each recipient sends an ack and the output of its handler for this query"));
-    } else if (draft.isConsulEvent()) {
-        m_hint->setText(tr("The event will be sent in Consul's format"));
+    } else if (const auto envelope = draft.message.delivery == events::Delivery::UserEvent
+                                         ? draft.encodedEvent().envelope
+                                         : nullptr) {
+        m_hint->setText(tr("The event will be sent in %1's format")
+                            .arg(QString::fromStdString(envelope->product)));
     } else {
         m_hint->setText(
             tr("Each agent runs its handlers for this event and gossips it to other agents"));

@@ -32,7 +32,8 @@ QString metadataText(const NodeRecord& record) {
 QString undecodedStateText(const NodeRecord& record) {
     QStringList lines;
     if (record.memberStatus) {
-        for (const apps::UndecodedPart& part : record.memberStatus->evaluation()->undecodedParts) {
+        for (const poller::UndecodedPart& part :
+             record.memberStatus->evaluation()->undecodedParts) {
             const QString size = TextFormat::byteSize(static_cast<qint64>(part.size));
             lines << (part.name.empty() ? size
                                         : NodeProperties::tr("%1, %2", "part name, size")
@@ -155,10 +156,10 @@ void NodeProperties::showMetadata(const NodeRecord& record) {
         lines << toHtml(metadataText(record));
     }
     m_meta.value->setText(lines.join(QStringLiteral("<br>")));
-    const bool inRings = record.memberStatus && !record.memberStatus->ringTags()->empty();
+    const bool isRegistered = record.memberStatus && record.memberStatus->isRegistered();
     if (record.isListedOnlyByApp()) {
         m_meta.title->setText(tr("Metadata"));
-    } else if (inRings) {
+    } else if (isRegistered) {
         m_meta.title->setText(tr("Tags"));
     } else {
         m_meta.title->setText(

@@ -26,7 +26,7 @@
 namespace swimscope::gui {
 namespace {
 
-using StatePayloads = events::StateTable::Payloads;
+using StatePayloads = diagnosis::StateTable::Payloads;
 
 /// The pause after an update, as a multiple of its duration.
 constexpr int kStateUpdatePause = 4;
@@ -56,8 +56,8 @@ private:
     }
 };
 
-QString stateRowName(const events::StateRow& row) {
-    return translatePhrase(row.nodes.empty() ? events::formatStateValue(row.cells.front().value)
+QString stateRowName(const diagnosis::StateRow& row) {
+    return translatePhrase(row.nodes.empty() ? diagnosis::formatStateValue(row.cells.front().value)
                                              : base::formatList(row.nodes, 3));
 }
 
@@ -155,8 +155,9 @@ void StatePage::startUpdate() {
     m_worker.start([this, status, now, generation = m_generation] {
         QElapsedTimer timer;
         timer.start();
-        events::StateReport built = events::describeState(
-            {status->applicationViews(), status->rings, status->stateVersions, status->at, now});
+        diagnosis::StateReport built =
+            events::describeState({status->applicationViews(), status->mergedState,
+                                   status->stateVersions, status->at, now});
         const std::chrono::milliseconds pause(kStateUpdatePause * timer.elapsed());
         QMetaObject::invokeMethod(this,
                                   [this, generation, pause, report = std::move(built)]() mutable {
@@ -171,13 +172,13 @@ void StatePage::startUpdate() {
     });
 }
 
-void StatePage::setReport(events::StateReport report) {
+void StatePage::setReport(diagnosis::StateReport report) {
     m_report = std::move(report);
     const QSignalBlocker blocker(m_tabs);
     const QString current = m_tabs->tabText(m_tabs->currentIndex());
     int count = 0;
-    for (events::StateTable& part : m_report.tables) {
-        for (events::StateRow& row : part.rows) {
+    for (diagnosis::StateTable& part : m_report.tables) {
+        for (diagnosis::StateRow& row : part.rows) {
             keepFetchedPayload(row);
         }
         const QString title = translatePhrase(part.title).replace(u'&', QLatin1String("&&"));
@@ -205,8 +206,8 @@ void StatePage::setReport(events::StateReport report) {
     showTable();
 }
 
-void StatePage::keepFetchedPayload(events::StateRow& row) {
-    for (events::StateRow& fetched : m_fetched) {
+void StatePage::keepFetchedPayload(diagnosis::StateRow& row) {
+    for (diagnosis::StateRow& fetched : m_fetched) {
         const bool isAwaited = !fetched.payload && findRowOf(row.nodes, fetched.nodes.back()) >= 0;
         if (row.payload && isAwaited) {
             fetched = row;
@@ -218,8 +219,8 @@ void StatePage::keepFetchedPayload(events::StateRow& row) {
 
 void StatePage::showTable() {
     const int tab = m_tabs->currentIndex();
-    events::StateTable part =
-        tab < 0 ? events::StateTable() : m_report.tables[static_cast<std::size_t>(tab)];
+    diagnosis::StateTable part =
+        tab < 0 ? diagnosis::StateTable() : m_report.tables[static_cast<std::size_t>(tab)];
     const Filter filter(m_filter->text(), StateTableModel::filterFields(part));
     const std::size_t total = part.rows.size();
     const bool hasPayloads = part.payloads != StatePayloads::None;
@@ -237,10 +238,10 @@ void StatePage::showTable() {
 }
 
 void StatePage::updateComparedNodes() {
-    const events::StateTable& part = m_model->table();
+    const diagnosis::StateTable& part = m_model->table();
     const bool isComparable = part.payloads == StatePayloads::States;
     QStringList names;
-    for (const events::StateRow& row : part.rows) {
+    for (const diagnosis::StateRow& row : part.rows) {
         names << (isComparable ? TextFormat::nodeNames(row.nodes) : QStringList());
     }
     names.sort();
@@ -259,13 +260,13 @@ void StatePage::updateComparedNodes() {
     m_compare->setCurrentIndex(std::max(0, m_compare->findData(current)));
 }
 
-const events::StateRow* StatePage::selectedRow() const {
+const diagnosis::StateRow* StatePage::selectedRow() const {
     return m_model->rowAt(m_table->currentIndex().row());
 }
 
-const events::StateRow* StatePage::comparedRow() const {
+const diagnosis::StateRow* StatePage::comparedRow() const {
     const std::string node = TextFormat::unescapeNodeName(m_compare->currentData().toString());
-    for (const events::StateRow& row : m_model->table().rows) {
+    for (const diagnosis::StateRow& row : m_model->table().rows) {
         if (&row != selectedRow() && findRowOf(row.nodes, node) >= 0) {
             return &row;
         }
@@ -273,8 +274,8 @@ const events::StateRow* StatePage::comparedRow() const {
     return nullptr;
 }
 
-const events::StateRow* StatePage::incompleteRow() const {
-    for (const events::StateRow* row : {selectedRow(), comparedRow()}) {
+const diagnosis::StateRow* StatePage::incompleteRow() const {
+    for (const diagnosis::StateRow* row : {selectedRow(), comparedRow()}) {
         if (row != nullptr && !row->payload) {
             return row;
         }
@@ -283,9 +284,9 @@ const events::StateRow* StatePage::incompleteRow() const {
 }
 
 void StatePage::showSelection() {
-    const events::StateRow* row = selectedRow();
-    const events::StateRow* other = comparedRow();
-    const events::StateRow* incomplete = incompleteRow();
+    const diagnosis::StateRow* row = selectedRow();
+    const diagnosis::StateRow* other = comparedRow();
+    const diagnosis::StateRow* incomplete = incompleteRow();
     m_title->setText(row ? stateRowName(*row) : QString());
     m_fetch->setVisible(incomplete && !incomplete->fetchAddress.empty());
     setDisabledReason(*m_fetch, m_clock.replayReason());
@@ -313,8 +314,8 @@ void StatePage::showSelection() {
 }
 
 void StatePage::fetch() {
-    if (const events::StateRow* row = incompleteRow()) {
-        m_fetched.removeIf([](const events::StateRow& old) { return !old.payload; });
+    if (const diagnosis::StateRow* row = incompleteRow()) {
+        m_fetched.removeIf([](const diagnosis::StateRow& old) { return !old.payload; });
         m_fetched = m_fetched.mid(m_fetched.size() - 1) << *row;
         Q_EMIT fetchRequested(QString::fromStdString(row->fetchAddress));
     }
@@ -342,7 +343,7 @@ ExportTable StatePage::exportRows(RowScope which) const {
 }
 
 TablePage::RowContext StatePage::rowContext() const {
-    const events::StateRow* row = selectedRow();
+    const diagnosis::StateRow* row = selectedRow();
     return {row ? TextFormat::nodeNames(row->nodes) : QStringList(), std::nullopt};
 }
 

@@ -18,7 +18,7 @@ class FindingsModel;
 class PayloadView;
 class SessionClock;
 
-/// Shows the application state of the nodes, with one tab per events::StateTable. The states are
+/// Shows the application state of the nodes, with one tab per diagnosis::StateTable. The states are
 /// decoded on a worker thread, and only while the page is visible.
 class StatePage final : public TablePage {
     Q_OBJECT
@@ -37,23 +37,23 @@ Q_SIGNALS:
 private:
     QWidget* makeInspector(QWidget* parent);
     void startUpdate();
-    void setReport(events::StateReport report);
-    void keepFetchedPayload(events::StateRow& row);
+    void setReport(diagnosis::StateReport report);
+    void keepFetchedPayload(diagnosis::StateRow& row);
     void showTable();
     void updateComparedNodes();
     void showSelection();
-    const events::StateRow* selectedRow() const;
-    const events::StateRow* comparedRow() const;
+    const diagnosis::StateRow* selectedRow() const;
+    const diagnosis::StateRow* comparedRow() const;
     /// Returns the selected or the compared row if it lacks its payload, or else null.
-    const events::StateRow* incompleteRow() const;
+    const diagnosis::StateRow* incompleteRow() const;
     void fetch();
     void save();
 
     const FindingsModel& m_findings;
     const SessionClock& m_clock;
-    events::StateReport m_report;
+    diagnosis::StateReport m_report;
     /// The last two rows that the user has fetched. The next poll drops their payloads again.
-    QList<events::StateRow> m_fetched;
+    QList<diagnosis::StateRow> m_fetched;
     StateTableModel* m_model;
     QLabel* m_empty;
     QWidget* m_content;

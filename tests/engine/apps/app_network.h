@@ -64,9 +64,10 @@ public:
         if (!keys.empty()) {
             security.keyring = *wire::Keyring::create(keys, keys.front());
         }
-        testNode->appNode = std::make_unique<AppNode>(options, std::move(security),
-                                                      makeAppProtocol(protocol, appOptions),
-                                                      /*seed=*/number);
+        testNode->appNode = std::make_unique<AppNode>(
+            options, std::move(security),
+            protocol == "serf" ? makeSerfProtocol(appOptions) : makePlainProtocol(appOptions),
+            /*seed=*/number);
         m_nodes.push_back(std::move(testNode));
         TestAppNode& added = *m_nodes.back();
         added.appNode->start(m_now);

@@ -98,7 +98,7 @@ TEST(Incoming, HidesGossipKeys) {
     const AppOutput out = receiveMessage(encode(query), seen);
     const auto& message = std::get<AppMessage>(out.events.at(0));
     EXPECT_TRUE(message.bytes.empty());
-    EXPECT_EQ(message.kind, "Serf query");
+    EXPECT_EQ(message.kind, "gossip keys (redacted)");
 }
 
 TEST(Incoming, RebroadcastsLargestAllowedBroadcast) {

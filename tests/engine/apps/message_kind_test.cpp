@@ -1,10 +1,8 @@
 #include "engine/apps/message_kind.h"
 
-#include "engine/apps/alertmanager/alertmanager.h"
 #include "engine/apps/serf/serf_codec.h"
 #include "engine/apps/serf/serf_key_codec.h"
 #include "tests/engine/apps/vectors.h"
-#include "tests/support/alertmanager_state.h"
 #include "tests/support/serf_messages.h"
 
 namespace swimscope::apps {
@@ -17,25 +15,22 @@ TEST(MessageKind, DescribesContentTypes) {
     EXPECT_EQ(describeContentType("image/png"), "image/png");
 }
 
-TEST(MessageKind, RecognizesKnownApplications) {
-    const auto contents = vectorFile("captures_alertmanager.json");
-    for (const auto& vector : contents["vectors"]) {
-        if (vector["name"] == "part-silence") {
-            EXPECT_EQ(describeRawMessage(bytesFromHex(vector["part_hex"])), "Alertmanager silence");
+TEST(MessageKind, RecognizesSerfMessagesOfEveryVersion) {
+    for (const char* version : {"head", "v0.2.2"}) {
+        auto serf = serfVectors(version);
+        for (const char* name : {"query", "join-intent", "relay"}) {
+            EXPECT_TRUE(looksLikeSerfMessage(serf[name])) << version << ' ' << name;
         }
     }
-    EXPECT_EQ(describeRawMessage(bytesFromHex("0a036e666c")), "Alertmanager notification log");
-    EXPECT_EQ(describeRawMessage(test::encodePart({"silences:1", {}})), "Grafana silence");
-    auto serf = serfVectors("head");
-    EXPECT_EQ(describeRawMessage(serf["query"]), "Serf query");
-    EXPECT_EQ(describeRawMessage(serf["join-intent"]), "Serf join intent");
-    EXPECT_EQ(describeRawMessage(serf["relay"]), "Serf relay");
 }
 
-TEST(MessageKind, FallsBackToTextOrBytes) {
-    EXPECT_EQ(describeRawMessage(base::asBytes("hello")), "text");
-    EXPECT_EQ(describeRawMessage(base::Bytes{0x00, 0x80 + 1}), "bytes");
-    EXPECT_EQ(describeRawMessage(base::Bytes{0xff, 0xfe}), "bytes");
+TEST(MessageKind, TypeByteAndMsgpackMapAreNotEnoughForSerf) {
+    // The map is {Key: color, Value: red}.
+    base::Bytes message = bytesFromHex("0082a34b6579a5636f6c6f72a556616c7565a3726564");
+    for (message[0] = 0; message[0] <= 10; ++message[0]) {
+        EXPECT_FALSE(looksLikeSerfMessage(message)) << +message[0];
+        EXPECT_FALSE(containsKeys(message)) << +message[0];
+    }
 }
 
 TEST(MessageKind, DetectsMessagesWithKeys) {

@@ -7,26 +7,13 @@
 namespace swimscope::apps {
 namespace {
 
-TEST(AppProtocols, CreatesProtocolByName) {
-    AppOptions options;
-    options.nodeName = "us";
-    const auto plain = makeAppProtocol("plain", options);
-    ASSERT_TRUE(plain);
-    EXPECT_EQ(plain->name(), "plain");
-    const auto serf = makeAppProtocol("serf", options);
-    ASSERT_TRUE(serf);
-    EXPECT_EQ(serf->name(), "serf");
-    EXPECT_EQ(serf->delegateVersion(), 4);
-    EXPECT_FALSE(makeAppProtocol("klingon", options));
-}
-
-class Announcement : public testing::TestWithParam<const char*> {
+class Announcement : public testing::TestWithParam<std::unique_ptr<AppProtocol> (*)(AppOptions)> {
 protected:
     base::Bytes metaWith(Tags tags, std::size_t limit = kMaxMetaBytes) const {
         AppOptions options;
         options.tags = std::move(tags);
         options.swimscopeVersion = "0.1.0";
-        return makeAppProtocol(GetParam(), std::move(options))->nodeMeta(limit);
+        return GetParam()(std::move(options))->nodeMeta(limit);
     }
 };
 
@@ -49,7 +36,7 @@ TEST_P(Announcement, OmitsSwimscopeTagIfItDoesNotFit) {
 TEST_P(Announcement, OmitsSwimscopeTagWithoutVersion) {
     AppOptions options;
     options.tags = {{"role", "web"}};
-    EXPECT_FALSE(isSwimscope(makeAppProtocol(GetParam(), options)->nodeMeta(kMaxMetaBytes)));
+    EXPECT_FALSE(isSwimscope(GetParam()(options)->nodeMeta(kMaxMetaBytes)));
 }
 
 TEST_P(Announcement, GivenMetadataIsSentUnchanged) {
@@ -57,12 +44,13 @@ TEST_P(Announcement, GivenMetadataIsSentUnchanged) {
         AppOptions options;
         options.meta = base::toBytes(meta);
         options.swimscopeVersion = "0.1.0";
-        EXPECT_EQ(makeAppProtocol(GetParam(), options)->nodeMeta(kMaxMetaBytes),
-                  base::toBytes(meta));
+        EXPECT_EQ(GetParam()(options)->nodeMeta(kMaxMetaBytes), base::toBytes(meta));
     }
 }
 
-INSTANTIATE_TEST_SUITE_P(Dialects, Announcement, testing::Values("plain", "serf"));
+INSTANTIATE_TEST_SUITE_P(Protocols, Announcement,
+                         testing::Values(makePlainProtocol, makeSerfProtocol),
+                         [](const auto& test) { return std::string(test.param({})->name()); });
 
 TEST(PlainAnnouncement, LeavesRawMetadataUnchanged) {
     AppOptions options;

@@ -53,12 +53,6 @@ TEST(Tags, OtherMetadataHasNoTags) {
     EXPECT_TRUE(readTags(base::Bytes{0x01, '=', 0x02}).empty());
 }
 
-TEST(Tags, DecodesDskitZone) {
-    EXPECT_EQ(readTags(base::Bytes{1, 1, 2, 'e', 'u'}), (Tags{{"zone", "eu"}}));
-    EXPECT_EQ(readTags(base::Bytes{1, 2, 1, 'a'}), (Tags{{"routing", "bridge"}, {"zone", "a"}}));
-    EXPECT_TRUE(readTags(base::Bytes{1, 1, 3, 'e', 'u'}).empty());
-}
-
 TEST(Tags, EmptyMapIsNotDisplayed) {
     EXPECT_TRUE(displayableMeta(encodeTagMap({})).empty());
     const base::Bytes tagged = encodeTagMap({{"a", "1"}});

@@ -11,6 +11,7 @@
 #include "engine/swim/membership/transition.h"
 #include "tests/support/analyzer_fixture.h"
 #include "tests/support/path_probes.h"
+#include "tests/support/product_state.h"
 
 namespace swimscope::diagnosis {
 namespace {
@@ -238,7 +239,7 @@ TEST(Analyzer, ListsUndecodedApplicationState) {
         view.state(view.build()->observer == "n1" ? base::toBytes("hello") : base::Bytes());
     });
     EXPECT_EQ(scenario.status().find("n1")->evaluation()->undecodedParts,
-              (std::vector<apps::UndecodedPart>{{"", 5}}));
+              (std::vector<poller::UndecodedPart>{{"", 5}}));
     EXPECT_TRUE(scenario.status().find("n2")->evaluation()->undecodedParts.empty());
 }
 
@@ -1421,7 +1422,7 @@ TEST(Analyzer, DetectsStaleLeaveIntentFromLamportTimes) {
             view.state(state(view.build()->observer == "n2" ? 3 : 7));
         });
     }
-    EXPECT_EQ(scenario.text(CauseCode::StaleLeaveIntent),
+    EXPECT_EQ(scenario.text(test::findCause("stale-leave-intent")),
               "Stale leave intent: n1 lists running node n2 as leaving");
 }
 
@@ -1438,7 +1439,7 @@ TEST(Analyzer, StaleLeaveIntentPersistsAfterPushPull) {
                 view.state(apps::encode(made));
             });
         }
-        return scenario.count(CauseCode::StaleLeaveIntent);
+        return scenario.count(test::findCause("stale-leave-intent"));
     };
     EXPECT_EQ(rounds(), 1u) << scenario.dump();
     atN2 = 7;
@@ -1463,7 +1464,7 @@ TEST(Analyzer, DetectsStaleLeaveIntentInAnyPollOrder) {
     // confirms the finding.
     ASSERT_TRUE(scenario.status().undecidedUntil);
     analysis(scenario.wait(*scenario.status().undecidedUntil - scenario.status().at));
-    EXPECT_EQ(scenario.count(CauseCode::StaleLeaveIntent), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.count(test::findCause("stale-leave-intent")), 1u) << scenario.dump();
 }
 
 TEST(Analyzer, RestartsUnderNewNamesAreOneCrashLoop) {

@@ -3,6 +3,7 @@
 
 #include "engine/apps/serf/serf_state_codec.h"
 #include "engine/diagnosis/limits.h"
+#include "engine/products/products.h"
 #include "tests/support/allocated_bytes.h"
 #include "tests/support/analyzer_fixture.h"
 
@@ -66,7 +67,7 @@ TEST(DepartedNodes, ReapIsReportedOnceAlthoughAStaleViewListsTheNode) {
 }
 
 TEST(DepartedNodes, MemoryUseDoesNotDependOnTheNumberOfFormerNames) {
-    Analyzer analyzer;
+    Analyzer analyzer{products::all()};
     base::Instant now(100s);
     const auto nameOf = [](int number) { return "worker-" + std::to_string(number); };
     std::vector<std::size_t> sizes;
@@ -105,7 +106,7 @@ TEST(DepartedNodes, MemoryUseDoesNotDependOnTheNumberOfFormerNames) {
 }
 
 TEST(DepartedNodes, FormerSerfNodesLeaveRoomForANewNode) {
-    Analyzer analyzer;
+    Analyzer analyzer{products::all()};
     base::Instant now(100s);
     std::vector<std::string> names;
     const auto listNames = [&](test::ViewBuilder& view) {

@@ -2,6 +2,7 @@
 
 #include "engine/poller/doctor/endpoint_checker.h"
 #include "engine/poller/limits.h"
+#include "engine/products/products.h"
 #include "tests/support/polled_cluster.h"
 #include "tests/support/scripted_peer.h"
 #include "tests/support/securities.h"
@@ -39,7 +40,7 @@ std::string joinLines(const std::vector<base::Phrase>& lines) {
 std::optional<EndpointDiagnosis> diagnoseAt(ScriptedPeer& peer, std::string at = kAddress,
                                             std::string name = {}) {
     const auto check = peer.checkEndpoint(std::move(at), std::move(name));
-    return check ? std::optional(diagnoseEndpoint(*check)) : std::nullopt;
+    return check ? std::optional(diagnoseEndpoint(*check, products::all())) : std::nullopt;
 }
 
 std::string_view causeLabel(const std::optional<CauseCode>& cause) {
@@ -79,7 +80,8 @@ EndpointDiagnosis diagnoseForJoin(const FakeMember& member, std::optional<base::
     options.self = self;
     ScriptedPeer peer(options);
     member.attachTo(peer);
-    return diagnoseEndpoint(*peer.checkEndpoint(kAddress, {}, /*checkInbound=*/true));
+    return diagnoseEndpoint(*peer.checkEndpoint(kAddress, {}, /*checkInbound=*/true),
+                            products::all());
 }
 
 TEST(EndpointDiagnosis, ChecksInboundReachabilityBeforeJoin) {
@@ -418,7 +420,7 @@ TEST(EndpointDiagnosis, ReportsRejectedLocalVersions) {
         peer.run();
         const auto check = peer.checkResult();
         ASSERT_TRUE(check);
-        const EndpointDiagnosis finding = diagnoseEndpoint(*check);
+        const EndpointDiagnosis finding = diagnoseEndpoint(*check, products::all());
         EXPECT_EQ(finding.cause == CauseCode::VersionDiffers, local == plain);
         EXPECT_EQ(preventsJoin(finding), local == plain) << finding.text.english();
     }
@@ -488,7 +490,7 @@ EndpointDiagnosis diagnoseNode(ScriptedPeer& peer) {
     peer.command(1, poller::CheckEndpoint{
                         .address = kAddress, .name = {}, .scope = poller::CheckScope::Node});
     peer.run();
-    return diagnoseEndpoint(*peer.checkResult());
+    return diagnoseEndpoint(*peer.checkResult(), products::all());
 }
 
 bool hasCandidate(const EndpointDiagnosis& finding, CauseCode cause) {
@@ -737,7 +739,8 @@ std::optional<CauseCode> diagnoseSimulatedHost(
     polled.run(poller::CheckEndpoint{polled.addressOf(sim::HostId{2}), ""});
     const auto results = polled.all<poller::EndpointChecked>();
     EXPECT_EQ(results.size(), 1u);
-    return results.empty() ? CauseCode::Unreachable : diagnoseEndpoint(*results[0].result).cause;
+    return results.empty() ? CauseCode::Unreachable
+                           : diagnoseEndpoint(*results[0].result, products::all()).cause;
 }
 
 TEST(EndpointDiagnosis, DiagnosesSimulatedHosts) {

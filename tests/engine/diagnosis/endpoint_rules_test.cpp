@@ -21,7 +21,7 @@ TEST(EndpointRules, NoCauseWithoutSymptoms) {
 }
 
 TEST(EndpointRules, RequiredSignsSelectTheirCause) {
-    for (const Rule& rule : allRules()) {
+    for (const Rule& rule : builtinRules()) {
         const auto& cause = rule.endpoint;
         if (!cause.report || rule.kind == RuleKind::Symptom) {
             continue;

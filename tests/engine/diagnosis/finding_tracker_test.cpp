@@ -239,7 +239,7 @@ TEST_P(Account, ExpectedCountReportsANodeThatNeverJoined) {
     inject(sim::Kill{3}, 40s);
     ASSERT_EQ(status().findings.size(), 1u);
     EXPECT_EQ(status().findings[0].cause, CauseCode::Dead);
-    EXPECT_EQ(status().findings[0].relatedCauses, std::vector{CauseCode::TooFewNodes});
+    EXPECT_EQ(status().findings[0].relatedCauses, std::vector<CauseCode>{CauseCode::TooFewNodes});
 }
 
 TEST_P(Account, GivenAddressWithoutANodeIsAWarning) {
@@ -308,7 +308,7 @@ TEST(FindingTracker, NodeThatLeftBeforeARestartIsNotDead) {
 }
 
 TEST(FindingTracker, EveryPossibleCauseHasAName) {
-    for (const Rule& rule : allRules()) {
+    for (const Rule& rule : builtinRules()) {
         EXPECT_EQ(rule.candidate.name.empty(), rule.candidate.requiresAny.isEmpty()) << rule.code;
     }
 }

@@ -96,7 +96,7 @@ TEST(PodRules, LoneIngesterIsNotInTheRing) {
         }
         scenario.pollAll(group, [&ring](test::ViewBuilder& view) { view.state(ring.build()); });
     }
-    EXPECT_EQ(scenario.status().rings.at(0).rows.size(), 2u);
+    EXPECT_EQ(test::readRings(scenario.status()).at(0).rows.size(), 2u);
 }
 
 TEST(PodRules, DeletedLonePodIsNotADeadNode) {

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/diagnosis/analyzer.h"
+#include "engine/products/products.h"
 #include "tests/support/analyzed_cluster.h"
 #include "tests/support/same_status.h"
 
@@ -24,7 +25,7 @@ struct RecordedCall {
 std::vector<RecordedCall> recordIncident(std::uint64_t seed) {
     test::AnalyzedCluster analysis(test::convergedCluster(7, seed));
     sim::Cluster& cluster = analysis.polled.cluster;
-    Analyzer live;
+    Analyzer live{products::all()};
     std::vector<RecordedCall> calls;
     const auto apply = [&](const Input& input) {
         live.apply(cluster.now(), input);
@@ -67,7 +68,7 @@ TEST(AnalyzerReplay, RecordedInputsReproduceEveryStatus) {
             return call.status && !call.status->partitions.empty() &&
                    call.status->find("n-0007")->isAcknowledged();
         }));
-        Analyzer replay;
+        Analyzer replay{products::all()};
         for (const RecordedCall& call : calls) {
             if (call.input) {
                 replay.apply(call.at, *call.input);

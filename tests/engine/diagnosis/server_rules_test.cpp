@@ -5,6 +5,7 @@
 
 #include "engine/apps/serf/serf_state_codec.h"
 #include "engine/diagnosis/thresholds.h"
+#include "engine/products/products.h"
 #include "tests/support/analyzer_fixture.h"
 #include "tests/support/path_probes.h"
 
@@ -95,8 +96,8 @@ TEST(ServerRules, SummarizesLanAndWanPools) {
     wan.leaders = {};
     pollConsul(scenario, {lan, wan});
     EXPECT_EQ(scenario.status().pools,
-              (std::vector<PoolSummary>{{"Consul", "LAN", {"dc1"}, 5, 3, 3, "s3", 2},
-                                        {"Consul", "WAN", {"dc1"}, 3, 3, 3, "", 0}}));
+              (std::vector<PoolSummary>{{"Consul", "LAN", {"dc1"}, 5, 3, 3, "s3", 2, true},
+                                        {"Consul", "WAN", {"dc1"}, 3, 3, 3, "", 0, true}}));
     EXPECT_EQ(scenario.count(CauseCode::NoQuorum) + scenario.count(CauseCode::ServerLost), 0u);
 }
 
@@ -210,8 +211,8 @@ TEST(ServerRules, LookupShowsThatReapedNodeWasClient) {
     pollConsul(scenario, {pool});
     EXPECT_EQ(scenario.text(CauseCode::ServerLost), "Fewer Consul servers than expected in dc1");
     const apps::Tags client{{"role", "node"}, {"dc", "dc1"}};
-    scenario.feed(apps::SerfMemberAddress{
-        .name = "c1", .address = {}, .role = apps::describeMember(apps::encodeTagMap(client))});
+    scenario.feed(
+        apps::SerfMemberAddress{.name = "c1", .address = {}, .meta = apps::encodeTagMap(client)});
     EXPECT_EQ(scenario.text(CauseCode::ServerLost), "Consul server lost in dc1: s3");
 }
 
@@ -318,7 +319,7 @@ TEST(ServerRules, HungNomadServerCountsAgainstTheQuorum) {
     EXPECT_EQ(scenario.text(CauseCode::Dead), "Node down: s2.eu (connection refused)");
     EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
     scenario.feed(test::makeSilentSeries(scenario.now(), "s3.eu"));
-    EXPECT_EQ(scenario.findings().at(0).relatedCauses, std::vector{CauseCode::Hung})
+    EXPECT_EQ(scenario.findings().at(0).relatedCauses, std::vector<CauseCode>{CauseCode::Hung})
         << scenario.dump();
     EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 1u) << scenario.dump();
 }
@@ -366,14 +367,15 @@ TEST(ServerRules, LostQuorumContinuesTheFindingOfTheDeadServers) {
     pollWithDeadServers(scenario, {});
     pollWithDeadServers(scenario, {"s3"});
     scenario.wait(1s).feedNoResponse("s2", poller::FetchError::Refused);
-    EXPECT_EQ(scenario.findings().at(0).relatedCauses, std::vector{CauseCode::ServerLost})
+    EXPECT_EQ(scenario.findings().at(0).relatedCauses,
+              std::vector<CauseCode>{CauseCode::ServerLost})
         << scenario.dump();
     pollWithDeadServers(scenario, {"s2", "s3"});
     const ClusterStatus& status = scenario.status();
     EXPECT_EQ(status.findings.at(0).cause, CauseCode::NoQuorum);
     EXPECT_TRUE(status.headline.text.english().starts_with("No quorum"));
     EXPECT_EQ(status.findings.size(), 2u) << "one for each failure";
-    EXPECT_EQ(status.findings.at(0).relatedCauses, std::vector{CauseCode::Dead});
+    EXPECT_EQ(status.findings.at(0).relatedCauses, std::vector<CauseCode>{CauseCode::Dead});
 }
 
 TEST(ServerRules, ReportsNoQuorumOnlyAfterContactingServersThatFailedBeforeMonitoring) {
@@ -464,8 +466,8 @@ TEST(ServerRules, UnjoinedServerDoesNotGetItsOwnServerCount) {
 TEST(ServerRules, TcpOnlySessionListsSerfStatusesAsNotChecked) {
     test::AnalyzerFixture scenario;
     const auto countChecks = [&scenario] {
-        return std::ranges::count(scenario.status().checks, Check::Kind::SerfStatuses,
-                                  &Check::kind);
+        return std::ranges::count(scenario.status().checks, std::string("serf-statuses"),
+                                  &Check::name);
     };
     pollConsul(scenario, {makeConsulServers(3)});
     EXPECT_EQ(countChecks(), 1);

@@ -8,14 +8,14 @@
 namespace swimscope::events {
 namespace {
 
-std::string decodeToText(base::BytesView bytes) {
-    const auto decoded = decodePayload(bytes);
+std::string decodeToText(base::BytesView bytes, std::string_view product = "plain") {
+    const auto decoded = decodePayload(bytes, product);
     return decoded ? decoded->format + " " + decoded->json : "not decoded";
 }
 
 TEST(PayloadDecoder, DecodesMsgpackAndSerfMessages) {
     EXPECT_EQ(decodeToText(base::Bytes{0x81, 0xa1, 'a', 1}), R"(msgpack {"a":1})");
-    EXPECT_EQ(decodeToText(apps::encode(apps::SerfJoin{7, "n1"})),
+    EXPECT_EQ(decodeToText(apps::encode(apps::SerfJoin{7, "n1"}), "consul"),
               R"(Serf join intent {"LTime":7,"Node":"n1"})");
     EXPECT_EQ(decodeToText(base::asBytes("hello")), "not decoded");
     EXPECT_EQ(decodeToText({}), "not decoded");
@@ -28,7 +28,7 @@ TEST(PayloadDecoder, DecodesAlertmanagerSilence) {
     base::Bytes record;
     test::appendProtoField(record, 1, silence);
     record.insert(record.begin(), static_cast<std::uint8_t>(record.size()));
-    EXPECT_EQ(decodeToText(test::encodePart({"sil", record})),
+    EXPECT_EQ(decodeToText(test::encodePart({"sil", record}), "alertmanager"),
               R"(Alertmanager silence {"key":"sil","data":[{"id":"id-1","matchers":"",)"
               R"("startsAt":"","endsAt":"","createdBy":"","comment":"maintenance"}]})");
 }
@@ -38,14 +38,24 @@ TEST(PayloadDecoder, ShowsUndecodableDskitValueInHex) {
     test::appendProtoField(pair, 1, "ring");
     test::appendProtoField(pair, 2, base::Bytes{0xff});
     test::appendProtoField(pair, 3, "ringDesc");
-    EXPECT_EQ(decodeToText(pair),
+    EXPECT_EQ(decodeToText(pair, "dskit"),
               R"(dskit {"key":"ring","codec":"ringDesc","deleted":false,"value":"0xff"})");
+}
+
+TEST(PayloadDecoder, AppliesOnlyTheDecoderOfTheClustersProduct) {
+    base::Bytes threeStrings;
+    for (const int field : {1, 2, 3}) {
+        test::appendProtoField(threeStrings, field, "sil");
+    }
+    EXPECT_EQ(decodeToText(threeStrings), "not decoded");
+    EXPECT_EQ(decodeToText(threeStrings, "serf"), "not decoded");
+    EXPECT_EQ(decodeToText(apps::encode(apps::SerfJoin{7, "n1"})), "not decoded");
 }
 
 TEST(PayloadDecoder, RefusesKeyQueries) {
     apps::SerfQuery query;
     query.name = "_serf_install-key";
-    EXPECT_EQ(decodeToText(apps::encode(query)), "not decoded");
+    EXPECT_EQ(decodeToText(apps::encode(query), "serf"), "not decoded");
 }
 
 }  // namespace

@@ -4,7 +4,6 @@
 
 #include "engine/apps/display_tags.h"
 #include "engine/apps/serf/serf_state_codec.h"
-#include "engine/events/payload_decoder.h"
 #include "engine/poller/fetch/fetch_response.h"
 #include "engine/wire/stream_codec.h"
 #include "tests/support/alertmanager_state.h"
@@ -14,11 +13,17 @@
 namespace swimscope::events {
 namespace {
 
+using diagnosis::StateCell;
+using diagnosis::StateColumn;
+using diagnosis::StateReport;
+using diagnosis::StateRow;
+using diagnosis::StateTable;
+
 poller::MemberViewRef makeStateView(const std::string& node, std::string_view state,
                                     poller::StateOmission omitted = {}) {
     poller::MemberView view = *test::ViewBuilder(node).state(base::toBytes(state)).build();
     view.omitted = omitted;
-    return std::make_shared<poller::MemberView>(view);
+    return test::decodeView(std::make_shared<poller::MemberView>(view));
 }
 
 /// Returns the cells of a column, each followed by "!" if it is marked and otherwise by ";".
@@ -28,7 +33,7 @@ std::string joinColumn(const StateTable& table, std::string_view key) {
     std::string text;
     for (const StateRow& row : table.rows) {
         const StateCell& cell = row.cells.at(static_cast<std::size_t>(column));
-        text += formatStateValue(cell.value).english() + (cell.isMarked ? "!" : ";");
+        text += diagnosis::formatStateValue(cell.value).english() + (cell.isMarked ? "!" : ";");
     }
     return text;
 }
@@ -73,23 +78,24 @@ TEST(StateReport, ComparesOmittedStatesWithoutShowingContent) {
     EXPECT_TRUE(report.notes.at(0).english().starts_with("The state of c was not stored"));
 }
 
-TEST(StateReport, MarksSerfClocksAndHidesFiller) {
+TEST(StateReport, MarksSerfClocksAndHidesKeys) {
     apps::SerfPushPull state;
     const base::Bytes behind = apps::encode(state);
     state.eventLTime = 5;
-    state.events = {apps::SerfEventSlot{4, {{"deploy", base::Bytes(3)}}}};
-    const StateReport report = describeState(
-        {{makeStateView("a", base::asText(behind)),
-          makeStateView("b", base::asText(apps::encode(state)), {.isRedacted = true})}});
+    state.events = {
+        apps::SerfEventSlot{4, {{"deploy", base::Bytes{7, 0x81, 0xa3, 'K', 'e', 'y', 0xa1, 1}}}}};
+    const StateReport report =
+        describeState({{makeStateView("a", base::asText(behind)),
+                        makeStateView("b", base::asText(apps::encode(state)))}});
     EXPECT_EQ(joinColumn(report.tables.at(0), "eventClock"), "0!5;");
-    EXPECT_EQ(joinColumn(report.tables.at(1), "bytes"), "3 bytes;");
+    EXPECT_EQ(joinColumn(report.tables.at(1), "bytes"), "8 bytes;");
     EXPECT_FALSE(report.tables[1].rows.at(0).payload);
 }
 
 TEST(StateReport, ListsTheReplicasThatLackEachSilence) {
     const StateReport report = describeState(
         {{makeStateView("a", base::asText(loadAlertmanagerState("am034-silences.bin"))),
-          makeStateView("b", base::asText(apps::encodeUserState(apps::AlertmanagerState())))}});
+          makeStateView("b", base::asText(test::AlertmanagerBuilder().build()))}});
     EXPECT_EQ(joinColumn(report.tables.at(0), "missingOn"), "b!b!");
     EXPECT_NE(joinColumn(report.tables[0], "matchers").find(R"(env!~"dev|test")"),
               std::string::npos);
@@ -98,16 +104,9 @@ TEST(StateReport, ListsTheReplicasThatLackEachSilence) {
 
 TEST(StateReport, ShowsAllMatcherSets) {
     const base::Bytes original = loadAlertmanagerState("am034-two-matcher-sets.bin");
-    for (const base::Bytes& state :
-         {original, apps::encodeUserState(apps::decodeUserState(original))}) {
-        EXPECT_EQ(
-            joinColumn(describeState({{makeStateView("a", base::asText(state))}}).tables.at(0),
-                       "matchers"),
-            R"(alertname="A" or team="db";)");
-    }
-    EXPECT_TRUE(summarizeSilences(test::encodePart(apps::decodeFullState(original)->back()))
-                    .english()
-                    .starts_with(R"(alertname="A" or team="db" until 2026-)"));
+    EXPECT_EQ(joinColumn(describeState({{makeStateView("a", base::asText(original))}}).tables.at(0),
+                         "matchers"),
+              R"(alertname="A" or team="db";)");
 }
 
 TEST(StateReport, ALastingDifferenceIsACheckAndNotAFinding) {

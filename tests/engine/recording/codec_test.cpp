@@ -7,10 +7,11 @@
 #include "engine/apps/serf/coordinate.h"
 #include "engine/apps/serf/serf_codec.h"
 #include "engine/apps/serf/serf_state_codec.h"
-#include "engine/apps/user_state.h"
+#include "engine/products/products.h"
 #include "engine/recording/codec/segment_codec.h"
 #include "engine/recording/codec/text_codec.h"
 #include "tests/support/analyzed_cluster.h"
+#include "tests/support/product_state.h"
 #include "tests/support/random_values.h"
 #include "tests/support/ring_state.h"
 #include "tests/support/segment_replay.h"
@@ -37,7 +38,7 @@ Entry makeEntry(Content content, base::Duration at = 1s) {
 }
 
 Entry makeFetch(const ViewBuilder& view, base::Duration at = 1s) {
-    return makeEntry(Input(view.buildEvent()), at);
+    return makeEntry(Input(poller::FetchSucceeded{test::decodeView(view)}), at);
 }
 
 base::Bytes encodeAll(const Entries& entries, bool includePayloads = true) {
@@ -82,10 +83,10 @@ bool containsText(base::BytesView bytes, std::string_view text) {
     return base::asText(bytes).find(text) != std::string_view::npos;
 }
 
-base::Bytes roundTripState(const base::Bytes& state, bool includePayloads) {
+poller::DecodedStateRef roundTripState(const base::Bytes& state, bool includePayloads) {
     const Entries decoded =
         decodeAll(encodeAll({makeFetch(ViewBuilder("a").state(state))}, includePayloads));
-    return getInput<poller::FetchSucceeded>(decoded.at(0)).view->userState;
+    return getInput<poller::FetchSucceeded>(decoded.at(0)).view->state;
 }
 
 /// Returns the number of bytes that `next` adds to a segment that contains `entries`.
@@ -161,7 +162,7 @@ Entries recordNodeFailure(std::size_t nodes, base::Duration duration) {
     test::AnalyzedCluster analysis(options);
     sim::Cluster& cluster = analysis.polled.cluster;
     Entries entries;
-    diagnosis::Analyzer analyzer;
+    diagnosis::Analyzer analyzer{products::all()};
     analysis.polled.onEvent = [&](const poller::PollerEvent& event) {
         if (const auto input = diagnosis::toInput(event)) {
             analyzer.apply(cluster.now(), *input);
@@ -190,7 +191,7 @@ TEST(SegmentCodec, RoundTripsEveryFieldOfEveryRecordedType) {
 TEST(SegmentCodec, RoundTripsASimulatedIncident) {
     const Entries entries = recordNodeFailure(5, 30s);
     const auto analyze = [](const Entries& steps) {
-        diagnosis::Analyzer analyzer;
+        diagnosis::Analyzer analyzer{products::all()};
         std::vector<std::vector<diagnosis::Finding>> findings;
         for (const Entry& entry : steps) {
             if (const auto* input = std::get_if<Input>(&entry.content)) {
@@ -258,10 +259,8 @@ TEST(SegmentCodec, RestoresApplicationState) {
         {{"silences:2", {}}, {"flushlog:1", {1, 2}}, {"notificationlog:1", {9}}});
     for (const base::Bytes& state :
          {makeSerfState(), makeRingState(100), makeAlertmanagerState("maintenance"), grafana}) {
-        const apps::UserState original = apps::decodeUserState(state);
-        EXPECT_NE(apps::userStateName(original), "");
-        EXPECT_EQ(dumpFields(apps::decodeUserState(roundTripState(state, true))),
-                  dumpFields(original));
+        ASSERT_TRUE(test::decodeState(state));
+        EXPECT_EQ(dumpFields(roundTripState(state, true)), dumpFields(test::decodeState(state)));
     }
 }
 
@@ -324,13 +323,17 @@ TEST(SegmentCodec, KeepsOnlyTheSizeOfPayloadsByDefault) {
 }
 
 TEST(SegmentCodec, KeepsWhatTheAnalyzerReadsWithoutPayloads) {
-    const base::Bytes serf = roundTripState(makeSerfState(), false);
-    EXPECT_EQ(dumpFields(apps::summarizeSerfPushPull(serf)),
-              dumpFields(apps::summarizeSerfPushPull(makeSerfState())));
+    const poller::DecodedStateRef serf = roundTripState(makeSerfState(), false);
+    for (const char* table : {"clock", "status", "left"}) {
+        EXPECT_FALSE(serf->records(table).empty()) << table;
+        EXPECT_EQ(dumpFields(serf->records(table)),
+                  dumpFields(test::decodeState(makeSerfState())->records(table)));
+    }
 
-    const std::string quoted(90, 'x');
-    const base::Bytes silences =
-        roundTripState(makeAlertmanagerState(quoted + std::string(kSecret)), false);
+    const std::string quoted(96, 'x');
+    const base::Bytes silences = encodeAll(
+        {makeFetch(ViewBuilder("a").state(makeAlertmanagerState(quoted + std::string(kSecret))))},
+        false);
     EXPECT_TRUE(containsText(silences, quoted));
     EXPECT_FALSE(containsText(silences, kSecret));
 }
@@ -372,7 +375,7 @@ TEST(SegmentCodec, StartsOverWhenTheDefinitionsGrowTooLarge) {
 /// Decodes records that are given in hexadecimal and follow a valid header.
 bool isValidAfterHeader(const std::string& hex) {
     base::Bytes bytes;
-    EXPECT_TRUE(base::fromHex("0a020802" + hex, bytes));
+    EXPECT_TRUE(base::fromHex("0a020803" + hex, bytes));
     return test::replaySegment(bytes);
 }
 
@@ -380,7 +383,7 @@ TEST(SegmentCodec, SkipsUnknownRecordsAndEntries) {
     base::Bytes bytes;
     // An unknown record, an unknown entry at 5 ns, and a keyframe 1 ns later.
     ASSERT_TRUE(
-        base::fromHex("0a020802"
+        base::fromHex("0a020803"
                       "7a0100"
                       "1a04080a7a00"
                       "1a0408023200",
@@ -398,7 +401,7 @@ TEST(SegmentCodec, LimitsRecordsWithoutAnEntry) {
         }
         return repeated;
     };
-    for (const char* record : {"7a00", "0a020802"}) {
+    for (const char* record : {"7a00", "0a020803"}) {
         EXPECT_TRUE(isValidAfterHeader(repeat(record, 100)));
         EXPECT_FALSE(isValidAfterHeader(repeat(record, 110'000)));
     }
@@ -436,15 +439,6 @@ TEST(SegmentCodec, NeverWritesWhatTheReaderRejects) {
     }
 }
 
-TEST(SegmentCodec, KeepsOnlyTheSizeOfAStateWithTooManyTokens) {
-    apps::RingInstance instance;
-    instance.id = "a";
-    instance.tokenCount = 9'000'000;
-    const base::Bytes state = apps::encodeUserState(apps::RingState{{{"ring", {instance}}}, {}});
-    const Entries decoded = decodeAll(encodeAll({makeFetch(ViewBuilder("a").state(state))}));
-    EXPECT_EQ(getInput<poller::FetchSucceeded>(decoded.at(0)).view->omitted.size, state.size());
-}
-
 TEST(SegmentCodec, StreamHasAllCountersOfTheLocalNode) {
     swim::Counters counters;
     std::uint64_t number = 0;
@@ -466,7 +460,7 @@ TEST(SegmentCodec, StreamHasAllCountersOfTheLocalNode) {
 }
 
 TEST(SegmentCodec, ReportsANewerVersion) {
-    const base::Bytes header{0x0a, 2, 8, 3};
+    const base::Bytes header{0x0a, 2, 8, 4};
     base::BytesView bytes = header;
     const auto result = SegmentDecoder().decode(bytes);
     ASSERT_FALSE(result);

@@ -7,6 +7,7 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/products/products.h"
 #include "tests/support/recorded_inputs.h"
 
 namespace swimscope::recording {
@@ -39,7 +40,7 @@ std::string formatRevision(const diagnosis::Finding& finding) {
 /// Returns the revisions of the findings, the numbers of changes, and the final verdicts.
 std::string diagnoseIncident(const std::filesystem::path& file) {
     std::ostringstream text;
-    diagnosis::Analyzer analyzer;
+    diagnosis::Analyzer analyzer{products::all()};
     diagnosis::ClusterStatusRef first;
     diagnosis::ClusterStatusRef last;
     // The number and the last revision of each finding, by ID.

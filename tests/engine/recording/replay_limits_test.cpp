@@ -2,8 +2,10 @@
 #include <gtest/gtest.h>
 
 #include "engine/diagnosis/analyzer.h"
+#include "engine/products/products.h"
 #include "engine/recording/replayer.h"
 #include "engine/recording/session_writer.h"
+#include "tests/support/alertmanager_state.h"
 #include "tests/support/status_entry.h"
 #include "tests/support/view_builder.h"
 
@@ -16,12 +18,13 @@ class CraftedRecording : public testing::Test {
 protected:
     CraftedRecording() { writer.add({{}, {}, Keyframe{}}); }
 
-    /// Adds a poll with 50 kB of state, of which the recording has only the size.
+    /// Adds a poll with 50 kB of state, which the recording stores only once.
     void addPoll(int observer) {
         const std::string name = "n" + std::to_string(observer);
-        const apps::RingState state{{}, {{"key", 50'000}}};
-        const auto view = test::ViewBuilder(name).alive(name).state(apps::encodeUserState(state));
-        const diagnosis::Input input = view.buildEvent();
+        const auto state =
+            test::AlertmanagerBuilder().notification(std::string(50'000, 'g'), "r", {}).build();
+        const diagnosis::Input input = poller::FetchSucceeded{
+            analyzer.decodeState(test::ViewBuilder(name).alive(name).state(state))};
         analyzer.apply({}, input);
         writer.add({{}, {}, input});
         writer.add({{}, {}, events::SessionEvent(events::StatusUpdated{analyzer.evaluate({})})});
@@ -36,7 +39,7 @@ protected:
         return Replayer(*store, limits).seek(base::WallTime{})->damage.english();
     }
 
-    diagnosis::Analyzer analyzer;
+    diagnosis::Analyzer analyzer{products::all()};
     SessionWriter writer{RecordingSettings{}};
 };
 

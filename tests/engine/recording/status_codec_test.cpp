@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/products/products.h"
 #include "engine/recording/codec/segment_codec.h"
 #include "engine/recording/store/database.h"
 #include "tests/support/recorded_cluster.h"
@@ -50,9 +51,9 @@ ClusterStatus makeRandomStatus(test::ValueGenerator& values) {
         ((fields = values.make<Fields>()), ...);
     };
     fill(status.at, status.connectionLostSince, status.isPaused, status.partitions, status.findings,
-         status.pendingNodes, status.probeRequests, status.pools, status.rings, status.isForwarded,
-         status.checks, status.skippedNodeCount, status.failedPollCount, status.headline,
-         status.undecidedUntil);
+         status.pendingNodes, status.probeRequests, status.pools, status.productId,
+         status.mergedState, status.isForwarded, status.checks, status.skippedNodeCount,
+         status.failedPollCount, status.headline, status.undecidedUntil);
     status.successors[values.make<std::string>()] = values.make<std::string>();
     status.podNames[values.make<std::string>()] = values.make<std::string>();
     status.stateVersions[values.make<std::string>()] = values.make<diagnosis::StateVersion>();
@@ -80,7 +81,7 @@ TEST(StatusCodec, FollowsRandomChangesOfTheMatrix) {
     constexpr std::uint64_t kSeed = 1;
     SCOPED_TRACE("seed " + std::to_string(kSeed));
     base::Random random(kSeed);
-    diagnosis::Analyzer analyzer;
+    diagnosis::Analyzer analyzer{products::all()};
     analyzer.apply({}, poller::PollProgress{.interval = 5s});
     Pipe pipe;
     // A remote session records the statuses that it has decoded.
@@ -118,7 +119,7 @@ TEST(StatusCodec, SizeOfADeltaDoesNotDependOnTheNumberOfNodes) {
     for (int i = 0; i < 500; ++i) {
         view.alive("node-" + std::to_string(i));
     }
-    diagnosis::Analyzer analyzer;
+    diagnosis::Analyzer analyzer{products::all()};
     Pipe pipe;
     ClusterStatusRef previous;
     for (const base::Duration time : {1s, 2s, 3s}) {

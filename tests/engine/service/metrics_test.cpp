@@ -4,6 +4,8 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/products/products.h"
+
 namespace swimscope::service {
 namespace {
 
@@ -85,15 +87,15 @@ TEST_F(Metrics, VerdictsExistOnlyWhileTheyAreCurrent) {
 TEST_F(Metrics, TheWorstCaseOfAThousandNodesHasAtMost400SeriesAndEveryCount) {
     for (std::size_t i = 0; i < 1000; ++i) {
         addDeadNode("node-" + std::to_string(i));
-        addFinding(static_cast<CauseCode>(i / 3 % diagnosis::kCauseCodeCount),
+        addFinding(products::all().causes()[i / 3 % products::all().causes().size()],
                    static_cast<Severity>(i % 3), "node-" + std::to_string(i));
     }
-    m_status.pools.emplace_back().application = "Consul";
+    m_status.pools.emplace_back().hasServers = true;
     publish();
     finishRound(1);
     EXPECT_LE(scrape("{cluster=\"prod\"").size(), 400U);
     EXPECT_EQ(scrape("").size() - scrape("{cluster=\"prod\"").size(), 3U);
-    EXPECT_EQ(scrape("swimscope_findings{").size(), 3 * diagnosis::kCauseCodeCount);
+    EXPECT_EQ(scrape("swimscope_findings{").size(), 3 * products::all().causes().size());
     EXPECT_FALSE(scrape("swimscope_finding_active").empty());
 }
 

@@ -158,7 +158,7 @@ TEST(Settings, RejectsInvalidAppNameSeedAndAddress) {
     LiveSettings settings = joinSettings();
     settings.app = "klingon";
     EXPECT_EQ(validationError(settings),
-              "Invalid application \"klingon\": expected auto, plain, serf, alertmanager or dskit");
+              "Invalid application \"klingon\": expected auto|plain|serf|alertmanager|dskit");
     settings = joinSettings();
     settings.name = std::string(256, 'x');
     EXPECT_NE(validationError(settings), "");

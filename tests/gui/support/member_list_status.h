@@ -10,6 +10,7 @@
 
 #include "engine/apps/member_role.h"
 #include "engine/events/event_record.h"
+#include "engine/products/products.h"
 
 namespace swimscope::gui::test {
 
@@ -122,7 +123,7 @@ private:
         evaluation.incarnation = member.incarnation;
         evaluation.wasEverListed = true;
         evaluation.reapedSince.reset();
-        evaluation.role = apps::describeMember(member.identity->meta());
+        evaluation.role = products::all().describeMember(member.identity->meta());
         entry.status = {member.identity, std::move(evaluation)};
         m_hasChanged = true;
         return entry;

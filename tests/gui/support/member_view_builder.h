@@ -8,6 +8,7 @@
 
 #include "engine/apps/member_role.h"
 #include "engine/diagnosis/state/verdict.h"
+#include "engine/products/products.h"
 #include "tests/gui/support/event_builder.h"
 
 namespace swimscope::gui::test {
@@ -71,7 +72,7 @@ inline diagnosis::MemberStatus memberStatus(const diagnosis::ClusterStatus& befo
         identity = newest->identity;
         member.incarnation = newest->incarnation;
         member.wasEverListed = true;
-        member.role = apps::describeMember(newest->identity->meta());
+        member.role = products::all().describeMember(newest->identity->meta());
     } else {
         member.reapedSince = now;
     }

@@ -19,7 +19,7 @@ void reportBootstrapConflict(const ClusterSnapshot& snapshot, const Pool& pool,
             .advice(phrase("Set bootstrap_expect to the number of servers instead of bootstrap "
                            "mode. Separate Raft clusters do not merge, so compare the output of "
                            "this command on each server: {0}",
-                           apps::raftPeersCommand(pool.summary.application)));
+                           pool.product->traits().servers->raftPeersCommand));
         return;
     }
     std::map<std::string, std::vector<std::string>> byValue;

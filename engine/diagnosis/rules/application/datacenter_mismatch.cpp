@@ -7,7 +7,8 @@ namespace {
 void reportForeignAgents(const RuleContext& context, Reporter& out) {
     for (const ForeignAgent& agent : context.evidence.foreignAgents) {
         FindingBuilder& finding = out.add(agent.node).culprit(agent.node);
-        if (agent.application == "Nomad") {
+        const ProductTraits& traits = agent.product->traits();
+        if (traits.servers->hasRegions) {
             finding
                 .text(phrase("Region mismatch: {0} is in {1}, not {2}", agent.node, agent.site,
                              agent.expectedSite))
@@ -18,8 +19,8 @@ void reportForeignAgents(const RuleContext& context, Reporter& out) {
             finding
                 .text(phrase("Datacenter mismatch: {0} is in {1}, not {2}", agent.node, agent.site,
                              agent.expectedSite))
-                .evidence(
-                    phrase("Consul agents reject a LAN peer whose dc tag differs from their own"))
+                .evidence(phrase("{0} agents reject a LAN peer whose dc tag differs from their own",
+                                 traits.name))
                 .advice(phrase("Set the datacenter of {0} to {1}. If {2} is intended, join the "
                                "agent to the servers of that datacenter.",
                                agent.node, agent.expectedSite, agent.site));

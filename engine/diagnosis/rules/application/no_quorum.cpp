@@ -10,7 +10,7 @@ namespace {
 void addQuorumAdvice(const Pool& pool, const Phrase& advice, FindingBuilder& finding) {
     finding.evidence(phrase("The quorum is inferred from gossip; Raft was not checked"))
         .advice(phrase("{0} To confirm, run: {1}", advice,
-                       apps::raftPeersCommand(pool.summary.application)));
+                       pool.product->traits().servers->raftPeersCommand));
 }
 
 void reportMissingQuorum(const Pool& pool, const ServerSet& set, FindingBuilder& finding) {
@@ -20,7 +20,8 @@ void reportMissingQuorum(const Pool& pool, const ServerSet& set, FindingBuilder&
     finding.nodes(set.untagged).nodes(set.unjoined).nodes(set.alive);
     const std::string& application = pool.summary.application;
     if (set.quorum == ServerSet::Quorum::NeverElected) {
-        finding.text(phrase("No quorum in {0}: Consul has never elected a leader", set.site))
+        finding
+            .text(phrase("No quorum in {0}: {1} has never elected a leader", set.site, application))
             .evidence(formatLabeledNames(phrase("Servers alive"), set.alive))
             .evidence(set.expect > 0 ? phrase("Servers expected: {0}", set.expect)
                                      : phrase("No server has bootstrap_expect set"));

@@ -53,7 +53,7 @@ void reportLostServer(const Pool& pool, const ServerSet& set, FindingBuilder& fi
     } else {
         finding.evidence(phrase("One more server failure will cause a loss of quorum"));
     }
-    const std::string command = apps::raftPeersCommand(application);
+    const std::string_view command = pool.product->traits().servers->raftPeersCommand;
     finding.advice(
         isScaleIn
             ? phrase("Check whether the scale-in was planned. If so, lower bootstrap_expect. "

@@ -61,7 +61,7 @@ void reportPrimaryKeys(const RuleContext& context, Reporter& out) {
     }
 }
 
-EndpointMessage describeUnknownKey(const poller::EndpointCheckResult& check) {
+EndpointMessage describeUnknownKey(const CheckedEndpoint& check) {
     return {phrase("The node at {0} is running, but it encrypts with a key that is not configured. "
                    "The configured keys work for other nodes.",
                    check.address.toString()),

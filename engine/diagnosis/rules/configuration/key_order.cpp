@@ -26,7 +26,7 @@ void reportLocalKeyOrder(const RuleContext& context, Reporter& out) {
     }
 }
 
-EndpointMessage describeWrongKeyOrder(const poller::EndpointCheckResult& check) {
+EndpointMessage describeWrongKeyOrder(const CheckedEndpoint& check) {
     const poller::CheckResponse* other = check.find(poller::CheckKind::OtherKey);
     const std::string nodeName = check.namesAtAddress.empty()
                                      ? check.address.toString()

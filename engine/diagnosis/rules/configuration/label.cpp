@@ -4,7 +4,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-EndpointMessage describeLabelMismatch(const poller::EndpointCheckResult& check) {
+EndpointMessage describeLabelMismatch(const CheckedEndpoint& check) {
     const std::string address = check.address.toString();
     const poller::CheckResponse& last = check.responses.back();
     if (poller::omitsLabel(last.request.kind)) {

@@ -4,7 +4,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-EndpointMessage describeMissingKey(const poller::EndpointCheckResult& check) {
+EndpointMessage describeMissingKey(const CheckedEndpoint& check) {
     const poller::CheckResponse& first = check.first();
     if (first.reply == poller::CheckReply::Err) {
         return {phrase("The cluster at {0} requires encryption, but no gossip key is configured. "

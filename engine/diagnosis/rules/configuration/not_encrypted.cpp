@@ -19,7 +19,7 @@ void reportUnusedKey(const RuleContext& context, Reporter& out) {
     }
 }
 
-EndpointMessage describeNotEncrypted(const poller::EndpointCheckResult& check) {
+EndpointMessage describeNotEncrypted(const CheckedEndpoint& check) {
     return {phrase("The cluster at {0} is not encrypted, but a gossip key is configured. The node "
                    "returned an error: {1}.",
                    check.address.toString(), quoteUntrusted(check.first().detail)),

@@ -73,7 +73,7 @@ void reportMixedEncryption(const RuleContext& context, Reporter& out) {
     }
 }
 
-EndpointMessage describePartlyEncrypted(const poller::EndpointCheckResult& check) {
+EndpointMessage describePartlyEncrypted(const CheckedEndpoint& check) {
     return {
         phrase("The node at {0} accepts the gossip key but responds in plaintext. Encryption is "
                "only partly enabled.",

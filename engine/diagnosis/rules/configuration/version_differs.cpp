@@ -104,7 +104,7 @@ void reportVersions(const RuleContext& context, Reporter& out) {
         .nodes(names);
 }
 
-EndpointMessage describeVersionConflict(const poller::EndpointCheckResult& check) {
+EndpointMessage describeVersionConflict(const CheckedEndpoint& check) {
     if (check.versionConflict) {
         return describeClash(*check.versionConflict);
     }

@@ -4,7 +4,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-EndpointMessage describeWrongKey(const poller::EndpointCheckResult& check) {
+EndpointMessage describeWrongKey(const CheckedEndpoint& check) {
     const Phrase advice = phrase(
         "Set the current gossip key in the connection settings (CLI: --key-file or "
         "--remote-key-file). 'serf keys "

@@ -4,7 +4,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-EndpointMessage describeUnexpectedName(const poller::EndpointCheckResult& check) {
+EndpointMessage describeUnexpectedName(const CheckedEndpoint& check) {
     const std::string nodeName = poller::lookUpName(check).name;
     const bool misplaced = check.expectedName.empty() || check.expectedName == nodeName;
     const std::string expectedName = misplaced ? check.namesAtAddress.front() : check.expectedName;

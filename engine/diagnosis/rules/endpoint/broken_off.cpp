@@ -4,7 +4,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-EndpointMessage describeTruncatedResponse(const poller::EndpointCheckResult& check) {
+EndpointMessage describeTruncatedResponse(const CheckedEndpoint& check) {
     const poller::CheckResponse& first = check.first();
     return {first.detail.empty()
                 ? phrase("The response from {0} was truncated after {1} bytes.",

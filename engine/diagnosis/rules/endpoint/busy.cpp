@@ -4,7 +4,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-EndpointMessage describePushPullLimit(const poller::EndpointCheckResult& check) {
+EndpointMessage describePushPullLimit(const CheckedEndpoint& check) {
     return {phrase("The node at {0} responds to pings but has reached its limit of concurrent "
                    "push/pull requests.",
                    check.address.toString()),

@@ -4,7 +4,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-EndpointMessage describeHttp(const poller::EndpointCheckResult& check) {
+EndpointMessage describeHttp(const CheckedEndpoint& check) {
     const poller::CheckResponse& response =
         check.findReply({poller::CheckReply::Http, poller::CheckReply::Http2});
     return {response.reply == poller::CheckReply::Http2

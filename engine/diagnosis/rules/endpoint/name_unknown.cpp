@@ -4,7 +4,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-EndpointMessage describeUnknownHost(const poller::EndpointCheckResult& check) {
+EndpointMessage describeUnknownHost(const CheckedEndpoint& check) {
     return {phrase("Cannot resolve host name {0}.", quoteUntrusted(check.target)),
             phrase("Check the spelling and this host's DNS settings, or use an IP address.")};
 }

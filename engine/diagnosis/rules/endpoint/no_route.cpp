@@ -4,7 +4,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-EndpointMessage describeNoRoute(const poller::EndpointCheckResult& check) {
+EndpointMessage describeNoRoute(const CheckedEndpoint& check) {
     const poller::CheckResponse& first = check.first();
     if (first.failure == io::Failure::NoNetwork ||
         first.failure == io::Failure::AddressUnavailable) {

@@ -4,7 +4,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-EndpointMessage describeUnknownProtocol(const poller::EndpointCheckResult& check) {
+EndpointMessage describeUnknownProtocol(const CheckedEndpoint& check) {
     if (check.first().reply == poller::CheckReply::Closed) {
         return {
             phrase("{0} closes every TCP connection without a response. It may be a proxy with no "

@@ -4,10 +4,10 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-EndpointMessage describeConnectionRefused(const poller::EndpointCheckResult& check) {
+EndpointMessage describeConnectionRefused(const CheckedEndpoint& check) {
     return {phrase("Connection refused at {0}.", check.address.toString()),
-            phrase("Check that the node is running and listening on this port (defaults: Serf "
-                   "7946, Consul 8301 and 8302, Nomad 4648, Alertmanager 9094)."),
+            phrase("Check that the node is running and listening on this port (defaults: {0}).",
+                   check.products.formatGossipPorts()),
             &check.first()};
 }
 

@@ -4,7 +4,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-EndpointMessage describeCustomTransport(const poller::EndpointCheckResult& check) {
+EndpointMessage describeCustomTransport(const CheckedEndpoint& check) {
     return {phrase("The cluster at {0} uses the dskit TCP transport (Loki, Mimir, Tempo, Cortex).",
                    check.address.toString()),
             phrase("Use Observe mode. Swimscope cannot join this cluster because its nodes do not "

@@ -1,14 +1,13 @@
-#include "engine/apps/product_port.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
 
 namespace {
 
-EndpointMessage describeNonGossipPort(const poller::EndpointCheckResult& check) {
-    const auto port = apps::findProductPort(check.address.port);
-    const std::string product(port ? port->product : "");
-    return {port && port->use == apps::PortService::Commands
+EndpointMessage describeNonGossipPort(const CheckedEndpoint& check) {
+    const ProductPort* port = check.knownPort();
+    const std::string product(port ? port->program : "");
+    return {port && port->use == PortService::Commands
                 ? phrase("{0} appears to be the {1} RPC port, not the gossip port.",
                          check.address.toString(), product)
                 : phrase("{0} appears to be a {1} port, but not the gossip port.",

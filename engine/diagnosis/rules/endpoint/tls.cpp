@@ -4,7 +4,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-EndpointMessage describeTls(const poller::EndpointCheckResult& check) {
+EndpointMessage describeTls(const CheckedEndpoint& check) {
     return {phrase("A TLS server is listening at {0}.", check.address.toString()),
             phrase("{0} Swimscope cannot observe nodes that use TLS for gossip, and neither can "
                    "peers without TLS.",

@@ -42,7 +42,7 @@ void reportBadAdvertiseAddresses(const RuleContext& context, Reporter& out) {
     }
 }
 
-EndpointMessage describeBadAdvertiseAddress(const poller::EndpointCheckResult& check) {
+EndpointMessage describeBadAdvertiseAddress(const CheckedEndpoint& check) {
     const poller::CheckResponse& advertised = *check.find(poller::CheckKind::AdvertisedPing);
     const std::string at = check.address.toString();
     const std::string address = advertised.address.toString();

@@ -47,7 +47,7 @@ void reportNodesBehindNat(const RuleContext& context, Reporter& out) {
     }
 }
 
-EndpointMessage describeForwardedNode(const poller::EndpointCheckResult& check) {
+EndpointMessage describeForwardedNode(const CheckedEndpoint& check) {
     return {phrase("The node at {0} advertises {1}, but this host cannot reach the cluster's "
                    "advertised addresses.",
                    check.address.toString(),

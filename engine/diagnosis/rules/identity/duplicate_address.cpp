@@ -28,7 +28,7 @@ void reportDuplicateAddresses(const RuleContext& context, Reporter& out) {
     }
 }
 
-EndpointMessage describeDuplicateAddress(const poller::EndpointCheckResult& check) {
+EndpointMessage describeDuplicateAddress(const CheckedEndpoint& check) {
     const std::string firstName = quoteUntrusted(check.namesAtAddress.front());
     const std::string other = quoteUntrusted(check.namesAtAddress.back());
     return {phrase("{0} and {1} share the address {2}. Responses alternate between them.",

@@ -25,6 +25,7 @@ Phrase formatDuplicateIdAdvice(const RuleContext& context, const std::vector<std
 }
 
 void reportDuplicateIds(const RuleContext& context, Reporter& out) {
+    reportProductFindings(context, out);
     std::map<std::string_view, std::vector<const MemberStatus*>> byId;
     for (const std::size_t member : context.snapshot.memberIndex().ambiguousIdentities) {
         const MemberStatus& status = context.snapshot.status(member);

@@ -55,7 +55,7 @@ void reportLoadBalancers(const RuleContext& context, Reporter& out) {
     }
 }
 
-EndpointMessage describeLoadBalancer(const poller::EndpointCheckResult& check) {
+EndpointMessage describeLoadBalancer(const CheckedEndpoint& check) {
     return {phrase("{0} is a load balancer. Each connection reaches a different node.",
                    check.address.toString()),
             phrase("Use this address only as a seed. To inspect a specific node, connect to that "

@@ -36,72 +36,6 @@ void reportMixedProducts(const ClusterSnapshot& snapshot, Reporter& out) {
     }
 }
 
-void reportMixedRings(const RuleContext& context, Reporter& out) {
-    std::map<std::string, const RingStatus*> byProduct;
-    for (const RingStatus& ring : context.evidence.rings) {
-        if (const auto product = apps::findRingProduct(ring.key);
-            !product.empty() && ring.healthyCount() > 0) {
-            byProduct.emplace(product, &ring);
-        }
-    }
-    if (byProduct.size() < 2) {
-        return;
-    }
-    FindingBuilder& finding = out.add("rings");
-    std::vector<std::string> products;
-    for (const auto& [product, ring] : byProduct) {
-        products.push_back(product);
-        finding.evidence(phrase("The ring {0} belongs to {1}", ring->key, product));
-    }
-    finding.text(phrase("Clusters merged: {0} share one gossip pool", formatList(products)))
-        .evidence(phrase("With the default ring prefix, each product sends writes to the ingesters "
-                         "of the others"))
-        .advice(phrase(
-            "Set a separate memberlist.cluster_label for each product, and restart all nodes."));
-}
-
-/// Reports Alertmanager replicas that gossip with each other but have no organization in common.
-void reportDisjointReplicas(const RuleContext& context, Reporter& out) {
-    struct Group {
-        std::set<std::string> organizations;
-        std::vector<std::string> names;
-    };
-    std::vector<Group> groups;
-    for (const auto& [name, replica] : context.store.appStates.replicas()) {
-        if (!context.snapshot.findResponder(name)) {
-            continue;
-        }
-        Group joined{replica.organizations, {name}};
-        std::erase_if(groups, [&joined](const Group& group) {
-            const bool overlaps = std::ranges::any_of(
-                group.organizations,
-                [&joined](const std::string& id) { return joined.organizations.contains(id); });
-            if (overlaps) {
-                joined.organizations.insert(group.organizations.begin(), group.organizations.end());
-                joined.names.insert(joined.names.begin(), group.names.begin(), group.names.end());
-            }
-            return overlaps;
-        });
-        groups.push_back(std::move(joined));
-    }
-    if (groups.size() < 2) {
-        return;
-    }
-    FindingBuilder& finding = out.add("organizations").severity(Severity::Warning);
-    finding.text(phrase("Alertmanager replicas share no state (different organizations)"))
-        .advice(phrase(
-            "Set the same organizations on replicas that should work together. Run Grafana "
-            "and Prometheus Alertmanagers in separate clusters, because they never share state. "
-            "Until then, each group sends its own copy of every notification."));
-    for (const auto& [organizations, names] : groups) {
-        finding.nodes(names).evidence(
-            organizations.contains("")
-                ? phrase("{0}: Prometheus Alertmanager", formatList(names, 16))
-                : phrase("{0}: Grafana organization {1}", formatList(names, 16),
-                         formatList({organizations.begin(), organizations.end()}, 16)));
-    }
-}
-
 /// Returns true if the new node had sent more pings than it can have sent since it joined. A node
 /// without peers sends none, so this node was a member of another cluster.
 bool hadPeersBeforeJoin(const AddressHistory& history, const MemberStatus& status) {
@@ -112,27 +46,14 @@ bool hadPeersBeforeJoin(const AddressHistory& history, const MemberStatus& statu
                    kMaxPingsPerSecond * base::toSeconds(pings->second.firstAt - *status.joinedAt());
 }
 
-/// Returns the nodes that brought an instance from another hash ring.
-std::set<std::string_view> findNodesFromOtherRings(const RingTracker& tracker) {
-    std::set<std::string_view> nodes;
-    for (const auto& [key, ring] : tracker.rings()) {
-        for (const auto& [id, instance] : ring.instances) {
-            if (instance.isFromOtherRing) {
-                nodes.insert(instance.node);
-            }
-        }
-    }
-    return nodes;
-}
-
 /// Reports nodes that joined together if they had peers before. A reused address is weaker
 /// evidence: peers that retry the address can reach a node of another cluster, but a scale-up looks
 /// the same.
 void reportJointJoin(const RuleContext& context, const std::vector<const MemberStatus*>& joined,
-                     const std::set<std::string_view>& fromOtherRings, Reporter& out) {
+                     const std::set<std::string_view>& registeredElsewhere, Reporter& out) {
     const auto established = std::ranges::count_if(joined, [&](const MemberStatus* status) {
         return hadPeersBeforeJoin(context.store.names, *status) ||
-               fromOtherRings.contains(status->name());
+               registeredElsewhere.contains(status->name());
     });
     std::vector<std::string> names;
     for (const MemberStatus* status : joined) {
@@ -167,7 +88,7 @@ void reportJointJoin(const RuleContext& context, const std::vector<const MemberS
         .evidence(phrase("New nodes: {0}", formatList(names, 12)));
     if (isProven) {
         finding.evidence(
-            fromOtherRings.empty()
+            registeredElsewhere.empty()
                 ? phrase("Ping sequence numbers show that the new nodes were already in a cluster")
                 : phrase("The new nodes had registered in another hash ring before they joined"));
     }
@@ -183,13 +104,14 @@ void reportMerges(const RuleContext& context, Reporter& out) {
     if (!snapshot.memberIndex().hasSingleProduct) {
         reportMixedProducts(snapshot, out);
     }
-    reportDisjointReplicas(context, out);
-    reportMixedRings(context, out);
+    reportProductFindings(context, out);
     if (!snapshot.memberIndex().hasNewMembers || !out.findings().empty()) {
         return;
     }
-    const auto fromOtherRings = findNodesFromOtherRings(context.store.appStates.rings());
-    if (fromOtherRings.empty() && context.store.names.reverseProbes().empty() &&
+    const InstanceRegistry* instances = context.store.appStates.instances();
+    const auto registeredElsewhere =
+        instances ? instances->listNodesFromOtherClusters() : std::set<std::string_view>();
+    if (registeredElsewhere.empty() && context.store.names.reverseProbes().empty() &&
         context.evidence.nodesWith({Fact::HasSuccessor}).empty()) {
         return;
     }
@@ -204,7 +126,7 @@ void reportMerges(const RuleContext& context, Reporter& out) {
         }
     }
     for (const auto& [at, joined] : batches) {
-        reportJointJoin(context, joined, fromOtherRings, out);
+        reportJointJoin(context, joined, registeredElsewhere, out);
     }
 }
 

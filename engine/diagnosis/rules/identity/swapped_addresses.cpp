@@ -21,7 +21,7 @@ void reportSwappedAddresses(const RuleContext& context, Reporter& out) {
     }
 }
 
-EndpointMessage describeSwappedAddresses(const poller::EndpointCheckResult& check) {
+EndpointMessage describeSwappedAddresses(const CheckedEndpoint& check) {
     const std::string nodeName = quoteUntrusted(poller::lookUpName(check).name);
     const std::string other = quoteUntrusted(check.namesAtAddress.front());
     return {phrase("{0} and {1} advertise each other's addresses. {0} actually responds at {2}.",

@@ -1,6 +1,7 @@
 #include <map>
 
 #include "engine/diagnosis/rules/rule.h"
+#include "engine/diagnosis/state/random_names.h"
 
 namespace swimscope::diagnosis {
 
@@ -14,8 +15,9 @@ void reportCrashLoops(const RuleContext& context, Reporter& out) {
     for (const auto& [endpoint, nodes] : byAddress) {
         const NodeEvidence& first = *nodes.front();
         if (nodes.size() == 1) {
-            const std::string_view process =
-                context.evidence.rings.empty() ? first.name() : stripRandomSuffix(first.name());
+            const std::string_view process = context.product().traits().hasRandomNames
+                                                 ? stripRandomSuffix(first.name())
+                                                 : first.name();
             out.add(process)
                 .culprit(first.name())
                 .text(phrase("Crash loop: {0}", process))

@@ -1,7 +1,5 @@
 #include <algorithm>
 
-#include "engine/apps/member_role.h"
-#include "engine/diagnosis/rules/lifecycle/product.h"
 #include "engine/diagnosis/rules/lifecycle/removal.h"
 #include "engine/diagnosis/rules/rule.h"
 
@@ -22,7 +20,7 @@ std::string findEndedPod(const PodTracker& pods, std::string_view node) {
 void reportDeadNode(const RuleContext& context, const NodeEvidence& node, FindingBuilder& finding) {
     const MemberStatus& status = node.status;
     const std::string_view name = node.name();
-    const std::string product = findNodeProduct(context.snapshot, status);
+    const Product& product = findNodeProduct(context, status);
     const bool hasExited = node.facts.has(Fact::ProcessExited);
     const std::string endedPod = findEndedPod(context.store.pods, name);
     const Phrase reason =
@@ -36,7 +34,7 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
         finding.evidence(formatEvidence(suspicion, context.store.self));
     }
     const Tally tally = context.snapshot.matrix().tally(node.member);
-    const std::string command = apps::forceLeaveCommand(product, name, status.role()->datacenter);
+    const std::string command = product.formatForceLeave(name, *status.role());
     if (!endedPod.empty()) {
         finding.advice(
             phrase("Check why pod {0} ended without a graceful leave. In its namespace, run "
@@ -62,7 +60,7 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
             phrase("Restart {0} with its data directory. Do not remove it yet, because the "
                    "servers may have lost their quorum.",
                    name));
-    } else if (product.empty() && context.evidence.rings.empty()) {
+    } else if (&product == &context.products().plain()) {
         finding.advice(
             phrase("Restart {0}. If the exit was planned, make the program call Leave "
                    "before Shutdown, because peers treat any other exit as a failure.",

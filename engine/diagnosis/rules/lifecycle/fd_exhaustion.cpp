@@ -4,7 +4,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-EndpointMessage describeFdExhaustion(const poller::EndpointCheckResult& check) {
+EndpointMessage describeFdExhaustion(const CheckedEndpoint& check) {
     return {phrase("The node at {0} responds to UDP pings but not to TCP requests. It may be out "
                    "of file descriptors.",
                    check.address.toString()),

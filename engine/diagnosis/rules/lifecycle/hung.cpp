@@ -4,7 +4,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-EndpointMessage describeHungProcess(const poller::EndpointCheckResult& check) {
+EndpointMessage describeHungProcess(const CheckedEndpoint& check) {
     return {phrase("{0} accepts TCP connections but sends no data and does not respond to pings. "
                    "It may be a hung process or a proxy with no backend.",
                    check.address.toString()),

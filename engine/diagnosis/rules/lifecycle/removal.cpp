@@ -14,7 +14,7 @@ bool canAdviseRemoval(const RuleContext& context, std::string_view name) {
     const bool areServersKnown =
         context.snapshot.isOneShot() || context.snapshot.hasCompletedRound();
     for (const Pool& pool : context.evidence.pools) {
-        if (pool.summary.hasServers() &&
+        if (pool.summary.hasServers &&
             (!areServersKnown || context.evidence.cluster.hasAny({QuorumLost, PoolPartitioned}))) {
             return false;
         }
@@ -27,6 +27,17 @@ bool canAdviseRemoval(const RuleContext& context, std::string_view name) {
         }
     }
     return true;
+}
+
+const Product& findNodeProduct(const RuleContext& context, const MemberStatus& node) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    for (std::size_t i = 0; node.role()->productId.empty() && i < snapshot.responderCount(); ++i) {
+        const MemberStatus* peer = findStatus(snapshot, snapshot.responderName(i));
+        if (peer && !peer->role()->productId.empty()) {
+            return context.productOf(*peer);
+        }
+    }
+    return context.productOf(node);
 }
 
 }  // namespace swimscope::diagnosis

@@ -14,4 +14,8 @@ namespace swimscope::diagnosis {
 /// is unconfirmed, or if another server is suspect or unresponsive.
 bool canAdviseRemoval(const RuleContext& context, std::string_view name);
 
+/// Returns the product whose commands apply to a node. Uses the product of a responding peer if the
+/// node is a Swimscope node or its metadata names none.
+const Product& findNodeProduct(const RuleContext& context, const MemberStatus& node);
+
 }  // namespace swimscope::diagnosis

@@ -1,4 +1,3 @@
-#include "engine/diagnosis/rules/lifecycle/removal.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
@@ -10,11 +9,6 @@ using Responders = std::vector<std::size_t>;
 Responders concatenate(Responders first, const Responders& second) {
     first.insert(first.end(), second.begin(), second.end());
     return first;
-}
-
-/// Peers do not gossip to a node that is dead or reaped, so its member list is out of date.
-bool isExcludedFromGossip(const RuleContext& context, std::string_view node) {
-    return context.factsOf(node).hasAny({Fact::ReportedDead, Fact::Missing});
 }
 
 /// Starts the finding with the `stale` responders that persistently disagree with the `majority`.
@@ -46,7 +40,7 @@ void reportStaleAliveEntry(const RuleContext& context, const NodeEvidence& node,
     const Responders down = concatenate(sides.dead, sides.left);
     Responders stale = concatenate(sides.alive, sides.suspect);
     std::erase_if(stale, [&](std::size_t peer) {
-        return isExcludedFromGossip(context, snapshot.responderName(peer));
+        return context.isExcludedFromGossip(snapshot.responderName(peer));
     });
     // A peer that missed the gossip soon detects the failure with its own probes.
     const base::Duration detectionTime = snapshot.isOneShot() ? base::Duration() : kRejoinTime;
@@ -68,55 +62,9 @@ void reportStaleAliveEntry(const RuleContext& context, const NodeEvidence& node,
                        names, node.name()));
 }
 
-/// Returns the agents whose Serf member list has `node` with this status.
-std::vector<std::string> findSerfReporters(const RuleContext& context, std::string_view node,
-                                           apps::SerfStatus status) {
-    std::vector<std::string> names;
-    for (const auto& [name, agent] : context.store.appStates.serf().agents()) {
-        if (agent.lists && agent.lists->findStatus(node) == status &&
-            context.snapshot.findResponder(name)) {
-            names.push_back(name);
-        }
-    }
-    return names;
-}
-
-/// Reports a node that has left for most Serf agents and is failed for the others.
-void reportStaleFailedEntry(const RuleContext& context, std::string_view node, base::Instant since,
-                            Reporter& out) {
-    const std::vector<std::string> left = findSerfReporters(context, node, apps::SerfStatus::Left);
-    std::vector<std::string> failed = findSerfReporters(context, node, apps::SerfStatus::Failed);
-    std::erase_if(failed, [&](const std::string& agent) {
-        return isExcludedFromGossip(context, agent) ||
-               !out.awaitPoll(context.snapshot, agent,
-                              context.store.appStates.serf().findAgent(agent)->polledAt,
-                              since + context.snapshot.gossipPropagationTime());
-    });
-    if (failed.empty() || failed.size() > left.size()) {
-        return;
-    }
-    FindingBuilder& finding = out.add(node);
-    finding.culprit(node)
-        .nodes(failed)
-        .text(plural(failed.size(), "Stale entry: {0} has left, but {1} still lists it as failed",
-                     "Stale entry: {0} has left, but {1} still list it as failed", node,
-                     formatList(failed)))
-        .evidence(formatLabeledNames(phrase("Listed as left by"), left))
-        .evidence(phrase("Agents keep trying to reconnect to a failed node and would readmit it"));
-    if (!canAdviseRemoval(context, node)) {
-        finding.advice(phrase("Check that the servers have a quorum before you remove {0}.", node));
-        return;
-    }
-    finding.advice(
-        phrase("Check that {0} is permanently gone. If it is, run force-leave for it on {1}.", node,
-               failed.front()));
-}
-
 void reportStaleMembers(const RuleContext& context, Reporter& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
-    for (const auto& [node, since] : context.store.appStates.serf().listStatusConflicts()) {
-        reportStaleFailedEntry(context, node, since, out);
-    }
+    reportProductFindings(context, out);
     for (const NodeEvidence* node :
          context.evidence.nodesWith({}, {Fact::Answers, Fact::IsSwimscope})) {
         const Tally tally = snapshot.matrix().tally(node->member);

@@ -1,5 +1,3 @@
-#include "engine/apps/member_role.h"
-#include "engine/diagnosis/rules/lifecycle/product.h"
 #include "engine/diagnosis/rules/lifecycle/removal.h"
 #include "engine/diagnosis/rules/rule.h"
 
@@ -28,8 +26,7 @@ void reportStaleSelfEntries(const RuleContext& context, Reporter& out) {
                            "cluster to reap the entry.",
                            name));
         // A node whose polls time out may still be running behind a partition.
-        const std::string command =
-            apps::forceLeaveCommand(findNodeProduct(context.snapshot, status), name);
+        const std::string command = findNodeProduct(context, status).formatForceLeave(name, {});
         if (!command.empty() && canAdviseRemoval(context, name) &&
             (!node->reach || node->facts.has(Fact::ProcessExited))) {
             finding

@@ -16,20 +16,22 @@ constexpr std::size_t kMaxGroupsInTitle = 6;
 
 /// Returns the values that each tag has among `names`. A missing tag counts as an empty value.
 std::map<std::string, std::set<std::string>> collectTagValues(
-    const ClusterSnapshot& snapshot, const std::vector<std::string>& names) {
+    const Observations& observed, const std::vector<std::string>& names) {
     std::map<std::string, std::set<std::string>> values;
     std::map<std::string, std::size_t> counts;
     std::size_t total = 0;
     for (const std::string& name : names) {
-        const MemberStatus* status = findStatus(snapshot, name);
+        const MemberStatus* status = findStatus(observed.snapshot, name);
         if (!status || status->isSwimscopeNode()) {
             continue;
         }
         ++total;
-        // Most tags of Consul and Nomad are internal settings.
-        const bool isAgent = !status->role()->nodeId.empty();
-        for (const auto& [key, value] : apps::readTags(status->identity()->meta())) {
-            if (!isAgent || key == "dc" || key == "region" || key == "segment") {
+        const Product& product = observed.productOf(*status);
+        const std::vector<std::string_view>& shown = product.traits().groupTags;
+        apps::Tags tags = product.decodeTags(status->identity()->meta());
+        tags.merge(apps::readTags(status->identity()->meta()));
+        for (const auto& [key, value] : tags) {
+            if (shown.empty() || std::ranges::count(shown, key) > 0) {
                 values[key].insert(value);
                 ++counts[key];
             }
@@ -52,7 +54,7 @@ std::string findGroupTags(const RuleContext& context) {
     }
     std::vector<std::map<std::string, std::set<std::string>>> others;
     for (const auto& group : groups) {
-        others.push_back(collectTagValues(context.snapshot, group));
+        others.push_back(collectTagValues(context, group));
     }
     const auto smallest = std::move(others.back());
     others.pop_back();
@@ -75,8 +77,8 @@ std::string findGroupTags(const RuleContext& context) {
     return best;
 }
 
-std::string findExclusiveTag(const ClusterSnapshot& snapshot,
-                             const std::vector<std::string>& names) {
+std::string findExclusiveTag(const Observations& observed, const std::vector<std::string>& names) {
+    const ClusterSnapshot& snapshot = observed.snapshot;
     const std::set<std::string_view> group(names.begin(), names.end());
     std::vector<std::string> peers;
     for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
@@ -84,8 +86,8 @@ std::string findExclusiveTag(const ClusterSnapshot& snapshot,
             peers.emplace_back(snapshot.memberName(member));
         }
     }
-    auto peerValues = collectTagValues(snapshot, peers);
-    for (const auto& [key, values] : collectTagValues(snapshot, names)) {
+    auto peerValues = collectTagValues(observed, peers);
+    for (const auto& [key, values] : collectTagValues(observed, names)) {
         std::string tag = key + "=" + *values.begin();
         if (values.size() == 1 && tag.size() <= kMaxGroupTagsLength &&
             !peerValues[key].contains(*values.begin())) {
@@ -124,19 +126,12 @@ void addAffectedNodes(const RuleContext& context, FindingBuilder& finding) {
 }
 
 Phrase formatMergeAdvice(const RuleContext& context) {
-    if (!context.evidence.rings.empty()) {
-        return phrase(
-            "Once the network works, restart the separated pods, which rejoin by "
-            "themselves only if memberlist.rejoin_interval is set. Do not remove their "
-            "ring entries.");
+    if (const Phrase& advice = context.product().traits().mergeAdvice; !advice.empty()) {
+        return advice;
     }
-    return context.evidence.cluster.has(Fact::RunsSerf)
-               ? phrase(
-                     "The agents retry failed nodes and merge by themselves once the network "
-                     "works.")
-               : phrase(
-                     "memberlist does not retry dead nodes. Unless the application rejoins "
-                     "periodically, join the nodes again once the network works.");
+    return phrase(
+        "memberlist does not retry dead nodes. Unless the application rejoins "
+        "periodically, join the nodes again once the network works.");
 }
 
 }  // namespace swimscope::diagnosis

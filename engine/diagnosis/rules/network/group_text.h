@@ -12,8 +12,7 @@ namespace swimscope::diagnosis {
 std::string findGroupTags(const RuleContext& context);
 /// Returns a tag, such as "zone=a", that all of `names` and no other live node have. Returns an
 /// empty string if there is none.
-std::string findExclusiveTag(const ClusterSnapshot& snapshot,
-                             const std::vector<std::string>& names);
+std::string findExclusiveTag(const Observations& observed, const std::vector<std::string>& names);
 /// Formats the group sizes, such as "4 + 3".
 std::string formatGroupSizes(const NodeGroups& groups);
 /// Adds the nodes of the groups, smallest group first, and one line of evidence for each group.

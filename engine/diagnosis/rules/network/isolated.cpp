@@ -23,16 +23,13 @@ void reportIsolatedNode(const RuleContext& context, const NodeEvidence& node,
                         : phrase("Check the network between {0} and its peers on the gossip port. "
                                  "Do not remove the node. {1}",
                                  node.name(), formatMergeAdvice(context)));
-    if (!context.evidence.rings.empty()) {
-        finding.severity(Severity::Critical)
-            .evidence(phrase(
-                "Requests through {0} fail once the heartbeats in its copy of the ring time out",
-                node.name()));
+    if (const auto& impact = context.product().traits().isolationImpact) {
+        finding.severity(Severity::Critical).evidence(phrase(*impact, node.name()));
     }
     addAffectedNodes(context, finding);
 }
 
-EndpointMessage describeLoneNode(const poller::EndpointCheckResult& check) {
+EndpointMessage describeLoneNode(const CheckedEndpoint& check) {
     if (check.rows > 1) {
         return {phrase("The node at {0} lists no other node as alive.", check.address.toString()),
                 phrase("Check whether its peers are running and whether the node can reach them."),

@@ -4,7 +4,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-EndpointMessage describeLocalFirewall(const poller::EndpointCheckResult& check) {
+EndpointMessage describeLocalFirewall(const CheckedEndpoint& check) {
     const bool table = check.first().reply == poller::CheckReply::MemberList;
     return {
         table

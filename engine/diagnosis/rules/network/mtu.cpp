@@ -34,7 +34,7 @@ void reportLocalMtu(const RuleContext& context, Reporter& out) {
     }
 }
 
-EndpointMessage describeMtuLimit(const poller::EndpointCheckResult& check) {
+EndpointMessage describeMtuLimit(const CheckedEndpoint& check) {
     return {phrase("Packets above {1} bytes from this host to {0} are dropped.",
                    check.address.toString(), check.paddedPings->maxPacketSize),
             phrase("Check the MTU of the interfaces, VPNs and tunnels at both ends, and allow ICMP "

@@ -19,7 +19,7 @@ void reportNodeLoss(const RuleContext& context, const NodeEvidence& node, Findin
     }
 }
 
-EndpointMessage describeLossyPath(const poller::EndpointCheckResult& check) {
+EndpointMessage describeLossyPath(const CheckedEndpoint& check) {
     return {phrase("UDP packets between this host and {0} are lost intermittently.",
                    check.address.toString()),
             phrase("Check the links and rate limits at both ends. Run 'status' to compare the node "

@@ -11,7 +11,7 @@ void reportDisjointGroups(const RuleContext& context, FindingBuilder& finding) {
     const NodeGroups& groups = context.evidence.connectivity.groups;
     const MemberStatus* first = findStatus(context.snapshot, groups.front().front());
     const std::string command =
-        first ? apps::joinCommand(first->role()->product, first->address().toString()) : "";
+        first ? context.productOf(*first).formatJoin(first->address().toString()) : "";
     finding.advice(
         command.empty()
             ? phrase("Check the join addresses of these nodes. If the groups belong to one "
@@ -41,34 +41,6 @@ void reportDisjointGroups(const RuleContext& context, FindingBuilder& finding) {
         .text(phrase("Separate clusters: {0} groups with no nodes in common", groups.size()));
 }
 
-/// Adds the ingesters that each group can use. Returns true if the groups have copies of the same
-/// ring entry, which proves that they were one cluster.
-bool addRingEvidence(const RuleContext& context, FindingBuilder& finding) {
-    if (context.evidence.rings.empty() || !context.evidence.rings.front().isIngesterRing()) {
-        return false;
-    }
-    const RingStatus& ring = context.evidence.rings.front();
-    const auto& instances = context.store.appStates.rings().rings().at(ring.key).instances;
-    bool wereJoined = false;
-    for (const std::vector<std::string>& group : context.evidence.connectivity.groups) {
-        const auto isInGroup = [&group](const std::string& node) {
-            return std::ranges::count(group, node) > 0;
-        };
-        std::size_t usable = 0;
-        for (const RingRow& row : ring.rows) {
-            if (row.isHealthy && isInGroup(row.node)) {
-                ++usable;
-                for (const auto& [node, heartbeat] : instances.at(row.entry.id).copies) {
-                    wereJoined = wereJoined || !isInGroup(node);
-                }
-            }
-        }
-        finding.evidence(phrase("The group of {0} has {1} of {2} ingesters", formatList(group, 2),
-                                usable, ring.rows.size()));
-    }
-    return wereJoined;
-}
-
 void reportPartition(const RuleContext& context, Reporter& out) {
     const ConnectivityEvidence& connectivity = context.evidence.connectivity;
     if (context.partitions.isSplitByLonePods() && connectivity.links.groups.empty()) {
@@ -76,7 +48,8 @@ void reportPartition(const RuleContext& context, Reporter& out) {
     }
     FindingBuilder& finding = out.add("cluster");
     addGroups(context, finding);
-    const bool wereJoined = addRingEvidence(context, finding);
+    const InstanceRegistry* instances = context.store.appStates.instances();
+    const bool wereJoined = instances && instances->describeGroups(connectivity.groups, finding);
     if (context.evidence.cluster.has(Fact::GroupsDisjoint) && !wereJoined) {
         return reportDisjointGroups(context, finding);
     }

@@ -16,7 +16,7 @@ void reportSlowNode(const RuleContext& context, const NodeEvidence& node, Findin
                        node.name()));
 }
 
-EndpointMessage describeSlowResponse(const poller::EndpointCheckResult& check) {
+EndpointMessage describeSlowResponse(const CheckedEndpoint& check) {
     return {
         phrase("The node at {0} responds after {1}, which exceeds the default LAN probe timeout of "
                "{2}.",

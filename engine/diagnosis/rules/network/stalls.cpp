@@ -15,7 +15,7 @@ void reportStalls(const RuleContext& context, const NodeEvidence& node, FindingB
                        node.name()));
 }
 
-EndpointMessage describeAckBursts(const poller::EndpointCheckResult& check) {
+EndpointMessage describeAckBursts(const CheckedEndpoint& check) {
     return {phrase("The node at {0} pauses repeatedly and then acks pings in a burst.",
                    check.address.toString()),
             phrase("Check the node for CPU throttling, swapping, garbage collection pauses and CPU "

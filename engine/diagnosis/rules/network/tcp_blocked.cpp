@@ -4,7 +4,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-EndpointMessage describeTcpBlocked(const poller::EndpointCheckResult& check) {
+EndpointMessage describeTcpBlocked(const CheckedEndpoint& check) {
     const poller::CheckResponse& first = check.first();
     if (first.reply == poller::CheckReply::Closed) {
         return {phrase("The node at {0} responds to UDP pings, but TCP connections are closed "

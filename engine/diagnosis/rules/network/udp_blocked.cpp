@@ -4,7 +4,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-EndpointMessage describeUdpBlocked(const poller::EndpointCheckResult& check) {
+EndpointMessage describeUdpBlocked(const CheckedEndpoint& check) {
     const auto& failed = check.unnamedPing.sendError;
     return {!failed ? phrase("The node at {0} responds over TCP but not over UDP.",
                              check.address.toString())

@@ -130,7 +130,7 @@ void reportJointFailure(const RuleContext& context, SymptomsByNode& byNode, Repo
         return;
     }
     FindingBuilder& finding = out.add("");
-    const std::string tag = findExclusiveTag(context.snapshot, listNames(nodes));
+    const std::string tag = findExclusiveTag(context, listNames(nodes));
     // Nodes that were already down at the first observation may have failed hours apart.
     const auto dated = std::ranges::count_if(
         nodes, [](const NodeEvidence* node) { return !node->status.isStartTimeEstimated(); });

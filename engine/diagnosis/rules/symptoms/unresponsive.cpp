@@ -6,7 +6,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-EndpointMessage describeUnexplainedResponse(const poller::EndpointCheckResult& check) {
+EndpointMessage describeUnexplainedResponse(const CheckedEndpoint& check) {
     const std::string address = check.address.toString();
     return {check.rows > 0
                 ? phrase("The node at {0} stops responding to pings at times.", address)

@@ -5,7 +5,7 @@
 #include "engine/apps/envelope/envelope.h"
 #include "engine/apps/member_role.h"
 #include "engine/apps/message_kind.h"
-#include "engine/apps/user_state.h"
+#include "engine/apps/serf/serf_state_codec.h"
 #include "engine/session/limits.h"
 #include "engine/session/live/join/seed_cluster_check.h"
 
@@ -18,8 +18,7 @@ base::Endpoint toUnmapped(const base::Endpoint& address) {
 }
 
 bool isNamedInSerfState(base::BytesView userState, const std::string& name) {
-    const apps::UserState state = apps::decodeUserState(userState);
-    const auto* serf = std::get_if<apps::SerfPushPull>(&state);
+    const auto serf = apps::decodeSerfPushPull(userState);
     return serf && serf->statusLTimes.contains(name);
 }
 

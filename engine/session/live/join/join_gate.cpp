@@ -64,7 +64,8 @@ void JoinGate::handleView(base::Instant now, const poller::MemberViewRef& view,
 void JoinGate::useView(base::Instant now, const poller::MemberViewRef& view) {
     m_facts.view = view;
     m_facts.ackFormat = apps::PayloadFormat::Empty;
-    if (m_config.settings.app != "serf" && isUnknownProgram(*view, m_config.settings.name)) {
+    if (!usesSerfProtocol(m_config.settings.app) &&
+        isUnknownProgram(*view, m_config.settings.name)) {
         m_ackDeadline = now + kInboundCheckTimeout;
         m_actions.emplace_back(poller::PollerCommand(poller::SampleGossip{}));
     }

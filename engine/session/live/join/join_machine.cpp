@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "engine/apps/user_state.h"
 #include "engine/session/limits.h"
 #include "engine/swim/limits.h"
 
@@ -311,18 +310,15 @@ void JoinMachine::handleView(const JoinContext& context, const poller::MemberVie
 
 void JoinMachine::detectApp(const JoinContext& context, const poller::MemberView& view) {
     const LiveSettings& settings = m_config.settings;
-    const std::string before = effectiveApp(settings);
-    m_detectedApp = apps::userStateName(apps::decodeUserState(view.userState));
-    if (m_detectedApp.empty()) {
-        m_detectedApp = "plain";
-    }
+    m_detectedApp = detectProduct(view).traits().application;
+    const bool isSerfCluster = usesSerfProtocol(m_detectedApp);
     if (m_seeds.seeds().empty()) {
         return;
     }
-    if (settings.app != "auto" && (m_detectedApp == "serf") != (before == "serf")) {
+    if (settings.app != "auto" && isSerfCluster != usesSerfProtocol(settings.app)) {
         m_actions.emplace_back(SessionNotice{
             SessionNotice::Severity::Warning,
-            m_detectedApp == "serf"
+            isSerfCluster
                 ? base::phrase("The cluster uses Serf, but the local node is configured for "
                                "plain memberlist, so their messages are incompatible. Set the "
                                "application to \"auto\" to match the cluster.")

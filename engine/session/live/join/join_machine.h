@@ -181,7 +181,7 @@ public:
     bool isPlanning() const { return !m_gate.setup() && !m_gate.isOpen(); }
     /// Returns the plan that waits for join::Accept, or null.
     const events::JoinPlan* pendingPlan() const;
-    /// Returns the cluster's user state format, as given by apps::userStateName(), or "plain".
+    /// Returns the cluster's application, as a value of `--app`.
     /// Empty before the first member list.
     const std::string& detectedApp() const { return m_detectedApp; }
     /// Returns false until the checks have finished, and while the join is refused.

@@ -3,8 +3,7 @@
 #include <algorithm>
 
 #include "engine/apps/member_role.h"
-#include "engine/apps/user_state.h"
-#include "engine/diagnosis/endpoint/admission.h"
+#include "engine/products/products.h"
 #include "engine/wire/limits.h"
 
 namespace swimscope::session {
@@ -76,14 +75,15 @@ void selectVersions(const poller::MemberView& view, bool isSerf, NodeSetup& setu
 
 NodeSetup selectSetup(const LiveSettings& settings, const poller::MemberView& view,
                       const ProgramRows& rows, PayloadFormat ackFormat) {
-    const std::string detected(apps::userStateName(apps::decodeUserState(view.userState)));
+    const diagnosis::Product& product = detectProduct(view);
     NodeSetup setup = makeDefaultSetup(settings);
-    setup.app = effectiveApp(settings, detected);
-    selectVersions(view, detected == "serf", setup);
-    if (detected.empty() && setup.app == "plain") {
+    setup.app = effectiveApp(settings, product.traits().application);
+    selectVersions(view, product.traits().usesSerfProtocol(), setup);
+    if (&product == &products::all().plain() && !usesSerfProtocol(setup.app)) {
         setup.formats = selectFormats(findMetaFormat(rows), ackFormat);
     }
-    if (detected == "alertmanager" && !rows.empty() && setup.name <= rows.back().name()) {
+    if (!product.traits().join.lastNameReason.empty() && !rows.empty() &&
+        setup.name <= rows.back().name()) {
         // The tilde is the last printable ASCII character, so later replicas also sort before it.
         setup.name = std::max("~" + setup.name, std::string(rows.back().name()) + "~");
     }
@@ -92,15 +92,11 @@ NodeSetup selectSetup(const LiveSettings& settings, const poller::MemberView& vi
 
 std::optional<base::Phrase> describeApplicationRisk(const LiveSettings& settings,
                                                     const poller::MemberView& view) {
-    if (view.tcpOnly) {
-        return base::phrase(
-            "Cannot join: this cluster uses only TCP, like Loki, Mimir, Tempo and Cortex, and its "
-            "nodes do not accept UDP packets. Use Observe mode.");
+    if (const base::Phrase& risk = detectProduct(view).traits().join.risk; !risk.empty()) {
+        return risk;
     }
-    if (auto harm = diagnosis::describeJoinHarm(view.userState)) {
-        return harm;
-    }
-    return settings.allowServerTags ? std::nullopt : diagnosis::describeJoinRestriction(view.rows);
+    return settings.allowServerTags ? std::nullopt
+                                    : products::all().describeJoinRestriction(view.rows);
 }
 
 std::vector<base::Phrase> describeProgramRisks(const LiveSettings& settings, const JoinFacts& facts,
@@ -157,7 +153,7 @@ std::vector<events::JoinRisk> listRisks(const SessionConfig& config, const JoinF
                 base::phrase(
                     "All nodes will list the local node, probe it and detect when it leaves."));
         }
-        add(RiskKind::Membership, isUnknown ? std::nullopt : consulCatalogWarning(settings));
+        add(RiskKind::Membership, isUnknown ? std::nullopt : describeTagRisk(settings));
     }
     if (isUnknown) {
         for (base::Phrase& text : describeProgramRisks(settings, facts, rows)) {
@@ -196,8 +192,12 @@ apps::AppOptions makeAppOptions(const LiveSettings& settings, const NodeSetup& s
             .delegateVersion = setup.delegateVersion};
 }
 
+const diagnosis::Product& detectProduct(const poller::MemberView& view) {
+    return products::all().findProduct(products::all().detectState(view));
+}
+
 bool isUnknownProgram(const poller::MemberView& view, const std::string& self) {
-    return !view.tcpOnly && apps::userStateName(apps::decodeUserState(view.userState)).empty() &&
+    return &detectProduct(view) == &products::all().plain() &&
            !listProgramNodes(view, self).empty();
 }
 
@@ -209,8 +209,9 @@ PlannedJoin planJoin(const SessionConfig& config, const JoinFacts& facts) {
         rows = listProgramNodes(*facts.view, settings.name);
         setup = selectSetup(settings, *facts.view, rows, facts.ackFormat);
     }
-    const auto protocol = apps::makeAppProtocol(setup.app, makeAppOptions(settings, setup));
-    const auto ackPayload = setup.app == "plain" ? protocol->ackPayload() : std::nullopt;
+    const auto protocol =
+        products::all().find(setup.app).makeProtocol(makeAppOptions(settings, setup));
+    const auto ackPayload = usesSerfProtocol(setup.app) ? std::nullopt : protocol->ackPayload();
     return {{setup.name, setup.app, protocol->nodeMeta(wire::kMaxMeta),
              ackPayload.value_or(base::Bytes()), setup.protocolVersion, protocol->delegateVersion(),
              listRisks(config, facts, rows)},

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "engine/apps/app_protocol.h"
+#include "engine/diagnosis/product/product.h"
 #include "engine/events/join_plan.h"
 #include "engine/poller/member_view.h"
 #include "engine/session/settings.h"
@@ -52,9 +53,11 @@ struct PlannedJoin {
 /// - No guess is safe for every program, so an unknown program needs consent. A cluster that runs
 ///   entirely on this host's loopback interface is the user's own experiment, and needs none.
 /// - memberlist rejects a node whose versions are outside any peer's range (protocol.md 4.9).
-/// - An Alertmanager replica delays its notifications by 15 s for each peer whose name sorts before
-///   its own (protocol.md 9). The local node therefore takes a name that sorts last.
+/// - A product adds the risks and conditions of its diagnosis::JoinPolicy.
 PlannedJoin planJoin(const SessionConfig& config, const JoinFacts& facts);
+
+/// Returns the product of the sender of `view`, whichever application is configured.
+const diagnosis::Product& detectProduct(const poller::MemberView& view);
 
 /// Returns true if `view` lists nodes other than Swimscope's, and their application is unknown.
 bool isUnknownProgram(const poller::MemberView& view, const std::string& self);

@@ -130,16 +130,8 @@ base::Phrase JoinStateTracker::describe(Kind kind, const JoinStateInputs& inputs
                     "The name {0} is in use by the node at {1}. Join with a different name.",
                     inputs.name, inputs.conflictAddress->toString());
             }
-            if (inputs.product == "Consul") {
-                return base::phrase(
-                    "Consul rejects the local node. Check its tags: a node with a role tag needs "
-                    "a matching dc tag, and the WAN pool admits only servers.");
-            }
-            if (inputs.product == "Nomad") {
-                return base::phrase(
-                    "Nodes respond, but none lists the local node. {0} admits only its own servers "
-                    "and agents. Use Observe mode.",
-                    inputs.product);
+            if (!inputs.refusalAdvice.empty()) {
+                return inputs.refusalAdvice;
             }
             return base::phrase(
                 "Nodes respond, but none lists the local node. An allowlist, a protocol version "

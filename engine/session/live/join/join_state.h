@@ -44,9 +44,8 @@ struct JoinStateInputs {
     std::optional<base::Endpoint> conflictAddress;
     bool nameTaken = false;
     std::string name;
-    /// Product that the peers run, such as "Consul". Set only while no peer lists the local node,
-    /// and empty if unknown.
-    std::string product;
+    /// The product's advice for the case that no peer lists the local node. May be empty.
+    base::Phrase refusalAdvice;
     /// The local node's advertise address, displayed so that other nodes can join.
     std::string address;
 };

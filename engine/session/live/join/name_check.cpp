@@ -1,7 +1,7 @@
 #include "engine/session/live/join/name_check.h"
 
 #include "engine/apps/member_role.h"
-#include "engine/apps/user_state.h"
+#include "engine/products/products.h"
 #include "engine/session/limits.h"
 
 namespace swimscope::session {
@@ -23,9 +23,9 @@ std::optional<std::uint64_t> NameCheck::checkView(base::Instant now,
         isSwimscopeRow(row)) {
         return std::nullopt;
     }
-    const apps::UserState state = apps::decodeUserState(view.userState);
-    const auto* serf = std::get_if<apps::SerfPushPull>(&state);
-    if (serf == nullptr) {
+    const poller::DecodedStateRef state = products::all().detectState(view);
+    const diagnosis::Product& product = products::all().findProduct(state);
+    if (!product.traits().usesSerfProtocol()) {
         return std::nullopt;
     }
     // Another node is listed under the local node's name. Treat the name as taken in any state,
@@ -40,15 +40,15 @@ std::optional<std::uint64_t> NameCheck::checkView(base::Instant now,
     // whether it was a Swimscope node. Skip the lookup if Serf does not list the name, or if the
     // last lookup is too recent. Also skip it if the list came from a Swimscope node, because those
     // do not answer lookups.
-    if (!serf->statusLTimes.contains(m_name) || isSwimscopeRow(view.find(view.observer)) ||
-        now < m_nextLookup) {
+    const std::optional<std::uint64_t> clock = product.findLookupClock(*state, m_name);
+    if (!clock || isSwimscopeRow(view.find(view.observer)) || now < m_nextLookup) {
         return std::nullopt;
     }
     if (std::exchange(m_state, State::Unverified) == State::Unlisted) {
         m_lookupDeadline = now + kPreJoinPollTimeout;
     }
     m_nextLookup = now + kNameLookupInterval;
-    return serf->queryLTime;
+    return clock;
 }
 
 void NameCheck::handleLookup(const apps::SerfMemberAddress& member) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/products/products.h"
 #include "engine/session/limits.h"
 #include "engine/swim/membership/member_table.h"
 
@@ -87,13 +88,8 @@ JoinStateInputs PeerTracker::update(const JoinContext& context) {
     inputs.nameTaken = m_ownEntry.doesOwnerRespond;
     inputs.unrefutable = m_ownEntry.isUnrefutable;
     countListings(context, inputs);
-    if (inputs.observers > 0 && inputs.listedBy == 0) {
-        const auto& members = context.status.members;
-        const auto product = std::find_if(members.begin(), members.end(), [](const auto& member) {
-            return !member.isSwimscopeNode() && !member.role()->product.empty();
-        });
-        inputs.product = product == members.end() ? "" : (*product).role()->product;
-    }
+    inputs.refusalAdvice =
+        products::all().find(context.status.productId).traits().join.refusalAdvice;
     if (inputs.livePeers > 0) {
         updateLastKnown(context.node);
     }

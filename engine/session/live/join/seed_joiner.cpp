@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/diagnosis/endpoint/admission.h"
 #include "engine/session/limits.h"
 #include "engine/session/live/join/seed_cluster_check.h"
 

@@ -2,7 +2,7 @@
 
 #include <variant>
 
-#include "engine/apps/user_state.h"
+#include "engine/products/products.h"
 #include "engine/session/limits.h"
 
 namespace swimscope::session {
@@ -36,12 +36,12 @@ std::optional<poller::SendAppQuery> AddressLookup::makeStatusQuery(
             continue;
         }
         ++decoded;
-        const auto state = apps::decodeUserState(view.userState);
-        const auto* serf = std::get_if<apps::SerfPushPull>(&state);
-        if (serf && serf->statusLTimes.contains(node)) {
-            return poller::SendAppQuery{
-                view.address, apps::encodeAddressQuery(node, serf->queryLTime, m_lastId, replyTo),
-                static_cast<std::uint8_t>(apps::SerfType::QueryResponse)};
+        const diagnosis::Product& product = products::all().findProduct(view.state);
+        if (const auto clock =
+                view.state ? product.findLookupClock(*view.state, node) : std::nullopt) {
+            return poller::SendAppQuery{view.address,
+                                        apps::encodeAddressQuery(node, *clock, m_lastId, replyTo),
+                                        static_cast<std::uint8_t>(apps::SerfType::QueryResponse)};
         }
     }
     return std::nullopt;

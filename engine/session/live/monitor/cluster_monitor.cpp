@@ -5,8 +5,8 @@
 
 #include "engine/apps/incoming.h"
 #include "engine/apps/message_kind.h"
-#include "engine/apps/user_state.h"
 #include "engine/diagnosis/member_conversion.h"
+#include "engine/products/products.h"
 
 namespace swimscope::session {
 
@@ -15,9 +15,10 @@ namespace {
 /// The check tries the standard transport, so it can succeed where polls for dskit fail.
 diagnosis::EndpointDiagnosis diagnoseForApp(const poller::EndpointCheckResult& check,
                                             std::string_view app) {
-    diagnosis::EndpointDiagnosis result = diagnosis::diagnoseEndpoint(check);
+    diagnosis::EndpointDiagnosis result = diagnosis::diagnoseEndpoint(check, products::all());
     const poller::CheckResponse* standard = check.find(poller::CheckKind::AsConfigured);
-    if (app == "dskit" && standard && standard->reply == poller::CheckReply::MemberList) {
+    if (products::all().find(app).traits().isTcpOnly && standard &&
+        standard->reply == poller::CheckReply::MemberList) {
         result.cause = diagnosis::CauseCode::OtherTransport;
         result.text = base::phrase("The node at {0} does not use the dskit transport.",
                                    check.address.toString());
@@ -33,7 +34,7 @@ ClusterMonitor::ClusterMonitor(base::Instant now, SessionConfig config, Environm
     : m_config(std::move(config)),
       m_environment(environment),
       m_outbox(outbox),
-      m_analyzer(now, environment, outbox),
+      m_analyzer(now, m_config.settings.app, environment, outbox),
       m_poller(m_config, environment),
       m_polls(m_config.settings, m_poller, outbox),
       m_history(m_config, m_poller, m_polls, m_analyzer),
@@ -218,13 +219,16 @@ bool ClusterMonitor::isFromIgnoredNode(const poller::PollerEvent& event) const {
 }
 
 void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, Output& output) {
-    const auto* fetched = std::get_if<poller::FetchSucceeded>(&event);
+    auto* fetched = std::get_if<poller::FetchSucceeded>(&event);
     const auto* pinged = std::get_if<poller::PingCompleted>(&event);
     if (isFromIgnoredNode(event)) {
         return;
     }
     if (std::holds_alternative<poller::PollProgress>(event) && m_history.isAwaitingClient()) {
         return m_heldProgress.push_back(std::get<poller::PollProgress>(event));
+    }
+    if (fetched) {
+        fetched->view = m_analyzer.decodeState(fetched->view);
     }
     m_probes.handleEvent(now, event);
     m_polls.handleEvent(event);
@@ -247,9 +251,6 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
     }
     const auto* gossip = std::get_if<poller::GossipReceived>(&event);
     const bool isUserMessage = gossip && gossip->kind == poller::GossipKind::User;
-    if (isUserMessage && apps::containsKeys(gossip->bytes)) {
-        return;
-    }
     if (auto member = isUserMessage ? apps::decodeAddressResponse(gossip->bytes) : std::nullopt) {
         m_dispatcher.handleAddress(*member);
         m_analyzer.apply(now, *member);
@@ -260,10 +261,14 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
     if (isUserMessage && !hasLocalNode()) {
         reportSample(*gossip);
     }
+    if (isUserMessage && apps::containsKeys(gossip->bytes)) {
+        return;
+    }
     if (!fetched || !isForeignCluster(*fetched->view)) {
         m_analyzer.handle(now, event);
         if (fetched) {
             m_history.handleView(now, *fetched->view);
+            m_outbox.setProduct(m_analyzer.product());
         }
     }
     if (m_config.settings.autoStart && (fetched || m_config.settings.mode != AccessMode::Join)) {
@@ -310,8 +315,10 @@ void ClusterMonitor::handleView(base::Instant now, const poller::MemberViewRef& 
     }
     const bool isFirst = !std::exchange(m_hasView, true);
     if (isFirst) {
-        m_isSerf =
-            std::holds_alternative<apps::SerfPushPull>(apps::decodeUserState(view->userState));
+        m_isSerf = products::all()
+                       .findProduct(products::all().detectState(*view))
+                       .traits()
+                       .usesSerfProtocol();
     }
     if (isFirst && m_config.settings.mode == AccessMode::Observe && m_config.settings.autoStart &&
         !m_polls.isPaused()) {
@@ -332,7 +339,8 @@ void ClusterMonitor::explainIgnoredPlaintext(const poller::EndpointCheckResult& 
 }
 
 void ClusterMonitor::reportSample(const poller::GossipReceived& gossip) {
-    auto sample = apps::decodeSampledBroadcast(gossip.senderAddress, gossip.bytes, m_isSerf);
+    auto sample = apps::decodeSampledBroadcast(gossip.senderAddress, gossip.bytes,
+                                               m_analyzer.product().traits().usesSerfProtocol());
     if (!sample) {
         return;
     }
@@ -362,23 +370,15 @@ void ClusterMonitor::handleResult(base::Instant now, const poller::PollerResult&
 }
 
 /// Returns true if the user fetched this member list from a node outside the monitored cluster,
-/// that is, from a non-seed that lists no known member and runs no known ring instance. Such a list
+/// that is, from a non-seed that lists no known member and runs no registered instance. Such a list
 /// is displayed but not analyzed.
 bool ClusterMonitor::isForeignCluster(const poller::MemberView& view) const {
     const auto isSeed = [&view](const auto& seed) { return seed.first == view.address; };
     const auto isKnown = [this](const poller::ViewRow& row) { return status().find(row.name()); };
-    for (const diagnosis::RingStatus& ring : status().rings) {
-        for (const diagnosis::RingRow& row : ring.rows) {
-            const auto address = base::Endpoint::parse(row.entry.address);
-            if (address && address->ip == view.address.ip &&
-                view.observer.starts_with(row.entry.id)) {
-                return false;
-            }
-        }
-    }
     return m_config.settings.autoStart && !status().members.empty() && m_config.seedNames.empty() &&
            std::ranges::none_of(m_config.seedAddresses, isSeed) &&
-           std::none_of(view.rows.begin(), view.rows.end(), isKnown);
+           std::none_of(view.rows.begin(), view.rows.end(), isKnown) &&
+           !m_analyzer.isRegisteredInstance(view);
 }
 
 void ClusterMonitor::updateUdpProbing(base::Instant now) {

@@ -1,6 +1,7 @@
 #include "engine/session/live/monitor/poller_host.h"
 
 #include "engine/poller/traffic_budget.h"
+#include "engine/products/products.h"
 #include "engine/session/limits.h"
 #include "engine/session/live/address_choice.h"
 
@@ -22,7 +23,7 @@ base::Status PollerHost::bind() {
     }
     poller::PollerOptions options;
     options.contacts = m_contacts;
-    options.tcpOnly = m_config.settings.app == "dskit";
+    options.tcpOnly = products::all().find(m_config.settings.app).traits().isTcpOnly;
     if (m_config.settings.allowReverseProbes) {
         options.self = m_address;
     }

@@ -1,6 +1,7 @@
 #include "engine/apps/serf/serf_address_lookup.h"
 
 #include "engine/apps/serf/serf_codec.h"
+#include "engine/apps/tags.h"
 #include "tests/engine/apps/vectors.h"
 
 namespace swimscope::apps {
@@ -37,7 +38,7 @@ TEST(SerfAddressLookup, DecodesCapturedResponses) {
         ASSERT_TRUE(lookup) << generation;
         EXPECT_EQ(lookup->name, "node-b");
         EXPECT_EQ(lookup->address.toString(), "10.0.0.2:7946");
-        EXPECT_EQ(lookup->role.product, "Serf");
+        EXPECT_TRUE(isTagMap(lookup->meta));
         EXPECT_FALSE(lookup->isLeaving);
         EXPECT_FALSE(
             decodeAddressResponse(makeQueryResponse(vectors.at("conflict-response-unknown"))))

@@ -36,25 +36,9 @@ TEST(SerfState, EmptyStateRoundTrips) {
 TEST(SerfState, RejectsTooManyElements) {
     SerfPushPull state;
     state.leftMembers.resize(kMaxSerfMembers);
-    EXPECT_TRUE(summarizeSerfPushPull(encode(state)));
+    EXPECT_TRUE(decodeSerfPushPull(encode(state)));
     state.events.resize(kMaxUnpackedElements - kMaxSerfMembers);
-    EXPECT_FALSE(summarizeSerfPushPull(encode(state)));
     EXPECT_FALSE(decodeSerfPushPull(encode(state)));
-}
-
-TEST(SerfState, SummaryOmitsOversizedNames) {
-    const std::string oversized(kMaxSerfNameBytes + 1, 'x');
-    SerfPushPull state;
-    state.leftMembers = {oversized, "n1"};
-    state.statusLTimes = {{oversized, 1}, {"n1", 2}};
-    state.events.push_back(
-        SerfEventSlot{1, {{std::string(kConsulLeaderEvent), base::toBytes(oversized)}}});
-    const base::Bytes bytes = encode(state);
-    const auto summary = summarizeSerfPushPull(bytes);
-    ASSERT_TRUE(summary);
-    EXPECT_EQ(summary->leftMembers, std::vector<std::string_view>{"n1"});
-    EXPECT_EQ(summary->statusLTimes.size(), 1u);
-    EXPECT_TRUE(summary->leaders.empty());
 }
 
 TEST(SerfState, RejectsInvalidState) {

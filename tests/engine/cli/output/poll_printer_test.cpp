@@ -4,6 +4,7 @@
 
 #include "engine/cli/output/finding_feed.h"
 #include "poll_builder.h"
+#include "tests/support/product_state.h"
 #include "tests/support/ring_state.h"
 #include "tests/support/view_builder.h"
 
@@ -92,7 +93,8 @@ TEST(PollPrinter, MembersOmitsTheRingOfANodeWithoutPeers) {
             ring.instance(node, test::addressForName(node).toString(), 0, "", 1'800'000'000);
             view.alive(node);
         }
-        printer.handle(recordAt(2s, poller::PollerEvent(view.state(ring.build()).buildEvent())));
+        const poller::FetchSucceeded fetched{test::decodeView(view.state(ring.build()))};
+        printer.handle(recordAt(2s, poller::PollerEvent(fetched)));
     }
     const std::string text = endRound(printer);
     EXPECT_NE(text.find("of 2 ingesters"), std::string::npos) << text;

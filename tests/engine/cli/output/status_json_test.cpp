@@ -35,6 +35,7 @@ TEST(StatusJson, VerdictIncludesAgreementAndRole) {
         evaluation.suspectedBy = {"web"};
         evaluation.role.modify([](apps::MemberRole& role) {
             role.product = "Consul";
+            role.isAgent = true;
             role.version = "1.18.2";
         });
     });

@@ -49,6 +49,7 @@ TEST(StatusText, ShowsTypeVersionAndDatacenterOfAgents) {
     EXPECT_FALSE(containsText(membersText(makeStatus({plain}), kAnchor), "TYPE"));
     apps::MemberRole role;
     role.product = "Consul";
+    role.isAgent = true;
     role.role = "server";
     role.version = "1.20.1";
     role.datacenter = "dc1";

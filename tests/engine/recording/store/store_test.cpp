@@ -274,9 +274,9 @@ TEST_F(Store, RefusesOtherFiles) {
 
 TEST_F(Store, RefusesOtherFormatVersions) {
     recordSample();
-    runSql(path, "PRAGMA user_version = 2");
+    runSql(path, "PRAGMA user_version = 3");
     expectRefused("the file requires an older version of Swimscope");
-    runSql(path, "PRAGMA user_version = 4");
+    runSql(path, "PRAGMA user_version = 5");
     expectRefused("the file requires a newer version of Swimscope");
 }
 

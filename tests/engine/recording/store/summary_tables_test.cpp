@@ -105,7 +105,7 @@ TEST_F(SummaryTables, KeepsTheLastMetadataAndRingTags) {
     emit(0s, makeStatus({makeMember("a", Verdict::Alive, "dc=us old=1")}));
     const auto member = makeMember("a", Verdict::Alive, "dc=eu");
     diagnosis::NodeEvaluation evaluation = *member.evaluation();
-    evaluation.ringTags = apps::Tags{{"zone", "z1"}};
+    evaluation.productTags = apps::Tags{{"zone", "z1"}};
     emit(5s, makeStatus({{member.identity(), evaluation}}));
     commit(10s);
     const NodeLane lane = readAll().nodes.at(0);

@@ -7,6 +7,7 @@
 #include "engine/apps/serf/serf_address_lookup.h"
 #include "engine/apps/serf/serf_codec.h"
 #include "engine/apps/serf/serf_state_codec.h"
+#include "tests/support/product_state.h"
 
 namespace swimscope::session {
 namespace {
@@ -21,7 +22,7 @@ diagnosis::ClusterStatus makeAgentStatus(base::Bytes userState) {
     view->address = kAgent;
     view->userState = std::move(userState);
     diagnosis::ClusterStatus status;
-    status.matrix.updateView(view);
+    status.matrix.updateView(test::decodeView(view));
     status.matrix.setResponding(0, true);
     return status;
 }

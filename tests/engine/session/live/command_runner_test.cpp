@@ -4,6 +4,7 @@
 
 #include "engine/apps/member_role.h"
 #include "engine/apps/tags.h"
+#include "engine/products/products.h"
 #include "tests/engine/session/live/session_harness.h"
 
 namespace swimscope::session {
@@ -176,9 +177,12 @@ TEST_F(SerfCommands, UserEventsFollowTheApplicationOfThePeer) {
     EXPECT_TRUE(session.execute(UserEventCommand{"deploy", base::toBytes("v1")}).ok);
     const auto* received = agent.awaitEvent<apps::UserEvent>();
     ASSERT_TRUE(received);
-    EXPECT_TRUE(received->consul);
-    EXPECT_EQ(received->name, "deploy");
-    EXPECT_EQ(base::asText(received->payload), "v1");
+    // The recipient sees no Consul agent, so it leaves the event in Consul's envelope.
+    apps::UserEvent event = *received;
+    EXPECT_EQ(event.name, "consul:event:deploy");
+    products::all().find("consul").unwrapEvent(event);
+    EXPECT_EQ(event.name, "deploy");
+    EXPECT_EQ(base::asText(event.payload), "v1");
     announce({{"role", "nomad"}, {"region", "global"}});
     EXPECT_FALSE(session.execute(UserEventCommand{"deploy", base::toBytes("v2")}).ok);
 }

@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/products/products.h"
+
 namespace swimscope::session {
 namespace {
 
@@ -38,7 +40,7 @@ TEST_F(JoinStateTrackerTest, ReportsEachStateOnceUntilJoined) {
 TEST_F(JoinStateTrackerTest, RefusedWhenUnlistedForTooLong) {
     inputs.livePeers = 3;
     inputs.observers = 3;
-    inputs.product = "Nomad";
+    inputs.refusalAdvice = products::all().find("nomad").traits().join.refusalAdvice;
     EXPECT_EQ(after(0s), Kind::Joining);
     EXPECT_EQ(after(JoinStateTracker::kRefusalTimeout), Kind::Refused);
     EXPECT_NE(tracker.state().text.english().find("Nomad admits only"), std::string::npos);

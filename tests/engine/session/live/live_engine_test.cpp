@@ -10,6 +10,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/apps/member_role.h"
+#include "engine/products/products.h"
 #include "engine/session/limits.h"
 #include "engine/swim/membership/member_table.h"
 #include "tests/engine/session/live/laptop.h"
@@ -116,7 +117,7 @@ TEST(SimulatedSession, StoppingWithoutHavingJoinedReportsNoLeave) {
 sim::ClusterOptions nomadCluster() {
     sim::ClusterOptions options = smallCluster();
     options.meta = [](sim::HostId) {
-        const auto serf = apps::makeAppProtocol("serf", {});
+        const auto serf = apps::makeSerfProtocol({});
         EXPECT_TRUE(serf->setTags({{"role", "nomad"}, {"region", "global"}}));
         return serf->nodeMeta(wire::kMaxMeta);
     };
@@ -223,7 +224,7 @@ std::string swimscopeVersion() {
     Laptop laptop;
     laptop.join();
     const auto meta = laptop.host.status().find("laptop")->identity()->meta();
-    return apps::describeMember(meta).version;
+    return products::all().describeMember(meta).version;
 }
 
 TEST(JoinChecks, SendsMetadataAndAckPayloadInTheFormatOfThePeers) {

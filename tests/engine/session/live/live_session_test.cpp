@@ -211,8 +211,8 @@ TEST(LiveSession, WarnsAboutTheConsulClientRole) {
     EXPECT_TRUE(tagged.awaitEvent<events::SessionNotice>(isWarning));
 
     settings.app = "plain";
-    EXPECT_FALSE(consulCatalogWarning(settings));
-    EXPECT_FALSE(consulCatalogWarning(memberSettings("untagged")));
+    EXPECT_FALSE(describeTagRisk(settings));
+    EXPECT_FALSE(describeTagRisk(memberSettings("untagged")));
 }
 
 TEST(LiveSession, DetectsApplicationOfCluster) {

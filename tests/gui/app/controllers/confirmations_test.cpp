@@ -63,7 +63,7 @@ private Q_SLOTS:
         QVERIFY(!confirmBroadcast(cluster("lab", false, 240), nullptr));
         QVERIFY2(detail.contains("does not relay user messages"), qPrintable(detail));
         ConfirmationContext serf = cluster("lab", false, 240);
-        serf.application = "serf";
+        serf.usesSerfProtocol = true;
         onNextDialog(answer);
         QVERIFY(!confirmBroadcast(serf, nullptr));
         QVERIFY2(detail.contains("gossip the message to the entire cluster"), qPrintable(detail));

@@ -79,8 +79,8 @@ private Q_SLOTS:
     void doesNotCapitalizeANameThatTheTranslationPutsFirst() {
         Translator translator;
         translator.setLanguage("zh_CN");
-        const base::Phrase phrase =
-            base::phrase("No quorum in {0}: Consul has never elected a leader", std::string("dc1"));
+        const base::Phrase phrase = base::phrase("No quorum in {0}: {1} has never elected a leader",
+                                                 std::string("dc1"), std::string("Consul"));
         QVERIFY(translateCapitalized(phrase).startsWith("dc1 "));
     }
 

@@ -271,7 +271,7 @@ private Q_SLOTS:
         const auto applyRing = [&](const Tags& ring) {
             auto status = std::make_shared<diagnosis::ClusterStatus>(*events.lastStatus);
             diagnosis::NodeEvaluation member = *status->members[0].evaluation();
-            member.ringTags = ring;
+            member.productTags = ring;
             status->members.edit(0) = {status->members[0].identity(), member};
             applyEvents(events.add(events::StatusUpdated{status}));
             QCOMPARE(node("a").tags, ring);

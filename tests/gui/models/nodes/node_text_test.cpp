@@ -64,8 +64,13 @@ private Q_SLOTS:
         NodeRecord record = makeWebNode();
         QCOMPARE(cellText(record, NodeTableModel::Build), QString());
         diagnosis::NodeEvaluation status;
-        status.role =
-            swimscope::apps::MemberRole{"Consul", "server", "dc1", "", "eu", "", "1.17.2", "", ""};
+        swimscope::apps::MemberRole role;
+        role.product = "Consul";
+        role.role = "server";
+        role.datacenter = "dc1";
+        role.segment = "eu";
+        role.version = "1.17.2";
+        status.role = role;
         status.flapCount = 3;
         record.memberStatus.emplace(swimscope::wire::Identity::create({}), status);
         QCOMPARE(cellText(record, NodeTableModel::Type), QStringLiteral("server"));

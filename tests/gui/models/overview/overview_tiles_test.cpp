@@ -32,6 +32,7 @@ private Q_SLOTS:
         auto& pool = status.pools.emplace_back();
         QVERIFY(!OverviewTiles::servers(status));
         pool.application = "Consul";
+        pool.hasServers = true;
         pool.expectedServers = 3;
         pool.aliveServers = 2;
         QCOMPARE(OverviewTiles::servers(status)->value, "2 / 3");

@@ -168,25 +168,16 @@ private Q_SLOTS:
     }
 
     void observeSessionDetectsApplication() {
-        namespace poller = swimscope::poller;
         SessionStatus status;
         status.setStarting(swimscope::gui::test::sessionSettings({}, AccessMode::ObserveTcp));
         EventBuilder events;
         events::SessionStarted started;
         started.app = "auto";
         events.add(started);
-        const auto detectApp = [&](const std::string& state, bool partial) {
-            auto view = std::make_shared<poller::MemberView>();
-            view->observer = "a";
-            view->userState = swimscope::base::toBytes(std::string_view(state));
-            view->partial = partial;
-            view->requestedAt = view->receivedAt = events.instant();
-            events.add(poller::PollerEvent(poller::FetchSucceeded{std::move(view)}));
-            status.apply(events.take());
-            return status.cluster().application;
-        };
-        QCOMPARE(detectApp("", /*partial=*/true), QStringLiteral("auto"));
-        QCOMPARE(detectApp("custom application state", /*partial=*/false), QStringLiteral("plain"));
+        auto detected = std::make_shared<swimscope::diagnosis::ClusterStatus>();
+        detected->productId = "alertmanager";
+        status.apply(events.add(events::StatusUpdated{detected}).take());
+        QCOMPARE(status.nonMemberSendReason(), "Alertmanager accepts only its own state updates.");
     }
 
     void followsSessionLifecycle() {

@@ -11,17 +11,21 @@
 #include <QTemporaryFile>
 #include <QToolButton>
 
+#include "engine/products/products.h"
 #include "gui/pages/messages/payload_editor.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
-using swimscope::apps::Application;
 using swimscope::events::Delivery;
 using swimscope::gui::test::findUnnamedWidgets;
 
 class MessageComposerTest : public QObject {
     Q_OBJECT
+
+    static const swimscope::diagnosis::Product* findProduct(std::string_view id) {
+        return &swimscope::products::all().find(id);
+    }
 
     std::unique_ptr<MessageComposer> m_composer;
 
@@ -116,7 +120,7 @@ private Q_SLOTS:
 
     void addsTheEnvelopeOnlyWhenChecked() {
         QVERIFY(m_composer->findChild<QCheckBox*>("envelope")->isHidden());
-        m_composer->setNodes({"db-1"}, {{"db-1", Application::Swimscope}});
+        m_composer->setNodes({"db-1"}, {{"db-1", {findProduct("plain"), /*isSwimscope=*/true}}});
         QVERIFY(m_composer->findChild<QCheckBox*>("envelope")->isVisible());
         m_composer->setPayloadLimits({100, 100, 100}, {60, 60, 60});
         QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
@@ -144,12 +148,13 @@ private Q_SLOTS:
         eventName().setText("deploy");
         editor().setPlainText(QString(440, 'x'));
         QCOMPARE(m_composer->validationError(), QString());
-        m_composer->setNodes({"agent"}, {{"agent", Application::Consul}});
+        m_composer->setNodes({"agent"}, {{"agent", {findProduct("consul")}}});
         QVERIFY(text("eventHint").contains("Consul"));
         QVERIFY(!m_composer->validationError().isEmpty());
         editor().setPlainText("v1");
         QCOMPARE(m_composer->validationError(), QString());
-        m_composer->setNodes({"agent"}, {{"agent", Application::Nomad}});
+        m_composer->setNodes(
+            {"agent"}, {{"agent", {.product = findProduct("nomad"), .isInServerPool = true}}});
         QCOMPARE(offeredKinds(), QStringList{"[Query]"});
     }
 
@@ -238,12 +243,13 @@ private Q_SLOTS:
 
     void offersOnlyWhatSerfPeersAccept() {
         useSerfLimits();
-        m_composer->setNodes({"agent"}, {{"agent", Application::Serf}});
+        m_composer->setNodes({"agent"}, {{"agent", {findProduct("serf")}}});
         QCOMPARE(offeredKinds(), (QStringList{"[User event]", "Query"}));
         m_composer->setTarget("agent");
         QCOMPARE(offeredKinds(), (QStringList{"User event", "[Query]"}));
-        m_composer->setNodes({"agent", "scope"}, {{"agent", Application::Serf},
-                                                  {"scope", Application::SwimscopeOnSerf}});
+        m_composer->setNodes({"agent", "scope"},
+                             {{"agent", {findProduct("serf")}},
+                              {"scope", {findProduct("serf"), /*isSwimscope=*/true}}});
         QCOMPARE(offeredKinds().size(), 4);
     }
 
@@ -328,7 +334,7 @@ private Q_SLOTS:
 
     void blocksMessagesThatWouldBeDiscarded() {
         m_composer->setNodes({"alertmanager", "program"},
-                             {{"alertmanager", Application::Alertmanager}});
+                             {{"alertmanager", {findProduct("alertmanager")}}});
         editor().setPlainText("hello");
         m_composer->setTarget("program");
         QCOMPARE(m_composer->validationError(), QString());

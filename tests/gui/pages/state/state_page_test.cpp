@@ -8,6 +8,7 @@
 
 #include "engine/apps/display_tags.h"
 #include "engine/diagnosis/analyzer.h"
+#include "engine/products/products.h"
 #include "gui/models/status/findings_model.h"
 #include "gui/models/status/session_clock.h"
 #include "tests/gui/support/test_program.h"
@@ -25,7 +26,7 @@ class StatePageTest : public QObject {
         return *swimscope::test::ViewBuilder(node).alive(node).state(base::toBytes(state)).build();
     }
     void poll(const std::vector<poller::MemberView>& views) {
-        diagnosis::Analyzer analyzer;
+        diagnosis::Analyzer analyzer{products::all()};
         for (const poller::MemberView& view : views) {
             analyzer.apply(view.receivedAt,
                            poller::FetchSucceeded{std::make_shared<poller::MemberView>(view)});

@@ -1,0 +1,105 @@
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "engine/apps/app_protocol.h"
+#include "engine/apps/member_role.h"
+#include "engine/diagnosis/product/state_builder.h"
+#include "engine/diagnosis/product/traits.h"
+#include "engine/poller/member_view.h"
+
+namespace swimscope::diagnosis {
+
+class ProductTracker;
+struct Rule;
+struct StateCopies;
+struct StateReport;
+
+struct MessageDescription {
+    /// Name of the format, such as "Alertmanager silence".
+    std::string format;
+    /// One line about the content, or empty.
+    base::Phrase summary = {};
+};
+
+/// The leader announcements in one agent's state.
+struct Elections {
+    /// The version of a record is the Lamport time, and the value is the server's name.
+    const poller::RecordList& leaders;
+    /// False only if the state proves that no leader has ever announced itself.
+    bool mayHaveElected = true;
+};
+
+/// Everything that Swimscope knows about one program that embeds memberlist, or one family of such
+/// programs. The defaults describe plain memberlist. docs/products.md explains how to add one.
+///
+/// Instances are immutable and live until the process ends. All functions are callable from any
+/// thread. Their input is untrusted.
+class Product {
+public:
+    explicit Product(ProductTraits traits) : m_traits(std::move(traits)) {}
+    virtual ~Product() = default;
+
+    const ProductTraits& traits() const { return m_traits; }
+
+    // Detection and decoding
+
+    /// Returns the role if the metadata has all tags that the product always sets. The caller sets
+    /// MemberRole::productId.
+    virtual std::optional<apps::MemberRole> describeMember(base::BytesView meta) const;
+    /// Decodes the user state of `view` into `out`. Returns false, and `out` is discarded, unless
+    /// the response has all mandatory fields of the product.
+    virtual bool decodeState(const poller::MemberView& view, StateBuilder& out) const;
+    /// Returns the tags in metadata that has the product's own format.
+    virtual apps::Tags decodeTags(base::BytesView meta) const;
+    /// Returns nullopt unless `bytes` is one of the product's user messages.
+    virtual std::optional<MessageDescription> describeMessage(base::BytesView bytes) const;
+    /// Converts a message that describeMessage() accepts to compact JSON, with at most
+    /// apps::kMaxDecodedRecords records. The message has at most apps::kMaxDecodedBytes.
+    virtual std::optional<std::string> convertToJson(base::BytesView message) const;
+    /// Adds the product's tables for the State page and the `members` command.
+    virtual void describeState(const StateCopies& copies, StateReport& report) const;
+
+    // Diagnosis
+
+    /// Returns null if the product needs no state between evaluations.
+    virtual std::unique_ptr<ProductTracker> makeTracker() const;
+    /// Returns the product's own finding codes. Their rules run once the product has been detected.
+    virtual std::vector<Rule> makeRules() const;
+    /// Returns the shell command that removes the failed node `name`, or an empty string.
+    virtual std::string formatForceLeave(std::string_view name, const apps::MemberRole& role) const;
+    /// Returns the shell command that makes an agent join `address`, or an empty string.
+    virtual std::string formatJoin(std::string_view address) const;
+    /// Returns true if the node `name` belongs to a gossip pool that has only servers.
+    virtual bool isInServerPool(std::string_view name, const apps::MemberRole& role) const;
+    /// Returns nullopt if the product's leaders do not announce themselves by gossip.
+    virtual std::optional<Elections> readElections(const poller::DecodedState& state) const;
+    /// If the agent with this state answers lookups (apps::encodeAddressQuery()) and lists `node`
+    /// in any status, returns the agent's query clock.
+    virtual std::optional<std::uint64_t> findLookupClock(const poller::DecodedState& state,
+                                                         std::string_view node) const;
+
+    // The local node
+
+    /// Returns the protocol with which a local node joins.
+    virtual std::unique_ptr<apps::AppProtocol> makeProtocol(apps::AppOptions options) const;
+    /// Returns the reason why a node with the role `peer` would ignore these local tags.
+    virtual std::optional<base::Phrase> checkTags(const apps::Tags& tags,
+                                                  const apps::MemberRole& peer) const;
+    /// Returns the lasting effect that a local node with these tags has on the cluster.
+    virtual std::optional<base::Phrase> describeTagRisk(const apps::Tags& tags) const;
+    /// Puts the name and the payload of a user event into the product's envelope, if it has one,
+    /// and sets `event.envelope`. `seed` determines the ID.
+    virtual void wrapEvent(apps::UserEvent& event, std::uint64_t seed) const;
+    /// The reverse of wrapEvent(). Leaves an event without a valid envelope unchanged.
+    virtual void unwrapEvent(apps::UserEvent& event) const;
+
+private:
+    const ProductTraits m_traits;
+};
+
+}  // namespace swimscope::diagnosis

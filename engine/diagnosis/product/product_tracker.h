@@ -1,0 +1,131 @@
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "engine/apps/event.h"
+#include "engine/apps/member_role.h"
+#include "engine/apps/serf/serf_address_lookup.h"
+#include "engine/diagnosis/cause_code.h"
+#include "engine/diagnosis/check.h"
+#include "engine/diagnosis/member_status.h"
+#include "engine/poller/member_view.h"
+
+namespace swimscope::diagnosis {
+
+class FindingBuilder;
+class Reporter;
+struct ClusterStatus;
+struct Evidence;
+struct ObservationStore;
+struct Observations;
+struct RuleContext;
+
+/// The capability of an application that keeps listing failed and left nodes after memberlist has
+/// reaped them, as Serf does for a day. These lists count toward the verdicts.
+class RetainedMembers {
+public:
+    /// Number of nodes that list a member as failed and as left.
+    struct StatusCount {
+        std::uint32_t failed = 0;
+        std::uint32_t left = 0;
+    };
+    using StatusCounts = std::map<std::string, StatusCount, std::less<>>;
+
+    /// Returns the counts for all failed or left members, using only the lists of the nodes for
+    /// which `isResponding` returns true.
+    virtual StatusCounts statusCounts(
+        const std::function<bool(const std::string& node)>& isResponding) const = 0;
+    /// Returns true if the latest list of `observer` has `member` as failed or left.
+    virtual bool isRetained(std::string_view observer, std::string_view member) const = 0;
+    /// Stores the response to a status or address lookup. `role` is derived from its metadata.
+    virtual void handleLookup(base::Instant now, const apps::SerfMemberAddress& reported,
+                              apps::MemberRole role) = 0;
+    /// Returns the role from the member's last lookup, or null.
+    virtual const apps::MemberRole* findRole(std::string_view member) const = 0;
+
+protected:
+    ~RetainedMembers() = default;
+};
+
+/// The capability of an application whose processes register as instances in the replicated state,
+/// as in dskit's hash rings. A node keeps its row for as long as its instance is registered.
+class InstanceRegistry {
+public:
+    /// The nodes that need a row although no member list has them, and those that no longer do.
+    struct RowChanges {
+        std::vector<std::string> added;
+        std::vector<std::string> removed;
+    };
+
+    /// Assigns the instances to the nodes. Called at the start of each evaluation.
+    virtual RowChanges updateInstances(base::Instant now, const ObservationStore& store) = 0;
+    /// Returns the tags that describe the node's registrations. Empty if it has none.
+    virtual const apps::Tags& nodeTags(std::string_view node) const = 0;
+    /// Called once when `successor` has taken the place of `former`.
+    virtual void handleReplacement(base::Instant now, const MemberStatus& former,
+                                   const std::string& successor) = 0;
+    /// Returns true if the sender of `view` runs a registered instance.
+    virtual bool isInstance(const poller::MemberView& view) const = 0;
+    /// Returns the nodes that had registered in another cluster before they joined.
+    virtual std::set<std::string_view> listNodesFromOtherClusters() const = 0;
+    /// Adds the instances of each partition group to `finding`. Returns true if the copies of the
+    /// registry prove that the groups were one cluster.
+    virtual bool describeGroups(const std::vector<std::vector<std::string>>& groups,
+                                FindingBuilder& finding) const = 0;
+
+protected:
+    ~InstanceRegistry() = default;
+};
+
+/// What a product contributes to the status, apart from its findings. The phrases are lowercase
+/// parts of the headline, and may be empty.
+struct ProductSummary {
+    /// Checks of kind Check::Kind::Product.
+    std::vector<Check> checks;
+    /// See ClusterStatus::mergedState.
+    poller::DecodedStateRef mergedState;
+    /// The condition of the service, such as "3 of 3 ingesters healthy".
+    base::Phrase condition;
+    /// A fault that may still pass, and its nodes. The status is then Converging at best.
+    base::Phrase transition;
+    std::vector<std::string> transitionNodes;
+    /// The reason why the service cannot be called healthy. The status is then Incomplete at best.
+    base::Phrase uncertainty;
+};
+
+/// Keeps what one application's rules need between evaluations. Each Analyzer creates a tracker
+/// when it first detects the application. Not thread-safe.
+class ProductTracker {
+public:
+    virtual ~ProductTracker() = default;
+
+    /// Stores a response. `view.state` is not null and belongs to the tracker's application.
+    virtual void handleView(const poller::MemberView& view) = 0;
+    /// Discards the state that `node` has returned.
+    virtual void removeView(const std::string& /*node*/) {}
+
+    /// Return null if the application lacks the capability or has no such data yet.
+    virtual RetainedMembers* retainedMembers() { return nullptr; }
+    virtual InstanceRegistry* instanceRegistry() { return nullptr; }
+    /// Returns the role of a node if the state shows more than `role`, which is from its metadata.
+    virtual std::optional<apps::MemberRole> refineRole(std::string_view /*node*/,
+                                                       const apps::MemberRole& /*role*/) const {
+        return std::nullopt;
+    }
+    /// Adds facts, symptoms and probe requests after the generic collectors.
+    virtual void collectEvidence(const Observations&, Evidence&) const {}
+    /// Adds findings to a built-in rule that any product can have: duplicate-id, merged,
+    /// stale-member or state-diverged.
+    virtual void report(CauseCode /*rule*/, const RuleContext&, Reporter&) const {}
+    /// Called at the end of each evaluation. `status` lacks its checks and its headline.
+    virtual void summarize(const ClusterStatus& /*status*/, const ObservationStore&,
+                           ProductSummary&) const {}
+};
+
+}  // namespace swimscope::diagnosis

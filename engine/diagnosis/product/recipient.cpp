@@ -1,0 +1,77 @@
+#include "engine/diagnosis/product/recipient.h"
+
+#include "engine/apps/serf/serf_message.h"
+
+namespace swimscope::diagnosis {
+
+bool Recipient::acceptsAnyPayload() const {
+    return !product || isSwimscope || product->traits().messages == AcceptedMessages::Any;
+}
+
+base::Status Recipient::checkMessage(base::BytesView payload, bool envelope) const {
+    const bool usesSerf = product && product->traits().usesSerfProtocol();
+    if (acceptsAnyPayload()) {
+        // memberlist does not deliver an empty TCP message.
+        if (!envelope && payload.empty()) {
+            return base::Error{base::phrase("Cannot send: the message is empty.")};
+        }
+        if (!envelope && usesSerf &&
+            payload.front() <= static_cast<std::uint8_t>(apps::SerfType::Relay)) {
+            return base::Error{
+                base::phrase("Cannot send: the first byte would be read as a Serf message "
+                             "type. Use the Swimscope envelope (CLI: --envelope).")};
+        }
+        return {};
+    }
+    const std::string_view name = product->traits().name;
+    if (isInServerPool) {
+        return base::Error{
+            base::phrase("Cannot send: {0} servers parse every message as a Serf message.", name)};
+    }
+    if (usesSerf) {
+        return base::Error{
+            base::phrase("Cannot send: {0} agents parse every message as a Serf message. Send a "
+                         "user event instead (event NAME [PAYLOAD]).",
+                         name)};
+    }
+    if (envelope || !product->describeMessage(payload)) {
+        return base::Error{base::phrase(
+            "Cannot send: {0} discards every message that is not an encoded state update.", name)};
+    }
+    return {};
+}
+
+base::Status Recipient::checkNonMemberMessage() const {
+    if (acceptsAnyPayload()) {
+        return {};
+    }
+    if (isInServerPool) {
+        return checkMessage({}, /*envelope=*/false);
+    }
+    const std::string_view name = product->traits().name;
+    if (product->traits().usesSerfProtocol()) {
+        return base::Error{base::phrase(
+            "Cannot send: {0} agents accept only user events and queries, which require Join mode.",
+            name)};
+    }
+    return base::Error{base::phrase("Cannot send: {0} accepts only its own state updates.", name)};
+}
+
+base::Status Recipient::checkUserEvent() const {
+    if (isInServerPool) {
+        return base::Error{base::phrase("Cannot send: {0} servers ignore user events in this pool.",
+                                        product->traits().name)};
+    }
+    return {};
+}
+
+Recipient findRecipient(const ProductList& products, const Product& cluster, std::string_view name,
+                        const apps::MemberRole& role) {
+    const Product& own = products.find(role.productId);
+    if (role.isSwimscope || own.traits().application != cluster.traits().application) {
+        return {&cluster, role.isSwimscope};
+    }
+    return {&own, false, own.isInServerPool(name, role)};
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,37 @@
+#pragma once
+
+#include <string_view>
+
+#include "engine/base/result.h"
+#include "engine/diagnosis/product/product_list.h"
+
+namespace swimscope::diagnosis {
+
+/// The application that receives a node's user messages (protocol.md 9.1). The CLI and the GUI
+/// refuse a message that the node is known to discard or to misread. Callable from any thread.
+struct Recipient {
+    /// Null for a node about which nothing is known. It is assumed to accept every payload.
+    const Product* product = nullptr;
+    /// True for a Swimscope node. `product` is then the cluster's product.
+    bool isSwimscope = false;
+    bool isInServerPool = false;
+
+    /// Returns true unless the node accepts only the messages of its own protocol.
+    bool acceptsAnyPayload() const;
+    /// Returns an error if the node would discard or misread this payload. `envelope` is true if
+    /// the payload will be sent in Swimscope's envelope.
+    base::Status checkMessage(base::BytesView payload, bool envelope) const;
+    /// Returns an error unless the node accepts messages from a non-member.
+    base::Status checkNonMemberMessage() const;
+    /// Returns an error if the node ignores user events.
+    base::Status checkUserEvent() const;
+
+    auto operator<=>(const Recipient&) const = default;
+};
+
+/// Returns the recipient for the node `name` in a cluster that runs `cluster`. The role can select
+/// another product only within the cluster's application.
+Recipient findRecipient(const ProductList& products, const Product& cluster, std::string_view name,
+                        const apps::MemberRole& role);
+
+}  // namespace swimscope::diagnosis

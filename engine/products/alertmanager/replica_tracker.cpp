@@ -1,0 +1,199 @@
+#include "engine/products/alertmanager/replica_tracker.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "engine/base/format.h"
+#include "engine/products/alertmanager/alertmanager_codec.h"
+
+namespace swimscope::products {
+
+namespace {
+
+Phrase formatSilence(const AlertmanagerSilence& silence, std::string_view organization) {
+    std::string text = formatMatchers(silence);
+    if (!silence.comment.empty()) {
+        text += (text.empty() ? "" : ": ") + silence.comment;
+    }
+    const std::string id = silence.id.substr(0, 8);
+    return organization.empty() ? phrase("silence {0} ({1})", id, base::truncateText(text, 80))
+                                : phrase("silence {0} in organization {1} ({2})", id, organization,
+                                         base::truncateText(text, 80));
+}
+
+Phrase formatNotification(const AlertmanagerNotification& entry) {
+    return phrase("notification for {0} to {1}/{2}", base::truncateText(entry.groupKey, 80),
+                  entry.receiver, entry.integration);
+}
+
+Phrase formatRecordState(const CopyTracker::Side& side, bool isSilence,
+                         std::optional<base::WallTime> now) {
+    if (!side.record) {
+        return phrase("missing");
+    }
+    const auto endsAt = isSilence ? readSilence(*side.record).endsAt : std::nullopt;
+    if (!endsAt) {
+        return phrase("present");
+    }
+    const std::string time = base::formatTime(*endsAt, base::TimeStyle::Utc);
+    return now > endsAt ? phrase("expired at {0}", time) : phrase("active until {0}", time);
+}
+
+/// Reports the silences or the notifications that differ. All of them form one finding, which
+/// therefore stays active while individual records replicate.
+void reportDivergedRecords(const RuleContext& context, bool isSilence,
+                           const std::vector<CopyTracker::Difference>& diverged, Reporter& out) {
+    if (diverged.empty()) {
+        return;
+    }
+    std::map<std::string, std::size_t> missingCounts;
+    for (const auto& [scope, sides] : diverged) {
+        for (const std::string& name : sides[0].nodes) {
+            ++missingCounts[name];
+        }
+    }
+    FindingBuilder& finding = out.add(isSilence ? "silences" : "notifications");
+    if (missingCounts.size() == 1) {
+        const std::string& name = missingCounts.begin()->first;
+        finding.text(isSilence
+                         ? phrase("Replica state diverged: silences missing on {0}", name)
+                         : phrase("Replica state diverged: notifications missing on {0}", name));
+    } else {
+        finding.text(isSilence ? phrase("Replica state diverged: silences differ")
+                               : phrase("Replica state diverged: notifications differ"));
+    }
+    for (const auto& [name, count] : missingCounts) {
+        finding.node(name).evidence(phrase("Missing on {0} at {1}: {2}", name,
+                                           findStatus(context.snapshot, name)->address().toString(),
+                                           count));
+    }
+    const auto now = context.store.findWallTime(context.snapshot.now());
+    for (const auto& [scope, sides] : diverged) {
+        const poller::StateRecord& record = *sides[1].record;
+        finding.evidence(isSilence ? formatSilence(readSilence(record), scope)
+                                   : formatNotification(readNotification(record)));
+        // The counts already describe the records that are only missing.
+        if (sides.size() == 2 && diverged.size() > 1) {
+            continue;
+        }
+        for (const CopyTracker::Side& side : sides) {
+            if (!side.nodes.empty()) {
+                finding.nodes(side.nodes)
+                    .evidence(phrase("{0}: {1}", formatList(side.nodes, 16),
+                                     formatRecordState(side, isSilence, now)));
+            }
+        }
+    }
+    finding.advice(isSilence
+                       ? phrase("Check that the replicas can reach each other over both TCP and "
+                                "UDP. Large silences and push/pull syncs use TCP. The next "
+                                "successful sync repairs the silences.")
+                       : phrase("Check that the replica is receiving gossip. Expect duplicate "
+                                "notifications until it does."));
+}
+
+/// Each replica deletes expired records at its own time, so those are not compared. Neither is the
+/// time of a notification, which changes with every repetition.
+void reportDivergedReplicas(const RuleContext& context, const CopyTracker& copies, Reporter& out) {
+    const auto now = context.store.findWallTime(context.snapshot.now());
+    const auto isCurrent = [now](const auto& entry) {
+        return !(entry.expiresAt && entry.expiresAt <= now);
+    };
+    reportDivergedRecords(
+        context, /*isSilence=*/false,
+        copies.findDifferences(
+            context.snapshot, kNotificationTable, CopyTracker::Comparison::Presence,
+            [&](const auto& record) { return isCurrent(readNotification(record)); }, out),
+        out);
+    reportDivergedRecords(
+        context, /*isSilence=*/true,
+        copies.findDifferences(
+            context.snapshot, kSilenceTable, CopyTracker::Comparison::Value,
+            [&](const auto& record) { return isCurrent(readSilence(record)); }, out),
+        out);
+}
+
+/// Reports Alertmanager replicas that gossip with each other but have no organization in common.
+void reportDisjointReplicas(const RuleContext& context, const CopyTracker& copies, Reporter& out) {
+    struct Group {
+        std::set<std::string> organizations;
+        std::vector<std::string> names;
+    };
+    std::vector<Group> groups;
+    for (const auto& [name, copy] : copies.copies()) {
+        if (!context.snapshot.findResponder(name)) {
+            continue;
+        }
+        const std::vector<std::string> ids = listOrganizations(*copy.state);
+        Group joined{{ids.begin(), ids.end()}, {name}};
+        std::erase_if(groups, [&joined](const Group& group) {
+            const bool overlaps = std::ranges::any_of(
+                group.organizations,
+                [&joined](const std::string& id) { return joined.organizations.contains(id); });
+            if (overlaps) {
+                joined.organizations.insert(group.organizations.begin(), group.organizations.end());
+                joined.names.insert(joined.names.begin(), group.names.begin(), group.names.end());
+            }
+            return overlaps;
+        });
+        groups.push_back(std::move(joined));
+    }
+    if (groups.size() < 2) {
+        return;
+    }
+    FindingBuilder& finding = out.add("organizations").severity(Severity::Warning);
+    finding.text(phrase("Alertmanager replicas share no state (different organizations)"))
+        .advice(phrase(
+            "Set the same organizations on replicas that should work together. Run Grafana "
+            "and Prometheus Alertmanagers in separate clusters, because they never share state. "
+            "Until then, each group sends its own copy of every notification."));
+    for (const auto& [organizations, names] : groups) {
+        finding.nodes(names).evidence(
+            organizations.contains("")
+                ? phrase("{0}: Prometheus Alertmanager", formatList(names, 16))
+                : phrase("{0}: Grafana organization {1}", formatList(names, 16),
+                         formatList({organizations.begin(), organizations.end()}, 16)));
+    }
+}
+
+}  // namespace
+
+void ReplicaTracker::handleView(const poller::MemberView& view) {
+    m_copies.handleView(view);
+}
+
+void ReplicaTracker::removeView(const std::string& node) {
+    m_copies.remove(node);
+}
+
+/// A replica has no metadata, so only its state identifies it.
+std::optional<apps::MemberRole> ReplicaTracker::refineRole(std::string_view node,
+                                                           const apps::MemberRole& role) const {
+    const auto copy = m_copies.copies().find(node);
+    if (copy == m_copies.copies().end()) {
+        return std::nullopt;
+    }
+    apps::MemberRole refined = role;
+    refined.product = copy->second.state->programName;
+    refined.productId = copy->second.state->productId;
+    return refined;
+}
+
+void ReplicaTracker::report(CauseCode rule, const RuleContext& context, Reporter& out) const {
+    if (rule == CauseCode::Merged) {
+        reportDisjointReplicas(context, m_copies, out);
+    } else if (rule == CauseCode::StateDiverged) {
+        reportDivergedReplicas(context, m_copies, out);
+    }
+}
+
+void ReplicaTracker::summarize(const ClusterStatus&, const ObservationStore&,
+                               ProductSummary& summary) const {
+    if (const std::set<std::string>& skipped = m_copies.skippedNodes(); !skipped.empty()) {
+        summary.uncertainty = phrase("the state of {0} is too large to be compared",
+                                     formatList(std::vector(skipped.begin(), skipped.end())));
+    }
+}
+
+}  // namespace swimscope::products

@@ -1,0 +1,76 @@
+#include "engine/products/consul/consul_event.h"
+
+#include "engine/apps/serf/msgpack.h"
+#include "engine/base/random.h"
+
+namespace swimscope::products {
+
+namespace {
+
+constexpr std::string_view kConsulEventPrefix = "consul:event:";
+constexpr std::uint64_t kConsulEventVersion = 1;
+
+void appendFilter(const char* option, const std::string& filter, std::string& text) {
+    if (!filter.empty()) {
+        text.append(text.empty() ? "" : " ").append(option).append(filter);
+    }
+}
+
+}  // namespace
+
+std::string makeConsulEventId(std::uint64_t seed) {
+    base::Bytes bytes(16);
+    base::Random(seed).fill(bytes);
+    std::string id = base::toHex(bytes);
+    for (const std::size_t position : {20U, 16U, 12U, 8U}) {
+        id.insert(position, 1, '-');
+    }
+    return id;
+}
+
+void wrapConsulEvent(apps::UserEvent& event, const std::string& id) {
+    base::Bytes wrapped;
+    apps::Packer packer(wrapped);
+    packer.writeMapHeader(event.payload.empty() ? 3 : 4);
+    packer.writeString("ID");
+    packer.writeString(id);
+    packer.writeString("n");
+    packer.writeString(event.name);
+    if (!event.payload.empty()) {
+        packer.writeString("p");
+        packer.writeBytes(event.payload);
+    }
+    packer.writeString("v");
+    packer.writeUint(kConsulEventVersion);
+    event.name.insert(0, kConsulEventPrefix);
+    event.payload = std::move(wrapped);
+    event.envelope = std::make_shared<apps::EventEnvelope>(apps::EventEnvelope{"Consul", id});
+}
+
+void unwrapConsulEvent(apps::UserEvent& event) {
+    using apps::Field;
+    if (!event.name.starts_with(kConsulEventPrefix)) {
+        return;
+    }
+    apps::EventEnvelope envelope{"Consul", {}};
+    std::string name;
+    base::Bytes payload;
+    std::string nodeFilter;
+    std::string serviceFilter;
+    std::string tagFilter;
+    apps::Unpacker reader(event.payload);
+    const bool isValid = reader.readFields(Field{"ID", envelope.id}, Field{"n", name},
+                                           Field{"p", payload}, Field{"nf", nodeFilter},
+                                           Field{"sf", serviceFilter}, Field{"tf", tagFilter});
+    if (!isValid || name.empty()) {
+        return;
+    }
+    appendFilter("-node=", nodeFilter, envelope.filters);
+    appendFilter("-service=", serviceFilter, envelope.filters);
+    appendFilter("-tag=", tagFilter, envelope.filters);
+    event.name = std::move(name);
+    event.payload = std::move(payload);
+    event.envelope = std::make_shared<apps::EventEnvelope>(std::move(envelope));
+}
+
+}  // namespace swimscope::products

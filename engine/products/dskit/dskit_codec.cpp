@@ -1,0 +1,203 @@
+#include "engine/products/dskit/dskit_codec.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <utility>
+
+#include "dskit/dskit.pb.h"
+#include "engine/products/protobuf_parse.h"
+#include "engine/wire/snappy.h"
+
+namespace swimscope::products {
+
+namespace {
+
+/// Protobuf tag of an entry in the ring's instance map.
+constexpr std::uint8_t kRingEntryTag = 0x0a;
+/// 2,048 Mimir ingesters with 512 tokens each. A larger ring has no ownership.
+constexpr std::size_t kMaxSortedTokens = 1 << 20;
+constexpr std::size_t kMaxRingInstances = 20'000;
+constexpr std::array<const char*, 5> kRingStates = {"ACTIVE", "LEAVING", "PENDING", "JOINING",
+                                                    "LEFT"};
+
+/// Decodes the first pair in `state` and advances `state` past it.
+std::optional<DskitPair> takePair(base::BytesView& state) {
+    constexpr std::size_t kLength = 4;
+    if (state.size() < kLength) {
+        return std::nullopt;
+    }
+    const std::size_t length = std::size_t{state[0]} << 24 | std::size_t{state[1]} << 16 |
+                               std::size_t{state[2]} << 8 | std::size_t{state[3]};
+    if (length > state.size() - kLength) {
+        return std::nullopt;
+    }
+    const base::BytesView pair = state.subspan(kLength, length);
+    state = state.subspan(kLength + length);
+    return decodeDskitMessage(pair);
+}
+
+std::uint32_t clampTimestamp(std::int64_t seconds) {
+    return static_cast<std::uint32_t>(std::clamp<std::int64_t>(seconds, 0, UINT32_MAX));
+}
+
+std::string ringStateName(int state) {
+    return state >= 0 && state < static_cast<int>(kRingStates.size())
+               ? kRingStates[static_cast<std::size_t>(state)]
+               : "?";
+}
+
+/// The tokens of one zone, each with the index of its instance.
+using ZoneTokens = std::vector<std::pair<std::uint32_t, std::uint32_t>>;
+
+/// A token owns the range from the preceding token of its zone up to itself.
+void assignOwnership(ZoneTokens& tokens, std::vector<RingInstance>& instances) {
+    constexpr std::int64_t kTokenSpace = std::int64_t{1} << 32;
+    std::ranges::sort(tokens);
+    std::map<std::uint32_t, std::int64_t> owned;
+    std::int64_t previous = tokens.back().first - kTokenSpace;
+    for (const auto& [token, index] : tokens) {
+        owned[index] += token - std::exchange(previous, token);
+    }
+    for (const auto& [index, size] : owned) {
+        instances[index].ownership = static_cast<std::uint32_t>(size * 1'000'000 / kTokenSpace);
+    }
+}
+
+/// Returns false if the ring is malformed or too large.
+bool addRingRecords(const DskitPair& pair, diagnosis::StateBuilder& out) {
+    // Snappy data starts with its decompressed size.
+    base::BytesView compressed = pair.value;
+    const std::uint64_t size = base::takeVarint(compressed).value_or(0);
+    if (size > apps::kMaxProtobuf || !out.charge(size)) {
+        return false;
+    }
+    const auto instances = decodeRing(pair.value, kMaxRingInstances + 1);
+    if (!instances || instances->size() > kMaxRingInstances) {
+        return false;
+    }
+    out.selectTable(kRingTable, pair.key);
+    for (const RingInstance& instance : *instances) {
+        out.add({instance.id, instance.heartbeat, encodeInstanceValue(instance)});
+    }
+    if (instances->size() > 1) {
+        out.setNamesPeer();
+    }
+    return true;
+}
+
+}  // namespace
+
+std::optional<DskitPair> decodeDskitMessage(base::BytesView bytes) {
+    dskit::PairPb pb;
+    if (!parse(pb, bytes) || pb.key().empty() || pb.key().size() > kMaxIdentifierBytes ||
+        pb.codec().empty()) {
+        return std::nullopt;
+    }
+    return DskitPair{pb.key(), base::toBytes(std::string_view(pb.value())), pb.codec(),
+                     pb.deleted()};
+}
+
+bool decodeDskitState(base::BytesView bytes, diagnosis::StateBuilder& out) {
+    // The pairs are in random order, and the program name must not depend on it.
+    std::map<std::string, std::string_view> programs;
+    std::size_t count = 0;
+    for (; count < kMaxDskitPairs; ++count) {
+        const std::optional<DskitPair> pair = takePair(bytes);
+        if (!pair) {
+            break;
+        }
+        if (pair->deleted) {
+            continue;
+        }
+        if (pair->codec != kRingCodec || !addRingRecords(*pair, out)) {
+            out.addUndecoded(pair->key, pair->value.size());
+        } else if (const std::string_view program = findRingProduct(pair->key); !program.empty()) {
+            programs.emplace(pair->key, program);
+        }
+    }
+    if (!programs.empty()) {
+        out.setProgramName(programs.begin()->second);
+    }
+    return count > 0;
+}
+
+/// Parses the ring's map one entry at a time to limit memory use. If the whole message were parsed
+/// at once, each empty two-byte entry would occupy about 100 bytes.
+std::optional<std::vector<RingInstance>> decodeRing(base::BytesView value, std::size_t limit) {
+    const auto inflated = wire::snappyDecompress(value, apps::kMaxProtobuf);
+    if (!inflated) {
+        return std::nullopt;
+    }
+    std::vector<RingInstance> instances;
+    std::map<std::string, ZoneTokens> zones;
+    std::size_t tokenCount = 0;
+    for (base::BytesView rest = *inflated; !rest.empty() && instances.size() < limit;) {
+        dskit::EntryPb pb;
+        if (!takeField(rest, kRingEntryTag, pb)) {
+            return std::nullopt;
+        }
+        const dskit::InstancePb& from = pb.instance();
+        if (std::max({pb.id().size(), from.address().size(), from.zone().size()}) >
+            kMaxIdentifierBytes) {
+            return std::nullopt;
+        }
+        // The limit bounds the time and memory for sorting.
+        for (const std::uint32_t token : from.tokens()) {
+            if (++tokenCount <= kMaxSortedTokens) {
+                zones[from.zone()].emplace_back(token,
+                                                static_cast<std::uint32_t>(instances.size()));
+            }
+        }
+        instances.push_back({pb.id(), from.address(), ringStateName(from.state()), from.zone(),
+                             from.read_only(), clampTimestamp(from.timestamp()),
+                             static_cast<std::size_t>(from.tokens_size()),
+                             clampTimestamp(from.registered_timestamp())});
+    }
+    for (auto& [zone, tokens] : zones) {
+        if (tokenCount <= kMaxSortedTokens) {
+            assignOwnership(tokens, instances);
+        }
+    }
+    return instances;
+}
+
+std::string_view findRingProduct(std::string_view key) {
+    constexpr std::pair<std::string_view, std::string_view> kProducts[] = {
+        {"/scheduler", "Loki"},           {"/index-gateway", "Loki"},
+        {"/pattern-ring", "Loki"},        {"/store-gateway", "Mimir"},
+        {"/overrides-exporter", "Mimir"}, {"/metrics-generator", "Tempo"}};
+    for (const auto& [suffix, product] : kProducts) {
+        if (key.ends_with(suffix)) {
+            return product;
+        }
+    }
+    return {};
+}
+
+std::string encodeInstanceValue(const RingInstance& instance) {
+    dskit::InstanceRecordPb pb;
+    pb.set_address(instance.address);
+    pb.set_state(instance.state);
+    pb.set_zone(instance.zone);
+    pb.set_read_only(instance.readOnly);
+    pb.set_token_count(instance.tokenCount);
+    pb.set_registered(instance.registered);
+    pb.set_ownership(instance.ownership);
+    return pb.SerializeAsString();
+}
+
+RingInstance readInstance(const poller::StateRecord& record) {
+    const auto pb = parseRecord<dskit::InstanceRecordPb>(record.value);
+    return {std::string(record.key),
+            pb.address(),
+            pb.state(),
+            pb.zone(),
+            pb.read_only(),
+            static_cast<std::uint32_t>(record.version),
+            pb.token_count(),
+            pb.registered(),
+            pb.ownership()};
+}
+
+}  // namespace swimscope::products

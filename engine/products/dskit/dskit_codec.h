@@ -1,0 +1,73 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "engine/base/bytes.h"
+#include "engine/diagnosis/product/state_builder.h"
+
+/// Decodes the key-value store that dskit (Loki, Mimir, Tempo, Cortex) gossips over
+/// memberlist, including its hash rings.
+namespace swimscope::products {
+
+/// The instances of one hash ring, whose key is the scope. The key of a record is the instance ID,
+/// and the version is the heartbeat.
+inline constexpr std::string_view kRingTable = "ring";
+/// Maximum number of keys that are decoded from one state.
+inline constexpr std::size_t kMaxDskitPairs = 1000;
+
+/// One user message, or one element of a push/pull state.
+struct DskitPair {
+    /// For example, "collectors/ring".
+    std::string key;
+    /// The value as encoded by `codec`.
+    base::Bytes value;
+    std::string codec;
+    bool deleted = false;
+};
+
+/// Name of the codec whose values decodeRing() can decode.
+inline constexpr const char* kRingCodec = "ringDesc";
+
+struct RingInstance {
+    std::string id;
+    /// Service address of the instance. Its port differs from the gossip port.
+    std::string address;
+    /// "ACTIVE", "LEAVING", "PENDING", "JOINING", "LEFT", or "?" for an unknown state.
+    std::string state;
+    /// Empty if zones are not used.
+    std::string zone;
+    bool readOnly = false;
+    /// Time of the last heartbeat in Unix seconds, by the instance's own clock. 0 if it is unset.
+    std::uint32_t heartbeat = 0;
+    std::size_t tokenCount = 0;
+    /// Time of the registration in the ring, in the same form as `heartbeat`.
+    std::uint32_t registered = 0;
+    /// Share of the token space of the instance's zone, in millionths (dskit, ring/ring.go,
+    /// CountTokens).
+    std::uint32_t ownership = 0;
+};
+
+/// Decodes a user message. Returns nullopt if it is malformed or lacks the key or the codec.
+std::optional<DskitPair> decodeDskitMessage(base::BytesView bytes);
+
+/// Decodes a push/pull user state of length-prefixed pairs, up to the first malformed one. Returns
+/// false if there is no valid pair.
+bool decodeDskitState(base::BytesView bytes, diagnosis::StateBuilder& out);
+
+/// Decodes the first `limit` instances of a ring. Returns nullopt if the value is malformed.
+std::optional<std::vector<RingInstance>> decodeRing(base::BytesView value, std::size_t limit);
+
+/// Returns "Loki", "Mimir" or "Tempo" if only that product has a ring with this key, or else "".
+/// Cortex counts as Mimir.
+std::string_view findRingProduct(std::string_view key);
+
+/// Returns the value of an instance's record, which has the number of tokens instead of the tokens.
+std::string encodeInstanceValue(const RingInstance& instance);
+RingInstance readInstance(const poller::StateRecord& record);
+
+}  // namespace swimscope::products

@@ -1,0 +1,123 @@
+#include "engine/apps/limits.h"
+#include "engine/apps/msgpack_json.h"
+#include "engine/products/dskit/ring_rules.h"
+#include "engine/products/message_json.h"
+
+namespace swimscope::products {
+
+namespace {
+
+using apps::Field;
+
+void packInstance(apps::Packer& packer, const RingInstance& instance) {
+    const base::WallTime heartbeat{std::chrono::seconds(instance.heartbeat)};
+    packer.writeFields(Field{"id", instance.id}, Field{"address", instance.address},
+                       Field{"state", instance.state}, Field{"zone", instance.zone},
+                       Field{"heartbeat", formatRecordTime(heartbeat)},
+                       Field{"tokens", instance.tokenCount});
+}
+
+base::Bytes transcodePair(const DskitPair& pair) {
+    base::Bytes out;
+    apps::Packer packer(out);
+    const auto writeValue = [&] {
+        packRecords(packer,
+                    pair.codec == kRingCodec ? decodeRing(pair.value, apps::kMaxDecodedRecords)
+                                             : std::nullopt,
+                    packInstance, pair.value);
+    };
+    packer.writeFields(Field{"key", pair.key}, Field{"codec", pair.codec},
+                       Field{"deleted", pair.deleted}, Field{"value", writeValue});
+    return out;
+}
+
+/// Merges the rings of a `members` command, which has no analyzer.
+std::vector<RingStatus> mergeFetchedRings(const StateCopies& copies, StateReport& report) {
+    std::vector<poller::MemberViewRef> joined;
+    for (const poller::MemberViewRef& view : copies.views) {
+        if (copies.views.size() == 1 || showsPeer(*view)) {
+            joined.push_back(view);
+        } else if (!view->state->tables.empty()) {
+            report.addNote(phrase("The rings of {0} are omitted, because that node has no peer.",
+                                  view->observer));
+        }
+    }
+    return mergeRings(joined, copies.wallTime);
+}
+
+/// Grafana's library dskit, on which Loki, Mimir, Tempo and Cortex build.
+class DskitProduct final : public Product {
+public:
+    using Product::Product;
+
+    /// Only dskit has the TCP-only transport, so that identifies even a node without state.
+    bool decodeState(const poller::MemberView& view, StateBuilder& out) const override {
+        return decodeDskitState(view.userState, out) ||
+               (view.tcpOnly && !view.partial && view.userState.empty() && view.omitted.size == 0);
+    }
+
+    /// Decodes dskit's zone-aware routing metadata: version 1, the role and the length-prefixed
+    /// zone (dskit, kv/memberlist/node_meta.go).
+    apps::Tags decodeTags(base::BytesView meta) const override {
+        constexpr std::size_t kHead = 3;
+        constexpr std::uint8_t kBridge = 2;
+        if (meta.size() <= kHead || meta[0] != 1 || meta.size() != kHead + meta[2]) {
+            return {};
+        }
+        apps::Tags tags{{"zone", std::string(base::asText(meta.subspan(kHead)))}};
+        if (meta[1] == kBridge) {
+            tags.emplace("routing", "bridge");
+        }
+        return tags;
+    }
+
+    std::optional<MessageDescription> describeMessage(base::BytesView bytes) const override {
+        return decodeDskitMessage(bytes) ? std::optional(MessageDescription{"dskit"})
+                                         : std::nullopt;
+    }
+
+    std::optional<std::string> convertToJson(base::BytesView message) const override {
+        return apps::msgpackToJson(transcodePair(*decodeDskitMessage(message)));
+    }
+
+    void describeState(const StateCopies& copies, StateReport& report) const override {
+        for (const RingStatus& ring :
+             copies.merged ? readMergedRings(*copies.merged) : mergeFetchedRings(copies, report)) {
+            report.tables.push_back(describeRing(ring));
+        }
+    }
+
+    std::unique_ptr<ProductTracker> makeTracker() const override {
+        return std::make_unique<DskitTracker>();
+    }
+
+    std::vector<Rule> makeRules() const override {
+        return {makeRingUnhealthyRule(), makeRingAddressRule(), makeClockSkewRule()};
+    }
+};
+
+}  // namespace
+
+const Product& getDskitProduct() {
+    static const DskitProduct kProduct({
+        .id = "dskit",
+        .name = "dskit",
+        .applicationLabel = phrase("dskit (Loki, Mimir, Tempo)"),
+        .isTcpOnly = true,
+        .hasRandomNames = true,
+        .messages = AcceptedMessages::StateUpdates,
+        .join = {.isUseful = false,
+                 .risk = phrase("Cannot join: this cluster uses only TCP, like Loki, Mimir, Tempo "
+                                "and Cortex, and its "
+                                "nodes do not accept UDP packets. Use Observe mode.")},
+        .mergeAdvice =
+            phrase("Once the network works, restart the separated pods, which rejoin by "
+                   "themselves only if memberlist.rejoin_interval is set. Do not remove their "
+                   "ring entries."),
+        .isolationImpact = base::Template<1>(
+            "Requests through {0} fail once the heartbeats in its copy of the ring time out"),
+    });
+    return kProduct;
+}
+
+}  // namespace swimscope::products

@@ -1,0 +1,250 @@
+#include "engine/products/dskit/dskit_tracker.h"
+
+#include <algorithm>
+
+#include "engine/diagnosis/headline.h"
+#include "engine/diagnosis/limits.h"
+#include "engine/products/dskit/ring_rules.h"
+
+namespace swimscope::products {
+
+namespace {
+
+constexpr std::size_t kMaxSummarizedRings = 12;
+
+Check checkRings(std::span<const RingStatus> rings, const std::vector<std::string>& undecoded) {
+    std::vector<std::string> healthy;
+    Phrase text = rings.front().summary();
+    for (const RingStatus& ring :
+         rings.subspan(1, std::min(rings.size() - 1, kMaxSummarizedRings))) {
+        if (ring.healthyCount() < ring.rows.size()) {
+            text = phrase("{0}; {1}", text, ring.summary());
+        } else if (!ring.rows.empty()) {
+            healthy.emplace_back(ring.name());
+        }
+    }
+    if (!healthy.empty()) {
+        text = phrase("{0}; all healthy: {1}", text, formatList(healthy, kMaxSummarizedRings));
+    }
+    if (!undecoded.empty()) {
+        text = phrase("{0}; not decoded: {1}", text, formatList(undecoded));
+    }
+    return {Check::Kind::Product, undecoded.empty() ? Check::State::Checked : Check::State::Partial,
+            phrase("Rings: {0}", text), "ring"};
+}
+
+void describeRingTransition(std::span<const RingStatus> rings, ProductSummary& summary) {
+    for (const RingStatus& ring : rings) {
+        const auto row = std::ranges::find(ring.rows, false, &RingRow::isHealthy);
+        if (row != ring.rows.end()) {
+            const Phrase reason = row->state == "ACTIVE"
+                                      ? phrase("no response from {0}", row->entry.id)
+                                      : phrase("{0} is {1}", row->entry.id, row->state);
+            summary.transition = phrase("{0} ({1})", reason, ring.summary());
+            summary.transitionNodes = {row->node};
+            return;
+        }
+    }
+}
+
+/// Returns the former processes of instances that have restarted or left their rings, once no
+/// member list has them.
+std::vector<std::string> findFormerProcesses(const ObservationStore& store,
+                                             const std::set<std::string>& released) {
+    std::vector<std::string> gone;
+    for (const MemberStatus& member : store.tracker.members()) {
+        const std::string name(member.name());
+        const auto successor = store.successors.find(name);
+        const bool hasRestarted = successor != store.successors.end() &&
+                                  stripRandomSuffix(successor->second) == stripRandomSuffix(name);
+        const auto row = store.matrix.findMember(name);
+        const bool isDown = member.verdict() == Verdict::Dead || member.verdict() == Verdict::Left;
+        if ((hasRestarted || released.contains(name)) && isDown && row &&
+            store.matrix.tally(*row).listedCount() == 0) {
+            gone.push_back(name);
+        }
+    }
+    return gone;
+}
+
+}  // namespace
+
+void DskitTracker::handleView(const poller::MemberView& view) {
+    m_tracker.handleView(view);
+}
+
+InstanceRegistry* DskitTracker::instanceRegistry() {
+    return m_tracker.rings().empty() ? nullptr : this;
+}
+
+std::span<const RingStatus> DskitTracker::rings() const {
+    // Without a ring, updateInstances() is no longer called.
+    return m_tracker.rings().empty() ? std::span<const RingStatus>() : m_rings;
+}
+
+InstanceRegistry::RowChanges DskitTracker::updateInstances(base::Instant now,
+                                                           const ObservationStore& store) {
+    for (auto& [node, exits] : m_earlierCrashes) {
+        std::erase_if(exits, [now](base::Instant at) { return now > at + kRestartWindow; });
+    }
+    std::erase_if(m_earlierCrashes, [](const auto& entry) { return entry.second.empty(); });
+    if (store.matrix.responderCount() == 0) {
+        m_rings = m_tracker.listRings();
+        return {};
+    }
+    m_tracker.evaluate(RingNodes(store.matrix, store.reachability),
+                       store.findWallTime(m_tracker.updatedAt()));
+    m_rings = m_tracker.listRings();
+    RowChanges rows{{}, findFormerProcesses(store, m_tracker.takeReleasedNodes())};
+    for (const auto& [key, ring] : m_tracker.rings()) {
+        for (const auto& [id, instance] : ring.instances) {
+            // The process may be running, so the result of the poll at its address is awaited.
+            if (instance.isOrphan() && (store.reachability.find(instance.node) ||
+                                        now >= instance.knownSince + kPollRoundTime)) {
+                rows.added.push_back(instance.node);
+            }
+        }
+    }
+    return rows;
+}
+
+const apps::Tags& DskitTracker::nodeTags(std::string_view node) const {
+    return m_tracker.nodeTags(node);
+}
+
+/// Names the node's rings as its role, and its zone as its datacenter.
+std::optional<apps::MemberRole> DskitTracker::refineRole(std::string_view node,
+                                                         const apps::MemberRole& role) const {
+    const apps::Tags& tags = nodeTags(node);
+    if (tags.empty()) {
+        return std::nullopt;
+    }
+    apps::MemberRole refined = role;
+    refined.role.clear();
+    for (const auto& [key, value] : tags) {
+        const RingStatus ring{key, {}};
+        const std::string separator = refined.role.empty() ? "" : ", ";
+        if (key == "zone") {
+            refined.datacenter = value;
+        } else if (ring.isIngesterRing()) {
+            refined.role.insert(0, std::string(ring.name()) + separator);
+        } else {
+            refined.role.append(separator).append(ring.name());
+        }
+    }
+    return refined;
+}
+
+void DskitTracker::handleReplacement(base::Instant now, const MemberStatus& former,
+                                     const std::string& successor) {
+    if (stripRandomSuffix(former.name()) != stripRandomSuffix(successor) ||
+        former.verdict() == Verdict::Left || m_earlierCrashes.size() >= kMaxTracked) {
+        return;
+    }
+    std::vector<base::Instant>& exits = m_earlierCrashes[successor];
+    if (auto earlier = m_earlierCrashes.extract(std::string(former.name()))) {
+        exits.insert(exits.end(), earlier.mapped().begin(), earlier.mapped().end());
+    }
+    exits.push_back(former.lastResponseTime().value_or(now));
+}
+
+bool DskitTracker::isInstance(const poller::MemberView& view) const {
+    for (const RingStatus& ring : rings()) {
+        for (const RingRow& row : ring.rows) {
+            const auto address = base::Endpoint::parse(row.entry.address);
+            if (address && address->ip == view.address.ip &&
+                view.observer.starts_with(row.entry.id)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+std::set<std::string_view> DskitTracker::listNodesFromOtherClusters() const {
+    std::set<std::string_view> nodes;
+    for (const auto& [key, ring] : m_tracker.rings()) {
+        for (const auto& [id, instance] : ring.instances) {
+            if (instance.isFromOtherRing) {
+                nodes.insert(instance.node);
+            }
+        }
+    }
+    return nodes;
+}
+
+/// Adds the ingesters that each group can use.
+bool DskitTracker::describeGroups(const std::vector<std::vector<std::string>>& groups,
+                                  FindingBuilder& finding) const {
+    if (rings().empty() || !rings().front().isIngesterRing()) {
+        return false;
+    }
+    const RingStatus& ring = rings().front();
+    const auto& instances = m_tracker.rings().at(ring.key).instances;
+    bool wereJoined = false;
+    for (const std::vector<std::string>& group : groups) {
+        const auto isInGroup = [&group](const std::string& node) {
+            return std::ranges::count(group, node) > 0;
+        };
+        std::size_t usable = 0;
+        for (const RingRow& row : ring.rows) {
+            if (row.isHealthy && isInGroup(row.node)) {
+                ++usable;
+                for (const auto& [node, heartbeat] : instances.at(row.entry.id).copies) {
+                    wereJoined = wereJoined || !isInGroup(node);
+                }
+            }
+        }
+        finding.evidence(phrase("The group of {0} has {1} of {2} ingesters", formatList(group, 2),
+                                usable, ring.rows.size()));
+    }
+    return wereJoined;
+}
+
+void DskitTracker::report(CauseCode rule, const RuleContext& context, Reporter& out) const {
+    if (rule == CauseCode::Merged) {
+        reportMixedRings(*this, out);
+    } else if (rule == CauseCode::StateDiverged && !context.partitions.isPartitioned() &&
+               context.evidence.nodesWith({Fact::CutOffFromPeers}).empty()) {
+        reportOutdatedRings(context, *this, out);
+    }
+}
+
+void DskitTracker::summarize(const ClusterStatus& status, const ObservationStore& store,
+                             ProductSummary& summary) const {
+    if (rings().empty()) {
+        return;
+    }
+    summary.checks.push_back(checkRings(rings(), listUndecodedKeys(store)));
+    summary.checks.push_back(
+        {Check::Kind::Product, Check::State::NotChecked,
+         phrase("Writes not tested: gossip does not show the replication factor, the heartbeat "
+                "timeout or the state of the gRPC ports"),
+         "ring-settings"});
+    const RingStatus& first = rings().front();
+    summary.condition = first.summary();
+    describeRingTransition(rings(), summary);
+    if (first.isIngesterRing() && first.rows.size() == 1 && countResponses(status).expected > 1) {
+        summary.uncertainty =
+            phrase("only one ingester, so writes fail unless the replication factor is 1");
+    }
+    StateBuilder merged;
+    addMergedRings(rings(), merged);
+    summary.mergedState =
+        std::make_shared<poller::DecodedState>(merged.finish(getDskitProduct().traits().id));
+}
+
+std::vector<std::string> listUndecodedKeys(const ObservationStore& store) {
+    std::set<std::string> keys;
+    for (const auto& [observer, parts] : store.appStates.undecodedParts()) {
+        for (const poller::UndecodedPart& part : parts) {
+            // The products gossip the ID for their usage reports in the same store.
+            if (!part.name.empty() && !part.name.ends_with("usagestats_token")) {
+                keys.insert(part.name);
+            }
+        }
+    }
+    return {keys.begin(), keys.end()};
+}
+
+}  // namespace swimscope::products

@@ -1,0 +1,47 @@
+#pragma once
+
+#include "engine/products/dskit/ring_tracker.h"
+
+namespace swimscope::products {
+
+/// Connects the merged hash rings to the diagnosis. A node keeps one row per process: an instance
+/// has a row for as long as it is in a ring, and the row of its previous process is removed once no
+/// member list has it.
+class DskitTracker final : public ProductTracker, public InstanceRegistry {
+public:
+    void handleView(const poller::MemberView& view) override;
+    InstanceRegistry* instanceRegistry() override;
+    std::optional<apps::MemberRole> refineRole(std::string_view node,
+                                               const apps::MemberRole& role) const override;
+    void collectEvidence(const Observations& observed, Evidence& evidence) const override;
+    void report(CauseCode rule, const RuleContext& context, Reporter& out) const override;
+    void summarize(const ClusterStatus& status, const ObservationStore& store,
+                   ProductSummary& summary) const override;
+
+    RowChanges updateInstances(base::Instant now, const ObservationStore& store) override;
+    const apps::Tags& nodeTags(std::string_view node) const override;
+    void handleReplacement(base::Instant now, const MemberStatus& former,
+                           const std::string& successor) override;
+    bool isInstance(const poller::MemberView& view) const override;
+    std::set<std::string_view> listNodesFromOtherClusters() const override;
+    bool describeGroups(const std::vector<std::vector<std::string>>& groups,
+                        FindingBuilder& finding) const override;
+
+    const RingTracker& tracker() const { return m_tracker; }
+    /// Returns the rings as of the current evaluation, the ingester ring first.
+    std::span<const RingStatus> rings() const;
+    /// Returns when the earlier processes of a node failed, by the name of its current process.
+    const std::map<std::string, std::vector<base::Instant>>& earlierCrashes() const {
+        return m_earlierCrashes;
+    }
+
+private:
+    RingTracker m_tracker;
+    std::vector<RingStatus> m_rings;
+    std::map<std::string, std::vector<base::Instant>> m_earlierCrashes;
+};
+
+/// Returns the keys of the values that could not be decoded, sorted.
+std::vector<std::string> listUndecodedKeys(const ObservationStore& store);
+
+}  // namespace swimscope::products

@@ -1,0 +1,84 @@
+#include <map>
+#include <set>
+
+#include "engine/diagnosis/state/addresses.h"
+#include "engine/products/dskit/ring_rules.h"
+
+namespace swimscope::products {
+
+namespace {
+
+void reportRingAddress(const std::string& key, const std::string& address, const Phrase& title,
+                       const std::vector<std::string>& nodes, Reporter& out) {
+    FindingBuilder& finding = out.add(nodes.size() == 1 ? nodes.front() : address);
+    for (const std::string& node : nodes) {
+        finding.culprit(node);
+    }
+    finding.text(title)
+        .evidence(phrase("Requests for these instances in {0} are sent to {1}, which is not the "
+                         "address that identifies them in gossip",
+                         key, address))
+        .advice(phrase("Set instance_addr or instance_interface_names so that each instance "
+                       "registers a unique address that its peers can reach."));
+}
+
+/// `reported` contains the nodes that have a finding, which covers all rings.
+void reportRingAddresses(const std::string& key, const RingTracker::Ring& ring,
+                         std::set<std::string>& reported, Reporter& out) {
+    std::map<std::string, std::vector<std::string>> byAddress;
+    std::set<std::string> gossipAddresses;
+    std::set<base::IpAddress> hosts;
+    for (const auto& [id, instance] : ring.instances) {
+        // An entry keeps the address of a dead process until its successor sends a heartbeat.
+        if (!instance.liveAddress || instance.hasLeft() || instance.entry.state == "LEAVING" ||
+            instance.heartbeat == RingTracker::Heartbeat::Stopped ||
+            instance.heartbeatSince <= instance.nodeSince) {
+            continue;
+        }
+        const base::IpAddress& ip = instance.liveAddress->ip;
+        byAddress[instance.entry.address].push_back(instance.node);
+        // All loopback addresses belong to one host.
+        hosts.insert(ip.isLoopback() ? base::IpAddress() : ip);
+        if (const auto own = base::Endpoint::parse(instance.entry.address); own && own->ip == ip) {
+            gossipAddresses.insert(instance.entry.address);
+        }
+    }
+    for (const auto& [address, nodes] : byAddress) {
+        const auto endpoint = base::Endpoint::parse(address);
+        const Phrase names = formatList(nodes, 3);
+        Phrase title;
+        if (address.starts_with("localhost:") ||
+            (endpoint && (endpoint->ip.isLoopback() || endpoint->ip.isUnspecified()))) {
+            title = phrase("Unroutable ring address: {0} ({1})", names, address);
+        } else if (nodes.size() > 1) {
+            title = phrase("Shared ring address: {0} ({1})", names, address);
+        } else if (endpoint && !gossipAddresses.contains(address) &&
+                   (!gossipAddresses.empty() || findHostLocalNetwork(endpoint->ip))) {
+            // If no instance uses its gossip address, the cluster may have a second network.
+            title = phrase("Unexpected ring address: {0} ({1})", names, address);
+        }
+        if (hosts.size() > 1 && !title.empty() && reported.insert(nodes.front()).second) {
+            reportRingAddress(key, address, title, nodes, out);
+        }
+    }
+}
+
+void reportAllRingAddresses(const RuleContext& context, Reporter& out) {
+    std::set<std::string> reported;
+    for (const RingStatus& ring : findDskit(context).rings()) {
+        reportRingAddresses(ring.key, findDskit(context).tracker().rings().at(ring.key), reported,
+                            out);
+    }
+}
+
+}  // namespace
+
+Rule makeRingAddressRule() {
+    return {
+        .code = "ring-address",
+        .severity = Severity::Warning,
+        .cluster = {.report = reportAllRingAddresses},
+    };
+}
+
+}  // namespace swimscope::products

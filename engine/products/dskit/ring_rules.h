@@ -1,0 +1,20 @@
+#pragma once
+
+#include "engine/products/dskit/dskit_tracker.h"
+
+namespace swimscope::products {
+
+Rule makeRingUnhealthyRule();
+Rule makeRingAddressRule();
+Rule makeClockSkewRule();
+/// dskit's part of merged: the rings of several products in one gossip pool.
+void reportMixedRings(const DskitTracker& dskit, Reporter& out);
+/// dskit's part of state-diverged.
+void reportOutdatedRings(const RuleContext& context, const DskitTracker& dskit, Reporter& out);
+
+/// Returns the tracker, which exists whenever one of dskit's rules runs.
+inline const DskitTracker& findDskit(const RuleContext& context) {
+    return *context.store.appStates.find<DskitTracker>();
+}
+
+}  // namespace swimscope::products

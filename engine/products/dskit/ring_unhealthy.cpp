@@ -1,0 +1,222 @@
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "engine/base/format.h"
+#include "engine/products/dskit/ring_rules.h"
+
+namespace swimscope::products {
+
+namespace {
+
+/// Why an instance serves no requests.
+enum class RingFault : std::uint8_t { None, Down, HeartbeatStopped, NotActive };
+
+/// An instance and the ring that it is in.
+struct RingEntry {
+    const RingStatus& ring;
+    const RingRow& row;
+    const RingTracker::Instance& instance;
+    RingFault fault;
+    bool doWritesFail;
+};
+
+/// Returns true if writes fail with the default replication factor of 3. A write needs two of its
+/// replicas, which are on different ingesters and, if there are zones, in different zones.
+bool hasLostWriteQuorum(const RingStatus& ring) {
+    std::set<std::string_view> failed;
+    std::set<std::string_view> zones;
+    for (const RingRow& row : ring.rows) {
+        zones.insert(row.entry.zone);
+        if (!row.isHealthy) {
+            failed.insert(row.entry.zone.empty() ? row.entry.id : row.entry.zone);
+        }
+    }
+    return ring.isIngesterRing() &&
+           (failed.size() > 1 || (zones.size() < 3 && 2 * ring.healthyCount() <= ring.rows.size()));
+}
+
+/// Returns the time that the instance has spent in its state. If the start of JOINING or PENDING
+/// was not observed, it is the registration.
+base::Duration measureTimeInState(const RingTracker::Instance& instance, base::Instant now) {
+    const RingInstance& entry = instance.entry;
+    if (instance.stateSince == instance.knownSince && entry.state != "LEAVING" &&
+        entry.registered > 0) {
+        return std::chrono::seconds(std::int64_t{entry.heartbeat} - entry.registered);
+    }
+    return now - instance.stateSince;
+}
+
+RingFault findRingFault(const RuleContext& context, bool doWritesFail,
+                        const RingTracker::Instance& instance) {
+    using enum Fact;
+    const Facts facts = context.factsOf(instance.node);
+    const bool hasStopped = instance.heartbeat == RingTracker::Heartbeat::Stopped;
+    // Gossip may have lost a running process, so its address is polled before it counts as down.
+    const base::Instant pollDue = instance.knownSince + kPollRoundTime;
+    if (!instance.liveAddress && context.snapshot.now() < pollDue &&
+        !facts.hasAny({Refused, Forwarded})) {
+        context.snapshot.requestRecheck(pollDue);
+        return RingFault::None;
+    }
+    if (!findStatus(context.snapshot, instance.node)) {
+        return RingFault::None;
+    }
+    if (instance.liveAddress || facts.hasAny({Answers, Unresponsive})) {
+        // A new process sends its first heartbeat only after it has replayed its WAL.
+        const bool isStarting =
+            instance.nodeSince > instance.heartbeatSince &&
+            context.snapshot.now() < instance.nodeSince + kRingTransitionTimeout;
+        if (isStarting) {
+            return RingFault::None;
+        }
+        if (hasStopped) {
+            return RingFault::HeartbeatStopped;
+        }
+    } else if (hasStopped || doWritesFail ||
+               (facts.has(FailureConfirmed) && !facts.has(ReturnExpected))) {
+        return RingFault::Down;
+    }
+    const base::Duration limit = doWritesFail ? kRingPropagationTime : kRingTransitionTimeout;
+    const bool isStuck = instance.entry.state != "ACTIVE" &&
+                         measureTimeInState(instance, context.snapshot.now()) >= limit;
+    return isStuck ? RingFault::NotActive : RingFault::None;
+}
+
+void describeDownInstance(const RuleContext& context, const RingEntry& entry,
+                          FindingBuilder& finding) {
+    const std::string& id = entry.row.entry.id;
+    const Facts facts = context.factsOf(entry.row.node);
+    finding.text(phrase("Instance down: {0} ({1})", id, entry.ring.summary()));
+    if (entry.row.entry.state == "LEAVING") {
+        finding.evidence(phrase("The instance was stopped but did not unregister"));
+    }
+    if (facts.has(Fact::Forwarded)) {
+        finding.text(phrase("Instance lost: {0} ({1})", id, entry.ring.summary()))
+            .advice(phrase("Check whether {0} is running, which a port forward cannot show. If it "
+                           "runs, restart it so that it rejoins the cluster.",
+                           id));
+        return;
+    }
+    finding.advice(
+        phrase("Check the process and the host of {0}, and restart it. If it is "
+               "permanently gone, select Forget on the page of each ring.",
+               id));
+}
+
+/// `entries` are those of one process, the ingester ring first.
+void reportProcess(const RuleContext& context, const std::vector<RingEntry>& entries,
+                   Reporter& out) {
+    const RingEntry& first = entries.front();
+    const RingInstance& entry = first.row.entry;
+    FindingBuilder& finding = out.add(first.row.node).culprit(first.row.node);
+    if (first.fault == RingFault::Down) {
+        describeDownInstance(context, first, finding);
+    } else if (first.fault == RingFault::HeartbeatStopped) {
+        finding.text(phrase("Heartbeat stopped: {0} ({1})", entry.id, first.ring.summary()))
+            .advice(phrase("Check the log, the load and the clock of {0}. Do not remove the "
+                           "instance from the ring, because its process is running.",
+                           entry.id));
+    } else {
+        finding
+            .text(phrase("Instance stuck in {0}: {1} ({2})", entry.state, entry.id,
+                         first.ring.summary()))
+            .advice(phrase("Check the log of {0} for a startup or shutdown that does not finish.",
+                           entry.id))
+            .since(first.instance.stateSince);
+    }
+    if (first.doWritesFail) {
+        finding.severity(Severity::Critical)
+            .evidence(phrase("With the default replication factor of 3, some or all writes fail"));
+    } else if (first.ring.isIngesterRing()) {
+        finding.evidence(
+            phrase("With a replication factor of 3, writes survive one unhealthy "
+                   "ingester or zone. Gossip does not show the factor."));
+    } else {
+        finding.evidence(
+            phrase("The fault is outside the ingester ring, which receives the writes"));
+    }
+    for (const RingEntry& each : entries) {
+        finding.evidence(
+            phrase("{0} in {1}: {2}", each.row.state, each.ring.key, each.ring.summary()));
+    }
+    if (first.fault != RingFault::NotActive) {
+        finding.evidence(
+            phrase("Last heartbeat: {0}",
+                   base::formatTime(base::WallTime(std::chrono::seconds(entry.heartbeat)),
+                                    base::TimeStyle::Utc)));
+    }
+}
+
+/// Returns true if writes go through Kafka, whose partition ring can replace the ingester ring.
+bool hasPartitionRing(const RuleContext& context) {
+    return std::ranges::any_of(listUndecodedKeys(context.store), [](const std::string& key) {
+        return key.find("partition") != std::string::npos;
+    });
+}
+
+void reportMissingIngesters(const RuleContext& context, Reporter& out) {
+    const std::span<const RingStatus> rings = findDskit(context).rings();
+    const RingStatus* ingesters = rings.front().isIngesterRing() ? &rings.front() : nullptr;
+    if (ingesters && ingesters->rows.size() == 1 && ingesters->leftCount > 0) {
+        out.add("ingesters")
+            .text(phrase("Only one ingester remains: {0}", ingesters->rows.front().entry.id))
+            .evidence(phrase("With a replication factor above 1, writes need two ingesters. Gossip "
+                             "does not show the factor."))
+            .advice(phrase("Restart the other ingesters, unless the replication factor is 1."));
+        return;
+    }
+    const bool hasDistributors = std::ranges::count(rings, "distributor", &RingStatus::name) > 0;
+    if (ingesters ? !ingesters->rows.empty() : !hasDistributors || hasPartitionRing(context)) {
+        return;
+    }
+    const bool isCertain = ingesters || context.snapshot.memberCount() == 1;
+    out.add("ingesters")
+        .severity(isCertain ? Severity::Critical : Severity::Warning)
+        .text(phrase("No ingester in the ring"))
+        .evidence(phrase("Writes fail, unless the ingester ring is stored in Consul or etcd"))
+        .advice(phrase("Check that the ingesters are running, and that all components have the "
+                       "same join addresses (memberlist.join_members) and cluster label."));
+}
+
+void reportUnhealthyRings(const RuleContext& context, Reporter& out) {
+    if (findDskit(context).rings().empty() || context.snapshot.responderCount() == 0) {
+        return;
+    }
+    const RingTracker& tracker = findDskit(context).tracker();
+    std::map<std::string_view, std::vector<RingEntry>> byNode;
+    for (const RingStatus& ring : findDskit(context).rings()) {
+        const bool doWritesFail = hasLostWriteQuorum(ring);
+        for (const RingRow& row : ring.rows) {
+            const auto& instance = tracker.rings().at(ring.key).instances.at(row.entry.id);
+            if (const RingFault fault = findRingFault(context, doWritesFail, instance);
+                fault != RingFault::None) {
+                byNode[row.node].push_back({ring, row, instance, fault, doWritesFail});
+            } else if (instance.heartbeat == RingTracker::Heartbeat::Undecided) {
+                context.snapshot.requestRecheck(tracker.updatedAt() + kHeartbeatSlack);
+                out.request(Probe::Poll, row.node);
+            }
+        }
+    }
+    for (const auto& [node, entries] : byNode) {
+        reportProcess(context, entries, out);
+    }
+    reportMissingIngesters(context, out);
+}
+
+}  // namespace
+
+Rule makeRingUnhealthyRule() {
+    return {
+        .code = "ring-unhealthy",
+        .severity = Severity::Warning,
+        .kind = RuleKind::Impact,
+        .precedes = CauseCode::Dead,
+        .explains = kNoContactSymptoms | Facts{Fact::Renamed},
+        .cluster = {.report = reportUnhealthyRings},
+        .groupTitle = base::Template<2>("{0} unhealthy ring instances: {1}"),
+        .probes = {Probe::Poll},
+    };
+}
+
+}  // namespace swimscope::products

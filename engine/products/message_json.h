@@ -1,0 +1,28 @@
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "engine/apps/serf/msgpack.h"
+#include "engine/base/format.h"
+
+/// A product converts a protobuf message to JSON by way of msgpack (apps::msgpackToJson()), so that
+/// one JSON writer serves all formats.
+namespace swimscope::products {
+
+inline std::string formatRecordTime(std::optional<base::WallTime> time) {
+    return time ? base::formatTime(*time, base::TimeStyle::Utc) : std::string();
+}
+
+/// Writes each record with `pack`, or `raw` if the records could not be decoded.
+void packRecords(apps::Packer& packer, const auto& records, const auto& pack, base::BytesView raw) {
+    if (!records) {
+        return packer.writeBytes(raw);
+    }
+    packer.writeArrayHeader(records->size());
+    for (const auto& record : *records) {
+        pack(packer, record);
+    }
+}
+
+}  // namespace swimscope::products

@@ -1,0 +1,18 @@
+#pragma once
+
+#include "engine/diagnosis/product/product.h"
+#include "engine/diagnosis/product/product_tracker.h"
+#include "engine/diagnosis/product/state_table.h"
+#include "engine/diagnosis/rules/rule.h"
+
+/// The interfaces that a product implements. See docs/products.md.
+namespace swimscope::products {
+
+// A product extends the diagnosis, so its code uses the same names as a built-in rule.
+using namespace diagnosis;
+
+#define SWIMSCOPE_PRODUCT(name) const Product& get##name##Product();
+#include "engine/products/product_list.inc"
+#undef SWIMSCOPE_PRODUCT
+
+}  // namespace swimscope::products

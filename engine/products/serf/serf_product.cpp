@@ -1,0 +1,123 @@
+#include "engine/products/serf/serf_product.h"
+
+#include "engine/apps/message_kind.h"
+#include "engine/apps/msgpack_json.h"
+#include "engine/apps/serf/serf_message.h"
+#include "engine/apps/tags.h"
+#include "engine/products/serf/serf_rules.h"
+#include "engine/products/serf/serf_state.h"
+#include "engine/products/shell_command.h"
+
+namespace swimscope::products {
+
+namespace {
+
+ProductTraits addSerfTraits(ProductTraits traits) {
+    traits.application = "serf";
+    traits.messages = AcceptedMessages::SerfProtocol;
+    traits.mergeAdvice =
+        phrase("The agents retry failed nodes and merge by themselves once the network works.");
+    return traits;
+}
+
+}  // namespace
+
+SerfProduct::SerfProduct(ProductTraits traits) : Product(addSerfTraits(std::move(traits))) {}
+
+std::optional<apps::MemberRole> SerfProduct::describeMember(base::BytesView meta) const {
+    if (!apps::isTagMap(meta)) {
+        return std::nullopt;
+    }
+    apps::Tags tags = apps::decodeTagMap(meta);
+    apps::MemberRole member;
+    member.role = tags["role"];
+    member.datacenter = tags["dc"];
+    member.version = tags["version"];
+    return member;
+}
+
+bool SerfProduct::decodeState(const poller::MemberView& view, StateBuilder& out) const {
+    return decodeSerfState(view.userState, out);
+}
+
+std::optional<MessageDescription> SerfProduct::describeMessage(base::BytesView bytes) const {
+    if (!apps::looksLikeSerfMessage(bytes)) {
+        return std::nullopt;
+    }
+    return MessageDescription{std::string("Serf ") + apps::serfTypeName(bytes[0])};
+}
+
+std::optional<std::string> SerfProduct::convertToJson(base::BytesView message) const {
+    return apps::msgpackToJson(message.subspan(1));
+}
+
+void SerfProduct::describeState(const StateCopies& copies, StateReport& report) const {
+    describeSerfState(copies, report);
+}
+
+std::unique_ptr<ProductTracker> SerfProduct::makeTracker() const {
+    return std::make_unique<SerfStatusTracker>();
+}
+
+std::vector<Rule> SerfProduct::makeRules() const {
+    return {makeStaleLeaveIntentRule()};
+}
+
+std::string SerfProduct::formatForceLeave(std::string_view name, const apps::MemberRole&) const {
+    return appendArgument("serf force-leave", name);
+}
+
+std::string SerfProduct::formatJoin(std::string_view address) const {
+    return appendArgument("serf join", address);
+}
+
+std::optional<std::uint64_t> SerfProduct::findLookupClock(const poller::DecodedState& state,
+                                                          std::string_view node) const {
+    if (!state.records(kSerfStatusTable).find(node)) {
+        return std::nullopt;
+    }
+    return readSerfClock(state, "query");
+}
+
+std::unique_ptr<apps::AppProtocol> SerfProduct::makeProtocol(apps::AppOptions options) const {
+    return apps::makeSerfProtocol(std::move(options));
+}
+
+bool SerfProduct::runsOnSender(const poller::MemberView& view) const {
+    const poller::ViewRow* sample = view.find(view.observer);
+    for (auto row = view.rows.begin(); !sample || apps::isSwimscope(sample->identity->meta());
+         ++row) {
+        if (row == view.rows.end()) {
+            return false;
+        }
+        sample = &*row;
+    }
+    return describeMember(sample->identity->meta()).has_value();
+}
+
+apps::MemberRole SerfProduct::readAgentTags(apps::Tags& tags, std::string role) {
+    apps::MemberRole member;
+    member.isAgent = true;
+    member.role = std::move(role);
+    member.datacenter = tags["dc"];
+    member.version = tags["build"];
+    member.nodeId = tags["id"];
+    member.expect = tags["expect"];
+    member.isBootstrap = tags.contains("bootstrap");
+    member.isNonVoter = tags.contains("nonvoter") || tags.contains("read_replica");
+    member.advertisesWanPort = tags.contains("wan_join_port");
+    return member;
+}
+
+const Product& getSerfProduct() {
+    static const SerfProduct kProduct({
+        .id = "serf",
+        .name = "Serf",
+        .applicationLabel = phrase("Serf (including Consul and Nomad)"),
+        .ports = {{7946, "Serf", PortService::Gossip, 7946},
+                  {7373, "Serf", PortService::Commands, 7946}},
+    });
+    return kProduct;
+}
+
+}  // namespace swimscope::products

@@ -1,0 +1,232 @@
+#include <gtest/gtest.h>
+
+#include "engine/products/alertmanager/replica_tracker.h"
+#include "tests/support/alertmanager_state.h"
+#include "tests/support/analyzer_fixture.h"
+
+namespace swimscope::products {
+namespace {
+
+using namespace std::chrono_literals;
+using test::AlertmanagerBuilder;
+using test::AnalyzerFixture;
+using test::memberNames;
+using test::pollWithUserState;
+
+const auto kWall = base::WallTime(1763856000s);  // 2025-11-23 00:00:00 UTC
+
+TEST(ReplicaState, IsIncompleteOnceAllReplicasExceedTheLimit) {
+    AlertmanagerBuilder builder;
+    for (int i = 0; i < 10'000; ++i) {
+        builder.notification(std::to_string(i), "r", kWall);
+    }
+    poller::MemberView view = *test::ViewBuilder("").state(builder.build()).build();
+    view.state = all().decodeState(view);
+    ReplicaTracker tracker;
+    for (const std::string& observer : memberNames("am", 27)) {
+        view.observer = observer;
+        tracker.handleView(view);
+    }
+    ProductSummary summary;
+    tracker.summarize({}, ObservationStore(all()), summary);
+    EXPECT_EQ(summary.uncertainty.english(), "the state of am-27 is too large to be compared");
+}
+
+TEST(ReplicaState, DistinguishesGroupKeysThatDifferOnlyAtTheEnd) {
+    AnalyzerFixture scenario;
+    scenario.feed(WallClockSynced{kWall});
+    pollWithUserState(scenario, memberNames("am", 2), 4, [](const std::string& observer) {
+        const std::string prefix(300, 'x');
+        AlertmanagerBuilder builder;
+        builder.notification(prefix + "1", "team", kWall);
+        if (observer == "am-01") {
+            builder.notification(prefix + "2", "team", kWall);
+        }
+        return builder.build();
+    });
+    EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
+              "Replica state diverged: notifications missing on am-02");
+}
+
+TEST(ReplicaState, ReportsSilenceMissingOnOneReplica) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("am", 3);
+    scenario.feed(WallClockSynced{kWall});
+    const auto state = [](const std::string& observer) {
+        AlertmanagerBuilder builder;
+        if (observer != "am-02") {
+            builder.silence("84c3e97f-f93d", "maintenance", kWall + 24h);
+        }
+        return builder.build();
+    };
+    pollWithUserState(scenario, all, 2, state);
+    EXPECT_TRUE(scenario.findings().empty())
+        << "the silence may still be replicating: " << scenario.dump();
+    pollWithUserState(scenario, all, 2, state);
+    EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
+              "Replica state diverged: silences missing on am-02");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged),
+                                  "silence 84c3e97f (job=\"web\": maintenance)"));
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged), "am-02: missing"));
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged),
+                                  "am-01 and am-03: active until 2025-11-24 00:00:00 UTC"));
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+TEST(ReplicaState, ReportsSilenceExpiredOnOneReplica) {
+    AnalyzerFixture scenario;
+    scenario.feed(WallClockSynced{kWall});
+    pollWithUserState(scenario, memberNames("am", 2), 4, [](const std::string& observer) {
+        return AlertmanagerBuilder()
+            .silence("84c3e97f-f93d", "m", observer == "am-02" ? kWall - 1h : kWall + 1h)
+            .build();
+    });
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged),
+                                  "am-01: active until 2025-11-23 01:00:00 UTC"));
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged),
+                                  "am-02: expired at 2025-11-22 23:00:00 UTC"));
+}
+
+TEST(ReplicaState, IgnoresSilenceThatIsStillReplicating) {
+    AnalyzerFixture scenario;
+    int round = 0;
+    pollWithUserState(scenario, memberNames("am", 3), 6, [&](const std::string& observer) {
+        // Each round adds a silence, which am-03 receives one round later.
+        round += observer == "am-01" ? 1 : 0;
+        AlertmanagerBuilder builder;
+        const int known = observer == "am-03" ? round - 1 : round;
+        for (int i = 1; i <= known; ++i) {
+            builder.silence("id-" + std::to_string(i), "m", kWall + 1h);
+        }
+        return builder.build();
+    });
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+TEST(ReplicaState, IgnoresMissingExpiredRecord) {
+    AnalyzerFixture scenario;
+    scenario.feed(WallClockSynced{kWall});
+    pollWithUserState(scenario, memberNames("am", 2), 4, [](const std::string& observer) {
+        AlertmanagerBuilder builder;
+        if (observer == "am-01") {
+            builder.silence("84c3e97f-f93d", "m", kWall - 1000h);
+        }
+        return builder.build();
+    });
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+TEST(ReplicaState, ReportsNotificationMissingOnOneReplica) {
+    AnalyzerFixture scenario;
+    pollWithUserState(scenario, memberNames("am", 3), 4, [](const std::string& observer) {
+        AlertmanagerBuilder builder;
+        if (observer != "am-03") {
+            builder.notification("{}:{job=\"web\"}", "team", kWall);
+        }
+        return builder.build();
+    });
+    EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
+              "Replica state diverged: notifications missing on am-03");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged),
+                                  "notification for {}:{job=\"web\"} to team/webhook"));
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged), "am-03: missing"));
+    EXPECT_TRUE(
+        test::hasEvidence(scenario.find(CauseCode::StateDiverged), "am-01 and am-02: present"));
+}
+
+TEST(ReplicaState, LaggingReplicaIsOneFinding) {
+    AnalyzerFixture scenario;
+    pollWithUserState(scenario, memberNames("am", 2), 4, [](const std::string& observer) {
+        AlertmanagerBuilder builder;
+        for (int i = 0; i < 9 && observer == "am-01"; ++i) {
+            builder.silence("id-" + std::to_string(i), "m", kWall + 1h);
+        }
+        return builder.build();
+    });
+    EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
+              "Replica state diverged: silences missing on am-02");
+    EXPECT_TRUE(test::hasEvidence(
+        scenario.find(CauseCode::StateDiverged),
+        "Missing on am-02 at " + test::addressForName("am-02").toString() + ": 9"));
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+TEST(ReplicaState, FindingStaysActiveWhileOneOfTwoReplicasCatchesUp) {
+    AnalyzerFixture scenario;
+    const auto poll = [&scenario](int rounds, int received) {
+        pollWithUserState(scenario, memberNames("am", 3), rounds, [&](const std::string& observer) {
+            AlertmanagerBuilder builder;
+            const int known = observer == "am-01" ? 12 : observer == "am-02" ? received : 0;
+            for (int i = 0; i < known; ++i) {
+                builder.silence("id-" + std::to_string(i), "m", kWall + 1h);
+            }
+            return builder.build();
+        });
+    };
+    poll(4, 0);
+    EXPECT_EQ(scenario.text(CauseCode::StateDiverged), "Replica state diverged: silences differ");
+    for (const int received : {1, 2, 12, 12}) {
+        poll(1, received);
+        EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    }
+    EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
+              "Replica state diverged: silences missing on am-03");
+    EXPECT_TRUE(scenario.resolvedFindings().empty());
+}
+
+/// Encodes the Grafana state of one organization with one silence.
+base::Bytes makeOrganizationState(const std::string& number, const std::string& silence) {
+    const base::Bytes data = AlertmanagerBuilder().silence(silence, "m", kWall + 24h).silenceData();
+    return test::encodeFullState({{"notificationlog:" + number, {}}, {"silences:" + number, data}});
+}
+
+TEST(ReplicaState, ReportsDisjointGrafanaOrganizations) {
+    AnalyzerFixture scenario;
+    pollWithUserState(scenario, memberNames("gf", 3), 4, [](const std::string& observer) {
+        return observer == "gf-03" ? makeOrganizationState("7", "two")
+                                   : makeOrganizationState("1", "one");
+    });
+    EXPECT_EQ(scenario.text(CauseCode::Merged),
+              "Alertmanager replicas share no state (different organizations)");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::Merged),
+                                  "gf-01 and gf-02: Grafana organization 1"));
+    EXPECT_TRUE(
+        test::hasEvidence(scenario.find(CauseCode::Merged), "gf-03: Grafana organization 7"));
+    EXPECT_EQ(scenario.count(CauseCode::StateDiverged), 0u)
+        << "silences are not replicated across organizations: " << scenario.dump();
+}
+
+TEST(ReplicaState, ReportsMissingSilenceWithinOrganization) {
+    AnalyzerFixture scenario;
+    scenario.feed(WallClockSynced{kWall});
+    pollWithUserState(scenario, memberNames("gf", 2), 4, [](const std::string& observer) {
+        return observer == "gf-01" ? makeOrganizationState("1", "one")
+                                   : test::encodeFullState({{"silences:1", {}}});
+    });
+    EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
+              "Replica state diverged: silences missing on gf-02");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged),
+                                  "silence one in organization 1 (job=\"web\": m)"));
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged), "gf-02: missing"));
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged),
+                                  "gf-01: active until 2025-11-24 00:00:00 UTC"));
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+TEST(ReplicaState, DisjointMemberListsExplainMissingSilences) {
+    AnalyzerFixture scenario;
+    for (int round = 0; round < 6; ++round) {
+        pollWithUserState(scenario, {"a", "b"}, 1, [](const std::string&) {
+            return AlertmanagerBuilder().silence("id-1", "m", kWall + 1h).build();
+        });
+        pollWithUserState(scenario, {"c"}, 1, [](const std::string&) {
+            return AlertmanagerBuilder().silence("id-2", "m", kWall + 1h).build();
+        });
+        scenario.pollRound({}).status();
+    }
+    EXPECT_EQ(scenario.count(CauseCode::Partition), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+}  // namespace
+}  // namespace swimscope::products

@@ -1,0 +1,316 @@
+#include <functional>
+
+#include <gtest/gtest.h>
+
+#include "tests/support/analyzer_fixture.h"
+#include "tests/support/product_state.h"
+#include "tests/support/ring_state.h"
+
+namespace swimscope::products {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr std::uint8_t kRingActive = 0;
+constexpr std::uint8_t kRingLeaving = 1;
+constexpr std::uint8_t kRingLeft = 4;
+constexpr std::uint64_t kRingStart = 1'800'000'000;
+
+/// Polls the nodes a, b and c every five seconds. The instances a and b are healthy, and `addMore`
+/// adds further instances for the given Unix time. The clock of this host is an hour off.
+void pollRing(test::AnalyzerFixture& scenario, int rounds,
+              const std::function<void(test::RingBuilder&, std::uint64_t)>& addMore) {
+    for (int round = 0; round < rounds; ++round) {
+        const auto elapsed =
+            std::chrono::floor<std::chrono::seconds>(scenario.wait(5s).now() - base::Instant{});
+        const std::uint64_t now = kRingStart + static_cast<std::uint64_t>(elapsed.count());
+        scenario.feed(WallClockSynced{base::WallTime(std::chrono::seconds(now) + 1h)});
+        test::RingBuilder ring("collectors/ring");
+        ring.instance("a", "10.0.0.1:9095", kRingActive, "", now)
+            .instance("b", "10.0.0.2:9095", kRingActive, "", now);
+        addMore(ring, now);
+        const base::Bytes state = ring.build();
+        scenario.pollRound({"a", "b", "c"}, [&](test::ViewBuilder& view) { view.state(state); })
+            .status();
+    }
+}
+
+TEST(RingRules, ReapedInstanceHasRowUntilItIsForgotten) {
+    test::AnalyzerFixture scenario;
+    pollRing(scenario, 1, [](auto& ring, auto) {
+        ring.instance("gone", "10.0.0.2:9095", kRingActive, "", kRingStart);
+    });
+    EXPECT_EQ(scenario.status().find("gone"), nullptr) << "the process may be running";
+    const ProbeRequest poll{Probe::AddressPoll, "gone", *base::Endpoint::parse("10.0.0.2:7946")};
+    EXPECT_EQ(scenario.status().probeRequests, std::vector{poll});
+    scenario.feedNoResponse("gone", poller::FetchError::Refused);
+    EXPECT_EQ(scenario.text(test::findCause("ring-unhealthy")),
+              "Instance down: gone (2 of 3 ingesters healthy)");
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_NE(scenario.status().find("gone"), nullptr);
+    EXPECT_EQ(scenario.status().pools.at(0).application, "dskit");
+    pollRing(scenario, 1, [](auto& ring, auto now) {
+        ring.instance("gone", "10.0.0.2:9095", kRingLeft, "", now);
+    });
+    EXPECT_EQ(scenario.status().find("gone"), nullptr);
+    pollRing(scenario, 10, [](auto& ring, auto) {
+        ring.instance("gone", "10.0.0.2:9095", kRingLeft, "", kRingStart);
+    });
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+TEST(RingRules, DistinguishesStoppedHeartbeatFromSlowClock) {
+    test::AnalyzerFixture stopped;
+    pollRing(stopped, 4, [](auto& ring, auto) {
+        ring.instance("c", "10.0.0.3:9095", kRingActive, "", kRingStart);
+    });
+    EXPECT_EQ(stopped.text(test::findCause("ring-unhealthy")),
+              "Heartbeat stopped: c (2 of 3 ingesters healthy)");
+    EXPECT_EQ(stopped.findings().size(), 1u) << stopped.dump();
+
+    test::AnalyzerFixture slow;
+    pollRing(slow, 4, [](auto& ring, auto now) {
+        ring.instance("c", "10.0.0.3:9095", kRingActive, "", now - 300);
+    });
+    EXPECT_EQ(slow.text(test::findCause("clock-skew")), "Clock skew: c is behind its peers");
+    EXPECT_EQ(slow.findings().size() + slow.resolvedFindings().size(), 1u) << slow.dump();
+}
+
+TEST(RingRules, IgnoresDisabledAndSlowHeartbeats) {
+    for (const std::uint64_t period : {300u, 1'000'000u}) {
+        test::AnalyzerFixture scenario;
+        for (std::uint64_t now = kRingStart + 1000; now < kRingStart + 1700; now += 10) {
+            const base::Bytes state =
+                test::RingBuilder("collectors/ring")
+                    .instance("a", "10.0.0.1:9095", kRingActive, "", now - now % period)
+                    .instance("b", "10.0.0.2:9095", kRingActive, "", now - (now + 100) % period)
+                    .instance("c", "10.0.0.3:9095", kRingActive, "", now - (now + 200) % period)
+                    .build();
+            scenario.wait(10s).pollRound({"a", "b", "c"}, [&](auto& view) { view.state(state); });
+            ASSERT_TRUE(scenario.findings().empty()) << period << " " << now << scenario.dump();
+        }
+    }
+}
+
+TEST(RingRules, ReportsInstanceStuckInLeaving) {
+    test::AnalyzerFixture scenario;
+    const auto leaving = [](auto& ring, auto now) {
+        ring.instance("c", "10.0.0.3:9095", kRingLeaving, "", now);
+    };
+    pollRing(scenario, 2, leaving);
+    EXPECT_EQ(scenario.status().headline.text.english(),
+              "Converging: c is LEAVING (2 of 3 ingesters healthy)");
+    pollRing(scenario, 25, leaving);
+    EXPECT_EQ(scenario.text(test::findCause("ring-unhealthy")),
+              "Instance stuck in LEAVING: c (2 of 3 ingesters healthy)");
+}
+
+TEST(RingRules, ReportsSharedAndLoopbackAddresses) {
+    test::AnalyzerFixture scenario;
+    pollRing(scenario, 1, [](auto& ring, auto now) {
+        ring.instance("c", "10.0.0.2:9095", kRingActive, "", now);
+    });
+    EXPECT_EQ(scenario.text(test::findCause("ring-address")),
+              "Shared ring address: b and c (10.0.0.2:9095)");
+    pollRing(scenario, 10, [](auto& ring, auto now) {
+        ring.instance("c", "127.0.0.1:9095", kRingActive, "", now);
+    });
+    EXPECT_EQ(scenario.text(test::findCause("ring-address")),
+              "Unroutable ring address: c (127.0.0.1:9095)");
+}
+
+TEST(RingRules, JointJoinIsMergeOnlyIfInstancesRegisteredInAnotherRing) {
+    const auto countMerges = [](std::uint64_t age, base::Duration pollGap, bool wasInRing) {
+        test::AnalyzerFixture scenario;
+        const auto addInstances = [age](test::RingBuilder& ring, std::uint64_t now) {
+            ring.instance("x", "10.0.0.8:9095", kRingActive, "", now, now - age)
+                .instance("y", "10.0.0.9:9095", kRingActive, "", now, now - age);
+        };
+        pollRing(scenario, 2, [&](auto& ring, auto now) {
+            if (wasInRing) {
+                addInstances(ring, now);
+            }
+        });
+        test::RingBuilder ring("collectors/ring");
+        addInstances(ring, kRingStart + 115);
+        const base::Bytes state = ring.build();
+        scenario.wait(pollGap).pollRound({"a", "b", "c", "x", "y"},
+                                         [&](auto& view) { view.state(state); });
+        return scenario.count(CauseCode::Merged);
+    };
+    EXPECT_EQ(countMerges(60, 5s, false), 1u);
+    EXPECT_EQ(countMerges(5, 5s, false), 0u) << "scale-up";
+    EXPECT_EQ(countMerges(60, 90s, false), 0u) << "scale-up while polling was paused";
+    EXPECT_EQ(countMerges(60, 5s, true), 0u) << "a restart keeps the registration";
+}
+
+/// Returns a ring with one ACTIVE instance for each of `nodes`.
+base::Bytes makeRing(const std::string& key, const std::vector<std::string>& nodes,
+                     base::Instant heartbeat) {
+    test::RingBuilder ring(key);
+    for (const std::string& node : nodes) {
+        ring.instance(node.substr(0, node.find('-')),
+                      test::addressForName(node).ip.toString() + ":9095", kRingActive, "",
+                      kRingStart + static_cast<std::uint64_t>(heartbeat.time_since_epoch() / 1s));
+    }
+    return ring.build();
+}
+
+TEST(RingRules, RescheduledPodKeepsOneRowAndRepeatedCrashesAreALoop) {
+    test::AnalyzerFixture scenario;
+    std::vector<std::string> nodes{"a", "b", "c-00000000"};
+    const auto poll = [&] {
+        for (int round = 0; round < 4; ++round) {
+            const base::Bytes state = makeRing("ring", nodes, scenario.wait(5s).now());
+            scenario.pollRound(nodes, [&](auto& view) { view.state(state); }).status();
+        }
+    };
+    const auto restart = [&] {
+        scenario.feedNoResponse(nodes[2], poller::FetchError::Refused);
+        ++nodes[2].back();
+        poll();
+    };
+    poll();
+    restart();
+    EXPECT_EQ(scenario.status().members.size(), 3u);
+    EXPECT_EQ(scenario.status().headline.text.english(),
+              "Healthy: all 3 nodes alive, 3 of 3 ingesters healthy");
+    restart();
+    restart();
+    restart();
+    EXPECT_EQ(scenario.status().headline.text.english(), "Crash loop: c") << scenario.dump();
+}
+
+TEST(RingRules, NodeWithAnOldCopyIsTheFinding) {
+    test::AnalyzerFixture scenario;
+    const std::vector<std::string> nodes{"a", "b", "querier"};
+    const base::Bytes old = makeRing("ring", {"a", "b"}, scenario.now());
+    for (int round = 0; round < 20; ++round) {
+        const base::Bytes state = makeRing("ring", {"a", "b"}, scenario.wait(5s).now());
+        scenario
+            .pollRound(
+                nodes,
+                [&](auto& view) { view.state(view.build()->observer == "querier" ? old : state); })
+            .status();
+    }
+    EXPECT_EQ(scenario.status().headline.text.english(), "Outdated copy of the ring: querier");
+}
+
+TEST(RingRules, OldCopyOfANodeThatPeersMarkDeadShowsIsolation) {
+    test::AnalyzerFixture scenario;
+    const std::vector<std::string> nodes{"a", "b", "c", "d", "e"};
+    const base::Bytes old = makeRing("ring", nodes, scenario.now());
+    for (int round = 0; round < 12; ++round) {
+        const base::Bytes state = makeRing("ring", nodes, scenario.wait(5s).now());
+        scenario
+            .pollRound(nodes,
+                       [&](test::ViewBuilder& view) {
+                           if (view.build()->observer == "e") {
+                               view.state(old);
+                           } else {
+                               view.dead("e").state(state);
+                           }
+                       })
+            .status();
+    }
+    EXPECT_EQ(scenario.status().headline.text.english(),
+              "Node isolated: e (running, but cut off from its peers)")
+        << scenario.dump();
+}
+
+TEST(RingRules, TwoIngestersAreDownOnlyAfterAPollAndThenStopWrites) {
+    test::AnalyzerFixture scenario;
+    const base::Bytes state = makeRing("ring", {"a", "b", "c", "d", "e"}, scenario.now());
+    scenario.pollRound({"a", "b", "c"}, [&](auto& view) { view.dead("d").dead("e").state(state); });
+    EXPECT_EQ(scenario.count(test::findCause("ring-unhealthy")), 0u);
+    EXPECT_TRUE(scenario.status().undecidedUntil) << "a single run must wait for the polls";
+    scenario.feedNoResponse("d", poller::FetchError::Refused)
+        .feedNoResponse("e", poller::FetchError::Refused);
+    EXPECT_EQ(scenario.status().headline.text.english(), "2 unhealthy ring instances: d and e");
+    EXPECT_EQ(scenario.status().headline.health, Health::Critical);
+}
+
+TEST(RingRules, LossOfOneZoneIsAWarningEvenBeforeItsNodesAreDead) {
+    test::AnalyzerFixture scenario;
+    test::RingBuilder ring("ring");
+    for (const std::string node : {"a", "b", "c1", "c2"}) {
+        ring.instance(node, test::addressForName(node).toString(), kRingActive, node.substr(0, 1),
+                      kRingStart - (node[0] == 'c' ? 100 : 0));
+    }
+    const base::Bytes state = ring.build();
+    scenario.pollRound({"a", "b"},
+                       [&](auto& view) { view.suspect("c1").suspect("c2").state(state); });
+    scenario.feedNoResponse("c1", poller::FetchError::Refused)
+        .feedNoResponse("c2", poller::FetchError::Refused);
+    EXPECT_EQ(test::readRings(scenario.status()).at(0).summary().english(),
+              "2 of 4 ingesters healthy, in 2 zones");
+    EXPECT_EQ(scenario.count(test::findCause("ring-unhealthy")), 1u);
+    EXPECT_EQ(scenario.status().headline.health, Health::Warning);
+}
+
+TEST(RingRules, RestartAtTheSameAddressRaisesNoFinding) {
+    test::AnalyzerFixture scenario;
+    const std::string address = test::addressForName("c-00000000").toString();
+    for (int round = 0; round < 5; ++round) {
+        const std::string name = round < 2 ? "c-00000000" : "c-00000001";
+        const base::Bytes state =
+            makeRing("ring", {"a", "b", "c-00000000"}, scenario.wait(5s).now());
+        scenario.pollRound({"a", "b", name}, [&](test::ViewBuilder& view) {
+            view.alive("c-00000000").alive(name).address(address).state(state);
+            if (view.build()->observer == name) {
+                view.polledAddress(address);
+            }
+        });
+        EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+    }
+    EXPECT_EQ(scenario.status().successors.at("c-00000000"), "c-00000001");
+}
+
+TEST(RingRules, LastIngesterIsNeverHealthy) {
+    for (const bool hasSeenTombstone : {true, false}) {
+        test::AnalyzerFixture scenario;
+        for (std::uint64_t round = 0; round < 12; ++round) {
+            test::RingBuilder ring("ring");
+            ring.instance("a", "10.0.0.1:9095", kRingActive, "", kRingStart + 5 * round);
+            if (hasSeenTombstone && round == 0) {
+                ring.instance("b", "10.0.0.2:9095", kRingLeft, "", kRingStart);
+            }
+            const base::Bytes state = ring.build();
+            scenario.wait(5s).pollRound({"a", "querier"}, [&](auto& view) { view.state(state); });
+            EXPECT_EQ(scenario.status().headline.health,
+                      hasSeenTombstone ? Health::Warning : Health::Incomplete);
+        }
+    }
+}
+
+TEST(RingRules, ReportsMissingIngestersAndMixedProducts) {
+    const auto diagnose = [](const std::vector<std::string>& keys) {
+        test::AnalyzerFixture scenario;
+        base::Bytes state;
+        for (const std::string& key : keys) {
+            std::ranges::copy(makeRing(key, {"a"}, scenario.now()), std::back_inserter(state));
+        }
+        scenario.pollRound({"a"}, [&](auto& view) { view.state(state); });
+        return scenario.status().headline.text.english();
+    };
+    EXPECT_EQ(diagnose({"collectors/distributor", "rulers/ring"}), "No ingester in the ring");
+    EXPECT_EQ(diagnose({"collectors/ring", "collectors/index-gateway", "collectors/store-gateway"}),
+              "Clusters merged: Loki and Mimir share one gossip pool");
+}
+
+TEST(RingRules, PortForwardReportsTheOneResponse) {
+    test::AnalyzerFixture scenario;
+    for (int round = 0; round < 6; ++round) {
+        const base::Bytes state = makeRing("ring", {"a", "b"}, scenario.wait(5s).now());
+        scenario.pollRound({"a"}, [&](auto& view) {
+            view.alive("b").polledAddress("127.0.0.1:7946").state(state);
+        });
+        EXPECT_EQ(
+            scenario.status().headline.text.english(),
+            "Incomplete: 2 of 2 ingesters healthy, according to one node behind a port forward");
+        scenario.feedNoResponse("b", poller::FetchError::TimedOut);
+    }
+}
+
+}  // namespace
+}  // namespace swimscope::products

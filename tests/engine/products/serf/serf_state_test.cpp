@@ -1,0 +1,207 @@
+#include <gtest/gtest.h>
+
+#include "engine/apps/serf/serf_state_codec.h"
+#include "engine/products/product_api.h"
+#include "tests/support/analyzer_fixture.h"
+#include "tests/support/product_state.h"
+
+namespace swimscope::products {
+namespace {
+
+using namespace std::chrono_literals;
+using test::AnalyzerFixture;
+using test::memberNames;
+using test::pollWithUserState;
+
+base::Bytes makeSerfState(std::uint64_t eventClock, std::vector<std::string> left = {},
+                          std::vector<std::string> known = {}) {
+    apps::SerfPushPull state;
+    state.ltime = 10;
+    state.eventLTime = eventClock;
+    state.queryLTime = 1;
+    for (const std::string& name : left) {
+        state.statusLTimes[name] = 5;
+    }
+    for (const std::string& name : known) {
+        state.statusLTimes[name] = 5;
+    }
+    state.leftMembers = std::move(left);
+    return encode(state);
+}
+
+TEST(SerfState, ReportsLaggingClock) {
+    AnalyzerFixture scenario;
+    pollWithUserState(scenario, memberNames("s", 3), 4, [](const std::string& observer) {
+        return makeSerfState(observer == "s-02" ? 40 : 100);
+    });
+    EXPECT_EQ(scenario.text(CauseCode::StateDiverged), "Missed user events: s-02");
+    EXPECT_TRUE(test::evidenceContains(&scenario.findings().at(0), "s-02 is 60 behind s-01"));
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+TEST(SerfState, LagPersistsWhenAgentMissesRound) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("s", 3);
+    const auto state = [](const std::string& observer) {
+        return makeSerfState(observer == "s-02" ? 40 : 100);
+    };
+    pollWithUserState(scenario, all, 4, state);
+    for (int i = 0; i < 5; ++i) {
+        pollWithUserState(scenario, {"s-01", "s-03"}, 1, state);
+        EXPECT_EQ(scenario.count(CauseCode::StateDiverged), 1u) << i << scenario.dump();
+    }
+}
+
+TEST(SerfState, DetectsLagWithInfrequentPolling) {
+    AnalyzerFixture scenario;
+    for (int i = 0; i < 4; ++i) {
+        pollWithUserState(scenario.wait(5min), memberNames("s", 3), 1,
+                          [](const std::string& observer) {
+                              return makeSerfState(observer == "s-02" ? 40 : 100);
+                          });
+    }
+    EXPECT_EQ(scenario.count(CauseCode::StateDiverged), 1u) << scenario.dump();
+}
+
+TEST(SerfState, AdvancingClocksDoNotLag) {
+    AnalyzerFixture scenario;
+    std::uint64_t clock = 100;
+    pollWithUserState(scenario, memberNames("s", 3), 6,
+                      [&](const std::string&) { return makeSerfState(clock += 500); });
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+TEST(SerfState, IgnoresClockResetAfterClusterRestart) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("s", 3);
+    pollWithUserState(scenario, all, 4, [](const std::string&) { return makeSerfState(160); });
+    pollWithUserState(scenario, all, 4, [](const std::string&) { return makeSerfState(5); });
+    EXPECT_EQ(scenario.count(CauseCode::StateDiverged), 0u) << scenario.dump();
+}
+
+TEST(SerfState, LooksUpLeaveIntentWhoseTimeTheNodeHasAdopted) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("s", 2);
+    const auto state = [&](const std::string&) { return makeSerfState(5, {}, all); };
+    pollWithUserState(scenario.feed(UdpProbingChanged{true}), all, 1, state);
+    EXPECT_EQ(std::ranges::count(scenario.status().probeRequests, Probe::StatusLookup,
+                                 &ProbeRequest::probe),
+              2);
+    apps::SerfMemberAddress reported{
+        .name = "s-02", .address = {}, .isLeaving = true, .agent = "s-01"};
+    pollWithUserState(scenario.feed(reported), all, 1, state);
+    EXPECT_EQ(scenario.count(test::findCause("stale-leave-intent")), 0u)
+        << "the node may be leaving";
+    pollWithUserState(scenario, all, 1, state);
+    EXPECT_EQ(scenario.text(test::findCause("stale-leave-intent")),
+              "Stale leave intent: s-01 lists running node s-02 as leaving");
+    reported.isLeaving = false;
+    EXPECT_EQ(scenario.feed(reported).count(test::findCause("stale-leave-intent")), 0u);
+}
+
+TEST(SerfState, RemovesDeadNodeOnceSerfReapsIt) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("s", 3);
+    const auto rounds = [&](int count, const std::vector<std::string>& failed) {
+        for (int i = 0; i < count; ++i) {
+            scenario.wait(5s).pollRound(
+                all, [&](test::ViewBuilder& view) { view.state(makeSerfState(5, {}, failed)); });
+            scenario.status();
+        }
+        return scenario.count(CauseCode::Suspected);
+    };
+    EXPECT_EQ(rounds(20, {"db-3"}), 1u) << scenario.dump();
+    EXPECT_EQ(rounds(2, {}), 1u) << "the node may be listed again: " << scenario.dump();
+    EXPECT_EQ(rounds(20, {}), 0u) << scenario.dump();
+    EXPECT_EQ(scenario.status().find("db-3"), nullptr);
+    EXPECT_TRUE(scenario.status().headline.isHealthy())
+        << scenario.status().headline.text.english();
+}
+
+TEST(SerfState, AcknowledgedNodeStaysDeadUntilItReturns) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("s", 3);
+    const auto rounds = [&](int count) {
+        for (int i = 0; i < count; ++i) {
+            scenario.wait(5s).pollRound(
+                all, [](test::ViewBuilder& view) { view.state(makeSerfState(5, {}, {"db-3"})); });
+            scenario.status();
+        }
+        return scenario.count(CauseCode::Suspected);
+    };
+    ASSERT_EQ(rounds(10), 1u) << scenario.dump();
+    scenario.feed(NodeAcknowledged{"db-3", true});
+    EXPECT_EQ(rounds(10), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.status().find("db-3")->verdict(), Verdict::Dead);
+    EXPECT_EQ(scenario.status().counts.left, 0u);
+    EXPECT_FALSE(scenario.status().headline.isHealthy());
+    EXPECT_TRUE(scenario.status().headline.text.english().starts_with(
+        "[Acknowledged] Node reported dead: db-3"));
+    EXPECT_TRUE(scenario.saveHistory().members.front().isAcknowledged);
+    scenario.feed(NodeAcknowledged{"db-3", false});
+    EXPECT_EQ(scenario.status().headline.health, Health::Warning);
+    EXPECT_FALSE(scenario.analyzer().apply(scenario.now(), NodeAcknowledged{"db-3", false}));
+    scenario.feed(NodeAcknowledged{"db-3", true});
+    // The node rejoins, so its next failure is reported again.
+    const std::vector<std::string> four{"db-3", "s-01", "s-02", "s-03"};
+    for (int i = 0; i < 3; ++i) {
+        scenario.wait(5s).pollRound(four).status();
+    }
+    for (int i = 0; i < 10; ++i) {
+        scenario.wait(5s).feedNoResponse("db-3", poller::FetchError::Refused);
+        scenario.pollRound(all, [](test::ViewBuilder& view) { view.dead("db-3", 2); }).status();
+    }
+    EXPECT_FALSE(scenario.status().find("db-3")->isAcknowledged());
+    EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
+}
+
+TEST(SerfState, ReportsForceLeftMemberStillListedAsFailed) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("s", 4);
+    const auto state = [](const std::string& observer) {
+        return observer == "s-03" ? makeSerfState(5, {}, {"db-3"}) : makeSerfState(5, {"db-3"});
+    };
+    pollWithUserState(scenario, all, 1, state);
+    EXPECT_TRUE(scenario.findings().empty())
+        << "the leave intent may still be spreading: " << scenario.dump();
+    pollWithUserState(scenario, all, 2, state);
+    ASSERT_EQ(scenario.text(CauseCode::StaleMember),
+              "Stale entry: db-3 has left, but s-03 still lists it as failed");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StaleMember),
+                                  "Listed as left by: s-01, s-02 and s-04"));
+    EXPECT_EQ(scenario.find(CauseCode::StaleMember)->nodes,
+              (std::vector<std::string>{"db-3", "s-03"}));
+    EXPECT_EQ(scenario.find(CauseCode::StaleMember)->advice.english(),
+              "Check that db-3 is permanently gone. If it is, run force-leave for it on s-03.");
+}
+
+TEST(SerfState, ForceLeftMemberIsNotAFinding) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("s", 3);
+    scenario.pollAll(all, [](test::ViewBuilder& view) {
+        view.dead("db-3", 2).state(makeSerfState(5, {"db-3"}));
+    });
+    EXPECT_EQ(scenario.status().counts.left, 1u);
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+TEST(SerfState, FailedSwimscopeNodeIsInfoEvenAfterMemberlistReapsIt) {
+    const auto all = memberNames("s", 2);
+    AnalyzerFixture scenario;
+    scenario.pollRound(all, [](test::ViewBuilder& view) {
+        view.dead("laptop").tags({{"swimscope", "1"}}).state(makeSerfState(5, {}, {"laptop"}));
+    });
+    EXPECT_EQ(scenario.count(CauseCode::StaleSelfEntry), 1u) << scenario.dump();
+    pollWithUserState(scenario, all, 2,
+                      [](const std::string&) { return makeSerfState(5, {}, {"laptop"}); });
+    const Finding* found = scenario.find(CauseCode::StaleSelfEntry);
+    ASSERT_TRUE(found) << scenario.dump();
+    EXPECT_EQ(found->severity, Severity::Info);
+    EXPECT_EQ(found->advice.english().find("Join the cluster as laptop and then leave gracefully"),
+              0u);
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_TRUE(scenario.status().headline.isHealthy());
+}
+
+}  // namespace
+}  // namespace swimscope::products
