@@ -6044,20 +6044,12 @@
             <translation>遗漏了用户事件：{0}</translation>
         </message>
         <message>
-            <source>Missed queries: {0}</source>
-            <translation>遗漏了查询：{0}</translation>
-        </message>
-        <message>
             <source>The member clock of {0} is {1} behind {2}</source>
             <translation>{0} 的成员时钟比 {2} 落后 {1}</translation>
         </message>
         <message>
             <source>The event clock of {0} is {1} behind {2}</source>
             <translation>{0} 的事件时钟比 {2} 落后 {1}</translation>
-        </message>
-        <message>
-            <source>The query clock of {0} is {1} behind {2}</source>
-            <translation>{0} 的查询时钟比 {2} 落后 {1}</translation>
         </message>
         <message>
             <source>{0}; all healthy: {1}</source>

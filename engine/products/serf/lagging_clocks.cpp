@@ -6,12 +6,10 @@ namespace swimscope::products {
 /// and passes the gap on to the agents that join through it.
 void reportLaggingClocks(const RuleContext& context, const SerfStatusTracker& serf, Reporter& out) {
     constexpr base::Template<1> kTitles[] = {base::Template<1>("Missed joins and leaves: {0}"),
-                                             base::Template<1>("Missed user events: {0}"),
-                                             base::Template<1>("Missed queries: {0}")};
+                                             base::Template<1>("Missed user events: {0}")};
     constexpr base::Template<3> kLags[] = {
         base::Template<3>("The member clock of {0} is {1} behind {2}"),
-        base::Template<3>("The event clock of {0} is {1} behind {2}"),
-        base::Template<3>("The query clock of {0} is {1} behind {2}")};
+        base::Template<3>("The event clock of {0} is {1} behind {2}")};
     std::vector<std::string> agents;
     std::vector<Phrase> evidence;
     std::size_t firstClock = std::size(kTitles);

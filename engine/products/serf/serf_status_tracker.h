@@ -32,8 +32,9 @@ public:
         std::optional<apps::SerfStatus> findStatus(std::string_view node) const;
         auto operator<=>(const Lists&) const = default;
     };
-    /// Indexes into kSerfClocks.
-    enum Clock : std::uint8_t { MemberClock, EventClock, QueryClock, ClockCount };
+    /// Indexes into kSerfClocks. The query clock is not compared, because Swimscope's own lookups
+    /// advance it on single agents.
+    enum Clock : std::uint8_t { MemberClock, EventClock, ClockCount };
     /// A clock value that the agent `peer` had reported and that an agent lacked at `since`.
     struct ClockLag {
         std::uint64_t target = 0;

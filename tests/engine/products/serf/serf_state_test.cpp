@@ -39,6 +39,16 @@ TEST(SerfState, ReportsLaggingClock) {
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
+TEST(SerfState, IgnoresTheQueryClockThatLookupsAdvance) {
+    AnalyzerFixture scenario;
+    pollWithUserState(scenario, memberNames("s", 3), 4, [](const std::string& observer) {
+        apps::SerfPushPull state;
+        state.queryLTime = observer == "s-02" ? 100 : 1;
+        return encode(state);
+    });
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
 TEST(SerfState, LagPersistsWhenAgentMissesRound) {
     AnalyzerFixture scenario;
     const auto all = memberNames("s", 3);
