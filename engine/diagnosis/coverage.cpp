@@ -240,7 +240,7 @@ private:
             add(Kind::UserState, State::Partial,
                 phrase(
                     "Application state differs and keeps changing: no poll in {0} found it equal "
-                    "on all nodes. If the program is idle, its merge does not converge.",
+                    "on all nodes",
                     formatDuration(m_status.at - *states.differsSince())));
         } else {
             add(Kind::UserState, state,

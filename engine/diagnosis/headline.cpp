@@ -160,13 +160,6 @@ Headline describeNormalOperation(const ClusterStatus& status, const ProductSumma
             phrase("1 node that lists no peer. If there are more nodes, add their addresses."),
             Headline::Page::Checks);
     }
-    const auto state = std::ranges::find(status.checks, Check::Kind::UserState, &Check::kind);
-    if (state != status.checks.end() && state->state == Check::State::Partial) {
-        return describeStatus(
-            Health::Healthy,
-            phrase("all {0} nodes alive, but their application state may differ", count),
-            Headline::Page::Checks);
-    }
     if (!product.condition.empty()) {
         return describeStatus(Health::Healthy,
                               phrase("all {0} nodes alive, {1}", count, product.condition),

@@ -6580,10 +6580,6 @@
             <translation>该节点及其对等节点的日志和指标</translation>
         </message>
         <message>
-            <source>Application state differs and keeps changing: no poll in {0} found it equal on all nodes. If the program is idle, its merge does not converge.</source>
-            <translation>应用状态不一致且持续变化：{0}内没有任何一次轮询发现所有节点一致。如果程序处于空闲状态，说明其合并逻辑不收敛。</translation>
-        </message>
-        <message>
             <source>this statement must follow a caption or a question</source>
             <translation>此语句必须跟在说明文字或问题之后</translation>
         </message>
@@ -6602,10 +6598,6 @@
         <message>
             <source>{0} received no ack from {1} before the probe ended. With this timing, the nacks of the helpers usually arrive too late to count.</source>
             <translation>{0} 在探测结束前未收到 {1} 的应答。在这组时间参数下，协助节点的否定应答通常到达得太晚，不会被计入。</translation>
-        </message>
-        <message>
-            <source>all {0} nodes alive, but their application state may differ</source>
-            <translation>全部 {0} 个节点存活，但它们的应用状态可能不一致</translation>
         </message>
         <message>
             <source>Other nodes not polled: a port forward reaches only one node. To poll all nodes, connect through a host or pod of the cluster (CLI: --kube or --via).</source>
@@ -7168,6 +7160,10 @@
         <message>
             <source>{0} event ({1})</source>
             <translation>{0} 事件（{1}）</translation>
+        </message>
+        <message>
+            <source>Application state differs and keeps changing: no poll in {0} found it equal on all nodes</source>
+            <translation>应用状态不一致且持续变化：{0} 内没有一次轮询发现它在所有节点上相同</translation>
         </message>
     </context>
     <context>

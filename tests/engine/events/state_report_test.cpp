@@ -4,10 +4,9 @@
 
 #include "engine/apps/display_tags.h"
 #include "engine/apps/serf/serf_state_codec.h"
-#include "engine/poller/fetch/fetch_response.h"
-#include "engine/wire/stream_codec.h"
 #include "tests/support/alertmanager_state.h"
 #include "tests/support/analyzer_fixture.h"
+#include "tests/support/captured_response.h"
 #include "tests/support/vectors.h"
 
 namespace swimscope::events {
@@ -39,15 +38,7 @@ std::string joinColumn(const StateTable& table, std::string_view key) {
 }
 
 base::Bytes loadAlertmanagerState(const std::string& name) {
-    std::ifstream file(std::string(SWIMSCOPE_VECTORS) + "/alertmanager/" + name, std::ios::binary);
-    const base::Bytes bytes(std::istreambuf_iterator<char>(file), {});
-    const wire::Security security;
-    wire::StreamDecoder decoder(security, wire::StreamDecoder::Role::Dialer);
-    EXPECT_EQ(decoder.feed(bytes), wire::StreamDecoder::Progress::Done);
-    poller::IdentityCache identities;
-    poller::ViewBudget budget;
-    return poller::parseFetchResponse(decoder.partialPushPull(), identities, budget, 9094)
-        .userState;
+    return test::loadCapturedResponse("alertmanager/" + name).userState;
 }
 
 TEST(StateReport, GroupsJsonAndMsgpackByValue) {

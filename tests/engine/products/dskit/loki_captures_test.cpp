@@ -7,9 +7,8 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/poller/fetch/fetch_response.h"
-#include "engine/wire/stream_codec.h"
 #include "tests/support/analyzer_fixture.h"
+#include "tests/support/captured_response.h"
 #include "tests/support/ring_state.h"
 
 namespace swimscope::products {
@@ -19,7 +18,8 @@ using namespace std::chrono_literals;
 
 /// A response in tests/vectors/loki, and its truth.
 struct LokiCapture {
-    explicit LokiCapture(const std::string& name) {
+    explicit LokiCapture(const std::string& name)
+        : view(test::loadCapturedResponse("loki/" + name + ".bin")) {
         const std::string path = std::string(SWIMSCOPE_VECTORS) + "/loki/" + name;
         std::ifstream truth(path + ".truth.txt");
         std::tm parts{};
@@ -31,17 +31,6 @@ struct LokiCapture {
             ringPage += line.starts_with("loki") ? line + "\n" : "";
         }
 
-        std::ifstream file(path + ".bin", std::ios::binary);
-        const base::Bytes bytes(std::istreambuf_iterator<char>(file), {});
-        const wire::Security security;
-        wire::StreamDecoder decoder(security, wire::StreamDecoder::Role::Dialer);
-        EXPECT_EQ(decoder.feed(bytes), wire::StreamDecoder::Progress::Done);
-        poller::IdentityCache identities;
-        poller::ViewBudget budget;
-        const auto response =
-            poller::parseFetchResponse(decoder.partialPushPull(), identities, budget, 7946);
-        view.rows = response.rows;
-        view.userState = response.userState;
         view.tcpOnly = true;
         for (const poller::ViewRow& row : view.rows) {
             view.observer = row.identity->address() == view.address ? row.name() : view.observer;
