@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "engine/apps/app_protocol.h"
+#include "engine/apps/tags.h"
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/status_text.h"
 #include "engine/products/products.h"
@@ -52,7 +53,11 @@ apps::MemberRole agentRole(const apps::MemberRole& role) {
 
 std::string metadataText(base::BytesView meta, const apps::Tags& productTags) {
     std::string text;
-    apps::Tags tags = apps::readTags(meta);
+    apps::Tags tags = apps::readDisplayTags(meta);
+    // Go encodes every field of a struct, and the empty ones would push the others off the line.
+    if (apps::detectPayloadFormat(meta) != apps::PayloadFormat::TagText && !apps::isTagMap(meta)) {
+        std::erase_if(tags, [](const auto& field) { return field.second.empty(); });
+    }
     tags.insert(productTags.begin(), productTags.end());
     for (const auto& [key, value] : tags) {
         text += (text.empty() ? "" : " ") + printable(key) + "=" + printable(value);

@@ -4,6 +4,7 @@
 
 #include "engine/cli/output/event_text.h"
 #include "poll_builder.h"
+#include "tests/support/captured_response.h"
 #include "tests/support/diagnosis_builder.h"
 
 namespace swimscope::cli {
@@ -19,6 +20,11 @@ TEST(PollText, TableIsAlignedAndEscaped) {
     EXPECT_TRUE(mentions(text, "NODE      ADDRESS        STATE    INCARNATION  TAGS")) << text;
     EXPECT_TRUE(mentions(text, "b\\x1b[2J  10.0.0.2:7946  suspect  3            role=db")) << text;
     EXPECT_FALSE(mentions(text, "\x1b"));
+}
+
+TEST(PollText, ShowsTheMetadataFieldsThatHaveAValue) {
+    const std::string text = viewText(test::loadCapturedResponse("plain/gubernator-healthy.bin"));
+    EXPECT_TRUE(mentions(text, "  grpc-address=10.4.0.1:")) << text;
 }
 
 TEST(PollText, MarksPartialResponse) {
