@@ -7165,6 +7165,10 @@
             <source>Application state differs and keeps changing: no poll in {0} found it equal on all nodes</source>
             <translation>应用状态不一致且持续变化：{0} 内没有一次轮询发现它在所有节点上相同</translation>
         </message>
+        <message>
+            <source>{0} is listed as failed; no leave was observed</source>
+            <translation>{0} 被列为失败；未观察到其离开</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

@@ -52,6 +52,9 @@ Phrase formatDeath(const MemberStatus& member) {
     if (member.isOnlyInHistory()) {
         return phrase("{0} is in the history, but no node lists it", member.name());
     }
+    if (member.reapedSince() && member.serfStatus() == "failed") {
+        return phrase("{0} is listed as failed; no leave was observed", member.name());
+    }
     if (member.reapedSince()) {
         return phrase("{0} was reaped; no leave was observed", member.name());
     }

@@ -213,5 +213,19 @@ TEST(SerfState, FailedSwimscopeNodeIsInfoEvenAfterMemberlistReapsIt) {
     EXPECT_TRUE(scenario.status().headline.isHealthy());
 }
 
+TEST(SerfState, NodeThatAgentsStillListIsFailedAndNotReaped) {
+    AnalyzerFixture scenario;
+    const auto addState = [](test::ViewBuilder& view) {
+        view.state(makeSerfState(1, {}, {"a", "b", "c"}));
+    };
+    scenario.pollRound({"a", "b", "c"}, addState).status();
+    scenario.wait(std::chrono::minutes(1)).feedNoResponse("c", poller::FetchError::Refused);
+    scenario.pollRound({"a", "b"}, addState).status();
+    const std::vector<Change> changes = scenario.analyzer().takeChanges();
+    const auto death = std::ranges::find(changes, Change::Kind::Died, &Change::kind);
+    ASSERT_NE(death, changes.end());
+    EXPECT_EQ(death->text.english(), "c is listed as failed; no leave was observed");
+}
+
 }  // namespace
 }  // namespace swimscope::products
