@@ -108,6 +108,9 @@ struct SendMessage {
 struct AddFormerMember {
     std::string name;
     base::Endpoint address;
+    /// True if the address is a guess, and `name` only the start of the node's name. A response of
+    /// another node that lists no known member is then discarded.
+    bool isGuess = false;
 };
 /// Pings one node over UDP four times per second for 8 to 12 seconds, and asks it for one indirect
 /// probe of a random peer per second. Emits PingSeriesCompleted. An empty `node` accepts any node.

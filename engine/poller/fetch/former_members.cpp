@@ -12,8 +12,8 @@ void FormerMembers::add(base::Instant now, std::span<const KnownMember> reaped) 
     }
 }
 
-void FormerMembers::add(base::Instant now, const std::string& name, const base::Endpoint& address) {
-    add(name, {address, now, /*wasLive=*/false});
+void FormerMembers::add(base::Instant now, const AddFormerMember& member) {
+    add(member.name, {member.address, now, /*wasLive=*/false, member.isGuess});
 }
 
 void FormerMembers::add(const std::string& name, Record former) {

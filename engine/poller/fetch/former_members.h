@@ -4,6 +4,7 @@
 #include <span>
 #include <string>
 
+#include "engine/poller/command.h"
 #include "engine/poller/known_members.h"
 
 namespace swimscope::poller {
@@ -19,14 +20,17 @@ public:
         base::Instant since{};
         /// True if the last view that listed the node reported it alive or suspect.
         bool wasLive = false;
+        /// See AddFormerMember::isGuess.
+        bool isGuess = false;
     };
 
     void add(base::Instant now, std::span<const KnownMember> reaped);
     /// Adds a node that is known from another source, because it has not appeared in any member
     /// list since polling began.
-    void add(base::Instant now, const std::string& name, const base::Endpoint& address);
+    void add(base::Instant now, const AddFormerMember& member);
     /// Removes nodes that are listed again or have expired.
     void prune(base::Instant now, const KnownMembers& knownMembers);
+    void remove(const std::string& name) { m_all.erase(name); }
     const std::map<std::string, Record>& all() const { return m_all; }
 
 private:

@@ -55,7 +55,7 @@ bool PollActivity::handleCommand(base::Instant now, PollerCommandId id,
     } else if (const auto* members = std::get_if<PollMembers>(&command)) {
         begin(now, id, *members);
     } else if (const auto* seek = std::get_if<AddFormerMember>(&command)) {
-        m_former.add(now, seek->name, seek->address);
+        m_former.add(now, *seek);
         if (context().knownMembers.canPoll(seek->address)) {
             m_scheduler.add({{seek->address, seek->name}, std::nullopt, /*presumedDown=*/true});
         }
@@ -450,8 +450,26 @@ std::string PollActivity::nameAtAddress(const base::Endpoint& address) const {
     return member == nullptr ? std::string() : std::string(member->name());
 }
 
+bool PollActivity::isWrongGuess(const FetchScheduler::Request& request,
+                                const MemberView& view) const {
+    const auto former = m_former.all().find(request.target.name);
+    const auto isKnown = [this](const ViewRow& row) {
+        return context().knownMembers.find(row.name()) != nullptr;
+    };
+    return former != m_former.all().end() && former->second.isGuess &&
+           !view.observer.starts_with(former->first) && std::ranges::none_of(view.rows, isKnown);
+}
+
 void PollActivity::onFetchSucceeded(base::Instant now, const FetchScheduler::Request& request,
                                     const MemberViewRef& view) {
+    if (isWrongGuess(request, *view)) {
+        m_former.remove(request.target.name);
+        if (m_poll && m_poll->round) {
+            m_poll->round->recordFailure(request.target,
+                                         base::phrase("the node belongs to another cluster"));
+        }
+        return;
+    }
     if (m_scheduler.isFallback(request)) {
         if (!context().fallback.canAccept(*view)) {
             return onRoundFetchFailed(

@@ -83,6 +83,8 @@ private:
         std::string name;
     };
 
+    /// See AddFormerMember::isGuess.
+    bool isWrongGuess(const FetchScheduler::Request& request, const MemberView& view) const;
     std::string nameAtAddress(const base::Endpoint& address) const override;
     void onFetchSucceeded(base::Instant now, const FetchScheduler::Request& request,
                           const MemberViewRef& view) override;

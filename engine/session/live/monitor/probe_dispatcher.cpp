@@ -93,7 +93,8 @@ void ProbeDispatcher::send(const diagnosis::ProbeRequest& request,
             break;
 
         case Probe::AddressPoll:
-            m_poller.submitInternal(poller::AddFormerMember{request.node, request.address});
+            m_poller.submitInternal(
+                poller::AddFormerMember{request.node, request.address, /*isGuess=*/true});
             break;
 
         case Probe::PingSeries:
