@@ -81,6 +81,15 @@ std::optional<std::string_view> findEncryptValue(std::string_view line) {
     return std::nullopt;
 }
 
+/// Returns true for a listing of the installed keys, in which other words are not errors: the JSON
+/// object of Consul's keyring API, or the output of the commands of Serf, Consul and Nomad.
+bool isKeyListing(std::string_view text, const Tokens& tokens) {
+    const bool isObject = text.find('{') < text.find('"');
+    return isObject || text.find("installed encryption keys") != text.npos ||
+           text.find("listing cluster keys") != text.npos ||
+           (!tokens.empty() && tokens.front() == "Key");
+}
+
 Status addKey(std::string_view word, std::size_t number, std::vector<Bytes>& keys) {
     Bytes hex;
     Bytes base64;
@@ -150,11 +159,7 @@ Result<std::vector<Bytes>> parseKeys(std::string_view text) {
     }
     std::vector<Bytes> keys;
     std::size_t number = 0;
-    // Consul's keyring API returns a JSON object that contains counts and names as well as keys. If
-    // the text is such an object, tokens that are not valid keys are skipped instead of causing an
-    // error.
-    const bool isListing =
-        !encrypt && plain.find('{') != plain.npos && plain.find('{') < plain.find('"');
+    const bool isListing = !encrypt && isKeyListing(plain, tokens);
     for (const std::string_view word : encrypt ? *encrypt : tokens) {
         if (Status status = addKey(word, ++number, keys); !status && !isListing) {
             return Error{status.error()};

@@ -18,6 +18,8 @@ constexpr bool isValidKeyLength(std::size_t bytes) {
 /// Extracts gossip keys from text, in order and without duplicates. Accepts:
 /// - base64 or hex tokens separated by whitespace, commas, quotes or brackets, which includes Serf
 ///   and Consul JSON keyring files ("#" starts a line comment);
+/// - the output of `serf keys -list`, `consul keyring -list` and `nomad operator gossip keyring
+/// list`;
 /// - a configuration in HCL, JSON or command-line form, of which only `encrypt` (Consul, Nomad) and
 ///   `encrypt_key` (Serf) are read.
 /// A 32-digit token that is valid as both hex and base64 yields both keys, hex first. A byte order

@@ -84,6 +84,19 @@ TEST(KeyParser, SkipsByteOrderMark) {
     EXPECT_EQ(parsedKeys(wide), Keys{kNew});
 }
 
+TEST(KeyParser, ReadsTheKeyListingsOfTheProducts) {
+    const std::string consul = "==> Gathering installed encryption keys...\n\nWAN:\n  " + kNewText +
+                               " [1/1]\n\ndc1 (LAN):\n  " + kNewText + " [3/3]\n";
+    const std::string nomad = "Gathering installed encryption keys...\nKey\n" + kNewText + "\n";
+    const std::string serf =
+        "==> Asking all members for installed keys...\n"
+        "==> Keys gathered, listing cluster keys...\n\n" +
+        kNewText + "  [3/3]\n";
+    for (const std::string& text : {consul, nomad, serf, "Key\n" + kNewText}) {
+        EXPECT_EQ(parsedKeys(text), Keys{kNew}) << text;
+    }
+}
+
 TEST(KeyParser, ErrorIdentifiesKeyWithoutRevealingIt) {
     EXPECT_EQ(parseError(kNewText + "\nse!cret\n"), "gossip key #2 is not valid base64 or hex");
     EXPECT_EQ(parseError("[\"AAECAwQFBgcICQoLDA0ODxAR\"]"),
