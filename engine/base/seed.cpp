@@ -75,6 +75,10 @@ Result<Seed> parseSeed(std::string_view text, std::uint16_t defaultPort) {
             base::phrase("SRV lookups are not supported (enter the host name of the service and "
                          "its gossip port)")};
     }
+    if (host.starts_with("provider=")) {
+        return Error{
+            base::phrase("cloud auto-join is not supported (enter the address of one node)")};
+    }
     const auto slash = host.find('/');
     if (slash == 0) {
         return Error{base::phrase("missing node name before \"/\"")};

@@ -7169,6 +7169,10 @@
             <source>{0} is listed as failed; no leave was observed</source>
             <translation>{0} 被列为失败；未观察到其离开</translation>
         </message>
+        <message>
+            <source>cloud auto-join is not supported (enter the address of one node)</source>
+            <translation>不支持云自动加入（请输入一个节点的地址）</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

@@ -18,6 +18,13 @@ TEST(Seed, RejectsSrvLookups) {
     EXPECT_FALSE(parseSeed("dnssrvnoa+loki:7946", 7946));
 }
 
+TEST(Seed, RejectsCloudAutoJoin) {
+    const std::string text = "provider=aws tag_key=role tag_value=server";
+    const auto seed = parseSeed(splitAddresses({&text, 1}).front(), 7946);
+    ASSERT_FALSE(seed);
+    EXPECT_TRUE(seed.error().text().starts_with("cloud auto-join is not supported"));
+}
+
 TEST(Seed, ParsesAllAddressForms) {
     const Form forms[] = {
         {"10.0.0.1", "", "10.0.0.1", 7946, true},
