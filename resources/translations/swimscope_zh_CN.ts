@@ -7173,6 +7173,10 @@
             <source>cloud auto-join is not supported (enter the address of one node)</source>
             <translation>不支持云自动加入（请输入一个节点的地址）</translation>
         </message>
+        <message>
+            <source>Check whether this is {0}, which gossips over HTTP/2 on this port. Swimscope cannot use that transport, so use the program&apos;s own cluster page.</source>
+            <translation>请检查这是否是 {0}，它在此端口上通过 HTTP/2 传播 Gossip。Swimscope 无法使用该传输方式，请改用该程序自己的集群页面。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

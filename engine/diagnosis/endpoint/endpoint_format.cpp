@@ -160,6 +160,12 @@ std::string quoteUntrusted(std::string_view text) {
 
 Phrase formatGossipPortAdvice(const CheckedEndpoint& check) {
     const ProductPort* port = check.knownPort();
+    if (port && port->use == PortService::GossipOverHttp2) {
+        return phrase(
+            "Check whether this is {0}, which gossips over HTTP/2 on this port. Swimscope "
+            "cannot use that transport, so use the program's own cluster page.",
+            port->program);
+    }
     if (check.scope == poller::CheckScope::Protocol || (port && port->use == PortService::Gossip)) {
         return phrase(
             "Check the address, and which process or proxy listens on port {0} there (ss -ltnp).",

@@ -204,7 +204,7 @@ Facts collectObservations(const EndpointCheckResult& check, const ProductList& p
     signs.add(Fact::VersionConflict, check.versionConflict.has_value());
     signs.add(Fact::LocalVersionRejected, check.localVersionConflict.has_value());
     const ProductPort* port = products.findPort(check.address.port);
-    signs.add(Fact::OtherPort, port && port->use != PortService::Gossip);
+    signs.add(Fact::OtherPort, port && port->gossip != port->port);
     return signs;
 }
 

@@ -9,7 +9,8 @@ const Product& getPlainProduct() {
         .name = "memberlist",
         .applicationLabel = phrase("Plain memberlist"),
         .ports = {{2377, "Docker Swarm", PortService::Commands, 7946},
-                  {7472, "MetalLB", PortService::Metrics, 7946}},
+                  {7472, "MetalLB", PortService::Metrics, 7946},
+                  {12345, "Grafana Alloy", PortService::GossipOverHttp2, 12345}},
     });
     return kProduct;
 }

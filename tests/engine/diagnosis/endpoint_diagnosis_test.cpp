@@ -324,6 +324,15 @@ TEST(EndpointDiagnosis, DetectsHttp2Server) {
     EXPECT_TRUE(mentions(finding->text.english(), "HTTP/2")) << finding->text.english();
 }
 
+TEST(EndpointDiagnosis, DoesNotBlameThePortAtWhichAlloyGossipsOverHttp) {
+    ScriptedPeer peer;
+    peer.stream = [](const auto&) { return textReply("HTTP/1.1 400 Bad Request\r\n\r\n"); };
+    poller::EndpointCheckResult check = *peer.checkEndpoint(kAddress, {}, /*checkInbound=*/false);
+    check.address.port = 12345;
+    const std::string advice = diagnoseEndpoint(check, products::all()).advice.english();
+    EXPECT_TRUE(mentions(advice, "Grafana Alloy, which gossips over HTTP/2")) << advice;
+}
+
 TEST(EndpointDiagnosis, DetectsTlsAlert) {
     ScriptedPeer peer;
     peer.stream = [](const auto&) { return hexReply("15030100020246"); };

@@ -18,7 +18,7 @@ TEST(ProductPort, EveryGossipPortIsListed) {
         if (const auto* known = all().findPort(static_cast<std::uint16_t>(port))) {
             const auto* gossip = all().findPort(known->gossip);
             ASSERT_TRUE(gossip) << port;
-            EXPECT_EQ(gossip->use, diagnosis::PortService::Gossip) << port;
+            EXPECT_EQ(gossip->gossip, gossip->port) << port;
         }
     }
 }
