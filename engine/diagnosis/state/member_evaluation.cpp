@@ -155,6 +155,17 @@ void updateIdentity(const ProductList& products, const poller::ViewRow* newest, 
     now.isSwimscopeNode = now.role->isSwimscope;
 }
 
+/// Returns true for a new node that only a stale member list has. The observer that reported the
+/// node may stop before the others are polled again, and their older lists show no failure.
+bool isUnconfirmedArrival(const EvaluationInputs& inputs, const VerdictInputs& votes,
+                          const RowUpdate& update) {
+    const poller::ViewRow* newest = inputs.matrix.newestEntry(update.row);
+    return votes.isRecentJoin && !votes.localState && votes.tally.listedCount() == 0 &&
+           votes.serfFailed + votes.serfLeft == 0 && newest &&
+           newest->state == wire::NodeState::Alive &&
+           (!update.before || update.before->verdict() == Verdict::Alive);
+}
+
 bool isKnownToCluster(const EvaluationInputs& inputs, const VerdictInputs& votes,
                       const RowUpdate& update) {
     return votes.responds || votes.localState || inputs.matrix.newestEntry(update.row) ||
@@ -383,6 +394,9 @@ void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
     const bool early =
         inputs.isPolling && !inputs.hasCompletedRound && !votes.responds && !update.reach;
     now.nodeVerdict = early ? NodeVerdict() : computeVerdict(votes);
+    if (now.verdict() == Verdict::Dead && isUnconfirmedArrival(inputs, votes, update)) {
+        now.nodeVerdict = {Verdict::Alive, /*disputed=*/false, /*indirect=*/true};
+    }
     // A restored member stays down during the first round, unless a member list contradicts that.
     const bool wasDown =
         before && (before->verdict() == Verdict::Dead || before->verdict() == Verdict::Left);

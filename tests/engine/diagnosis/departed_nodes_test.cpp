@@ -177,5 +177,16 @@ TEST_F(RestoredNode, IsAnOrdinaryDeadNodeOnceAMemberListHasIncludedIt) {
     EXPECT_NE(scenario.status().find("d"), nullptr);
 }
 
+TEST(DepartedNodes, NewNodeIsNotDeadBecauseItsOnlyObserverHasStopped) {
+    test::AnalyzerFixture scenario;
+    scenario.pollRound({"a", "b", "c"}).status();
+    scenario.wait(std::chrono::seconds(1));
+    scenario.feedView(test::ViewBuilder("c").alive("a").alive("b").alive("c").alive("new"));
+    scenario.feedNoResponse("c", poller::FetchError::Refused);
+    EXPECT_EQ(scenario.status().find("new")->verdict(), Verdict::Alive);
+    scenario.feedNoResponse("new", poller::FetchError::Refused);
+    EXPECT_EQ(scenario.status().find("new")->verdict(), Verdict::Dead);
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis
