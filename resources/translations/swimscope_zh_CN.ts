@@ -7177,6 +7177,24 @@
             <source>Check whether this is {0}, which gossips over HTTP/2 on this port. Swimscope cannot use that transport, so use the program&apos;s own cluster page.</source>
             <translation>请检查这是否是 {0}，它在此端口上通过 HTTP/2 传播 Gossip。Swimscope 无法使用该传输方式，请改用该程序自己的集群页面。</translation>
         </message>
+        <message>
+            <source>{0} is running at {1}</source>
+            <translation>{0} 正在 {1} 上运行</translation>
+        </message>
+        <message>
+            <source>Processes with one ID overwrite each other&apos;s ring entry</source>
+            <translation>ID 相同的进程会互相覆盖对方的环条目</translation>
+        </message>
+        <message>
+            <source>Check whether two installations have merged. If so, set a separate memberlist.cluster_label for each, and restart all nodes. Otherwise, set a unique instance_id for each process.</source>
+            <translation>请检查是否有两套部署发生了合并。如果是，请为每套部署设置单独的 memberlist.cluster_label 并重启所有节点；否则请为每个进程设置唯一的 instance_id。</translation>
+        </message>
+        <message numerus="yes">
+            <source>Duplicate instance IDs: {0}</source>
+            <translation>
+                <numerusform>实例 ID 重复：{0}</numerusform>
+            </translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

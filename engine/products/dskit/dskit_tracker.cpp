@@ -204,6 +204,8 @@ bool DskitTracker::describeGroups(const std::vector<std::vector<std::string>>& g
 void DskitTracker::report(CauseCode rule, const RuleContext& context, Reporter& out) const {
     if (rule == CauseCode::Merged) {
         reportMixedRings(*this, out);
+    } else if (rule == CauseCode::DuplicateId) {
+        reportSharedInstanceIds(context, *this, out);
     } else if (rule == CauseCode::StateDiverged && !context.partitions.isPartitioned() &&
                context.evidence.nodesWith({Fact::CutOffFromPeers}).empty()) {
         reportOutdatedRings(context, *this, out);

@@ -64,7 +64,14 @@ void reportRingAddresses(const std::string& key, const RingTracker::Ring& ring,
 }
 
 void reportAllRingAddresses(const RuleContext& context, Reporter& out) {
+    // The entry of a shared ID has the address of either process, which is not their fault.
     std::set<std::string> reported;
+    for (const auto& [id, responders] :
+         findSharedInstanceIds(context.snapshot, findDskit(context))) {
+        for (const std::size_t responder : responders) {
+            reported.insert(context.snapshot.responderName(responder));
+        }
+    }
     for (const RingStatus& ring : findDskit(context).rings()) {
         reportRingAddresses(ring.key, findDskit(context).tracker().rings().at(ring.key), reported,
                             out);

@@ -9,6 +9,12 @@ Rule makeRingAddressRule();
 Rule makeClockSkewRule();
 /// dskit's part of merged: the rings of several products in one gossip pool.
 void reportMixedRings(const DskitTracker& dskit, Reporter& out);
+/// Returns the responders that are named after one ring instance but run on different hosts, by
+/// instance ID.
+std::map<std::string_view, std::vector<std::size_t>> findSharedInstanceIds(
+    const ClusterSnapshot& snapshot, const DskitTracker& dskit);
+/// dskit's part of duplicate-id.
+void reportSharedInstanceIds(const RuleContext& context, const DskitTracker& dskit, Reporter& out);
 /// dskit's part of state-diverged.
 void reportOutdatedRings(const RuleContext& context, const DskitTracker& dskit, Reporter& out);
 

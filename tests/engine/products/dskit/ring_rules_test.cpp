@@ -312,5 +312,34 @@ TEST(RingRules, PortForwardReportsTheOneResponse) {
     }
 }
 
+/// Polls `nodes` while the ring has the instance "w" at the address of the first one.
+void pollSharedId(test::AnalyzerFixture& scenario, const std::vector<std::string>& nodes) {
+    const auto elapsed =
+        std::chrono::floor<std::chrono::seconds>(scenario.wait(5s).now() - base::Instant{});
+    const base::Bytes state =
+        test::RingBuilder("collectors/ring")
+            .instance("w", test::addressForName(nodes[0]).toString(), kRingActive, "",
+                      kRingStart + static_cast<std::uint64_t>(elapsed.count()))
+            .build();
+    scenario.pollRound(nodes, [&](test::ViewBuilder& view) { view.state(state); }).status();
+}
+
+TEST(RingRules, ReportsTwoRunningProcessesWithOneInstanceId) {
+    test::AnalyzerFixture scenario;
+    pollSharedId(scenario, {"w-0000000a", "w-0000000b"});
+    pollSharedId(scenario, {"w-0000000b", "w-0000000a"});
+    EXPECT_EQ(scenario.text(CauseCode::DuplicateId), "Duplicate instance ID: w");
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+TEST(RingRules, RescheduledPodIsNoDuplicateOfItsPreviousProcess) {
+    test::AnalyzerFixture scenario;
+    pollSharedId(scenario, {"w-0000000a", "r"});
+    for (int round = 0; round < 3; ++round) {
+        pollSharedId(scenario, {"w-0000000b", "r"});
+        EXPECT_EQ(scenario.count(CauseCode::DuplicateId), 0u) << scenario.dump();
+    }
+}
+
 }  // namespace
 }  // namespace swimscope::products
