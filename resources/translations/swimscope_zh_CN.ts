@@ -7195,6 +7195,24 @@
                 <numerusform>实例 ID 重复：{0}</numerusform>
             </translation>
         </message>
+        <message>
+            <source>Notification log lags on {0}</source>
+            <translation>{0} 上的通知日志滞后</translation>
+        </message>
+        <message>
+            <source>With the default peer timeout of 15 s, this causes duplicate notifications</source>
+            <translation>在默认的 15 秒 peer timeout 下，这会导致重复通知</translation>
+        </message>
+        <message>
+            <source>Check the metric alertmanager_cluster_messages_queued. If it grows, lower cluster.gossip-interval and cluster.pushpull-interval, or send fewer notifications. A higher cluster.peer-timeout also prevents duplicates, but delays the failover.</source>
+            <translation>请检查指标 alertmanager_cluster_messages_queued。如果它持续增长，请调低 cluster.gossip-interval 和 cluster.pushpull-interval，或减少通知数量。调高 cluster.peer-timeout 也能避免重复，但会延迟故障转移。</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} had not received {1} updates, one of them at least {2} after its notification</source>
+            <translation>
+                <numerusform>{0} 有 {1} 条更新尚未收到，其中一条距其通知已至少 {2}</numerusform>
+            </translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

@@ -163,4 +163,41 @@ std::vector<CopyTracker::Difference> CopyTracker::findDifferences(const ClusterS
     return differences;
 }
 
+std::vector<CopyTracker::MissedUpdate> CopyTracker::findMissedUpdates(const std::string& node,
+                                                                      std::string_view kind,
+                                                                      base::Instant cutoff) const {
+    const auto own = m_copies.find(node);
+    if (own == m_copies.end()) {
+        return {};
+    }
+    std::vector<MissedUpdate> all;
+    for (const poller::RecordTable& table : own->second.state->tables) {
+        // By index in `table`.
+        std::map<std::size_t, MissedUpdate> missed;
+        for (const auto& [peer, copy] : m_copies) {
+            const poller::RecordTable* other = copy.state->findTable(kind, table.scope);
+            if (table.kind != kind || !other || peer == node || copy.receivedAt < cutoff) {
+                continue;
+            }
+            std::uint64_t newest = 0;
+            for (const poller::StateRecord record : other->records) {
+                newest = std::max(newest, record.version);
+            }
+            for (std::size_t i = 0; i < other->records.size(); ++i) {
+                const poller::StateRecord record = other->records[i];
+                const auto index = table.records.findIndex(record.key);
+                if (index && record.version > table.records[*index].version &&
+                    record.version > missed[*index].version) {
+                    missed[*index] = {record.version, newest, findTimes(copy, *other)[i].version,
+                                      copy.receivedAt};
+                }
+            }
+        }
+        for (const auto& entry : missed) {
+            all.push_back(entry.second);
+        }
+    }
+    return all;
+}
+
 }  // namespace swimscope::diagnosis

@@ -56,6 +56,15 @@ public:
         /// The first side has the nodes that lack the record, and may have none.
         std::vector<Side> sides;
     };
+    /// A record of which a peer has a newer version.
+    struct MissedUpdate {
+        /// The peer's version of the record, and the highest version in that table of the peer.
+        std::uint64_t version = 0;
+        std::uint64_t newestVersion = 0;
+        /// When the peer first and last reported that version.
+        base::Instant since{};
+        base::Instant receivedAt{};
+    };
     using RecordFilter = std::function<bool(const poller::StateRecord&)>;
 
     /// Replaces the copy of the view's sender. Ignores an incomplete state and an unknown sender.
@@ -71,6 +80,11 @@ public:
     std::vector<Difference> findDifferences(const ClusterSnapshot& snapshot, std::string_view kind,
                                             Comparison comparison, const RecordFilter& isRelevant,
                                             Reporter& out) const;
+    /// Returns the records of `kind` that are older in the copy of `node` than in a copy that was
+    /// received at or after `cutoff`. Names the newest version of each, which may still be
+    /// spreading.
+    std::vector<MissedUpdate> findMissedUpdates(const std::string& node, std::string_view kind,
+                                                base::Instant cutoff) const;
 
 private:
     std::vector<Side> listSides(const ClusterSnapshot& snapshot, std::string_view kind,

@@ -161,10 +161,12 @@ void reportDisjointReplicas(const RuleContext& context, const CopyTracker& copie
 
 void ReplicaTracker::handleView(const poller::MemberView& view) {
     m_copies.handleView(view);
+    m_lags.handleCopy(m_copies, view.observer);
 }
 
 void ReplicaTracker::removeView(const std::string& node) {
     m_copies.remove(node);
+    m_lags.remove(node);
 }
 
 /// A replica has no metadata, so only its state identifies it.
@@ -185,6 +187,10 @@ void ReplicaTracker::report(CauseCode rule, const RuleContext& context, Reporter
         reportDisjointReplicas(context, m_copies, out);
     } else if (rule == CauseCode::StateDiverged) {
         reportDivergedReplicas(context, m_copies, out);
+        // During a partition, the gossip settings are not the cause.
+        if (!context.partitions.isPartitioned()) {
+            m_lags.report(context, out);
+        }
     }
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/diagnosis/product/copy_tracker.h"
+#include "engine/products/alertmanager/log_lag_tracker.h"
 #include "engine/products/product_api.h"
 
 namespace swimscope::products {
@@ -19,6 +20,7 @@ public:
 
 private:
     CopyTracker m_copies;
+    LogLagTracker m_lags;
 };
 
 }  // namespace swimscope::products

@@ -228,5 +228,53 @@ TEST(ReplicaState, DisjointMemberListsExplainMissingSilences) {
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
+/// Polls three replicas every four seconds. Each of 60 groups notifies once a minute, and its log
+/// entry reaches am-03 after `delay`. The clock of this host is an hour off.
+void pollNotifications(AnalyzerFixture& scenario, int rounds, std::chrono::seconds delay) {
+    scenario.feed(WallClockSynced{kWall - 1h + (scenario.now() - base::Instant{})});
+    for (int round = 0; round < rounds; ++round) {
+        pollWithUserState(scenario, memberNames("am", 3), 1, [&](const std::string& observer) {
+            const auto elapsed =
+                scenario.now() - base::Instant{} - (observer == "am-03" ? delay : 0s);
+            const std::int64_t now = elapsed / 1s;
+            AlertmanagerBuilder builder;
+            for (std::int64_t sent = now - 59; sent <= now; ++sent) {
+                builder.notification(std::to_string((sent + 600) % 60), "team",
+                                     kWall + std::chrono::seconds(sent));
+            }
+            return builder.build();
+        });
+        scenario.status();
+    }
+}
+
+TEST(ReplicaState, ReportsALogThatLagsBeyondThePeerTimeoutUntilItCatchesUp) {
+    AnalyzerFixture scenario;
+    pollNotifications(scenario, 3, 25s);
+    EXPECT_TRUE(scenario.findings().empty()) << "the lag has not recurred yet";
+    pollNotifications(scenario, 3, 25s);
+    EXPECT_EQ(scenario.text(CauseCode::StateDiverged), "Notification log lags on am-03");
+    pollNotifications(scenario, 40, 0s);
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+TEST(ReplicaState, PollsWhenALagWouldExceedThePeerTimeout) {
+    for (const std::chrono::seconds delay : {2s, 10s}) {
+        AnalyzerFixture scenario;
+        pollNotifications(scenario, 3, delay);
+        const auto requests = scenario.wait(7s).status().probeRequests;
+        const bool isPolled = std::ranges::any_of(requests, [](const ProbeRequest& request) {
+            return request.probe == Probe::Poll && request.node == "am-03";
+        });
+        EXPECT_EQ(isPolled, delay == 10s) << delay.count();
+    }
+}
+
+TEST(ReplicaState, AcceptsALagWithinThePeerTimeout) {
+    AnalyzerFixture scenario;
+    pollNotifications(scenario, 30, 12s);
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
 }  // namespace
 }  // namespace swimscope::products

@@ -1,0 +1,52 @@
+#pragma once
+
+#include <deque>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "engine/diagnosis/product/copy_tracker.h"
+#include "engine/products/product_api.h"
+
+namespace swimscope::products {
+
+/// Finds the replicas whose notification log stays older than a peer's. A replica waits for the
+/// peer timeout and then repeats each notification whose log entry has not arrived.
+///
+/// Terms. The *lag* of an entry is the time from a peer's notification to a poll of the replica
+/// that still lacks it. A poll is *late* if some lag exceeds the default peer timeout of 15
+/// seconds.
+///
+/// Rules.
+///  1. The lag is a lower bound that does not use the wall clock of this host. The peer's clock had
+///     reached at least its newest entry when the peer responded, and the time between the two
+///     fetches is added or subtracted.
+///  2. An entry counts only if the peer had reported it 5 seconds before the poll, so that a skew
+///     between the replicas' clocks cannot turn an update in flight into a lag.
+///  3. Three late polls within 90 seconds are reported. The tracker requests them once a lag
+///     exceeds 5 seconds.
+class LogLagTracker {
+public:
+    /// Measures the lag in the latest copy of `node`.
+    void handleCopy(const CopyTracker& copies, const std::string& node);
+    void remove(const std::string& node) { m_replicas.erase(node); }
+    void report(const RuleContext& context, Reporter& out) const;
+
+private:
+    struct LatePoll {
+        base::Instant at{};
+        std::size_t entries = 0;
+        base::Duration lag{};
+    };
+    struct Replica {
+        /// The most recent ones, oldest first.
+        std::deque<LatePoll> latePolls;
+        base::Instant polledAt{};
+        /// Set if another poll after this time can confirm a lag.
+        std::optional<base::Instant> recheckAt;
+    };
+
+    std::map<std::string, Replica> m_replicas;
+};
+
+}  // namespace swimscope::products
