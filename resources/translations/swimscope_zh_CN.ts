@@ -7213,6 +7213,90 @@
                 <numerusform>{0} 有 {1} 条更新尚未收到，其中一条距其通知已至少 {2}</numerusform>
             </translation>
         </message>
+        <message>
+            <source>no partition is active yet</source>
+            <translation>尚无活动的分区</translation>
+        </message>
+        <message>
+            <source>{0} is not serving partition {1} ({2})</source>
+            <translation>{0} 未在为分区 {1} 提供服务（{2}）</translation>
+        </message>
+        <message numerus="yes">
+            <source>no issues found, but the rings {0} are not decoded</source>
+            <translation>
+                <numerusform>未发现问题，但环 {0} 未被解码</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>{0} of {1} active partitions readable</source>
+            <translation>{1} 个活动分区中有 {0} 个可读</translation>
+        </message>
+        <message>
+            <source>Partition</source>
+            <translation>分区</translation>
+        </message>
+        <message>
+            <source>Owners</source>
+            <translation>所有者</translation>
+        </message>
+        <message>
+            <source>Unhealthy owners</source>
+            <translation>不健康的所有者</translation>
+        </message>
+        <message>
+            <source>Writes fail: the partition ring has no active partition</source>
+            <translation>写入失败：分区环中没有活动的分区</translation>
+        </message>
+        <message>
+            <source>{0} has {1} pending and {2} inactive partitions</source>
+            <translation>{0} 有 {1} 个待定分区和 {2} 个非活动分区</translation>
+        </message>
+        <message>
+            <source>Check that the owners are running. After a canceled scale-down, set the partitions to Active on the page of the partition ring.</source>
+            <translation>请检查所有者是否正在运行。如果取消了缩容，请在分区环页面上将分区设为 Active。</translation>
+        </message>
+        <message>
+            <source>Partition {0} has no owner</source>
+            <translation>分区 {0} 没有所有者</translation>
+        </message>
+        <message>
+            <source>Owners of partition {0}: {1}</source>
+            <translation>分区 {0} 的所有者：{1}</translation>
+        </message>
+        <message>
+            <source>Writes still go to these partitions in Kafka</source>
+            <translation>写入仍会进入 Kafka 中的这些分区</translation>
+        </message>
+        <message>
+            <source>Restart an owner of each partition. Forgetting an instance does not help, because the partition stays active.</source>
+            <translation>请为每个分区重启一个所有者。遗忘实例没有帮助，因为分区仍处于活动状态。</translation>
+        </message>
+        <message numerus="yes">
+            <source>Reads fail: partitions {0} have no healthy owner</source>
+            <translation>
+                <numerusform>读取失败：分区 {0} 没有健康的所有者</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>{0} owns partition {1}. Reads need one healthy owner of each partition.</source>
+            <translation>{0} 是分区 {1} 的所有者。读取要求每个分区都有一个健康的所有者。</translation>
+        </message>
+        <message>
+            <source>The instance owns no partition</source>
+            <translation>该实例不是任何分区的所有者</translation>
+        </message>
+        <message>
+            <source>Partition owner down: {0} (partition {1})</source>
+            <translation>分区所有者宕机：{0}（分区 {1}）</translation>
+        </message>
+        <message>
+            <source>The instance is in no hash ring, but it is still an owner in {0}</source>
+            <translation>该实例不在任何哈希环中，但仍是 {0} 中的所有者</translation>
+        </message>
+        <message>
+            <source>Restart {0}. If it is permanently gone, remove it as an owner of the partition.</source>
+            <translation>请重启 {0}。如果它已永久下线，请将其从该分区的所有者中移除。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

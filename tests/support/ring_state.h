@@ -56,6 +56,22 @@ public:
         appendProtoField(m_ring, 1, entry);
         return *this;
     }
+    /// Adds a partition and its owners to the partition ring "collectors/partitions".
+    RingBuilder& partition(std::uint8_t id, products::PartitionState state,
+                           const std::vector<std::string>& owners, std::uint8_t changedAt = 1) {
+        base::Bytes entry{1 << 3, id};
+        appendProtoField(entry, 2,
+                         base::Bytes{2 << 3, static_cast<std::uint8_t>(state), 3 << 3, changedAt});
+        appendProtoField(m_partitions, 1, entry);
+        for (const std::string& owner : owners) {
+            entry.clear();
+            appendProtoField(entry, 1, owner);
+            appendProtoField(entry, 2, base::Bytes{1 << 3, id, 2 << 3, 1});
+            appendProtoField(m_partitions, 2, entry);
+        }
+        return *this;
+    }
+
     /// Adds a key with a different codec and a value of `size` bytes.
     RingBuilder& addOtherKey(std::string_view key, std::string_view codec, std::size_t size) {
         add(key, codec, base::Bytes(size, 0xff));
@@ -63,6 +79,10 @@ public:
     }
     base::Bytes build() {
         add(m_key, products::kRingCodec, snappyLiteralBlock(m_ring));
+        if (!m_partitions.empty()) {
+            add("collectors/partitions", products::kPartitionRingCodec,
+                snappyLiteralBlock(m_partitions));
+        }
         return m_state;
     }
 
@@ -80,6 +100,7 @@ private:
 
     std::string m_key;
     base::Bytes m_ring;
+    base::Bytes m_partitions;
     base::Bytes m_state;
 };
 

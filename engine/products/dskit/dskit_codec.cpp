@@ -15,6 +15,10 @@ namespace {
 
 /// Protobuf tag of an entry in the ring's instance map.
 constexpr std::uint8_t kRingEntryTag = 0x0a;
+/// Protobuf tags of the entries in the two maps of a partition ring.
+constexpr std::uint8_t kPartitionEntryTag = 0x0a;
+constexpr std::uint8_t kOwnerEntryTag = 0x12;
+constexpr int kOwnerDeleted = 2;
 /// 2,048 Mimir ingesters with 512 tokens each. A larger ring has no ownership.
 constexpr std::size_t kMaxSortedTokens = 1 << 20;
 constexpr std::size_t kMaxRingInstances = 20'000;
@@ -64,14 +68,14 @@ void assignOwnership(ZoneTokens& tokens, std::vector<RingInstance>& instances) {
     }
 }
 
+/// Takes the size of a compressed value from the budget. Snappy data starts with that size.
+bool chargeDecompression(base::BytesView value, diagnosis::StateBuilder& out) {
+    const std::uint64_t size = base::takeVarint(value).value_or(0);
+    return size <= apps::kMaxProtobuf && out.charge(size);
+}
+
 /// Returns false if the ring is malformed or too large.
 bool addRingRecords(const DskitPair& pair, diagnosis::StateBuilder& out) {
-    // Snappy data starts with its decompressed size.
-    base::BytesView compressed = pair.value;
-    const std::uint64_t size = base::takeVarint(compressed).value_or(0);
-    if (size > apps::kMaxProtobuf || !out.charge(size)) {
-        return false;
-    }
     const auto instances = decodeRing(pair.value, kMaxRingInstances + 1);
     if (!instances || instances->size() > kMaxRingInstances) {
         return false;
@@ -84,6 +88,67 @@ bool addRingRecords(const DskitPair& pair, diagnosis::StateBuilder& out) {
         out.setNamesPeer();
     }
     return true;
+}
+
+/// Returns false if the ring is malformed or too large. Adds no record in that case, because a
+/// partition would appear to lack its owners.
+bool addPartitionRecords(const DskitPair& pair, diagnosis::StateBuilder& out) {
+    const auto inflated = wire::snappyDecompress(pair.value, apps::kMaxProtobuf);
+    if (!inflated) {
+        return false;
+    }
+    poller::RecordList partitions;
+    poller::RecordList owners;
+    for (base::BytesView rest = *inflated; !rest.empty();) {
+        dskit::PartitionEntryPb partition;
+        dskit::OwnerEntryPb owner;
+        if (partitions.size() + owners.size() == kMaxRingInstances) {
+            return false;
+        }
+        if (rest.front() == kPartitionEntryTag) {
+            if (!takeField(rest, kPartitionEntryTag, partition)) {
+                return false;
+            }
+            dskit::PartitionEntryPb value;
+            value.set_id(partition.id());
+            value.mutable_partition()->set_state(partition.partition().state());
+            partitions.add({std::to_string(partition.id()),
+                            clampTimestamp(partition.partition().state_timestamp()),
+                            value.SerializeAsString()});
+        } else {
+            if (!takeField(rest, kOwnerEntryTag, owner) ||
+                owner.id().size() > kMaxIdentifierBytes) {
+                return false;
+            }
+            dskit::OwnerPb value;
+            value.set_partition(owner.owner().partition());
+            value.set_state(owner.owner().state());
+            owners.add({owner.id(), clampTimestamp(owner.owner().updated_timestamp()),
+                        value.SerializeAsString()});
+        }
+    }
+    for (const auto& [kind, records] :
+         {std::pair(kPartitionTable, &partitions), std::pair(kOwnerTable, &owners)}) {
+        out.selectTable(kind, pair.key);
+        for (const poller::StateRecord record : *records) {
+            out.add(record);
+        }
+    }
+    return true;
+}
+
+/// Returns false if the value has another codec, or is malformed or too large.
+bool addPairRecords(const DskitPair& pair, diagnosis::StateBuilder& out) {
+    if (pair.codec == kRingCodec) {
+        return chargeDecompression(pair.value, out) && addRingRecords(pair, out);
+    }
+    return pair.codec == kPartitionRingCodec && chargeDecompression(pair.value, out) &&
+           addPartitionRecords(pair, out);
+}
+
+bool isRingValue(const DskitPair& pair) {
+    return pair.codec.ends_with("ringDesc") || pair.codec.ends_with("RingDesc") ||
+           pair.key.ends_with("ring") || pair.key.find("partition") != std::string::npos;
 }
 
 }  // namespace
@@ -110,8 +175,12 @@ bool decodeDskitState(base::BytesView bytes, diagnosis::StateBuilder& out) {
         if (pair->deleted) {
             continue;
         }
-        if (pair->codec != kRingCodec || !addRingRecords(*pair, out)) {
+        if (!addPairRecords(*pair, out)) {
             out.addUndecoded(pair->key, pair->value.size());
+            if (isRingValue(*pair)) {
+                out.selectTable(kUndecodedRingTable);
+                out.add({pair->key});
+            }
         } else if (const std::string_view program = findRingProduct(pair->key); !program.empty()) {
             programs.emplace(pair->key, program);
         }
@@ -166,7 +235,8 @@ std::string_view findRingProduct(std::string_view key) {
     constexpr std::pair<std::string_view, std::string_view> kProducts[] = {
         {"/scheduler", "Loki"},           {"/index-gateway", "Loki"},
         {"/pattern-ring", "Loki"},        {"/store-gateway", "Mimir"},
-        {"/overrides-exporter", "Mimir"}, {"/metrics-generator", "Tempo"}};
+        {"/overrides-exporter", "Mimir"}, {"/metrics-generator", "Tempo"},
+        {"/live-store", "Tempo"}};
     for (const auto& [suffix, product] : kProducts) {
         if (key.ends_with(suffix)) {
             return product;
@@ -198,6 +268,21 @@ RingInstance readInstance(const poller::StateRecord& record) {
             pb.token_count(),
             pb.registered(),
             pb.ownership()};
+}
+
+PartitionEntry readPartition(const poller::StateRecord& record) {
+    const auto pb = parseRecord<dskit::PartitionEntryPb>(record.value);
+    return {pb.id(), toPartitionState(pb.partition().state())};
+}
+
+OwnerEntry readOwner(const poller::StateRecord& record) {
+    const auto pb = parseRecord<dskit::OwnerPb>(record.value);
+    return {pb.partition(), pb.state() == kOwnerDeleted};
+}
+
+PartitionState toPartitionState(int number) {
+    const bool isKnown = number >= 0 && number <= static_cast<int>(PartitionState::Deleted);
+    return isKnown ? static_cast<PartitionState>(number) : PartitionState::Unknown;
 }
 
 }  // namespace swimscope::products

@@ -17,6 +17,12 @@ namespace swimscope::products {
 /// The instances of one hash ring, whose key is the scope. The key of a record is the instance ID,
 /// and the version is the heartbeat.
 inline constexpr std::string_view kRingTable = "ring";
+/// The partitions and the owners of one partition ring, whose key is the scope. The version of a
+/// record is the time of its last change.
+inline constexpr std::string_view kPartitionTable = "partition";
+inline constexpr std::string_view kOwnerTable = "owner";
+/// The keys of the undecoded values that are rings, according to their codec or their key.
+inline constexpr std::string_view kUndecodedRingTable = "undecoded-ring";
 /// Maximum number of keys that are decoded from one state.
 inline constexpr std::size_t kMaxDskitPairs = 1000;
 
@@ -32,6 +38,7 @@ struct DskitPair {
 
 /// Name of the codec whose values decodeRing() can decode.
 inline constexpr const char* kRingCodec = "ringDesc";
+inline constexpr const char* kPartitionRingCodec = "partitionRingDesc";
 
 struct RingInstance {
     std::string id;
@@ -52,6 +59,19 @@ struct RingInstance {
     std::uint32_t ownership = 0;
 };
 
+/// See dskit, ring/partition_ring_desc.proto.
+enum class PartitionState : std::uint8_t { Unknown, Pending, Active, Inactive, Deleted };
+
+struct PartitionEntry {
+    std::int32_t id = 0;
+    PartitionState state = PartitionState::Unknown;
+};
+
+struct OwnerEntry {
+    std::int32_t partition = 0;
+    bool isDeleted = false;
+};
+
 /// Decodes a user message. Returns nullopt if it is malformed or lacks the key or the codec.
 std::optional<DskitPair> decodeDskitMessage(base::BytesView bytes);
 
@@ -69,5 +89,8 @@ std::string_view findRingProduct(std::string_view key);
 /// Returns the value of an instance's record, which has the number of tokens instead of the tokens.
 std::string encodeInstanceValue(const RingInstance& instance);
 RingInstance readInstance(const poller::StateRecord& record);
+PartitionEntry readPartition(const poller::StateRecord& record);
+OwnerEntry readOwner(const poller::StateRecord& record);
+PartitionState toPartitionState(int number);
 
 }  // namespace swimscope::products

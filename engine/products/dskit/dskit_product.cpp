@@ -32,7 +32,7 @@ base::Bytes transcodePair(const DskitPair& pair) {
 }
 
 /// Merges the rings of a `members` command, which has no analyzer.
-std::vector<RingStatus> mergeFetchedRings(const StateCopies& copies, StateReport& report) {
+RingTracker mergeFetchedRings(const StateCopies& copies, StateReport& report) {
     std::vector<poller::MemberViewRef> joined;
     for (const poller::MemberViewRef& view : copies.views) {
         if (copies.views.size() == 1 || showsPeer(*view)) {
@@ -81,8 +81,20 @@ public:
     }
 
     void describeState(const StateCopies& copies, StateReport& report) const override {
-        for (const RingStatus& ring :
-             copies.merged ? readMergedRings(*copies.merged) : mergeFetchedRings(copies, report)) {
+        std::vector<PartitionRing> partitionRings;
+        std::vector<RingStatus> rings;
+        if (copies.merged) {
+            partitionRings = readMergedPartitions(*copies.merged);
+            rings = readMergedRings(*copies.merged);
+        } else {
+            const RingTracker tracker = mergeFetchedRings(copies, report);
+            partitionRings = tracker.partitionRings();
+            rings = tracker.listRings();
+        }
+        for (const PartitionRing& ring : partitionRings) {
+            report.tables.push_back(describePartitions(ring));
+        }
+        for (const RingStatus& ring : rings) {
             report.tables.push_back(describeRing(ring));
         }
     }
@@ -92,7 +104,8 @@ public:
     }
 
     std::vector<Rule> makeRules() const override {
-        return {makeRingUnhealthyRule(), makeRingAddressRule(), makeClockSkewRule()};
+        return {makeRingUnavailableRule(), makeRingUnhealthyRule(), makeRingAddressRule(),
+                makeClockSkewRule()};
     }
 };
 

@@ -12,16 +12,39 @@ namespace {
 
 constexpr std::size_t kMaxSummarizedRings = 12;
 
-Check checkRings(std::span<const RingStatus> rings, const std::vector<std::string>& undecoded) {
-    std::vector<std::string> healthy;
-    Phrase text = rings.front().summary();
-    for (const RingStatus& ring :
-         rings.subspan(1, std::min(rings.size() - 1, kMaxSummarizedRings))) {
-        if (ring.healthyCount() < ring.rows.size()) {
-            text = phrase("{0}; {1}", text, ring.summary());
-        } else if (!ring.rows.empty()) {
-            healthy.emplace_back(ring.name());
+/// Returns the keys of the values that could not be decoded, sorted.
+std::vector<std::string> listUndecodedKeys(const ObservationStore& store) {
+    std::set<std::string> keys;
+    for (const auto& [observer, parts] : store.appStates.undecodedParts()) {
+        for (const poller::UndecodedPart& part : parts) {
+            // The products gossip the ID for their usage reports in the same store.
+            if (!part.name.empty() && !part.name.ends_with("usagestats_token")) {
+                keys.insert(part.name);
+            }
         }
+    }
+    return {keys.begin(), keys.end()};
+}
+
+Check checkRings(const DskitTracker& dskit, const std::vector<std::string>& undecoded) {
+    std::vector<Phrase> parts;
+    for (const PartitionRing& ring : dskit.partitionRings()) {
+        if (parts.size() < kMaxSummarizedRings) {
+            parts.push_back(ring.summary());
+        }
+    }
+    std::vector<std::string> healthy;
+    const std::span<const RingStatus> rings = dskit.rings();
+    for (std::size_t i = 0; i < rings.size() && i <= kMaxSummarizedRings; ++i) {
+        if (i == 0 || rings[i].healthyCount() < rings[i].rows.size()) {
+            parts.push_back(rings[i].summary());
+        } else if (!rings[i].rows.empty()) {
+            healthy.emplace_back(rings[i].name());
+        }
+    }
+    Phrase text = parts.front();
+    for (const Phrase& part : std::span(parts).subspan(1)) {
+        text = phrase("{0}; {1}", text, part);
     }
     if (!healthy.empty()) {
         text = phrase("{0}; all healthy: {1}", text, formatList(healthy, kMaxSummarizedRings));
@@ -42,6 +65,21 @@ void describeRingTransition(std::span<const RingStatus> rings, ProductSummary& s
                                       : phrase("{0} is {1}", row->entry.id, row->state);
             summary.transition = phrase("{0} ({1})", reason, ring.summary());
             summary.transitionNodes = {row->node};
+            return;
+        }
+    }
+}
+
+void describePartitionTransition(const PartitionRing& ring, ProductSummary& summary) {
+    if (std::ranges::count(ring.partitions, PartitionState::Active, &RingPartition::state) == 0) {
+        summary.transition = phrase("no partition is active yet");
+    }
+    for (const RingPartition& partition : ring.partitions) {
+        const auto owner = std::ranges::find(partition.owners, false, &PartitionOwner::isHealthy);
+        if (owner != partition.owners.end()) {
+            summary.transition = phrase("{0} is not serving partition {1} ({2})", owner->id,
+                                        partition.id, ring.summary());
+            summary.transitionNodes = {owner->node};
             return;
         }
     }
@@ -71,15 +109,35 @@ std::vector<std::string> findFormerProcesses(const ObservationStore& store,
 
 void DskitTracker::handleView(const poller::MemberView& view) {
     m_tracker.handleView(view);
+    for (const poller::StateRecord ring : view.state->records(kUndecodedRingTable)) {
+        if (m_undecodedRings.size() < kMaxDskitPairs ||
+            m_undecodedRings.contains(std::string(ring.key))) {
+            m_undecodedRings[std::string(ring.key)] = view.receivedAt;
+        }
+    }
+    std::erase_if(m_undecodedRings, [&view](const auto& entry) {
+        return view.receivedAt > entry.second + kHeartbeatWatchTime;
+    });
 }
 
 InstanceRegistry* DskitTracker::instanceRegistry() {
-    return m_tracker.rings().empty() ? nullptr : this;
+    return m_tracker.empty() ? nullptr : this;
 }
 
 std::span<const RingStatus> DskitTracker::rings() const {
     // Without a ring, updateInstances() is no longer called.
     return m_tracker.rings().empty() ? std::span<const RingStatus>() : m_rings;
+}
+
+std::span<const PartitionRing> DskitTracker::partitionRings() const {
+    return m_tracker.empty() ? std::span<const PartitionRing>() : m_tracker.partitionRings();
+}
+
+bool DskitTracker::hasPartitionRing() const {
+    return !partitionRings().empty() ||
+           std::ranges::any_of(m_undecodedRings, [](const auto& entry) {
+               return entry.first.find("partition") != std::string::npos;
+           });
 }
 
 InstanceRegistry::RowChanges DskitTracker::updateInstances(base::Instant now,
@@ -105,6 +163,15 @@ InstanceRegistry::RowChanges DskitTracker::updateInstances(base::Instant now,
             }
         }
     }
+    for (const PartitionRing& ring : partitionRings()) {
+        for (const RingPartition& partition : ring.partitions) {
+            for (const PartitionOwner& owner : partition.owners) {
+                if (!owner.isInRing && !owner.isHealthy) {
+                    rows.added.push_back(owner.node);
+                }
+            }
+        }
+    }
     return rows;
 }
 
@@ -122,6 +189,9 @@ std::optional<apps::MemberRole> DskitTracker::refineRole(std::string_view node,
     apps::MemberRole refined = role;
     refined.role.clear();
     for (const auto& [key, value] : tags) {
+        if (key == "partition") {
+            continue;
+        }
         const RingStatus ring{key, {}};
         const std::string separator = refined.role.empty() ? "" : ", ";
         if (key == "zone") {
@@ -214,39 +284,40 @@ void DskitTracker::report(CauseCode rule, const RuleContext& context, Reporter& 
 
 void DskitTracker::summarize(const ClusterStatus& status, const ObservationStore& store,
                              ProductSummary& summary) const {
-    if (rings().empty()) {
+    if (!m_undecodedRings.empty()) {
+        std::vector<std::string> keys;
+        for (const auto& entry : m_undecodedRings) {
+            keys.push_back(entry.first);
+        }
+        summary.uncertainty =
+            plural(keys.size(), "no issues found, but the ring {0} is not decoded",
+                   "no issues found, but the rings {0} are not decoded", formatList(keys, 2));
+    }
+    if (rings().empty() && partitionRings().empty()) {
         return;
     }
-    summary.checks.push_back(checkRings(rings(), listUndecodedKeys(store)));
+    summary.checks.push_back(checkRings(*this, listUndecodedKeys(store)));
     summary.checks.push_back(
         {Check::Kind::Product, Check::State::NotChecked,
          phrase("Writes not tested: gossip does not show the replication factor, the heartbeat "
                 "timeout or the state of the gRPC ports"),
          "ring-settings"});
-    const RingStatus& first = rings().front();
-    summary.condition = first.summary();
+    summary.condition =
+        partitionRings().empty() ? rings().front().summary() : partitionRings().front().summary();
+    for (const PartitionRing& ring : partitionRings()) {
+        describePartitionTransition(ring, summary);
+    }
     describeRingTransition(rings(), summary);
-    if (first.isIngesterRing() && first.rows.size() == 1 && countResponses(status).expected > 1) {
+    if (!hasPartitionRing() && rings().front().isIngesterRing() &&
+        rings().front().rows.size() == 1 && countResponses(status).expected > 1) {
         summary.uncertainty =
             phrase("only one ingester, so writes fail unless the replication factor is 1");
     }
     StateBuilder merged;
     addMergedRings(rings(), merged);
+    addMergedPartitions(partitionRings(), merged);
     summary.mergedState =
         std::make_shared<poller::DecodedState>(merged.finish(getDskitProduct().traits().id));
-}
-
-std::vector<std::string> listUndecodedKeys(const ObservationStore& store) {
-    std::set<std::string> keys;
-    for (const auto& [observer, parts] : store.appStates.undecodedParts()) {
-        for (const poller::UndecodedPart& part : parts) {
-            // The products gossip the ID for their usage reports in the same store.
-            if (!part.name.empty() && !part.name.ends_with("usagestats_token")) {
-                keys.insert(part.name);
-            }
-        }
-    }
-    return {keys.begin(), keys.end()};
 }
 
 }  // namespace swimscope::products

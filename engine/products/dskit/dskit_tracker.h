@@ -30,6 +30,10 @@ public:
     const RingTracker& tracker() const { return m_tracker; }
     /// Returns the rings as of the current evaluation, the ingester ring first.
     std::span<const RingStatus> rings() const;
+    /// Returns the partition rings as of the current evaluation.
+    std::span<const PartitionRing> partitionRings() const;
+    /// Returns true if writes go through Kafka, so the ingester ring does not decide about them.
+    bool hasPartitionRing() const;
     /// Returns when the earlier processes of a node failed, by the name of its current process.
     const std::map<std::string, std::vector<base::Instant>>& earlierCrashes() const {
         return m_earlierCrashes;
@@ -38,10 +42,9 @@ public:
 private:
     RingTracker m_tracker;
     std::vector<RingStatus> m_rings;
+    /// The keys of the rings that could not be decoded, and when a response last had each.
+    std::map<std::string, base::Instant> m_undecodedRings;
     std::map<std::string, std::vector<base::Instant>> m_earlierCrashes;
 };
-
-/// Returns the keys of the values that could not be decoded, sorted.
-std::vector<std::string> listUndecodedKeys(const ObservationStore& store);
 
 }  // namespace swimscope::products

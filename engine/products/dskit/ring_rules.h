@@ -4,9 +4,14 @@
 
 namespace swimscope::products {
 
+Rule makeRingUnavailableRule();
 Rule makeRingUnhealthyRule();
 Rule makeRingAddressRule();
 Rule makeClockSkewRule();
+/// Returns true if the owner is known to serve no requests. An owner that may only be starting, or
+/// whose address has not been polled yet, does not count.
+bool hasOwnerFailed(const RuleContext& context, const PartitionRing& ring,
+                    const PartitionOwner& owner);
 /// dskit's part of merged: the rings of several products in one gossip pool.
 void reportMixedRings(const DskitTracker& dskit, Reporter& out);
 /// Returns the responders that are named after one ring instance but run on different hosts, by

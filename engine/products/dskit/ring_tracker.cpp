@@ -58,7 +58,7 @@ base::Duration measureLag(const RingTracker::Instance& instance, std::uint32_t h
 
 void RingTracker::handleView(const poller::MemberView& view) {
     const base::Duration sinceLastResponse =
-        m_rings.empty() ? base::Duration::max() : view.receivedAt - m_updatedAt;
+        empty() ? base::Duration::max() : view.receivedAt - m_updatedAt;
     m_updatedAt = std::max(m_updatedAt, view.receivedAt);
     const std::string sender = view.hasCompleteState() ? view.observer : "";
     if (!sender.empty()) {
@@ -78,7 +78,13 @@ void RingTracker::handleView(const poller::MemberView& view) {
             merge(sender, table, sinceLastResponse);
         }
     }
+    if (!view.state->isTruncated) {
+        m_partitions.merge(*view.state, m_updatedAt);
+    }
     // A node that has just started lacks instances, so one response does not prove a removal.
+    if (sinceLastResponse < kHeartbeatWatchTime) {
+        m_partitions.removeUnlisted(m_updatedAt - kHeartbeatWatchTime);
+    }
     const auto isUnlisted = [&](const auto& entry) {
         return sinceLastResponse < kHeartbeatWatchTime &&
                m_updatedAt > entry.second.listedAt + kHeartbeatWatchTime;
@@ -181,9 +187,57 @@ void RingTracker::evaluate(const RingNodes& nodes, std::optional<base::WallTime>
             }
         }
     }
+    evaluatePartitions(nodes);
     for (const auto& [node, tags] : earlierTags) {
         if (!m_tags.contains(node)) {
             m_released.insert(node);
+        }
+    }
+}
+
+/// Returns the key of the hash ring that has most owners, or an empty string if none has any.
+std::string RingTracker::findOwnerRing(const PartitionRing& partitions) const {
+    // All components of a monolithic process have the same ID, so the ingester ring wins a tie.
+    std::pair<std::size_t, bool> bestRank{0, true};
+    std::string best;
+    for (const auto& [key, ring] : m_rings) {
+        std::pair<std::size_t, bool> rank{0, RingStatus{key, {}}.isIngesterRing()};
+        for (const RingPartition& partition : partitions.partitions) {
+            for (const PartitionOwner& owner : partition.owners) {
+                rank.first += ring.instances.count(owner.id);
+            }
+        }
+        if (rank > bestRank) {
+            bestRank = rank;
+            best = key;
+        }
+    }
+    return best;
+}
+
+void RingTracker::evaluatePartitions(const RingNodes& nodes) {
+    m_partitionRings = m_partitions.listRings();
+    for (PartitionRing& ring : m_partitionRings) {
+        ring.instanceRing = findOwnerRing(ring);
+        const auto hashRing = m_rings.find(ring.instanceRing);
+        for (RingPartition& partition : ring.partitions) {
+            for (PartitionOwner& owner : partition.owners) {
+                const RingNodes::Node* node = nodes.findInstance(owner.id, {});
+                owner.node = node ? node->name : owner.id;
+                if (hashRing == m_rings.end()) {
+                    // The hash ring may be stored in Consul or etcd.
+                    owner.isHealthy = node && node->isRunning();
+                } else if (const auto found = hashRing->second.instances.find(owner.id);
+                           found != hashRing->second.instances.end()) {
+                    const Instance& instance = found->second;
+                    owner.node = instance.node;
+                    owner.isInRing = !instance.hasLeft();
+                    owner.isHealthy =
+                        findDisplayedState(instance) == "ACTIVE" && instance.liveAddress;
+                }
+                std::string& owned = m_tags[owner.node]["partition"];
+                owned += (owned.empty() ? "" : ",") + std::to_string(partition.id);
+            }
         }
     }
 }
@@ -348,8 +402,7 @@ const apps::Tags& RingTracker::nodeTags(std::string_view node) const {
     return found == m_tags.end() ? kNone : found->second;
 }
 
-std::vector<RingStatus> mergeRings(const std::vector<poller::MemberViewRef>& views,
-                                   base::WallTime wallTime) {
+RingTracker mergeRings(const std::vector<poller::MemberViewRef>& views, base::WallTime wallTime) {
     ViewMatrix matrix;
     RingTracker tracker;
     for (const poller::MemberViewRef& view : views) {
@@ -357,7 +410,7 @@ std::vector<RingStatus> mergeRings(const std::vector<poller::MemberViewRef>& vie
         tracker.handleView(*view);
     }
     tracker.evaluate(RingNodes(matrix, {}), wallTime);
-    return tracker.listRings();
+    return tracker;
 }
 
 }  // namespace swimscope::products

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/products/dskit/partition_ring.h"
 #include "engine/products/dskit/ring_nodes.h"
 #include "engine/products/dskit/ring_status.h"
 #include "engine/products/dskit/ring_thresholds.h"
@@ -30,6 +31,8 @@ namespace swimscope::products {
 ///  4. An instance belongs to the node that is named after its ID. The IP address counts only if
 ///     the cluster does not name its nodes that way or the heartbeat is advancing, because
 ///     addresses are reused.
+///  5. The owners of a partition ring are instances of the hash ring that has most of them. A node
+///     stays registered while it owns a partition, even after that ring has forgotten it.
 ///
 /// Every result is as of the latest response. Not thread-safe.
 class RingTracker {
@@ -85,7 +88,12 @@ public:
     const std::map<std::string, Ring>& rings() const { return m_rings; }
     /// Returns the rings for display, the ingester ring first.
     std::vector<RingStatus> listRings() const;
-    /// Returns the node's state in each ring by key, and its "zone". Empty if it is in no ring.
+    /// Returns the partition rings as of the last evaluate(), sorted by key.
+    const std::vector<PartitionRing>& partitionRings() const { return m_partitionRings; }
+    /// Returns true if neither a hash ring nor a partition ring is known.
+    bool empty() const { return m_rings.empty() && m_partitions.empty(); }
+    /// Returns the node's state in each ring by key, its "zone" and its "partition". Empty if it is
+    /// in no ring.
     const apps::Tags& nodeTags(std::string_view node) const;
     /// Returns the nodes whose copy differs by more than a heartbeat period may explain, while that
     /// period is not known. Another poll decides whether the copy is outdated.
@@ -107,12 +115,16 @@ private:
                base::Duration sinceLastResponse);
     void removeCopy(const std::string& node);
     void assignNodes(const RingNodes& nodes);
+    void evaluatePartitions(const RingNodes& nodes);
+    std::string findOwnerRing(const PartitionRing& partitions) const;
     std::optional<base::Duration> estimateClockOffset(std::optional<base::WallTime> wallTime) const;
     Heartbeat classify(const Ring& ring, const Instance& instance) const;
     std::vector<std::string> listOutdatedCopies(const Ring& ring, const Instance& instance) const;
 
     std::map<std::string, Ring> m_rings;
     std::size_t m_instanceCount = 0;
+    PartitionRingMerger m_partitions;
+    std::vector<PartitionRing> m_partitionRings;
     /// The most recent copies, by node.
     std::map<std::string, Copy> m_copies;
     std::map<std::string, apps::Tags, std::less<>> m_tags;
@@ -122,7 +134,6 @@ private:
 
 /// Merges the rings of `views`, without an analyzer. `wallTime` is the time of
 /// the last response.
-std::vector<RingStatus> mergeRings(const std::vector<poller::MemberViewRef>& views,
-                                   base::WallTime wallTime);
+RingTracker mergeRings(const std::vector<poller::MemberViewRef>& views, base::WallTime wallTime);
 
 }  // namespace swimscope::products

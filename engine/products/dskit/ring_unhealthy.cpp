@@ -47,7 +47,8 @@ base::Duration measureTimeInState(const RingTracker::Instance& instance, base::I
     return now - instance.stateSince;
 }
 
-RingFault findRingFault(const RuleContext& context, bool doWritesFail,
+/// With `isEssential`, requests fail without the instance, so a fault is reported sooner.
+RingFault findRingFault(const RuleContext& context, bool isEssential,
                         const RingTracker::Instance& instance) {
     using enum Fact;
     const Facts facts = context.factsOf(instance.node);
@@ -73,11 +74,11 @@ RingFault findRingFault(const RuleContext& context, bool doWritesFail,
         if (hasStopped) {
             return RingFault::HeartbeatStopped;
         }
-    } else if (hasStopped || doWritesFail ||
+    } else if (hasStopped || isEssential ||
                (facts.has(FailureConfirmed) && !facts.has(ReturnExpected))) {
         return RingFault::Down;
     }
-    const base::Duration limit = doWritesFail ? kRingPropagationTime : kRingTransitionTimeout;
+    const base::Duration limit = isEssential ? kRingPropagationTime : kRingTransitionTimeout;
     const bool isStuck = instance.entry.state != "ACTIVE" &&
                          measureTimeInState(instance, context.snapshot.now()) >= limit;
     return isStuck ? RingFault::NotActive : RingFault::None;
@@ -104,6 +105,11 @@ void describeDownInstance(const RuleContext& context, const RingEntry& entry,
                id));
 }
 
+Phrase describeOwnership(const std::string& id, const std::string& partition) {
+    return phrase("{0} owns partition {1}. Reads need one healthy owner of each partition.", id,
+                  partition);
+}
+
 /// `entries` are those of one process, the ingester ring first.
 void reportProcess(const RuleContext& context, const std::vector<RingEntry>& entries,
                    Reporter& out) {
@@ -125,7 +131,12 @@ void reportProcess(const RuleContext& context, const std::vector<RingEntry>& ent
                            entry.id))
             .since(first.instance.stateSince);
     }
-    if (first.doWritesFail) {
+    const apps::Tags& tags = findDskit(context).nodeTags(first.row.node);
+    if (const auto owned = tags.find("partition"); owned != tags.end()) {
+        finding.evidence(describeOwnership(entry.id, owned->second));
+    } else if (findDskit(context).hasPartitionRing()) {
+        finding.evidence(phrase("The instance owns no partition"));
+    } else if (first.doWritesFail) {
         finding.severity(Severity::Critical)
             .evidence(phrase("With the default replication factor of 3, some or all writes fail"));
     } else if (first.ring.isIngesterRing()) {
@@ -148,15 +159,42 @@ void reportProcess(const RuleContext& context, const std::vector<RingEntry>& ent
     }
 }
 
-/// Returns true if writes go through Kafka, whose partition ring can replace the ingester ring.
-bool hasPartitionRing(const RuleContext& context) {
-    return std::ranges::any_of(listUndecodedKeys(context.store), [](const std::string& key) {
-        return key.find("partition") != std::string::npos;
-    });
+/// Reports the owners that are down and in no hash ring. Tempo forgets a dead instance after two
+/// minutes, which repairs nothing. `reported` has the nodes that already have a finding.
+void reportForgottenOwners(const RuleContext& context, const PartitionRing& ring,
+                           std::set<std::string_view>& reported, Reporter& out) {
+    for (const RingPartition& partition : ring.partitions) {
+        for (const PartitionOwner& owner : partition.owners) {
+            const MemberStatus* node = findStatus(context.snapshot, owner.node);
+            if (owner.isInRing || !node || !hasOwnerFailed(context, ring, owner)) {
+                continue;
+            }
+            // An instance also unregisters for a graceful restart.
+            const bool isRestarting =
+                node->verdict() == Verdict::Left &&
+                context.snapshot.now() < node->verdictSince() + kRingTransitionTimeout;
+            if (isRestarting || !reported.insert(owner.node).second) {
+                continue;
+            }
+            out.add(owner.node)
+                .culprit(owner.node)
+                .text(phrase("Partition owner down: {0} (partition {1})", owner.id, partition.id))
+                .evidence(describeOwnership(owner.id, std::to_string(partition.id)))
+                .evidence(phrase("The instance is in no hash ring, but it is still an owner in {0}",
+                                 ring.key))
+                .advice(
+                    phrase("Restart {0}. If it is permanently gone, remove it as an owner of the "
+                           "partition.",
+                           owner.id));
+        }
+    }
 }
 
 void reportMissingIngesters(const RuleContext& context, Reporter& out) {
     const std::span<const RingStatus> rings = findDskit(context).rings();
+    if (rings.empty() || findDskit(context).hasPartitionRing()) {
+        return;
+    }
     const RingStatus* ingesters = rings.front().isIngesterRing() ? &rings.front() : nullptr;
     if (ingesters && ingesters->rows.size() == 1 && ingesters->leftCount > 0) {
         out.add("ingesters")
@@ -167,7 +205,7 @@ void reportMissingIngesters(const RuleContext& context, Reporter& out) {
         return;
     }
     const bool hasDistributors = std::ranges::count(rings, "distributor", &RingStatus::name) > 0;
-    if (ingesters ? !ingesters->rows.empty() : !hasDistributors || hasPartitionRing(context)) {
+    if (ingesters ? !ingesters->rows.empty() : !hasDistributors) {
         return;
     }
     const bool isCertain = ingesters || context.snapshot.memberCount() == 1;
@@ -180,13 +218,14 @@ void reportMissingIngesters(const RuleContext& context, Reporter& out) {
 }
 
 void reportUnhealthyRings(const RuleContext& context, Reporter& out) {
-    if (findDskit(context).rings().empty() || context.snapshot.responderCount() == 0) {
+    if (context.snapshot.responderCount() == 0) {
         return;
     }
     const RingTracker& tracker = findDskit(context).tracker();
     std::map<std::string_view, std::vector<RingEntry>> byNode;
     for (const RingStatus& ring : findDskit(context).rings()) {
-        const bool doWritesFail = hasLostWriteQuorum(ring);
+        const bool doWritesFail =
+            !findDskit(context).hasPartitionRing() && hasLostWriteQuorum(ring);
         for (const RingRow& row : ring.rows) {
             const auto& instance = tracker.rings().at(ring.key).instances.at(row.entry.id);
             if (const RingFault fault = findRingFault(context, doWritesFail, instance);
@@ -198,13 +237,31 @@ void reportUnhealthyRings(const RuleContext& context, Reporter& out) {
             }
         }
     }
+    std::set<std::string_view> reported;
     for (const auto& [node, entries] : byNode) {
         reportProcess(context, entries, out);
+        reported.insert(node);
+    }
+    for (const PartitionRing& ring : findDskit(context).partitionRings()) {
+        reportForgottenOwners(context, ring, reported, out);
     }
     reportMissingIngesters(context, out);
 }
 
 }  // namespace
+
+bool hasOwnerFailed(const RuleContext& context, const PartitionRing& ring,
+                    const PartitionOwner& owner) {
+    if (owner.isHealthy) {
+        return false;
+    }
+    if (!owner.isInRing) {
+        return !isRunningPeer(context.snapshot, owner.node);
+    }
+    const RingTracker::Ring& instances = findDskit(context).tracker().rings().at(ring.instanceRing);
+    return findRingFault(context, /*isEssential=*/true, instances.instances.at(owner.id)) !=
+           RingFault::None;
+}
 
 Rule makeRingUnhealthyRule() {
     return {

@@ -120,17 +120,17 @@ TEST(StateDecoding, ListsMalformedParts) {
 
 TEST(StateDecoding, LimitsIdentifiersInEveryApplication) {
     const std::string huge(257, '1');
-    const auto countRings = [](const std::string& key, const std::string& id,
-                               const std::string& address, const std::string& zone) {
+    const auto countInstances = [](const std::string& key, const std::string& id,
+                                   const std::string& address, const std::string& zone) {
         const auto state =
             test::decodeState(test::RingBuilder(key).instance(id, address, 0, zone).build());
-        return state ? state->tables.size() : 0;
+        return state ? state->records(kRingTable, key).size() : 0;
     };
-    EXPECT_EQ(countRings("r", "i", "a", "z"), 1u);
-    EXPECT_EQ(countRings(huge, "i", "a", "z"), 0u);
-    EXPECT_EQ(countRings("r", huge, "a", "z"), 0u);
-    EXPECT_EQ(countRings("r", "i", huge, "z"), 0u);
-    EXPECT_EQ(countRings("r", "i", "a", huge), 0u);
+    EXPECT_EQ(countInstances("r", "i", "a", "z"), 1u);
+    EXPECT_EQ(countInstances(huge, "i", "a", "z"), 0u);
+    EXPECT_EQ(countInstances("r", huge, "a", "z"), 0u);
+    EXPECT_EQ(countInstances("r", "i", huge, "z"), 0u);
+    EXPECT_EQ(countInstances("r", "i", "a", huge), 0u);
     EXPECT_EQ(detectProductId(test::encodeFullState({{"silences:" + huge, {}}})), "plain");
 
     const std::string oversized(apps::kMaxSerfNameBytes + 1, 'x');

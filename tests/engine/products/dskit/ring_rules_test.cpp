@@ -341,5 +341,61 @@ TEST(RingRules, RescheduledPodIsNoDuplicateOfItsPreviousProcess) {
     }
 }
 
+TEST(RingRules, ForgottenOwnerIsNoRecovery) {
+    for (const bool isOnlyOwner : {true, false}) {
+        test::AnalyzerFixture scenario;
+        const auto poll = [&](int rounds, std::optional<std::uint8_t> state) {
+            pollRing(scenario, rounds, [&](test::RingBuilder& ring, auto) {
+                if (state) {
+                    ring.instance("gone", "10.0.0.9:9095", *state, "", kRingStart);
+                }
+                ring.partition(0, PartitionState::Active, {"a"});
+                ring.partition(1, PartitionState::Active,
+                               isOnlyOwner ? std::vector<std::string>{"gone"}
+                                           : std::vector<std::string>{"b", "gone"});
+            });
+        };
+        poll(6, kRingActive);
+        ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+        const std::string id = scenario.findings()[0].id;
+        poll(60, kRingLeft);
+        poll(800, std::nullopt);
+        ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+        EXPECT_EQ(scenario.findings()[0].id, id);
+        EXPECT_EQ(scenario.status().headline.health,
+                  isOnlyOwner ? Health::Critical : Health::Warning);
+        EXPECT_EQ(scenario.findings()[0].text.english(),
+                  isOnlyOwner ? "Reads fail: partition 1 has no healthy owner"
+                              : "Partition owner down: gone (partition 1)");
+    }
+}
+
+TEST(RingRules, WritesNeedAnActivePartition) {
+    test::AnalyzerFixture scenario;
+    pollRing(scenario, 3, [](test::RingBuilder& ring, auto) {
+        ring.partition(0, PartitionState::Inactive, {"a"})
+            .partition(1, PartitionState::Pending, {"b"});
+    });
+    EXPECT_EQ(scenario.text(test::findCause("ring-unavailable")),
+              "Writes fail: the partition ring has no active partition");
+    // After a scale-down, an inactive partition remains without an owner.
+    pollRing(scenario, 30, [](test::RingBuilder& ring, auto) {
+        ring.partition(1, PartitionState::Active, {"b"}, 2)
+            .partition(2, PartitionState::Inactive, {});
+    });
+    EXPECT_EQ(scenario.status().headline.text.english(),
+              "Healthy: all 3 nodes alive, 1 of 1 active partitions readable");
+}
+
+TEST(RingRules, HeadlineNamesARingThatIsNotDecoded) {
+    test::AnalyzerFixture scenario;
+    pollRing(scenario, 3, [](test::RingBuilder& ring, auto) {
+        ring.addOtherKey("collectors/new", "newRingDesc", 9)
+            .addOtherKey("ha-tracker/a", "replicaDesc", 9);
+    });
+    EXPECT_EQ(scenario.status().headline.text.english(),
+              "Incomplete: no issues found, but the ring collectors/new is not decoded");
+}
+
 }  // namespace
 }  // namespace swimscope::products
