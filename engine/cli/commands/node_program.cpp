@@ -21,6 +21,17 @@ namespace swimscope::cli {
 
 namespace {
 
+/// Returns the values of `--app` for a node in the form "auto|plain|serf".
+std::string formatJoinableApplications() {
+    std::string text(diagnosis::kDetectApplication);
+    for (const diagnosis::Product* product : products::all().listApplications()) {
+        if (product->traits().join.isUseful) {
+            text.append("|").append(product->traits().id);
+        }
+    }
+    return text;
+}
+
 /// Must exceed the time that the session needs for a graceful shutdown.
 constexpr std::chrono::seconds kLeaveTimeout{8};
 /// Maximum time that a command from a script waits for the join or for earlier results.
@@ -288,7 +299,7 @@ ParsedNodeOptions parseNodeOptions(command_line::Arguments arguments,
     command_line::addSettingOptions(app, given);
     app.get_option("--app")
         ->description("Set the application; use serf for Consul and Nomad (default: auto)")
-        ->type_name("auto|plain|serf");
+        ->type_name(formatJoinableApplications());
     command_line::addJson(app, options.json);
     app.formatter(std::make_shared<NodeHelpFormatter>());
     app.footer(std::string(command_line::kKeyPrivacyNote) +
@@ -302,7 +313,8 @@ ParsedNodeOptions parseNodeOptions(command_line::Arguments arguments,
         }
         command_line::rejectIfFailed(given.applyTo(options.settings));
         if (!products::all().find(options.settings.app).traits().join.isUseful) {
-            command_line::reject("Invalid application for a node: expected auto, plain or serf");
+            command_line::reject("Invalid application for a node: expected " +
+                                 formatJoinableApplications());
         }
         if (const auto checked = session::checkSettings(options.settings); !checked) {
             command_line::reject(checked.error());

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/check.h"
 #include "engine/diagnosis/rules/registry.h"
 
 namespace swimscope::diagnosis {
@@ -17,10 +18,13 @@ ProductList::ProductList(std::vector<const Product*> products) : m_products(std:
     }
     for (const Product* product : m_products) {
         for (Rule& rule : product->makeRules()) {
+            const std::optional<CauseCode> known = parseCause(rule.code);
+            const Product* owner = known ? findOwner(*known) : nullptr;
             // A product that builds on another one inherits its rules.
-            if (parseCause(rule.code)) {
+            if (owner && owner->traits().application == product->traits().application) {
                 continue;
             }
+            base::check(!known);  // A finding code must be unique.
             m_rules.push_back(std::make_unique<OwnedRule>(OwnedRule{std::move(rule), product}));
             m_causes.emplace_back(m_rules.back()->rule);
         }

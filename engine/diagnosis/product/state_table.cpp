@@ -53,7 +53,7 @@ struct StateValueFormatter {
 
 bool StateTable::isDisplayed(std::size_t column) const {
     const auto hasValue = [column](const StateRow& row) {
-        return !formatStateValue(row.cells[column].value).empty();
+        return !formatStateValue(row.cells.at(column).value).empty();
     };
     return !columns[column].title.empty() &&
            (!columns[column].isOptional || std::ranges::any_of(rows, hasValue));

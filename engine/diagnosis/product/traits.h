@@ -40,6 +40,9 @@ enum class AcceptedMessages : std::uint8_t {
 
 /// What a local node must consider before it joins. An empty phrase means that nothing applies.
 struct JoinPolicy {
+    /// True if the other fields state all effects of a join, and Product::makeProtocol() supplies
+    /// metadata that the nodes accept. Otherwise, the safeguards for an unknown program apply.
+    bool areEffectsKnown = false;
     /// False if the local node can only disturb the cluster. The front ends do not offer Join mode
     /// for such an application.
     bool isUseful = true;

@@ -208,7 +208,8 @@ const Product& getAlertmanagerProduct() {
                   {3000, "Grafana", PortService::Http, 9094}},
         .messages = AcceptedMessages::StateUpdates,
         .join =
-            {.isUseful = false,
+            {.areEffectsKnown = true,
+             .isUseful = false,
              .risk = phrase(
                  "Alertmanager counts a joined Swimscope as a replica, which can hide a lost "
                  "replica from "

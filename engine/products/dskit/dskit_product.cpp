@@ -119,7 +119,8 @@ const Product& getDskitProduct() {
         .isTcpOnly = true,
         .hasRandomNames = true,
         .messages = AcceptedMessages::StateUpdates,
-        .join = {.isUseful = false,
+        .join = {.areEffectsKnown = true,
+                 .isUseful = false,
                  .risk = phrase("Cannot join: this cluster uses only TCP, like Loki, Mimir, Tempo "
                                 "and Cortex, and its "
                                 "nodes do not accept UDP packets. Use Observe mode.")},

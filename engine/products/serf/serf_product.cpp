@@ -15,6 +15,7 @@ namespace {
 ProductTraits addSerfTraits(ProductTraits traits) {
     traits.application = "serf";
     traits.messages = AcceptedMessages::SerfProtocol;
+    traits.join.areEffectsKnown = true;
     traits.mergeAdvice =
         phrase("The agents retry failed nodes and merge by themselves once the network works.");
     return traits;

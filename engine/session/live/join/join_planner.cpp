@@ -79,7 +79,7 @@ NodeSetup selectSetup(const LiveSettings& settings, const poller::MemberView& vi
     NodeSetup setup = makeDefaultSetup(settings);
     setup.app = effectiveApp(settings, product.traits().application);
     selectVersions(view, product.traits().usesSerfProtocol(), setup);
-    if (&product == &products::all().plain() && !usesSerfProtocol(setup.app)) {
+    if (!product.traits().join.areEffectsKnown && !usesSerfProtocol(setup.app)) {
         setup.formats = selectFormats(findMetaFormat(rows), ackFormat);
     }
     if (!product.traits().join.lastNameReason.empty() && !rows.empty() &&
@@ -197,7 +197,7 @@ const diagnosis::Product& detectProduct(const poller::MemberView& view) {
 }
 
 bool isUnknownProgram(const poller::MemberView& view, const std::string& self) {
-    return &detectProduct(view) == &products::all().plain() &&
+    return !detectProduct(view).traits().join.areEffectsKnown &&
            !listProgramNodes(view, self).empty();
 }
 

@@ -59,7 +59,8 @@ PlannedJoin planJoin(const SessionConfig& config, const JoinFacts& facts);
 /// Returns the product of the sender of `view`, whichever application is configured.
 const diagnosis::Product& detectProduct(const poller::MemberView& view);
 
-/// Returns true if `view` lists nodes other than Swimscope's, and their application is unknown.
+/// Returns true if `view` lists nodes other than Swimscope's, and the effects of a join on their
+/// program are unknown.
 bool isUnknownProgram(const poller::MemberView& view, const std::string& self);
 /// Returns the risks that need consent, followed by advice.
 base::Phrase describeOpenRisks(const events::JoinPlan& plan);
