@@ -7297,6 +7297,10 @@
             <source>Restart {0}. If it is permanently gone, remove it as an owner of the partition.</source>
             <translation>请重启 {0}。如果它已永久下线，请将其从该分区的所有者中移除。</translation>
         </message>
+        <message>
+            <source>no issues found, but a part of the state is not decoded</source>
+            <translation>未发现问题，但部分状态未解码</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

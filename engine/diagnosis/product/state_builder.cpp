@@ -41,6 +41,11 @@ bool StateBuilder::charge(std::uint64_t bytes) {
     return true;
 }
 
+void StateBuilder::removeTable(std::string_view kind, std::string_view scope) {
+    m_selected = nullptr;
+    m_tables.erase({std::string(kind), std::string(scope)});
+}
+
 poller::DecodedState StateBuilder::finish(std::string_view productId) {
     m_state.productId = productId;
     for (auto& [id, records] : m_tables) {

@@ -25,6 +25,11 @@ public:
     /// Takes the bytes of a temporary buffer from the budget. Call it before decompressing. Returns
     /// false if the budget is used up.
     bool charge(std::uint64_t bytes);
+    /// Removes a table that turned out to be malformed, because a part of it would be mistaken for
+    /// the whole.
+    void removeTable(std::string_view kind, std::string_view scope);
+    /// Marks the state as truncated, because the rest of the response is malformed.
+    void truncate() { m_state.isTruncated = true; }
     /// See the fields of poller::DecodedState.
     void setProgramName(std::string_view name) { m_state.programName = name; }
     void setNamesPeer() { m_state.namesPeer = true; }

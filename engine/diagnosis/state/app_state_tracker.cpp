@@ -71,9 +71,9 @@ void AppStateTracker::handleView(const poller::MemberView& view, bool isLocal) {
         if (size > 0 && !view.partial) {
             m_undecoded[view.observer] = {{"", size}};
         }
-        // Data decoded from an earlier state must not outlive its share of the memory budget.
+        // An earlier state is either outdated or no longer has its share of the memory budget.
         for (const auto& [application, tracker] : m_trackers) {
-            if (tracker && view.partial && view.userState.empty()) {
+            if (tracker && (!view.partial || view.userState.empty())) {
                 tracker->removeView(view.observer);
             }
         }

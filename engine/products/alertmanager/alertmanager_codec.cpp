@@ -1,7 +1,9 @@
 #include "engine/products/alertmanager/alertmanager_codec.h"
 
 #include <algorithm>
+#include <array>
 #include <iomanip>
+#include <set>
 #include <sstream>
 #include <utility>
 
@@ -45,9 +47,19 @@ std::uint64_t toRecordVersion(std::optional<base::WallTime> time) {
         std::max<std::int64_t>(elapsed.time_since_epoch().count(), 0));
 }
 
+/// The operators of a matcher, indexed by its kind.
+constexpr std::array<const char*, 4> kMatcherOperators = {"=", "=~", "!=", "!~"};
+
 const char* matcherOperator(int kind) {
-    constexpr const char* kRelations[] = {"=", "=~", "!=", "!~"};
-    return kind >= 0 && kind < 4 ? kRelations[kind] : "?";
+    const auto index = static_cast<std::size_t>(kind);
+    return index < kMatcherOperators.size() ? kMatcherOperators[index] : "?";
+}
+
+/// Returns an unassigned kind for an unknown operator.
+int findMatcherKind(std::string_view relation) {
+    return static_cast<int>(
+        std::find(kMatcherOperators.begin(), kMatcherOperators.end(), relation) -
+        kMatcherOperators.begin());
 }
 
 /// Calls `handle` for each length-prefixed record until it returns false.
@@ -143,9 +155,7 @@ bool addSilenceRecord(const alertmanager::MeshSilencePb& pb, diagnosis::StateBui
         alertmanager::MatcherPb& added = *to.mutable_matcher_sets()->rbegin()->add_matchers();
         added.set_name(matcher.name);
         added.set_pattern(matcher.pattern);
-        while (added.kind() < 4 && matcher.relation != matcherOperator(added.kind())) {
-            added.set_kind(added.kind() + 1);
-        }
+        added.set_kind(findMatcherKind(matcher.relation));
     }
     if (silence.startsAt) {
         copyTime(pb.silence().starts_at(), *to.mutable_starts_at());
@@ -254,6 +264,7 @@ base::Result<std::vector<AlertmanagerNotification>> decodeNotifications(base::By
 
 bool decodeAlertmanagerState(base::BytesView bytes, diagnosis::StateBuilder& out) {
     bool hasKnownKey = false;
+    std::vector<AlertmanagerKey> undecoded;
     for (std::size_t count = 0; !bytes.empty(); ++count) {
         alertmanager::PartPb part;
         if (count == kMaxAlertmanagerParts || !takeField(bytes, kPartTag, part) ||
@@ -267,6 +278,16 @@ bool decodeAlertmanagerState(base::BytesView bytes, diagnosis::StateBuilder& out
         }
         if (!key || !addPartRecords(*key, base::asBytes(part.data()), out)) {
             out.addUndecoded(part.key(), part.data().size());
+            if (key) {
+                undecoded.push_back(*key);
+            }
+        }
+    }
+    for (const AlertmanagerKey& key : undecoded) {
+        if (key.kind == AlertmanagerKey::Kind::Silences) {
+            out.removeTable(kSilenceTable, key.organization);
+        } else if (key.kind == AlertmanagerKey::Kind::Notifications) {
+            out.removeTable(kNotificationTable, key.organization);
         }
     }
     return hasKnownKey;
@@ -296,13 +317,11 @@ AlertmanagerNotification readNotification(const poller::StateRecord& record) {
 }
 
 std::vector<std::string> listOrganizations(const poller::DecodedState& state) {
-    std::vector<std::string> organizations;
+    std::set<std::string> organizations;
     for (const poller::RecordTable& table : state.tables) {
-        if (table.kind == kSilenceTable) {
-            organizations.push_back(table.scope);
-        }
+        organizations.insert(table.scope);
     }
-    return organizations;
+    return {organizations.begin(), organizations.end()};
 }
 
 }  // namespace swimscope::products

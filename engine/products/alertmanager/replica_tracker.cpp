@@ -122,10 +122,10 @@ void reportDisjointReplicas(const RuleContext& context, const CopyTracker& copie
     };
     std::vector<Group> groups;
     for (const auto& [name, copy] : copies.copies()) {
-        if (!context.snapshot.findResponder(name)) {
+        const std::vector<std::string> ids = listOrganizations(*copy.state);
+        if (ids.empty() || !context.snapshot.findResponder(name)) {
             continue;
         }
-        const std::vector<std::string> ids = listOrganizations(*copy.state);
         Group joined{{ids.begin(), ids.end()}, {name}};
         std::erase_if(groups, [&joined](const Group& group) {
             const bool overlaps = std::ranges::any_of(

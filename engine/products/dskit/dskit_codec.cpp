@@ -21,6 +21,8 @@ constexpr std::uint8_t kOwnerEntryTag = 0x12;
 constexpr int kOwnerDeleted = 2;
 /// 2,048 Mimir ingesters with 512 tokens each. A larger ring has no ownership.
 constexpr std::size_t kMaxSortedTokens = 1 << 20;
+/// Charged for each pair, so that the budget also limits the time for many small ones.
+constexpr std::size_t kPairOverhead = 128;
 constexpr std::size_t kMaxRingInstances = 20'000;
 constexpr std::array<const char*, 5> kRingStates = {"ACTIVE", "LEAVING", "PENDING", "JOINING",
                                                     "LEFT"};
@@ -167,16 +169,23 @@ bool decodeDskitState(base::BytesView bytes, diagnosis::StateBuilder& out) {
     // The pairs are in random order, and the program name must not depend on it.
     std::map<std::string, std::string_view> programs;
     std::size_t count = 0;
-    for (; count < kMaxDskitPairs; ++count) {
+    std::size_t undecodedCount = 0;
+    std::size_t unnamedBytes = 0;
+    for (; !bytes.empty(); ++count) {
         const std::optional<DskitPair> pair = takePair(bytes);
-        if (!pair) {
+        if (!pair || !out.charge(kPairOverhead)) {
+            out.truncate();
             break;
         }
         if (pair->deleted) {
             continue;
         }
         if (!addPairRecords(*pair, out)) {
-            out.addUndecoded(pair->key, pair->value.size());
+            if (++undecodedCount <= kMaxDskitPairs) {
+                out.addUndecoded(pair->key, pair->value.size());
+            } else {
+                unnamedBytes += pair->value.size();
+            }
             if (isRingValue(*pair)) {
                 out.selectTable(kUndecodedRingTable);
                 out.add({pair->key});
@@ -184,6 +193,9 @@ bool decodeDskitState(base::BytesView bytes, diagnosis::StateBuilder& out) {
         } else if (const std::string_view program = findRingProduct(pair->key); !program.empty()) {
             programs.emplace(pair->key, program);
         }
+    }
+    if (unnamedBytes > 0) {
+        out.addUndecoded("", unnamedBytes);
     }
     if (!programs.empty()) {
         out.setProgramName(programs.begin()->second);

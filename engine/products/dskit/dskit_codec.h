@@ -23,7 +23,7 @@ inline constexpr std::string_view kPartitionTable = "partition";
 inline constexpr std::string_view kOwnerTable = "owner";
 /// The keys of the undecoded values that are rings, according to their codec or their key.
 inline constexpr std::string_view kUndecodedRingTable = "undecoded-ring";
-/// Maximum number of keys that are decoded from one state.
+/// Maximum number of rings that are tracked, and of undecoded keys that are named.
 inline constexpr std::size_t kMaxDskitPairs = 1000;
 
 /// One user message, or one element of a push/pull state.

@@ -109,6 +109,12 @@ std::vector<std::string> findFormerProcesses(const ObservationStore& store,
 
 void DskitTracker::handleView(const poller::MemberView& view) {
     m_tracker.handleView(view);
+    if (view.hasCompleteState()) {
+        m_completeAt = view.receivedAt;
+        m_isAlwaysTruncated = false;
+    } else if (!m_completeAt || view.receivedAt > *m_completeAt + kHeartbeatWatchTime) {
+        m_isAlwaysTruncated = m_isAlwaysTruncated || view.state->isTruncated;
+    }
     for (const poller::StateRecord ring : view.state->records(kUndecodedRingTable)) {
         if (m_undecodedRings.size() < kMaxDskitPairs ||
             m_undecodedRings.contains(std::string(ring.key))) {
@@ -284,7 +290,9 @@ void DskitTracker::report(CauseCode rule, const RuleContext& context, Reporter& 
 
 void DskitTracker::summarize(const ClusterStatus& status, const ObservationStore& store,
                              ProductSummary& summary) const {
-    if (!m_undecodedRings.empty()) {
+    if (m_isAlwaysTruncated) {
+        summary.uncertainty = phrase("no issues found, but a part of the state is not decoded");
+    } else if (!m_undecodedRings.empty()) {
         std::vector<std::string> keys;
         for (const auto& entry : m_undecodedRings) {
             keys.push_back(entry.first);

@@ -44,6 +44,9 @@ private:
     std::vector<RingStatus> m_rings;
     /// The keys of the rings that could not be decoded, and when a response last had each.
     std::map<std::string, base::Instant> m_undecodedRings;
+    /// When a state was last decoded to its end. If none is, a ring may be missing.
+    std::optional<base::Instant> m_completeAt;
+    bool m_isAlwaysTruncated = false;
     std::map<std::string, std::vector<base::Instant>> m_earlierCrashes;
 };
 

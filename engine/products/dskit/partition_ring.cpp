@@ -108,6 +108,10 @@ std::vector<PartitionRing> PartitionRingMerger::listRings() const {
                 owned->second.owners.push_back({toInstanceId(id, owned->first)});
             }
         }
+        // A running owner creates its partition, so an empty ring is not in use.
+        if (byId.empty()) {
+            continue;
+        }
         all.push_back({key});
         for (auto& entry : byId) {
             all.back().partitions.push_back(std::move(entry.second));

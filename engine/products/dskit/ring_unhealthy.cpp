@@ -9,6 +9,19 @@ namespace swimscope::products {
 
 namespace {
 
+/// Returns the IDs of the partitions that `node` owns, separated by commas.
+std::string formatOwnedPartitions(const RuleContext& context, std::string_view node) {
+    std::string ids;
+    for (const PartitionRing& ring : findDskit(context).partitionRings()) {
+        for (const RingPartition& partition : ring.partitions) {
+            if (std::ranges::count(partition.owners, node, &PartitionOwner::node) > 0) {
+                ids += (ids.empty() ? "" : ",") + std::to_string(partition.id);
+            }
+        }
+    }
+    return ids;
+}
+
 /// Why an instance serves no requests.
 enum class RingFault : std::uint8_t { None, Down, HeartbeatStopped, NotActive };
 
@@ -131,9 +144,8 @@ void reportProcess(const RuleContext& context, const std::vector<RingEntry>& ent
                            entry.id))
             .since(first.instance.stateSince);
     }
-    const apps::Tags& tags = findDskit(context).nodeTags(first.row.node);
-    if (const auto owned = tags.find("partition"); owned != tags.end()) {
-        finding.evidence(describeOwnership(entry.id, owned->second));
+    if (const std::string owned = formatOwnedPartitions(context, first.row.node); !owned.empty()) {
+        finding.evidence(describeOwnership(entry.id, owned));
     } else if (findDskit(context).hasPartitionRing()) {
         finding.evidence(phrase("The instance owns no partition"));
     } else if (first.doWritesFail) {

@@ -48,6 +48,33 @@ TEST(ReplicaState, DistinguishesGroupKeysThatDifferOnlyAtTheEnd) {
               "Replica state diverged: notifications missing on am-02");
 }
 
+TEST(ReplicaState, DoesNotCompareAMalformedPart) {
+    AnalyzerFixture scenario;
+    scenario.feed(WallClockSynced{kWall});
+    pollWithUserState(scenario, memberNames("am", 3), 4, [](const std::string& observer) {
+        if (observer == "am-02") {
+            return test::encodeFullState({{"sil", {9, 1}}, {"nfl", {}}});
+        }
+        return AlertmanagerBuilder().silence("84c3e97f-f93d", "m", kWall + 24h).build();
+    });
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+TEST(ReplicaState, ForgetsTheCopyOfANodeThatNoLongerHasAState) {
+    AnalyzerFixture scenario;
+    scenario.feed(WallClockSynced{kWall});
+    const base::Bytes common = AlertmanagerBuilder().build();
+    base::Bytes third = AlertmanagerBuilder().silence("84c3e97f-f93d", "m", kWall + 24h).build();
+    const auto state = [&](const std::string& observer) {
+        return observer == "am-03" ? third : common;
+    };
+    pollWithUserState(scenario, memberNames("am", 3), 4, state);
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    third.clear();
+    pollWithUserState(scenario, memberNames("am", 3), 30, state);
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
 TEST(ReplicaState, ReportsSilenceMissingOnOneReplica) {
     AnalyzerFixture scenario;
     const auto all = memberNames("am", 3);

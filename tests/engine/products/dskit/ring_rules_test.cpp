@@ -387,6 +387,34 @@ TEST(RingRules, WritesNeedAnActivePartition) {
               "Healthy: all 3 nodes alive, 1 of 1 active partitions readable");
 }
 
+TEST(RingRules, PartitionRingWithoutPartitionsIsNotInUse) {
+    test::AnalyzerFixture scenario;
+    pollRing(scenario, 3,
+             [](test::RingBuilder& ring, auto) { ring.partition(1, PartitionState::Deleted, {}); });
+    EXPECT_EQ(scenario.status().headline.text.english(),
+              "Healthy: all 3 nodes alive, 2 of 2 ingesters healthy");
+}
+
+TEST(RingRules, FindsTheRingBehindManyOtherKeys) {
+    test::AnalyzerFixture scenario;
+    pollRing(scenario, 3, [](test::RingBuilder& ring, auto) {
+        for (int i = 0; i < 1500; ++i) {
+            ring.addOtherKey("ha-tracker/" + std::to_string(i), "replicaDesc", 9);
+        }
+    });
+    EXPECT_EQ(scenario.status().headline.text.english(),
+              "Healthy: all 3 nodes alive, 2 of 2 ingesters healthy");
+}
+
+TEST(RingRules, IsIncompleteIfAMalformedPairMayHideARing) {
+    test::AnalyzerFixture scenario;
+    pollRing(scenario, 3, [](test::RingBuilder& ring, auto) {
+        ring.addOtherKey("ha-tracker/a", "replicaDesc", 9).addOtherKey("", "", 9);
+    });
+    EXPECT_EQ(scenario.status().headline.text.english(),
+              "Incomplete: no issues found, but a part of the state is not decoded");
+}
+
 TEST(RingRules, HeadlineNamesARingThatIsNotDecoded) {
     test::AnalyzerFixture scenario;
     pollRing(scenario, 3, [](test::RingBuilder& ring, auto) {
