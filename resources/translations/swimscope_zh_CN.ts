@@ -6287,7 +6287,7 @@
         </message>
         <message>
             <source>Ring {0}: {1}</source>
-            <translation>哈希环 {0}：{1}</translation>
+            <translation>环 {0}：{1}</translation>
         </message>
         <message>
             <source>Instance</source>
@@ -7300,6 +7300,10 @@
         <message>
             <source>no issues found, but a part of the state is not decoded</source>
             <translation>未发现问题，但部分状态未解码</translation>
+        </message>
+        <message>
+            <source>the state of {0} is malformed and cannot be compared</source>
+            <translation>{0} 的状态格式错误，无法比较</translation>
         </message>
     </context>
     <context>

@@ -84,6 +84,11 @@ void AppStateTracker::handleView(const poller::MemberView& view, bool isLocal) {
         m_undecoded[view.observer] = view.state->undecoded;
     }
     const std::string_view application = m_products.findProduct(view.state).traits().application;
+    for (const auto& [other, tracker] : m_trackers) {
+        if (tracker && other != application) {
+            tracker->removeView(view.observer);
+        }
+    }
     const auto [entry, isNew] = m_trackers.try_emplace(application);
     if (isNew) {
         entry->second = m_products.find(application).makeTracker();

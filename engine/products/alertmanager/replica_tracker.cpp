@@ -196,6 +196,20 @@ void ReplicaTracker::report(CauseCode rule, const RuleContext& context, Reporter
 
 void ReplicaTracker::summarize(const ClusterStatus&, const ObservationStore&,
                                ProductSummary& summary) const {
+    const auto isCompared = [](const poller::UndecodedPart& part) {
+        const std::optional<AlertmanagerKey> key = parsePartKey(part.name);
+        return key && key->kind != AlertmanagerKey::Kind::Flushes;
+    };
+    std::vector<std::string> malformed;
+    for (const auto& [node, copy] : m_copies.copies()) {
+        if (std::ranges::any_of(copy.state->undecoded, isCompared)) {
+            malformed.push_back(node);
+        }
+    }
+    if (!malformed.empty()) {
+        summary.uncertainty =
+            phrase("the state of {0} is malformed and cannot be compared", formatList(malformed));
+    }
     if (const std::set<std::string>& skipped = m_copies.skippedNodes(); !skipped.empty()) {
         summary.uncertainty = phrase("the state of {0} is too large to be compared",
                                      formatList(std::vector(skipped.begin(), skipped.end())));

@@ -12,6 +12,15 @@ namespace {
 
 constexpr std::size_t kMaxSummarizedRings = 12;
 
+/// Returns true if the trackers cannot hold all rings and entries of `state`.
+bool exceedsRingLimits(const poller::DecodedState& state) {
+    std::size_t records = 0;
+    for (const poller::RecordTable& table : state.tables) {
+        records += table.records.size();
+    }
+    return state.tables.size() > kMaxDskitPairs || records > kMaxStateRecords;
+}
+
 /// Returns the keys of the values that could not be decoded, sorted.
 std::vector<std::string> listUndecodedKeys(const ObservationStore& store) {
     std::set<std::string> keys;
@@ -109,11 +118,12 @@ std::vector<std::string> findFormerProcesses(const ObservationStore& store,
 
 void DskitTracker::handleView(const poller::MemberView& view) {
     m_tracker.handleView(view);
-    if (view.hasCompleteState()) {
+    const bool isTruncated = view.state->isTruncated || exceedsRingLimits(*view.state);
+    if (!isTruncated && !view.partial) {
         m_completeAt = view.receivedAt;
         m_isAlwaysTruncated = false;
     } else if (!m_completeAt || view.receivedAt > *m_completeAt + kHeartbeatWatchTime) {
-        m_isAlwaysTruncated = m_isAlwaysTruncated || view.state->isTruncated;
+        m_isAlwaysTruncated = m_isAlwaysTruncated || isTruncated;
     }
     for (const poller::StateRecord ring : view.state->records(kUndecodedRingTable)) {
         if (m_undecodedRings.size() < kMaxDskitPairs ||

@@ -3,6 +3,7 @@
 #include "engine/products/alertmanager/replica_tracker.h"
 #include "tests/support/alertmanager_state.h"
 #include "tests/support/analyzer_fixture.h"
+#include "tests/support/ring_state.h"
 
 namespace swimscope::products {
 namespace {
@@ -57,22 +58,26 @@ TEST(ReplicaState, DoesNotCompareAMalformedPart) {
         }
         return AlertmanagerBuilder().silence("84c3e97f-f93d", "m", kWall + 24h).build();
     });
-    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+    EXPECT_EQ(scenario.status().headline.text.english(),
+              "Incomplete: the state of am-02 is malformed and cannot be compared");
 }
 
-TEST(ReplicaState, ForgetsTheCopyOfANodeThatNoLongerHasAState) {
-    AnalyzerFixture scenario;
-    scenario.feed(WallClockSynced{kWall});
-    const base::Bytes common = AlertmanagerBuilder().build();
-    base::Bytes third = AlertmanagerBuilder().silence("84c3e97f-f93d", "m", kWall + 24h).build();
-    const auto state = [&](const std::string& observer) {
-        return observer == "am-03" ? third : common;
-    };
-    pollWithUserState(scenario, memberNames("am", 3), 4, state);
-    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
-    third.clear();
-    pollWithUserState(scenario, memberNames("am", 3), 30, state);
-    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+TEST(ReplicaState, ForgetsTheCopyOfANodeThatIsNoLongerAReplica) {
+    for (const base::Bytes& later : {base::Bytes(), test::RingBuilder("ring").build()}) {
+        AnalyzerFixture scenario;
+        scenario.feed(WallClockSynced{kWall});
+        const base::Bytes common = AlertmanagerBuilder().build();
+        base::Bytes third =
+            AlertmanagerBuilder().silence("84c3e97f-f93d", "m", kWall + 24h).build();
+        const auto state = [&](const std::string& observer) {
+            return observer == "am-03" ? third : common;
+        };
+        pollWithUserState(scenario, memberNames("am", 3), 4, state);
+        EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+        third = later;
+        pollWithUserState(scenario, memberNames("am", 3), 30, state);
+        EXPECT_EQ(scenario.count(CauseCode::StateDiverged), 0u) << scenario.dump();
+    }
 }
 
 TEST(ReplicaState, ReportsSilenceMissingOnOneReplica) {

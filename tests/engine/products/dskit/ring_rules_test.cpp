@@ -415,6 +415,18 @@ TEST(RingRules, IsIncompleteIfAMalformedPairMayHideARing) {
               "Incomplete: no issues found, but a part of the state is not decoded");
 }
 
+TEST(RingRules, IsIncompleteIfThereAreTooManyRings) {
+    base::Bytes state;
+    for (std::size_t i = 0; i <= kMaxDskitPairs; ++i) {
+        const base::Bytes pair = test::RingBuilder("ring" + std::to_string(i)).build();
+        state.insert(state.end(), pair.begin(), pair.end());
+    }
+    test::AnalyzerFixture scenario;
+    test::pollWithUserState(scenario, {"a", "b"}, 3, [&state](const auto&) { return state; });
+    EXPECT_EQ(scenario.status().headline.text.english(),
+              "Incomplete: no issues found, but a part of the state is not decoded");
+}
+
 TEST(RingRules, HeadlineNamesARingThatIsNotDecoded) {
     test::AnalyzerFixture scenario;
     pollRing(scenario, 3, [](test::RingBuilder& ring, auto) {
