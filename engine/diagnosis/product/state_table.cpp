@@ -69,7 +69,7 @@ std::vector<RecordCopies> StateCopies::collectRecords(std::string_view kind,
                                                       StateReport& report) const {
     struct Holders {
         poller::StateRecord record;
-        /// Indexes into `views`, sorted.
+        /// The positions in StateCopies::views of the responses that have the record, sorted.
         std::vector<std::size_t> views;
     };
     // By scope, key and value.

@@ -85,7 +85,7 @@ struct RecordCopies {
     poller::StateRecord record;
     /// The nodes that have the record's table, but not this content. At most 64.
     std::vector<std::string> missingOn;
-    /// The first node that has this content.
+    /// The name of one node that has the record with this value.
     std::string firstNode;
 };
 
