@@ -6,6 +6,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "tests/studies/scenario.h"
+
 namespace swimscope::sim {
 
 namespace {
@@ -112,6 +114,20 @@ std::string formatReproCommands(const DiagnosisStudy& study) {
     return text.empty() ? text : "\nTo reproduce a failure (one per cause):\n" + text;
 }
 
+std::string formatMissingEvidence(const DiagnosisStudy& study) {
+    std::string text;
+    for (const auto& [name, count] : study.unobservableCounts) {
+        text += "  " + name + ": " + std::to_string(count) +
+                " incidents were drawn again, because no seed led to the nodes on both sides\n";
+    }
+    for (const Scenario& scenario : scenarios()) {
+        if (study.options.first.isLate && scenario.whyOnlyEarly) {
+            text += "  " + scenario.name + ": " + scenario.whyOnlyEarly + "\n";
+        }
+    }
+    return text.empty() ? text : "\nwithout evidence:\n" + text;
+}
+
 std::string joinCauseNames(const std::vector<diagnosis::CauseCode>& causes) {
     std::string text;
     for (const diagnosis::CauseCode cause : causes) {
@@ -152,7 +168,7 @@ std::string diagnosisText(const DiagnosisStudy& study) {
     if (!study.notMeasured.empty()) {
         text += "\nnot measured in this mode: " + joinCauseNames(study.notMeasured) + "\n";
     }
-    return text + formatReproCommands(study);
+    return text + formatMissingEvidence(study) + formatReproCommands(study);
 }
 
 std::string diagnosisJson(const DiagnosisStudy& study) {

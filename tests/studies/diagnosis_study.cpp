@@ -24,7 +24,8 @@ std::vector<std::string> selectScenarios(const Incident& settings) {
     std::vector<std::string> names;
     for (const Scenario& scenario : scenarios()) {
         if (scenario.minMode <= settings.mode && isSelected(settings, scenario.name) &&
-            (scenario.producesSymptom || !settings.isAblation)) {
+            (scenario.producesSymptom || !settings.isAblation) &&
+            !(settings.isLate && scenario.whyOnlyEarly)) {
             names.push_back(scenario.name);
         }
     }
@@ -96,10 +97,11 @@ void runHealthyCluster(const Incident& incident, DiagnosisStudy& study) {
 /// Runs an incident (a simulated cluster with one injected fault). If the poller could not have
 /// noticed the fault, for example because the affected members were reaped before polling started,
 /// the run is repeated with other random seeds.
-IncidentResult runObservableIncident(Incident incident) {
+IncidentResult runObservableIncident(Incident incident, DiagnosisStudy& study) {
     constexpr std::uint64_t kOtherSeeds = 1'000'000;
     IncidentResult result = runIncident(incident);
     for (int tries = 0; result.unobservable && tries < 20; ++tries) {
+        ++study.unobservableCounts[incident.scenario];
         incident.seed += kOtherSeeds;
         result = runIncident(incident);
     }
@@ -160,8 +162,8 @@ DiagnosisStudy runDiagnosisStudy(const DiagnosisStudyOptions& options,
     const std::vector<std::string> causes = selectScenarios(first);
     study.notMeasured = first.isAblation ? std::vector<CauseCode>{} : unmeasuredCauses(first);
     const auto makeIncident = [&first](const std::string& scenario, std::size_t number) {
-        return Incident{scenario, first.seed + number, first.mode, first.maxNodes,
-                        first.isAblation};
+        return Incident{scenario,       first.seed + number, first.mode,
+                        first.maxNodes, first.isAblation,    first.isLate};
     };
     std::map<std::string, CauseTally> tallies;
     const std::size_t total =
@@ -170,8 +172,8 @@ DiagnosisStudy runDiagnosisStudy(const DiagnosisStudyOptions& options,
             : options.incidents;
     for (std::size_t i = 0; i < total; ++i) {
         const double done = static_cast<double>(i) / static_cast<double>(total);
-        if (isHealthyOnly ||
-            (first.scenario.empty() && !first.isAblation && i % kIncidentsPerHealthyRun == 0)) {
+        if (isHealthyOnly || (first.scenario.empty() && !first.isAblation && !first.isLate &&
+                              i % kIncidentsPerHealthyRun == 0)) {
             progress(done, kHealthy);
             runHealthyCluster(
                 makeIncident(kHealthy, isHealthyOnly ? i : i / kIncidentsPerHealthyRun), study);
@@ -181,7 +183,7 @@ DiagnosisStudy runDiagnosisStudy(const DiagnosisStudyOptions& options,
         }
         const Incident incident = makeIncident(causes[i % causes.size()], i / causes.size());
         progress(done, incident.scenario);
-        const IncidentResult result = runObservableIncident(incident);
+        const IncidentResult result = runObservableIncident(incident, study);
         tallies[incident.scenario].add(result);
         study.all.add(result);
         if (result.isCriticalFailure()) {

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -75,6 +76,8 @@ struct DiagnosisStudy {
     /// Causes that were not tested, either because the simulator cannot inject them or because the
     /// study's access mode (TCP polling, polling with pings, or joining) cannot detect them.
     std::vector<diagnosis::CauseCode> notMeasured;
+    /// Number of incidents by scenario that left no evidence and were repeated with another seed.
+    std::map<std::string, std::size_t> unobservableCounts;
     /// Totals for the fault-free clusters. `falseFindings` counts false findings above info
     /// severity. `nodeHours` is the observation time in hours, summed over all nodes.
     std::size_t falseFindings = 0;

@@ -31,6 +31,9 @@ constexpr base::Duration kScoringTime = 30s;
 constexpr base::Duration kInterruptionTime = 20s;
 constexpr base::Duration kFollowUpTime = 40s;
 constexpr base::Duration kHealthyRunTime = 10min;
+/// Times from the fault to a late start: before the peers have marked a node dead, before they have
+/// reaped it, and long afterward.
+constexpr base::Duration kArrivalDelays[] = {20s, 60s, 300s};
 
 base::Duration randomDuration(base::Duration from, base::Duration to, base::Random& random) {
     return Latency::uniform(from, to).draw(random);
@@ -157,6 +160,7 @@ private:
     }
     void scheduleFault();
     void pickSeedNodes();
+    void enterAtAffectedNode();
     void scheduleRoutineActivity();
     void applyRoutineAction(std::uint64_t kind);
     void addSwimscopeNode(const std::string& name);
@@ -198,6 +202,7 @@ private:
     std::map<std::string, Finding> m_account;
     /// When the status first showed anything unusual about an affected node.
     std::optional<base::Instant> m_firstSymptom;
+    bool m_entersAtAffectedNode = false;
     bool m_hadOutage = false;
     std::size_t m_scoredTicks = 0;
     std::size_t m_correctTicks = 0;
@@ -211,13 +216,11 @@ void IncidentRunner::scheduleFault() {
         m_env.reserveHost(kPreparedHost);
         m_env.reserveHost(kPreparedHost + 1);
     }
-    const Arrival arrival = m_scenario == nullptr ? Arrival::Early : m_scenario->arrival;
     m_injectAt = base::Instant{} + randomDuration(20s, 40s, m_random);
     m_pollStart = base::Instant{} + randomDuration(1s, 10s, m_random);
-    if (arrival == Arrival::Late) {
-        m_pollStart = m_injectAt + m_detection + randomDuration(2min, 4min, m_random);
-    } else if (arrival == Arrival::Any && m_random.nextBelow(3) == 0) {
-        m_pollStart = m_injectAt + randomDuration(5s, 60s, m_random);
+    if (m_scenario != nullptr && m_result.incident.isLate) {
+        m_pollStart = m_injectAt + kArrivalDelays[m_random.nextBelow(std::size(kArrivalDelays))];
+        m_entersAtAffectedNode = m_env.seeds.empty() && m_random.nextBelow(2) == 0;
     }
     if (m_env.seeds.empty()) {
         pickSeedNodes();
@@ -249,6 +252,23 @@ void IncidentRunner::pickSeedNodes() {
     for (const HostId seed : seeds) {
         m_env.seeds.push_back(m_env.cluster().host(seed).address().toString());
     }
+}
+
+/// Replaces the first seed with an affected node, as an operator does who has one node's log.
+void IncidentRunner::enterAtAffectedNode() {
+    std::vector<std::string> addresses;
+    for (HostId host = 1; host <= m_env.cluster().size(); ++host) {
+        if (m_env.isAffected(host)) {
+            addresses.push_back(m_env.cluster().host(host).address().toString());
+        }
+    }
+    if (addresses.empty()) {
+        return;
+    }
+    if (m_scenario->blocksPolls) {
+        m_env.seeds.push_back(m_env.seeds.front());
+    }
+    m_env.seeds.front() = addresses[m_random.nextBelow(addresses.size())];
 }
 
 /// Schedules routine activity that does not count as an incident, such as joins, leaves and
@@ -292,7 +312,7 @@ void IncidentRunner::applyRoutineAction(std::uint64_t kind) {
 }
 
 void IncidentRunner::startSession() {
-    logLine("session started, seed addresses: " + std::to_string(m_env.seeds.size()));
+    logLine("session started, seed addresses: " + base::formatList(m_env.seeds).english());
     session::LiveSettings settings = m_env.observer().makeSettings(m_result.incident.mode);
     settings.name = kLocalNodeName;
     settings.seeds = m_env.seeds;
@@ -535,6 +555,8 @@ void IncidentRunner::scoreAccount() {
                start < std::min(m_env.conditions().front().from, *m_firstSymptom) - tolerance ||
                start > *m_firstSymptom + tolerance) {
         error = "wrong start, the first symptom was at" + formatTimestamp(*m_firstSymptom);
+    } else if (m_result.incident.isLate && !m_account.begin()->second.isStartTimeEstimated) {
+        error = "the start was not observed, but is stated as exact";
     }
     m_result.hasCorrectAccount = error.empty();
     if (!error.empty()) {
@@ -560,6 +582,9 @@ IncidentResult IncidentRunner::run() {
     scheduleFault();
     scheduleRoutineActivity();
     m_env.cluster().runUntil(m_pollStart);
+    if (m_entersAtAffectedNode) {
+        enterAtAffectedNode();
+    }
     m_oracle.tick();
     startSession();
     while (now() < m_endAt) {
@@ -584,7 +609,7 @@ IncidentResult IncidentRunner::run() {
 std::string Incident::reproCommand() const {
     return std::string("swimscope-study ") + (isAblation ? "ablation" : "diagnosis") +
            " --explain --mode " + std::string(events::accessModeName(mode)) + " --cause " +
-           scenario + " --seed " + std::to_string(seed) +
+           scenario + " --seed " + std::to_string(seed) + (isLate ? " --late" : "") +
            (maxNodes == kMaxIncidentNodes ? "" : " --max-nodes " + std::to_string(maxNodes));
 }
 

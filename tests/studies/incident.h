@@ -30,6 +30,9 @@ struct Incident {
     /// If true, the rule for the injected cause is disabled. The correct diagnosis is then a
     /// symptom finding that names an affected node.
     bool isAblation = false;
+    /// If true, the session starts 20, 60 or 300 seconds after the fault, and its first seed is a
+    /// healthy or an affected node. The random seed decides both.
+    bool isLate = false;
     /// If set, receives the recording of the session. It does not affect the incident.
     recording::EntrySink* recorder = nullptr;
 
@@ -55,6 +58,7 @@ struct IncidentResult {
     bool unobservable = false;
     /// For a single fault, true if exactly one finding reported it, across a restart
     /// or an outage of the observer, with a start within one poll interval of the first symptom.
+    /// A late session must also mark the start as unobserved.
     std::optional<bool> hasCorrectAccount;
     /// True if the status was healthy during the incident.
     bool missed = false;

@@ -178,6 +178,8 @@ void addDiagnosisOptions(CLI::App* command, DiagnosisOptions& options) {
         ->add_flag("--explain", options.explain,
                    "Print a timeline of the faults and findings of each incident")
         ->needs(cause);
+    command->add_flag("--late", study.first.isLate,
+                      "Start each session 20, 60 or 300 seconds after the fault");
     command->add_flag("--json", options.json, "Print the scores as one JSON object");
     command->callback([&options, incidents] {
         if (options.explain && incidents->empty()) {

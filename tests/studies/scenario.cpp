@@ -53,6 +53,7 @@ void partitionCluster(IncidentEnvironment& env) {
 void isolateNode(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
+    env.partitionGroup = {target};
     env.separate({target});
     env.beginCondition(CauseCode::Isolated, {target});
 }
@@ -345,29 +346,38 @@ void advertiseLoopback(IncidentEnvironment& env) {
 
 constexpr HostId kConsulServer = 1;
 
+/// Returns the metadata of a Consul agent that has the node ID of the host `image`.
+base::Bytes encodeConsulTags(HostId host, HostId image) {
+    char id[40];
+    std::snprintf(id, sizeof id, "6ba7b810-9dad-11d1-80b4-%012u", image);
+    apps::Tags tags{
+        {"role", "node"}, {"dc", "dc1"}, {"vsn", "2"}, {"build", "1.17.0:abc"}, {"id", id}};
+    if (host == kConsulServer) {
+        tags["role"] = "consul";
+        tags["bootstrap"] = "1";
+    }
+    return apps::encodeTagMap(tags);
+}
+
 /// Gives two Consul clients the same node ID, as if their disks were cloned from one image.
 void assignDuplicateId(ClusterOptions& options, base::Random&) {
     options.meta = [](HostId host) {
-        const HostId image = host == kPreparedHost + 1 ? kPreparedHost : host;
-        char id[40];
-        std::snprintf(id, sizeof id, "6ba7b810-9dad-11d1-80b4-%012u", image);
-        apps::Tags tags{
-            {"role", "node"}, {"dc", "dc1"}, {"vsn", "2"}, {"build", "1.17.0:abc"}, {"id", id}};
-        if (host == kConsulServer) {
-            tags["role"] = "consul";
-            tags["bootstrap"] = "1";
-        }
-        return apps::encodeTagMap(tags);
+        return encodeConsulTags(host, host == kPreparedHost + 1 ? kPreparedHost : host);
     };
 }
-void injectDuplicateId(IncidentEnvironment& env) {
+
+/// The announcement of Consul's leader is a user event.
+void announceLeader(IncidentEnvironment& env) {
     env.reserveHost(kConsulServer);
-    // The announcement of the leader is a user event.
     for (const HostId host : env.runningHosts()) {
         if (auto& agent = env.cluster().host(host).application().agent) {
             agent->addUserEvents(1);
         }
     }
+}
+
+void injectDuplicateId(IncidentEnvironment& env) {
+    announceLeader(env);
     env.markAffected(kPreparedHost);
     env.markAffected(kPreparedHost + 1);
     env.beginCondition(CauseCode::DuplicateId, {kPreparedHost, kPreparedHost + 1});
@@ -515,10 +525,96 @@ void partitionWithBridge(IncidentEnvironment& env) {
     env.beginCondition(CauseCode::PartialPartition, {});
 }
 
-/// Injects one of the faults after which the peers reap a node.
-void injectLastingFault(IncidentEnvironment& env) {
-    constexpr std::array kFaults{killNode, pauseNode, isolateNode, partitionCluster};
-    kFaults[env.random().nextBelow(kFaults.size())](env);
+/// Drops most packets of one node, so that its TCP connections often time out too.
+void addHeavyLoss(IncidentEnvironment& env) {
+    const HostId target = env.pickHost();
+    env.markAffected(target);
+    env.applyFault(SetLoss{{target, kNoHost}, 0.45 + 0.1 * env.random().nextDouble()});
+    env.beginCondition(CauseCode::PacketLoss, {target});
+}
+
+constexpr HostId kRackCount = 3;
+
+void assignRacks(ClusterOptions& options, base::Random&) {
+    options.meta = [isSerf = options.simulateSerf](HostId host) {
+        const apps::Tags tags{{"rack", "r" + std::to_string(host % kRackCount)}};
+        return isSerf ? apps::encodeTagMap(tags) : *apps::encodeTagText(tags);
+    };
+}
+
+/// Kills all available nodes of one rack.
+void killRack(IncidentEnvironment& env) {
+    std::vector<HostId> rack = env.availableHosts();
+    std::erase_if(rack, [](HostId host) { return host % kRackCount != 0; });
+    for (const HostId host : rack) {
+        env.reserveHost(host);
+        env.markAffected(host);
+        env.applyFault(Kill{host});
+    }
+    env.beginCondition(CauseCode::Dead, rack);
+}
+
+/// No member list can lead to a node whose advertise address is wrong.
+void useAllNodesAsSeeds(IncidentEnvironment& env) {
+    for (const HostId host : env.runningHosts()) {
+        env.reserveHost(host);
+        env.seeds.push_back(env.cluster().host(host).address().toString());
+    }
+}
+
+/// Joins the host to the first host every 15 seconds, as Alertmanager does with its peers.
+void rejoinPeriodically(IncidentEnvironment& env, HostId host) {
+    env.applyFault(JoinHosts{host, {1}});
+    env.schedule(15s, [&env, host] { rejoinPeriodically(env, host); });
+}
+
+void advertiseOnAll(IncidentEnvironment& env, base::IpAddress (*addressOf)(HostId)) {
+    const std::vector<HostId> hosts = env.runningHosts();
+    for (const HostId host : hosts) {
+        env.applyFault(Kill{host});
+    }
+    for (const HostId host : hosts) {
+        restartWithAdvertiseAddress(env, host, {addressOf(host), kSimPort});
+        if (host != 1) {
+            rejoinPeriodically(env, host);
+        }
+    }
+    env.beginCondition(CauseCode::BadAdvertiseAddress, hosts);
+}
+
+void advertiseWrongNetwork(IncidentEnvironment& env) {
+    advertiseOnAll(env, [](HostId host) {
+        return base::IpAddress::v4(198, 51, 100, static_cast<std::uint8_t>(host));
+    });
+}
+
+void advertiseLoopbackOnAll(IncidentEnvironment& env) {
+    advertiseOnAll(env, [](HostId) { return base::IpAddress::v4(127, 0, 0, 1); });
+}
+
+/// Blocks UDP on every link between two nodes. Pings from this host still pass.
+void blockUdpBetweenAll(IncidentEnvironment& env) {
+    const std::vector<HostId> hosts = env.runningHosts();
+    for (const HostId host : hosts) {
+        env.reserveHost(host);
+        env.markAffected(host);
+        for (HostId peer = 1; peer < host; ++peer) {
+            env.applyFault(Block{{host, peer}, Transport::Datagram});
+        }
+    }
+    env.beginCondition(CauseCode::UdpBlocked, {});
+}
+
+void assignOneIdToAll(ClusterOptions& options, base::Random&) {
+    options.meta = [](HostId host) { return encodeConsulTags(host, /*image=*/1); };
+}
+
+void injectDuplicateIdOnAll(IncidentEnvironment& env) {
+    announceLeader(env);
+    for (const HostId host : env.runningHosts()) {
+        env.markAffected(host);
+    }
+    env.beginCondition(CauseCode::DuplicateId, {});
 }
 
 /// Injects different faults into two nodes.
@@ -586,17 +682,18 @@ base::Bytes rotatedKey() {
 }
 
 const std::vector<Scenario>& scenarios() {
+    constexpr const char* kNoSession = "no seed responds, so the endpoint check gives the result";
     static const std::vector<Scenario> kScenarios = {
-        {.name = "dead", .inject = killNode, .producesSymptom = true},
+        {.name = "dead", .inject = killNode, .blocksPolls = true, .producesSymptom = true},
         {.name = "partition", .inject = partitionCluster, .minNodes = 4, .producesSymptom = true},
         {.name = "isolated", .inject = isolateNode, .minNodes = 4, .producesSymptom = true},
         {.name = "connection-lost",
          .inject = disconnectLocalHost,
-         .arrival = Arrival::Early,
+         .whyOnlyEarly = kNoSession,
          .producesSymptom = true},
         {.name = "local-firewall",
          .inject = enableLocalFirewall,
-         .arrival = Arrival::Early,
+         .whyOnlyEarly = kNoSession,
          .producesSymptom = true},
         {.name = "false-suspicions",
          .inject = causeFalseSuspicions,
@@ -632,15 +729,20 @@ const std::vector<Scenario>& scenarios() {
         {.name = "tcp-blocked",
          .minMode = AccessMode::Observe,
          .inject = blockTcp,
+         .blocksPolls = true,
          .needsPoll = true,
          .producesSymptom = true},
-        {.name = "hung", .inject = pauseNode, .producesSymptom = true},
+        {.name = "hung", .inject = pauseNode, .blocksPolls = true, .producesSymptom = true},
         {.name = "fd-exhaustion",
          .minMode = AccessMode::Observe,
          .inject = exhaustDescriptors,
+         .blocksPolls = true,
          .needsPoll = true,
          .producesSymptom = true},
-        {.name = "gossip-stalled", .inject = stallGossip, .producesSymptom = true},
+        {.name = "gossip-stalled",
+         .inject = stallGossip,
+         .blocksPolls = true,
+         .producesSymptom = true},
         {.name = "flapping", .inject = startFlapping, .minNodes = 4, .extraDelay = 60s},
         {.name = "crash-loop",
          .inject = startCrashLoop,
@@ -679,7 +781,7 @@ const std::vector<Scenario>& scenarios() {
          .minNodes = 6,
          .configure = configureUnjoinedNodes,
          .setUp = formTwoClusters,
-         .arrival = Arrival::Early,
+         .whyOnlyEarly = "merged member lists do not show their origin",
          .extraDelay = kProbesBeforeMerge * 1s},
         {.name = "stale-member",
          .inject = dropLeaveMessage,
@@ -727,6 +829,7 @@ const std::vector<Scenario>& scenarios() {
          .inject = limitMtu,
          .minNodes = 5,
          .configure = padMetadata,
+         .blocksPolls = true,
          .extraDelay = 40s,
          .needsPoll = true,
          .producesSymptom = true},
@@ -765,19 +868,46 @@ const std::vector<Scenario>& scenarios() {
          .inject = limitRate,
          .minNodes = 5,
          .configure = padMetadata,
+         .blocksPolls = true,
          .extraDelay = 40s},
-        {.name = "late-arrival",
+        {.name = "heavy-loss",
          .minMode = AccessMode::Observe,
-         .inject = injectLastingFault,
-         .minNodes = 6,
-         .configure = enableSerf,
-         .arrival = Arrival::Late},
+         .inject = addHeavyLoss,
+         .minNodes = 5,
+         .maxNodes = 12,
+         .blocksPolls = true,
+         .extraDelay = 40s},
+        {.name = "rack-down",
+         .inject = killRack,
+         .minNodes = 12,
+         .configure = assignRacks,
+         .blocksPolls = true},
+        {.name = "all-advertise-wrong",
+         .minMode = AccessMode::Observe,
+         .inject = advertiseWrongNetwork,
+         .maxNodes = 6,
+         .setUp = useAllNodesAsSeeds},
+        {.name = "all-advertise-loopback",
+         .inject = advertiseLoopbackOnAll,
+         .maxNodes = 6,
+         .setUp = useAllNodesAsSeeds},
+        {.name = "all-udp-blocked",
+         .minMode = AccessMode::Observe,
+         .inject = blockUdpBetweenAll,
+         .maxNodes = 12,
+         .extraDelay = 20s},
+        {.name = "all-duplicate-id",
+         .inject = injectDuplicateIdOnAll,
+         .minNodes = 4,
+         .configure = assignOneIdToAll,
+         .presentFromStart = true},
         {.name = "two-faults",
          .minMode = AccessMode::Observe,
          .inject = injectTwoFaults,
          .minNodes = 7,
          .maxNodes = 12,
          .configure = padMetadata,
+         .blocksPolls = true,
          .extraDelay = 40s},
     };
     return kScenarios;

@@ -17,16 +17,6 @@ namespace swimscope::sim {
 /// starts (see Scenario::configure). Scenarios that need two such hosts also use the next ID.
 inline constexpr HostId kPreparedHost = 2;
 
-/// When the session starts, relative to the fault.
-enum class Arrival : std::uint8_t {
-    /// Before the fault in two of three incidents, otherwise up to a minute after it.
-    Any,
-    /// Before the fault, which cannot be detected otherwise.
-    Early,
-    /// Minutes after the fault, when memberlist has reaped the affected nodes.
-    Late,
-};
-
 /// Describes how to inject a fault into a simulated cluster.
 struct Scenario {
     /// The code of the injected cause, or another name if no single code describes the fault.
@@ -46,7 +36,10 @@ struct Scenario {
     void (*setUp)(IncidentEnvironment& env) = nullptr;
     /// True if the cause exists from the start. Otherwise it is injected at a random time.
     bool presentFromStart = false;
-    Arrival arrival = Arrival::Any;
+    /// If set, the reason why a session that starts after the fault has no evidence of it.
+    const char* whyOnlyEarly = nullptr;
+    /// True if the affected node returns no member list, so a session needs another seed too.
+    bool blocksPolls = false;
     /// Extra time that the cause needs to become visible, beyond normal failure detection. It
     /// assumes a 1 s probe interval and is scaled for longer ones.
     base::Duration extraDelay{};
