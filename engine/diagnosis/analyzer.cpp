@@ -31,10 +31,10 @@ Topology classifyTopology(const Partitions& partitions) {
 /// to restart or remove them is replaced, because the cluster may have been rebuilt without them.
 void addHistoryEvidence(const ClusterSnapshot& snapshot, Finding& finding) {
     std::vector<std::string> names;
-    for (std::size_t i = 0; i < std::min(finding.culpritCount, finding.nodes.size()); ++i) {
-        const MemberStatus* culprit = findStatus(snapshot, finding.nodes[i]);
+    for (const std::string& name : finding.nodes) {
+        const MemberStatus* culprit = findStatus(snapshot, name);
         if (culprit && culprit->isOnlyInHistory()) {
-            names.push_back(finding.nodes[i]);
+            names.push_back(name);
         }
     }
     if (names.empty()) {
@@ -44,7 +44,7 @@ void addHistoryEvidence(const ClusterSnapshot& snapshot, Finding& finding) {
         finding.evidence.begin(),
         base::phrase("Known only from the history, and not to any responding node: {0}",
                      formatList(names)));
-    if (names.size() == finding.culpritCount &&
+    if (names.size() == finding.nodes.size() &&
         (finding.cause == CauseCode::Dead || isSymptom(finding.cause))) {
         finding.advice = base::phrase(
             "Check whether {0} should be running. If not, select Forget, or run \"acknowledge\" "
@@ -65,20 +65,14 @@ struct Analyzer::Impl {
     FindingTracker findingTracker;
     Topology topology = Topology::Connected;
     bool dirty = false;
-    /// The latest period in which Swimscope could have missed changes. Such a period lasts until
-    /// the first poll round is complete, or for as long as no node responds.
-    struct {
-        base::Instant from = base::Instant::max();
-        base::Instant until{};
-        bool isOpen = true;
-    } coverageGap;
+    ObservationPeriods periods;
     ClusterStatusRef status;
     std::vector<ProbeRequest> probeRequests;
     /// Number of directed links between the live nodes of each pool.
     std::size_t linkCount = 0;
     std::vector<Change> changes;
 
-    void updateCoverageGap(base::Instant now, bool isConnected);
+    void updatePeriods(base::Instant now, std::optional<base::Instant> connectionLostSince);
     void recordReplacement(base::Instant now, const NodeEvidence& node);
     void updateFindings(const ClusterSnapshot& snapshot, const Partitions& partitions,
                         bool isConnected, ClusterStatus& next);
@@ -92,14 +86,15 @@ struct Analyzer::Impl {
     void collectChanges(base::Instant now, const ClusterStatus& next);
 };
 
-void Analyzer::Impl::updateCoverageGap(base::Instant now, bool isConnected) {
-    const bool hasCoverage =
-        store.cadence.hasCompletedRound() && !store.cadence.isOneShot() && isConnected;
-    if (coverageGap.isOpen || !hasCoverage) {
-        coverageGap.from = coverageGap.isOpen ? coverageGap.from : now;
-        coverageGap.until = now;
+void Analyzer::Impl::updatePeriods(base::Instant now,
+                                   std::optional<base::Instant> connectionLostSince) {
+    if (connectionLostSince) {
+        periods.recordGap(*connectionLostSince, now);
+    } else if (store.cadence.isOneShot()) {
+        periods.recordGap(status ? status->at : now, now);
+    } else if (store.cadence.hasCompletedRound() && store.firstResponseAt) {
+        periods.recordObserved(now);
     }
-    coverageGap.isOpen = !hasCoverage;
 }
 
 void Analyzer::Impl::updateFindings(const ClusterSnapshot& snapshot, const Partitions& partitions,
@@ -120,14 +115,6 @@ void Analyzer::Impl::updateFindings(const ClusterSnapshot& snapshot, const Parti
         }
         addHistoryEvidence(snapshot, finding);
         finding.since = finding.since == base::Instant{} ? now : finding.since;
-        // The first probes follow the first poll round, so their symptoms appear later.
-        const bool needsProbes =
-            !match.symptoms.has(Fact::FetchFailed) &&
-            match.symptoms.hasAny({Fact::NoAck, Fact::PingLoss, Fact::LateAcks, Fact::LinkDown});
-        const base::Instant coveredFrom = coverageGap.until + (needsProbes ? kCheckDuration : 0s);
-        finding.isStartTimeEstimated =
-            finding.isStartTimeEstimated ||
-            (finding.since >= coverageGap.from && finding.since <= coveredFrom);
         // The remaining member views of the first round may lead to another conclusion.
         match.isTentative =
             match.isTentative ||
@@ -141,7 +128,7 @@ void Analyzer::Impl::updateFindings(const ClusterSnapshot& snapshot, const Parti
     } else if (hasBaseline && isConnected && store.firstResponseAt) {
         visibility = Visibility::Full;
     }
-    findingTracker.update({now, store.toWallTime(now), visibility, {observed, evidence}},
+    findingTracker.update({now, store.toWallTime(now), visibility, {observed, evidence}, periods},
                           std::move(results.matches));
     recordEvidence(now, partitions, evidence, next);
 }
@@ -230,7 +217,7 @@ void Analyzer::Impl::evaluate(base::Instant now) {
                                 store.suspicions, store.appStates, retained,
                                 !store.cadence.isOneShot(), store.cadence.hasCompletedRound(),
                                 store.self, topology, isSampled, isAfterGap,
-                                store.isLocalNodeDegraded()});
+                                store.isLocalNodeDegraded(), store.isAwaitingFirstContacts(now)});
     };
     updateVerdicts();
     std::optional<ClusterSnapshot> current(std::in_place, now, store.matrix, store.tracker,
@@ -249,7 +236,7 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     const ClusterSnapshot& snapshot = *current;
     const Partitions& partitions = *groups;
     const std::optional<base::Instant> connectionLostSince = store.connectionLostSince(now);
-    updateCoverageGap(now, !connectionLostSince);
+    updatePeriods(now, connectionLostSince);
     auto next = std::make_shared<ClusterStatus>();
     updateFindings(snapshot, partitions, !connectionLostSince, *next);
 
@@ -285,7 +272,7 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     }
     next->mergedState = summary.mergedState;
     next->checks = listChecks(*next, store, store.links.coverage(linkCount), summary.checks);
-    next->headline = makeHeadline(*next, summary);
+    next->headline = makeHeadline(*next, store.appStates.product().traits(), summary);
     collectChanges(now, *next);
     if (status && now.time_since_epoch() / 1min != status->at.time_since_epoch() / 1min) {
         store.pruneDepartedNodes(now);
@@ -320,14 +307,18 @@ void Analyzer::Impl::collectChanges(base::Instant now, const ClusterStatus& next
 
 void Analyzer::Impl::applyToHistory(base::Instant now, const Input& input) {
     if (const auto* restored = std::get_if<HistoryRestored>(&input)) {
+        std::vector<std::string> members;
+        for (const SavedMember& member : restored->members) {
+            members.push_back(member.name);
+        }
         for (SavedFinding saved : restored->findings) {
             saved.finding.since = store.toPastInstant(saved.since, now);
             findingTracker.restore(std::move(saved.finding),
-                                   store.toPastInstant(saved.observedUntil, now));
+                                   store.toPastInstant(saved.observedUntil, now), members);
         }
     } else if (status && std::holds_alternative<SystemResumed>(input)) {
         findingTracker.interrupt();
-        updateCoverageGap(now, /*isConnected=*/false);
+        periods.recordGap(status->at, now);
         // A separation that was active before the gap may have lasted until its end.
         SeparationHistory& history = store.separation;
         history.record(now, history.viewsDivergedAt == status->at,
@@ -359,7 +350,6 @@ poller::MemberViewRef Analyzer::decodeState(poller::MemberViewRef view) {
 }
 
 bool Analyzer::apply(base::Instant now, const Input& input) {
-    m_impl->coverageGap.from = std::min(m_impl->coverageGap.from, now);
     m_impl->applyToHistory(now, input);
     if (const auto* fetched = std::get_if<poller::FetchSucceeded>(&input)) {
         poller::FetchSucceeded decoded = *fetched;

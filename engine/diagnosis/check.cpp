@@ -34,6 +34,8 @@ const char* checkStateName(Check::State state) {
             return "partial";
         case Check::State::Pending:
             return "pending";
+        case Check::State::Failed:
+            return "failed";
         case Check::State::NotChecked:
             break;
     }

@@ -23,9 +23,10 @@ struct Check {
     };
     enum class State : std::uint8_t {
         Checked,
-        Partial,  ///< Covers only some of the nodes or links.
-        Pending,  ///< The result is expected within seconds.
-        NotChecked,
+        Partial,     ///< Covers only some of the nodes or links.
+        Pending,     ///< The result is expected within seconds.
+        Failed,      ///< The check runs, but keeps failing to give a result.
+        NotChecked,  ///< The check is turned off or impossible.
     };
     Kind kind = Kind::MemberViews;
     State state = State::Pending;
@@ -39,7 +40,7 @@ struct Check {
 
 /// Returns the stable name of a check for use in scripts, for example "member-views".
 const char* checkName(const Check& check);
-/// Returns "checked", "partial", "pending" or "not-checked".
+/// Returns "checked", "partial", "pending", "failed" or "not-checked".
 const char* checkStateName(Check::State state);
 
 }  // namespace swimscope::diagnosis

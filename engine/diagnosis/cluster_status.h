@@ -45,7 +45,7 @@ enum class Health : std::uint8_t {
     /// A finding is pending or recovering, a node is suspect, dead or disputed, or member lists
     /// disagree about a live node. Nodes that left or were replaced do not count.
     Converging,
-    Incomplete,  ///< A check is pending, nodes were skipped, or the data is stale.
+    Incomplete,  ///< A required check has not passed, nodes were skipped, or the data is stale.
     Alone,       ///< The only node lists no peer.
     Healthy,
 };
@@ -63,10 +63,9 @@ struct Headline {
     Page page = Page::Nodes;
     /// Members to highlight on that page.
     std::vector<std::string> nodes;
-    /// When the condition began. If `isStartTimeEstimated` is set, this is when the condition was
-    /// first observed, and it may have begun earlier.
+    /// When the condition began; see Finding::since.
     std::optional<base::Instant> since;
-    bool isStartTimeEstimated = false;
+    base::Duration startMargin{};
 
     bool isHealthy() const { return health == Health::Healthy || health == Health::Alone; }
     /// Returns true if the status requires attention. The CLI then exits with status 1.
@@ -165,8 +164,8 @@ struct ClusterStatus {
     /// The responding observers of each partition group, largest group first. Empty if there is no
     /// partition.
     std::vector<std::vector<std::string>> partitions;
-    /// The active and recovering findings: alarms first, then by severity, then by the number of
-    /// affected nodes, then newest first.
+    /// The active and recovering findings: alarms first, then by severity, then outages of the
+    /// service, then by the number of affected nodes, then newest first.
     std::vector<Finding> findings;
     /// The nodes with a symptom that may still pass, sorted. They have no finding yet.
     std::vector<std::string> pendingNodes;

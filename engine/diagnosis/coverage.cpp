@@ -103,7 +103,9 @@ private:
         const bool hasSample =
             m_store.cadence.hasCompletedRound() && !m_store.cadence.isCoveringSkipped();
         const State incomplete = hasSample ? State::Partial : State::Pending;
-        add(Kind::MemberViews, views == total ? State::Checked : incomplete, text);
+        // A given address that is still being polled may reveal further nodes or a fault.
+        const bool isRoundOver = m_store.cadence.hasCompletedRound() || m_store.cadence.isOneShot();
+        add(Kind::MemberViews, views == total && isRoundOver ? State::Checked : incomplete, text);
     }
 
     void addPods() {
@@ -169,7 +171,14 @@ private:
         const std::size_t hasSelf = m_status.find(m_store.self) != nullptr ? 1 : 0;
         const std::size_t total = std::max(acking + hasSelf, m_liveCount) - hasSelf;
         if (total > 0) {
-            add(Kind::Udp, rateProbes(acking, total),
+            const std::size_t silent =
+                countAliveNodes(m_status, m_store, [](const Reachability& reach) {
+                    return reach.pingState() >= Reachability::PingState::Silent;
+                });
+            const State state = rateProbes(acking, total);
+            const bool hasFailed =
+                state == State::NotChecked || (state == State::Partial && silent > 0);
+            add(Kind::Udp, hasFailed ? State::Failed : state,
                 phrase("UDP: {0} of {1} acked pings", acking, formatObserverCount(total)));
         }
         if (links.possible > 0) {
@@ -192,7 +201,9 @@ private:
             }
         }
         if (hasRaft) {
-            add(Kind::Servers, State::Checked,
+            const bool isCounted =
+                m_store.cadence.hasCompletedRound() || m_store.cadence.isOneShot();
+            add(Kind::Servers, isCounted ? State::Checked : State::Pending,
                 phrase("Servers: {0} alive, {1} expected", alive, expected));
             add(Kind::Raft, State::NotChecked,
                 phrase("Raft not checked: gossip does not show the state of Raft"));

@@ -44,6 +44,9 @@ struct FindingStage {
     bool operator==(const FindingStage&) const = default;
 };
 
+/// The margin of a start that no observation precedes.
+inline constexpr base::Duration kUnboundedMargin = base::Duration::max();
+
 /// One fault from its first symptom to its recovery. `id` and `since` never change, and the other
 /// fields are revised in place. A resolved finding describes the fault at its worst. The texts
 /// never include elapsed times.
@@ -71,20 +74,19 @@ struct Finding {
     /// True if the advice is to remove a node from the cluster. That requires proof that the node
     /// is gone.
     bool advisesRemoval = false;
-    /// The nodes at fault (the culprits), followed by the affected nodes. FindingTracker truncates
-    /// the list to kMaxFindingNodes.
+    /// The nodes at fault (the culprits), at most kMaxFindingNodes. The nodes that only witness the
+    /// fault are named in `evidence`. Empty if no node is at fault.
     std::vector<std::string> nodes;
-    /// Number of leading entries in `nodes` that are culprits.
-    std::size_t culpritCount = 0;
-    /// When the condition began. If `isStartTimeEstimated` is set, this is when the condition was
-    /// first observed, and it may have begun earlier.
+    /// The latest possible start. The condition began within `startMargin` before it. The margin is
+    /// zero if the start was observed, and kUnboundedMargin if the condition may predate
+    /// monitoring.
     base::Instant since{};
-    bool isStartTimeEstimated = false;
-    /// When the fault ended. Set only if the finding is resolved. If `isEndTimeEstimated` is set,
-    /// the end was not observed, and the fault lasted at least until this time.
+    base::Duration startMargin{};
+    /// The earliest possible end, set only if the finding is resolved. The condition ended within
+    /// `endMargin` after it. The margin is zero if the end was observed.
     std::optional<base::Instant> until;
-    bool isEndTimeEstimated = false;
-    /// True if the user has acknowledged every culprit and every affected dead node. Such a finding
+    base::Duration endMargin{};
+    /// True if the user has acknowledged every culprit. Such a finding
     /// raises no notification, and the headline prefers other findings.
     bool isAcknowledged = false;
     /// Oldest first, at most kMaxFindingStages.
@@ -96,6 +98,8 @@ struct Finding {
     const char* code() const {
         return unknownCode.empty() ? causeName(cause) : unknownCode.c_str();
     }
+    bool isStartObserved() const { return startMargin == base::Duration(); }
+    bool isEndObserved() const { return endMargin == base::Duration(); }
     /// Returns true for an active finding of severity warning or critical.
     bool isAlarm() const { return state == FindingState::Active && severity != Severity::Info; }
     bool operator==(const Finding&) const = default;
@@ -109,7 +113,7 @@ struct FindingEvent {
         Began,
         /// The finding was restored from the history. It began in an earlier run.
         Restored,
-        /// Anything but the evidence and the affected nodes other than the culprits has changed.
+        /// Anything but the evidence has changed.
         Changed,
         Ended,
     };

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/diagnosis/rules/registry.h"
+#include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::diagnosis {
 
@@ -98,6 +99,40 @@ std::vector<Phrase> formatCandidates(std::span<const Candidate> candidates) {
                             : phrase("{0}. Deciding check: {1}", name, candidate.check));
     }
     return lines;
+}
+
+std::optional<base::WallTime> findEarliestStart(base::WallTime since, base::Duration margin) {
+    if (margin > kMaxHistoryAge) {
+        return std::nullopt;
+    }
+    // The sum is formed in milliseconds, because a recorded time is untrusted and could overflow.
+    return base::fromUnixMilliseconds(
+        base::toUnixMilliseconds(since) -
+        std::chrono::floor<std::chrono::milliseconds>(margin).count());
+}
+
+base::WallTime findLatestEnd(base::WallTime until, base::Duration margin) {
+    return base::fromUnixMilliseconds(
+        base::toUnixMilliseconds(until) +
+        std::chrono::floor<std::chrono::milliseconds>(margin).count());
+}
+
+static Phrase formatInterval(const std::string& earliest, const std::string& latest) {
+    return earliest == latest ? phrase("at {0}", latest)
+                              : phrase("between {0} and {1}", earliest, latest);
+}
+
+Phrase formatStart(base::WallTime since, base::Duration margin, const TimeFormatter& format) {
+    const std::optional<base::WallTime> earliest = findEarliestStart(since, margin);
+    return earliest ? formatInterval(format(*earliest), format(since))
+                    : phrase("before {0}", format(since));
+}
+
+Phrase formatEnd(base::WallTime until, base::Duration margin, const TimeFormatter& format) {
+    if (margin > kMaxHistoryAge) {
+        return phrase("after {0}", format(until));
+    }
+    return formatInterval(format(until), format(findLatestEnd(until, margin)));
 }
 
 Phrase formatObserverCount(std::size_t count) {

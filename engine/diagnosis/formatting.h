@@ -1,5 +1,7 @@
 #pragma once
 
+#include <functional>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -37,6 +39,17 @@ Phrase formatPool(const PoolSummary& pool);
 Phrase formatHealth(Health health);
 /// Formats each candidate of a finding in words, with the check that would decide.
 std::vector<Phrase> formatCandidates(std::span<const Candidate> candidates);
+/// Formats a time of day for one front end.
+using TimeFormatter = std::function<std::string(base::WallTime)>;
+/// Formats a start as "at T", "between T and T" or "before T"; see Finding::since.
+Phrase formatStart(base::WallTime since, base::Duration margin, const TimeFormatter& format);
+/// Formats an end as "at T" or "between T and T", or as "after T" if the margin is unbounded.
+Phrase formatEnd(base::WallTime until, base::Duration margin, const TimeFormatter& format);
+/// Returns the earliest possible start, or nullopt if the margin is unbounded.
+std::optional<base::WallTime> findEarliestStart(base::WallTime since, base::Duration margin);
+/// Returns the latest possible end.
+base::WallTime findLatestEnd(base::WallTime until, base::Duration margin);
+
 /// Formats a count such as "3 nodes".
 Phrase formatObserverCount(std::size_t count);
 

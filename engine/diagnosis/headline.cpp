@@ -38,7 +38,7 @@ Headline describeFinding(const ClusterStatus& status, Health health, const Findi
             hasUnlistedNode ? Headline::Page::Findings : pageForCause(finding.cause),
             finding.nodes,
             finding.since,
-            finding.isStartTimeEstimated};
+            finding.startMargin};
 }
 
 std::optional<Headline> describeAlarms(const ClusterStatus& status) {
@@ -119,7 +119,43 @@ std::optional<Headline> describeConvergence(const ClusterStatus& status,
     return std::nullopt;
 }
 
+Phrase formatCheckLabel(const Check& check) {
+    switch (check.kind) {
+        case Check::Kind::MemberViews:
+            return phrase("member views");
+        case Check::Kind::Udp:
+            return base::verbatim("UDP");
+        case Check::Kind::Links:
+            return phrase("links");
+        case Check::Kind::Servers:
+            return phrase("servers");
+        default:
+            return base::verbatim(checkName(check));
+    }
+}
+
+/// Names the required checks that have not passed. Returns an empty phrase if there are none.
+Phrase describeRequiredChecks(const ClusterStatus& status, const ProductTraits& traits,
+                              const Phrase& nodes) {
+    std::vector<Phrase> pending;
+    for (const Check& check : status.checks) {
+        if (std::ranges::count(traits.requiredChecks, std::string_view(checkName(check))) == 0) {
+            continue;
+        }
+        if (check.state == Check::State::Failed) {
+            return phrase("{0} alive, but a check fails ({1})", nodes, check.text);
+        }
+        if (check.state == Check::State::Pending) {
+            pending.push_back(formatCheckLabel(check));
+        }
+    }
+    return pending.empty()
+               ? Phrase()
+               : phrase("{0} alive, still checking {1}", nodes, formatList(std::move(pending)));
+}
+
 std::optional<Headline> describeMissingCoverage(const ClusterStatus& status,
+                                                const ProductTraits& traits,
                                                 const ProductSummary& product) {
     const auto [responding, expected] = countResponses(status);
     const Phrase nodes = formatObserverCount(expected);
@@ -141,17 +177,23 @@ std::optional<Headline> describeMissingCoverage(const ClusterStatus& status,
     } else if (!isCovered) {
         detail = phrase("{0} of {1} polled, no issues found so far", status.matrix.responderCount(),
                         nodes);
-    } else if (status.hasPendingCheck()) {
-        detail = phrase("{0} alive, checks in progress", nodes);
-    } else if (!product.uncertainty.empty()) {
-        detail = product.uncertainty;
     } else {
+        detail = describeRequiredChecks(status, traits, nodes);
+    }
+    if (detail.empty()) {
         return std::nullopt;
     }
     return describeStatus(Health::Incomplete, detail, Headline::Page::Checks);
 }
 
-Headline describeNormalOperation(const ClusterStatus& status, const ProductSummary& product) {
+/// Returns true if an active finding doubts the quorum without raising an alarm.
+bool isQuorumInDoubt(const ClusterStatus& status) {
+    return std::ranges::count(status.findings, CauseCode(CauseCode::ServerLost), &Finding::cause) >
+           0;
+}
+
+Headline describeNormalOperation(const ClusterStatus& status, const ProductTraits& traits,
+                                 const ProductSummary& product) {
     const std::size_t count = countResponses(status).expected;
     const std::size_t views = status.matrix.responderCount();
     if (count == 1) {
@@ -160,17 +202,22 @@ Headline describeNormalOperation(const ClusterStatus& status, const ProductSumma
             phrase("1 node that lists no peer. If there are more nodes, add their addresses."),
             Headline::Page::Checks);
     }
-    if (!product.condition.empty()) {
-        return describeStatus(Health::Healthy,
-                              phrase("all {0} nodes alive, {1}", count, product.condition),
-                              Headline::Page::Checks);
+    Phrase detail = phrase("all {0} nodes alive, member views consistent", count);
+    if (traits.servers && isQuorumInDoubt(status)) {
+        detail = phrase("all {0} nodes alive, but the quorum is in doubt. Run: {1}", count,
+                        traits.servers->raftPeersCommand);
+    } else if (!product.condition.empty()) {
+        detail = phrase("all {0} nodes alive, {1}", count, product.condition);
+    } else if (views < count) {
+        detail = phrase("all {0} nodes alive, {1} sampled", count,
+                        counted(views, "{0} member view", "{0} member views"));
     }
-    return describeStatus(Health::Healthy,
-                          views < count
-                              ? phrase("all {0} nodes alive, {1} sampled", count,
-                                       counted(views, "{0} member view", "{0} member views"))
-                              : phrase("all {0} nodes alive, member views consistent", count),
-                          Headline::Page::Checks);
+    Headline headline = describeStatus(Health::Healthy, detail, Headline::Page::Checks);
+    // The service depends on Raft, which gossip does not show.
+    if (traits.servers) {
+        headline.text = phrase("Gossip healthy: {0}", detail);
+    }
+    return headline;
 }
 
 }  // namespace
@@ -189,19 +236,21 @@ ResponseCount countResponses(const ClusterStatus& status) {
     return responses;
 }
 
-Headline makeHeadline(const ClusterStatus& status, const ProductSummary& product) {
+Headline makeHeadline(const ClusterStatus& status, const ProductTraits& traits,
+                      const ProductSummary& product) {
     // Stale data precedes convergence, because it cannot show that anything converges.
     for (const auto describe : {describeAlarms, describeStaleData}) {
         if (std::optional<Headline> headline = describe(status)) {
             return *std::move(headline);
         }
     }
-    for (const auto describe : {describeConvergence, describeMissingCoverage}) {
-        if (std::optional<Headline> headline = describe(status, product)) {
-            return *std::move(headline);
-        }
+    if (std::optional<Headline> headline = describeConvergence(status, product)) {
+        return *std::move(headline);
     }
-    return describeNormalOperation(status, product);
+    if (std::optional<Headline> headline = describeMissingCoverage(status, traits, product)) {
+        return *std::move(headline);
+    }
+    return describeNormalOperation(status, traits, product);
 }
 
 }  // namespace swimscope::diagnosis

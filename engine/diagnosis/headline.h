@@ -2,6 +2,7 @@
 
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/product/product_tracker.h"
+#include "engine/diagnosis/product/traits.h"
 
 namespace swimscope::diagnosis {
 
@@ -17,6 +18,7 @@ ResponseCount countResponses(const ClusterStatus& status);
 Headline::Page pageForCause(CauseCode cause);
 
 /// Computes the status that every front end shows. Does not read `status.headline`.
-Headline makeHeadline(const ClusterStatus& status, const ProductSummary& product = {});
+Headline makeHeadline(const ClusterStatus& status, const ProductTraits& traits = {},
+                      const ProductSummary& product = {});
 
 }  // namespace swimscope::diagnosis

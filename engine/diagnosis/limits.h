@@ -8,6 +8,8 @@ namespace swimscope::diagnosis {
 
 /// Maximum number of evidence lines per finding. The last line gives the number of omitted lines.
 inline constexpr std::size_t kMaxEvidenceLines = 12;
+/// Maximum number of evidence lines for several nodes with the same condition.
+inline constexpr std::size_t kMaxGroupEvidenceLines = 5;
 /// Maximum number of nodes listed in a finding.
 inline constexpr std::size_t kMaxFindingNodes = 256;
 /// Maximum number of tracked findings. Further matches are ignored, the least severe first.

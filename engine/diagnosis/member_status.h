@@ -78,8 +78,8 @@ struct NodeEvaluation {
     base::Shared<MemberHistory> history;
     std::uint32_t incarnation = 0;
     /// True if any member list has ever included the member. If false, the member is known only
-    /// from application state, such as Serf's, or from an earlier run. Its identity then has just a
-    /// name and possibly an address.
+    /// from application state, such as Serf's, or from an earlier run. Its identity then has a
+    /// name, and what a poll or a lookup has revealed.
     bool wasEverListed = false;
     base::Shared<apps::MemberRole> role;
     /// The user has acknowledged that the node is dead. The verdict is not affected.

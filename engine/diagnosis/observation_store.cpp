@@ -409,6 +409,11 @@ base::Instant ObservationStore::viewCutoff(base::Instant now) const {
     return std::max(std::min(*cadence.staleBefore(), replacedBefore), cadence.lastResumeTime());
 }
 
+bool ObservationStore::isAwaitingFirstContacts(base::Instant now) const {
+    return probingSince && !cadence.isOneShot() &&
+           now < firstResponseAt.value_or(now) + kCheckDuration;
+}
+
 void ObservationStore::updateResponders(base::Instant now) {
     const base::Instant from = viewCutoff(now);
     const auto responders = reachability.referenceNodes();

@@ -35,6 +35,9 @@ struct ObservationStore {
     /// Returns the time before which member views are stale and do not vote.
     base::Instant viewCutoff(base::Instant now) const;
     bool isLocalNodeDegraded() const { return unansweredProbes.size() > 1 || inboundUdpBlocked; }
+    /// Returns true while the nodes that were marked dead before monitoring began are being
+    /// contacted.
+    bool isAwaitingFirstContacts(base::Instant now) const;
     /// Marks each observer in `matrix` as responding or not.
     void updateResponders(base::Instant now);
     /// Removes the member lists of nodes that have long stopped responding, and expired members.

@@ -186,15 +186,12 @@ inline constexpr base::Duration kResponseValidity = std::chrono::seconds(15);
 inline constexpr base::Duration kCongestedSilenceTime = std::chrono::minutes(2);
 /// Time after a restart until all member views show the node alive: three poll intervals.
 inline constexpr base::Duration kRejoinTime = std::chrono::seconds(15);
-/// Restarts within this window belong to one rolling restart or crash loop. Kubernetes resets its
+/// Restarts within this window belong to one crash loop. Kubernetes resets its
 /// restart backoff after the same time.
 inline constexpr base::Duration kRestartWindow = std::chrono::minutes(10);
-/// The longest pause between two steps of a rolling restart or crash loop. Chosen to exceed typical
+/// The longest pause between two exits of a crash loop. Chosen to exceed typical
 /// readiness delays.
 inline constexpr base::Duration kMaxRestartPause = std::chrono::seconds(90);
-/// In a rolling restart, a node is expected to return within the longest earlier downtime
-/// multiplied by this factor. Chosen to tolerate the error of one poll interval.
-inline constexpr int kRestartTimeFactor = 2;
 /// Number of crashes at one address that make a crash loop. Two can be a failed start and a retry.
 inline constexpr std::size_t kCrashLoopExits = 3;
 /// A new node at another address replaces a node that went down if it joined in this period around
@@ -250,12 +247,18 @@ inline constexpr base::Duration kMaxLanProbeTimeout = std::chrono::milliseconds(
 /// short.
 inline constexpr double kMaxTimeoutSpread = 1.25;
 inline constexpr std::size_t kMaxTimeoutSamples = 8;
+/// Number of nack delays that must all differ from those of most nodes.
+inline constexpr std::size_t kMinTimeoutSamples = 3;
 /// Fewest and most probe counts that estimate a probe rate. One count is unreliable, because a node
 /// also sends pings for its peers (protocol.md 5.3).
 inline constexpr std::size_t kMinRateSamples = 3;
 inline constexpr std::size_t kMaxRateSamples = 24;
 /// A probe rate below this share of the median is low. A doubled probe interval gives 0.5.
 inline constexpr double kLowProbeRateRatio = 0.6;
+/// From this many expected probes, the rounding error allows a share that such a node never
+/// reaches, although its count includes the pings that it sends for its peers.
+inline constexpr double kPreciseProbeCount = 48;
+inline constexpr double kPreciseLowProbeRateRatio = 0.7;
 /// Probes that a typical node must have sent during a measurement, to bound the rounding error.
 inline constexpr double kMinExpectedProbes = 12;
 /// Highest plausible probes per second: memberlist's fastest default plus a margin. A higher median
@@ -323,6 +326,15 @@ inline constexpr base::Duration kPathTestTime = std::chrono::seconds(20);
 /// Trouble is widespread if it affects a third of the nodes, or this many. More findings would not
 /// fit on one screen.
 inline constexpr std::size_t kWidespreadNodeCount = 12;
+/// Time in which the samples reveal a fault that no member list shows, plus the time for each node
+/// in the rotation of the polls. In the diagnosis study, 95% of all causes are found within a
+/// minute.
+inline constexpr base::Duration kSamplingTime = std::chrono::minutes(2);
+inline constexpr base::Duration kSamplingTimePerNode = std::chrono::seconds(5);
+/// A finding about a whole group probes only this many of its nodes, which represent the others.
+inline constexpr std::size_t kMaxProbedCulprits = 2;
+/// A tag or subnet describes a group of nodes if both differ in at most one node out of this many.
+inline constexpr std::size_t kTraitToleranceRatio = 4;
 /// Times from a history are clamped to this age, so that arithmetic on them cannot overflow.
 inline constexpr base::Duration kMaxHistoryAge = std::chrono::years(10);
 

@@ -2,7 +2,6 @@
 
 #include "engine/apps/app_protocol.h"
 #include "engine/base/format.h"
-#include "engine/diagnosis/displayed_culprits.h"
 #include "engine/swim/membership/transition.h"
 
 namespace swimscope::events {
@@ -411,7 +410,7 @@ Description describe(const diagnosis::FindingEvent& event, const Context&) {
     } else {
         result.severity = toEventSeverity(finding.severity);
     }
-    if (diagnosis::displayedCulprits(finding).size() == 1) {
+    if (finding.nodes.size() == 1) {
         result.node = finding.nodes.front();
     }
     return result;

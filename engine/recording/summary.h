@@ -56,7 +56,7 @@ struct FindingSpan {
     base::WallTime detectedAt{};
 
     /// Returns false if the fault lasted at least until `time.until`.
-    bool isEndObserved() const { return isResolved && !finding.isEndTimeEstimated; }
+    bool isEndObserved() const { return isResolved && finding.isEndObserved(); }
     base::WallTime timeOf(const diagnosis::FindingStage& stage) const {
         return time.from + std::chrono::floor<std::chrono::milliseconds>(stage.offset);
     }

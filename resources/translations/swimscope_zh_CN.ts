@@ -1020,10 +1020,6 @@
             <translation>通告地址无效：{0}（{1}）</translation>
         </message>
         <message>
-            <source>Other nodes use routable addresses and cannot reach this address</source>
-            <translation>其他节点使用可路由的地址，无法访问此地址</translation>
-        </message>
-        <message>
             <source>Set the advertise address of {0} to one that its peers can reach.</source>
             <translation>请将 {0} 的通告地址设为其他节点可以访问的地址。</translation>
         </message>
@@ -4274,10 +4270,6 @@
             <translation>{0} 能响应 Swimscope，但被其他节点怀疑</translation>
         </message>
         <message>
-            <source>Check the join addresses of {0} and the network between the node and its peers. Do not remove the node. {1}</source>
-            <translation>请检查 {0} 的加入地址，以及该节点与其他节点之间的网络。请勿移除该节点。{1}</translation>
-        </message>
-        <message>
             <source>The node at {0} lists no other node as alive.</source>
             <translation>{0} 上的节点未将任何其他节点列为存活。</translation>
         </message>
@@ -4482,10 +4474,6 @@
             <translation>成员表互不相交：{0} 组（{1} 个节点）</translation>
         </message>
         <message>
-            <source>The groups never joined each other, or were separated before monitoring began</source>
-            <translation>各组从未相互加入，或在监控开始前就已分离</translation>
-        </message>
-        <message>
             <source>Network partition: {0} ({1} nodes)</source>
             <translation>网络分区：{0}（{1} 个节点）</translation>
         </message>
@@ -4660,10 +4648,6 @@
         <message>
             <source>Check the load on {0} and its connection to its peers.</source>
             <translation>请检查 {0} 的负载及其与其他节点的连接。</translation>
-        </message>
-        <message>
-            <source>Outage or partition: several nodes failed together</source>
-            <translation>宕机或网络分区：多个节点同时故障</translation>
         </message>
         <message>
             <source>Affected nodes: {0}</source>
@@ -4908,10 +4892,6 @@
             <translation>请检查 {0} 的通告地址。</translation>
         </message>
         <message>
-            <source>Outage or partition: all nodes with {0}</source>
-            <translation>宕机或网络分区：所有带有 {0} 的节点</translation>
-        </message>
-        <message>
             <source>Indirect probes show that peers reach {0}</source>
             <translation>间接探测表明，其他节点可以访问 {0}</translation>
         </message>
@@ -5138,10 +5118,6 @@
             <translation>报告列出了 {1} 项诊断中最严重的 {0} 项。</translation>
         </message>
         <message>
-            <source>The condition may have begun before it was observed.</source>
-            <translation>该状况可能在被观察到之前就已出现。</translation>
-        </message>
-        <message>
             <source>Time</source>
             <translation>时间</translation>
         </message>
@@ -5340,10 +5316,6 @@
             <translation>
                 <numerusform>{1} 个节点中有 {0} 个已响应</numerusform>
             </translation>
-        </message>
-        <message>
-            <source>Several nodes reported down (not verified)</source>
-            <translation>多个节点被报告为宕机（未经验证）</translation>
         </message>
         <message>
             <source>History is being saved again.</source>
@@ -5744,10 +5716,6 @@
             <translation>{0}（{1} 的全部节点）</translation>
         </message>
         <message>
-            <source>Check what {0} have in common, and start with {1}. {2}</source>
-            <translation>请检查 {0} 有何共同点，并从 {1} 入手。{2}</translation>
-        </message>
-        <message>
             <source>Cluster unstable: many nodes respond late or are suspected</source>
             <translation>集群不稳定：许多节点响应迟缓或被怀疑</translation>
         </message>
@@ -5824,10 +5792,6 @@
         <message>
             <source>{0} of {1} not polled, no issues found in the rest</source>
             <translation>{1}中有 {0} 个未轮询，其余未发现问题</translation>
-        </message>
-        <message>
-            <source>{0} alive, checks in progress</source>
-            <translation>{0}存活，检查进行中</translation>
         </message>
         <message>
             <source>1 node that lists no peer. If there are more nodes, add their addresses.</source>
@@ -6556,14 +6520,6 @@
             <translation>已发送广播的副本</translation>
         </message>
         <message>
-            <source>only one ingester, so writes fail unless the replication factor is 1</source>
-            <translation>只有一个 ingester，除非副本因子为 1，否则写入会失败</translation>
-        </message>
-        <message>
-            <source>With the default replication factor of 3, some or all writes fail</source>
-            <translation>使用默认的副本因子 3 时，部分或全部写入会失败</translation>
-        </message>
-        <message>
             <source>The fault is outside the ingester ring, which receives the writes</source>
             <translation>该故障不在接收写入的 ingester 哈希环中</translation>
         </message>
@@ -7122,10 +7078,6 @@
             <translation>排在 Alertmanager 副本之前的名称会延迟该副本的通知</translation>
         </message>
         <message>
-            <source>the state of {0} is too large to be compared</source>
-            <translation>{0} 的状态过大，无法比较</translation>
-        </message>
-        <message>
             <source>The rings of {0} are omitted, because that node has no peer.</source>
             <translation>已省略 {0} 的哈希环，因为该节点没有其他节点。</translation>
         </message>
@@ -7221,12 +7173,6 @@
             <source>{0} is not serving partition {1} ({2})</source>
             <translation>{0} 未在为分区 {1} 提供服务（{2}）</translation>
         </message>
-        <message numerus="yes">
-            <source>no issues found, but the rings {0} are not decoded</source>
-            <translation>
-                <numerusform>未发现问题，但环 {0} 未被解码</numerusform>
-            </translation>
-        </message>
         <message>
             <source>{0} of {1} active partitions readable</source>
             <translation>{1} 个活动分区中有 {0} 个可读</translation>
@@ -7298,12 +7244,266 @@
             <translation>请重启 {0}。如果它已永久下线，请将其从该分区的所有者中移除。</translation>
         </message>
         <message>
-            <source>no issues found, but a part of the state is not decoded</source>
-            <translation>未发现问题，但部分状态未解码</translation>
+            <source>The start was not observed. The condition is routine for {0}, and a fault if it lasts longer.</source>
+            <translation>未观察到开始时间。该状况在 {0} 内属于正常现象，持续更久则为故障。</translation>
         </message>
         <message>
-            <source>the state of {0} is malformed and cannot be compared</source>
-            <translation>{0} 的状态格式错误，无法比较</translation>
+            <source>Check the power, network and recent changes that the nodes of {0} share, and start with {1}.</source>
+            <translation>请检查 {0} 的节点共用的电源、网络及最近的变更，并从 {1} 入手。</translation>
+        </message>
+        <message>
+            <source>Check what {0} have in common, and start with {1}.</source>
+            <translation>请检查 {0} 有何共同点，并从 {1} 入手。</translation>
+        </message>
+        <message>
+            <source>For example: {0}</source>
+            <translation>例如：{0}</translation>
+        </message>
+        <message>
+            <source>{0} of {1} nodes are marked dead by their peers, but not verified yet</source>
+            <translation>{1} 个节点中有 {0} 个被其他节点标记为死亡，但尚未验证</translation>
+        </message>
+        <message>
+            <source>at {0}</source>
+            <translation>{0}</translation>
+        </message>
+        <message>
+            <source>between {0} and {1}</source>
+            <translation>{0} 至 {1} 之间</translation>
+        </message>
+        <message>
+            <source>before {0}</source>
+            <translation>{0} 之前</translation>
+        </message>
+        <message>
+            <source>member views</source>
+            <translation>成员视图</translation>
+        </message>
+        <message>
+            <source>links</source>
+            <translation>链路</translation>
+        </message>
+        <message>
+            <source>servers</source>
+            <translation>服务器</translation>
+        </message>
+        <message>
+            <source>{0} alive, but a check fails ({1})</source>
+            <translation>{0}存活，但有一项检查失败（{1}）</translation>
+        </message>
+        <message>
+            <source>{0} alive, still checking {1}</source>
+            <translation>{0}存活，仍在检查：{1}</translation>
+        </message>
+        <message>
+            <source>all {0} nodes alive, but the quorum is in doubt. Run: {1}</source>
+            <translation>全部 {0} 个节点存活，但法定人数存疑。请运行：{1}</translation>
+        </message>
+        <message>
+            <source>Gossip healthy: {0}</source>
+            <translation>Gossip 健康：{0}</translation>
+        </message>
+        <message>
+            <source>Quorum in doubt in {0}: {1} of {2} servers have left</source>
+            <translation>{0} 的法定人数存疑：{2} 台服务器中有 {1} 台已离开</translation>
+        </message>
+        <message>
+            <source>Left before monitoring began</source>
+            <translation>在监控开始前已离开</translation>
+        </message>
+        <message>
+            <source>If they were replaced one at a time, there is a quorum. If they failed together and were forced to leave, they are still voters and there is no leader.</source>
+            <translation>如果它们是逐台替换的，则法定人数仍在。如果它们同时故障并被强制离开，则它们仍是投票者，集群没有 leader。</translation>
+        </message>
+        <message>
+            <source>Check that no server that has left is a voter. Run: {0}</source>
+            <translation>请检查已离开的服务器是否都已不是投票者。请运行：{0}</translation>
+        </message>
+        <message>
+            <source>No node responds at its advertise address</source>
+            <translation>没有节点在其通告地址上响应</translation>
+        </message>
+        <message>
+            <source>Either this host is outside the cluster&apos;s network, or the advertise addresses are wrong</source>
+            <translation>本机位于集群网络之外，或者通告地址有误</translation>
+        </message>
+        <message>
+            <source>Check whether the peers reach that address. On the host of another node, run: swimscope-node doctor {0}</source>
+            <translation>请检查其他节点能否访问该地址。请在另一个节点的主机上运行：swimscope-node doctor {0}</translation>
+        </message>
+        <message>
+            <source>Unreachable advertise addresses on all nodes</source>
+            <translation>所有节点的通告地址均不可达</translation>
+        </message>
+        <message>
+            <source>No node responds at its advertise address, and the nodes keep marking each other as suspect or dead</source>
+            <translation>没有节点在其通告地址上响应，且各节点不断将彼此标记为可疑或死亡</translation>
+        </message>
+        <message>
+            <source>Set the advertise address of each node to one that its peers can reach, such as {0} for {1}.</source>
+            <translation>请将每个节点的通告地址设为其他节点可访问的地址，例如将 {1} 设为 {0}。</translation>
+        </message>
+        <message>
+            <source>Nodes on other hosts cannot reach this address</source>
+            <translation>其他主机上的节点无法访问此地址</translation>
+        </message>
+        <message>
+            <source>Wrong advertise address on {0} nodes: {1}</source>
+            <translation>{0} 个节点的通告地址有误：{1}</translation>
+        </message>
+        <message>
+            <source>Nodes keep crashing and are replaced</source>
+            <translation>节点不断崩溃并被替换</translation>
+        </message>
+        <message>
+            <source>Nodes keep crashing, and the node count has dropped</source>
+            <translation>节点不断崩溃，节点数已减少</translation>
+        </message>
+        <message>
+            <source>Down and not replaced yet</source>
+            <translation>已宕机且尚未被替换</translation>
+        </message>
+        <message>
+            <source>{0} nodes exited without leaving in the last {1}, and new nodes took their place</source>
+            <translation>最近 {1} 内有 {0} 个节点未执行离开即退出，并已由新节点取代</translation>
+        </message>
+        <message>
+            <source>Check the logs of the crashed nodes. If they are stopped on purpose, make them leave gracefully.</source>
+            <translation>请检查崩溃节点的日志。如果它们是被有意停止的，请让它们优雅离开。</translation>
+        </message>
+        <message>
+            <source>{0} of the {1} with {2}</source>
+            <translation>带有 {2} 的 {1} 个节点中的 {0} 个</translation>
+        </message>
+        <message>
+            <source>all of {0}</source>
+            <translation>{0} 的全部节点</translation>
+        </message>
+        <message>
+            <source>all of {0} and {1} more</source>
+            <translation>{0} 的全部节点及另外 {1} 个</translation>
+        </message>
+        <message>
+            <source>Node isolated: {0} (running, but lists no peer)</source>
+            <translation>节点被隔离：{0}（正在运行，但成员表中没有其他节点）</translation>
+        </message>
+        <message>
+            <source>The node never joined, did not rejoin after a restart, or was cut off until it reaped its peers</source>
+            <translation>该节点从未加入、重启后未重新加入，或被隔离至已清除其他节点</translation>
+        </message>
+        <message>
+            <source>Check the join addresses of {0}, and join it to {1}. If that fails, check the network between them. Do not remove the node.</source>
+            <translation>请检查 {0} 的加入地址，并让它加入 {1}。如果失败，请检查两者之间的网络。请勿移除该节点。</translation>
+        </message>
+        <message>
+            <source>Check the join addresses of {0}, and run &quot;{1}&quot; there. If that fails, check the network to its peers. Do not remove the node.</source>
+            <translation>请检查 {0} 的加入地址，并在该节点上运行“{1}”。如果失败，请检查它与其他节点之间的网络。请勿移除该节点。</translation>
+        </message>
+        <message>
+            <source>No link is known to fail. The groups never joined, did not rejoin after a restart, or were separated before monitoring began.</source>
+            <translation>未发现故障链路。各组从未相互加入、重启后未重新加入，或在监控开始前就已分离。</translation>
+        </message>
+        <message>
+            <source>Outage or partition of {0} nodes: {1}</source>
+            <translation>{0} 个节点宕机或发生网络分区：{1}</translation>
+        </message>
+        <message>
+            <source>{0} nodes reported down (not verified): {1}</source>
+            <translation>{0} 个节点被报告为宕机（未经验证）：{1}</translation>
+        </message>
+        <message>
+            <source>Replica state: the state of {0} is too large to be compared</source>
+            <translation>副本状态：{0} 的状态过大，无法比较</translation>
+        </message>
+        <message>
+            <source>Replica state: the state of {0} is malformed and cannot be compared</source>
+            <translation>副本状态：{0} 的状态格式错误，无法比较</translation>
+        </message>
+        <message>
+            <source>Replica state: compared on {0}</source>
+            <translation>副本状态：已在 {0}上比较</translation>
+        </message>
+        <message>
+            <source>Rings: a part of the state is not decoded</source>
+            <translation>哈希环：部分状态未解码</translation>
+        </message>
+        <message>
+            <source>Rings: only one ingester, so writes fail unless the replication factor is 1</source>
+            <translation>哈希环：只有一个 ingester，除非副本因子为 1，否则写入会失败</translation>
+        </message>
+        <message numerus="yes">
+            <source>Rings: the rings {0} are not decoded</source>
+            <translation>
+                <numerusform>哈希环：{0} 未解码</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>The node keeps sending heartbeats, and its ring address is {0}</source>
+            <translation>该节点仍在发送心跳，其在哈希环中的地址为 {0}</translation>
+        </message>
+        <message>
+            <source>Set memberlist.advertise_addr of {0} to an address that its peers can reach.</source>
+            <translation>请将 {0} 的 memberlist.advertise_addr 设为其他节点可访问的地址。</translation>
+        </message>
+        <message>
+            <source>Writes fail: {0} of {1} ingesters are unavailable</source>
+            <translation>写入失败：{1} 个 ingester 中有 {0} 个不可用</translation>
+        </message>
+        <message>
+            <source>Unavailable</source>
+            <translation>不可用</translation>
+        </message>
+        <message>
+            <source>With the default replication factor of 3, some or all writes fail. Gossip does not show the factor.</source>
+            <translation>使用默认的副本因子 3 时，部分或全部写入会失败。Gossip 不显示副本因子。</translation>
+        </message>
+        <message>
+            <source>Check the unavailable ingesters, and restore all but one of them, or all but one zone.</source>
+            <translation>请检查不可用的 ingester 并予以恢复，最多只能有一个 ingester 或一个可用区不可用。</translation>
+        </message>
+        <message>
+            <source>The copy of the largest group was used: {0}</source>
+            <translation>以最大一组的副本为准：{0}</translation>
+        </message>
+        <message>
+            <source>Check the network between the groups. Do not remove a running ingester.</source>
+            <translation>请检查各组之间的网络。请勿移除正在运行的 ingester。</translation>
+        </message>
+        <message>
+            <source>Instance is LEAVING: {0} ({1})</source>
+            <translation>实例处于 LEAVING 状态：{0}（{1}）</translation>
+        </message>
+        <message>
+            <source>Start</source>
+            <translation>开始时间</translation>
+        </message>
+        <message>
+            <source>End</source>
+            <translation>结束时间</translation>
+        </message>
+        <message>
+            <source>after {0}</source>
+            <translation>{0} 之后</translation>
+        </message>
+        <message>
+            <source>Check whether the condition lasts for {0} more (CLI: status --watch 5s). If it does: {1}</source>
+            <translation>请检查该状况是否再持续 {0}。如果持续：{1}</translation>
+        </message>
+        <message>
+            <source>Unidentified process at {0}: it may have left the cluster</source>
+            <translation>{0} 上的进程无法识别：它可能已离开集群</translation>
+        </message>
+        <message>
+            <source>The process returns a member list, but acks none of the names in it</source>
+            <translation>该进程返回成员表，但对表中任何名称都不回复 ack</translation>
+        </message>
+        <message>
+            <source>Either it has left and is still running, or the address is a load balancer</source>
+            <translation>它可能已离开但仍在运行，也可能该地址是负载均衡器</translation>
+        </message>
+        <message>
+            <source>Check which node responds there. Run: swimscope-node doctor {0}</source>
+            <translation>请检查该地址上响应的是哪个节点。请运行：swimscope-node doctor {0}</translation>
         </message>
     </context>
     <context>
@@ -9098,24 +9298,20 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>始于</translation>
         </message>
         <message>
-            <source>%1 · Resolved · %2 to at least %3</source>
-            <translation>%1 · 已解决 · %2 起，至少持续到 %3</translation>
+            <source>%1 · Resolved · Began %2 · Ended %3</source>
+            <translation>%1 · 已解决 · 开始于 %2 · 结束于 %3</translation>
         </message>
         <message>
-            <source>%1 · Resolved · %2 to %3</source>
-            <translation>%1 · 已解决 · %2 至 %3</translation>
+            <source>%1 · Recovering · Began %2</source>
+            <translation>%1 · 恢复中 · 开始于 %2</translation>
         </message>
         <message>
-            <source>%1 · Recovering · Started %2</source>
-            <translation>%1 · 恢复中 · 开始时间：%2</translation>
+            <source>%1 · Acknowledged · Began %2</source>
+            <translation>%1 · 已确认 · 开始于 %2</translation>
         </message>
         <message>
-            <source>%1 · Acknowledged · Started %2</source>
-            <translation>%1 · 已确认 · 开始时间：%2</translation>
-        </message>
-        <message>
-            <source>%1 · Active since %2</source>
-            <translation>%1 · 未解决 · 开始时间：%2</translation>
+            <source>%1 · Active · Began %2</source>
+            <translation>%1 · 未解决 · 开始于 %2</translation>
         </message>
     </context>
     <context>
@@ -9781,13 +9977,13 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>截至 %1</translation>
         </message>
         <message>
-            <source>since %1</source>
-            <translation>开始时间：%1</translation>
-        </message>
-        <message>
             <source>%1: %2</source>
             <comment>status and cluster name</comment>
             <translation>%1：%2</translation>
+        </message>
+        <message>
+            <source>began %1</source>
+            <translation>开始于 %1</translation>
         </message>
     </context>
     <context>
@@ -11116,6 +11312,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>Gossip pools</source>
             <translation>Gossip 池</translation>
         </message>
+        <message>
+            <source>Failed</source>
+            <translation>失败</translation>
+        </message>
     </context>
     <context>
         <name>PollingController</name>
@@ -11816,15 +12016,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>Ping：%1 次收到应答，%2 次丢失</translation>
         </message>
         <message>
-            <source>%1 for %2</source>
-            <comment>start time and duration</comment>
-            <translation>%1 起，持续 %2</translation>
-        </message>
-        <message>
-            <source>since %1</source>
-            <translation>自 %1 起</translation>
-        </message>
-        <message>
             <source>%1, resolved</source>
             <translation>%1，已解决</translation>
         </message>
@@ -11867,16 +12058,29 @@ Samples: %4 (latest %5 ago)</source>
             <translation>%1：%2</translation>
         </message>
         <message>
-            <source>%1 for at least %2</source>
-            <translation>%1 起，至少持续 %2</translation>
-        </message>
-        <message>
-            <source>%1, resolved while not observed</source>
-            <translation>%1，在未观察期间已解决</translation>
-        </message>
-        <message>
             <source>%1, recovering</source>
             <translation>%1，恢复中</translation>
+        </message>
+        <message>
+            <source>began %1</source>
+            <translation>开始于 %1</translation>
+        </message>
+        <message>
+            <source>%1, lasted %2</source>
+            <comment>start time and duration</comment>
+            <translation>%1，持续 %2</translation>
+        </message>
+        <message>
+            <source>%1, lasted at least %2</source>
+            <translation>%1，至少持续 %2</translation>
+        </message>
+        <message>
+            <source>Began %1</source>
+            <translation>开始于 %1</translation>
+        </message>
+        <message>
+            <source>Ended %1</source>
+            <translation>结束于 %1</translation>
         </message>
     </context>
     <context>

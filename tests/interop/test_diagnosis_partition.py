@@ -22,7 +22,7 @@ class DiagnosisPartitionTest(DiagnosisCase):
         self.assertEqual([f["cause"] for f in found], ["partition"], f"{when}: {describe(found)}")
         text = found[0]["text"]
         self.assertIn("2 groups (4 + 3 nodes)", text, when)
-        self.assertEqual(set(found[0]["nodes"]), set(LEFT + RIGHT), f"{when}: {text}")
+        self.assertEqual(set(found[0]["nodes"]), set(RIGHT), f"{when}: {text}")
         evidence = found[0]["evidence"]
         named = [{name for name in LEFT + RIGHT if name in line} for line in evidence]
         for group in (LEFT, RIGHT):
@@ -42,7 +42,7 @@ class DiagnosisPartitionTest(DiagnosisCase):
                               app="serf", timing="lan")
         local.wait_event("connection", state="joined")
         cluster.partition()
-        self.wait_diagnosis(local, "partial-partition", *LEFT, *RIGHT, running_nodes=LEFT + RIGHT,
+        self.wait_diagnosis(local, "partial-partition", *RIGHT, running_nodes=LEFT + RIGHT,
                             timeout=90)
 
         def causes():

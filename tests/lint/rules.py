@@ -179,6 +179,14 @@ def product_boundary(tree):
                 yield Violation(source.path, number, "test a trait of the product, not its name")
 
 
+def no_causes_in_tracker(tree):
+    """The finding tracker reads the declared properties of rules, and names no cause."""
+    for source in tree.engine():
+        if source.path.startswith("engine/diagnosis/findings/"):
+            for line, _ in source.matches(re.compile(r"\bCauseCode::\w"), source.code):
+                yield Violation(source.path, line, "declare a property in Rule or a Transition")
+
+
 def full_include_paths(tree):
     """A project header is included by its path from the root, which shows its layer."""
     generated = re.compile(r"(\.moc|\.pb\.h)$|(^|/)(ui_|moc_|qrc_)")
@@ -461,7 +469,7 @@ def _walked_names(source):
         yield line, match[1] or match[2]
 
 
-RULES = [layers, gui_layers, product_boundary,
+RULES = [layers, gui_layers, product_boundary, no_causes_in_tracker,
          full_include_paths, libraries, system_headers_in_platform,
          qt_free_engine, no_threads_below_session, one_wall_time_type,
          no_clocks_below_session, ordered_iteration, colors_in_theme,

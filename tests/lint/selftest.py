@@ -58,6 +58,11 @@ class IncludeRules(RuleTest):
         self.assertViolates(rules.layers, "engine/diagnosis/a.h",
                             '#include "engine/products/products.h"\n')
 
+    def test_finding_tracker_names_no_cause(self):
+        text = "bool isDead = cause == CauseCode::Dead;\n"
+        self.assertViolates(rules.no_causes_in_tracker, "engine/diagnosis/findings/a.cpp", text)
+        self.assertPasses(rules.no_causes_in_tracker, "engine/diagnosis/rules/a.cpp", text)
+
     def test_commented_include_is_ignored(self):
         self.assertPasses(rules.layers, "engine/base/a.h",
                           '// #include "engine/wire/b.h"\n/*\n#include "engine/wire/b.h"\n*/\n')

@@ -258,7 +258,8 @@ void IncidentRunner::pickSeedNodes() {
 void IncidentRunner::enterAtAffectedNode() {
     std::vector<std::string> addresses;
     for (HostId host = 1; host <= m_env.cluster().size(); ++host) {
-        if (m_env.isAffected(host)) {
+        if (m_env.isAffected(host) &&
+            (m_scenario->blocksPolls || m_env.cluster().truth().host(host).running)) {
             addresses.push_back(m_env.cluster().host(host).address().toString());
         }
     }
@@ -437,6 +438,10 @@ void IncidentRunner::scoreCause(const diagnosis::ClusterStatus& status) {
     if (isMissed && !std::exchange(m_result.missed, true)) {
         logLine("MISSED:     " + status.headline.text.english());
     }
+    for (const Finding& finding : findings) {
+        m_result.statesUnobservedStart |= m_result.incident.isLate && finding.isStartObserved() &&
+                                          m_oracle.reportsAllConditions({&finding, 1});
+    }
     if (isDiagnosisCorrect(findings)) {
         ++m_correctTicks;
     } else {
@@ -485,9 +490,20 @@ void IncidentRunner::tick() {
     scoreVerdicts(status);
 }
 
-/// Checks that the status agrees with the verdicts, and notes the first symptom of the fault.
+/// Checks that the status agrees with the checks and verdicts, and notes the first symptom of the
+/// fault.
 void IncidentRunner::checkStatus(const diagnosis::ClusterStatus& status) {
     using diagnosis::Verdict;
+    const auto& required = products::all().find(status.productId).traits().requiredChecks;
+    for (const diagnosis::Check& check : status.checks) {
+        const bool isOpen = check.state == diagnosis::Check::State::Pending ||
+                            check.state == diagnosis::Check::State::Failed;
+        if (isOpen && status.headline.isHealthy() &&
+            std::ranges::count(required, std::string_view(checkName(check))) > 0 &&
+            !std::exchange(m_result.contradictsVerdicts, true)) {
+            logLine("STATUS:     healthy, but a check has not passed: " + check.text.english());
+        }
+    }
     for (const diagnosis::MemberStatus& member : status.members) {
         if (member.isSwimscopeNode() || member.verdict() == Verdict::Left ||
             status.successors.contains(member.name())) {
@@ -555,7 +571,7 @@ void IncidentRunner::scoreAccount() {
                start < std::min(m_env.conditions().front().from, *m_firstSymptom) - tolerance ||
                start > *m_firstSymptom + tolerance) {
         error = "wrong start, the first symptom was at" + formatTimestamp(*m_firstSymptom);
-    } else if (m_result.incident.isLate && !m_account.begin()->second.isStartTimeEstimated) {
+    } else if (m_result.statesUnobservedStart) {
         error = "the start was not observed, but is stated as exact";
     }
     m_result.hasCorrectAccount = error.empty();

@@ -60,9 +60,12 @@ struct IncidentResult {
     /// or an outage of the observer, with a start within one poll interval of the first symptom.
     /// A late session must also mark the start as unobserved.
     std::optional<bool> hasCorrectAccount;
+    /// True if a late session stated an exact start for the injected fault.
+    bool statesUnobservedStart = false;
     /// True if the status was healthy during the incident.
     bool missed = false;
-    /// True if the status was healthy at any time while a node was suspect, dead or disputed.
+    /// True if the status was healthy at any time while a node was suspect, dead or disputed, or
+    /// a required check had not passed.
     bool contradictsVerdicts = false;
     /// Number of distinct false findings above info severity.
     std::size_t falseFindings = 0;

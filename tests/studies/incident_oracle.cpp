@@ -15,13 +15,6 @@ namespace {
 
 using diagnosis::CauseCode;
 
-/// Returns the nodes that a finding blames, or all its nodes if it blames none in particular.
-std::span<const std::string> blamedNodes(const diagnosis::Finding& finding) {
-    const std::span<const std::string> nodes(finding.nodes);
-    return finding.culpritCount == 0 ? nodes
-                                     : nodes.first(std::min(finding.culpritCount, nodes.size()));
-}
-
 /// Returns the name of the member in a Suspected or Died event, or nullopt for other events.
 std::optional<std::string_view> suspectedOrDeadMemberName(const swim::Event& event) {
     if (const auto* suspected = std::get_if<swim::NodeSuspected>(&event)) {
@@ -126,14 +119,15 @@ HostId IncidentOracle::idOf(const HostHistory& history) const {
 }
 
 /// Returns true if the host is a running seed or an observable node lists it. Serf agents remember
-/// reaped members, but the lookup of their addresses needs UDP.
+/// reaped members, but the lookup of their addresses needs UDP. A node that has left is not
+/// looked up, because nothing suggests a fault.
 bool IncidentOracle::isDiscoverable(HostId host) const {
     const Cluster& cluster = m_env.cluster();
     const std::vector<HostId> running = m_env.runningHosts();
     if ((std::ranges::count(m_env.seedHosts(), host) > 0 &&
          std::ranges::count(running, host) > 0) ||
         (cluster.options().simulateSerf && cluster.options().converged &&
-         m_mode != AccessMode::ObserveTcp)) {
+         m_mode != AccessMode::ObserveTcp && !cluster.truth().host(host).leaving)) {
         return true;
     }
     return std::ranges::any_of(running, [&](HostId other) {
@@ -194,13 +188,16 @@ bool IncidentOracle::matchesCondition(const InjectedCondition& condition,
     if (!isAccepted || (condition.until && !isWithinGracePeriod(*condition.until))) {
         return false;
     }
-    const auto isCulprit = [&condition](const std::string& name) {
-        return std::ranges::count(condition.culprits, name) > 0;
+    // A process whose name is unknown is reported under its address.
+    const auto isCulprit = [&](const std::string& name) {
+        const auto address = base::Endpoint::parse(name);
+        const HostHistory* host = address ? find(name) : nullptr;
+        return std::ranges::count(condition.culprits, host ? m_env.name(idOf(*host)) : name) > 0;
     };
     const auto isRightlyBlamed = [&](const std::string& name) {
-        return finding.culpritCount == 0 || isCulprit(name) || isCauseAccurate(finding.cause, name);
+        return isCulprit(name) || isCauseAccurate(finding.cause, name);
     };
-    const auto named = blamedNodes(finding);
+    const std::vector<std::string>& named = finding.nodes;
     return condition.culprits.empty() ||
            (std::ranges::any_of(named, isCulprit) && std::ranges::all_of(named, isRightlyBlamed));
 }
@@ -238,7 +235,7 @@ bool IncidentOracle::isFindingAccurate(const diagnosis::Finding& finding) const 
     const auto isTrueOf = [&](const std::string& name) {
         return isCauseAccurate(finding.cause, name);
     };
-    const auto named = blamedNodes(finding);
+    const std::vector<std::string>& named = finding.nodes;
     return std::ranges::any_of(m_env.conditions(), matches) ||
            (!named.empty() && std::ranges::all_of(named, isTrueOf));
 }
@@ -253,7 +250,7 @@ bool IncidentOracle::reportsAllConditions(std::span<const diagnosis::Finding> fi
 }
 
 bool IncidentOracle::blamesAffectedNode(const diagnosis::Finding& finding) const {
-    return std::ranges::any_of(blamedNodes(finding),
+    return std::ranges::any_of(finding.nodes,
                                [this](const std::string& name) { return isAffected(name); }) ||
            std::ranges::none_of(
                m_hosts, [this](const HostHistory& host) { return m_env.isAffected(idOf(host)); });
@@ -269,7 +266,7 @@ bool IncidentOracle::hasFaultyProcess(const std::string& name) const {
 }
 
 bool IncidentOracle::isAdviceHarmful(const diagnosis::Finding& finding) const {
-    const auto named = blamedNodes(finding);
+    const std::vector<std::string>& named = finding.nodes;
     // Only the next poll can reveal that a dead node has restarted.
     const auto isKnownToRun = [this](const std::string& name) {
         const HostHistory* history = find(name);

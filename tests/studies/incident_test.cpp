@@ -24,7 +24,6 @@ ClusterOptions fiveNodeOptions() {
 diagnosis::Finding makeFinding(CauseCode cause, std::vector<std::string> nodes) {
     diagnosis::Finding found;
     found.cause = cause;
-    found.culpritCount = nodes.size();
     found.nodes = std::move(nodes);
     return found;
 }
@@ -154,6 +153,27 @@ TEST(DiagnosisStudy, ListsUnmeasurableCauses) {
     EXPECT_EQ(unseen.all.incidents, 0u);
     EXPECT_EQ(unseen.notMeasured, std::vector<CauseCode>{CauseCode::LinkBroken});
 }
+
+/// The parameter is an index into scenarios().
+using LateSession = testing::TestWithParam<std::size_t>;
+
+TEST_P(LateSession, ClaimsNoMoreThanItsEvidenceShows) {
+    const Scenario& scenario = scenarios()[GetParam()];
+    Incident incident{scenario.name, 1, AccessMode::Observe, /*maxNodes=*/8};
+    incident.isLate = scenario.whyOnlyEarly == nullptr;
+    for (; incident.seed <= 2; ++incident.seed) {
+        const IncidentResult result = runIncident(incident);
+        SCOPED_TRACE(incident.reproCommand());
+        EXPECT_FALSE(result.missed) << "Healthy during the fault";
+        EXPECT_FALSE(result.contradictsVerdicts) << "Healthy without the required checks";
+        EXPECT_FALSE(result.statesUnobservedStart);
+        EXPECT_NE(result.wrongCause, "partition");
+        EXPECT_EQ(result.harmfulAdvice, 0u);
+    }
+}
+
+INSTANTIATE_TEST_SUITE_P(AllScenarios, LateSession,
+                         testing::Range<std::size_t>(0, scenarios().size()));
 
 TEST(Scenario, EachRunsAtMinimumClusterSize) {
     for (const Scenario& scenario : scenarios()) {

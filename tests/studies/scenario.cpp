@@ -592,6 +592,11 @@ void advertiseLoopbackOnAll(IncidentEnvironment& env) {
     advertiseOnAll(env, [](HostId) { return base::IpAddress::v4(127, 0, 0, 1); });
 }
 
+/// With loss, TCP pings fail too and no refutation spreads, so the cluster really falls apart.
+void removeLoss(ClusterOptions& options, base::Random&) {
+    options.link.loss = 0;
+}
+
 /// Blocks UDP on every link between two nodes. Pings from this host still pass.
 void blockUdpBetweenAll(IncidentEnvironment& env) {
     const std::vector<HostId> hosts = env.runningHosts();
@@ -895,6 +900,7 @@ const std::vector<Scenario>& scenarios() {
          .minMode = AccessMode::Observe,
          .inject = blockUdpBetweenAll,
          .maxNodes = 12,
+         .configure = removeLoss,
          .extraDelay = 20s},
         {.name = "all-duplicate-id",
          .inject = injectDuplicateIdOnAll,

@@ -212,7 +212,8 @@ private:
     }
     static void repair(diagnosis::FindingStage& stage) { stage.offset = abs(stage.offset); }
     static void repair(diagnosis::Finding& finding) {
-        finding.culpritCount = 1;
+        finding.startMargin = abs(finding.startMargin);
+        finding.endMargin = abs(finding.endMargin);
         finding.unknownCode.clear();
     }
     static void repair(diagnosis::FindingEvent& event) { event.trace.clear(); }

@@ -1,9 +1,28 @@
 #include "engine/cli/commands/time_limit.h"
 
+#include <algorithm>
+
 namespace swimscope::cli {
 
+/// Returns true if the status is Converging, and no active finding reports the reason already.
+static bool mayConverge(const diagnosis::ClusterStatus& status) {
+    const auto reportsReason = [&status](const diagnosis::Finding& finding) {
+        return finding.state == diagnosis::FindingState::Active &&
+               finding.nodes == status.headline.nodes;
+    };
+    return status.headline.health == diagnosis::Health::Converging &&
+           std::ranges::none_of(status.findings, reportsReason);
+}
+
 base::Duration oneShotTimeLimit(const diagnosis::ClusterStatus& status) {
-    if (status.headline.health == diagnosis::Health::Converging || !status.pendingNodes.empty() ||
+    // A check that fails without a finding may have a cause that shows only at times.
+    const bool hasUnexplainedFailure =
+        !status.headline.isAlarm() &&
+        std::ranges::any_of(status.checks, [](const diagnosis::Check& check) {
+            return check.kind == diagnosis::Check::Kind::Udp &&
+                   check.state == diagnosis::Check::State::Failed;
+        });
+    if (mayConverge(status) || hasUnexplainedFailure || !status.pendingNodes.empty() ||
         status.hasUndecidedCause() || status.undecidedUntil) {
         return kDiagnosisTimeLimit;
     }

@@ -2,6 +2,7 @@
 
 #include "engine/base/format.h"
 #include "engine/cli/output/json_line.h"
+#include "engine/diagnosis/formatting.h"
 
 namespace swimscope::cli {
 
@@ -102,8 +103,13 @@ std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now
         .add("advice", finding.advice.english())
         .add("nodes", finding.nodes)
         .add("since", base::formatTime(now.toWallTime(finding.since), base::TimeStyle::Iso))
-        .add("sinceBefore", finding.isStartTimeEstimated)
+        .add("sinceBefore", !finding.isStartObserved())
         .add("ageMs", base::toMilliseconds(now.instant - finding.since));
+    const auto earliest =
+        diagnosis::findEarliestStart(now.toWallTime(finding.since), finding.startMargin);
+    if (earliest && !finding.isStartObserved()) {
+        json.add("sinceEarliest", base::formatTime(*earliest, base::TimeStyle::Iso));
+    }
     if (finding.isAcknowledged) {
         json.add("acknowledged", true);
     }
@@ -118,7 +124,12 @@ std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now
         .add("subject", finding.subject)
         .add("text", finding.text.english())
         .add("until", until);
-    json.add("until", until).add("untilAfter", finding.isEndTimeEstimated);
+    json.add("until", until).add("untilAfter", !finding.isEndObserved());
+    if (!finding.isEndObserved()) {
+        const base::WallTime latest =
+            diagnosis::findLatestEnd(now.toWallTime(*finding.until), finding.endMargin);
+        json.add("untilLatest", base::formatTime(latest, base::TimeStyle::Iso));
+    }
     return json.finish() + resolved.finish();
 }
 

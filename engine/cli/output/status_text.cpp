@@ -40,11 +40,14 @@ std::string countsText(const diagnosis::VerdictCounts& counts) {
 
 /// Returns "since 03:12:07", or "since before 03:12:07" if the condition may have begun earlier
 /// than `since`. An old time includes the date.
+/// Includes the date only if the time is more than half a day ago.
+std::string formatPastTime(base::WallTime time, const WallAnchor& now) {
+    const bool isOld = time < now.wall - std::chrono::hours(12);
+    return base::formatTime(time, isOld ? base::TimeStyle::DateAndTime : base::TimeStyle::Second);
+}
+
 std::string formatSinceTime(base::Instant since, bool isUpperBound, const WallAnchor& now) {
-    const bool isOld = now.instant - since > std::chrono::hours(12);
-    const base::WallTime time = now.toWallTime(since);
-    return (isUpperBound ? "since before " : "since ") +
-           base::formatTime(time, isOld ? base::TimeStyle::DateAndTime : base::TimeStyle::Second);
+    return (isUpperBound ? "since before " : "since ") + formatPastTime(now.toWallTime(since), now);
 }
 
 Color severityColor(diagnosis::Severity severity) {
@@ -173,8 +176,7 @@ std::vector<const diagnosis::MemberStatus*> selectMembers(const diagnosis::Clust
     std::set<std::string_view> culprits(status.pendingNodes.begin(), status.pendingNodes.end());
     for (const diagnosis::Finding& finding : status.findings) {
         if (finding.severity != diagnosis::Severity::Info) {
-            std::copy_n(finding.nodes.begin(), std::min(finding.culpritCount, finding.nodes.size()),
-                        std::inserter(culprits, culprits.end()));
+            culprits.insert(finding.nodes.begin(), finding.nodes.end());
         }
     }
     std::vector<const diagnosis::MemberStatus*> members;
@@ -209,13 +211,18 @@ std::string findingTitleText(const diagnosis::Finding& finding, const WallAnchor
         text = style.colored(diagnosis::findingStateName(finding.state),
                              finding.until ? Color::Green : Color::Default);
     }
-    text += std::string(" ") + finding.code() + " ";
+    const auto format = [&now](base::WallTime time) { return formatPastTime(time, now); };
+    text += std::string(" ") + finding.code();
     if (finding.until) {
-        const bool isLowerBound = finding.isStartTimeEstimated || finding.isEndTimeEstimated;
-        text += (isLowerBound ? "after at least " : "after ") +
-                base::formatDuration(*finding.until - finding.since).english();
+        const bool isExact = finding.isStartObserved() && finding.isEndObserved();
+        text += (isExact ? " after " : " after at least ") +
+                base::formatDuration(*finding.until - finding.since).english() + ", ended " +
+                diagnosis::formatEnd(now.toWallTime(*finding.until), finding.endMargin, format)
+                    .english();
     } else {
-        text += formatSinceTime(finding.since, finding.isStartTimeEstimated, now);
+        text += ", began " +
+                diagnosis::formatStart(now.toWallTime(finding.since), finding.startMargin, format)
+                    .english();
     }
     if (finding.occurrences > 1) {
         text += " (" + std::to_string(finding.occurrences) + " occurrences)";

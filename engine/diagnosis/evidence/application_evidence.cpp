@@ -5,9 +5,28 @@
 
 namespace swimscope::diagnosis {
 
+/// Returns the nodes that do not work, although their verdict may not show it yet. Nomad's slow
+/// timing keeps a destroyed server suspect for minutes.
+static std::vector<std::string> listStoppedNodes(const Evidence& evidence) {
+    using enum Fact;
+    std::vector<std::string> names;
+    for (const auto& [member, node] : evidence.nodes) {
+        const bool isUnreachable = node.reach && node.reach->isUnresponsive() &&
+                                   !node.facts.has(Answers) && !evidence.cluster.has(Forwarded);
+        // A node that was seen to stop counts once its verdict changes, like its peers that stop
+        // with it.
+        const bool isSuspected =
+            node.facts.hasAny({ReportedSuspect, ReportedDead}) && !node.status.lastResponseTime();
+        if (node.facts.has(ProcessSilent) || (isUnreachable && isSuspected)) {
+            names.emplace_back(node.name());
+        }
+    }
+    return names;
+}
+
 void collectApplicationEvidence(const Observations& observed, Evidence& evidence) {
     const ClusterSnapshot& snapshot = observed.snapshot;
-    evidence.pools = findPools(observed, listNames(evidence.nodesWith({Fact::ProcessSilent})));
+    evidence.pools = findPools(observed, listStoppedNodes(evidence));
     evidence.foreignAgents = extractForeignAgents(observed, evidence.pools);
     evidence.cluster.add(Fact::PoolPartitioned,
                          observed.partitions.groups().size() > evidence.pools.size());

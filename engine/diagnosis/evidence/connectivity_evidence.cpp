@@ -317,7 +317,9 @@ private:
         m_out.groups = groups;
         m_out.isLocalNodeBridge = localLinks > 1 && groups.front().size() > 1;
         const bool isBridged = !m_out.links.bridges.empty() || m_out.isLocalNodeBridge;
-        const bool isCutOff = !isBridged && suspected > 1;
+        // If no link works, a few suspicions are normal even while TCP pings succeed.
+        const std::size_t tolerated = groups.front().size() == 1 ? groups.size() / 2 : 1;
+        const bool isCutOff = !isBridged && suspected > tolerated;
         m_evidence.cluster.add(Fact::GroupsBridged, isBridged);
         m_evidence.cluster.add(Fact::GroupsCutOff, isCutOff);
         m_evidence.cluster.add(Fact::GroupsKeptAliveByTcp, !isBridged && !isCutOff && hasView);
@@ -333,7 +335,8 @@ private:
             const auto peer = std::ranges::find_if(names, [this](const std::string& name) {
                 return !isSwimscopeNode(m_snapshot, name) &&
                        !m_evidence.factsOf(m_snapshot, name)
-                            .hasAny({Fact::MinorityKey, Fact::AddressContested});
+                            .hasAny({Fact::MinorityKey, Fact::AddressContested,
+                                     Fact::AddressInvalid, Fact::RespondsElsewhere});
             });
             const MemberStatus* status =
                 peer == names.end() ? nullptr : findStatus(m_snapshot, *peer);
@@ -368,6 +371,52 @@ private:
         });
     }
 
+    /// Returns true if a node of `observers` lists one of `names` as suspect, dead or failed.
+    bool listsAsFailed(const std::vector<std::string>& observers,
+                       const std::vector<std::string>& names) const {
+        const RetainedMembers* retained = m_observed.store.appStates.retainedMembers();
+        for (const std::string& name : names) {
+            const auto member = m_snapshot.matrix().findMember(name);
+            // Older versions of memberlist show a node that left as dead.
+            if (!member || m_snapshot.status(*member).serfStatus() == "left") {
+                continue;
+            }
+            for (const std::string& observer : observers) {
+                const auto state =
+                    m_snapshot.reportedState(*member, *m_snapshot.findResponder(observer));
+                if (state == wire::NodeState::Suspect || state == wire::NodeState::Dead ||
+                    (retained && retained->isRetained(observer, name))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /// Returns true if links between the groups fail, or two groups list each other as failed. That
+    /// evidence stays valid after the groups have reaped each other.
+    bool hasNetworkFailed(const NodeGroups& groups) const {
+        if (!m_out.links.groups.empty() ||
+            m_observed.store.separation.partitionedAt > m_snapshot.now() - kSeparationEcho) {
+            return true;
+        }
+        return std::any_of(groups.begin() + 1, groups.end(), [&](const auto& group) {
+            return listsAsFailed(groups.front(), group) && listsAsFailed(group, groups.front());
+        });
+    }
+
+    /// Returns true if the groups only fail to list each other, so that a join may be all they
+    /// need.
+    bool areDisjoint(const NodeGroups& groups, bool hasOnlyLoneOutsiders) const {
+        if (!hasOnlyLoneOutsiders) {
+            return !hasNetworkFailed(groups);
+        }
+        // Without Serf, an isolated node that its peers have reaped looks like one that never
+        // joined.
+        return !haveCommonPast(groups) && !wasRecentlySeparated() &&
+               (m_observed.partitions.areSeparateClusters() || findCommonAddress(groups));
+    }
+
     /// Returns an address that no node advertises and at which every group has recently responded.
     std::optional<base::Endpoint> findCommonAddress(const NodeGroups& groups) const {
         for (const auto& entry : m_observed.store.names.periods()) {
@@ -390,14 +439,16 @@ private:
         if (groups.size() < 2) {
             return;
         }
-        if (!haveCommonPast(groups) && !wasRecentlySeparated()) {
+        const bool hasOnlyLoneOutsiders =
+            groups[1].size() == 1 && groups.front().size() >= groups.size();
+        if (areDisjoint(groups, hasOnlyLoneOutsiders)) {
             m_evidence.cluster.add(Fact::GroupsDisjoint);
             m_out.commonAddress = findCommonAddress(groups);
             m_evidence.cluster.add(Fact::GroupsShareAddress, m_out.commonAddress.has_value());
             m_out.groups = std::move(groups);
             return;
         }
-        if (groups[1].size() > 1 || groups.front().size() < groups.size()) {
+        if (!hasOnlyLoneOutsiders) {
             m_evidence.cluster.add(Fact::GroupsCutOff);
             m_out.isSeparated = true;
             // After the groups have reaped each other, their nodes may have no other symptom.
@@ -420,14 +471,27 @@ private:
         // A brief suspicion or a restart must not be taken for isolation.
         for (auto group = groups.begin() + 1; group != groups.end(); ++group) {
             const MemberStatus* status = findStatus(m_snapshot, group->front());
-            const auto since = status ? status->history()->disputedSince : std::nullopt;
-            if (since && (m_snapshot.isOneShot() || m_snapshot.now() > *since + kRefuteTime)) {
+            const std::optional<base::Instant> due =
+                status ? findIsolationTime(*status) : std::nullopt;
+            if (due && (m_snapshot.isOneShot() || m_snapshot.now() > *due)) {
                 node(group->front()).facts.add(Fact::CutOffFromPeers);
                 m_out.isSeparated = true;
-            } else if (since) {
-                m_snapshot.requestRecheck(*since + kRefuteTime);
+            } else if (due) {
+                m_snapshot.requestRecheck(*due);
             }
         }
+    }
+
+    /// Returns the time after which a node outside the largest group has failed to refute or to
+    /// join.
+    static std::optional<base::Instant> findIsolationTime(const MemberStatus& status) {
+        if (const std::optional<base::Instant>& since = status.history()->disputedSince) {
+            return *since + kRefuteTime;
+        }
+        if (status.joinedAt() && status.history()->absences.empty()) {
+            return *status.joinedAt() + kRejoinTime;
+        }
+        return std::nullopt;
     }
 
     /// Returns the silent periods that the verdicts do not show: those of nodes that are not marked
@@ -455,16 +519,19 @@ private:
         std::multimap<base::Instant, NodeEvidence*> silent;
         for (auto& [member, failed] : m_evidence.nodes) {
             const Verdict verdict = failed.status.verdict();
+            // A lookup reveals the address of a node that only Serf lists, and starts its polls.
+            if (!failed.status.wasEverListed() && !failed.reach && verdict != Verdict::Left &&
+                !failed.status.isSwimscopeNode() && !failed.facts.has(Fact::HasSuccessor) &&
+                (verdict == Verdict::Dead || failed.status.serfStatus() == "failed")) {
+                m_evidence.probeRequests.push_back(
+                    {Probe::AddressLookup, std::string(failed.name()), {}});
+            }
             if ((verdict != Verdict::Dead && verdict != Verdict::Suspect) ||
                 failed.status.isSwimscopeNode()) {
                 continue;
             }
             const Reachability* reach = failed.reach;
-            if (failed.status.isDeadWithoutAddress() && !reach) {
-                failed.facts.add(Fact::AddressUnknown);
-                m_evidence.probeRequests.push_back(
-                    {Probe::AddressLookup, std::string(failed.name()), {}});
-            }
+            failed.facts.add(Fact::AddressUnknown, failed.status.isDeadWithoutAddress() && !reach);
             if (reach ? reach->isUnresponsive() && !reach->isHostReachable()
                       : verdict == Verdict::Dead) {
                 silent.emplace(failed.status.verdictSince(), &failed);

@@ -131,7 +131,7 @@ enum class Fact : std::uint8_t {
     /// Cluster: indirect probes between groups fail, but the nodes do not suspect each other.
     GroupsKeptAliveByTcp,
     GroupsLossy,     ///< Cluster: indirect probes fail intermittently, and only between two groups.
-    GroupsDisjoint,  ///< Cluster: groups have never been seen to list each other's nodes.
+    GroupsDisjoint,  ///< Cluster: groups do not list each other, and no failure is in evidence.
     GroupsShareAddress,  ///< Cluster: with GroupsDisjoint, one address leads to every group.
     /// The node is reported failed and has never been contacted, because its address is unknown.
     AddressUnknown,
@@ -148,7 +148,6 @@ enum class Fact : std::uint8_t {
     ProcessSilent,     ///< The host accepts connections, but the process responds to nothing.
     FailureConfirmed,  ///< Peers report the node down, or no peer is left to report on it.
     Rejoining,         ///< The node returned so recently that member views may still show it down.
-    ReturnExpected,    ///< The node is down for no longer than the nodes that restarted before it.
     HasSuccessor,      ///< The node is down, and a new node has taken its place.
 
     // Names and addresses (evidence/identity_evidence.cpp).
@@ -157,8 +156,12 @@ enum class Fact : std::uint8_t {
     AddressInvalid,
     /// The node advertises an address that many hosts have, and has never responded there.
     AddressHostLocal,
-    /// The node responds only at an address that it does not advertise, unlike other nodes.
+    /// The node responds only at an address that it does not advertise. Either other nodes respond
+    /// as
+    /// advertised, or the peers keep failing to reach each other.
     RespondsElsewhere,
+    /// Cluster: nodes respond, but none at the address that it advertises.
+    NoneRespondsAsAdvertised,
     NeverResponded,  ///< The node has never responded to this host.
     OtherFamily,     ///< The node's IP version is unreachable from its peers or from this host.
     /// The node responds at a new address, while peers list a dead node with its name at another.

@@ -7,6 +7,7 @@
 #include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/state/addresses.h"
+#include "engine/diagnosis/state/flapping.h"
 #include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::diagnosis {
@@ -14,8 +15,11 @@ namespace swimscope::diagnosis {
 namespace {
 
 bool isComparable(const MemberStatus& status) {
-    return !status.isSwimscopeNode() && status.verdict() != Verdict::Left &&
-           (status.wasEverListed() || !status.address().ip.empty());
+    if (status.isSwimscopeNode() || status.verdict() == Verdict::Left) {
+        return false;
+    }
+    return status.wasEverListed() ||
+           (!status.address().ip.empty() && status.verdict() != Verdict::Unknown);
 }
 
 /// Returns true if peers report the node dead or suspect, or it keeps refuting such reports.
@@ -173,6 +177,47 @@ void addReachabilityFacts(const ClusterSnapshot& snapshot,
     }
 }
 
+/// Returns true if the node's peers have recently failed to reach it.
+bool wasRecentlyDisputed(const NodeEvidence& node, base::Instant now) {
+    return isDisputedByPeers(node) || !listRecoveries(node.status, now, now - kFlapExpiry).empty();
+}
+
+/// Handles a cluster in which no advertised address works from this host. That is normal behind
+/// NAT, so the addresses are wrong only if the peers cannot use them either.
+void addClusterAddressFacts(const Observations& observed, Evidence& evidence) {
+    const base::Instant now = observed.snapshot.now();
+    std::vector<NodeEvidence*> elsewhere;
+    for (auto& [member, node] : evidence.nodes) {
+        if (!node.reach || node.status.isSwimscopeNode() ||
+            !observed.snapshot.isResponding(member)) {
+            continue;
+        }
+        const std::optional<base::Endpoint>& address = node.reach->unadvertisedAddress();
+        if (!address || address->ip.isLoopback() || node.reach->isAckingPings() ||
+            node.facts.has(Fact::AddressInvalid)) {
+            return;
+        }
+        elsewhere.push_back(&node);
+    }
+    // The advertised addresses are tested after the first poll.
+    if (elsewhere.empty() || now < observed.store.firstResponseAt.value_or(now) + kSettleTime) {
+        return;
+    }
+    evidence.cluster.add(Fact::NoneRespondsAsAdvertised);
+    const auto disputed = std::ranges::count_if(
+        elsewhere, [now](const auto* node) { return wasRecentlyDisputed(*node, now); });
+    const bool hasRecovered = std::ranges::any_of(elsewhere, [now](const auto* node) {
+        return !listRecoveries(node->status, now, now - kFlapExpiry).empty();
+    });
+    // In a partition, the nodes of a group still reach each other, and no node recovers.
+    const bool isPartition = observed.partitions.isPartitioned() &&
+                             observed.partitions.groups().front().size() > 1 && !hasRecovered;
+    for (NodeEvidence* node : elsewhere) {
+        node->facts.add(Fact::RespondsElsewhere,
+                        2 * disputed >= std::ssize(elsewhere) && !isPartition);
+    }
+}
+
 /// Returns true if `mover` has changed its advertise address and `other` has not been polled since,
 /// so `other` may have changed its address too.
 bool mayHaveMovedToo(const ClusterSnapshot& snapshot, const NodeEvidence& mover,
@@ -196,7 +241,10 @@ void compareAddressUsers(const Observations& observed, std::vector<NodeEvidence*
     const bool alternates = observed.store.names.isShared(newest.status.address());
     const base::Instant arrival = joinedAt.value_or(newest.status.verdictSince());
     for (NodeEvidence* node : users) {
-        const bool isDead = node->status.verdict() == Verdict::Dead;
+        // The former process of a late observation may be only suspect so far.
+        const bool isDead = node->status.verdict() == Verdict::Dead ||
+                            (node->status.verdict() == Verdict::Suspect &&
+                             node->status.isStartTimeEstimated() && !alternates);
         if (node == &newest || (!alternates && (mayHaveMovedToo(snapshot, *node, newest) ||
                                                 mayHaveMovedToo(snapshot, newest, *node)))) {
             continue;
@@ -296,6 +344,9 @@ void collectIdentityEvidence(const Observations& observed, Evidence& evidence) {
             addAddressMismatch(observed.snapshot, node, evidence);
             addReachabilityFacts(observed.snapshot, verified, node);
         }
+    }
+    if (verified.empty()) {
+        addClusterAddressFacts(observed, evidence);
     }
     addAddressReuseFacts(observed, evidence);
     addFamilyFacts(verified, /*isV6=*/true, evidence);

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
 
 #include "engine/diagnosis/evidence/evidence.h"
 #include "engine/diagnosis/formatting.h"
@@ -31,8 +32,9 @@ void addContactFacts(const ClusterSnapshot& snapshot, const Facts& cluster, Node
         (ack >= reach->failedSince() && reach->failure()->lastAt < *ack + kCongestedSilenceTime) ||
         ((node.facts | cluster).hasAny({Fact::PingLoss, Fact::LateAcks, Fact::AllPathsLossy}) &&
          !node.facts.has(Fact::PathSilent));
-    // If UDP was already blocked, lost pings do not confirm a single timeout.
-    const bool isConfirmed = !reach->tcpOnlySince() || node.facts.has(Fact::PollsKeepFailing);
+    // Lost pings confirm a single timeout only if the path has worked before, including UDP.
+    const bool isConfirmed = (reach->lastResponseTime() && !reach->tcpOnlySince()) ||
+                             node.facts.has(Fact::PollsKeepFailing);
     const bool isLocalOutage =
         snapshot.reachability().wasLocalOutage(*reach->failedSince(), reach->failure()->lastAt);
     node.facts.add(Fact::HostSilent, !answers && !isDegraded && !isLocalOutage && isConfirmed &&
@@ -96,38 +98,12 @@ void markClosedPorts(const ClusterSnapshot& snapshot, Evidence& evidence) {
     }
 }
 
-/// Returns true if `down` continues a rolling restart and is not overdue. The nodes that returned
-/// earlier must have restarted in at least two steps, and no more nodes may be down than in a step.
-bool isNextRestartStep(base::Instant now, const Absence& down, std::size_t downCount,
-                       std::vector<Absence> restarts) {
-    std::erase_if(restarts, [&down](const Absence& restart) { return restart.until > down.from; });
-    std::size_t stepSize = 0;
-    base::Duration longest{};
-    base::Instant lastReturn{};
-    for (const Absence& restart : restarts) {
-        const auto overlapping = std::ranges::count_if(restarts, [&restart](const Absence& other) {
-            return other.from <= restart.from && restart.from <= other.until;
-        });
-        stepSize = std::max(stepSize, static_cast<std::size_t>(overlapping));
-        longest = std::max(longest, restart.until - restart.from);
-        lastReturn = std::max(lastReturn, restart.until);
-    }
-    return downCount <= stepSize && restarts.size() >= 2 * stepSize &&
-           down.from < lastReturn + kMaxRestartPause &&
-           now < down.from + std::max(kRejoinTime, kRestartTimeFactor * longest);
-}
-
 /// An absence is a restart only if the port was closed, which proves that the process exited.
 void addRestartFacts(base::Instant now, Evidence& evidence) {
-    std::vector<Absence> restarts;
-    std::vector<NodeEvidence*> down;
     for (auto& [member, node] : evidence.nodes) {
         const MemberHistory& history = *node.status.history();
         if (node.facts.hasAny({Fact::IsSwimscope, Fact::SharedAddress, Fact::HasSuccessor})) {
             continue;
-        }
-        if (history.currentAbsence && now < history.currentAbsence->from + kRestartWindow) {
-            down.push_back(&node);
         }
         const auto isRestart = [now](const Absence& absence) {
             return absence.refused && now < absence.until + kRestartWindow;
@@ -136,9 +112,12 @@ void addRestartFacts(base::Instant now, Evidence& evidence) {
             continue;
         }
         const Absence& last = history.absences.back();
-        const auto crashes = static_cast<std::size_t>(std::ranges::count_if(
-            history.absences,
-            [&](const Absence& absence) { return isRestart(absence) && !absence.graceful; }));
+        // A leave before a quick restart can go unobserved, so only the exits in a row count.
+        const auto lastLeave =
+            std::find_if(history.absences.rbegin(), history.absences.rend(),
+                         [](const Absence& absence) { return absence.graceful; });
+        const std::span<const Absence> exits(lastLeave.base(), history.absences.end());
+        const auto crashes = static_cast<std::size_t>(std::ranges::count_if(exits, isRestart));
         if (crashes >= kCrashLoopExits && node.status.verdict() != Verdict::Left &&
             (history.currentAbsence || now < last.until + kMaxRestartPause)) {
             evidence.symptoms.push_back(
@@ -146,23 +125,10 @@ void addRestartFacts(base::Instant now, Evidence& evidence) {
                  std::string(node.name()),
                  {},
                  phrase("The port of {0} closed and reopened {1} times", node.name(), crashes),
-                 std::ranges::find_if(history.absences, isRestart)->from});
+                 std::ranges::find_if(exits, isRestart)->from});
         } else if (!history.currentAbsence) {
-            restarts.push_back(last);
             node.facts.add(Fact::Rejoining, now < last.until + kRejoinTime);
         }
-    }
-    // A node that was down before the latest restart began is not part of the current step.
-    std::erase_if(down, [&restarts](const NodeEvidence* node) {
-        return std::ranges::any_of(restarts, [node](const Absence& restart) {
-            return node->status.history()->currentAbsence->from + kRejoinTime < restart.from;
-        });
-    });
-    for (NodeEvidence* node : down) {
-        node->facts.add(Fact::ReturnExpected,
-                        down.size() <= restarts.size() && !node->facts.has(Fact::Answers) &&
-                            isNextRestartStep(now, *node->status.history()->currentAbsence,
-                                              down.size(), restarts));
     }
 }
 
@@ -171,8 +137,9 @@ void addRenamedRestartSymptoms(base::Instant now, Evidence& evidence) {
     std::map<base::Endpoint, std::vector<const NodeEvidence*>> byAddress;
     for (const NodeEvidence* node : evidence.nodesWith({Fact::HasSuccessor})) {
         const MemberStatus& status = node->status;
+        // memberlist reaps a dead node within a minute, so a listed one has exited recently.
         if (now < status.verdictSince() + kRestartWindow &&
-            (status.joinedAt() || !status.isStartTimeEstimated())) {
+            (status.joinedAt() || !status.isStartTimeEstimated() || status.incarnation() > 0)) {
             byAddress[status.address()].push_back(node);
         }
     }

@@ -108,7 +108,7 @@ private:
         }
         auto first = found.end() - 1;
         const auto isFaulty = [this](const SeriesSummary* series) {
-            return series->loss.lost > 0 || m_store.paths.isLate(*series->rtt);
+            return series->loss.lost > 0 || series->hasOutage || m_store.paths.isLate(*series->rtt);
         };
         while (first != found.begin() && isFaulty(first[0]) && isFaulty(first[-1]) &&
                first[0]->from < first[-1]->from + kSeriesLifetime) {

@@ -186,9 +186,9 @@ bool hasFailedMajority(const MemberList& failed, const MemberList& servers, std:
 /// Sorts the servers into `alive` and `lost`, and counts the voters. `untagged` contains the failed
 /// and left nodes whose role is unknown.
 void countServers(const MemberList& servers, const MemberList& untagged,
-                  const std::vector<std::string>& hungNodes, ServerSet& set) {
-    const auto isRunning = [&hungNodes](const MemberStatus& server) {
-        return isRunningServer(server) && std::ranges::count(hungNodes, server.name()) == 0;
+                  const std::vector<std::string>& stoppedNodes, ServerSet& set) {
+    const auto isRunning = [&stoppedNodes](const MemberStatus& server) {
+        return isRunningServer(server) && std::ranges::count(stoppedNodes, server.name()) == 0;
     };
     std::set<std::string_view> runningIds;
     std::multiset<base::Instant> joinTimes;
@@ -223,6 +223,14 @@ void countServers(const MemberList& servers, const MemberList& untagged,
             failed.push_back(server);
             set.lost.emplace_back(server->name());
         }
+    }
+    for (const MemberStatus* server : left) {
+        if (server->isStartTimeEstimated() || !server->wasEverListed()) {
+            set.possibleVoters.emplace_back(server->name());
+        }
+    }
+    if (set.possibleVoters.size() < set.alive.size()) {
+        set.possibleVoters.clear();
     }
     set.expectedCount = std::max(set.expect, set.alive.size() + failed.size());
     std::size_t missing = set.expectedCount - set.alive.size() - failed.size();
@@ -345,20 +353,24 @@ std::map<std::string, MemberList> collectServers(const Observations& observed, P
 }
 
 void addServerSets(const Observations& observed, Pool& pool, bool isOnlyPool,
-                   const std::vector<std::string>& hungNodes) {
+                   const std::vector<std::string>& stoppedNodes) {
     const ClusterSnapshot& snapshot = observed.snapshot;
+    const bool awaitsContact = snapshot.memberIndex().counts.unknown > 0 &&
+                               observed.store.isAwaitingFirstContacts(snapshot.now());
+    pool.areServersCounted =
+        (snapshot.isOneShot() || snapshot.hasCompletedRound()) && !awaitsContact;
     MemberList untagged;
     for (const auto& [site, servers] : collectServers(observed, pool, isOnlyPool, untagged)) {
         ServerSet set;
         set.site = set.key = site;
-        countServers(servers, untagged, hungNodes, set);
+        countServers(servers, untagged, stoppedNodes, set);
         if (pool.hasOnlyServers && set.alive.empty() && set.voterCount == 0) {
             continue;  // The site was decommissioned.
         }
         pool.summary.datacenters.push_back(site);
         pool.summary.aliveServers += set.alive.size();
         pool.summary.expectedServers += set.expectedCount;
-        if (snapshot.isOneShot() || snapshot.hasCompletedRound()) {
+        if (pool.areServersCounted) {
             set.quorum = inferQuorum(snapshot, pool, set);
             pool.serverSets.push_back(std::move(set));
         }
@@ -424,7 +436,7 @@ void removeDuplicateServerSets(std::vector<Pool>& pools) {
 }  // namespace
 
 std::vector<Pool> findPools(const Observations& observed,
-                            const std::vector<std::string>& hungNodes) {
+                            const std::vector<std::string>& stoppedNodes) {
     std::vector<Pool> pools = groupResponders(observed);
     const std::size_t memberCount = observed.snapshot.memberCount();
     const VerdictCounts& counts = observed.snapshot.memberIndex().counts;
@@ -439,7 +451,7 @@ std::vector<Pool> findPools(const Observations& observed,
             }
         }
         if (pool.summary.hasServers) {
-            addServerSets(observed, pool, pools.size() == 1, hungNodes);
+            addServerSets(observed, pool, pools.size() == 1, stoppedNodes);
         }
     }
     std::stable_sort(pools.begin(), pools.end(), [](const Pool& a, const Pool& b) {
@@ -448,6 +460,14 @@ std::vector<Pool> findPools(const Observations& observed,
     mergeUnjoinedServers(pools);
     removeDuplicateServerSets(pools);
     return pools;
+}
+
+std::vector<std::string> listMissingServers(const ServerSet& set) {
+    std::vector<std::string> names = set.lost;
+    if (names.size() + set.untagged.size() + set.alive.size() <= set.expectedCount) {
+        names.insert(names.end(), set.untagged.begin(), set.untagged.end());
+    }
+    return names;
 }
 
 std::vector<Phrase> describeServers(const Pool& pool, const ServerSet& set) {

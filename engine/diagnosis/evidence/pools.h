@@ -36,6 +36,9 @@ struct ServerSet {
     std::vector<std::string> lost;
     /// The entries of `lost` whose graceful leave was observed. Raft no longer counts them.
     std::vector<std::string> left;
+    /// Names of the servers that had left before monitoring began, if they are so many that there
+    /// is no quorum unless Raft has removed them. A forced leave does not remove a voter.
+    std::vector<std::string> possibleVoters;
     /// Nodes that may be the remaining missing servers. Serf lists them without tags.
     std::vector<std::string> untagged;
     /// Names of the running servers of this site that have not joined the pool.
@@ -76,12 +79,16 @@ struct Pool {
     /// A set that is visible in both a LAN and a WAN pool belongs to the LAN pool. Empty until all
     /// nodes have been polled.
     std::vector<ServerSet> serverSets;
+    bool areServersCounted = false;
 };
 
-/// Returns the pools of the responding nodes, largest first. The servers among `hungNodes`
+/// Returns the pools of the responding nodes, largest first. The servers among `stoppedNodes`
 /// count as lost even while their peers list them as alive.
 std::vector<Pool> findPools(const Observations& observed,
-                            const std::vector<std::string>& hungNodes);
+                            const std::vector<std::string>& stoppedNodes);
+
+/// Returns the lost servers. The untagged nodes count only if there is no other candidate.
+std::vector<std::string> listMissingServers(const ServerSet& set);
 
 /// Returns the evidence lines about the servers and the announced leader.
 std::vector<base::Phrase> describeServers(const Pool& pool, const ServerSet& set);

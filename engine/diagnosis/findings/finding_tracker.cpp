@@ -8,6 +8,7 @@
 #include "engine/diagnosis/findings/match_summary.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/rules/registry.h"
+#include "engine/diagnosis/rules/transitions.h"
 #include "engine/wire/checksum.h"
 
 namespace swimscope::diagnosis {
@@ -21,29 +22,69 @@ std::string hashToFindingId(const std::string& key) {
 }
 
 /// Returns how long a finding must be without a match before that shows that its cause is gone.
-base::Duration findResamplingTime(const TrackedFinding& tracked) {
+base::Duration findRecoveryTime(const TrackedFinding& tracked) {
     const Rule& rule = findRule(tracked.finding.cause);
-    if (rule.kind == RuleKind::Access) {
-        return {};
-    }
-    // After an interruption, one poll round shows only the faults that change the member lists.
-    if (rule.isSporadic || isClusterWide(tracked.finding) ||
-        (tracked.isUnconfirmed && rule.kind != RuleKind::Symptom &&
-         !rule.explains.has(Fact::Reaped))) {
-        return kSporadicSampleTime;
-    }
-    // Indirect probes are repeated once per round, but member lists show a merge at once.
-    const bool dependsOnProbes = std::ranges::count(rule.probes, Probe::IndirectProbes) > 0 &&
-                                 (tracked.isUnconfirmed || !tracked.symptoms.has(Fact::Missing));
-    const bool needsRound = rule.kind == RuleKind::Symptom || dependsOnProbes;
-    return needsRound ? kPollRoundTime : base::Duration();
+    const bool needsSamples = isClusterWide(tracked.finding) ||
+                              (tracked.isUnconfirmed && rule.detection == Detection::Sampled &&
+                               rule.kind != RuleKind::Symptom);
+    return needsSamples ? kSporadicSampleTime : rule.recoveryTime;
 }
 
 /// Returns true if the finding's cause makes nodes fail or results from failed nodes.
-bool canReportOutage(const Finding& finding) {
+bool canReportFailedNodes(const Finding& finding) {
     const Rule& rule = findRule(finding.cause);
-    return rule.kind == RuleKind::Impact ||
-           (rule.kind != RuleKind::Access && rule.explains.has(Fact::FetchFailed));
+    return rule.kind == RuleKind::Impact || rule.effect == NodeEffect::Silence;
+}
+
+/// Returns the margin of the start `since` of `match`, if its evidence has this kind of detection.
+base::Duration findStartMargin(const FindingTracker::Context& context, const Match& match,
+                               base::Instant since, Detection detection) {
+    // This host's access fails when the gap begins.
+    if (isAccessFault(match.finding)) {
+        const base::Duration margin = context.periods.findStartMargin(since, {});
+        return margin == kUnboundedMargin ? margin : base::Duration();
+    }
+    base::Duration detectionTime = kCheckDuration;
+    if (detection == Detection::Sampled) {
+        const auto nodeCount =
+            static_cast<std::int64_t>(context.conditions.observations().snapshot.memberCount());
+        detectionTime = kSamplingTime + nodeCount * kSamplingTimePerNode;
+    }
+    if (!context.periods.isAfterGap(since, detectionTime)) {
+        const std::vector<std::string>& culprits = match.finding.nodes;
+        const auto wasObserved = [&](const std::string& node) {
+            return context.conditions.wasSeenToFail(node, since);
+        };
+        if (match.finding.startMargin == kUnboundedMargin) {
+            return kUnboundedMargin;
+        }
+        if (detection == Detection::Prompt && !culprits.empty() &&
+            std::ranges::all_of(culprits, wasObserved)) {
+            return {};
+        }
+    }
+    return context.periods.findStartMargin(since, detectionTime);
+}
+
+/// Lowers a match that may still be routine operation; see Match::routineTime.
+void applyRoutineTime(const FindingTracker::Context& context, Match& match) {
+    Finding& finding = match.finding;
+    if (context.now >= finding.since + match.routineTime || match.routineTime == base::Duration()) {
+        return;
+    }
+    if (findStartMargin(context, match, finding.since, findRule(finding.cause).detection) ==
+        base::Duration()) {
+        match.isTentative = true;
+        return;
+    }
+    finding.severity = Severity::Info;
+    finding.evidence.insert(finding.evidence.begin(),
+                            phrase("The start was not observed. The condition is routine for {0}, "
+                                   "and a fault if it lasts longer.",
+                                   formatDuration(match.routineTime)));
+    finding.advice = phrase(
+        "Check whether the condition lasts for {0} more (CLI: status --watch 5s). If it does: {1}",
+        formatDuration(match.routineTime), finding.advice);
 }
 
 bool isUnlocatedLoss(const Match& match) {
@@ -54,8 +95,7 @@ bool isUnlocatedLoss(const Match& match) {
 bool isNewPeak(const Finding& finding, const Finding& peak) {
     const bool isSameCause = finding.cause == peak.cause;
     const auto rank = [isSameCause](const Finding& each) {
-        return std::tuple(!isUnexplained(each), each.severity, each.cause == CauseCode::NoQuorum,
-                          isSameCause ? each.culpritCount : 0);
+        return std::tuple(!isUnexplained(each), each.severity, isSameCause ? each.nodes.size() : 0);
     };
     return peak.text.empty() || rank(finding) >= rank(peak);
 }
@@ -75,9 +115,10 @@ Phrase describeRecovery(const TrackedFinding& tracked, NodeCondition worst) {
 bool hasVisibleChange(const Finding& a, const Finding& b) {
     const auto visible = [](const Finding& each) {
         return std::tie(each.state, each.cause, each.severity, each.relatedCauses, each.text,
-                        each.candidates, each.advice, each.isAcknowledged, each.stages);
+                        each.candidates, each.advice, each.isAcknowledged, each.stages, each.nodes,
+                        each.startMargin);
     };
-    return visible(a) != visible(b) || !std::ranges::equal(culpritsOf(a), culpritsOf(b));
+    return visible(a) != visible(b);
 }
 
 }  // namespace
@@ -90,6 +131,9 @@ void FindingTracker::update(const Context& context, std::vector<Match> matches) 
     std::erase_if(m_findings, [now](const TrackedFinding& tracked) {
         return tracked.finding.until && now > *tracked.finding.until + kRelapseWindow;
     });
+    for (Match& match : matches) {
+        applyRoutineTime(context, match);
+    }
     if (isTroubleWidespread(matches, context.conditions)) {
         m_widespreadAt = now;
     }
@@ -129,7 +173,7 @@ void FindingTracker::update(const Context& context, std::vector<Match> matches) 
                                       ? phrase("Raised to critical")
                                       : phrase("Lowered to a warning"));
         }
-        emitEvent(context, before[i], tracked.finding);
+        emitEvent(context, before[i], tracked);
     }
     std::erase_if(m_pending, [now](const auto& entry) {
         return now > entry.second.matchedAt + kRevisionTime;
@@ -198,7 +242,7 @@ FindingTracker::Assignment FindingTracker::assignMatches(const Context& context,
             match->isTentative = false;
         }
         assignment[*owner].push_back(match);
-        for (const std::string& node : culpritsOf(match->finding)) {
+        for (const std::string& node : match->finding.nodes) {
             m_pending.erase(node);
         }
     }
@@ -227,16 +271,16 @@ FindingTracker::PendingSymptom FindingTracker::addPending(base::Instant now, con
     const Rule& rule = findRule(finding.cause);
     const PendingSymptom current{std::min(finding.since, now), now, now, finding.text};
     PendingSymptom first = current;
-    if (rule.explains.isEmpty() || rule.kind == RuleKind::Access) {
+    if (rule.effect == NodeEffect::None) {
         return first;
     }
-    for (const std::string& node : isAboutOneNode(match) ? culpritsOf(finding) : finding.nodes) {
+    for (const std::string& node : isAboutOneNode(match) ? finding.nodes : match.involved) {
         const auto known = m_pending.find(node);
         if (known != m_pending.end() && known->second.firstMatchedAt <= first.firstMatchedAt) {
             first = known->second;
         }
     }
-    for (const std::string& node : culpritsOf(finding)) {
+    for (const std::string& node : finding.nodes) {
         if (m_pending.size() < kMaxTracked) {
             m_pending.try_emplace(node, current).first->second.matchedAt = now;
         }
@@ -247,9 +291,11 @@ FindingTracker::PendingSymptom FindingTracker::addPending(base::Instant now, con
 
 void FindingTracker::addFinding(const Context& context, const Match& match,
                                 const PendingSymptom& first) {
+    const base::Instant since =
+        isAccessFault(match.finding) ? first.since : context.periods.findLatestStart(first.since);
     const auto start = std::chrono::floor<std::chrono::seconds>(
-        context.wallTime.time_since_epoch() - (context.now - first.since));
-    const std::vector<std::string>& nodes = match.finding.nodes;
+        context.wallTime.time_since_epoch() - (context.now - since));
+    const std::vector<std::string>& nodes = match.involved;
     std::string id = std::to_string(start.count()) + (nodes.empty() ? "" : nodes.front());
     do {
         id = hashToFindingId(id);
@@ -257,12 +303,13 @@ void FindingTracker::addFinding(const Context& context, const Match& match,
 
     TrackedFinding& tracked = m_findings.emplace_back();
     tracked.finding.id = std::move(id);
-    tracked.finding.since = first.since;
-    tracked.finding.isStartTimeEstimated = match.finding.isStartTimeEstimated;
+    tracked.finding.since = since;
+    tracked.promptStartMargin = findStartMargin(context, match, since, Detection::Prompt);
+    tracked.sampledStartMargin = findStartMargin(context, match, since, Detection::Sampled);
     if (first.text != match.finding.text) {
-        tracked.addStage(first.since, first.text);
-    } else if (context.now > first.since + kPollRoundTime) {
-        tracked.addStage(first.since, phrase("First symptom"));
+        tracked.addStage(since, first.text);
+    } else if (context.now > since + kPollRoundTime) {
+        tracked.addStage(since, phrase("First symptom"));
     }
     // Later matches of this update are related to this preliminary description.
     tracked.describe(match);
@@ -278,27 +325,17 @@ bool FindingTracker::canLead(const Context& context, const TrackedFinding& track
                isClusterWide(match->finding) == isClusterWide(current);
     };
     const base::Duration absence = observedTimeSince(tracked.matchedAt, context.now);
-    // A flapping node is isolated for seconds at a time, so only a lasting state replaces the
-    // other.
-    const auto isChange = [&](CauseCode from, CauseCode to) {
-        return !current.until && current.cause == from && next.cause == to;
-    };
-    if (isChange(CauseCode::Flapping, CauseCode::Isolated) && current.culpritCount == 1) {
-        return absence >= kRevisionTime;
-    }
-    if (isChange(CauseCode::Isolated, CauseCode::Flapping)) {
-        return absence >= kPollRoundTime;
-    }
-    // A node that returns is cut off until its peers reconnect, which Serf tries every 30 seconds.
-    if (isChange(CauseCode::Dead, CauseCode::Isolated) ||
-        isChange(CauseCode::Hung, CauseCode::Isolated)) {
-        return absence >= kSeparationEcho;
+    for (const Transition& transition : kTransitions) {
+        if (!current.until && current.cause == transition.from && next.cause == transition.to &&
+            (!transition.needsSingleCulprit || current.nodes.size() == 1)) {
+            return absence >= transition.delay;
+        }
     }
     if (current.until || isUnexplained(current) || isClusterWide(next) ||
         std::ranges::any_of(matches, hasCurrentCause)) {
         return true;
     }
-    const bool isLeadGone = absence >= std::max(kRevisionTime, findResamplingTime(tracked));
+    const bool isLeadGone = absence >= std::max(kRevisionTime, findRecoveryTime(tracked));
     if (!isUnexplained(next)) {
         const bool hasWorsened =
             next.severity > current.severity || lead.symptoms.has(Fact::FetchFailed) ||
@@ -318,15 +355,16 @@ bool FindingTracker::canLead(const Context& context, const TrackedFinding& track
 void FindingTracker::recover(const Context& context, TrackedFinding& tracked,
                              bool hasSymptoms) const {
     const base::Instant now = context.now;
+    const base::Instant observedSince = m_observedSince.value_or(now);
     Finding& finding = tracked.finding;
     if (const TrackedFinding* successor = hasSymptoms ? nullptr : findSuccessor(context, tracked)) {
-        tracked.resolve(phrase("Continued in another finding: {0}", successor->finding.text));
+        tracked.resolve(phrase("Continued in another finding: {0}", successor->finding.text),
+                        observedSince);
         return;
     }
     const base::Duration absence = observedTimeSince(tracked.matchedAt, now);
-    const Rule& rule = findRule(finding.cause);
-    const bool affectsNodes = finding.severity != Severity::Info && !rule.explains.isEmpty() &&
-                              rule.kind != RuleKind::Access;
+    const bool affectsNodes =
+        finding.severity != Severity::Info && findRule(finding.cause).effect != NodeEffect::None;
     const NodeCondition worst = affectsNodes && absence < kMaxConvergenceTime
                                     ? findWorstCondition(context, tracked)
                                     : NodeCondition::Settled;
@@ -334,18 +372,19 @@ void FindingTracker::recover(const Context& context, TrackedFinding& tracked,
         tracked.troubleAt = now;
     }
     if (finding.state == FindingState::Active) {
-        const base::Duration resamplingTime = findResamplingTime(tracked);
-        if (absence < resamplingTime || worst >= NodeCondition::Silent) {
+        const base::Duration recoveryTime = findRecoveryTime(tracked);
+        if (absence < recoveryTime || worst >= NodeCondition::Silent) {
             return;
         }
         const bool isGone = worst == NodeCondition::Gone && !hasSymptoms &&
                             tracked.symptoms.hasAny(kNoContactSymptoms);
         if (isGone || finding.severity == Severity::Info) {
             tracked.resolve(isGone ? phrase("No longer a member: left, replaced or reaped")
-                                   : describeRecovery(tracked, worst));
+                                   : describeRecovery(tracked, worst),
+                            observedSince);
             return;
         }
-        tracked.beginRecovery(tracked.isUnconfirmed ? tracked.matchedAt : now - resamplingTime,
+        tracked.beginRecovery(tracked.isUnconfirmed ? tracked.matchedAt : now - recoveryTime,
                               describeRecovery(tracked, worst));
     }
     // A fault that has returned before, or whose cause is unknown, may be intermittent.
@@ -357,23 +396,24 @@ void FindingTracker::recover(const Context& context, TrackedFinding& tracked,
         observedTimeSince(tracked.troubleAt, now) >= settleTime) {
         const bool hadEffects = tracked.troubleAt > finding.since + finding.stages.back().offset &&
                                 absence < kMaxConvergenceTime;
-        tracked.resolve(hadEffects ? phrase("Listed as alive by all peers")
-                                   : finding.stages.back().text);
+        tracked.resolve(
+            hadEffects ? phrase("Listed as alive by all peers") : finding.stages.back().text,
+            observedSince);
     }
 }
 
 NodeCondition FindingTracker::findWorstCondition(const Context& context,
                                                  const TrackedFinding& tracked) const {
     NodeCondition worst = NodeCondition::Gone;
-    for (const std::string& node : tracked.nodes) {
+    for (const std::string& node : tracked.involved) {
         const NodeCondition condition = context.conditions.of(node);
         const auto accountsForNode = [&](const TrackedFinding& other) {
-            if (other.matchedAt != context.now || &other == &tracked) {
+            if (other.matchedAt != context.now || &other == &tracked || isOutage(other.finding)) {
                 return false;
             }
             // A silent node without a cause may be the beginning of an outage of this host.
             return condition == NodeCondition::Disputed
-                       ? other.nodes.contains(node) && other.symptoms.hasAny(kNoContactSymptoms)
+                       ? other.involved.contains(node) && other.symptoms.hasAny(kNoContactSymptoms)
                        : other.culprits.contains(node) &&
                              (condition == NodeCondition::Down || !isUnexplained(other.finding));
         };
@@ -387,16 +427,25 @@ NodeCondition FindingTracker::findWorstCondition(const Context& context,
 
 const TrackedFinding* FindingTracker::findSuccessor(const Context& context,
                                                     const TrackedFinding& tracked) const {
-    if (!tracked.finding.isAlarm() || tracked.symptoms.isEmpty() ||
-        isAccessFault(tracked.finding)) {
+    if (!tracked.finding.isAlarm() || isAccessFault(tracked.finding)) {
         return nullptr;
     }
+    const auto takesOver = [&tracked](const TrackedFinding& other) {
+        if (tracked.symptoms.isEmpty()) {
+            return isOutage(other.finding) &&
+                   findRule(tracked.finding.cause).kind == RuleKind::Impact;
+        }
+        if (!isUnexplained(tracked.finding) || isUnexplained(other.finding)) {
+            return isClusterWide(other.finding);
+        }
+        const bool absorbsAll = findRule(other.finding.cause).effect == NodeEffect::Silence &&
+                                std::ranges::includes(other.culprits, tracked.culprits);
+        return absorbsAll || isClusterWide(other.finding) ||
+               other.symptoms.hasAny(tracked.symptoms);
+    };
     for (const TrackedFinding& other : m_findings) {
-        const bool explains = isClusterWide(other.finding) ||
-                              (isUnexplained(tracked.finding) && !isUnexplained(other.finding) &&
-                               other.symptoms.hasAny(tracked.symptoms));
-        if (explains && other.matchedAt == context.now && &other != &tracked &&
-            std::ranges::includes(other.nodes, tracked.culprits)) {
+        if (other.matchedAt == context.now && &other != &tracked && takesOver(other) &&
+            std::ranges::includes(other.involved, tracked.culprits)) {
             return &other;
         }
     }
@@ -412,12 +461,17 @@ void FindingTracker::applyImpact(const Context& context) {
     const auto isDown = [&](const auto& node) {
         return conditions.of(node) == NodeCondition::Down;
     };
-    bool isOutageUnreported =
-        !m_findings.empty() && 3 * conditions.downCount() > conditions.nodeCount();
+    const auto isCriticalOutage = [](const TrackedFinding& tracked) {
+        return isOutage(tracked.finding) && tracked.finding.isAlarm() &&
+               tracked.finding.severity == Severity::Critical;
+    };
+    bool isOutageUnreported = !m_findings.empty() &&
+                              std::ranges::none_of(m_findings, isCriticalOutage) &&
+                              3 * conditions.downCount() > conditions.nodeCount();
     for (auto tracked = m_findings.rbegin(); tracked != m_findings.rend(); ++tracked) {
         Finding& finding = tracked->finding;
         const bool reportsOutage = isOutageUnreported && finding.isAlarm() &&
-                                   canReportOutage(finding) &&
+                                   canReportFailedNodes(finding) &&
                                    std::ranges::any_of(tracked->culprits, isDown);
         isOutageUnreported = isOutageUnreported && !reportsOutage;
         if (!finding.isAlarm() || tracked->matchedAt != context.now) {
@@ -427,7 +481,7 @@ void FindingTracker::applyImpact(const Context& context) {
             finding.evidence.insert(finding.evidence.begin(),
                                     phrase("More than a third of the nodes are down: {0} of {1}",
                                            conditions.downCount(), conditions.nodeCount()));
-            finding.evidence.resize(std::min(finding.evidence.size(), kMaxEvidenceLines));
+            tracked->limitEvidence();
         }
         if (reportsOutage || finding.severity == Severity::Critical) {
             tracked->criticalAt = context.now;
@@ -439,7 +493,8 @@ void FindingTracker::applyImpact(const Context& context) {
 }
 
 void FindingTracker::emitEvent(const Context& context, const Finding& before,
-                               const Finding& after) {
+                               const TrackedFinding& tracked) {
+    const Finding& after = tracked.finding;
     if (!hasVisibleChange(before, after)) {
         return;
     }
@@ -449,17 +504,19 @@ void FindingTracker::emitEvent(const Context& context, const Finding& before,
     } else if (before.until || before.state == FindingState::Pending) {
         event.kind = FindingEvent::Kind::Began;
     }
-    if (after.state == FindingState::Active && !after.nodes.empty()) {
-        event.trace = context.conditions.trace(after.nodes.front());
+    if (after.state == FindingState::Active && !tracked.involved.empty()) {
+        event.trace = context.conditions.trace(after.nodes.empty() ? *tracked.involved.begin()
+                                                                   : after.nodes.front());
     }
     m_events.push_back(std::move(event));
 }
 
-void FindingTracker::restore(Finding finding, base::Instant observedUntil) {
+void FindingTracker::restore(Finding finding, base::Instant observedUntil,
+                             const std::vector<std::string>& members) {
     const auto hasSameId = [&finding](auto& tracked) { return tracked.finding.id == finding.id; };
     // Without its rule, a finding can be neither confirmed nor resolved.
-    if (finding.id.empty() || finding.cause == CauseCode::Unknown ||
-        m_findings.size() >= kMaxFindings || std::ranges::any_of(m_findings, hasSameId)) {
+    if (finding.id.empty() || !hasRule(finding.cause) || m_findings.size() >= kMaxFindings ||
+        std::ranges::any_of(m_findings, hasSameId)) {
         return;
     }
     const std::vector<FindingStage> stages = std::exchange(finding.stages, {});
@@ -468,7 +525,9 @@ void FindingTracker::restore(Finding finding, base::Instant observedUntil) {
         finding.state = FindingState::Active;
     }
     TrackedFinding tracked{finding};
-    tracked.describe({finding, findRule(finding.cause).explains});
+    tracked.promptStartMargin = tracked.sampledStartMargin = finding.startMargin;
+    tracked.describe({finding, finding.nodes.empty() ? members : finding.nodes,
+                      findRule(finding.cause).explains});
     tracked.matchedAt = std::max(observedUntil, finding.since);
     tracked.troubleAt = tracked.matchedAt;
     tracked.isUnconfirmed = true;
@@ -500,16 +559,23 @@ void FindingTracker::interrupt() {
 }
 
 std::vector<Finding> FindingTracker::findings() const {
-    std::vector<Finding> open;
+    std::vector<const TrackedFinding*> open;
     for (const TrackedFinding& tracked : m_findings) {
         if (!tracked.finding.until) {
-            open.push_back(tracked.finding);
+            open.push_back(&tracked);
         }
     }
-    std::ranges::stable_sort(open, std::greater(), [](const Finding& finding) {
-        return std::tuple(finding.isAlarm(), finding.severity, finding.nodes.size(), finding.since);
+    std::ranges::stable_sort(open, std::greater(), [](const TrackedFinding* tracked) {
+        const Finding& finding = tracked->finding;
+        return std::tuple(finding.isAlarm(), finding.severity, isOutage(finding),
+                          tracked->involved.size(), finding.since);
     });
-    return open;
+    std::vector<Finding> sorted;
+    sorted.reserve(open.size());
+    for (const TrackedFinding* tracked : open) {
+        sorted.push_back(tracked->finding);
+    }
+    return sorted;
 }
 
 std::vector<std::string> FindingTracker::pendingNodes(base::Instant now) const {

@@ -9,12 +9,15 @@
 
 #include "engine/base/time.h"
 #include "engine/diagnosis/findings/node_conditions.h"
+#include "engine/diagnosis/findings/observation_periods.h"
+#include "engine/diagnosis/findings/relation.h"
 #include "engine/diagnosis/findings/tracked_finding.h"
 #include "engine/diagnosis/rules/match.h"
 
 namespace swimscope::diagnosis {
 
-/// Turns the matches of successive evaluations into one finding per fault.
+/// Turns the matches of successive evaluations into one finding per fault, and one per outage of
+/// the service. It reads the properties that each Rule declares, and names no cause.
 ///
 /// Terms. A *match* is the result of one rule in one evaluation. It states a *cause* or only a
 /// *symptom*. The *culprits* of a match or finding are the nodes at fault. The *lead* of a finding
@@ -29,8 +32,8 @@ namespace swimscope::diagnosis {
 ///  - Pending: a tentative match belongs to no finding. Nothing is reported, because most
 ///    suspicions are refuted. The match becomes a finding when it is no longer tentative, or after
 ///    kMaxConvergenceTime. The finding then starts at the first symptom.
-///  - Active: the lead's rule matches, or its absence proves nothing yet. That is the case until
-///    its evidence has been sampled again, and while an affected node does not respond.
+///  - Active: the lead's rule matches, or its absence proves nothing yet. That is the case for
+///    Rule::recoveryTime, and while an involved node does not respond.
 ///  - Recovering: the lead is gone. Remaining symptoms are effects of the fault and do not change
 ///    the title, unless they last for kMaxConvergenceTime.
 ///  - Resolved: the affected nodes have responded and the member lists have agreed for kSettleTime.
@@ -43,15 +46,21 @@ namespace swimscope::diagnosis {
 ///     continues with its cause.
 ///  2. A cause replaces the lead at once if it has higher rule precedence, shows that the fault has
 ///     worsened, or was stated before. Any other cause waits until the lead has been absent for
-///     kRevisionTime, because a fault that is ending briefly resembles smaller faults.
+///     kRevisionTime, because a fault that is ending briefly resembles smaller faults. An
+///     entry in kTransitions overrides this rule.
 ///  3. Loss of observation is not a fault of the cluster. Without full Visibility, and while
 ///     Swimscope is suspended or not running, no finding recovers or ends. A finding that does not
-///     match again afterward has an estimated end. During an outage of this host, and until the
-///     polls that failed in it have been repeated, only the matches about this host count.
+///     match again afterward ended at some time in the gap. During an outage of this host, and
+///     until the polls that failed in it have been repeated, only the matches about this host
+///     count.
 ///  4. Severity follows impact. If more than a third of the nodes are down, the newest finding
-///     about such nodes is critical. Only the newest is raised, so that there is one new alert.
+///     about such nodes is critical, unless an outage already is. Only the newest is raised, so
+///     that there is one new alert.
 ///     A finding stays critical for kMinCriticalTime, because each change restarts an alert.
 ///  5. While trouble is widespread, the matches about single nodes count as one match.
+///  6. A start is exact only if the cluster had been observed for long enough to show the fault
+///     (Rule::detection), or its culprits were seen to fail. Otherwise it lies in the last gap, or
+///     before monitoring began.
 ///
 /// Invariants, which checkInvariants() tests:
 ///  - There are at most kMaxFindings findings, and their IDs are distinct and not empty.
@@ -77,13 +86,16 @@ public:
         base::WallTime wallTime;
         Visibility visibility;
         const NodeConditions& conditions;
+        const ObservationPeriods& periods;
     };
 
     /// Applies the matches of one evaluation, which are in order of rule precedence.
     void update(const Context& context, std::vector<Match> matches);
     /// Adds an unresolved finding of an earlier run, which was last observed at `observedUntil`.
-    /// `finding` is untrusted. It is ignored if its ID is empty or known.
-    void restore(Finding finding, base::Instant observedUntil);
+    /// `finding` is untrusted. It is ignored if its ID is empty or known. A finding without a
+    /// culprit is assumed to involve all `members`.
+    void restore(Finding finding, base::Instant observedUntil,
+                 const std::vector<std::string>& members);
     /// Records that observation was interrupted since the last update.
     void interrupt();
 
@@ -129,7 +141,7 @@ private:
     /// Returns for how long the cluster has been observed since `time`.
     base::Duration observedTimeSince(base::Instant time, base::Instant now) const;
     void applyImpact(const Context& context);
-    void emitEvent(const Context& context, const Finding& before, const Finding& after);
+    void emitEvent(const Context& context, const Finding& before, const TrackedFinding& tracked);
 
     /// In order of creation. Includes the resolved findings that can still be reopened.
     std::vector<TrackedFinding> m_findings;

@@ -5,7 +5,10 @@
 #include <set>
 #include <tuple>
 
+#include "engine/diagnosis/findings/tracked_finding.h"
+#include "engine/diagnosis/rules/network/group_text.h"
 #include "engine/diagnosis/rules/registry.h"
+#include "engine/diagnosis/rules/transitions.h"
 
 namespace swimscope::diagnosis {
 
@@ -15,45 +18,127 @@ constexpr std::string_view kClusterWideSubject = "whole cluster";
 /// More nodes than one faulty node can keep suspected at one probe per second.
 constexpr std::size_t kMassSuspicionCount = 60;
 
-/// Sets the title and advice of several nodes with the same condition as that of `lead`.
-void describeNodeGroup(const Finding& lead, const std::vector<std::string>& nodes,
-                       const NodeConditions& conditions, FindingBuilder& summary) {
-    const std::string trait = conditions.findCommonTrait(nodes);
-    const Phrase names = trait.empty() ? formatList(nodes, 3)
-                                       : phrase("{0} (all of {1})", formatList(nodes, 2), trait);
-    if (const auto& title = findRule(lead.cause).groupTitle) {
-        summary.text(phrase(*title, nodes.size(), names));
-    } else {
-        summary.text(plural(nodes.size() - 1, "{0} (and {1} more node)", "{0} (and {1} more nodes)",
-                            lead.text, nodes.size() - 1));
+/// The nodes that have the condition of the leading match.
+struct NodeGroup {
+    /// The culprits of the leading match come first.
+    std::vector<std::string> names;
+    /// The titles of the matches that confirm the condition.
+    std::vector<Phrase> titles;
+    std::vector<std::string> unverified;
+    Facts symptoms;
+};
+
+NodeGroup collectNodeGroup(const Match& lead, const std::vector<const Match*>& others,
+                           const NodeConditions& conditions) {
+    NodeGroup group{lead.finding.nodes, {lead.finding.text}, {}, lead.symptoms};
+    if (!isAboutOneNode(lead)) {
+        return group;
     }
-    summary.advice(phrase("Check what {0} have in common, and start with {1}. {2}", names,
-                          nodes.front(), lead.advice));
+    std::set<std::string> peers;
+    for (const Match* other : others) {
+        const Finding& finding = other->finding;
+        if (finding.cause == lead.finding.cause && isAboutOneNode(*other) &&
+            finding.subject != lead.finding.subject && peers.insert(finding.subject).second) {
+            group.titles.push_back(finding.text);
+            group.symptoms = group.symptoms | other->symptoms;
+        }
+    }
+    for (const Match* other : others) {
+        if (!awaitsVerification(other->finding, lead.finding.cause, conditions)) {
+            continue;
+        }
+        for (const std::string& node : other->finding.nodes) {
+            if (conditions.of(node) == NodeCondition::Down && node != lead.finding.subject &&
+                peers.insert(node).second) {
+                group.unverified.push_back(node);
+            }
+        }
+    }
+    group.names.insert(group.names.end(), peers.begin(), peers.end());
+    return group;
+}
+
+/// Sets the title and advice of several nodes with the same condition as that of `lead`.
+void describeNodeGroup(const Finding& lead, const NodeGroup& group,
+                       const NodeConditions& conditions, Finding& summary) {
+    const std::vector<std::string>& nodes = group.names;
+    const std::optional<CommonTrait> trait = findCommonTrait(conditions.observations(), nodes);
+    if (const auto& title = findRule(lead.cause).groupTitle) {
+        summary.text = phrase(*title, nodes.size(), formatNodeGroup(nodes, trait));
+    } else {
+        summary.text = plural(nodes.size() - 1, "{0} (and {1} more node)",
+                              "{0} (and {1} more nodes)", lead.text, nodes.size() - 1);
+    }
+    summary.advice = trait ? phrase(
+                                 "Check the power, network and recent changes that the nodes of "
+                                 "{0} share, and start with {1}.",
+                                 trait->name, nodes.front())
+                           : phrase("Check what {0} have in common, and start with {1}.",
+                                    formatList(nodes, 3), nodes.front());
+    // The advice for a confirmed cause could harm a node that is not verified.
+    if (group.unverified.empty()) {
+        summary.advice = phrase("{0} {1}", summary.advice, lead.advice);
+    } else {
+        summary.advisesRemoval = false;
+    }
+}
+
+/// Returns the lines that name the nodes of a group and state how their condition is known.
+std::vector<Phrase> listGroupEvidence(const NodeGroup& group) {
+    if (group.names.size() == 2 && group.unverified.empty()) {
+        return group.titles;
+    }
+    std::vector<Phrase> lines{phrase("Affected nodes: {0}", formatList(group.names, 12)),
+                              phrase("For example: {0}", group.titles.front())};
+    if (!group.unverified.empty()) {
+        lines.push_back(
+            phrase("{0} of {1} nodes are marked dead by their peers, but not verified yet",
+                   group.unverified.size(), group.names.size()));
+    }
+    return lines;
+}
+
+/// Returns the titles of the symptoms in `others`, followed by the evidence of the other causes.
+std::vector<Phrase> listSecondaryEvidence(const Match& lead,
+                                          const std::vector<const Match*>& others) {
+    std::vector<Phrase> lines;
+    for (const Match* other : others) {
+        if (other->finding.cause == lead.finding.cause || isSymptom(other->finding.cause)) {
+            lines.push_back(other->finding.text);
+        }
+    }
+    for (const Match* other : others) {
+        if (other->finding.cause != lead.finding.cause) {
+            lines.insert(lines.end(), other->finding.evidence.begin(),
+                         other->finding.evidence.end());
+        }
+    }
+    return lines;
 }
 
 /// Returns true if overload or an unreliable network can produce the match.
 bool isSignOfInstability(const Match& match, const NodeConditions& conditions) {
-    using enum CauseCode::Builtin;
-    constexpr CauseCode kCauses[] = {Stalls,   SlowNode,     PacketLoss,  Hung,
-                                     Isolated, LinkOneWay,   LinkBroken,  FalseSuspicions,
-                                     Flapping, Unresponsive, Unreachable, Suspected};
-    return std::ranges::count(kCauses, match.finding.cause) > 0 &&
-           !match.symptoms.hasAny({Fact::Reaped, Fact::PortClosed}) &&
-           !match.finding.nodes.empty() &&
-           conditions.of(match.finding.nodes.front()) != NodeCondition::Gone;
+    return findRule(match.finding.cause).overloadSign != OverloadSign::No &&
+           !match.symptoms.hasAny({Fact::Reaped, Fact::PortClosed}) && !match.involved.empty() &&
+           conditions.of(match.involved.front()) != NodeCondition::Gone;
 }
 
 }  // namespace
 
+bool awaitsVerification(const Finding& symptom, CauseCode cause, const NodeConditions& conditions) {
+    return !symptom.candidates.empty() && symptom.candidates.front().cause == cause &&
+           std::ranges::all_of(symptom.nodes, [&](const std::string& node) {
+               return conditions.isUnverified(node);
+           });
+}
+
 const Match* findLeadingMatch(const std::vector<const Match*>& matches) {
     const auto rank = [](const Match* match) {
         const Finding& finding = match->finding;
-        // A count of nodes and a failed poll are the least informative matches.
-        return std::tuple(match->isTentative, finding.cause == CauseCode::TooFewNodes,
-                          isSymptom(finding.cause) && !isClusterWide(finding),
-                          -static_cast<int>(finding.severity),
-                          finding.cause == CauseCode::Unreachable, finding.cause,
-                          std::string_view(finding.subject));
+        const bool isVague = findRule(finding.cause).isVague;
+        return std::tuple(match->isTentative, isVague && !isSymptom(finding.cause),
+                          isUnexplained(finding), -static_cast<int>(finding.severity), isVague,
+                          finding.cause, std::string_view(finding.subject));
     };
     const auto best = std::ranges::min_element(matches, {}, rank);
     return best == matches.end() || (*best)->isTentative ? nullptr : *best;
@@ -61,71 +146,60 @@ const Match* findLeadingMatch(const std::vector<const Match*>& matches) {
 
 Match summarizeMatches(const Match& lead, const std::vector<const Match*>& matches,
                        const NodeConditions& conditions) {
-    Finding frame = lead.finding;
-    frame.nodes.resize(frame.culpritCount);
-    frame.evidence.clear();
-    std::vector<std::string> group = frame.nodes;
-    std::vector<const Match*> others;
-    Facts symptoms = lead.symptoms;
-    for (const Match* match : matches) {
-        const CauseCode cause = match->finding.cause;
-        if (match == &lead || match->isTentative) {
-            continue;
-        }
-        others.push_back(match);
-        if (cause == frame.cause && isAboutOneNode(lead) && isAboutOneNode(*match) &&
-            match->finding.subject != frame.subject) {
-            group.push_back(match->finding.subject);
-            symptoms = symptoms | match->symptoms;
-        } else if (cause != frame.cause && std::ranges::count(frame.relatedCauses, cause) == 0) {
-            frame.relatedCauses.push_back(cause);
-        }
+    std::vector<const Match*> others = matches;
+    std::erase_if(others,
+                  [&lead](const Match* match) { return match == &lead || match->isTentative; });
+    const NodeGroup group = collectNodeGroup(lead, others, conditions);
+    const bool isGroup = group.names.size() > lead.finding.nodes.size();
+
+    Match frame = lead;
+    frame.symptoms = group.symptoms;
+    frame.finding.evidence.clear();
+    std::set<CauseCode> related;
+    for (const Match* other : others) {
+        related.insert(other->finding.cause);
     }
-    std::ranges::sort(frame.relatedCauses);
+    related.erase(lead.finding.cause);
+    frame.finding.relatedCauses.assign(related.begin(), related.end());
+    if (isGroup) {
+        describeNodeGroup(lead.finding, group, conditions, frame.finding);
+    }
+
     FindingBuilder summary(std::move(frame));
-    if (group.size() > lead.finding.culpritCount) {
-        std::sort(group.begin() + 1, group.end());
-        describeNodeGroup(lead.finding, group, conditions, summary);
-    }
-    for (const std::string& node : group) {
-        summary.culprit(node);
-    }
+    summary.culprits(group.names);
     // A consequence, such as a lost server, must not be cut off by the limit on evidence lines.
     for (const Match* other : others) {
+        summary.affected(other->finding.nodes);
         if (other->finding.cause != lead.finding.cause && !isSymptom(other->finding.cause)) {
             summary.evidence(other->finding.text);
+            if (isGroup && findRule(other->finding.cause).kind == RuleKind::Impact &&
+                !other->finding.evidence.empty()) {
+                summary.evidence(other->finding.evidence.front());
+            }
         }
     }
-    summary.nodes(lead.finding.nodes).evidence(lead.finding.evidence);
-    for (const Match* other : others) {
-        if (other->finding.cause == lead.finding.cause || isSymptom(other->finding.cause)) {
-            summary.evidence(other->finding.text);
-        }
-        for (const std::string& node : culpritsOf(other->finding)) {
-            summary.node(node);
-        }
+    if (isGroup) {
+        summary.evidence(listGroupEvidence(group)).evidence(lead.finding.evidence);
+    } else {
+        summary.evidence(lead.finding.evidence).evidence(listSecondaryEvidence(lead, others));
     }
-    for (const Match* other : others) {
-        if (other->finding.cause != lead.finding.cause) {
-            summary.evidence(other->finding.evidence);
-        }
-    }
-    return {summary.build().finding, symptoms};
+    return summary.build();
 }
 
 bool isTroubleWidespread(const std::vector<Match>& matches, const NodeConditions& conditions) {
     std::set<std::string_view> nodes;
     std::set<std::string_view> measuredNodes;
     std::set<CauseCode> causes;
+    const auto isHung = [&conditions](const std::string& node) { return conditions.isHung(node); };
     for (const Match& match : matches) {
         if (match.isTentative || !isSignOfInstability(match, conditions)) {
             continue;
         }
-        const auto culprits = culpritsOf(match.finding);
+        const std::vector<std::string>& culprits = match.finding.nodes;
         causes.insert(match.finding.cause);
         nodes.insert(culprits.begin(), culprits.end());
         // One faulty node can make all of its peers suspect, but it cannot delay their acks.
-        if (match.symptoms.has(Fact::LateAcks) || match.finding.cause == CauseCode::Hung) {
+        if (match.symptoms.has(Fact::LateAcks) || std::ranges::any_of(culprits, isHung)) {
             measuredNodes.insert(culprits.begin(), culprits.end());
         }
     }
@@ -133,8 +207,10 @@ bool isTroubleWidespread(const std::vector<Match>& matches, const NodeConditions
     if (!measuredNodes.empty() && nodes.size() >= kMassSuspicionCount) {
         return true;
     }
-    // Stalls are detected by chance, so they would not form one group by their start times.
-    return (causes.size() > 1 || causes.contains(CauseCode::Stalls)) &&
+    const auto sufficesByItself = [](CauseCode cause) {
+        return findRule(cause).overloadSign == OverloadSign::ByItself;
+    };
+    return (causes.size() > 1 || std::ranges::any_of(causes, sufficesByItself)) &&
            measuredNodes.size() > kMaxSeparateSymptoms &&
            nodes.size() >= std::min(conditions.nodeCount() / 3, kWidespreadNodeCount);
 }
@@ -146,16 +222,16 @@ void combineWidespreadMatches(std::vector<Match>& matches, const NodeConditions&
     if (signs == matches.end()) {
         return;
     }
-    FindingBuilder summary(CauseCode::Unresponsive, Severity::Warning, kClusterWideSubject);
+    FindingBuilder summary(kWidespreadCause, Severity::Warning, kClusterWideSubject);
     std::map<std::string, int> scores;
     std::map<CauseCode, std::size_t> confirmed;
     for (const Match& match : std::span(signs, matches.end())) {
         const bool isCause = !isSymptom(match.finding.cause);
-        for (const std::string& node : culpritsOf(match.finding)) {
+        for (const std::string& node : match.finding.nodes) {
             scores[node] += match.symptoms.count() + (isCause ? 2 : 0);
         }
         if (isCause) {
-            confirmed[match.finding.cause] += match.finding.culpritCount;
+            confirmed[match.finding.cause] += match.finding.nodes.size();
         }
         summary.setStartTimeIfEarlier(match.finding.since);
     }
@@ -186,7 +262,7 @@ void combineWidespreadMatches(std::vector<Match>& matches, const NodeConditions&
 }
 
 bool isClusterWide(const Finding& finding) {
-    return finding.cause == CauseCode::Unresponsive && finding.subject == kClusterWideSubject;
+    return finding.cause == kWidespreadCause && finding.subject == kClusterWideSubject;
 }
 
 }  // namespace swimscope::diagnosis

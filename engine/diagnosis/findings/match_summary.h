@@ -11,8 +11,13 @@ namespace swimscope::diagnosis {
 /// then the first in order of rule precedence. Returns null if all `matches` are tentative.
 const Match* findLeadingMatch(const std::vector<const Match*>& matches);
 
+/// Returns true if `symptom` is about nodes that are not verified yet, and `cause` is its most
+/// likely candidate.
+bool awaitsVerification(const Finding& symptom, CauseCode cause, const NodeConditions& conditions);
+
 /// Describes the fault that produces `matches`, which include `lead`. Nodes with the same condition
-/// as that of `lead` share the title. The other matches become evidence.
+/// as that of `lead` share the title, also before they are verified. The other matches become
+/// evidence.
 Match summarizeMatches(const Match& lead, const std::vector<const Match*>& matches,
                        const NodeConditions& conditions);
 

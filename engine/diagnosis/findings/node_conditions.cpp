@@ -5,7 +5,6 @@
 
 #include "engine/base/allow_list.h"
 #include "engine/diagnosis/findings/enumerator_names.h"
-#include "engine/diagnosis/rules/network/group_text.h"
 #include "engine/diagnosis/rules/registry.h"
 
 namespace swimscope::diagnosis {
@@ -45,26 +44,6 @@ NodeCondition classifyNode(const Evidence& evidence, const MemberStatus& status,
     }
     return status.agreeingObserverCount() < status.observerCount() ? NodeCondition::Disputed
                                                                    : NodeCondition::Settled;
-}
-
-/// Returns the IPv4 /24 network that contains all of `nodes` and no other live node, or "".
-std::string findExclusiveSubnet(const ClusterSnapshot& snapshot,
-                                const std::vector<std::string>& nodes) {
-    const MemberStatus* first = findStatus(snapshot, nodes.front());
-    if (!first || !first->address().ip.isV4()) {
-        return {};
-    }
-    const base::Cidr subnet{first->address().ip, 24};
-    const std::set<std::string_view> group(nodes.begin(), nodes.end());
-    for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
-        const MemberStatus& status = snapshot.status(member);
-        const bool isInside = subnet.contains(status.address().ip);
-        if (group.contains(status.name()) ? !isInside : isInside && isLivePeer(status)) {
-            return {};
-        }
-    }
-    const std::string address = first->address().ip.toString();
-    return address.substr(0, address.rfind('.')) + ".0/24";
 }
 
 std::string joinFactNames(const Facts& facts) {
@@ -114,22 +93,31 @@ std::size_t NodeConditions::downCount() const {
 }
 
 bool NodeConditions::isAcknowledged(const Finding& finding) const {
-    for (std::size_t i = 0; i < finding.nodes.size(); ++i) {
-        const MemberStatus* member = findStatus(m_snapshot, finding.nodes[i]);
-        const bool isDead = member && member->verdict() == Verdict::Dead;
-        if ((i < finding.culpritCount || isDead) && !(member && member->isAcknowledged())) {
-            return false;
-        }
-    }
-    return finding.culpritCount > 0;
+    return !finding.nodes.empty() &&
+           std::ranges::all_of(finding.nodes, [this](const std::string& name) {
+               const MemberStatus* member = findStatus(m_snapshot, name);
+               return member && member->isAcknowledged();
+           });
 }
 
-std::string NodeConditions::findCommonTrait(const std::vector<std::string>& nodes) const {
-    if (nodes.size() >= nodeCount()) {
-        return {};
+bool NodeConditions::wasSeenToFail(std::string_view node, base::Instant since) const {
+    if (of(node) < NodeCondition::Silent) {
+        return false;
     }
-    const std::string tag = findExclusiveTag(m_observed, nodes);
-    return tag.empty() ? findExclusiveSubnet(m_snapshot, nodes) : tag;
+    const MemberStatus& status = *findStatus(m_snapshot, node);
+    return status.lastResponseTime().value_or(base::Instant::max()) <= since ||
+           (!status.isStartTimeEstimated() && status.verdictSince() <= since);
+}
+
+bool NodeConditions::isHung(std::string_view node) const {
+    return m_evidence.factsOf(m_snapshot, node).has(Fact::ProcessSilent);
+}
+
+bool NodeConditions::isUnverified(std::string_view node) const {
+    using enum Fact;
+    return of(node) >= NodeCondition::Disputed &&
+           !m_evidence.factsOf(m_snapshot, node)
+                .hasAny({Answers, NoRoute, NoNetwork, Forbidden, AddressContested});
 }
 
 std::vector<std::string> NodeConditions::trace(const std::string& node) const {

@@ -31,8 +31,13 @@ public:
     std::size_t downCount() const;
     /// See Finding::isAcknowledged.
     bool isAcknowledged(const Finding& finding) const;
-    /// Returns a tag or subnet that all of `nodes` have and no live peer has, or an empty string.
-    std::string findCommonTrait(const std::vector<std::string>& nodes) const;
+    /// Returns true if the node seems to be down, and no contact has shown another way of failing.
+    bool isUnverified(std::string_view node) const;
+    /// Returns true if the node does not respond, but was running until `since`.
+    bool wasSeenToFail(std::string_view node, base::Instant since) const;
+    /// Returns true if the node accepts connections but responds to nothing.
+    bool isHung(std::string_view node) const;
+    const Observations& observations() const { return m_observed; }
     /// See FindingEvent::trace.
     std::vector<std::string> trace(const std::string& node) const;
 

@@ -15,6 +15,7 @@
 #include "engine/diagnosis/check.h"
 #include "engine/diagnosis/member_status.h"
 #include "engine/poller/member_view.h"
+#include "engine/wire/identity.h"
 
 namespace swimscope::diagnosis {
 
@@ -48,6 +49,8 @@ public:
                               apps::MemberRole role) = 0;
     /// Returns the role from the member's last lookup, or null.
     virtual const apps::MemberRole* findRole(std::string_view member) const = 0;
+    /// Returns the address and the metadata from the member's last lookup, or null.
+    virtual wire::IdentityRef findIdentity(std::string_view member) const = 0;
 
 protected:
     ~RetainedMembers() = default;
@@ -86,7 +89,7 @@ protected:
 /// What a product contributes to the status, apart from its findings. The phrases are lowercase
 /// parts of the headline, and may be empty.
 struct ProductSummary {
-    /// Checks of kind Check::Kind::Product.
+    /// Checks of kind Check::Kind::Product; see ProductTraits::requiredChecks.
     std::vector<Check> checks;
     /// See ClusterStatus::mergedState.
     poller::DecodedStateRef mergedState;
@@ -95,8 +98,6 @@ struct ProductSummary {
     /// A fault that may still pass, and its nodes. The status is then Converging at best.
     base::Phrase transition;
     std::vector<std::string> transitionNodes;
-    /// The reason why the service cannot be called healthy. The status is then Incomplete at best.
-    base::Phrase uncertainty;
 };
 
 /// Keeps what one application's rules need between evaluations. Each Analyzer creates a tracker
@@ -120,8 +121,8 @@ public:
     }
     /// Adds facts, symptoms and probe requests after the generic collectors.
     virtual void collectEvidence(const Observations&, Evidence&) const {}
-    /// Adds findings to a built-in rule that any product can have: duplicate-id, merged,
-    /// stale-member or state-diverged.
+    /// Adds findings to a built-in rule that any product can have: bad-advertise-address,
+    /// duplicate-id, merged, stale-member or state-diverged.
     virtual void report(CauseCode /*rule*/, const RuleContext&, Reporter&) const {}
     /// Called at the end of each evaluation. `status` lacks its checks and its headline.
     virtual void summarize(const ClusterStatus& /*status*/, const ObservationStore&,

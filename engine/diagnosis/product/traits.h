@@ -90,6 +90,9 @@ struct ProductTraits {
     AcceptedMessages messages = AcceptedMessages::Any;
     JoinPolicy join = {};
     std::optional<ServerTraits> servers = std::nullopt;
+    /// The checks that must have passed before the status is Healthy; see checkName(). Such a check
+    /// prevents Healthy while it is pending or has failed, but not if it is partial or turned off.
+    std::vector<std::string_view> requiredChecks = {"member-views", "udp", "links"};
     /// The tags that can name a group of nodes in a finding. Empty selects all tags.
     std::vector<std::string_view> groupTags = {};
     /// A sentence that explains how separated nodes merge again. Empty if they need a new join.

@@ -1,97 +1,120 @@
 #include "engine/diagnosis/rules/finding_builder.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace swimscope::diagnosis {
 
 FindingBuilder::FindingBuilder(CauseCode cause, Severity severity, std::string_view subject) {
-    m_finding.cause = cause;
-    m_finding.severity = severity;
-    m_finding.subject = subject;
+    m_match.finding.cause = cause;
+    m_match.finding.severity = severity;
+    m_match.finding.subject = subject;
 }
 
-FindingBuilder::FindingBuilder(Finding finding) : m_finding(std::move(finding)) {
-    m_nodeSet.insert(m_finding.nodes.begin(), m_finding.nodes.end());
-}
+FindingBuilder::FindingBuilder(Match match)
+    : m_match(std::move(match)),
+      m_culprits(m_match.finding.nodes.begin(), m_match.finding.nodes.end()),
+      m_involved(m_match.involved.begin(), m_match.involved.end()) {}
 
 FindingBuilder& FindingBuilder::severity(Severity severity) {
-    m_finding.severity = severity;
+    m_match.finding.severity = severity;
     return *this;
 }
 
 FindingBuilder& FindingBuilder::text(base::Phrase text) {
-    m_finding.text = std::move(text);
+    m_match.finding.text = std::move(text);
     return *this;
 }
 
 FindingBuilder& FindingBuilder::evidence(base::Phrase line) {
-    m_finding.evidence.push_back(std::move(line));
+    m_match.finding.evidence.push_back(std::move(line));
     return *this;
 }
 
 FindingBuilder& FindingBuilder::evidence(const std::vector<base::Phrase>& lines) {
-    m_finding.evidence.insert(m_finding.evidence.end(), lines.begin(), lines.end());
+    m_match.finding.evidence.insert(m_match.finding.evidence.end(), lines.begin(), lines.end());
     return *this;
 }
 
 FindingBuilder& FindingBuilder::advice(base::Phrase advice) {
-    m_finding.advice = std::move(advice);
+    m_match.finding.advice = std::move(advice);
     return *this;
 }
 
 FindingBuilder& FindingBuilder::candidate(Candidate candidate) {
-    m_finding.candidates.push_back(std::move(candidate));
+    m_match.finding.candidates.push_back(std::move(candidate));
     return *this;
 }
 
 FindingBuilder& FindingBuilder::culprit(std::string_view name) {
-    node(name);
-    m_finding.culpritCount = m_finding.nodes.size();
-    return *this;
-}
-
-FindingBuilder& FindingBuilder::node(std::string_view name) {
-    if (m_nodeSet.emplace(name).second) {
-        m_finding.nodes.emplace_back(name);
+    if (m_culprits.emplace(name).second) {
+        m_match.finding.nodes.emplace_back(name);
     }
-    return *this;
+    return affected(name);
 }
 
-FindingBuilder& FindingBuilder::nodes(const std::vector<std::string>& names) {
+FindingBuilder& FindingBuilder::culprits(const std::vector<std::string>& names) {
     for (const std::string& name : names) {
-        node(name);
+        culprit(name);
     }
     return *this;
 }
 
-FindingBuilder& FindingBuilder::since(base::Instant since, bool isStartTimeEstimated) {
-    m_finding.since = since;
-    m_finding.isStartTimeEstimated = isStartTimeEstimated;
+FindingBuilder& FindingBuilder::affected(std::string_view name) {
+    if (m_involved.emplace(name).second) {
+        m_match.involved.emplace_back(name);
+    }
+    return *this;
+}
+
+FindingBuilder& FindingBuilder::affected(const std::vector<std::string>& names) {
+    for (const std::string& name : names) {
+        affected(name);
+    }
+    return *this;
+}
+
+FindingBuilder& FindingBuilder::since(base::Instant since) {
+    m_match.finding.since = since;
+    return *this;
+}
+
+FindingBuilder& FindingBuilder::sinceVerdict(const MemberStatus& node) {
+    since(node.verdictSince());
+    return node.isStartTimeEstimated() ? markStartUnobserved() : *this;
+}
+
+FindingBuilder& FindingBuilder::markStartUnobserved() {
+    m_match.finding.startMargin = kUnboundedMargin;
+    return *this;
+}
+
+FindingBuilder& FindingBuilder::routineFor(base::Duration time) {
+    m_match.routineTime = time;
     return *this;
 }
 
 FindingBuilder& FindingBuilder::setStartTimeIfEarlier(base::Instant since) {
-    if (m_finding.since == base::Instant{} || since < m_finding.since) {
-        m_finding.since = since;
+    if (m_match.finding.since == base::Instant{} || since < m_match.finding.since) {
+        m_match.finding.since = since;
     }
     return *this;
 }
 
 FindingBuilder& FindingBuilder::markRemovalAdvised() {
-    m_finding.advisesRemoval = true;
+    m_match.finding.advisesRemoval = true;
     return *this;
 }
 
 FindingBuilder& FindingBuilder::markTentative() {
-    m_isTentative = true;
+    m_match.isTentative = true;
     return *this;
 }
 
 Match FindingBuilder::build() {
-    if (m_finding.culpritCount == 0 && !m_finding.nodes.empty()) {
-        m_finding.culpritCount = 1;
-    }
-    return {std::move(m_finding), {}, m_isTentative};
+    std::ranges::stable_partition(
+        m_match.involved, [this](const std::string& name) { return m_culprits.contains(name); });
+    return std::move(m_match);
 }
 
 }  // namespace swimscope::diagnosis

@@ -5,6 +5,7 @@
 #include <unordered_set>
 #include <vector>
 
+#include "engine/diagnosis/member_status.h"
 #include "engine/diagnosis/rules/match.h"
 
 namespace swimscope::diagnosis {
@@ -14,8 +15,8 @@ namespace swimscope::diagnosis {
 class FindingBuilder {
 public:
     FindingBuilder(CauseCode cause, Severity severity, std::string_view subject);
-    /// Continues building an existing finding.
-    explicit FindingBuilder(Finding finding);
+    /// Continues building an existing match.
+    explicit FindingBuilder(Match match);
 
     /// Overrides the severity of the rule.
     FindingBuilder& severity(Severity severity);
@@ -25,11 +26,19 @@ public:
     FindingBuilder& advice(base::Phrase advice);
     /// Adds a possible cause that the facts about single nodes do not suggest.
     FindingBuilder& candidate(Candidate candidate);
-    /// Adds a node that causes the problem. Call it before node().
+    /// Adds nodes that are at fault.
     FindingBuilder& culprit(std::string_view name);
-    FindingBuilder& node(std::string_view name);
-    FindingBuilder& nodes(const std::vector<std::string>& names);
-    FindingBuilder& since(base::Instant since, bool isStartTimeEstimated = false);
+    FindingBuilder& culprits(const std::vector<std::string>& names);
+    /// Adds nodes whose symptoms the fault explains. The finding does not list them.
+    FindingBuilder& affected(std::string_view name);
+    FindingBuilder& affected(const std::vector<std::string>& names);
+    FindingBuilder& since(base::Instant since);
+    /// Sets the start to that of the node's verdict.
+    FindingBuilder& sinceVerdict(const MemberStatus& node);
+    /// States that the condition may be older than its evidence, however long monitoring has run.
+    FindingBuilder& markStartUnobserved();
+    /// See Match::routineTime.
+    FindingBuilder& routineFor(base::Duration time);
     /// Sets the start time unless an earlier one is already set.
     FindingBuilder& setStartTimeIfEarlier(base::Instant since);
     /// Marks the finding as one that advises removing a node. Use this only if the node is proven
@@ -40,10 +49,10 @@ public:
     Match build();
 
 private:
-    Finding m_finding;
-    bool m_isTentative = false;
-    /// The names in `m_finding.nodes`, to detect duplicates.
-    std::unordered_set<std::string> m_nodeSet;
+    Match m_match;
+    /// The names in the match's lists, to detect duplicates.
+    std::unordered_set<std::string> m_culprits;
+    std::unordered_set<std::string> m_involved;
 };
 
 }  // namespace swimscope::diagnosis

@@ -1,8 +1,7 @@
 #pragma once
 
-#include <algorithm>
-#include <span>
 #include <string>
+#include <vector>
 
 #include "engine/diagnosis/evidence/fact.h"
 #include "engine/diagnosis/finding.h"
@@ -12,21 +11,27 @@ namespace swimscope::diagnosis {
 /// The result of one rule in one evaluation. FindingTracker turns matches into findings.
 struct Match {
     /// The description of the condition. Its `id`, `state`, `stages` and end are not set, and its
-    /// `nodes` are not limited.
+    /// `nodes` are not limited. Its `startMargin` is zero unless the rule knows better.
     Finding finding;
+    /// The culprits, followed by the healthy nodes that show symptoms of the fault.
+    std::vector<std::string> involved = {};
     /// The kinds of the symptoms that the match explains.
     Facts symptoms = {};
     /// True if the symptom may still pass, such as a suspicion that the node can refute.
     bool isTentative = false;
+    /// Time for which the condition is part of routine operation, such as a graceful shutdown.
+    /// Until then, the match is tentative, or only info if its start was not observed.
+    base::Duration routineTime = {};
 };
 
-inline std::span<const std::string> culpritsOf(const Finding& finding) {
-    return std::span(finding.nodes).first(std::min(finding.culpritCount, finding.nodes.size()));
+/// Returns true if the finding consists of a separate match for each of its culprits.
+inline bool isAboutSingleNodes(const Finding& finding) {
+    return !finding.nodes.empty() && finding.subject == finding.nodes.front();
 }
 
 /// Returns true if the rule has a separate match for each node with the condition.
 inline bool isAboutOneNode(const Match& match) {
-    return match.finding.culpritCount == 1 && match.finding.subject == match.finding.nodes.front();
+    return match.finding.nodes.size() == 1 && isAboutSingleNodes(match.finding);
 }
 
 }  // namespace swimscope::diagnosis

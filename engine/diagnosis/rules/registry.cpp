@@ -21,6 +21,13 @@ void sortByLikelihood(std::vector<Candidate>& candidates) {
     });
 }
 
+/// Returns the leading `nodes` of `finding` whose probes keep its evidence current.
+std::span<const std::string> selectProbedNodes(const Finding& finding,
+                                               std::span<const std::string> nodes) {
+    const bool needsEach = isSymptom(finding.cause) || isAboutSingleNodes(finding);
+    return nodes.first(std::min(nodes.size(), needsEach ? kMaxFindingNodes : kMaxProbedCulprits));
+}
+
 /// One pass over the registry. Tracks which symptoms are explained.
 class RuleRunner {
 public:
@@ -94,8 +101,8 @@ public:
 private:
     using SymptomIndex = std::unordered_map<std::string_view, std::vector<std::size_t>>;
 
-    /// Returns true if the symptom belongs to a restart or a replacement. Those are events, which
-    /// need no finding.
+    /// Returns true if the symptom belongs to a completed restart or a replacement. Those are
+    /// events, which need no finding.
     bool isExpected(const Symptom& symptom) const {
         using enum Fact;
         const Facts facts = m_context.factsOf(symptom.node);
@@ -105,7 +112,7 @@ private:
         if (facts.has(HasSuccessor)) {
             return (kNoContactSymptoms | Facts{Renamed, PingLoss}).has(symptom.kind);
         }
-        return kNoContactSymptoms.has(symptom.kind) && facts.hasAny({ReturnExpected, Rejoining}) &&
+        return kNoContactSymptoms.has(symptom.kind) && facts.has(Rejoining) &&
                !facts.hasAny({AddressContested, AddressMismatch});
     }
 
@@ -134,7 +141,7 @@ private:
     }
 
     /// Returns the indexes of the symptoms that the finding can explain.
-    std::set<std::size_t> findSymptoms(const Rule& rule, const Finding& finding) const {
+    std::set<std::size_t> findSymptoms(const Rule& rule, const Match& match) const {
         std::set<std::size_t> found;
         const auto add = [&](const SymptomIndex& index, const std::string& node) {
             if (const auto entry = index.find(node); entry != index.end()) {
@@ -144,21 +151,20 @@ private:
             }
         };
         // The last rule has one finding per node, and each lists the suspecting nodes too.
-        const bool explainsPeers = finding.cause != CauseCode::Suspected;
-        const std::size_t count = explainsPeers ? finding.nodes.size() : finding.culpritCount;
-        for (std::size_t i = 0; i < count; ++i) {
-            add(m_byNode, finding.nodes[i]);
-            // A faulty node suspects healthy peers.
-            if (explainsPeers && i < finding.culpritCount) {
-                add(m_bySuspecter, finding.nodes[i]);
-            }
+        const bool explainsPeers = match.finding.cause != CauseCode::Suspected;
+        for (const std::string& node : explainsPeers ? match.involved : match.finding.nodes) {
+            add(m_byNode, node);
+        }
+        // A faulty node suspects healthy peers.
+        for (std::size_t i = 0; explainsPeers && i < match.finding.nodes.size(); ++i) {
+            add(m_bySuspecter, match.finding.nodes[i]);
         }
         return found;
     }
 
     void addMatch(const Rule& rule, Match match) {
         Finding& reported = match.finding;
-        std::set<std::size_t> symptoms = findSymptoms(rule, reported);
+        std::set<std::size_t> symptoms = findSymptoms(rule, match);
         const auto isAccountedFor = [this](std::size_t i) {
             return m_isExplained[i] || isExpected(m_symptoms[i]);
         };
@@ -166,30 +172,33 @@ private:
             std::ranges::all_of(symptoms, isAccountedFor)) {
             return;
         }
-        const std::size_t culprits = std::min(reported.culpritCount, kMaxFindingNodes);
-        for (std::size_t i = 0; i < culprits; ++i) {
-            requestProbes(rule, reported.nodes[i]);
+        // Without a culprit, any node represents a fault that all of them share.
+        const bool hasCulprit = !reported.nodes.empty();
+        for (const std::string& node :
+             selectProbedNodes(reported, hasCulprit ? reported.nodes : match.involved)) {
+            requestProbes(rule, node);
             if (rule.kind == RuleKind::Symptom) {
-                addCandidates(reported.nodes[i], reported.candidates);
+                addCandidates(node, reported.candidates);
             }
         }
         sortByLikelihood(reported.candidates);
-        FindingBuilder finding(std::move(reported));
         for (const std::size_t i : symptoms) {
-            const Symptom& symptom = m_symptoms[i];
-            match.symptoms.add(symptom.kind);
+            match.symptoms.add(m_symptoms[i].kind);
+        }
+        FindingBuilder finding(std::move(match));
+        for (const std::size_t i : symptoms) {
             if (m_isExplained[i]) {
                 continue;
             }
+            const Symptom& symptom = m_symptoms[i];
             m_isExplained[i] = true;
-            finding.evidence(symptom.text).node(symptom.node);
+            finding.evidence(symptom.text).affected(symptom.node);
             // The other name may have responded at the address long before this node claimed it.
             if (rule.kind != RuleKind::Access && symptom.kind != Fact::Renamed) {
                 finding.setStartTimeIfEarlier(symptom.since);
             }
         }
-        match.finding = finding.build().finding;
-        m_results.matches.push_back(std::move(match));
+        m_results.matches.push_back(finding.build());
     }
 
     /// Adds the causes that the facts about `node` neither confirm nor exclude.
@@ -315,7 +324,7 @@ void addProbeRequests(const ClusterSnapshot& snapshot, const std::vector<Finding
         for (const Candidate& candidate : finding.candidates) {
             std::ranges::copy(findRule(candidate.cause).probes, std::back_inserter(probes));
         }
-        for (const std::string& node : std::span(finding.nodes).first(finding.culpritCount)) {
+        for (const std::string& node : selectProbedNodes(finding, finding.nodes)) {
             const MemberStatus* status = findStatus(snapshot, node);
             for (const Probe probe : probes) {
                 if (status && known.emplace(probe, node).second) {

@@ -11,6 +11,10 @@ namespace swimscope::diagnosis {
 /// Returns the built-in rules in order of precedence, indexed by CauseCode::Builtin. Thread-safe.
 std::span<const Rule> builtinRules();
 const Rule& findRule(CauseCode code);
+/// Returns false for a code that only another version has.
+inline bool hasRule(CauseCode code) {
+    return code != CauseCode::Unknown;
+}
 
 /// Returns the first rule whose endpoint clause matches, or nullopt if the endpoint is healthy.
 std::optional<CauseCode> findEndpointCause(const Facts& facts);

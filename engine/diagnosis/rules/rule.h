@@ -121,12 +121,40 @@ enum class RuleKind : std::uint8_t {
     /// Like IndependentCause, for a fault of this host's access to the cluster. It hides the faults
     /// of the nodes and does not explain them.
     Access,
-    /// Like IndependentCause, for a consequence of failed nodes, such as a lost quorum. It becomes
+    /// Like IndependentCause, for a consequence of failed nodes, such as a lost server. It becomes
     /// part of the finding about those nodes.
     Impact,
+    /// Like IndependentCause, for a service that cannot work, such as one without a quorum. It is a
+    /// finding of its own, because it begins and ends at other times than the failures behind it.
+    Outage,
     /// Reports symptoms that no cause explains. The findings list the candidate causes.
     Symptom,
 };
+
+/// What a fault does to its culprits.
+enum class NodeEffect : std::uint8_t {
+    /// The nodes work normally. The finding ends as soon as its rule stops matching.
+    None,
+    /// The nodes respond, but their peers may not list them as alive. The finding ends once the
+    /// member lists agree.
+    Disputes,
+    /// In addition, the nodes may stop responding. The finding absorbs every symptom of its
+    /// culprits, and is critical if more than a third of the nodes are down.
+    Silence,
+};
+
+/// How soon a fault produces the evidence for its rule.
+enum class Detection : std::uint8_t {
+    /// By chance or in a rotation. A fault that is found soon after monitoring began or resumed may
+    /// be older, and its absence at that time proves nothing.
+    Sampled,
+    /// Within a poll round.
+    Prompt,
+};
+
+/// Whether overload or an unreliable network can produce a match. The matches of many nodes then
+/// form one finding about the whole cluster.
+enum class OverloadSign : std::uint8_t { No, WithOtherCauses, ByItself };
 
 /// Declares one finding code. A rule reads evidence and never the result of another rule, so
 /// disabling a rule cannot make another rule match. docs/diagnosis.md explains how to add one.
@@ -138,8 +166,8 @@ struct Rule {
     /// For the rule of a product: the built-in rule before which it runs. Such a rule has only a
     /// node or a cluster clause.
     CauseCode::Builtin precedes = CauseCode::StateDiverged;
-    /// The symptoms that the cause produces. A finding explains these symptoms of its nodes, and
-    /// the suspicions that its culprits started.
+    /// The symptoms that the cause produces. A match explains these symptoms of the nodes that it
+    /// involves, and the suspicions that its culprits started.
     Facts explains = {};
     /// Matched against each node. The builder has the node as its subject and culprit.
     Clause<void(const RuleContext&, const NodeEvidence&, FindingBuilder&)> node = {};
@@ -156,9 +184,20 @@ struct Rule {
     /// Requested for each node for which the cause is a candidate, and for the culprits of its
     /// findings, so that the evidence stays current.
     std::vector<Probe> probes = {};
-    /// True if the evidence comes from random samples, such as lost packets, so that one evaluation
-    /// without a match does not show that the cause is gone.
-    bool isSporadic = false;
+
+    // How FindingTracker treats the matches; see also relation.h and transitions.h.
+    NodeEffect effect = NodeEffect::None;
+    /// True if a culprit can cause suspicions of any healthy node. The finding absorbs them.
+    bool spreadsSuspicions = false;
+    Detection detection = Detection::Sampled;
+    /// Time without a match after which the cause is gone. It must span the renewal of the
+    /// evidence: kPollRoundTime for probes, and kSporadicSampleTime for random samples such as lost
+    /// packets.
+    base::Duration recoveryTime = {};
+    OverloadSign overloadSign = OverloadSign::No;
+    /// True if any other cause or symptom of the same fault makes a better title.
+    bool isVague = false;
+
     /// The GUI page that shows the details.
     Headline::Page page = Headline::Page::Findings;
 };

@@ -19,9 +19,14 @@ void AddressHistory::handleView(const poller::MemberView& view) {
             recordName(view, name);
         }
     }
+    if (!view.partial && view.expectedName.empty() && !m_periods.contains(view.address) &&
+        m_unidentified.size() < kMaxTracked) {
+        m_unidentified.try_emplace(view.address, view.receivedAt);
+    }
 }
 
 void AddressHistory::recordName(const poller::MemberView& view, const std::string& name) {
+    m_unidentified.erase(view.address);
     if (m_periods.size() >= kMaxTracked && !m_periods.contains(view.address)) {
         return;
     }

@@ -58,6 +58,8 @@ public:
     void prune(const PruneCriteria& criteria);
 
     const std::map<base::Endpoint, Periods>& periods() const { return m_periods; }
+    /// Returns the time of the first member list from each address at which no name has been acked.
+    const std::map<base::Endpoint, base::Instant>& unidentified() const { return m_unidentified; }
     const ByName<Announcement>& announcements() const { return m_announcements; }
     const ByName<ReverseProbes>& reverseProbes() const { return m_reverseProbes; }
     /// Returns the latest period at `address`, or null if no identified node has responded there.
@@ -74,6 +76,7 @@ private:
 
     /// Each map has at most kMaxTracked entries.
     std::map<base::Endpoint, Periods> m_periods;
+    std::map<base::Endpoint, base::Instant> m_unidentified;
     ByName<Announcement> m_announcements;
     ByName<ReverseProbes> m_reverseProbes;
 };

@@ -6,6 +6,7 @@
 #include "engine/apps/member_role.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/state/propagation.h"
+#include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::diagnosis {
 
@@ -121,7 +122,8 @@ VerdictInputs collectVerdictInputs(const EvaluationInputs& inputs, RowUpdate& up
     return votes;
 }
 
-void updateIdentity(const ProductList& products, const poller::ViewRow* newest, RowUpdate& update) {
+void updateIdentity(const AppStateTracker& states, const poller::ViewRow* newest,
+                    RowUpdate& update) {
     const MemberStatus* before = update.before;
     NodeEvaluation& now = update.evaluation;
     if (newest) {
@@ -137,7 +139,11 @@ void updateIdentity(const ProductList& products, const poller::ViewRow* newest, 
     if (!now.wasEverListed) {
         const base::Endpoint polledAddress =
             update.reach ? update.reach->address() : base::Endpoint{};
-        if (!before || (update.reach && before->address() != polledAddress)) {
+        const RetainedMembers* retained = states.retainedMembers();
+        if (const wire::IdentityRef found =
+                retained ? retained->findIdentity(update.name) : wire::IdentityRef()) {
+            update.identity = found;
+        } else if (!before || (update.reach && before->address() != polledAddress)) {
             update.identity = wire::Identity::create(update.name, polledAddress, {}, {});
         }
         return;
@@ -151,7 +157,7 @@ void updateIdentity(const ProductList& products, const poller::ViewRow* newest, 
         now.role = before->role();
         return;
     }
-    now.role = products.describeMember(update.identity->meta());
+    now.role = states.products().describeMember(update.identity->meta());
     now.isSwimscopeNode = now.role->isSwimscope;
 }
 
@@ -252,6 +258,8 @@ void updateAbsence(const EvaluationInputs& inputs, const RowUpdate& update,
     }
     if (history.currentAbsence && now.verdict() == Verdict::Alive && !now.nodeVerdict.indirect) {
         history.currentAbsence->until = inputs.now;
+        history.currentAbsence->graceful =
+            update.tracking.leaveSeenAt >= history.currentAbsence->from - kRejoinTime;
         if (!inputs.reachability.wasLocalOutage(history.currentAbsence->from, inputs.now)) {
             appendBounded(history.absences, *history.currentAbsence, kMaxAbsences);
         }
@@ -264,7 +272,10 @@ void updateAbsence(const EvaluationInputs& inputs, const RowUpdate& update,
         (history.absences.empty() || reach->lastRestart()->after >= history.absences.back().until);
     if (restarted) {
         const base::Instant at = reach->lastRestart()->before;
-        appendBounded(history.absences, Absence{at, at, true}, kMaxAbsences);
+        appendBounded(history.absences,
+                      Absence{at, at, /*refused=*/true, /*graceful=*/update.tracking.leaveSeenAt >=
+                                                            reach->lastRestart()->after},
+                      kMaxAbsences);
         return;
     }
     const bool refuted = before && before->identity() == update.identity &&
@@ -387,7 +398,7 @@ void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
     applyLocalReport(inputs, update, votes);
     NodeEvaluation& now = update.evaluation;
     TrackingState& tracking = update.tracking;
-    updateIdentity(inputs.apps.products(), selectNewestEntry(inputs, update.row), update);
+    updateIdentity(inputs.apps, selectNewestEntry(inputs, update.row), update);
     applyProductData(inputs.apps, update);
     // During the first poll round, few member lists are available. Leave the member's state unknown
     // until the member itself has been polled.
@@ -396,6 +407,11 @@ void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
     now.nodeVerdict = early ? NodeVerdict() : computeVerdict(votes);
     if (now.verdict() == Verdict::Dead && isUnconfirmedArrival(inputs, votes, update)) {
         now.nodeVerdict = {Verdict::Alive, /*disputed=*/false, /*indirect=*/true};
+    }
+    // The seed may be the node that is cut off, so its dead peers are contacted first.
+    const bool isUncontacted = !update.reach && !update.lastKnown && inputs.isAwaitingFirstContacts;
+    if (now.verdict() == Verdict::Dead && isUncontacted) {
+        now.nodeVerdict = {};
     }
     // A restored member stays down during the first round, unless a member list contradicts that.
     const bool wasDown =
@@ -452,6 +468,11 @@ void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
         now.isSwimscopeNode || (!update.name.empty() && update.name == inputs.self);
     MemberHistory history = before ? *before->history : MemberHistory();
     history.firstSuspicion = inputs.suspicions.firstSuspicion(update.name);
+    const bool isListedAsLeft =
+        votes.tally.left + votes.serfLeft > 0 && now.verdict() != Verdict::Left;
+    tracking.leaveSeenAt = isListedAsLeft ? inputs.now
+                                          : std::max(tracking.leaveSeenAt,
+                                                     inputs.suspicions.findLastLeave(update.name));
     updateAbsence(inputs, update, history);
     updateAgentHistory(inputs, update, history);
     updateDisagreement(inputs, votes.tally, update, history);

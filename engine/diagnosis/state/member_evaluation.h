@@ -45,6 +45,8 @@ struct EvaluationInputs {
     bool isAfterGap = false;
     /// True if the local node may be cut off, so its suspicions are no evidence about its peers.
     bool isLocalNodeDegraded = false;
+    /// See ObservationStore::isAwaitingFirstContacts().
+    bool isAwaitingFirstContacts = false;
 };
 
 /// Internal per-member state that is not published.
@@ -67,6 +69,9 @@ struct TrackingState {
     /// The time since which the member has been monitored without interruption. The exact time
     /// of a verdict change is known only if the change happened after this time.
     std::optional<base::Instant> observedSince;
+    /// When a member list or gossip last showed a leave. After a quick restart, the verdict never
+    /// does.
+    std::optional<base::Instant> leaveSeenAt;
     std::optional<LocalReport> localReport;
 
     bool operator==(const TrackingState&) const = default;

@@ -26,6 +26,21 @@ base::Duration selectQuantile(std::deque<base::Duration> values, std::size_t div
     return values[(values.size() - 1) / divisor];
 }
 
+/// Returns the loss of all pings if it is scattered. An outage is one dominant run of lost pings,
+/// whereas heavy loss has several, however long each of them is.
+std::optional<LossCount> findScatteredLoss(std::span<const poller::PingSample> pings) {
+    LossCount loss;
+    std::size_t run = 0;
+    std::size_t longestRun = 0;
+    for (const poller::PingSample& ping : pings) {
+        run = ping.rtt ? 0 : run + 1;
+        longestRun = std::max(longestRun, run);
+        loss += {1, std::min<std::size_t>(run, 1), run == 1 ? 1u : 0u};
+    }
+    return loss.runs >= kMinLossRuns && 3 * longestRun <= 2 * loss.lost ? std::optional(loss)
+                                                                        : std::nullopt;
+}
+
 SeriesSummary summarizeSeries(const poller::PingSeriesCompleted& series) {
     SeriesSummary summary{.from = series.pings.front().sentAt,
                           .until = series.pings.back().sentAt,
@@ -44,6 +59,7 @@ SeriesSummary summarizeSeries(const poller::PingSeriesCompleted& series) {
         run = 0;
     }
     summary.hasOutage = summary.hasOutage || run > 0;
+    summary.loss = findScatteredLoss(series.pings).value_or(summary.loss);
     if (!rtts.empty()) {
         summary.rtt = selectQuantile(std::move(rtts), 4);
     }

@@ -69,8 +69,11 @@ void Reachability::updateAddresses(const poller::MemberView& view) {
     const poller::ViewRow* selfRow = view.find(view.observer);
     if (selfRow && selfRow->identity->address().isSameAddress(view.address)) {
         known.respondsAsAdvertised = true;
+        known.advertised = view.address;
     } else if (selfRow) {
         known.unadvertised = view.address;
+        // The node has restarted with another advertise address.
+        known.respondsAsAdvertised = known.respondsAsAdvertised && view.address != known.advertised;
     }
 }
 

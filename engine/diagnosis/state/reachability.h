@@ -152,6 +152,8 @@ private:
         std::optional<base::Endpoint> stable;
         base::Instant stableSeenAt{};
         std::optional<base::Endpoint> unadvertised;
+        /// The last address at which the node responded and which it advertised.
+        base::Endpoint advertised;
         bool respondsAsAdvertised = false;
         /// When another node responded at the stable address.
         std::optional<base::Instant> takenAt;

@@ -131,10 +131,12 @@ void SuspicionTracker::handleGossip(base::Instant now, const poller::GossipRecei
         return;
     }
     const bool dead = gossip.kind == poller::GossipKind::Dead;
-    if (gossip.kind == poller::GossipKind::User || (dead && gossip.from == gossip.node)) {
+    TargetState* entry =
+        gossip.kind == poller::GossipKind::User ? nullptr : findOrAddTarget(gossip.node);
+    if (entry && dead && gossip.from == gossip.node) {
+        entry->leftAt = now;
         return;
     }
-    TargetState* entry = findOrAddTarget(gossip.node);
     if (!entry || gossip.incarnation < entry->incarnation) {
         return;
     }
@@ -291,6 +293,11 @@ std::optional<FirstSuspicion> SuspicionTracker::firstSuspicion(std::string_view 
         return std::nullopt;
     }
     return known->second.first;
+}
+
+std::optional<base::Instant> SuspicionTracker::findLastLeave(std::string_view node) const {
+    const auto entry = m_targets.find(node);
+    return entry == m_targets.end() ? std::nullopt : entry->second.leftAt;
 }
 
 std::vector<std::string> SuspicionTracker::suspectedBy(std::string_view node) const {

@@ -40,6 +40,8 @@ public:
     /// are valid until the next update.
     std::vector<std::string_view> trackedNodes() const;
     std::optional<FirstSuspicion> firstSuspicion(std::string_view node) const;
+    /// Returns when gossip last carried a leave of `node`.
+    std::optional<base::Instant> findLastLeave(std::string_view node) const;
     /// Returns the nodes that suspect `node` at its latest incarnation, earliest first.
     std::vector<std::string> suspectedBy(std::string_view node) const;
     /// Returns the open suspicions against `node`, sorted by SuspicionSource and then by arrival.
@@ -87,6 +89,7 @@ private:
         /// True if some node declared the target dead at `incarnation`.
         bool dead = false;
         base::Instant lastGossipAt{};
+        std::optional<base::Instant> leftAt;
     };
 
     TargetState* findOrAddTarget(std::string_view target);

@@ -217,6 +217,7 @@ const Product& getAlertmanagerProduct() {
              // A replica waits 15 s for each peer whose name sorts before its own.
              .lastNameReason = phrase(
                  "a name that sorts before an Alertmanager replica delays its notifications")},
+        .requiredChecks = {"member-views", "udp", "links", "replica-state"},
     });
     return kProduct;
 }

@@ -64,9 +64,9 @@ void reportDivergedRecords(const RuleContext& context, bool isSilence,
                                : phrase("Replica state diverged: notifications differ"));
     }
     for (const auto& [name, count] : missingCounts) {
-        finding.node(name).evidence(phrase("Missing on {0} at {1}: {2}", name,
-                                           findStatus(context.snapshot, name)->address().toString(),
-                                           count));
+        finding.culprit(name).evidence(
+            phrase("Missing on {0} at {1}: {2}", name,
+                   findStatus(context.snapshot, name)->address().toString(), count));
     }
     const auto now = context.store.findWallTime(context.snapshot.now());
     for (const auto& [scope, sides] : diverged) {
@@ -79,7 +79,7 @@ void reportDivergedRecords(const RuleContext& context, bool isSilence,
         }
         for (const CopyTracker::Side& side : sides) {
             if (!side.nodes.empty()) {
-                finding.nodes(side.nodes)
+                finding.affected(side.nodes)
                     .evidence(phrase("{0}: {1}", formatList(side.nodes, 16),
                                      formatRecordState(side, isSilence, now)));
             }
@@ -149,7 +149,7 @@ void reportDisjointReplicas(const RuleContext& context, const CopyTracker& copie
             "and Prometheus Alertmanagers in separate clusters, because they never share state. "
             "Until then, each group sends its own copy of every notification."));
     for (const auto& [organizations, names] : groups) {
-        finding.nodes(names).evidence(
+        finding.culprits(names).evidence(
             organizations.contains("")
                 ? phrase("{0}: Prometheus Alertmanager", formatList(names, 16))
                 : phrase("{0}: Grafana organization {1}", formatList(names, 16),
@@ -194,7 +194,7 @@ void ReplicaTracker::report(CauseCode rule, const RuleContext& context, Reporter
     }
 }
 
-void ReplicaTracker::summarize(const ClusterStatus&, const ObservationStore&,
+void ReplicaTracker::summarize(const ClusterStatus& status, const ObservationStore&,
                                ProductSummary& summary) const {
     const auto isCompared = [](const poller::UndecodedPart& part) {
         const std::optional<AlertmanagerKey> key = parsePartKey(part.name);
@@ -206,14 +206,21 @@ void ReplicaTracker::summarize(const ClusterStatus&, const ObservationStore&,
             malformed.push_back(node);
         }
     }
-    if (!malformed.empty()) {
-        summary.uncertainty =
-            phrase("the state of {0} is malformed and cannot be compared", formatList(malformed));
+    const std::set<std::string>& skipped = m_copies.skippedNodes();
+    Check check{Check::Kind::Product, Check::State::Failed, {}, "replica-state"};
+    if (!skipped.empty()) {
+        check.text = phrase("Replica state: the state of {0} is too large to be compared",
+                            formatList(std::vector(skipped.begin(), skipped.end())));
+    } else if (!malformed.empty()) {
+        check.text = phrase("Replica state: the state of {0} is malformed and cannot be compared",
+                            formatList(malformed));
+    } else {
+        const std::size_t compared = m_copies.copies().size();
+        check.state = compared < status.applicationViews().size() ? Check::State::Partial
+                                                                  : Check::State::Checked;
+        check.text = phrase("Replica state: compared on {0}", formatObserverCount(compared));
     }
-    if (const std::set<std::string>& skipped = m_copies.skippedNodes(); !skipped.empty()) {
-        summary.uncertainty = phrase("the state of {0} is too large to be compared",
-                                     formatList(std::vector(skipped.begin(), skipped.end())));
-    }
+    summary.checks.push_back(std::move(check));
 }
 
 }  // namespace swimscope::products

@@ -139,6 +139,7 @@ const Product& getConsulProduct() {
                              "This is a Consul WAN pool, which only Consul servers can join."),
                          .raftPeersCommand = "consul operator raft list-peers -stale"},
         // The other tags are internal settings.
+        .requiredChecks = {"member-views", "udp", "links", "servers"},
         .groupTags = {"dc", "segment"},
     });
     return kProduct;

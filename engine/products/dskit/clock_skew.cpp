@@ -48,7 +48,7 @@ Rule makeClockSkewRule() {
         .code = "clock-skew",
         .severity = Severity::Warning,
         .cluster = {.report = reportSkewedClocks},
-        .isSporadic = true,
+        .recoveryTime = kSporadicSampleTime,
     };
 }
 

@@ -124,6 +124,7 @@ const Product& getDskitProduct() {
                  .risk = phrase("Cannot join: this cluster uses only TCP, like Loki, Mimir, Tempo "
                                 "and Cortex, and its "
                                 "nodes do not accept UDP packets. Use Observe mode.")},
+        .requiredChecks = {"member-views", "ring"},
         .mergeAdvice =
             phrase("Once the network works, restart the separated pods, which rejoin by "
                    "themselves only if memberlist.rejoin_interval is set. Do not remove their "

@@ -290,6 +290,8 @@ bool DskitTracker::describeGroups(const std::vector<std::vector<std::string>>& g
 void DskitTracker::report(CauseCode rule, const RuleContext& context, Reporter& out) const {
     if (rule == CauseCode::Merged) {
         reportMixedRings(*this, out);
+    } else if (rule == CauseCode::BadAdvertiseAddress) {
+        reportWrongGossipAddresses(context, *this, out);
     } else if (rule == CauseCode::DuplicateId) {
         reportSharedInstanceIds(context, *this, out);
     } else if (rule == CauseCode::StateDiverged && !context.partitions.isPartitioned() &&
@@ -300,21 +302,29 @@ void DskitTracker::report(CauseCode rule, const RuleContext& context, Reporter& 
 
 void DskitTracker::summarize(const ClusterStatus& status, const ObservationStore& store,
                              ProductSummary& summary) const {
+    const auto addFailure = [&summary](Phrase text) {
+        summary.checks.push_back(
+            {Check::Kind::Product, Check::State::Failed, std::move(text), "ring"});
+    };
     if (m_isAlwaysTruncated) {
-        summary.uncertainty = phrase("no issues found, but a part of the state is not decoded");
+        addFailure(phrase("Rings: a part of the state is not decoded"));
     } else if (!m_undecodedRings.empty()) {
         std::vector<std::string> keys;
         for (const auto& entry : m_undecodedRings) {
             keys.push_back(entry.first);
         }
-        summary.uncertainty =
-            plural(keys.size(), "no issues found, but the ring {0} is not decoded",
-                   "no issues found, but the rings {0} are not decoded", formatList(keys, 2));
+        addFailure(plural(keys.size(), "Rings: the ring {0} is not decoded",
+                          "Rings: the rings {0} are not decoded", formatList(keys, 2)));
+    } else if (!hasPartitionRing() && !rings().empty() && rings().front().isIngesterRing() &&
+               rings().front().rows.size() == 1 && countResponses(status).expected > 1) {
+        addFailure(
+            phrase("Rings: only one ingester, so writes fail unless the replication factor is 1"));
+    } else if (!rings().empty() || !partitionRings().empty()) {
+        summary.checks.push_back(checkRings(*this, listUndecodedKeys(store)));
     }
     if (rings().empty() && partitionRings().empty()) {
         return;
     }
-    summary.checks.push_back(checkRings(*this, listUndecodedKeys(store)));
     summary.checks.push_back(
         {Check::Kind::Product, Check::State::NotChecked,
          phrase("Writes not tested: gossip does not show the replication factor, the heartbeat "
@@ -326,11 +336,6 @@ void DskitTracker::summarize(const ClusterStatus& status, const ObservationStore
         describePartitionTransition(ring, summary);
     }
     describeRingTransition(rings(), summary);
-    if (!hasPartitionRing() && rings().front().isIngesterRing() &&
-        rings().front().rows.size() == 1 && countResponses(status).expected > 1) {
-        summary.uncertainty =
-            phrase("only one ingester, so writes fail unless the replication factor is 1");
-    }
     StateBuilder merged;
     addMergedRings(rings(), merged);
     addMergedPartitions(partitionRings(), merged);

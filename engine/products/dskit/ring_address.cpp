@@ -8,6 +8,13 @@ namespace swimscope::products {
 
 namespace {
 
+/// Returns true if the node has been polled, but has never responded at its advertised address.
+bool isGossipAddressInDoubt(const RuleContext& context, const std::string& node) {
+    const Reachability* reach = context.snapshot.reachability().find(node);
+    return reach && !reach->respondsAsAdvertised() &&
+           !context.evidence.cluster.hasAny({Fact::Forwarded, Fact::NoneRespondsAsAdvertised});
+}
+
 void reportRingAddress(const std::string& key, const std::string& address, const Phrase& title,
                        const std::vector<std::string>& nodes, Reporter& out) {
     FindingBuilder& finding = out.add(nodes.size() == 1 ? nodes.front() : address);
@@ -23,8 +30,9 @@ void reportRingAddress(const std::string& key, const std::string& address, const
 }
 
 /// `reported` contains the nodes that have a finding, which covers all rings.
-void reportRingAddresses(const std::string& key, const RingTracker::Ring& ring,
-                         std::set<std::string>& reported, Reporter& out) {
+void reportRingAddresses(const RuleContext& context, const std::string& key,
+                         const RingTracker::Ring& ring, std::set<std::string>& reported,
+                         Reporter& out) {
     std::map<std::string, std::vector<std::string>> byAddress;
     std::set<std::string> gossipAddresses;
     std::set<base::IpAddress> hosts;
@@ -53,6 +61,7 @@ void reportRingAddresses(const std::string& key, const RingTracker::Ring& ring,
         } else if (nodes.size() > 1) {
             title = phrase("Shared ring address: {0} ({1})", names, address);
         } else if (endpoint && !gossipAddresses.contains(address) &&
+                   !isGossipAddressInDoubt(context, nodes.front()) &&
                    (!gossipAddresses.empty() || findHostLocalNetwork(endpoint->ip))) {
             // If no instance uses its gossip address, the cluster may have a second network.
             title = phrase("Unexpected ring address: {0} ({1})", names, address);
@@ -73,12 +82,51 @@ void reportAllRingAddresses(const RuleContext& context, Reporter& out) {
         }
     }
     for (const RingStatus& ring : findDskit(context).rings()) {
-        reportRingAddresses(ring.key, findDskit(context).tracker().rings().at(ring.key), reported,
-                            out);
+        reportRingAddresses(context, ring.key, findDskit(context).tracker().rings().at(ring.key),
+                            reported, out);
     }
 }
 
 }  // namespace
+
+/// A heartbeat that advances proves that the process runs. If the other instances register their
+/// gossip IP address, the address in the ring is the right one.
+void reportWrongGossipAddresses(const RuleContext& context, const DskitTracker& dskit,
+                                Reporter& out) {
+    if (dskit.rings().empty()) {
+        return;
+    }
+    std::vector<std::pair<const RingTracker::Instance*, const MemberStatus*>> differing;
+    bool hasMatchingInstance = false;
+    for (const auto& [id, instance] :
+         dskit.tracker().rings().at(dskit.rings().front().key).instances) {
+        const auto registered = base::Endpoint::parse(instance.entry.address);
+        const MemberStatus* node = findStatus(context.snapshot, instance.node);
+        const Facts facts = context.factsOf(instance.node);
+        if (!registered || !node || node->address().ip.empty()) {
+            continue;
+        }
+        if (registered->ip == node->address().ip) {
+            hasMatchingInstance = hasMatchingInstance || facts.has(Fact::MemberList);
+        } else if (facts.hasAll({Fact::FetchFailed, Fact::NeverResponded}) &&
+                   !facts.has(Fact::AddressInvalid) && instance.step &&
+                   instance.heartbeat == RingTracker::Heartbeat::Current) {
+            differing.emplace_back(&instance, node);
+        }
+    }
+    for (std::size_t i = 0; hasMatchingInstance && i < differing.size(); ++i) {
+        const auto [instance, node] = differing[i];
+        out.add(node->name())
+            .culprit(node->name())
+            .text(phrase("Unreachable advertise address: {0} ({1})", node->name(),
+                         node->address().toString()))
+            .evidence(phrase("The node keeps sending heartbeats, and its ring address is {0}",
+                             instance->entry.address))
+            .advice(phrase(
+                "Set memberlist.advertise_addr of {0} to an address that its peers can reach.",
+                node->name()));
+    }
+}
 
 Rule makeRingAddressRule() {
     return {

@@ -12,6 +12,18 @@ Rule makeClockSkewRule();
 /// whose address has not been polled yet, does not count.
 bool hasOwnerFailed(const RuleContext& context, const PartitionRing& ring,
                     const PartitionOwner& owner);
+/// Returns true if the instance is known to serve no requests, under the same conditions.
+bool hasInstanceFailed(const RuleContext& context, const RingTracker::Instance& instance);
+
+/// Returns true if writes to these ingesters fail with the default replication factor of 3.
+/// `failed` is a part of `rows`.
+bool hasLostWriteQuorum(std::span<const RingRow* const> rows,
+                        std::span<const RingRow* const> failed);
+
+/// dskit's part of bad-advertise-address.
+void reportWrongGossipAddresses(const RuleContext& context, const DskitTracker& dskit,
+                                Reporter& out);
+
 /// dskit's part of merged: the rings of several products in one gossip pool.
 void reportMixedRings(const DskitTracker& dskit, Reporter& out);
 /// Returns the responders that are named after one ring instance but run on different hosts, by

@@ -1,5 +1,7 @@
 #include <algorithm>
+#include <set>
 
+#include "engine/diagnosis/rules/application/outage.h"
 #include "engine/products/dskit/ring_rules.h"
 
 namespace swimscope::products {
@@ -69,9 +71,101 @@ void reportUnreadablePartitions(const RuleContext& context, const PartitionRing&
     }
 }
 
+void reportMissingIngesters(const RuleContext& context, Reporter& out) {
+    const std::span<const RingStatus> rings = findDskit(context).rings();
+    if (rings.empty() || findDskit(context).hasPartitionRing()) {
+        return;
+    }
+    const RingStatus* ingesters = rings.front().isIngesterRing() ? &rings.front() : nullptr;
+    if (ingesters && ingesters->rows.size() == 1 && ingesters->leftCount > 0) {
+        out.add("ingesters")
+            .severity(Severity::Warning)
+            .text(phrase("Only one ingester remains: {0}", ingesters->rows.front().entry.id))
+            .evidence(phrase("With a replication factor above 1, writes need two ingesters. Gossip "
+                             "does not show the factor."))
+            .advice(phrase("Restart the other ingesters, unless the replication factor is 1."));
+        return;
+    }
+    const bool hasDistributors = std::ranges::count(rings, "distributor", &RingStatus::name) > 0;
+    if (ingesters ? !ingesters->rows.empty() : !hasDistributors) {
+        return;
+    }
+    const bool isCertain = ingesters || context.snapshot.memberCount() == 1;
+    out.add("ingesters")
+        .severity(isCertain ? Severity::Critical : Severity::Warning)
+        .text(phrase("No ingester in the ring"))
+        .evidence(phrase("Writes fail, unless the ingester ring is stored in Consul or etcd"))
+        .advice(phrase("Check that the ingesters are running, and that all components have the "
+                       "same join addresses (memberlist.join_members) and cluster label."));
+}
+
+/// Returns the nodes of the largest group if the cluster is partitioned, and otherwise none.
+std::vector<std::string> listLargestGroup(const RuleContext& context) {
+    if (!context.partitions.isPartitioned()) {
+        return {};
+    }
+    return context.snapshot.responderNames(context.partitions.groups().front());
+}
+
+/// In a partition, each group has its own copy of the ring. That of the largest group decides.
+void reportFailingWrites(const RuleContext& context, const RingStatus& ring, Reporter& out) {
+    const auto& instances = findDskit(context).tracker().rings().at(ring.key).instances;
+    const std::vector<std::string> group = listLargestGroup(context);
+    std::vector<const RingRow*> rows;
+    std::vector<const RingRow*> failed;
+    for (const RingRow& row : ring.rows) {
+        const RingTracker::Instance& instance = instances.at(row.entry.id);
+        const auto hasEntry = [&instance](const std::string& node) {
+            return instance.copies.contains(node);
+        };
+        const auto isCurrent = [&](const std::string& node) {
+            return hasEntry(node) && std::ranges::count(row.outdatedCopies, node) == 0;
+        };
+        if (!group.empty() && std::ranges::none_of(group, hasEntry)) {
+            continue;
+        }
+        rows.push_back(&row);
+        if ((!row.isHealthy && hasInstanceFailed(context, instance)) ||
+            (!group.empty() && std::ranges::none_of(group, isCurrent))) {
+            failed.push_back(&row);
+        }
+    }
+    if (failed.empty() || !hasLostWriteQuorum(rows, failed)) {
+        return;
+    }
+    std::vector<std::string> nodes;
+    for (const RingRow* row : failed) {
+        nodes.push_back(row->node);
+    }
+    FindingBuilder& finding = out.add("ingesters").culprits(nodes);
+    finding
+        .text(
+            phrase("Writes fail: {0} of {1} ingesters are unavailable", failed.size(), rows.size()))
+        .evidence(formatLabeledNames(phrase("Unavailable"), nodes))
+        .evidence(phrase("With the default replication factor of 3, some or all writes fail. "
+                         "Gossip does not show the factor."));
+    if (group.empty()) {
+        finding.advice(
+            phrase("Check the unavailable ingesters, and restore all but one of them, or all but "
+                   "one zone."));
+    } else {
+        finding
+            .evidence(phrase("The copy of the largest group was used: {0}", formatList(group, 3)))
+            .advice(
+                phrase("Check the network between the groups. Do not remove a running ingester."));
+    }
+    dateOutage(context.snapshot, nodes, finding);
+}
+
 void reportUnavailableRings(const RuleContext& context, Reporter& out) {
     if (context.snapshot.responderCount() == 0) {
         return;
+    }
+    reportMissingIngesters(context, out);
+    for (const RingStatus& ring : findDskit(context).rings()) {
+        if (ring.isIngesterRing() && !findDskit(context).hasPartitionRing()) {
+            reportFailingWrites(context, ring, out);
+        }
     }
     for (const PartitionRing& ring : findDskit(context).partitionRings()) {
         if (std::ranges::count(ring.partitions, PartitionState::Active, &RingPartition::state) ==
@@ -85,13 +179,29 @@ void reportUnavailableRings(const RuleContext& context, Reporter& out) {
 
 }  // namespace
 
+/// A write needs two of its three replicas, which are on different ingesters and, if there are
+/// zones, in different zones.
+bool hasLostWriteQuorum(std::span<const RingRow* const> rows,
+                        std::span<const RingRow* const> failed) {
+    std::set<std::string_view> zones;
+    for (const RingRow* row : rows) {
+        zones.insert(row->entry.zone);
+    }
+    std::set<std::string_view> failedDomains;
+    for (const RingRow* row : failed) {
+        failedDomains.insert(row->entry.zone.empty() ? row->entry.id : row->entry.zone);
+    }
+    return failedDomains.size() > 1 || (zones.size() < 3 && 2 * failed.size() >= rows.size());
+}
+
 Rule makeRingUnavailableRule() {
     return {
         .code = "ring-unavailable",
         .severity = Severity::Critical,
-        .kind = RuleKind::Impact,
+        .kind = RuleKind::Outage,
         .precedes = CauseCode::Dead,
         .cluster = {.report = reportUnavailableRings},
+        .detection = Detection::Prompt,
     };
 }
 

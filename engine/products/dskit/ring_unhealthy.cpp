@@ -23,7 +23,14 @@ std::string formatOwnedPartitions(const RuleContext& context, std::string_view n
 }
 
 /// Why an instance serves no requests.
-enum class RingFault : std::uint8_t { None, Down, HeartbeatStopped, NotActive };
+enum class RingFault : std::uint8_t {
+    None,
+    Down,
+    HeartbeatStopped,
+    NotActive,
+    /// The instance has been LEAVING since before monitoring began, but is not known to be stuck.
+    Leaving
+};
 
 /// An instance and the ring that it is in.
 struct RingEntry {
@@ -31,22 +38,20 @@ struct RingEntry {
     const RingRow& row;
     const RingTracker::Instance& instance;
     RingFault fault;
-    bool doWritesFail;
 };
 
-/// Returns true if writes fail with the default replication factor of 3. A write needs two of its
-/// replicas, which are on different ingesters and, if there are zones, in different zones.
-bool hasLostWriteQuorum(const RingStatus& ring) {
-    std::set<std::string_view> failed;
-    std::set<std::string_view> zones;
+/// Returns true if writes fail once the unhealthy instances of the ring are confirmed to have
+/// failed.
+bool mayHaveLostWriteQuorum(const RingStatus& ring) {
+    std::vector<const RingRow*> rows;
+    std::vector<const RingRow*> unhealthy;
     for (const RingRow& row : ring.rows) {
-        zones.insert(row.entry.zone);
+        rows.push_back(&row);
         if (!row.isHealthy) {
-            failed.insert(row.entry.zone.empty() ? row.entry.id : row.entry.zone);
+            unhealthy.push_back(&row);
         }
     }
-    return ring.isIngesterRing() &&
-           (failed.size() > 1 || (zones.size() < 3 && 2 * ring.healthyCount() <= ring.rows.size()));
+    return ring.isIngesterRing() && hasLostWriteQuorum(rows, unhealthy);
 }
 
 /// Returns the time that the instance has spent in its state. If the start of JOINING or PENDING
@@ -87,14 +92,18 @@ RingFault findRingFault(const RuleContext& context, bool isEssential,
         if (hasStopped) {
             return RingFault::HeartbeatStopped;
         }
-    } else if (hasStopped || isEssential ||
-               (facts.has(FailureConfirmed) && !facts.has(ReturnExpected))) {
+    } else if (hasStopped || isEssential || facts.has(FailureConfirmed)) {
         return RingFault::Down;
     }
     const base::Duration limit = isEssential ? kRingPropagationTime : kRingTransitionTimeout;
     const bool isStuck = instance.entry.state != "ACTIVE" &&
                          measureTimeInState(instance, context.snapshot.now()) >= limit;
-    return isStuck ? RingFault::NotActive : RingFault::None;
+    if (isStuck) {
+        return RingFault::NotActive;
+    }
+    const bool hasUnknownAge =
+        instance.entry.state == "LEAVING" && instance.stateSince == instance.knownSince;
+    return hasUnknownAge ? RingFault::Leaving : RingFault::None;
 }
 
 void describeDownInstance(const RuleContext& context, const RingEntry& entry,
@@ -135,22 +144,25 @@ void reportProcess(const RuleContext& context, const std::vector<RingEntry>& ent
         finding.text(phrase("Heartbeat stopped: {0} ({1})", entry.id, first.ring.summary()))
             .advice(phrase("Check the log, the load and the clock of {0}. Do not remove the "
                            "instance from the ring, because its process is running.",
-                           entry.id));
+                           entry.id))
+            .since(first.instance.heartbeatSince);
     } else {
         finding
-            .text(phrase("Instance stuck in {0}: {1} ({2})", entry.state, entry.id,
-                         first.ring.summary()))
             .advice(phrase("Check the log of {0} for a startup or shutdown that does not finish.",
                            entry.id))
             .since(first.instance.stateSince);
+        if (first.fault == RingFault::Leaving) {
+            finding.text(phrase("Instance is LEAVING: {0} ({1})", entry.id, first.ring.summary()))
+                .routineFor(kRingTransitionTimeout);
+        } else {
+            finding.text(phrase("Instance stuck in {0}: {1} ({2})", entry.state, entry.id,
+                                first.ring.summary()));
+        }
     }
     if (const std::string owned = formatOwnedPartitions(context, first.row.node); !owned.empty()) {
         finding.evidence(describeOwnership(entry.id, owned));
     } else if (findDskit(context).hasPartitionRing()) {
         finding.evidence(phrase("The instance owns no partition"));
-    } else if (first.doWritesFail) {
-        finding.severity(Severity::Critical)
-            .evidence(phrase("With the default replication factor of 3, some or all writes fail"));
     } else if (first.ring.isIngesterRing()) {
         finding.evidence(
             phrase("With a replication factor of 3, writes survive one unhealthy "
@@ -163,7 +175,7 @@ void reportProcess(const RuleContext& context, const std::vector<RingEntry>& ent
         finding.evidence(
             phrase("{0} in {1}: {2}", each.row.state, each.ring.key, each.ring.summary()));
     }
-    if (first.fault != RingFault::NotActive) {
+    if (first.fault == RingFault::Down || first.fault == RingFault::HeartbeatStopped) {
         finding.evidence(
             phrase("Last heartbeat: {0}",
                    base::formatTime(base::WallTime(std::chrono::seconds(entry.heartbeat)),
@@ -202,33 +214,6 @@ void reportForgottenOwners(const RuleContext& context, const PartitionRing& ring
     }
 }
 
-void reportMissingIngesters(const RuleContext& context, Reporter& out) {
-    const std::span<const RingStatus> rings = findDskit(context).rings();
-    if (rings.empty() || findDskit(context).hasPartitionRing()) {
-        return;
-    }
-    const RingStatus* ingesters = rings.front().isIngesterRing() ? &rings.front() : nullptr;
-    if (ingesters && ingesters->rows.size() == 1 && ingesters->leftCount > 0) {
-        out.add("ingesters")
-            .text(phrase("Only one ingester remains: {0}", ingesters->rows.front().entry.id))
-            .evidence(phrase("With a replication factor above 1, writes need two ingesters. Gossip "
-                             "does not show the factor."))
-            .advice(phrase("Restart the other ingesters, unless the replication factor is 1."));
-        return;
-    }
-    const bool hasDistributors = std::ranges::count(rings, "distributor", &RingStatus::name) > 0;
-    if (ingesters ? !ingesters->rows.empty() : !hasDistributors) {
-        return;
-    }
-    const bool isCertain = ingesters || context.snapshot.memberCount() == 1;
-    out.add("ingesters")
-        .severity(isCertain ? Severity::Critical : Severity::Warning)
-        .text(phrase("No ingester in the ring"))
-        .evidence(phrase("Writes fail, unless the ingester ring is stored in Consul or etcd"))
-        .advice(phrase("Check that the ingesters are running, and that all components have the "
-                       "same join addresses (memberlist.join_members) and cluster label."));
-}
-
 void reportUnhealthyRings(const RuleContext& context, Reporter& out) {
     if (context.snapshot.responderCount() == 0) {
         return;
@@ -237,12 +222,12 @@ void reportUnhealthyRings(const RuleContext& context, Reporter& out) {
     std::map<std::string_view, std::vector<RingEntry>> byNode;
     for (const RingStatus& ring : findDskit(context).rings()) {
         const bool doWritesFail =
-            !findDskit(context).hasPartitionRing() && hasLostWriteQuorum(ring);
+            !findDskit(context).hasPartitionRing() && mayHaveLostWriteQuorum(ring);
         for (const RingRow& row : ring.rows) {
             const auto& instance = tracker.rings().at(ring.key).instances.at(row.entry.id);
             if (const RingFault fault = findRingFault(context, doWritesFail, instance);
                 fault != RingFault::None) {
-                byNode[row.node].push_back({ring, row, instance, fault, doWritesFail});
+                byNode[row.node].push_back({ring, row, instance, fault});
             } else if (instance.heartbeat == RingTracker::Heartbeat::Undecided) {
                 context.snapshot.requestRecheck(tracker.updatedAt() + kHeartbeatSlack);
                 out.request(Probe::Poll, row.node);
@@ -257,7 +242,6 @@ void reportUnhealthyRings(const RuleContext& context, Reporter& out) {
     for (const PartitionRing& ring : findDskit(context).partitionRings()) {
         reportForgottenOwners(context, ring, reported, out);
     }
-    reportMissingIngesters(context, out);
 }
 
 }  // namespace
@@ -271,8 +255,12 @@ bool hasOwnerFailed(const RuleContext& context, const PartitionRing& ring,
         return !isRunningPeer(context.snapshot, owner.node);
     }
     const RingTracker::Ring& instances = findDskit(context).tracker().rings().at(ring.instanceRing);
-    return findRingFault(context, /*isEssential=*/true, instances.instances.at(owner.id)) !=
-           RingFault::None;
+    return hasInstanceFailed(context, instances.instances.at(owner.id));
+}
+
+bool hasInstanceFailed(const RuleContext& context, const RingTracker::Instance& instance) {
+    const RingFault fault = findRingFault(context, /*isEssential=*/true, instance);
+    return fault != RingFault::None && fault != RingFault::Leaving;
 }
 
 Rule makeRingUnhealthyRule() {
@@ -285,6 +273,8 @@ Rule makeRingUnhealthyRule() {
         .cluster = {.report = reportUnhealthyRings},
         .groupTitle = base::Template<2>("{0} unhealthy ring instances: {1}"),
         .probes = {Probe::Poll},
+        .effect = NodeEffect::Silence,
+        .detection = Detection::Prompt,
     };
 }
 

@@ -56,6 +56,7 @@ const Product& getNomadProduct() {
                          .serverPoolRestriction = phrase(
                              "This is a Nomad server cluster, which only Nomad servers can join."),
                          .raftPeersCommand = "nomad operator raft list-peers -stale"},
+        .requiredChecks = {"member-views", "udp", "links", "servers"},
         .groupTags = {"dc", "region"},
     });
     return kProduct;

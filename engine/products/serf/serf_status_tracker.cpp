@@ -8,6 +8,7 @@
 #include "engine/diagnosis/thresholds.h"
 #include "engine/products/serf/serf_rules.h"
 #include "engine/products/serf/serf_state.h"
+#include "engine/wire/limits.h"
 
 namespace swimscope::products {
 
@@ -16,6 +17,10 @@ namespace {
 /// Minimum lag of a Serf Lamport clock, in ticks. A smaller lag is normal, because gossip may lose
 /// a few events until the next push/pull.
 constexpr std::uint64_t kSerfClockLag = 16;
+
+bool isBehind(std::uint64_t clock, std::uint64_t target) {
+    return target > clock && target - clock >= kSerfClockLag;
+}
 
 }  // namespace
 
@@ -68,20 +73,23 @@ void SerfStatusTracker::markLiveMembers(const poller::MemberView& view, Agent& a
             if (member->agent->clocks[i] > highest[i].first) {
                 highest[i] = {member->agent->clocks[i], row.name()};
             }
+            // A peer that was polled first may otherwise wait a whole rotation for its comparison.
+            Agent& peer = *member->agent;
+            if (!peer.lags[i] && isBehind(peer.clocks[i], agent.clocks[i]) &&
+                peer.polledAt + kSettleTime > view.requestedAt) {
+                peer.lags[i] = {agent.clocks[i], view.observer, view.receivedAt};
+            }
         }
     }
     for (std::size_t i = 0; i < ClockCount; ++i) {
-        const auto isBehind = [clock = agent.clocks[i]](std::uint64_t target) {
-            return target > clock && target - clock >= kSerfClockLag;
-        };
         std::optional<ClockLag>& lag = agent.lags[i];
         const Agent* peer = lag ? findAgent(lag->peer) : nullptr;
         // The clocks reset when the whole cluster restarts, so the peer must still have the value.
-        if (!peer || peer->clocks[i] < lag->target || !isBehind(lag->target) ||
+        if (!peer || peer->clocks[i] < lag->target || !isBehind(agent.clocks[i], lag->target) ||
             !view.find(lag->peer)) {
             lag.reset();
         }
-        if (!lag && isBehind(highest[i].first)) {
+        if (!lag && isBehind(agent.clocks[i], highest[i].first)) {
             lag = {highest[i].first, std::string(highest[i].second), view.receivedAt};
         }
     }
@@ -173,6 +181,10 @@ void SerfStatusTracker::handleLookup(base::Instant now, const apps::SerfMemberAd
     Member& member = known->second;
     member.isStatusChecked = true;
     member.role = std::make_unique<apps::MemberRole>(std::move(role));
+    const bool isValidMeta = reported.meta.size() <= wire::kMaxMeta;
+    member.identity = wire::Identity::create(
+        reported.name, reported.address,
+        isValidMeta ? base::BytesView(reported.meta) : base::BytesView(), {});
     if (!reported.isLeaving) {
         if (member.intent) {
             member.intent->agents.erase(reported.agent);
@@ -275,6 +287,11 @@ std::vector<std::string_view> SerfStatusTracker::listUncheckedMembers(base::Inst
 const apps::MemberRole* SerfStatusTracker::findRole(std::string_view node) const {
     const auto member = m_members.find(node);
     return member == m_members.end() ? nullptr : member->second.role.get();
+}
+
+wire::IdentityRef SerfStatusTracker::findIdentity(std::string_view node) const {
+    const auto member = m_members.find(node);
+    return member == m_members.end() ? wire::IdentityRef() : member->second.identity;
 }
 
 bool SerfStatusTracker::isRetained(std::string_view observer, std::string_view member) const {

@@ -75,6 +75,7 @@ public:
     void handleLookup(base::Instant now, const apps::SerfMemberAddress& reported,
                       apps::MemberRole role) override;
     const apps::MemberRole* findRole(std::string_view node) const override;
+    wire::IdentityRef findIdentity(std::string_view node) const override;
 
     const std::map<std::string, Agent, std::less<>>& agents() const { return m_agents; }
     /// Returns null if the agent has not responded.
@@ -95,13 +96,15 @@ private:
         std::uint64_t liveIn = 0;
         std::uint64_t leftIn = 0;
         /// Null if the member has not responded.
-        const Agent* agent = nullptr;
+        Agent* agent = nullptr;
         std::unique_ptr<Intent> intent;
         /// The latest status time while the member was live, and when that time was first seen.
         std::uint64_t statusTime = 0;
         base::Instant statusSince{};
         bool isStatusChecked = false;
+        /// The result of the last lookup.
         std::unique_ptr<apps::MemberRole> role;
+        wire::IdentityRef identity;
         std::optional<base::Instant> failedSince;
         std::optional<base::Instant> leftSince;
     };

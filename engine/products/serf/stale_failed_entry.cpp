@@ -1,4 +1,5 @@
 #include "engine/diagnosis/rules/lifecycle/removal.h"
+#include "engine/diagnosis/state/propagation.h"
 #include "engine/products/serf/serf_rules.h"
 
 namespace swimscope::products {
@@ -34,8 +35,13 @@ void reportStaleFailedEntry(const RuleContext& context, const SerfStatusTracker&
         return;
     }
     FindingBuilder& finding = out.add(node);
-    finding.culprit(node)
-        .nodes(failed)
+    // An agent that missed the leave intent learns of it in a push/pull, but only from an agent
+    // that has not restarted since. During a rollout, that can take many minutes.
+    finding.severity(Severity::Info)
+        .culprit(node)
+        .since(since)
+        .routineFor(estimateAntiEntropyTime(context.snapshot.memberCount()))
+        .affected(failed)
         .text(plural(failed.size(), "Stale entry: {0} has left, but {1} still lists it as failed",
                      "Stale entry: {0} has left, but {1} still list it as failed", node,
                      formatList(failed)))

@@ -35,7 +35,7 @@ void reportStaleLeaveIntents(const RuleContext& context, Reporter& out) {
         const Product& product = context.productOf(*findStatus(snapshot, member));
         out.add(member)
             .culprit(member)
-            .nodes(agents)
+            .affected(agents)
             .text(plural(agents.size(), "Stale leave intent: {0} lists running node {1} as leaving",
                          "Stale leave intent: {0} list running node {1} as leaving",
                          formatList(agents), member))

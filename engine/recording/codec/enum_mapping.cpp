@@ -336,6 +336,8 @@ std::optional<pb::CoverageState> toWire(diagnosis::Check::State value) {
             return pb::COVERAGE_STATE_PARTIAL;
         case diagnosis::Check::State::Pending:
             return pb::COVERAGE_STATE_PENDING;
+        case diagnosis::Check::State::Failed:
+            return pb::COVERAGE_STATE_FAILED;
         case diagnosis::Check::State::NotChecked:
             return pb::COVERAGE_STATE_NOT_CHECKED;
     }

@@ -73,6 +73,18 @@ std::shared_ptr<Value> copyOrDefault(const std::shared_ptr<const Value>& shared)
     return shared ? std::make_shared<Value>(*shared) : std::make_shared<Value>();
 }
 
+/// Maps Finding::startMargin. An unbounded margin exceeds kMaxDuration, so it is stored as -1.
+template <typename Message>
+void mapStartMargin(Mapper& mapper, Message& pb, base::Duration& margin) {
+    base::Duration stored = margin == diagnosis::kUnboundedMargin ? base::Duration(-1) : margin;
+    const std::int64_t number = convert(mapper, pb.start_margin(), stored);
+    if (mapper.isDecoding()) {
+        margin = stored < base::Duration() ? diagnosis::kUnboundedMargin : stored;
+    } else {
+        pb.set_start_margin(number);
+    }
+}
+
 }  // namespace swimscope::recording::codec
 
 // These macros map the field `field` of the message `pb` to `value.member`, using `mapper`. They

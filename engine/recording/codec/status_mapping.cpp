@@ -72,7 +72,7 @@ void map(Mapper& mapper, pb::Headline& pb, diagnosis::Headline& value) {
     PB_FIELD(page, page);
     PB_REPEATED(nodes, nodes);
     PB_OPTIONAL(since, since);
-    PB_FIELD(is_start_time_estimated, isStartTimeEstimated);
+    mapStartMargin(mapper, pb, value.startMargin);
 }
 
 void map(Mapper& mapper, pb::Check& pb, diagnosis::Check& value) {

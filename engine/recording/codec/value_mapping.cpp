@@ -260,17 +260,16 @@ void map(Mapper& mapper, pb::Finding& pb, diagnosis::Finding& value) {
     PB_FIELD(advice, advice);
     PB_FIELD(advises_removal, advisesRemoval);
     PB_REPEATED(nodes, nodes);
-    PB_FIELD(culprit_count, culpritCount);
     PB_FIELD(since, since);
-    PB_FIELD(is_start_time_estimated, isStartTimeEstimated);
+    mapStartMargin(mapper, pb, value.startMargin);
     PB_OPTIONAL(until, until);
     PB_FIELD(id, id);
     PB_FIELD(state, state);
     PB_REPEATED(related_causes, relatedCauses);
-    PB_FIELD(is_end_time_estimated, isEndTimeEstimated);
+    PB_FIELD(end_margin, endMargin);
     PB_FIELD(is_acknowledged, isAcknowledged);
     PB_REPEATED_MESSAGE(stages, stages);
-    mapper.require(value.occurrences > 0 && value.culpritCount <= value.nodes.size());
+    mapper.require(value.occurrences > 0 && value.endMargin >= base::Duration());
 }
 
 void mapTags(Mapper& mapper, google::protobuf::RepeatedPtrField<pb::Tag>& field,

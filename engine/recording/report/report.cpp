@@ -29,7 +29,7 @@ constexpr std::size_t kMaxTagBytes = 300;
 
 Phrase describeDuration(const FindingSpan& span) {
     const Phrase length = base::formatDuration(span.time.length(), base::DurationStyle::TwoUnits);
-    const bool isExact = span.isEndObserved() && !span.finding.isStartTimeEstimated;
+    const bool isExact = span.isEndObserved() && span.finding.isStartObserved();
     return isExact ? length : phrase("at least {0}", length);
 }
 
@@ -256,14 +256,13 @@ Markup ReportWriter::writeFinding(std::size_t number, const FindingSpan& span) c
         }
         return items.empty() ? items : element("ul", items);
     };
-    Markup period = text(phrase("{0} to {1} ({2})", formatTime(span.time.from),
-                                formatTime(span.time.until), describeDuration(span))) +
-                    Markup(" · ") + text(describeEnd(span));
-    if (finding.isStartTimeEstimated) {
-        period += element("div", {{"class", "note"}},
-                          text(phrase("The condition may have begun before it was observed.")));
-    }
-    add(phrase("Time"), period);
+    const auto format = [this](base::WallTime time) { return formatTime(time); };
+    add(phrase("Start"), text(diagnosis::formatStart(span.time.from, finding.startMargin, format)));
+    add(phrase("End"),
+        text(span.isResolved
+                 ? diagnosis::formatEnd(span.time.until, finding.endMargin, format)
+                 : phrase("{0} ({1})", describeEnd(span), formatTime(span.time.until))));
+    add(phrase("Duration"), text(describeDuration(span)));
     Markup stages;
     for (const diagnosis::FindingStage& stage : finding.stages) {
         stages += element("div", Markup(formatTime(span.timeOf(stage)) + " · ") + text(stage.text));

@@ -13,7 +13,7 @@ namespace {
 
 /// "SWIM" in ASCII.
 constexpr std::int64_t kApplicationId = 0x5357494d;
-constexpr std::int64_t kSchemaVersion = 4;
+constexpr std::int64_t kSchemaVersion = 5;
 
 /// checkSchema() compares this text with the file, so any change requires a new kSchemaVersion.
 constexpr std::array kSchema = {

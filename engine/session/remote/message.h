@@ -68,7 +68,7 @@ using Message = std::variant<Heartbeat, StartRequest, AttachRequest, CommandRequ
                              diagnosis::HistoryRestored, diagnosis::PodsListed>;
 
 /// Version of proto/remote.proto, and of the keys and values of the settings in a StartRequest.
-inline constexpr std::uint32_t kProtocolVersion = 1;
+inline constexpr std::uint32_t kProtocolVersion = 2;
 
 /// Start of the text line that a server sends first. streamVersion() follows.
 inline constexpr std::string_view kGreetingPrefix = "swimscope-stream ";

@@ -7,6 +7,7 @@
 #include <cctype>
 
 #include "engine/apps/app_protocol.h"
+#include "engine/diagnosis/formatting.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/member_state.h"
 
@@ -108,6 +109,20 @@ QString TextFormat::shortTime(qint64 millisecondsSinceEpoch) {
 QString TextFormat::startTime(qint64 millisecondsSinceEpoch, bool isStartTimeEstimated) {
     const QString at = shortTime(millisecondsSinceEpoch);
     return isStartTimeEstimated ? tr("before %1", "a time of day").arg(at) : at;
+}
+
+static std::string formatShortTime(base::WallTime time) {
+    return TextFormat::shortTime(base::toUnixMilliseconds(time)).toStdString();
+}
+
+QString TextFormat::findingStart(qint64 millisecondsSinceEpoch, base::Duration margin) {
+    return translatePhrase(diagnosis::formatStart(
+        base::fromUnixMilliseconds(millisecondsSinceEpoch), margin, formatShortTime));
+}
+
+QString TextFormat::findingEnd(qint64 millisecondsSinceEpoch, base::Duration margin) {
+    return translatePhrase(diagnosis::formatEnd(base::fromUnixMilliseconds(millisecondsSinceEpoch),
+                                                margin, formatShortTime));
 }
 
 QString TextFormat::age(qint64 milliseconds, bool isStartTimeEstimated) {

@@ -55,6 +55,10 @@ public:
     /// Returns shortTime(). If `isStartTimeEstimated` is true, the actual start may be earlier, so
     /// the text has the form "before 03:12:05".
     static QString startTime(qint64 millisecondsSinceEpoch, bool isStartTimeEstimated);
+    /// Return "at T", "between T and T" or "before T" with shortTime(); see
+    /// diagnosis::Finding::since.
+    static QString findingStart(qint64 millisecondsSinceEpoch, base::Duration margin);
+    static QString findingEnd(qint64 millisecondsSinceEpoch, base::Duration margin);
     /// Returns duration(). If `isStartTimeEstimated` is true, the actual start may be earlier, so
     /// the text has the form "more than 3 min 08 s".
     static QString age(qint64 milliseconds, bool isStartTimeEstimated);

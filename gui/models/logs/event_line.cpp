@@ -2,7 +2,6 @@
 
 #include <QCoreApplication>
 
-#include "engine/diagnosis/displayed_culprits.h"
 #include "engine/events/event_description.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/event_access.h"
@@ -100,10 +99,7 @@ std::optional<EventLine> makeEventLine(const events::EventRecord& report, const 
         line.instant = change->at;
         line.at = WallClock::fromEvent(report).toWallTime(change->at);
     } else if (const auto* update = eventAs<diagnosis::FindingEvent>(report)) {
-        line.nodeNames =
-            TextFormat::nodeNames(update->finding->nodes)
-                .mid(0,
-                     static_cast<qsizetype>(diagnosis::displayedCulprits(*update->finding).size()));
+        line.nodeNames = TextFormat::nodeNames(update->finding->nodes);
     }
     line.node = line.nodeNames.join(QStringLiteral(", "));
     return line;

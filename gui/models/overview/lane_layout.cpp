@@ -9,7 +9,6 @@
 #include <string_view>
 #include <utility>
 
-#include "engine/diagnosis/displayed_culprits.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_order.h"
 #include "gui/models/overview/wall_time_scale.h"
@@ -55,7 +54,7 @@ LaneCulprits findCulprits(const recording::Summary& summary, const recording::Ti
     for (const recording::FindingSpan& span : summary.findings) {
         const diagnosis::Finding& finding = span.finding;
         if (overlaps(span.time, range) && finding.severity != diagnosis::Severity::Info) {
-            for (const std::string& node : diagnosis::displayedCulprits(finding)) {
+            for (const std::string& node : finding.nodes) {
                 culprits[node] |= !span.isResolved || span.time.until > range.until;
             }
         }

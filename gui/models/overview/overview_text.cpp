@@ -2,6 +2,7 @@
 
 #include <QStringList>
 
+#include "engine/diagnosis/formatting.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/member_state.h"
 #include "gui/models/common/text_format.h"
@@ -74,23 +75,27 @@ QString OverviewText::describeMark(const recording::SummaryEvent& event) {
 }
 
 QString OverviewText::bandTime(const FindingBand& band, const recording::TimeRange& range) {
-    const qint64 from = base::toUnixMilliseconds(band.span->time.from);
-    const QString start = range.contains(band.span->time.from) ? TextFormat::timeOfDay(from)
-                                                               : TextFormat::shortTime(from);
+    const recording::FindingSpan& span = *band.span;
+    const auto format = [&range](base::WallTime time) {
+        const qint64 at = base::toUnixMilliseconds(time);
+        return (range.contains(time) ? TextFormat::timeOfDay(at) : TextFormat::shortTime(at))
+            .toStdString();
+    };
+    const QString start =
+        translatePhrase(diagnosis::formatStart(span.time.from, span.finding.startMargin, format));
     if (band.isActive) {
-        return tr("since %1").arg(start);
+        return tr("began %1").arg(start);
     }
-    return (band.span->isEndObserved() ? tr("%1 for %2", "start time and duration")
-                                       : tr("%1 for at least %2"))
-        .arg(start, TextFormat::duration(band.span->time.length()));
+    const bool isExact = span.isEndObserved() && span.finding.isStartObserved();
+    return (isExact ? tr("%1, lasted %2", "start time and duration") : tr("%1, lasted at least %2"))
+        .arg(start, TextFormat::duration(span.time.length()));
 }
 
 QString OverviewText::describeBand(const FindingBand& band) {
     const diagnosis::Finding& finding = band.span->finding;
     QString pattern;
     if (band.span->isResolved) {
-        pattern =
-            finding.isEndTimeEstimated ? tr("%1, resolved while not observed") : tr("%1, resolved");
+        pattern = tr("%1, resolved");
     } else if (finding.state == diagnosis::FindingState::Recovering) {
         pattern = tr("%1, recovering");
     } else if (band.isActive) {
@@ -98,10 +103,18 @@ QString OverviewText::describeBand(const FindingBand& band) {
     } else {
         pattern = tr("%1, active when last observed");
     }
-    return QStringList{translateCapitalized(finding.text),
-                       pattern.arg(FindingsModel::severityLabel(finding.severity)),
-                       period(band.span->time)}
-        .join(QLatin1Char('\n'));
+    const recording::TimeRange& time = band.span->time;
+    QStringList lines{translateCapitalized(finding.text),
+                      pattern.arg(FindingsModel::severityLabel(finding.severity)),
+                      tr("Began %1")
+                          .arg(TextFormat::findingStart(base::toUnixMilliseconds(time.from),
+                                                        finding.startMargin))};
+    if (band.span->isResolved) {
+        lines << tr("Ended %1")
+                     .arg(TextFormat::findingEnd(base::toUnixMilliseconds(time.until),
+                                                 finding.endMargin));
+    }
+    return lines.join(QLatin1Char('\n'));
 }
 
 QString OverviewText::rowLabel(const LaneRow& row) {

@@ -46,9 +46,9 @@ QString ClusterHeadline::timeText() const {
         return tr("as of %1").arg(TextFormat::shortTime(m_clock.wall));
     }
     return headline().since && !headline().isHealthy()
-               ? tr("since %1")
-                     .arg(TextFormat::startTime(m_clock.toWallTime(*headline().since),
-                                                headline().isStartTimeEstimated))
+               ? tr("began %1")
+                     .arg(TextFormat::findingStart(m_clock.toWallTime(*headline().since),
+                                                   headline().startMargin))
                : QString();
 }
 

@@ -20,8 +20,7 @@ constexpr std::size_t kMaxEndedFindings = 1000;
 }  // namespace
 
 QString makeMuteKey(const diagnosis::Finding& finding) {
-    const QStringList culprits =
-        TextFormat::nodeNames(finding.nodes).mid(0, static_cast<qsizetype>(finding.culpritCount));
+    const QStringList culprits = TextFormat::nodeNames(finding.nodes);
     return QLatin1String(finding.code()) + QLatin1Char(' ') + culprits.join(QLatin1Char(' '));
 }
 
@@ -58,17 +57,16 @@ int FindingsModel::activeCount() const {
 QString FindingsModel::summarize(const Row& row) {
     const diagnosis::Finding& finding = *row.finding;
     const QString severity = severityLabel(finding.severity);
-    const QString since = TextFormat::startTime(row.since, finding.isStartTimeEstimated);
+    const QString since = TextFormat::findingStart(row.since, finding.startMargin);
     if (row.until != 0) {
-        return (row.isEndTimeEstimated ? tr("%1 · Resolved · %2 to at least %3")
-                                       : tr("%1 · Resolved · %2 to %3"))
-            .arg(severity, since, TextFormat::shortTime(row.until));
+        return tr("%1 · Resolved · Began %2 · Ended %3")
+            .arg(severity, since, TextFormat::findingEnd(row.until, row.endMargin));
     }
     if (finding.state == diagnosis::FindingState::Recovering) {
-        return tr("%1 · Recovering · Started %2").arg(severity, since);
+        return tr("%1 · Recovering · Began %2").arg(severity, since);
     }
-    return (finding.isAcknowledged ? tr("%1 · Acknowledged · Started %2")
-                                   : tr("%1 · Active since %2"))
+    return (finding.isAcknowledged ? tr("%1 · Acknowledged · Began %2")
+                                   : tr("%1 · Active · Began %2"))
         .arg(severity, since);
 }
 
@@ -81,7 +79,7 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
     switch (role) {
         case Qt::DisplayRole:
             if (index.column() == Since) {
-                return TextFormat::startTime(row.since, finding.isStartTimeEstimated);
+                return TextFormat::findingStart(row.since, finding.startMargin);
             }
             return index.column() == Severity ? severityLabel(finding.severity)
                                               : translateCapitalized(finding.text);
@@ -93,7 +91,7 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
         case SinceRole:
             return row.since;
         case DurationEstimatedRole:
-            return finding.isStartTimeEstimated || row.isEndTimeEstimated;
+            return !finding.isStartObserved() || row.endMargin != base::Duration();
         case UntilRole:
             return row.until;
         case SummaryRole:
@@ -150,7 +148,7 @@ void FindingsModel::apply(const std::vector<events::EventRecord>& reports) {
         } else if (event != nullptr && event->finding->until) {
             const auto finding = std::make_shared<const diagnosis::Finding>(*event->finding);
             m_ended.push_front({finding, clock.toWallTime(finding->since),
-                                clock.toWallTime(*finding->until), finding->isEndTimeEstimated});
+                                clock.toWallTime(*finding->until), finding->endMargin});
             m_ended.resize(std::min(m_ended.size(), kMaxEndedFindings));
             hasChanged = true;
         }
@@ -192,7 +190,7 @@ std::vector<FindingsModel::Row> FindingsModel::collectRows() const {
             addEnded({{m_summary, &span.finding},
                       base::toUnixMilliseconds(span.time.from),
                       base::toUnixMilliseconds(span.time.until),
-                      !span.isEndObserved()});
+                      span.isResolved ? span.finding.endMargin : diagnosis::kUnboundedMargin});
         }
     }
     std::ranges::stable_sort(rows.begin() + activeCount(), rows.end(), std::greater(), &Row::since);
@@ -266,14 +264,18 @@ int FindingsModel::findRow(const QString& key) const {
 QString FindingsModel::toPlainText(int row) const {
     const Row& entry = m_rows[static_cast<std::size_t>(row)];
     const diagnosis::Finding& item = *entry.finding;
+    const auto format = [](base::WallTime time) {
+        return TextFormat::isoTime(base::toUnixMilliseconds(time)).toStdString();
+    };
     QString text =
-        QStringLiteral("[%1] %2\nsince %3%4\n")
+        QStringLiteral("[%1] %2\nbegan %3\n")
             .arg(QLatin1String(diagnosis::severityName(item.severity)), englishText(item.text),
-                 item.isStartTimeEstimated ? QStringLiteral("before ") : QString(),
-                 TextFormat::isoTime(entry.since));
+                 englishText(diagnosis::formatStart(base::fromUnixMilliseconds(entry.since),
+                                                    item.startMargin, format)));
     if (entry.until != 0) {
-        text += QLatin1String(entry.isEndTimeEstimated ? "until at least %1\n" : "until %1\n")
-                    .arg(TextFormat::isoTime(entry.until));
+        text += QStringLiteral("ended %1\n")
+                    .arg(englishText(diagnosis::formatEnd(base::fromUnixMilliseconds(entry.until),
+                                                          entry.endMargin, format)));
     }
     for (const diagnosis::FindingStage& stage : item.stages) {
         text += QStringLiteral("%1  %2\n")
@@ -310,9 +312,9 @@ ExportTable FindingsModel::exportRows(const QList<int>& rows) const {
         {"advice", [](const Row& r) { return englishText(r.finding->advice); }},
         {"nodes", [](const Row& r) { return TextFormat::nodeNames(r.finding->nodes); }},
         {"since", [](const Row& r) { return makeTimeCell(r.since); }},
-        {"sinceBefore", [](const Row& r) { return r.finding->isStartTimeEstimated; }},
+        {"sinceBefore", [](const Row& r) { return !r.finding->isStartObserved(); }},
         {"until", [](const Row& r) { return makeTimeCell(r.until); }},
-        {"untilAtLeast", [](const Row& r) { return r.isEndTimeEstimated; }},
+        {"untilAfter", [](const Row& r) { return r.endMargin != base::Duration(); }},
         {"candidates",
          [](const Row& r) { return englishText(formatCandidates(r.finding->candidates)); }},
         {"occurrences", [](const Row& r) { return static_cast<int>(r.finding->occurrences); }},

@@ -94,7 +94,8 @@ private:
         /// See Role.
         qint64 since = 0;
         qint64 until = 0;
-        bool isEndTimeEstimated = false;
+        /// Unbounded if observation ended before the finding did.
+        base::Duration endMargin{};
 
         qint64 timeOf(const diagnosis::FindingStage& stage) const;
     };

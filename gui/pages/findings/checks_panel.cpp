@@ -20,6 +20,8 @@ std::pair<Glyph, QString> describeCheckState(diagnosis::Check::State state) {
             return {Glyph::Info, ChecksPanel::tr("Partial")};
         case diagnosis::Check::State::Pending:
             return {Glyph::Unknown, ChecksPanel::tr("Pending")};
+        case diagnosis::Check::State::Failed:
+            return {Glyph::Warning, ChecksPanel::tr("Failed")};
         case diagnosis::Check::State::NotChecked:
             break;
     }

@@ -202,7 +202,8 @@ TEST(Analyzer, NodesKnownOnlyToSerfAreUnverifiedFailures) {
     });
     EXPECT_EQ(scenario.count(CauseCode::Partition), 0u) << scenario.dump();
     EXPECT_EQ(scenario.count(CauseCode::Suspected), 1u) << scenario.dump();
-    EXPECT_EQ(scenario.text(CauseCode::Suspected), "Several nodes reported down (not verified)");
+    EXPECT_EQ(scenario.text(CauseCode::Suspected),
+              "3 nodes reported down (not verified): n3, n4 and n5");
 }
 
 TEST(Analyzer, DropsUnidentifiedViewOnceAddressIsIdentified) {
@@ -992,7 +993,7 @@ TEST(Analyzer, UnpolledNodeIsNotReportedUnresponsive) {
     AnalyzerFixture scenario;
     scenario.pollAll({"a-01"}, [](ViewBuilder& view) { view.alive("a-02").alive("a-03"); });
     EXPECT_EQ(scenario.status().headline.text.english(),
-              "Incomplete: 3 nodes alive, checks in progress");
+              "Incomplete: 3 nodes alive, still checking member views");
 }
 
 TEST(Analyzer, InitialStateHasUnknownOnset) {
@@ -1007,8 +1008,8 @@ TEST(Analyzer, InitialStateHasUnknownOnset) {
         EXPECT_EQ(found.verdictSince(), scenario.status().find("a-01")->verdictSince()) << i;
         EXPECT_TRUE(scenario.status().find("a-01")->isStartTimeEstimated()) << i;
         ASSERT_FALSE(scenario.findings().empty()) << i;
-        EXPECT_TRUE(scenario.findings()[0].isStartTimeEstimated) << i;
-        EXPECT_TRUE(scenario.status().headline.isStartTimeEstimated) << i;
+        EXPECT_EQ(scenario.findings()[0].startMargin, kUnboundedMargin) << i;
+        EXPECT_EQ(scenario.status().headline.startMargin, kUnboundedMargin) << i;
     }
 }
 
@@ -1024,7 +1025,7 @@ TEST(Analyzer, ObservedChangeHasExactOnset) {
         const MemberStatus& dead = *scenario.status().find("a-04");
         EXPECT_FALSE(dead.isStartTimeEstimated()) << i;
         EXPECT_LT(dead.verdictSince(), died + 1s) << i;
-        EXPECT_FALSE(scenario.status().headline.isStartTimeEstimated) << i;
+        EXPECT_EQ(scenario.status().headline.startMargin, 0s) << i;
         scenario.wait(5s);
     }
     scenario.pollRound(memberNames("a", 5));
@@ -1052,7 +1053,8 @@ TEST(Analyzer, ChangeDuringConnectionLossHasUnknownOnset) {
     EXPECT_TRUE(scenario.status().find("a-04")->isStartTimeEstimated());
     scenario.wait(10s).pollRound(memberNames("a", 3), [](ViewBuilder& v) { v.dead("a-04"); });
     EXPECT_FALSE(scenario.findings().empty());
-    EXPECT_TRUE(scenario.status().headline.isStartTimeEstimated);
+    EXPECT_EQ(std::chrono::floor<std::chrono::seconds>(scenario.status().headline.startMargin),
+              50s);
 }
 
 TEST(Analyzer, RestoresOnsetFromEarlierRun) {
@@ -1067,7 +1069,7 @@ TEST(Analyzer, RestoresOnsetFromEarlierRun) {
         EXPECT_EQ(scenario.status().find("a-03")->verdictSince(), died);
         EXPECT_EQ(scenario.status().find("a-03")->isStartTimeEstimated(), before);
         EXPECT_EQ(scenario.status().headline.since, died);
-        EXPECT_EQ(scenario.status().headline.isStartTimeEstimated, before);
+        EXPECT_EQ(scenario.status().headline.startMargin == kUnboundedMargin, before);
         EXPECT_EQ(scenario.saveHistory().members.back().isStartTimeEstimated, before);
     }
 }
@@ -1165,7 +1167,7 @@ TEST(Analyzer, DeadNodesSupersedeFlapping) {
     }
     ASSERT_EQ(scenario.count(CauseCode::Flapping), 1u) << scenario.dump();
     takeDown(scenario, all, {"a-02", "a-03", "a-04", "a-05"}, 4);
-    EXPECT_EQ(scenario.status().headline.text.english().rfind("3 nodes down", 0), 0u)
+    EXPECT_EQ(scenario.status().headline.text.english().rfind("4 nodes down", 0), 0u)
         << scenario.dump();
     EXPECT_EQ(scenario.count(CauseCode::Flapping), 0u) << scenario.dump();
     // The node has restarted, so its earlier flapping no longer counts.
@@ -1318,7 +1320,7 @@ TEST(Analyzer, UnacknowledgedFindingTakesTheHeadline) {
     EXPECT_NE(headline.text.english().find("1 more finding"), std::string::npos);
 }
 
-TEST(Analyzer, SlowRestartIsConvergingUntilItIsOverdue) {
+TEST(Analyzer, SlowRestartIsAWarningEvenAfterOtherRestarts) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 5);
     scenario.pollRound(all);
@@ -1327,8 +1329,7 @@ TEST(Analyzer, SlowRestartIsConvergingUntilItIsOverdue) {
         scenario.wait(5s).pollRound(all).status();
     }
     takeDown(scenario, all, {"a-03"}, 6);
-    EXPECT_EQ(scenario.status().headline.health, Health::Converging) << scenario.dump();
-    takeDown(scenario, all, {"a-03"}, 8);
+    EXPECT_EQ(scenario.status().headline.health, Health::Warning) << scenario.dump();
     EXPECT_EQ(scenario.findings()[0].cause, CauseCode::Dead) << scenario.dump();
 }
 

@@ -30,7 +30,7 @@ TEST(ConfigurationRules, ReportsMemberWithDifferentProfile) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 8);
     scenario.pollAll(all);
-    for (int i = 0; i < 2; ++i) {
+    for (int i = 0; i < 3; ++i) {
         for (const std::string& name : all) {
             scenario.feed(makeNack(name, name == "a-03" ? 3010ms : 502ms));
         }
@@ -40,6 +40,18 @@ TEST(ConfigurationRules, ReportsMemberWithDifferentProfile) {
     EXPECT_TRUE(
         test::hasEvidence(scenario.find(CauseCode::SettingDiffers), "Probe timeout of a-03: 3 s"));
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+TEST(ConfigurationRules, IgnoresNackDelaysThatALoadedHostDistorts) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 8);
+    scenario.pollAll(all);
+    for (const base::Duration delay : {310ms, 330ms, 505ms, 320ms, 510ms}) {
+        for (const std::string& name : all) {
+            scenario.feed(makeNack(name, name == "a-03" ? delay : 502ms));
+        }
+        EXPECT_EQ(scenario.count(CauseCode::SettingDiffers), 0u) << scenario.dump();
+    }
 }
 
 TEST(ConfigurationRules, IgnoresOneNackThatSeemsEarly) {

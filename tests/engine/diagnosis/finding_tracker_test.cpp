@@ -5,6 +5,7 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/apps/tags.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/rules/registry.h"
 #include "tests/support/analyzed_cluster.h"
@@ -85,7 +86,8 @@ TEST_P(Account, FreezeIsOneFindingWithStages) {
     ASSERT_EQ(finding.state, FindingState::Resolved);
     // Some peers learn of the recovery only with their next push/pull.
     EXPECT_TRUE(isNear(*finding.until, resumed + 20s, 20s));
-    EXPECT_FALSE(finding.isEndTimeEstimated);
+    EXPECT_TRUE(finding.isStartObserved());
+    EXPECT_TRUE(finding.isEndObserved());
     EXPECT_GE(finding.stages.size(), 3u);
     EXPECT_TRUE(m_analysis->findingEvents.front().trace.at(0).starts_with("Facts about n-0004: "));
     EXPECT_EQ(countEvents(FindingEvent::Kind::Began), 1);
@@ -113,6 +115,7 @@ TEST_P(Account, OutageOfThisHostLeavesOtherFindingsAlone) {
     }
     EXPECT_EQ(countEvents(FindingEvent::Kind::Ended), 1);
     EXPECT_EQ(after[2].cause, CauseCode::ConnectionLost);
+    EXPECT_TRUE(after[2].nodes.empty());
     EXPECT_FALSE(test::evidenceContains(&after[2], "nodes are down"));
     EXPECT_TRUE(isNear(after[2].since, cut));
     EXPECT_TRUE(isNear(after[2].until.value(), cut + 30s));
@@ -132,7 +135,7 @@ TEST_P(Account, RestartKeepsFindingsAndEstimatesAnUnobservedEnd) {
     EXPECT_EQ(after[0].since, before[0].since);
     EXPECT_EQ(after[0].stages, before[0].stages);
     EXPECT_TRUE(after[0].isAlarm());
-    EXPECT_TRUE(after[1].isEndTimeEstimated);
+    EXPECT_TRUE(isNear(after[1].until.value() + after[1].endMargin, stopped + 5min));
     EXPECT_TRUE(isNear(after[1].until.value(), stopped));
 }
 
@@ -195,6 +198,7 @@ TEST_P(Account, HealedPartitionIsOneResolvedFinding) {
     inject(sim::JoinHosts{1, {5}}, 100s);
     ASSERT_EQ(account().size(), 1u);
     EXPECT_EQ(account()[0].text.english(), "Network partition: 2 groups (4 + 3 nodes)");
+    EXPECT_EQ(account()[0].nodes, (std::vector<std::string>{"n-0005", "n-0006", "n-0007"}));
     EXPECT_TRUE(isNear(account()[0].since, split));
     EXPECT_EQ(status().headline.health, Health::Healthy);
 }
@@ -206,19 +210,118 @@ TEST_P(Account, ClusterWideStallIsOneFinding) {
     }
     run(70s);
     ASSERT_EQ(status().findings.size(), 1u);
-    EXPECT_GE(status().findings[0].culpritCount, 10u);
+    EXPECT_GE(status().findings[0].nodes.size(), 10u);
     EXPECT_LE(account().size(), 2u);
 }
 
-TEST_P(Account, SlowRollingRestartRaisesNoFindingAfterTwoSteps) {
+TEST_P(Account, PartitionIntoEqualGroupsListsAllNodes) {
+    start(6);
+    inject(sim::Partition{{{4, 5, 6}}}, 50s);
+    ASSERT_EQ(account().size(), 1u);
+    EXPECT_EQ(account()[0].nodes.size(), 6u);
+}
+
+TEST_P(Account, EarlierRestartsNeverDelayAWarning) {
     start(6);
     for (sim::HostId node = 2; node <= 5; ++node) {
-        inject(sim::Kill{node}, 45s);
+        inject(sim::Kill{node}, 25s);
+        EXPECT_EQ(status().headline.health, Health::Warning) << node;
         inject(sim::Restart{node}, 20s);
     }
-    EXPECT_EQ(account().size(), 2u);
+    EXPECT_EQ(account().size(), 4u);
     const std::vector<Change> changes = m_analysis->takeChanges();
     EXPECT_EQ(std::ranges::count(changes, Change::Kind::Restarted, &Change::kind), 4);
+}
+
+TEST_P(Account, RepeatedGracefulRestartsAreOnlyEvents) {
+    start(6);
+    for (int restart = 0; restart < 8; ++restart) {
+        inject(sim::LeaveGracefully{3}, 3s);
+        inject(sim::Restart{3}, 30s);
+    }
+    EXPECT_TRUE(account().empty());
+}
+
+TEST_P(Account, CrashesWithReplacementAreOneFindingThatIsInfoWhileTheCountHolds) {
+    start(12);
+    for (sim::HostId node = 2; node <= 9; ++node) {
+        inject(sim::AddHost{});
+        inject(sim::Kill{node});
+        // Unlike run(), this allows a Healthy status beside dead nodes, because they are replaced.
+        m_analysis->run(node == 2 ? 3s : 20s);
+    }
+    ASSERT_EQ(account().size(), 1u);
+    EXPECT_EQ(account()[0].text.english(), "Nodes keep crashing and are replaced");
+    EXPECT_EQ(status().headline.health, Health::Healthy);
+    m_analysis->run(20s);
+    inject(sim::Kill{10});
+    m_analysis->run(20s);
+    ASSERT_EQ(account().size(), 1u);
+    EXPECT_EQ(account()[0].severity, Severity::Warning);
+    EXPECT_EQ(account()[0].nodes.front(), "n-0010");
+}
+
+TEST_P(Account, DeathDuringAnOutageOfThisHostBeganWithinThatOutage) {
+    start(6);
+    const base::Instant cut = now();
+    host().setCutOff(true);
+    run(45s);
+    inject(sim::Kill{5}, 45s);
+    host().setCutOff(false);
+    run(40s);
+    ASSERT_EQ(status().findings.size(), 1u);
+    const Finding& dead = status().findings[0];
+    EXPECT_TRUE(isNear(dead.since, cut + 90s));
+    EXPECT_TRUE(isNear(dead.since - dead.startMargin, cut));
+}
+
+TEST_P(Account, RackIsOneFindingWheneverTheSessionStarts) {
+    for (const base::Duration delay : {-15s, 5s, 20s, 300s}) {
+        sim::ClusterOptions options = test::convergedCluster(60, GetParam());
+        options.simulateSerf = true;
+        options.meta = [](sim::HostId id) {
+            return apps::encodeTagMap({{"rack", "r" + std::to_string(id % 5)}});
+        };
+        const auto killRack = [](sim::Cluster& cluster) {
+            for (sim::HostId id = 5; id <= 60; id += 5) {
+                EXPECT_TRUE(cluster.apply(sim::Kill{id}));
+            }
+        };
+        m_analysis.emplace(options, [&](sim::Cluster& cluster, session::LiveSettings&) {
+            cluster.scheduleAt(cluster.now() + 15s, [&cluster, killRack] { killRack(cluster); });
+            cluster.runFor(15s + delay);
+        });
+        run(75s);
+        SCOPED_TRACE(base::toSeconds(delay));
+        ASSERT_EQ(account().size(), 1u);
+        // Unlike a real agent, a simulated one returns no tags for a reaped node.
+        EXPECT_TRUE(account()[0].text.english().starts_with(
+            delay < 1min ? "12 nodes down: all of rack=r0" : "12 nodes down: "));
+        EXPECT_EQ(account()[0].nodes.size(), 12u);
+        EXPECT_LE(account()[0].evidence.size(), 5u);
+        EXPECT_EQ(account()[0].isStartObserved(), delay < 0s);
+    }
+}
+
+TEST_P(Account, IsolatedSeedDoesNotMakeItsPeersDead) {
+    sim::ClusterOptions options = test::convergedCluster(7, GetParam());
+    options.simulateSerf = true;
+    m_analysis.emplace(options, [](sim::Cluster& cluster, session::LiveSettings&) {
+        EXPECT_TRUE(cluster.apply(sim::Partition{{{1}}}));
+        cluster.runFor(5min);
+    });
+    std::size_t mostDead = 0;
+    host().onRecord = [&mostDead](const events::EventRecord& record) {
+        if (const auto* update = std::get_if<events::StatusUpdated>(&record.event)) {
+            mostDead = std::max(mostDead, update->status->counts.dead);
+        }
+    };
+    run(30s);
+    EXPECT_EQ(mostDead, 0u);
+    ASSERT_EQ(status().findings.size(), 1u);
+    EXPECT_EQ(status().findings[0].cause, CauseCode::Isolated);
+    EXPECT_EQ(status().findings[0].nodes, std::vector<std::string>{"n-0001"});
+    EXPECT_EQ(status().findings[0].startMargin, kUnboundedMargin);
 }
 
 TEST_P(Account, AcknowledgedNodeIsGoneOnceItIsReaped) {
@@ -313,12 +416,36 @@ TEST(FindingTracker, EveryPossibleCauseHasAName) {
     }
 }
 
+TEST(FindingTracker, DeclaredEffectsAgreeWithTheExplainedSymptoms) {
+    for (const CauseCode code : products::all().causes()) {
+        const Rule& rule = findRule(code);
+        const bool hasSymptoms = !rule.explains.isEmpty() && rule.kind != RuleKind::Access;
+        EXPECT_EQ(rule.effect != NodeEffect::None, hasSymptoms) << rule.code;
+        EXPECT_TRUE(rule.effect != NodeEffect::Silence || rule.explains.has(Fact::FetchFailed))
+            << rule.code;
+        EXPECT_TRUE(!rule.spreadsSuspicions || rule.explains.has(Fact::ReportedSuspect))
+            << rule.code;
+    }
+}
+
+TEST(FindingTracker, NodeThatRestartedWithoutJoiningIsNoNetworkPartition) {
+    test::AnalyzerFixture scenario;
+    for (int round = 0; round < 4; ++round) {
+        scenario.wait(5s).feedView(test::ViewBuilder("a").alive("a"));
+        scenario.feedView(test::ViewBuilder("b").dead("a").alive("b"));
+        scenario.pollRound({}).status();
+    }
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings()[0].text.english(),
+              "Disjoint member lists: 2 groups (1 + 1 nodes)");
+    EXPECT_TRUE(scenario.findings()[0].advice.english().starts_with("Check the join addresses"));
+}
+
 TEST(FindingTracker, LimitsAndRepairsFindingsFromADamagedHistory) {
     Finding damaged;
     damaged.id = "0badf00d";
     damaged.state = FindingState::Resolved;
     damaged.nodes = test::memberNames("n", 2 * kMaxFindingNodes);
-    damaged.culpritCount = SIZE_MAX;
     for (int i = 0; i < 100; ++i) {
         damaged.evidence.push_back(base::verbatim(std::to_string(i)));
         damaged.stages.push_back({base::Duration::max() / (1 + i), damaged.evidence.back()});
@@ -330,8 +457,8 @@ TEST(FindingTracker, LimitsAndRepairsFindingsFromADamagedHistory) {
     ASSERT_EQ(scenario.findings().size(), 1u);
     const Finding finding = scenario.findings().front();
     EXPECT_EQ(finding.since, scenario.now());
-    EXPECT_EQ(finding.culpritCount, kMaxFindingNodes);
-    EXPECT_EQ(finding.evidence.size(), kMaxEvidenceLines);
+    EXPECT_EQ(finding.nodes.size(), kMaxFindingNodes);
+    EXPECT_LE(finding.evidence.size(), kMaxEvidenceLines);
     EXPECT_EQ(finding.stages.size(), kMaxFindingStages);
     for (int round = 0; round < 4; ++round) {
         scenario.wait(5s).pollRound({"a", "b"}).status();

@@ -32,7 +32,8 @@ TEST(Flapping, DuplicateAddressExplainsRefutationsOfPeers) {
         EXPECT_EQ(scenario.count(CauseCode::Flapping), 0u) << scenario.dump();
     }
     ASSERT_EQ(scenario.count(CauseCode::DuplicateAddress), 1u) << scenario.dump();
-    EXPECT_EQ(std::ranges::count(scenario.find(CauseCode::DuplicateAddress)->nodes, "a"), 1);
+    EXPECT_EQ(std::ranges::count(scenario.find(CauseCode::DuplicateAddress)->nodes, "a"), 0)
+        << "the peer is only a witness";
 }
 
 /// Partitions the nodes a to f and then heals the partition, which raises their incarnations.

@@ -110,7 +110,8 @@ TEST_F(LifecycleRules, JointFailureNamesTheTagOfTheFailedNodes) {
         });
         status();
     }
-    EXPECT_EQ(text(CauseCode::Suspected), "Outage or partition: all nodes with zone=west");
+    EXPECT_EQ(text(CauseCode::Suspected),
+              "Outage or partition of 2 nodes: e and f (all of zone=west)");
 }
 
 TEST_F(LifecycleRules, NodeThatPeersReachIsNoCandidateForDead) {

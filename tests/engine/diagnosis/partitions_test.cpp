@@ -44,7 +44,7 @@ TEST(Partitions, DetectsTwoGroups) {
     EXPECT_TRUE(test::evidenceContains(scenario.find(CauseCode::Partition), ": b-01 and b-02"));
     const Finding* finding = scenario.find(CauseCode::Partition);
     EXPECT_EQ(finding->severity, Severity::Critical);
-    EXPECT_EQ(finding->nodes, concat(right, left));
+    EXPECT_EQ(finding->nodes, right);
     EXPECT_EQ(finding->evidence[0].english(), "Group 1: a-01, a-02 and a-03");
     // Symptoms that the partition explains get no findings of their own.
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();

@@ -171,7 +171,7 @@ TEST(PodRules, PodDeletedDuringAGapHasAnEstimatedStart) {
     scenario.wait(std::chrono::seconds(20)).feedNoResponse("c", poller::FetchError::Refused);
     pollPodGroups(scenario, {{"a", "b"}});
     ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
-    EXPECT_TRUE(scenario.findings()[0].isStartTimeEstimated);
+    EXPECT_FALSE(scenario.findings()[0].isStartObserved());
     EXPECT_TRUE(scenario.status().find("c")->isStartTimeEstimated());
 }
 

@@ -86,6 +86,79 @@ TEST(ServerRules, ReplacementsDoNotRestoreALostQuorum) {
         << scenario.dump();
 }
 
+TEST(ServerRules, LostQuorumHasItsOwnStartEndAndNodes) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pollConsul(scenario, {pool});
+    EXPECT_TRUE(scenario.status().headline.text.english().starts_with("Gossip healthy: "));
+    pool.depart("s2", pool.failed);
+    pollConsul(scenario, {pool});
+    const base::Instant second = scenario.now();
+    pool.depart("s3", pool.failed);
+    pollConsul(scenario, {pool});
+    const Finding outage = scenario.findings().at(0);
+    EXPECT_EQ(outage.cause, CauseCode::NoQuorum) << scenario.dump();
+    EXPECT_EQ(outage.nodes, (std::vector<std::string>{"s2", "s3"}));
+    EXPECT_GE(outage.since, second);
+
+    const base::Instant restored = scenario.now();
+    pool.running["s3"] = makeConsulServers(3).running["s3"];
+    pool.failed = {"s2"};
+    pollConsul(scenario, {pool});
+    const std::vector<Finding> resolved = scenario.resolvedFindings();
+    const auto ended = std::ranges::find(resolved, outage.id, &Finding::id);
+    ASSERT_NE(ended, resolved.end()) << scenario.dump();
+    EXPECT_LE(ended->until, restored + 10s);
+    EXPECT_EQ(scenario.status().headline.health, Health::Warning) << "s2 is still down";
+}
+
+TEST(ServerRules, SuspectServerThatWasNeverReachedIsNoVoter) {
+    test::AnalyzerFixture scenario;
+    const ConsulPool pool = makeConsulServers(3);
+    for (int round = 0; round < 3; ++round) {
+        test::ViewBuilder view("s1");
+        view.alive("s1").tags(pool.running.at("s1"));
+        scenario.wait(5s);
+        for (const char* name : {"s2", "s3"}) {
+            view.suspect(name).tags(pool.running.at(name));
+            scenario.feedNoResponse(name, poller::FetchError::TimedOut);
+        }
+        scenario.feedView(view).pollRound({}).status();
+    }
+    EXPECT_EQ(scenario.findings().at(0).cause, CauseCode::NoQuorum) << scenario.dump();
+}
+
+TEST(ServerRules, ServersThatLeftBeforeMonitoringPutTheQuorumInDoubt) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3, ".dc1");
+    pool.left = {"s4.dc1", "s5.dc1"};
+    pollConsul(scenario, {pool});
+    EXPECT_TRUE(scenario.findings().empty()) << "three of five voters: " << scenario.dump();
+    pool.left.emplace_back("s6.dc1");
+    pollConsul(scenario, {pool});
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings()[0].severity, Severity::Info);
+    EXPECT_EQ(scenario.status().headline.text.english(),
+              "Gossip healthy: all 3 nodes alive, but the quorum is in doubt. Run: consul operator "
+              "raft list-peers -stale");
+}
+
+TEST(ServerRules, LookupsRevealTheTagOfNodesThatFailedLongAgo) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pool.failed = {"c1", "c2", "c3"};
+    pool.feed(scenario);
+    for (const std::string& name : pool.failed) {
+        const apps::Tags tags{{"role", "node"}, {"dc", "dc1"}, {"segment", "edge"}};
+        scenario.feed(apps::SerfMemberAddress{name, test::addressForName(name), false,
+                                              apps::encodeTagMap(tags)});
+        scenario.feedNoResponse(name, poller::FetchError::Refused);
+    }
+    pollConsul(scenario, {pool});
+    EXPECT_EQ(scenario.status().headline.text.english(), "3 nodes down: all of segment=edge")
+        << scenario.dump();
+}
+
 TEST(ServerRules, SummarizesLanAndWanPools) {
     test::AnalyzerFixture scenario;
     ConsulPool lan = makeConsulServers(3);
@@ -319,8 +392,7 @@ TEST(ServerRules, HungNomadServerCountsAgainstTheQuorum) {
     EXPECT_EQ(scenario.text(CauseCode::Dead), "Node down: s2.eu (connection refused)");
     EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
     scenario.feed(test::makeSilentSeries(scenario.now(), "s3.eu"));
-    EXPECT_EQ(scenario.findings().at(0).relatedCauses, std::vector<CauseCode>{CauseCode::Hung})
-        << scenario.dump();
+    EXPECT_EQ(scenario.count(CauseCode::Hung), 1u) << scenario.dump();
     EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 1u) << scenario.dump();
 }
 
@@ -362,7 +434,7 @@ TEST(ServerRules, DoesNotAdviseForceLeaveWhileAnotherServerIsSuspect) {
     EXPECT_FALSE(scenario.find(CauseCode::Dead)->advisesRemoval);
 }
 
-TEST(ServerRules, LostQuorumContinuesTheFindingOfTheDeadServers) {
+TEST(ServerRules, LostQuorumIsAFindingBesideThoseOfTheDeadServers) {
     test::AnalyzerFixture scenario;
     pollWithDeadServers(scenario, {});
     pollWithDeadServers(scenario, {"s3"});
@@ -374,8 +446,8 @@ TEST(ServerRules, LostQuorumContinuesTheFindingOfTheDeadServers) {
     const ClusterStatus& status = scenario.status();
     EXPECT_EQ(status.findings.at(0).cause, CauseCode::NoQuorum);
     EXPECT_TRUE(status.headline.text.english().starts_with("No quorum"));
-    EXPECT_EQ(status.findings.size(), 2u) << "one for each failure";
-    EXPECT_EQ(status.findings.at(0).relatedCauses, std::vector<CauseCode>{CauseCode::Dead});
+    EXPECT_EQ(status.findings.size(), 3u) << "one for each failure, and the outage";
+    EXPECT_EQ(std::ranges::count(status.findings, Severity::Critical, &Finding::severity), 1);
 }
 
 TEST(ServerRules, ReportsNoQuorumOnlyAfterContactingServersThatFailedBeforeMonitoring) {
@@ -383,6 +455,7 @@ TEST(ServerRules, ReportsNoQuorumOnlyAfterContactingServersThatFailedBeforeMonit
     pool.failed = {"s2", "s3"};
     for (const bool isAddressKnown : {true, false}) {
         test::AnalyzerFixture scenario;
+        scenario.feed(UdpProbingChanged{true});
         pool.feed(scenario);
         scenario.pollRound({});
         EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
@@ -391,7 +464,7 @@ TEST(ServerRules, ReportsNoQuorumOnlyAfterContactingServersThatFailedBeforeMonit
         if (isAddressKnown) {
             scenario.feedNoResponse("s3", poller::FetchError::Refused);
         } else {
-            scenario.wait(kStatusLookupTime);
+            scenario.wait(kCheckDuration);
         }
         EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 1u) << scenario.dump();
     }

@@ -20,7 +20,7 @@ constexpr const char* kExpectedFindingsFile = SWIMSCOPE_INCIDENTS "/expected.txt
 constexpr const char* kExpectedFindingsHeader =
     "# The findings that the analyzer must report for each recording in this folder.\n"
     "# See docs/testing.md, \"Recorded incidents\". Each revision of a finding is one line:\n"
-    "# TIME #NUMBER STATE SEVERITY CODE[+RELATED] [CULPRITS | AFFECTED NODES] TITLE\n";
+    "# TIME #NUMBER STATE SEVERITY CODE[+RELATED] [NODES] TITLE\n";
 
 std::string formatRevision(const diagnosis::Finding& finding) {
     std::ostringstream line;
@@ -31,7 +31,7 @@ std::string formatRevision(const diagnosis::Finding& finding) {
     }
     line << " [";
     for (std::size_t i = 0; i < finding.nodes.size(); ++i) {
-        line << (i > 0 ? " " : "") << (i == finding.culpritCount ? "| " : "") << finding.nodes[i];
+        line << (i > 0 ? " " : "") << finding.nodes[i];
     }
     line << "] " << finding.text.english();
     return line.str();

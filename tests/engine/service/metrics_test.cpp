@@ -41,7 +41,6 @@ protected:
         finding.id = node;
         finding.text = base::verbatim("Title");
         finding.nodes = {node};
-        finding.culpritCount = 1;
         finding.since = base::Instant(std::chrono::seconds(90));
     }
 

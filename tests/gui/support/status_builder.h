@@ -55,18 +55,16 @@ public:
         }
         dead(names.front(), since);
         m_status.findings.back().nodes = names;
-        m_status.findings.back().nodes.push_back("a");
         return *this;
     }
-    /// Marks every node added so far as acknowledged by the user. Also sets the last finding's
-    /// culprit count to the number of these nodes.
+    /// Marks every node added so far as acknowledged by the user. Also acknowledges the last
+    /// finding.
     StatusBuilder& acknowledged() {
         for (std::size_t row = 0; row < m_status.members.size(); ++row) {
             diagnosis::NodeEvaluation member = *m_status.members[row].evaluation();
             member.isAcknowledged = true;
             m_status.members.edit(row) = {m_status.members[row].identity(), std::move(member)};
         }
-        m_status.findings.back().culpritCount = m_status.members.size();
         m_status.findings.back().isAcknowledged = true;
         return *this;
     }
@@ -139,8 +137,7 @@ private:
         finding.evidence = {base::phrase("no node reports {0} as alive", subject),
                             base::phrase("port is closed")};
         finding.advice = base::phrase("Restart {0}.", subject);
-        finding.nodes = {subject, "a"};
-        finding.culpritCount = 1;
+        finding.nodes = {subject};
         finding.since = since;
         return finding;
     }

@@ -57,7 +57,6 @@ public:
         span.finding.severity = severity;
         span.finding.text = base::phrase("node {0} is down", subject);
         span.finding.nodes = {subject};
-        span.finding.culpritCount = 1;
         return *this;
     }
     SummaryBuilder& change(diagnosis::Change::Kind kind, const std::string& name, int second) {

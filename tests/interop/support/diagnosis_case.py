@@ -62,7 +62,7 @@ class DiagnosisCase(Case):
         return poller
 
     def wait_diagnosis(self, poller, cause, *culprits, timeout=TIMEOUT, running_nodes=()):
-        """Waits until `cause` is the only active problem and lists the culprits first."""
+        """Waits until `cause` is the only active problem and names the culprits."""
         def settled():
             found = active_problems(active_findings(poller.seen(bool)))
             return len(found) == 1 and self._matches(found[0], cause, culprits) and found[0]
@@ -86,8 +86,9 @@ class DiagnosisCase(Case):
         return found[0]
 
     def _matches(self, finding, cause, culprits):
-        first = finding["nodes"][:len(culprits)]
-        return cause in causes_of(finding) and set(first) == set(culprits)
+        """Without `culprits`, a finding about any nodes matches."""
+        has_culprits = not culprits or set(finding["nodes"]) == set(culprits)
+        return cause in causes_of(finding) and has_culprits
 
     def assert_healthy(self, run):
         """Asserts that there is no warning or critical finding and that the exit status is 0."""

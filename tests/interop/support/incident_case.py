@@ -64,7 +64,7 @@ class IncidentCase(DiagnosisCase):
                      if self._matches(finding, cause, culprits)), None)
 
     def wait_cause(self, poller, cause, *culprits):
-        """Waits for an active finding with this cause that lists the culprits first."""
+        """Waits for an active finding with this cause that names the culprits."""
         try:
             finding = wait_until(lambda: self.find_active(poller, cause, *culprits),
                                  f"{cause} of {culprits}", INCIDENT_TIMEOUT)

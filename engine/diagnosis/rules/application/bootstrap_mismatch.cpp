@@ -38,7 +38,7 @@ void reportBootstrapConflict(const ClusterSnapshot& snapshot, const Pool& pool,
     if (pool.hasNeverElected) {
         finding.severity(Severity::Critical).evidence(phrase("No leader has been announced"));
     }
-    finding.nodes(set.alive)
+    finding.affected(set.alive)
         .text(phrase("Bootstrap mismatch: bootstrap_expect differs in {0}", set.site))
         .advice(phrase("Set the same bootstrap_expect on all servers. A new cluster elects no "
                        "leader while the values differ."));

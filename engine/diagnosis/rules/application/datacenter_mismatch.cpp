@@ -38,6 +38,7 @@ Rule makeDatacenterMismatchRule() {
         .kind = RuleKind::IndependentCause,
         .explains = {ReportedDead, ReportedSuspect, Missing, Reaped, LinkDown},
         .cluster = {.report = reportForeignAgents},
+        .effect = NodeEffect::Disputes,
     };
 }
 

@@ -48,10 +48,10 @@ void reportMetadataConflict(const ClusterSnapshot& snapshot, const Pool& pool, s
     const std::string_view name = snapshot.memberName(member);
     FindingBuilder& finding = out.add(name);
     for (const auto& [reporters, meta] : variants) {
-        finding.nodes(reporters).evidence(
+        finding.affected(reporters).evidence(
             phrase("{0}: {1}", formatList(reporters), formatMetadata(meta)));
     }
-    finding.node(name)
+    finding.culprit(name)
         .text(phrase("Metadata mismatch: nodes disagree about {0} at incarnation {1}", name,
                      incarnation))
         .advice(phrase("Change a tag on {0} or restart it. The new incarnation replaces the "

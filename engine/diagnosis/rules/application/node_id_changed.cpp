@@ -30,6 +30,7 @@ Rule makeNodeIdChangedRule() {
         .code = "node-id-changed",
         .severity = Severity::Warning,
         .node = {.requiresAll = {NodeIdReplaced}, .report = reportChangedNodeId},
+        .detection = Detection::Prompt,
     };
 }
 

@@ -102,6 +102,7 @@ Rule makePodNotJoinedRule() {
         .kind = RuleKind::IndependentCause,
         .explains = {Fact::Missing, Fact::Reaped, Fact::ReportedDead},
         .cluster = {.report = reportUnjoinedPods},
+        .effect = NodeEffect::Disputes,
     };
 }
 

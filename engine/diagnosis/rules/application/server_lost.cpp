@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "engine/diagnosis/rules/application/server_split.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
@@ -7,18 +8,11 @@ namespace swimscope::diagnosis {
 namespace {
 
 void reportLostServer(const Pool& pool, const ServerSet& set, FindingBuilder& finding) {
-    const std::size_t missingCount = set.expectedCount - set.alive.size();
-    // The untagged nodes are the missing servers only if there is no other candidate.
-    std::vector<std::string> names = set.lost;
-    if (names.size() + set.untagged.size() <= missingCount) {
-        names.insert(names.end(), set.untagged.begin(), set.untagged.end());
-    }
-    for (const std::string& name : names) {
-        finding.culprit(name);
-    }
+    const std::vector<std::string> names = listMissingServers(set);
+    finding.culprits(names).culprits(set.unjoined);
     const std::string& application = pool.summary.application;
     const bool isScaleIn = !names.empty() && names == set.left;
-    finding.nodes(set.unjoined).nodes(set.alive);
+    finding.affected(set.alive);
     if (names.empty()) {
         finding.text(phrase("Fewer {0} servers than expected in {1}", application, set.site));
     } else if (isScaleIn) {
@@ -29,9 +23,6 @@ void reportLostServer(const Pool& pool, const ServerSet& set, FindingBuilder& fi
         finding.text(plural(names.size(), "{0} server lost in {1}: {2}",
                             "{0} servers lost in {1}: {2}", application, set.site,
                             formatList(names, 3)));
-    }
-    for (Phrase& line : describeServers(pool, set)) {
-        finding.evidence(std::move(line));
     }
     if (set.hasFailedMajority && !set.alive.empty()) {
         finding.severity(Severity::Critical)
@@ -53,6 +44,7 @@ void reportLostServer(const Pool& pool, const ServerSet& set, FindingBuilder& fi
     } else {
         finding.evidence(phrase("One more server failure will cause a loss of quorum"));
     }
+    finding.evidence(describeServers(pool, set));
     const std::string_view command = pool.product->traits().servers->raftPeersCommand;
     finding.advice(
         isScaleIn
@@ -71,11 +63,17 @@ bool isQuorumUndecided(const ClusterSnapshot& snapshot, const ServerSet& set) {
     base::Instant firstFailure = base::Instant::max();
     for (const std::string& name : set.lost) {
         const MemberStatus& status = *findStatus(snapshot, name);
-        firstFailure =
-            std::min(firstFailure, status.history()->failedAt.value_or(status.verdictSince()));
+        const base::Instant markedAt =
+            status.verdict() == Verdict::Alive ? snapshot.now() : status.verdictSince();
+        firstFailure = std::min(firstFailure, status.history()->failedAt.value_or(markedAt));
     }
     return std::ranges::any_of(set.alive, [&](const std::string& name) {
-        const auto& absence = findStatus(snapshot, name)->history()->currentAbsence;
+        const MemberStatus& server = *findStatus(snapshot, name);
+        if (server.verdict() == Verdict::Suspect && server.isStartTimeEstimated() &&
+            snapshot.now() < server.verdictSince() + kCheckDuration) {
+            return true;
+        }
+        const auto& absence = server.history()->currentAbsence;
         if (!absence || absence->from > firstFailure) {
             return false;
         }
@@ -89,10 +87,8 @@ void reportClientsWithoutServer(const ClusterSnapshot& snapshot, const Pool& poo
                                 const ServerSet& set, FindingBuilder& finding) {
     std::vector<std::string> clients = snapshot.responderNames(pool.responders);
     std::erase_if(clients, [&](const auto& name) { return isSwimscopeNode(snapshot, name); });
-    for (const std::string& name : set.lost) {
-        finding.culprit(name);
-    }
-    finding.nodes(clients)
+    finding.culprits(set.lost.empty() ? clients : set.lost)
+        .affected(clients)
         .text(plural(clients.size(), "{0} client lists no live server: {1}",
                      "{0} clients list no live server: {1}", pool.summary.application,
                      formatList(clients, 3)))
@@ -102,16 +98,48 @@ void reportClientsWithoutServer(const ClusterSnapshot& snapshot, const Pool& poo
                        formatList(clients, 3)));
 }
 
+/// Gossip shows a forced leave like a graceful one, so only the history or Raft can tell them
+/// apart.
+void reportPossibleVoters(const Pool& pool, const ServerSet& set, FindingBuilder& finding) {
+    finding.severity(Severity::Info)
+        .culprits(set.possibleVoters)
+        .markStartUnobserved()
+        .text(phrase("Quorum in doubt in {0}: {1} of {2} servers have left", set.site,
+                     set.possibleVoters.size(), set.possibleVoters.size() + set.alive.size()))
+        .evidence(formatLabeledNames(phrase("Left before monitoring began"), set.possibleVoters))
+        .evidence(phrase(
+            "If they were replaced one at a time, there is a quorum. If they failed together and "
+            "were forced to leave, they are still voters and there is no leader."))
+        .advice(phrase("Check that no server that has left is a voter. Run: {0}",
+                       pool.product->traits().servers->raftPeersCommand));
+}
+
+/// The group with the majority keeps the service running, so this is no outage.
+void reportMinorityServers(const RuleContext& context, const Pool& pool, const ServerSet& set,
+                           Reporter& out) {
+    const ServerSplit split(context, pool, set);
+    if (split.isSplit() && !split.majority().empty()) {
+        split.describe(out.add(set.key + " minority")
+                           .text(phrase("No quorum in part of {0}: the majority is {1}", set.site,
+                                        formatList(split.majority(), 3))));
+    }
+}
+
 void reportLostServers(const RuleContext& context, Reporter& out) {
     using enum ServerSet::Quorum;
     for (const Pool& pool : context.evidence.pools) {
         for (const ServerSet& set : pool.serverSets) {
+            if (context.evidence.cluster.has(Fact::PoolPartitioned)) {
+                reportMinorityServers(context, pool, set, out);
+            }
             if (set.quorum == Unknown) {
                 reportClientsWithoutServer(context.snapshot, pool, set, out.add(set.key));
             } else if (set.alive.size() < set.expectedCount &&
                        !isQuorumUndecided(context.snapshot, set) &&
                        (set.quorum == Present || set.quorum == Uncertain)) {
                 reportLostServer(pool, set, out.add(set.key));
+            } else if (set.quorum == Present && !set.possibleVoters.empty()) {
+                reportPossibleVoters(pool, set, out.add(set.key + " voters"));
             }
         }
     }
@@ -125,6 +153,7 @@ Rule makeServerLostRule() {
         .severity = Severity::Warning,
         .kind = RuleKind::Impact,
         .cluster = {.report = reportLostServers},
+        .detection = Detection::Prompt,
     };
 }
 

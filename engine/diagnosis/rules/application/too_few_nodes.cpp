@@ -50,6 +50,8 @@ Rule makeTooFewNodesRule() {
         .severity = Severity::Warning,
         .kind = RuleKind::Impact,
         .cluster = {.report = reportTooFewNodes},
+        .detection = Detection::Prompt,
+        .isVague = true,
         .page = Headline::Page::Nodes,
     };
 }

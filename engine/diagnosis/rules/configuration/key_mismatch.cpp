@@ -86,6 +86,8 @@ Rule makeKeyMismatchRule() {
                      .report = describeUnknownKey},
         .mismatchTitle = base::Template<1>("Key mismatch: unknown gossip key on {0}"),
         .probes = {Probe::Poll},
+        .effect = NodeEffect::Silence,
+        .spreadsSuspicions = true,
     };
 }
 

@@ -21,7 +21,7 @@ void reportLocalKeyOrder(const RuleContext& context, Reporter& out) {
                              *byKey.begin()->first + 1))
                 .advice(phrase("Move the cluster's primary key to the top of Swimscope's key list "
                                "before the other nodes remove the key that is now first."))
-                .node(name);
+                .culprit(name);
         }
     }
 }

@@ -42,6 +42,7 @@ Rule makeLabelRule() {
                      .excludedBy = {UdpAck, TcpAck, Http, Tls},
                      .report = describeLabelMismatch},
         .mismatchTitle = base::Template<1>("Label mismatch: cannot poll {0}"),
+        .effect = NodeEffect::Silence,
     };
 }
 

@@ -38,6 +38,7 @@ Rule makeNoKeyRule() {
                      .excludedBy = {PeersReadable},
                      .report = describeMissingKey},
         .mismatchTitle = base::Template<1>("No gossip key configured: cannot poll {0}"),
+        .effect = NodeEffect::Silence,
     };
 }
 

@@ -65,10 +65,10 @@ void reportMixedEncryption(const RuleContext& context, Reporter& out) {
             finding.severity(Severity::Critical);
         }
     }
-    finding.nodes(unreadable).nodes(ignored);
+    finding.affected(unreadable).affected(ignored);
     for (const std::string& name : isMostlyPlaintext ? plaintext : encrypted) {
         if (isDownOnlyForMinority(context.snapshot, name, minority)) {
-            finding.node(name);
+            finding.affected(name);
         }
     }
 }
@@ -95,6 +95,7 @@ Rule makePartlyEncryptedRule() {
         .cluster = {.report = reportMixedEncryption},
         .endpoint = {.requiresAll = {Plaintext}, .report = describePartlyEncrypted},
         .probes = {Probe::Poll},
+        .effect = NodeEffect::Silence,
     };
 }
 

@@ -52,6 +52,14 @@ void reportProbeTimeouts(const RuleContext& context, const Pool& pool, Reporter&
             continue;
         }
         for (const std::string& name : names) {
+            // On a loaded host, some nacks are late. With another preset, none has the usual delay.
+            const auto isUsual = [majority](base::Duration delay) {
+                return classifyTiming(delay) == majority->first;
+            };
+            const auto& delays = timings.at(name).nackDelays;
+            if (delays.size() < kMinTimeoutSamples || std::ranges::any_of(delays, isUsual)) {
+                continue;
+            }
             out.add(name)
                 .text(phrase("Timing mismatch: {0} uses {1} timing, most nodes use {2}", name,
                              profile, majority->first))
@@ -59,7 +67,8 @@ void reportProbeTimeouts(const RuleContext& context, const Pool& pool, Reporter&
                                  formatDuration(*timings.at(name).probeTimeout())))
                 .advice(phrase(
                     "Set the same timing preset on all nodes. Mixed timing causes flapping."))
-                .node(name);
+                .culprit(name)
+                .markStartUnobserved();
         }
     }
 }
@@ -80,7 +89,9 @@ void reportProbeRates(const RuleContext& context, const Pool& pool, Reporter& ou
         const double expected = median * base::toSeconds(count.period);
         // A node without peers sends no probes, regardless of its settings.
         if (median <= kMaxProbeRate && expected >= kMinExpectedProbes && count.probes >= 1 &&
-            count.probes < kLowProbeRateRatio * expected) {
+            count.probes <
+                (expected < kPreciseProbeCount ? kLowProbeRateRatio : kPreciseLowProbeRateRatio) *
+                    expected) {
             out.add(name)
                 .text(phrase("Low probe rate: {0}", name))
                 .evidence(phrase("Probes in {0}: {1} (cluster median: {2})",
@@ -88,7 +99,8 @@ void reportProbeRates(const RuleContext& context, const Pool& pool, Reporter& ou
                                  std::lround(expected)))
                 .advice(phrase("Check the node's load and timing settings. Either its probe "
                                "interval differs, or a poor health score is slowing its probes."))
-                .node(name);
+                .culprit(name)
+                .markStartUnobserved();
         }
     }
 }
@@ -121,7 +133,8 @@ Rule makeSettingDiffersRule() {
         .code = "setting-differs",
         .severity = Severity::Warning,
         .cluster = {.report = reportTimingSettings},
-        .isSporadic = true,
+        // Any fault or restart suspends the counting of probes for kLifeguardRecoveryTime.
+        .recoveryTime = kMaxConvergenceTime,
     };
 }
 

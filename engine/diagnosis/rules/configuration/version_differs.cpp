@@ -50,7 +50,7 @@ void reportCompatibleVersions(const std::vector<poller::ViewRow>& rows, Reporter
                 .evidence(formatLabeledNames(formatVersions(versions), names))
                 .evidence(formatLabeledNames(formatVersions(majority->first), majority->second))
                 .advice(phrase("Complete the upgrade if one is in progress."))
-                .nodes(names);
+                .culprits(names);
         }
     }
 }
@@ -101,7 +101,7 @@ void reportVersions(const RuleContext& context, Reporter& out) {
                                      formatList(names)))
         .evidence(message.text)
         .advice(message.advice)
-        .nodes(names);
+        .culprits(names);
 }
 
 EndpointMessage describeVersionConflict(const CheckedEndpoint& check) {
@@ -125,6 +125,7 @@ Rule makeVersionDiffersRule() {
         .cluster = {.report = reportVersions},
         .endpoint = {.requiresAny = {VersionConflict, LocalVersionRejected},
                      .report = describeVersionConflict},
+        .effect = NodeEffect::Disputes,
     };
 }
 

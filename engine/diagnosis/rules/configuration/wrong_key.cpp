@@ -39,6 +39,7 @@ Rule makeWrongKeyRule() {
                      .excludedBy = {OtherKeyAccepted, LabelNotExpected, PeersReadable},
                      .report = describeWrongKey},
         .mismatchTitle = base::Template<1>("Wrong gossip key: cannot poll {0}"),
+        .effect = NodeEffect::Silence,
     };
 }
 

@@ -24,6 +24,7 @@ Rule makeHttpRule() {
         .explains = kNoContactSymptoms,
         .endpoint = {.requiresAll = {Http}, .report = describeHttp},
         .mismatchTitle = base::Template<1>("HTTP server at the gossip address of {0}"),
+        .effect = NodeEffect::Silence,
     };
 }
 

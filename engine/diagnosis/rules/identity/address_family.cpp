@@ -45,7 +45,9 @@ Rule makeAddressFamilyRule() {
         .severity = Severity::Warning,
         .explains = kNoContactSymptoms | Facts{RepeatedRefutes},
         .cluster = {.report = reportAddressFamily},
-        .isSporadic = true,
+        .effect = NodeEffect::Silence,
+        .spreadsSuspicions = true,
+        .recoveryTime = kSporadicSampleTime,
     };
 }
 

@@ -1,3 +1,4 @@
+#include "engine/diagnosis/rules/network/group_text.h"
 #include "engine/diagnosis/rules/rule.h"
 #include "engine/diagnosis/state/addresses.h"
 #include "engine/io/contact_policy.h"
@@ -6,8 +7,44 @@ namespace swimscope::diagnosis {
 
 namespace {
 
+/// Reports a cluster in which no node responds at its advertised address.
+void reportUnreachableNetwork(const RuleContext& context, Reporter& out) {
+    const std::vector<const NodeEvidence*> nodes =
+        context.evidence.nodesWith({Fact::MemberList}, {Fact::IsSwimscope});
+    if (nodes.empty() || !nodes.front()->reach->unadvertisedAddress()) {
+        return;
+    }
+    const NodeEvidence& first = *nodes.front();
+    const std::string address = ownAddress(context.snapshot, first.member).toString();
+    FindingBuilder& finding = out.add("cluster");
+    finding.evidence(phrase("{0} responds at {1} but advertises {2}", first.name(),
+                            first.reach->unadvertisedAddress()->toString(), address));
+    if (!first.facts.has(Fact::RespondsElsewhere)) {
+        finding.severity(Severity::Info)
+            .text(phrase("No node responds at its advertise address"))
+            .evidence(phrase("Either this host is outside the cluster's network, or the advertise "
+                             "addresses are wrong"))
+            .advice(phrase("Check whether the peers reach that address. On the host of another "
+                           "node, run: swimscope-node doctor {0}",
+                           address));
+        return;
+    }
+    finding.culprits(listNames(nodes))
+        .text(phrase("Unreachable advertise addresses on all nodes"))
+        .evidence(phrase("No node responds at its advertise address, and the nodes keep marking "
+                         "each other as suspect or dead"))
+        .advice(phrase("Set the advertise address of each node to one that its peers can reach, "
+                       "such as {0} for {1}.",
+                       first.reach->unadvertisedAddress()->ip.toString(), first.name()));
+    addAffectedNodes(context, finding);
+}
+
 void reportBadAdvertiseAddresses(const RuleContext& context, Reporter& out) {
     using enum Fact;
+    if (context.evidence.cluster.has(NoneRespondsAsAdvertised)) {
+        return reportUnreachableNetwork(context, out);
+    }
+    reportProductFindings(context, out);
     // An address that looks valid is wrong only if the peers fail to reach the node there.
     const Facts peerSymptoms{ReportedDead, ReportedSuspect, Missing,
                              Reaped,       RepeatedRefutes, LinkDown};
@@ -28,8 +65,7 @@ void reportBadAdvertiseAddresses(const RuleContext& context, Reporter& out) {
                 .text(advertised.ip.isLoopback()
                           ? phrase("Loopback advertise address: {0} ({1})", name, address)
                           : phrase("Invalid advertise address: {0} ({1})", name, address))
-                .evidence(
-                    phrase("Other nodes use routable addresses and cannot reach this address"));
+                .evidence(phrase("Nodes on other hosts cannot reach this address"));
         } else if (facts.has(AddressHostLocal)) {
             finding.text(phrase("Host-local advertise address: {0} ({1})", name, address))
                 .evidence(phrase("Many hosts have this address, for example on a container bridge, "
@@ -68,13 +104,16 @@ Rule makeBadAdvertiseAddressRule() {
         .endpoint = {.requiresAll = {AdvertisedUnreachable},
                      .excludedBy = {Forwarded, UnexpectedName},
                      .report = describeBadAdvertiseAddress},
+        .groupTitle = base::Template<2>("Wrong advertise address on {0} nodes: {1}"),
         .candidate =
             {.name = phrase("wrong advertise address"),
              .requiresAny = {NeverResponded, RespondsElsewhere},
              .excludedBy = {ProcessExited, RespondsOtherwise, Unresponsive},
              .check = phrase(
                  "A comparison of the advertise address with the addresses of the node's host")},
-        .isSporadic = true,
+        .effect = NodeEffect::Silence,
+        .spreadsSuspicions = true,
+        .recoveryTime = kSporadicSampleTime,
     };
 }
 

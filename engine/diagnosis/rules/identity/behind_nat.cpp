@@ -70,6 +70,8 @@ Rule makeBehindNatRule() {
         .endpoint = {.requiresAll = {AdvertisedUnreachable, Forwarded},
                      .excludedBy = {NoAck, UnexpectedName},
                      .report = describeForwardedNode},
+        .effect = NodeEffect::Disputes,
+        .spreadsSuspicions = true,
     };
 }
 

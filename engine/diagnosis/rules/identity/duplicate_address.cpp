@@ -52,7 +52,9 @@ Rule makeDuplicateAddressRule() {
                       .requiresAny = {Renamed},
                       .check = phrase("The names that respond at the address in further polls")},
         .probes = {Probe::Poll},
-        .isSporadic = true,
+        .effect = NodeEffect::Silence,
+        .spreadsSuspicions = true,
+        .recoveryTime = kSporadicSampleTime,
     };
 }
 

@@ -71,6 +71,7 @@ Rule makeDuplicateIdRule() {
         // Consul agents reject a peer that has their own ID.
         .explains = {Fact::Missing},
         .cluster = {.report = reportDuplicateIds},
+        .effect = NodeEffect::Disputes,
     };
 }
 

@@ -161,7 +161,9 @@ Rule makeDuplicateNameRule() {
         .explains = kNoContactSymptoms | Facts{Renamed, RepeatedRefutes, PingLoss},
         .cluster = {.report = reportDuplicateNames},
         .probes = {Probe::Poll},
-        .isSporadic = true,
+        .effect = NodeEffect::Silence,
+        .spreadsSuspicions = true,
+        .recoveryTime = kSporadicSampleTime,
     };
 }
 

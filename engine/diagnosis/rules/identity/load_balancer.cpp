@@ -75,6 +75,7 @@ Rule makeLoadBalancerRule() {
         .endpoint = {.requiresAll = {NameVaries},
                      .excludedBy = {SharedAddress},
                      .report = describeLoadBalancer},
+        .effect = NodeEffect::Disputes,
     };
 }
 

@@ -10,7 +10,7 @@ namespace {
 
 FindingBuilder& addMerge(Reporter& out, std::string_view subject,
                          const std::vector<std::string>& names) {
-    return out.add(subject).nodes(names).advice(
+    return out.add(subject).culprits(names).advice(
         phrase("Check whether all these nodes belong in one cluster. If they do not, set a "
                "separate label or gossip key for each cluster."));
 }
@@ -138,6 +138,7 @@ Rule makeMergedRule() {
         .code = "merged",
         .severity = Severity::Critical,
         .cluster = {.excludedBy = {GroupsDiverged}, .report = reportMerges},
+        .detection = Detection::Prompt,
     };
 }
 

@@ -46,7 +46,7 @@ void reportSimilarNames(const RuleContext& context, Reporter& out) {
         }
         if (names.size() > 1 && !plain.empty()) {
             out.add(plain)
-                .nodes(names)
+                .culprits(names)
                 .text(phrase("Similar node names: {0}", formatList(names)))
                 .evidence(
                     phrase("The names differ only in case, whitespace or invisible characters"))

@@ -43,6 +43,8 @@ Rule makeSwappedAddressesRule() {
         .endpoint = {.requiresAll = {UnexpectedName, Swapped},
                      .excludedBy = {NameVaries},
                      .report = describeSwappedAddresses},
+        .effect = NodeEffect::Silence,
+        .spreadsSuspicions = true,
     };
 }
 

@@ -1,4 +1,5 @@
 #include <map>
+#include <set>
 
 #include "engine/diagnosis/rules/rule.h"
 #include "engine/diagnosis/state/random_names.h"
@@ -7,7 +8,64 @@ namespace swimscope::diagnosis {
 
 namespace {
 
+/// Returns when the node stopped responding, if that was observed within `window`.
+std::optional<base::Instant> findRecentFailure(const RuleContext& context, const NodeEvidence& node,
+                                               base::Duration window) {
+    const std::optional<Absence>& absence = node.status.history()->currentAbsence;
+    const bool isOld = node.facts.has(Fact::VerdictDead) && node.status.isStartTimeEstimated();
+    if (!absence || isOld || context.snapshot.now() >= absence->from + window) {
+        return std::nullopt;
+    }
+    return absence->from;
+}
+
+/// Reports nodes that keep crashing at various addresses while new nodes take their place. A node
+/// that is not replaced within kReplacementDelay gets a finding of its own.
+void reportReplacedNodes(const RuleContext& context, Reporter& out) {
+    using enum Fact;
+    const base::Instant now = context.snapshot.now();
+    std::vector<std::string> replaced;
+    std::set<base::Endpoint> addresses;
+    base::Instant last = base::Instant::min();
+    for (const NodeEvidence* node :
+         context.evidence.nodesWith({HasSuccessor, VerdictDead}, {Restarted, IsSwimscope})) {
+        if (const auto failedAt = findRecentFailure(context, *node, kRestartWindow)) {
+            replaced.emplace_back(node->name());
+            addresses.insert(node->status.address());
+            last = std::max(last, *failedAt);
+        }
+    }
+    if (addresses.size() < kCrashLoopExits || now > last + kReplacementDelay) {
+        return;
+    }
+    std::vector<std::string> missing;
+    std::vector<std::string> exiting;
+    for (const NodeEvidence* node :
+         context.evidence.nodesWith({}, {HasSuccessor, Answers, Restarted, IsSwimscope})) {
+        const auto failedAt = findRecentFailure(context, *node, kReplacementDelay);
+        if (failedAt && node->facts.hasAny({FailureConfirmed, ReportedSuspect})) {
+            // A replacement within the time of a quick restart does not lower the count.
+            (now < *failedAt + kExitGraceTime ? exiting : missing).emplace_back(node->name());
+        }
+    }
+    FindingBuilder& finding =
+        out.add("replacements").culprits(missing).culprits(replaced).affected(exiting);
+    if (missing.empty()) {
+        finding.severity(Severity::Info).text(phrase("Nodes keep crashing and are replaced"));
+    } else {
+        finding.text(phrase("Nodes keep crashing, and the node count has dropped"))
+            .evidence(formatLabeledNames(phrase("Down and not replaced yet"), missing));
+    }
+    finding
+        .evidence(phrase(
+            "{0} nodes exited without leaving in the last {1}, and new nodes took their place",
+            replaced.size(), formatDuration(kRestartWindow)))
+        .advice(phrase("Check the logs of the crashed nodes. If they are stopped on purpose, make "
+                       "them leave gracefully."));
+}
+
 void reportCrashLoops(const RuleContext& context, Reporter& out) {
+    reportReplacedNodes(context, out);
     std::map<base::Endpoint, std::vector<const NodeEvidence*>> byAddress;
     for (const NodeEvidence* node : context.evidence.nodesWith({Fact::Restarted})) {
         byAddress[node->status.address()].push_back(node);
@@ -32,7 +90,7 @@ void reportCrashLoops(const RuleContext& context, Reporter& out) {
         std::erase_if(users, [&](const auto* node) { return node->status.address() != shared; });
         out.add(address)
             .culprit(first.successor)
-            .nodes(listNames(users))
+            .affected(listNames(users))
             .text(phrase("Crash loop: process at {0} (new name on each restart)", address))
             .advice(phrase("Check the logs of the process at {0}, and set a stable node name.",
                            address));
@@ -53,7 +111,9 @@ Rule makeCrashLoopRule() {
         .candidate = {.name = phrase("crash loop"),
                       .requiresAny = {Restarted},
                       .check = phrase("The logs of the node")},
-        .isSporadic = true,
+        .effect = NodeEffect::Silence,
+        .spreadsSuspicions = true,
+        .recoveryTime = kSporadicSampleTime,
     };
 }
 

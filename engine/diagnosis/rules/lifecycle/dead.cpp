@@ -28,7 +28,7 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
     finding.text(phrase("Node down: {0} ({1})", name,
                         endedPod.empty() ? reason : phrase("pod not running")));
     if (node.facts.has(Fact::VerdictDead)) {
-        finding.since(status.verdictSince(), status.isStartTimeEstimated());
+        finding.sinceVerdict(status);
     }
     for (const SuspicionRecord& suspicion : context.store.suspicions.openSuspicions(name)) {
         finding.evidence(formatEvidence(suspicion, context.store.self));
@@ -86,8 +86,8 @@ Rule makeDeadRule() {
         .explains = kNoContactSymptoms,
         .node = {.requiresAll = {FailureConfirmed},
                  .requiresAny = {ProcessExited, HostSilent},
-                 .excludedBy = {Answers, IsSwimscope, HasSuccessor, ReturnExpected, Restarted,
-                                AddressContested, AddressInvalid, AddressHostLocal, OtherFamily},
+                 .excludedBy = {Answers, IsSwimscope, HasSuccessor, Restarted, AddressContested,
+                                AddressInvalid, AddressHostLocal, OtherFamily},
                  .report = reportDeadNode},
         .groupTitle = base::Template<2>("{0} nodes down: {1}"),
         .candidate = {.name = phrase("process or host down"),
@@ -96,6 +96,8 @@ Rule makeDeadRule() {
                       .excludedBy = {ReachedByPeers},
                       .check = phrase("A connection to the node, and the reports of its peers")},
         .probes = {Probe::Poll, Probe::AddressLookup},
+        .effect = NodeEffect::Silence,
+        .detection = Detection::Prompt,
         .page = Headline::Page::Nodes,
     };
 }

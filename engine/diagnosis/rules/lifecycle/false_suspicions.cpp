@@ -39,7 +39,7 @@ void reportFalseSuspicions(const RuleContext& context, Reporter& out) {
                            "short probe timeout. Any of these can make it suspect healthy peers.",
                            name))
             .culprit(name)
-            .nodes(targets);
+            .affected(targets);
     }
 }
 
@@ -58,7 +58,10 @@ Rule makeFalseSuspicionsRule() {
                       .excludedBy = kFaultsThatCauseSuspicions | Facts{RecentlyDiverged},
                       .check = phrase("Origin of further suspicions")},
         .probes = {Probe::PingSeries, Probe::IndirectProbes},
-        .isSporadic = true,
+        .effect = NodeEffect::Disputes,
+        .spreadsSuspicions = true,
+        .recoveryTime = kSporadicSampleTime,
+        .overloadSign = OverloadSign::WithOtherCauses,
         .page = Headline::Page::MemberViews,
     };
 }

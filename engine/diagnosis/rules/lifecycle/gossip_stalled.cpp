@@ -65,6 +65,7 @@ Rule makeGossipStalledRule() {
                       .requiresAny = {TcpPingsAcked},
                       .check = phrase("Thread dump of the process")},
         .probes = {Probe::Poll, Probe::PingSeries},
+        .effect = NodeEffect::Silence,
         .page = Headline::Page::Nodes,
     };
 }

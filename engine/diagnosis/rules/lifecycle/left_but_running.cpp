@@ -6,7 +6,37 @@ namespace swimscope::diagnosis {
 
 namespace {
 
+/// A node that has left reaps its own entry too. Its member list then has no name that it acks.
+void reportUnlistedProcesses(const RuleContext& context, Reporter& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    for (const auto& [endpoint, since] : context.store.names.unidentified()) {
+        const std::string address = endpoint.toString();
+        const Reachability* reach = snapshot.reachability().find(address);
+        if (!reach || reach->isFetchFailing() || context.store.names.periods().empty() ||
+            !context.store.tracker.findUniqueMemberByAddress(endpoint).empty()) {
+            continue;
+        }
+        // The search for the name may still be running.
+        if (snapshot.now() < since + kPollRoundTime) {
+            snapshot.requestRecheck(since + kPollRoundTime);
+            continue;
+        }
+        out.add(address)
+            .severity(Severity::Info)
+            .culprit(address)
+            .since(since)
+            .markStartUnobserved()
+            .text(phrase("Unidentified process at {0}: it may have left the cluster", address))
+            .evidence(phrase("The process returns a member list, but acks none of the names in it"))
+            .evidence(phrase(
+                "Either it has left and is still running, or the address is a load balancer"))
+            .advice(
+                phrase("Check which node responds there. Run: swimscope-node doctor {0}", address));
+    }
+}
+
 void reportRunningAfterLeave(const RuleContext& context, Reporter& out) {
+    reportUnlistedProcesses(context, out);
     const ClusterSnapshot& snapshot = context.snapshot;
     for (const NodeEvidence* node :
          context.evidence.nodesWith({Fact::MemberList}, {Fact::IsSwimscope})) {
@@ -45,6 +75,7 @@ Rule makeLeftButRunningRule() {
         .explains = {ReportedDead, ReportedSuspect, Missing, Reaped},
         .cluster = {.report = reportRunningAfterLeave},
         .probes = {Probe::Poll},
+        .effect = NodeEffect::Disputes,
     };
 }
 

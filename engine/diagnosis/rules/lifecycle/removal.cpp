@@ -10,12 +10,10 @@ bool canAdviseRemoval(const RuleContext& context, std::string_view name) {
         return context.factsOf(server).hasAny(
             {ReportedSuspect, ReportedDead, Refused, NoRoute, Unresponsive});
     };
-    // The server sets are not evaluated before the first poll round completes.
-    const bool areServersKnown =
-        context.snapshot.isOneShot() || context.snapshot.hasCompletedRound();
     for (const Pool& pool : context.evidence.pools) {
         if (pool.summary.hasServers &&
-            (!areServersKnown || context.evidence.cluster.hasAny({QuorumLost, PoolPartitioned}))) {
+            (!pool.areServersCounted ||
+             context.evidence.cluster.hasAny({QuorumLost, PoolPartitioned}))) {
             return false;
         }
         for (const ServerSet& set : pool.serverSets) {

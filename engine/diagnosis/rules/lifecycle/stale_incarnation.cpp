@@ -33,7 +33,7 @@ void reportStaleIncarnation(const ClusterSnapshot& snapshot, const NodeEvidence&
     const std::string_view name = node.name();
     out.add(name)
         .culprit(name)
-        .nodes(reporters)
+        .affected(reporters)
         .text(phrase("Stale incarnation: {0} is running but is marked dead", name))
         .evidence(phrase("The node is marked dead at incarnation {0} but is still at incarnation "
                          "{1}, so it never received the suspicion",
@@ -68,6 +68,7 @@ Rule makeStaleIncarnationRule() {
         .explains = {ReportedDead, ReportedSuspect, Missing},
         .cluster = {.excludedBy = {GroupsDiverged}, .report = reportStaleIncarnations},
         .probes = {Probe::Poll},
+        .effect = NodeEffect::Disputes,
         .page = Headline::Page::MemberViews,
     };
 }

@@ -27,7 +27,7 @@ FindingBuilder* addStaleEntry(const ClusterSnapshot& snapshot, const NodeEvidenc
     }
     FindingBuilder& finding = out.add(node.name()).culprit(node.name());
     for (const std::size_t peer : stale) {
-        finding.node(snapshot.responderName(peer))
+        finding.affected(snapshot.responderName(peer))
             .evidence(formatReport(snapshot.responderName(peer), *snapshot.row(node.member, peer)));
     }
     return &finding;
@@ -53,7 +53,9 @@ void reportStaleAliveEntry(const RuleContext& context, const NodeEvidence& node,
         return;
     }
     const Phrase names = formatList(snapshot.responderNames(stale));
-    finding->text(phrase("Stale entry: {0} is still listed as alive by {1}", node.name(), names))
+    finding->since(node.status.verdictSince())
+        .routineFor(estimateAntiEntropyTime(snapshot.memberCount()))
+        .text(phrase("Stale entry: {0} is still listed as alive by {1}", node.name(), names))
         .evidence(phrase("Other member views: {0} dead, {1} left, {2} not listed",
                          sides.dead.size(), sides.left.size(), sides.absent.size()))
         .evidence(phrase("A push/pull can revive the entry on nodes that have reaped it"))
@@ -86,6 +88,7 @@ Rule makeStaleMemberRule() {
         .severity = Severity::Warning,
         .explains = kNoContactSymptoms,
         .cluster = {.excludedBy = {RecentlyDiverged}, .report = reportStaleMembers},
+        .effect = NodeEffect::Silence,
         .page = Headline::Page::MemberViews,
     };
 }

@@ -16,7 +16,7 @@ void reportStaleSelfEntries(const RuleContext& context, Reporter& out) {
         }
         const std::string_view name = node->name();
         FindingBuilder& finding = out.add(name).culprit(name);
-        finding.since(status.verdictSince(), status.isStartTimeEstimated())
+        finding.sinceVerdict(status)
             .text(phrase("Stale entry from an earlier Swimscope session: {0}", name))
             .evidence(
                 phrase("Peers report the node at {0} as failed, and its tags identify it as a "

@@ -14,7 +14,7 @@ void reportConnectionLost(const RuleContext& context, Reporter& out) {
                           "No response from {0} polled nodes"))
         .advice(phrase("Check this host's network, VPN and firewall first. The data shown is from "
                        "the last response."))
-        .nodes(paths.silentNodes)
+        .affected(paths.silentNodes)
         .since(paths.lastResponseAt);
 }
 
@@ -30,6 +30,7 @@ Rule makeConnectionLostRule() {
         .cluster = {.requiresAll = {NoNodeResponds},
                     .excludedBy = {SendsForbidden},
                     .report = reportConnectionLost},
+        .detection = Detection::Prompt,
     };
 }
 

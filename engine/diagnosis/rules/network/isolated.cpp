@@ -4,25 +4,60 @@ namespace swimscope::diagnosis {
 
 namespace {
 
+/// Returns true if the node still lists a running peer as failed, after memberlist has reaped it.
+bool listsFailedPeer(const RuleContext& context, std::string_view node) {
+    const RetainedMembers* retained = context.store.appStates.retainedMembers();
+    for (std::size_t peer = 0; retained && peer < context.snapshot.responderCount(); ++peer) {
+        if (retained->isRetained(node, context.snapshot.responderName(peer))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void describeUnjoinedNode(const RuleContext& context, const NodeEvidence& node,
+                          FindingBuilder& finding) {
+    if (node.status.joinedAt() && node.status.history()->absences.empty()) {
+        finding.since(*node.status.joinedAt()).markStartUnobserved();
+    }
+    const std::size_t peer = context.partitions.groups().front().front();
+    const std::string address = context.snapshot.view(peer).address.toString();
+    const std::string command = context.productOf(node.status).formatJoin(address);
+    finding.text(phrase("Node isolated: {0} (running, but lists no peer)", node.name()))
+        .evidence(phrase("The node never joined, did not rejoin after a restart, or was cut off "
+                         "until it reaped its peers"))
+        .advice(command.empty()
+                    ? phrase("Check the join addresses of {0}, and join it to {1}. If that fails, "
+                             "check the network between them. Do not remove the node.",
+                             node.name(), address)
+                    : phrase("Check the join addresses of {0}, and run \"{1}\" there. If that "
+                             "fails, check the network to its peers. Do not remove the node.",
+                             node.name(), command));
+}
+
 void reportIsolatedNode(const RuleContext& context, const NodeEvidence& node,
                         FindingBuilder& finding) {
     const auto responder = context.snapshot.findResponder(node.name());
     const bool isProbed = node.facts.has(Fact::PeerLinksFail);
     // A node that restarted without a join address also lists only itself.
-    const bool isAlone =
-        !isProbed && responder && context.snapshot.view(*responder).rows.size() < 2;
-    finding.text(phrase("Node isolated: {0} (running, but cut off from its peers)", node.name()))
-        .evidence(isProbed
-                      ? phrase("{0} responds to Swimscope, but its peers suspect it", node.name())
-                      : phrase("{0} and its peers all respond to Swimscope but do not report "
-                               "each other as alive",
-                               node.name()))
-        .advice(isAlone ? phrase("Check the join addresses of {0} and the network between the node "
-                                 "and its peers. Do not remove the node. {1}",
-                                 node.name(), formatMergeAdvice(context))
-                        : phrase("Check the network between {0} and its peers on the gossip port. "
-                                 "Do not remove the node. {1}",
-                                 node.name(), formatMergeAdvice(context)));
+    const bool isAlone = !isProbed && responder &&
+                         context.snapshot.view(*responder).rows.size() < 2 &&
+                         !listsFailedPeer(context, node.name());
+    if (isAlone) {
+        describeUnjoinedNode(context, node, finding);
+    } else {
+        finding
+            .text(phrase("Node isolated: {0} (running, but cut off from its peers)", node.name()))
+            .evidence(
+                isProbed
+                    ? phrase("{0} responds to Swimscope, but its peers suspect it", node.name())
+                    : phrase("{0} and its peers all respond to Swimscope but do not report "
+                             "each other as alive",
+                             node.name()))
+            .advice(phrase("Check the network between {0} and its peers on the gossip port. "
+                           "Do not remove the node. {1}",
+                           node.name(), formatMergeAdvice(context)));
+    }
     if (const auto& impact = context.product().traits().isolationImpact) {
         finding.severity(Severity::Critical).evidence(phrase(*impact, node.name()));
     }
@@ -61,6 +96,11 @@ Rule makeIsolatedRule() {
                       .excludedBy = {PeerLinksWork, KeptAliveByTcp, FetchFailed, AddressUnknown},
                       .check = phrase("Indirect probes to and from the node")},
         .probes = {Probe::Poll, Probe::IndirectProbes},
+        .effect = NodeEffect::Disputes,
+        .spreadsSuspicions = true,
+        .detection = Detection::Prompt,
+        .recoveryTime = kPollRoundTime,
+        .overloadSign = OverloadSign::WithOtherCauses,
         .page = Headline::Page::MemberViews,
     };
 }

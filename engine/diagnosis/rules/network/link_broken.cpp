@@ -59,7 +59,7 @@ void reportBrokenLinks(const RuleContext& context, Reporter& out) {
             .evidence(phrase("Unreachable peers: {0}", formatList(names, 12)))
             .advice(phrase("Check the firewall and routes of {0} for these peers.", name))
             .culprit(name)
-            .nodes(names);
+            .affected(names);
     }
     for (const auto* entry : broken) {
         const auto& [names, link] = *entry;
@@ -76,8 +76,8 @@ void reportBrokenLinks(const RuleContext& context, Reporter& out) {
             .advice(phrase("Check firewalls and routing between {0} and {1}, starting with UDP. "
                            "Other nodes relay their gossip and probes.",
                            from, to))
-            .node(from)
-            .node(to);
+            .culprit(from)
+            .culprit(to);
     }
 }
 
@@ -96,6 +96,10 @@ Rule makeLinkBrokenRule() {
                       .excludedBy = {PeerLinksWork, PeerLinksFail, GroupsDiverged, FetchFailed},
                       .check = phrase("Indirect probes to and from the node")},
         .probes = {Probe::IndirectProbes},
+        .effect = NodeEffect::Disputes,
+        .spreadsSuspicions = true,
+        .recoveryTime = kPollRoundTime,
+        .overloadSign = OverloadSign::WithOtherCauses,
         .page = Headline::Page::Connectivity,
     };
 }

@@ -24,7 +24,7 @@ void reportLocalFirewall(const RuleContext& context, Reporter& out) {
                          context.snapshot.reachability().find(names.front())->failure()->reason))
         .advice(phrase("Allow outbound TCP and UDP to the gossip port in this host's firewall. "
                        "This is not a cluster problem."))
-        .nodes(names);
+        .affected(names);
 }
 
 }  // namespace
@@ -42,6 +42,7 @@ Rule makeLocalFirewallRule() {
                       .requiresAny = {ReachedByPeers},
                       .excludedBy = {UdpAck, TcpAck, Answers},
                       .check = phrase("Firewall rules and routes of this host")},
+        .detection = Detection::Prompt,
     };
 }
 

@@ -14,7 +14,7 @@ void reportLocalLoss(const RuleContext& context, Reporter& out) {
                          paths.peerLoss.sent))
         .advice(phrase("Check this host's network, VPN and rate limits, or run Swimscope on a "
                        "cluster host. The loss does not affect the traffic between the nodes."))
-        .nodes(paths.lossyNodes);
+        .affected(paths.lossyNodes);
 }
 
 }  // namespace
@@ -32,7 +32,8 @@ Rule makeLocalPacketLossRule() {
                       .excludedBy = {PathClean, PathLossy, PathSilent, PeerPathsLossy},
                       .check = phrase(
                           "Ping series to several nodes, compared with the loss between nodes")},
-        .isSporadic = true,
+        .effect = NodeEffect::Silence,
+        .recoveryTime = kSporadicSampleTime,
     };
 }
 

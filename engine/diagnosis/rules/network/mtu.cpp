@@ -24,12 +24,12 @@ void reportLocalMtu(const RuleContext& context, Reporter& out) {
     for (const auto& [name, size] : context.evidence.paths.maxPacketSizes) {
         finding
             .evidence(phrase("Pings to {0} are lost above {1} bytes (IP packet size)", name, size))
-            .node(name);
+            .affected(name);
     }
     for (const auto& [member, node] : context.evidence.nodes) {
         if (node.facts.has(Fact::UdpAck) &&
             node.facts.hasAny({Fact::Unresponsive, Fact::Truncated})) {
-            finding.node(node.name());
+            finding.affected(node.name());
         }
     }
 }
@@ -60,6 +60,8 @@ Rule makeMtuRule() {
                       .requiresAny = {Unresponsive, Truncated},
                       .check = phrase("Large pings in both directions")},
         .probes = {Probe::PaddedPings},
+        .effect = NodeEffect::Silence,
+        .spreadsSuspicions = true,
         .page = Headline::Page::Nodes,
     };
 }

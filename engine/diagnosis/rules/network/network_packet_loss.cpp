@@ -14,7 +14,7 @@ void reportNetworkLoss(const RuleContext& context, Reporter& out) {
                          paths.peerLoss.sent))
         .advice(phrase("Check the switches, overlay network and rate limits that all nodes share. "
                        "No single node is at fault."))
-        .nodes(paths.lossyNodes);
+        .affected(paths.lossyNodes);
 }
 
 }  // namespace
@@ -33,7 +33,9 @@ Rule makeNetworkPacketLossRule() {
                       .excludedBy = {PathClean, PathLossy, PathSilent, PeerPathsClean},
                       .check = phrase(
                           "Ping series to several nodes, compared with the loss between nodes")},
-        .isSporadic = true,
+        .effect = NodeEffect::Silence,
+        .spreadsSuspicions = true,
+        .recoveryTime = kSporadicSampleTime,
     };
 }
 

@@ -72,7 +72,10 @@ Rule makePacketLossRule() {
                       .excludedBy = {AllPathsLossy, PathSlow, AcksInBursts, Refused},
                       .check = phrase("Loss in a ping series, compared with other nodes")},
         .probes = {Probe::PingSeries},
-        .isSporadic = true,
+        .effect = NodeEffect::Silence,
+        .spreadsSuspicions = true,
+        .recoveryTime = kSporadicSampleTime,
+        .overloadSign = OverloadSign::WithOtherCauses,
     };
 }
 

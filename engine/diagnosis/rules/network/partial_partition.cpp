@@ -35,7 +35,7 @@ void reportPartialPartition(const RuleContext& context, Reporter& out) {
     }
     finding.evidence(phrase("Indirect probes succeed within the groups and fail between them"))
         .evidence(phrase("A bridge relays suspicions and refutations, so nodes can flap"))
-        .nodes(bridges);
+        .affected(bridges);
     addAffectedNodes(context, finding);
 }
 
@@ -54,6 +54,9 @@ Rule makePartialPartitionRule() {
                       .excludedBy = {PeerLinksWork, PeerLinksFail, FetchFailed},
                       .check = phrase("Indirect probes between all groups")},
         .probes = {Probe::IndirectProbes},
+        .effect = NodeEffect::Disputes,
+        .spreadsSuspicions = true,
+        .recoveryTime = kPollRoundTime,
         .page = Headline::Page::Connectivity,
     };
 }

@@ -6,7 +6,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Reports groups that list none of each other's nodes. Nothing shows that they were ever joined.
+/// Reports groups that do not list each other as alive, without evidence of a network failure.
 void reportDisjointGroups(const RuleContext& context, FindingBuilder& finding) {
     const NodeGroups& groups = context.evidence.connectivity.groups;
     const MemberStatus* first = findStatus(context.snapshot, groups.front().front());
@@ -28,11 +28,11 @@ void reportDisjointGroups(const RuleContext& context, FindingBuilder& finding) {
     }
     // Only Serf lists failed nodes for long enough to rule out an old partition.
     if (!context.partitions.areSeparateClusters()) {
-        finding
+        finding.severity(groups[1].size() == 1 ? Severity::Warning : Severity::Critical)
             .text(phrase("Disjoint member lists: {0} groups ({1} nodes)", groups.size(),
                          formatGroupSizes(groups)))
-            .evidence(phrase("The groups never joined each other, or were separated before "
-                             "monitoring began"));
+            .evidence(phrase("No link is known to fail. The groups never joined, did not rejoin "
+                             "after a restart, or were separated before monitoring began."));
         return;
     }
     // A single node is not a cluster, and agents of one datacenter belong together.
@@ -89,6 +89,10 @@ Rule makePartitionRule() {
                       .excludedBy = {PeerLinksWork, Refused, Unresponsive, RespondsOtherwise},
                       .check = phrase("Member lists and indirect probes from both sides")},
         .probes = {Probe::Poll, Probe::IndirectProbes},
+        .effect = NodeEffect::Disputes,
+        .spreadsSuspicions = true,
+        .detection = Detection::Prompt,
+        .recoveryTime = kPollRoundTime,
         .page = Headline::Page::MemberViews,
     };
 }

@@ -35,7 +35,8 @@ void reportLocalUdp(const RuleContext& context, Reporter& out) {
                              local->first))
             .advice(phrase("Allow UDP on the gossip port between these nodes, in both directions. "
                            "Without UDP, gossip spreads only through push/pull."))
-            .nodes(context.evidence.paths.tcpOnlyNodes);
+            .culprit(local->first)
+            .affected(context.evidence.paths.tcpOnlyNodes);
         return;
     }
     out.add("")
@@ -46,7 +47,7 @@ void reportLocalUdp(const RuleContext& context, Reporter& out) {
         .advice(phrase("Check that the firewalls of the nodes and of this host allow UDP on the "
                        "gossip port. To locate the block, run Swimscope on a cluster host. If "
                        "pings are lost there too, the cluster is affected."))
-        .nodes(context.evidence.paths.tcpOnlyNodes);
+        .affected(context.evidence.paths.tcpOnlyNodes);
 }
 
 /// Reports nodes whose indirect probes fail while memberlist's TCP fallback keeps them alive.
@@ -113,6 +114,8 @@ Rule makeUdpBlockedRule() {
                       .excludedBy = {CutOffFromPeers, GroupsCutOff},
                       .check = phrase("Ping series, and member lists after a failed probe")},
         .probes = {Probe::PingSeries},
+        .effect = NodeEffect::Disputes,
+        .spreadsSuspicions = true,
         .page = Headline::Page::Nodes,
     };
 }

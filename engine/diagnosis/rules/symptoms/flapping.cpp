@@ -46,7 +46,7 @@ void reportFlappingNodes(const RuleContext& context, Reporter& out) {
     }
     for (const auto& [recoveries, symptom] : byRecoveries) {
         if (standsOut && symptom->node != worst) {
-            finding.node(symptom->node);
+            finding.affected(symptom->node);
         } else {
             finding.culprit(symptom->node);
         }
@@ -65,7 +65,10 @@ Rule makeFlappingRule() {
                      RepeatedRefutes},
         .cluster = {.report = reportFlappingNodes},
         .probes = {Probe::Poll, Probe::PingSeries, Probe::IndirectProbes},
-        .isSporadic = true,
+        .effect = NodeEffect::Disputes,
+        .spreadsSuspicions = true,
+        .recoveryTime = kSporadicSampleTime,
+        .overloadSign = OverloadSign::WithOtherCauses,
         .page = Headline::Page::Nodes,
     };
 }

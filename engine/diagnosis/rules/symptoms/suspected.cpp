@@ -3,6 +3,7 @@
 
 #include "engine/diagnosis/rules/network/group_text.h"
 #include "engine/diagnosis/rules/rule.h"
+#include "engine/diagnosis/state/propagation.h"
 
 namespace swimscope::diagnosis {
 
@@ -13,7 +14,7 @@ using SymptomsByNode = std::map<std::string_view, std::vector<const Symptom*>>;
 /// Sets the title and advice of a node that its peers report as down and that does not respond.
 void describeUnverifiedFailure(const MemberStatus& status, FindingBuilder& finding) {
     const std::string_view name = status.name();
-    finding.since(status.verdictSince(), status.isStartTimeEstimated())
+    finding.sinceVerdict(status)
         .text(phrase("Node reported dead: {0} (not verified)", name))
         .advice(phrase("Check whether {0} is running. Swimscope has not reached its host, so the "
                        "node may be down or cut off from its peers.",
@@ -82,7 +83,7 @@ void reportIncompleteMemberLists(SymptomsByNode& byNode, Reporter& out) {
         if (names.size() < 2) {
             continue;
         }
-        FindingBuilder& finding = out.add(observer).culprit(observer).nodes(names);
+        FindingBuilder& finding = out.add(observer).culprit(observer).affected(names);
         finding
             .text(phrase("Incomplete member list: {0} does not list {1}", observer,
                          formatList(names)))
@@ -111,7 +112,7 @@ void reportLoneSuspecters(const ClusterSnapshot& snapshot, SymptomsByNode& byNod
         if (names.size() < kMinFalseSuspicionTargets || byNode.contains(suspecter)) {
             continue;
         }
-        FindingBuilder& finding = out.add(suspecter).culprit(suspecter).nodes(names);
+        FindingBuilder& finding = out.add(suspecter).culprit(suspecter).affected(names);
         finding.text(phrase("Several running nodes are suspected by {0}", suspecter))
             .evidence(phrase("Suspected nodes: {0}", formatList(names, 12)))
             .advice(phrase("Check the load on {0} and its connection to its peers.", suspecter));
@@ -130,7 +131,8 @@ void reportJointFailure(const RuleContext& context, SymptomsByNode& byNode, Repo
         return;
     }
     FindingBuilder& finding = out.add("");
-    const std::string tag = findExclusiveTag(context, listNames(nodes));
+    const std::vector<std::string> names = listNames(nodes);
+    const Phrase group = formatNodeGroup(names, findCommonTrait(context, names));
     // Nodes that were already down at the first observation may have failed hours apart.
     const auto dated = std::ranges::count_if(
         nodes, [](const NodeEvidence* node) { return !node->status.isStartTimeEstimated(); });
@@ -147,18 +149,16 @@ void reportJointFailure(const RuleContext& context, SymptomsByNode& byNode, Repo
                 phrase("Check the network of {0}, which may be isolated. To check the other nodes, "
                        "connect from a host that reaches them.",
                        source));
-    } else if (!tag.empty()) {
-        finding.text(phrase("Outage or partition: all nodes with {0}", tag));
     } else if (dated >= 2) {
-        finding.text(phrase("Outage or partition: several nodes failed together"));
+        finding.text(phrase("Outage or partition of {0} nodes: {1}", nodes.size(), group));
     } else {
-        finding.text(phrase("Several nodes reported down (not verified)"));
+        finding.text(phrase("{0} nodes reported down (not verified): {1}", nodes.size(), group));
     }
-    finding.evidence(phrase("Affected nodes: {0}", formatList(listNames(nodes), 12)))
+    finding.evidence(phrase("Affected nodes: {0}", formatList(names, 12)))
         .evidence(phrase("Swimscope has not reached their hosts, so they may still be running"));
     const NodeEvidence* first = std::ranges::min(
         nodes, {}, [](const NodeEvidence* node) { return node->status.verdictSince(); });
-    finding.since(first->status.verdictSince(), first->status.isStartTimeEstimated());
+    finding.sinceVerdict(first->status);
     for (const NodeEvidence* node : nodes) {
         finding.culprit(node->name());
         byNode.erase(node->name());
@@ -182,6 +182,19 @@ bool isRefutedSuspicion(const ClusterSnapshot& snapshot, const Symptom& symptom)
     };
     return !sides.suspect.empty() && sides.suspect.size() < sides.alive.size() &&
            findNewest(sides.suspect) < findNewest(sides.alive);
+}
+
+/// Returns true if the node has restarted and rejoined, and a few peers may have missed that
+/// gossip.
+bool awaitsPushPullAfterRestart(const ClusterSnapshot& snapshot, std::string_view name) {
+    const auto member = snapshot.matrix().findMember(name);
+    if (!member || !snapshot.isResponding(*member)) {
+        return false;
+    }
+    const std::vector<Absence>& absences = snapshot.status(*member).history()->absences;
+    const Tally tally = snapshot.matrix().tally(*member);
+    return !absences.empty() && absences.back().refused && 2 * tally.alive > tally.total() &&
+           snapshot.now() < absences.back().until + estimateAntiEntropyTime(snapshot.memberCount());
 }
 
 /// Reports every remaining symptom. It is the last rule, so no symptom is left without a finding.
@@ -217,7 +230,7 @@ void reportSuspectedNodes(const RuleContext& context, Reporter& out) {
                     ? symptom
                     : main;
             if (!symptom->other.empty()) {
-                finding.node(symptom->other);
+                finding.affected(symptom->other);
             }
         }
         // A response that predates the symptom does not show that the node is running.
@@ -231,6 +244,13 @@ void reportSuspectedNodes(const RuleContext& context, Reporter& out) {
             (snapshot.now() <
                  since + (facts.has(Fact::PortClosed) ? kExitGraceTime : kRefuteTime) ||
              (symptoms.size() == 1 && isRefutedSuspicion(snapshot, *main)))) {
+            finding.markTentative();
+        }
+        const bool awaitsContact = findStatus(snapshot, name) &&
+                                   findStatus(snapshot, name)->verdict() == Verdict::Unknown &&
+                                   context.store.isAwaitingFirstContacts(snapshot.now());
+        if (awaitsContact || (std::ranges::all_of(symptoms, isPeerReport) &&
+                              awaitsPushPullAfterRestart(snapshot, name))) {
             finding.markTentative();
         }
         // After a partition, suspicions continue to spread and dead entries remain until a
@@ -255,6 +275,11 @@ Rule makeSuspectedRule() {
         .cluster = {.report = reportSuspectedNodes},
         .groupTitle = base::Template<2>("{0} nodes suspected or marked down: {1}"),
         .probes = {Probe::Poll},
+        .effect = NodeEffect::Silence,
+        .spreadsSuspicions = true,
+        .detection = Detection::Prompt,
+        .recoveryTime = kPollRoundTime,
+        .overloadSign = OverloadSign::WithOtherCauses,
         .page = Headline::Page::Nodes,
     };
 }

@@ -136,6 +136,10 @@ Rule makeUnreachableRule() {
         .explains = {FetchFailed, NoAck},
         .cluster = {.report = reportUnreachable},
         .probes = {Probe::IndirectProbes},
+        .effect = NodeEffect::Silence,
+        .recoveryTime = kPollRoundTime,
+        .overloadSign = OverloadSign::WithOtherCauses,
+        .isVague = true,
     };
 }
 

@@ -77,6 +77,9 @@ Rule makeUnresponsiveRule() {
         .cluster = {.report = reportUnresponsiveNodes},
         .endpoint = {.requiresAny = {Unresponsive, Closed, UnknownProtocol, LateAcks, PingLoss},
                      .report = describeUnexplainedResponse},
+        .effect = NodeEffect::Silence,
+        .recoveryTime = kPollRoundTime,
+        .overloadSign = OverloadSign::WithOtherCauses,
     };
 }
 

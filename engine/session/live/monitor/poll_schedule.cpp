@@ -117,8 +117,7 @@ void PollSchedule::tick(base::Instant now, const diagnosis::ClusterStatus& statu
         if (finding.severity != diagnosis::Severity::Info) {
             findings.emplace(finding.id, finding.cause, finding.state);
         }
-        for (std::size_t i = 0; i < std::min(finding.culpritCount, finding.nodes.size()) &&
-                                culprits.size() < kMaxCulpritPolls;
+        for (std::size_t i = 0; i < finding.nodes.size() && culprits.size() < kMaxCulpritPolls;
              ++i) {
             culprits.push_back(finding.nodes[i]);
         }

@@ -128,7 +128,7 @@ TEST_F(RecordingProgram, StatusFailsAtTheStartIfItCannotRecord) {
 TEST_F(RecordingProgram, ReadsARealRecordingInFormatVersion3) {
     EXPECT_NE(replay({SWIMSCOPE_VECTORS "/recording_v2.swimscope"}), 0);
     EXPECT_TRUE(has(errors, "requires an older version"));
-    const std::string fixture = SWIMSCOPE_VECTORS "/recording_v4.swimscope";
+    const std::string fixture = SWIMSCOPE_VECTORS "/recording_v5.swimscope";
     ASSERT_EQ(replay({fixture, "--json"}), 0) << errors;
     std::set<std::string> causes;
     for (const nlohmann::json& line : linesOf("finding")) {

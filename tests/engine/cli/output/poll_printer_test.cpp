@@ -123,7 +123,7 @@ TEST(PollPrinter, WatchPrintsOnlyChangesAfterFirstReport) {
     EXPECT_TRUE(print(EventKind::Changed, true).ends_with("-> Check the router.\n"));
     finding.state = diagnosis::FindingState::Resolved;
     finding.until = base::Instant(3s);
-    finding.isEndTimeEstimated = true;
+    finding.endMargin = std::chrono::seconds(30);
     EXPECT_NE(print(EventKind::Ended, true).find(" resolved partition after at least 3"),
               std::string::npos);
     EXPECT_EQ(endRound(printer), "");

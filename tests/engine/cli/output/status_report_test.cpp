@@ -100,8 +100,7 @@ TEST_F(StatusReport, ListsOnlyNodesWithProblemsAboveFortyNodes) {
     EXPECT_NE(report().find("n1039"), std::string::npos);
     setNodes(41, 1);
     diagnosis::Finding& finding = addSymptom();
-    finding.nodes = {"n1007", "n1008"};
-    finding.culpritCount = 1;
+    finding.nodes = {"n1007"};
     const std::string text = report();
     EXPECT_LT(text.find("Network partition"), text.find("n1000"));
     EXPECT_NE(text.find("n1007"), std::string::npos);

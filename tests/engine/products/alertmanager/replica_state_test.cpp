@@ -30,7 +30,9 @@ TEST(ReplicaState, IsIncompleteOnceAllReplicasExceedTheLimit) {
     }
     ProductSummary summary;
     tracker.summarize({}, ObservationStore(all()), summary);
-    EXPECT_EQ(summary.uncertainty.english(), "the state of am-27 is too large to be compared");
+    EXPECT_EQ(summary.checks.at(0).state, Check::State::Failed);
+    EXPECT_EQ(summary.checks.at(0).text.english(),
+              "Replica state: the state of am-27 is too large to be compared");
 }
 
 TEST(ReplicaState, DistinguishesGroupKeysThatDifferOnlyAtTheEnd) {
@@ -59,7 +61,8 @@ TEST(ReplicaState, DoesNotCompareAMalformedPart) {
         return AlertmanagerBuilder().silence("84c3e97f-f93d", "m", kWall + 24h).build();
     });
     EXPECT_EQ(scenario.status().headline.text.english(),
-              "Incomplete: the state of am-02 is malformed and cannot be compared");
+              "Incomplete: 3 nodes alive, but a check fails (Replica state: the state of am-02 is "
+              "malformed and cannot be compared)");
 }
 
 TEST(ReplicaState, ForgetsTheCopyOfANodeThatIsNoLongerAReplica) {
@@ -251,7 +254,7 @@ TEST(ReplicaState, DisjointMemberListsExplainMissingSilences) {
         pollWithUserState(scenario, {"a", "b"}, 1, [](const std::string&) {
             return AlertmanagerBuilder().silence("id-1", "m", kWall + 1h).build();
         });
-        pollWithUserState(scenario, {"c"}, 1, [](const std::string&) {
+        pollWithUserState(scenario, {"c", "d"}, 1, [](const std::string&) {
             return AlertmanagerBuilder().silence("id-2", "m", kWall + 1h).build();
         });
         scenario.pollRound({}).status();

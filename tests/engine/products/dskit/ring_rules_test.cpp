@@ -226,7 +226,11 @@ TEST(RingRules, TwoIngestersAreDownOnlyAfterAPollAndThenStopWrites) {
     EXPECT_TRUE(scenario.status().undecidedUntil) << "a single run must wait for the polls";
     scenario.feedNoResponse("d", poller::FetchError::Refused)
         .feedNoResponse("e", poller::FetchError::Refused);
-    EXPECT_EQ(scenario.status().headline.text.english(), "2 unhealthy ring instances: d and e");
+    EXPECT_EQ(scenario.text(test::findCause("ring-unhealthy")),
+              "2 unhealthy ring instances: d and e");
+    EXPECT_EQ(scenario.findings().at(0).text.english(),
+              "Writes fail: 2 of 5 ingesters are unavailable");
+    EXPECT_EQ(scenario.findings().at(0).nodes, (std::vector<std::string>{"d", "e"}));
     EXPECT_EQ(scenario.status().headline.health, Health::Critical);
 }
 
@@ -356,11 +360,12 @@ TEST(RingRules, ForgottenOwnerIsNoRecovery) {
             });
         };
         poll(6, kRingActive);
-        ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+        const std::size_t count = isOnlyOwner ? 2 : 1;
+        ASSERT_EQ(scenario.findings().size(), count) << scenario.dump();
         const std::string id = scenario.findings()[0].id;
         poll(60, kRingLeft);
         poll(800, std::nullopt);
-        ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+        ASSERT_EQ(scenario.findings().size(), count) << scenario.dump();
         EXPECT_EQ(scenario.findings()[0].id, id);
         EXPECT_EQ(scenario.status().headline.health,
                   isOnlyOwner ? Health::Critical : Health::Warning);
@@ -411,8 +416,9 @@ TEST(RingRules, IsIncompleteIfAMalformedPairMayHideARing) {
     pollRing(scenario, 3, [](test::RingBuilder& ring, auto) {
         ring.addOtherKey("ha-tracker/a", "replicaDesc", 9).addOtherKey("", "", 9);
     });
-    EXPECT_EQ(scenario.status().headline.text.english(),
-              "Incomplete: no issues found, but a part of the state is not decoded");
+    EXPECT_EQ(
+        scenario.status().headline.text.english(),
+        "Incomplete: 3 nodes alive, but a check fails (Rings: a part of the state is not decoded)");
 }
 
 TEST(RingRules, IsIncompleteIfThereAreTooManyRings) {
@@ -423,8 +429,9 @@ TEST(RingRules, IsIncompleteIfThereAreTooManyRings) {
     }
     test::AnalyzerFixture scenario;
     test::pollWithUserState(scenario, {"a", "b"}, 3, [&state](const auto&) { return state; });
-    EXPECT_EQ(scenario.status().headline.text.english(),
-              "Incomplete: no issues found, but a part of the state is not decoded");
+    EXPECT_EQ(
+        scenario.status().headline.text.english(),
+        "Incomplete: 2 nodes alive, but a check fails (Rings: a part of the state is not decoded)");
 }
 
 TEST(RingRules, HeadlineNamesARingThatIsNotDecoded) {
@@ -434,7 +441,8 @@ TEST(RingRules, HeadlineNamesARingThatIsNotDecoded) {
             .addOtherKey("ha-tracker/a", "replicaDesc", 9);
     });
     EXPECT_EQ(scenario.status().headline.text.english(),
-              "Incomplete: no issues found, but the ring collectors/new is not decoded");
+              "Incomplete: 3 nodes alive, but a check fails (Rings: the ring collectors/new is not "
+              "decoded)");
 }
 
 }  // namespace

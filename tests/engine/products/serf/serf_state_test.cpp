@@ -179,10 +179,13 @@ TEST(SerfState, ReportsForceLeftMemberStillListedAsFailed) {
               "Stale entry: db-3 has left, but s-03 still lists it as failed");
     EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StaleMember),
                                   "Listed as left by: s-01, s-02 and s-04"));
-    EXPECT_EQ(scenario.find(CauseCode::StaleMember)->nodes,
-              (std::vector<std::string>{"db-3", "s-03"}));
-    EXPECT_EQ(scenario.find(CauseCode::StaleMember)->advice.english(),
-              "Check that db-3 is permanently gone. If it is, run force-leave for it on s-03.");
+    EXPECT_EQ(scenario.find(CauseCode::StaleMember)->nodes, std::vector<std::string>{"db-3"});
+    EXPECT_EQ(scenario.find(CauseCode::StaleMember)->severity, Severity::Info);
+    EXPECT_TRUE(
+        scenario.find(CauseCode::StaleMember)
+            ->advice.english()
+            .ends_with(
+                "Check that db-3 is permanently gone. If it is, run force-leave for it on s-03."));
 }
 
 TEST(SerfState, ForceLeftMemberIsNotAFinding) {

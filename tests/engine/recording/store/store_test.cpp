@@ -274,9 +274,9 @@ TEST_F(Store, RefusesOtherFiles) {
 
 TEST_F(Store, RefusesOtherFormatVersions) {
     recordSample();
-    runSql(path, "PRAGMA user_version = 3");
+    runSql(path, "PRAGMA user_version = 4");
     expectRefused("the file requires an older version of Swimscope");
-    runSql(path, "PRAGMA user_version = 5");
+    runSql(path, "PRAGMA user_version = 6");
     expectRefused("the file requires a newer version of Swimscope");
 }
 

@@ -71,7 +71,7 @@ TEST_F(SummaryTables, FindingThatEndedInAGapHasNoObservedEnd) {
     auto status = makeStatus({makeMember("n1")});
     status.findings = {makeFinding("n1", 0s)};
     emit(60s, status);
-    status.findings[0].isEndTimeEstimated = true;
+    status.findings[0].endMargin = std::chrono::seconds(30);
     resolve(65s, status.findings[0], 10s);
     commit(70s);
     const Summary summary = readAll();

@@ -129,7 +129,7 @@ private Q_SLOTS:
 
     void findingHasSubmenusForItsNodes() {
         deliver(m_builder.joined("a").joined("g").add(
-            events::StatusUpdated{StatusBuilder().dead("g", m_builder.instant())}));
+            events::StatusUpdated{StatusBuilder().reaped({"g", "a"}, m_builder.instant())}));
         m_fixture->window->showView(SideBar::Findings);
         QVERIFY(withMenu(rightClick(pages().findings().list()), [](QMenu& menu) {
             QVERIFY(findAction(menu, "a")->menu() != nullptr);

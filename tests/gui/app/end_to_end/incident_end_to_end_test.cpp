@@ -19,7 +19,7 @@ class IncidentEndToEndTest : public QObject {
     void openRecording() {
         ConnectionSettings settings;
         settings.source = swimscope::session::FileSource{
-            SWIMSCOPE_RESOURCES "/../tests/vectors/recording_v4.swimscope"};
+            SWIMSCOPE_RESOURCES "/../tests/vectors/recording_v5.swimscope"};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         QTRY_VERIFY_WITH_TIMEOUT(!history().summary()->nodes.empty(), kTimeoutMs);
     }

@@ -124,8 +124,6 @@ private Q_SLOTS:
         swimscope::diagnosis::Finding lost;
         lost.cause = swimscope::diagnosis::CauseCode::ConnectionLost;
         lost.text = base::verbatim("Connection lost");
-        lost.nodes = {"a", "b"};
-        lost.culpritCount = 1;
         QCOMPARE(line(EventBuilder().add(swimscope::diagnosis::FindingEvent{.finding = lost})),
                  QStringLiteral("finding /  / Connection lost / diagnosis / 2"));
     }

@@ -59,7 +59,7 @@ private Q_SLOTS:
         SummaryBuilder builder;
         builder.finding(Cause::Dead, "a", Level::Critical, 550, 600);
         const FindingBand ended = layOut(builder, 3, /*isLive=*/false).bands[0];
-        QVERIFY(ended.timeText.contains(" for at least 50"));
+        QVERIFY(ended.timeText.contains(", lasted at least 50"));
         QVERIFY(OverviewText::describeBand(ended).contains("active when last observed"));
         const FindingBand active = layOut(builder).bands[0];
         QVERIFY(active.timeText.startsWith("since "));

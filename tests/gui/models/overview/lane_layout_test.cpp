@@ -46,7 +46,6 @@ private Q_SLOTS:
         using swimscope::diagnosis::Severity;
         SummaryBuilder builder;
         builder.nodes("n", 5).state("n3", State::Dead, 10, 20);
-        builder.finding(CauseCode::ConnectionLost, "n1", Severity::Critical, 30, 40);
         builder.finding(CauseCode::UdpBlocked, "n2", Severity::Warning, 50, 60);
         builder.finding(CauseCode::UdpBlocked, "n4", Severity::Warning, 50, 600);
         builder.state("n5", State::Dead, 50, 600);

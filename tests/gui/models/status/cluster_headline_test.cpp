@@ -33,7 +33,7 @@ private Q_SLOTS:
             makeHeadline(StatusBuilder().headline(Health::Warning, base::phrase("one node is down"),
                                                   base::Instant(std::chrono::minutes(5))));
         QCOMPARE(headline.text(), QStringLiteral("One node is down"));
-        QCOMPARE(headline.timeText(), QStringLiteral("since 12:05:00"));
+        QCOMPARE(headline.timeText(), QStringLiteral("began at 12:05:00"));
         QVERIFY(headline.health() == Health::Warning);
     }
 

@@ -39,7 +39,7 @@ private Q_SLOTS:
                  QStringLiteral("Warning"));
         QCOMPARE(text.data(FindingsModel::SinceRole).toLongLong(), kStart);
         QCOMPARE(text.data(FindingsModel::UntilRole).toLongLong(), 0);
-        QCOMPARE(text.data(FindingsModel::NodesRole).toStringList(), QStringList({"g", "a"}));
+        QCOMPARE(text.data(FindingsModel::NodesRole).toStringList(), QStringList({"g"}));
         QCOMPARE(text.data(FindingsModel::EvidenceRole).toStringList().size(), 2);
         QVERIFY(text.data(Qt::AccessibleTextRole).toString().startsWith("Warning · Active"));
         QCOMPARE(model.countBySeverity(diagnosis::Severity::Warning), 1);
@@ -64,7 +64,7 @@ private Q_SLOTS:
         QCOMPARE(resolved.data(FindingsModel::UntilRole).toLongLong(), kStart + 60000);
         QCOMPARE(exported(model, 1)["until"].toString(),
                  QStringLiteral("2026-01-02T03:05:05.000Z"));
-        QVERIFY(model.toPlainText(1).contains("until 2026-01-02"));
+        QVERIFY(model.toPlainText(1).contains("ended at 2026-01-02"));
     }
 
     void listsTheHistoryWithinTheRangeUpToTheCursor() {
@@ -87,7 +87,8 @@ private Q_SLOTS:
         QCOMPARE(list(), "gba");
         QVERIFY(
             !model.index(1, 0).data(FindingsModel::SummaryRole).toString().contains("at least"));
-        QVERIFY(model.index(2, 0).data(FindingsModel::SummaryRole).toString().contains("at least"));
+        QVERIFY(
+            model.index(2, 0).data(FindingsModel::SummaryRole).toString().contains("Ended after"));
         history.seek(SummaryBuilder::at(300));
         QCOMPARE(list(), "ga");
         history.goLive();

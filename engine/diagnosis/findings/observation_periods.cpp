@@ -1,0 +1,37 @@
+#include "engine/diagnosis/findings/observation_periods.h"
+
+#include "engine/diagnosis/finding.h"
+
+namespace swimscope::diagnosis {
+
+void ObservationPeriods::recordObserved(base::Instant now) {
+    m_firstObservedAt = m_firstObservedAt.value_or(now);
+    if (m_gap && m_gap->isOpen) {
+        m_gap->until = now;
+        m_gap->isOpen = false;
+    }
+}
+
+void ObservationPeriods::recordGap(base::Instant lastObservedAt, base::Instant now) {
+    if (m_firstObservedAt) {
+        m_gap = Gap{m_gap && m_gap->isOpen ? m_gap->from : lastObservedAt, now};
+    }
+}
+
+base::Instant ObservationPeriods::findLatestStart(base::Instant since) const {
+    return isAfterGap(since, {}) ? m_gap->until : since;
+}
+
+base::Duration ObservationPeriods::findStartMargin(base::Instant since,
+                                                   base::Duration detectionTime) const {
+    if (!m_firstObservedAt || since <= *m_firstObservedAt + detectionTime) {
+        return kUnboundedMargin;
+    }
+    return isAfterGap(since, detectionTime) ? since - m_gap->from : base::Duration();
+}
+
+bool ObservationPeriods::isAfterGap(base::Instant since, base::Duration detectionTime) const {
+    return m_gap && since >= m_gap->from && since <= m_gap->until + detectionTime;
+}
+
+}  // namespace swimscope::diagnosis

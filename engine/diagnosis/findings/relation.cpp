@@ -1,0 +1,307 @@
+#include "engine/diagnosis/findings/relation.h"
+
+#include <algorithm>
+#include <span>
+
+#include "engine/diagnosis/findings/match_summary.h"
+#include "engine/diagnosis/rules/registry.h"
+#include "engine/diagnosis/thresholds.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+/// The symptoms that a healthy node can have because of a fault elsewhere.
+constexpr Facts kGossipSymptoms{Fact::ReportedDead, Fact::ReportedSuspect, Fact::Missing,
+                                Fact::Reaped,       Fact::LinkDown,        Fact::RepeatedRefutes};
+
+std::size_t countIn(std::span<const std::string> names, const std::set<std::string>& set) {
+    return static_cast<std::size_t>(
+        std::ranges::count_if(names, [&set](const auto& name) { return set.contains(name); }));
+}
+
+bool areAllIn(std::span<const std::string> names, const std::set<std::string>& set) {
+    return !names.empty() && countIn(names, set) == names.size();
+}
+
+/// Implements the table in relation.h, with one function for each kind of match.
+class RelationTest {
+public:
+    RelationTest(const Match& match, const TrackedFinding& tracked,
+                 const std::vector<const Match*>& assigned, const NodeConditions& conditions)
+        : m_match(match),
+          m_new(match.finding),
+          m_newRule(findRule(m_new.cause)),
+          m_culprits(m_new.nodes),
+          m_tracked(tracked),
+          m_old(tracked.finding),
+          m_oldRule(findRule(m_old.cause)),
+          m_assigned(assigned),
+          m_conditions(conditions) {}
+
+    Relation run() const {
+        if (m_old.state == FindingState::Resolved && m_assigned.empty()) {
+            return relateToResolved();
+        }
+        if (isSameRule()) {
+            return Relation::SameRule;
+        }
+        const bool isInfo = m_new.severity == Severity::Info;
+        if (isOutage(m_new) || isOutage(m_old) || isInfo != (m_old.severity == Severity::Info)) {
+            return Relation::None;
+        }
+        if (isSameGroup()) {
+            return Relation::SameGroup;
+        }
+        if (isInfo) {
+            return Relation::None;
+        }
+        Relation relation = Relation::None;
+        if (m_newRule.kind == RuleKind::Impact) {
+            relation = relateImpact();
+        } else if (isUnexplained(m_new)) {
+            relation = relateSymptom();
+        } else {
+            relation = relateCause();
+        }
+        return relation == Relation::None && isSimultaneous() ? Relation::Simultaneous : relation;
+    }
+
+private:
+    bool sharesCulprit() const { return countIn(m_culprits, m_tracked.culprits) > 0; }
+    bool beganWithin(base::Duration window) const { return m_new.since <= m_old.since + window; }
+    bool beganNear(const Finding& other) const {
+        return std::chrono::abs(m_new.since - other.since) <= kGroupingWindow ||
+               (m_new.startMargin == kUnboundedMargin && other.startMargin == kUnboundedMargin);
+    }
+    bool areAkin() const { return m_newRule.explains.hasAny(m_oldRule.explains); }
+    /// Returns true if the finding's cause produces all symptoms of the match.
+    bool isExplained() const {
+        return !m_match.symptoms.isEmpty() && m_oldRule.explains.hasAll(m_match.symptoms);
+    }
+    /// Returns true if the match rests only on gossip about nodes that respond.
+    bool isOnlyGossip() const {
+        return kGossipSymptoms.hasAll(m_match.symptoms) &&
+               std::ranges::all_of(m_culprits, [this](const std::string& node) {
+                   const NodeCondition condition = m_conditions.of(node);
+                   return condition == NodeCondition::Settled ||
+                          condition == NodeCondition::Disputed;
+               });
+    }
+
+    bool isSameRule() const {
+        if (m_new.cause != m_old.cause || isClusterWide(m_new) != isClusterWide(m_old)) {
+            return false;
+        }
+        if (isUnexplained(m_new) || isAboutOneNode(m_match)) {
+            return sharesCulprit();
+        }
+        return m_new.subject == m_old.subject;
+    }
+
+    Relation relateToResolved() const {
+        if (m_match.isTentative) {
+            return Relation::None;
+        }
+        if (isSameRule()) {
+            // A rule that reports several nodes together uses one subject for any nodes.
+            const bool hasOtherCulprits = !m_culprits.empty() && !m_tracked.culprits.empty() &&
+                                          !sharesCulprit() && !isClusterWide(m_new) &&
+                                          !isOutage(m_new);
+            return hasOtherCulprits ? Relation::None : Relation::Relapse;
+        }
+        if (m_new.severity == Severity::Info || !areAkin() || m_newRule.kind == RuleKind::Access ||
+            m_oldRule.kind == RuleKind::Access) {
+            return Relation::None;
+        }
+        if (isUnexplained(m_new) && !(m_new.since <= m_old.until && sharesCulprit())) {
+            return areAllIn(m_culprits, m_tracked.involved) ? Relation::PossibleRelapse
+                                                            : Relation::None;
+        }
+        // A crash loop, for example, includes the earlier crashes.
+        const bool includesOld = isUnexplained(m_old) || m_new.since <= m_old.until;
+        return includesOld && sharesCulprit() ? Relation::Relapse : Relation::None;
+    }
+
+    bool hasBegunTogether() const {
+        // The nodes of one fault are detected one after another, so the window moves with them.
+        const auto isClose = [this](const Match* other) { return beganNear(other->finding); };
+        return beganNear(m_old) || std::ranges::any_of(m_assigned, isClose);
+    }
+
+    /// Returns true if the finding reports `cause` for single nodes.
+    bool reportsForSingleNodes(CauseCode cause) const {
+        return (m_old.cause == cause && isAboutSingleNodes(m_old)) ||
+               std::ranges::any_of(m_assigned, [cause](const Match* other) {
+                   return other->finding.cause == cause && isAboutOneNode(*other);
+               });
+    }
+
+    bool isSameGroup() const {
+        return !isUnexplained(m_new) && isAboutOneNode(m_match) &&
+               reportsForSingleNodes(m_new.cause) && hasBegunTogether();
+    }
+
+    bool isSimultaneous() const {
+        if (!isUnexplained(m_new)) {
+            return isAboutOneNode(m_match) && m_assigned.empty() &&
+                   awaitsVerification(m_old, m_new.cause, m_conditions) && hasBegunTogether();
+        }
+        const auto isUnexplainedToo = [](const Match* other) {
+            return isUnexplained(other->finding);
+        };
+        if (isUnexplained(m_old) && std::ranges::all_of(m_assigned, isUnexplainedToo)) {
+            return hasBegunTogether();
+        }
+        return !m_new.candidates.empty() && reportsForSingleNodes(m_new.candidates.front().cause) &&
+               awaitsVerification(m_new, m_new.candidates.front().cause, m_conditions) &&
+               hasBegunTogether();
+    }
+
+    Relation relateImpact() const {
+        if (m_oldRule.kind == RuleKind::Impact && sharesCulprit()) {
+            return Relation::SameNodes;
+        }
+        Relation relation = Relation::None;
+        if (m_oldRule.effect == NodeEffect::None) {
+            return relation;
+        }
+        for (const std::string& node : m_culprits) {
+            const NodeCondition condition = m_conditions.of(node);
+            if (condition != NodeCondition::Settled && m_tracked.culprits.contains(node)) {
+                return Relation::SameNodes;
+            }
+            if (condition == NodeCondition::Disputed && m_tracked.involved.contains(node)) {
+                relation = Relation::SideEffect;
+            }
+        }
+        return relation;
+    }
+
+    Relation relateSymptom() const {
+        const bool isImpact = m_oldRule.kind == RuleKind::Impact;
+        if (m_oldRule.kind == RuleKind::Access) {
+            // Polls that began during an outage of this host fail after its end.
+            const bool isRemnant = m_assigned.empty() &&
+                                   countIn(m_culprits, m_tracked.involved) > 0 &&
+                                   m_new.since < m_tracked.matchedAt + kOutageRecoveryTime &&
+                                   !m_match.symptoms.hasAny(kGossipSymptoms);
+            return isRemnant ? Relation::SideEffect : Relation::None;
+        }
+        const bool fitsCause =
+            isImpact || m_oldRule.effect == NodeEffect::Silence || beganWithin(kGroupingWindow) ||
+            (areAkin() && (m_oldRule.explains | kGossipSymptoms).hasAll(m_match.symptoms));
+        if (isUnexplained(m_old) ? sharesCulprit()
+                                 : fitsCause && areAllIn(m_culprits, m_tracked.culprits)) {
+            return Relation::SameNodes;
+        }
+        const bool isAffected = areAllIn(m_culprits, m_tracked.involved);
+        // Until the cause is confirmed again, its symptoms are unexplained.
+        const bool awaitsCause = m_assigned.empty() || isUnexplained(m_assigned.front()->finding);
+        const bool coversMany = !m_tracked.culprits.contains(m_old.subject);
+        if (awaitsCause && coversMany && isExplained() &&
+            countIn(m_culprits, m_tracked.involved) > 0 && !isUnexplained(m_old)) {
+            return Relation::SideEffect;
+        }
+        if (isAffected && beganWithin(kGroupingWindow) && areAkin()) {
+            return Relation::SideEffect;
+        }
+        const bool spreads =
+            m_oldRule.spreadsSuspicions && m_conditions.of(m_old.subject) != NodeCondition::Down;
+        const bool isInvolved = isAffected || countIn(m_match.involved, m_tracked.culprits) > 0;
+        return isOnlyGossip() && areAkin() && (spreads || isInvolved) ? Relation::SideEffect
+                                                                      : Relation::None;
+    }
+
+    Relation relateCause() const {
+        if (m_newRule.kind == RuleKind::Access || m_oldRule.kind == RuleKind::Access) {
+            const bool isOnset = isUnexplained(m_old) && m_old.since >= m_new.since &&
+                                 countIn(m_match.involved, m_tracked.culprits) > 0;
+            return m_assigned.empty() && (isOnset || m_newRule.kind == m_oldRule.kind)
+                       ? Relation::SameNodes
+                       : Relation::None;
+        }
+        if (m_oldRule.kind == RuleKind::Impact) {
+            const bool failsNodes = m_match.symptoms.hasAny(kNoContactSymptoms);
+            return failsNodes && countIn(m_match.involved, m_tracked.culprits) > 0
+                       ? Relation::SameNodes
+                       : Relation::None;
+        }
+        if (isLesserExplanation()) {
+            return Relation::SideEffect;
+        }
+        if (!m_assigned.empty()) {
+            const auto hasSameCulprits = [this](const Match* other) {
+                return std::ranges::equal(other->finding.nodes, m_culprits) &&
+                       isAboutOneNode(*other) && isAboutOneNode(m_match) &&
+                       findRule(other->finding.cause).explains.hasAny(m_newRule.explains);
+            };
+            return std::ranges::any_of(m_assigned, hasSameCulprits) &&
+                           (isExplained() || beganWithin(kMaxConvergenceTime))
+                       ? Relation::SameNodes
+                       : Relation::None;
+        }
+        const bool isSameNode =
+            areAllIn(m_culprits, m_tracked.culprits) && m_tracked.culprits.contains(m_old.subject);
+        return explainsFinding() || (isSameNode && isExplained()) ? Relation::SameNodes
+                                                                  : Relation::None;
+    }
+
+    /// Returns true if the match is what a part of the finding's fault looks like, such as the
+    /// broken links of a partition whose other links have not been tested or have recovered.
+    bool isLesserExplanation() const {
+        if (isUnexplained(m_old) || m_new.cause <= m_old.cause || !areAkin() ||
+            !m_oldRule.explains.hasAll(m_match.symptoms)) {
+            return false;
+        }
+        if (areAllIn(m_culprits, m_tracked.culprits) &&
+            m_oldRule.explains.hasAll(m_newRule.explains)) {
+            return true;
+        }
+        const bool isCauseAbsent =
+            m_assigned.empty() || m_assigned.front()->finding.cause != m_old.cause;
+        return isCauseAbsent && isOnlyGossip() && areAllIn(m_culprits, m_tracked.involved);
+    }
+
+    /// Returns true if the match is a better explanation of what the finding has reported.
+    bool explainsFinding() const {
+        const std::size_t covered = countIn(m_match.involved, m_tracked.culprits);
+        if (isClusterWide(m_new)) {
+            return covered > 0;
+        }
+        if (!areAkin()) {
+            return false;
+        }
+        const bool coversAll = covered > 0 && covered == m_tracked.culprits.size();
+        if (isUnexplained(m_old)) {
+            const bool isInvolved = covered > 0 || countIn(m_culprits, m_tracked.involved) > 0;
+            // The first suspicions of a network fault can concern any node.
+            const bool isOnset = beganNear(m_old) && isOnlyGossip() &&
+                                 kGossipSymptoms.hasAll(m_tracked.symptoms) &&
+                                 !m_tracked.symptoms.has(Fact::Reaped);
+            return coversAll || isOnset || (isInvolved && beganWithin(kJointFailureWindow));
+        }
+        const bool isSameNode = isAboutOneNode(m_match) && m_new.subject == m_old.subject;
+        return coversAll && beganWithin(kMaxConvergenceTime) &&
+               (isSameNode || m_newRule.explains.hasAll(m_tracked.symptoms));
+    }
+
+    const Match& m_match;
+    const Finding& m_new;
+    const Rule& m_newRule;
+    const std::span<const std::string> m_culprits;
+    const TrackedFinding& m_tracked;
+    const Finding& m_old;
+    const Rule& m_oldRule;
+    const std::vector<const Match*>& m_assigned;
+    const NodeConditions& m_conditions;
+};
+
+}  // namespace
+
+Relation relate(const Match& match, const TrackedFinding& tracked,
+                const std::vector<const Match*>& assigned, const NodeConditions& conditions) {
+    return RelationTest(match, tracked, assigned, conditions).run();
+}
+
+}  // namespace swimscope::diagnosis
