@@ -62,11 +62,14 @@ public:
 private:
     void start() override;
     void onPollFinished(const poller::PollProgress& progress) override;
+    int exitCode() const override;
     void awaitReport();
 
     base::Instant m_start{};
     /// Time at which the first poll with a response ended.
     std::optional<base::Instant> m_firstPoll;
+    /// True if a one-shot run has ended by itself, instead of by a signal or --for.
+    bool m_hasConcluded = false;
 };
 
 void StatusCommand::start() {
@@ -88,6 +91,13 @@ void StatusCommand::onPollFinished(const poller::PollProgress& progress) {
     }
 }
 
+int StatusCommand::exitCode() const {
+    const int code = PollCommand::exitCode();
+    const bool isCutShort =
+        !m_options.interval && !m_hasConcluded && !m_printer.results().status->headline.isHealthy();
+    return code == 0 && isCutShort ? kExitFindings : code;
+}
+
 /// Ends a one-shot run, or prints the first report of a watch, once the status is conclusive or the
 /// time is up.
 void StatusCommand::awaitReport() {
@@ -101,6 +111,7 @@ void StatusCommand::awaitReport() {
         limit = std::min(limit, *m_firstPoll - m_start + kFirstReportWait);
     }
     if (m_isReachable && elapsed >= limit) {
+        m_hasConcluded = true;
         return m_options.interval ? printReport() : finish();
     }
     if (m_firstPoll && elapsed < limit) {
@@ -133,7 +144,9 @@ const PollCommandDefinition kStatusCommand{
     "only with --any-subnet.\n"
     "\nWithout --watch, the command ends when all checks are done, after at most 15 seconds.\n"
     "While the cluster is converging or a cause is undecided, it runs for up to 35 seconds. Each\n"
-    "ack consumes one retransmission of every broadcast that it carries.\n",
+    "ack consumes one retransmission of every broadcast that it carries. If a signal or --for "
+    "ends\n"
+    "such a run before it has a result, the exit status is 1.\n",
     addStatusOptions, configureStatus, runStatus};
 
 }  // namespace swimscope::cli
