@@ -4892,18 +4892,6 @@
             <translation>请检查 {0} 的通告地址。</translation>
         </message>
         <message>
-            <source>Indirect probes show that peers reach {0}</source>
-            <translation>间接探测表明，其他节点可以访问 {0}</translation>
-        </message>
-        <message>
-            <source>Unreachable from this host but not from peers: {0}</source>
-            <translation>本机不可达，但其他节点可达：{0}</translation>
-        </message>
-        <message>
-            <source>Check the routes, VPN and firewalls between this host and these nodes. The nodes are running, but the results do not include their member views.</source>
-            <translation>请检查本机与这些节点之间的路由、VPN 和防火墙。这些节点正在运行，但结果中不包含它们的成员视图。</translation>
-        </message>
-        <message>
             <source>{0}, {1} skipped (no member list has both nodes alive)</source>
             <translation>{0}，{1} 个已跳过（没有任何成员表将两个节点同时列为存活）</translation>
         </message>
@@ -7458,10 +7446,6 @@
             <translation>使用默认的副本因子 3 时，部分或全部写入会失败。Gossip 不显示副本因子。</translation>
         </message>
         <message>
-            <source>Check the unavailable ingesters, and restore all but one of them, or all but one zone.</source>
-            <translation>请检查不可用的 ingester 并予以恢复，最多只能有一个 ingester 或一个可用区不可用。</translation>
-        </message>
-        <message>
             <source>The copy of the largest group was used: {0}</source>
             <translation>以最大一组的副本为准：{0}</translation>
         </message>
@@ -7495,7 +7479,7 @@
         </message>
         <message>
             <source>The process returns a member list, but acks none of the names in it</source>
-            <translation>该进程返回成员表，但对表中任何名称都不回复 ack</translation>
+            <translation>该进程返回成员表，但对表中任何名称都不应答</translation>
         </message>
         <message>
             <source>Either it has left and is still running, or the address is a load balancer</source>
@@ -7504,6 +7488,46 @@
         <message>
             <source>Check which node responds there. Run: swimscope-node doctor {0}</source>
             <translation>请检查该地址上响应的是哪个节点。请运行：swimscope-node doctor {0}</translation>
+        </message>
+        <message>
+            <source>Links down: {0} pairs of nodes cannot reach each other</source>
+            <translation>链路中断：{0} 对节点互相不可达</translation>
+        </message>
+        <message>
+            <source>Affected pairs: {0}</source>
+            <translation>受影响的节点对：{0}</translation>
+        </message>
+        <message>
+            <source>Check the firewalls, routes and NAT between the advertise addresses of these nodes. Other nodes relay their gossip and probes.</source>
+            <translation>请检查这些节点的通告地址之间的防火墙、路由和 NAT。其他节点会转发它们的 gossip 和探测。</translation>
+        </message>
+        <message>
+            <source>Indirect probes show that peers reach {0} over UDP</source>
+            <translation>间接探测表明其他节点可通过 UDP 到达 {0}</translation>
+        </message>
+        <message>
+            <source>Running, but unreachable from this host: {0}</source>
+            <translation>正在运行，但本机无法到达：{0}</translation>
+        </message>
+        <message>
+            <source>Check that the firewalls of these nodes allow inbound TCP and UDP on the gossip port, then the routes and the VPN of this host. If the peers log failed push/pulls, they are blocked too.</source>
+            <translation>请确认这些节点的防火墙允许 gossip 端口的入站 TCP 和 UDP，再检查本机的路由和 VPN。如果其他节点的日志中有失败的 push/pull，则它们也被阻断。</translation>
+        </message>
+        <message>
+            <source>Check the unavailable ingesters. Restore them, or select Forget on the ring page for those that are permanently gone.</source>
+            <translation>请检查不可用的 ingester。恢复它们，或在哈希环页面上对已永久下线的实例选择 Forget。</translation>
+        </message>
+        <message>
+            <source>Gossip port blocked: {0} (running, but unreachable)</source>
+            <translation>gossip 端口被阻断：{0}（正在运行，但不可达）</translation>
+        </message>
+        <message>
+            <source>The heartbeat keeps advancing, so the process is running</source>
+            <translation>心跳持续更新，说明进程正在运行</translation>
+        </message>
+        <message>
+            <source>Check the firewall, network policy and sidecar in front of the gossip port of {0}. Do not remove the instance from the ring.</source>
+            <translation>请检查 {0} 的 gossip 端口前的防火墙、网络策略和 sidecar。不要从哈希环中移除该实例。</translation>
         </message>
     </context>
     <context>

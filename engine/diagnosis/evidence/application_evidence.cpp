@@ -51,7 +51,9 @@ void collectApplicationEvidence(const Observations& observed, Evidence& evidence
         node.facts.add(Fact::NodeIdReplaced,
                        !history.previousNodeId.empty() &&
                            snapshot.now() < history.nodeIdChangedAt + kNodeIdChangeRetention &&
-                           !snapshot.matrix().hasAddressConflict(member));
+                           !snapshot.matrix().hasAddressConflict(member) &&
+                           std::ranges::count(evidence.duplicateProcesses, node.name(),
+                                              &DuplicateProcesses::name) == 0);
     }
 }
 

@@ -13,6 +13,7 @@
 #include "engine/diagnosis/evidence/pools.h"
 #include "engine/diagnosis/observation_store.h"
 #include "engine/diagnosis/probe_request.h"
+#include "engine/diagnosis/state/addresses.h"
 #include "engine/diagnosis/state/cluster_snapshot.h"
 #include "engine/diagnosis/state/partitions.h"
 
@@ -99,6 +100,7 @@ struct Evidence {
     std::vector<ProtocolMismatch> mismatches;
     /// The probes that the collectors need regardless of any finding.
     std::vector<ProbeRequest> probeRequests;
+    std::vector<DuplicateProcesses> duplicateProcesses;
 
     /// Returns the entry of a member, and adds it if there is none.
     NodeEvidence& node(const ClusterSnapshot& snapshot, std::size_t member);

@@ -337,6 +337,7 @@ void addFamilyFacts(const std::vector<base::IpAddress>& verified, bool isV6, Evi
 
 void collectIdentityEvidence(const Observations& observed, Evidence& evidence) {
     addInvalidAddressFacts(observed.snapshot, evidence);
+    evidence.duplicateProcesses = findDuplicateProcesses(observed.snapshot, observed.store.names);
     const std::vector<base::IpAddress> verified = listVerifiedAddresses(evidence);
     for (auto& [member, node] : evidence.nodes) {
         if (isComparable(node.status)) {

@@ -16,6 +16,16 @@ base::Endpoint ownAddress(const ClusterSnapshot& snapshot, std::size_t member);
 bool hasSharedAddress(const ClusterSnapshot& snapshot, const AddressHistory& names,
                       std::size_t member);
 
+/// Two processes that ran under one name at the same time, each at the address that it advertises.
+struct DuplicateProcesses {
+    std::string_view name;
+    base::Endpoint first;
+    base::Endpoint second;
+};
+/// Returns the current duplicates. The names point into `names`.
+std::vector<DuplicateProcesses> findDuplicateProcesses(const ClusterSnapshot& snapshot,
+                                                       const AddressHistory& names);
+
 /// Returns the network that contains `ip` if every host has its own copy of that network by
 /// default, and otherwise null.
 const base::Cidr* findHostLocalNetwork(const base::IpAddress& ip);

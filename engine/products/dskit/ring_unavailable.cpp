@@ -146,8 +146,8 @@ void reportFailingWrites(const RuleContext& context, const RingStatus& ring, Rep
                          "Gossip does not show the factor."));
     if (group.empty()) {
         finding.advice(
-            phrase("Check the unavailable ingesters, and restore all but one of them, or all but "
-                   "one zone."));
+            phrase("Check the unavailable ingesters. Restore them, or select Forget on the ring "
+                   "page for those that are permanently gone."));
     } else {
         finding
             .evidence(phrase("The copy of the largest group was used: {0}", formatList(group, 3)))

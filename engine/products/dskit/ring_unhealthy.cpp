@@ -28,6 +28,8 @@ enum class RingFault : std::uint8_t {
     Down,
     HeartbeatStopped,
     NotActive,
+    /// The process runs and serves requests, but its gossip port accepts no connection.
+    GossipBlocked,
     /// The instance has been LEAVING since before monitoring began, but is not known to be stuck.
     Leaving
 };
@@ -65,6 +67,19 @@ base::Duration measureTimeInState(const RingTracker::Instance& instance, base::I
     return now - instance.stateSince;
 }
 
+/// Returns true if the instance sent a heartbeat after its polls began to fail. The timestamp and
+/// the time of receipt must both show that, because gossip is late and clocks differ.
+bool hasOutlivedFailure(const RuleContext& context, const RingTracker::Instance& instance) {
+    const Reachability* reach = context.snapshot.reachability().find(instance.node);
+    if (!reach || !reach->failedSince() || instance.heartbeat != RingTracker::Heartbeat::Current) {
+        return false;
+    }
+    const base::Instant limit = *reach->failedSince() + kMinMoveTime;
+    const std::optional<base::WallTime> wallLimit = context.store.findWallTime(limit);
+    return instance.heartbeatSince > limit && wallLimit &&
+           base::WallTime(std::chrono::seconds(instance.entry.heartbeat)) > *wallLimit;
+}
+
 /// With `isEssential`, requests fail without the instance, so a fault is reported sooner.
 RingFault findRingFault(const RuleContext& context, bool isEssential,
                         const RingTracker::Instance& instance) {
@@ -92,7 +107,14 @@ RingFault findRingFault(const RuleContext& context, bool isEssential,
         if (hasStopped) {
             return RingFault::HeartbeatStopped;
         }
+    } else if (hasOutlivedFailure(context, instance)) {
+        return RingFault::GossipBlocked;
     } else if (hasStopped || isEssential || facts.has(FailureConfirmed)) {
+        // A single run waits for the next heartbeat, which would show that the process runs.
+        const base::Instant heartbeatDue = instance.knownSince + kPollRoundTime + kHeartbeatSlack;
+        if (!hasStopped && context.snapshot.now() < heartbeatDue) {
+            context.snapshot.requestRecheck(heartbeatDue);
+        }
         return RingFault::Down;
     }
     const base::Duration limit = isEssential ? kRingPropagationTime : kRingTransitionTimeout;
@@ -140,6 +162,13 @@ void reportProcess(const RuleContext& context, const std::vector<RingEntry>& ent
     FindingBuilder& finding = out.add(first.row.node).culprit(first.row.node);
     if (first.fault == RingFault::Down) {
         describeDownInstance(context, first, finding);
+    } else if (first.fault == RingFault::GossipBlocked) {
+        finding.text(phrase("Gossip port blocked: {0} (running, but unreachable)", entry.id))
+            .evidence(phrase("The heartbeat keeps advancing, so the process is running"))
+            .advice(phrase("Check the firewall, network policy and sidecar in front of the gossip "
+                           "port of {0}. Do not remove the instance from the ring.",
+                           entry.id));
+        return;
     } else if (first.fault == RingFault::HeartbeatStopped) {
         finding.text(phrase("Heartbeat stopped: {0} ({1})", entry.id, first.ring.summary()))
             .advice(phrase("Check the log, the load and the clock of {0}. Do not remove the "
@@ -260,7 +289,8 @@ bool hasOwnerFailed(const RuleContext& context, const PartitionRing& ring,
 
 bool hasInstanceFailed(const RuleContext& context, const RingTracker::Instance& instance) {
     const RingFault fault = findRingFault(context, /*isEssential=*/true, instance);
-    return fault != RingFault::None && fault != RingFault::Leaving;
+    return fault != RingFault::None && fault != RingFault::Leaving &&
+           fault != RingFault::GossipBlocked;
 }
 
 Rule makeRingUnhealthyRule() {

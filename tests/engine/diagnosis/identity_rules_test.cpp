@@ -136,6 +136,24 @@ TEST(IdentityRules, DuplicateNameStaysConfirmedWhileOnlyOneProcessIsPolled) {
     }
 }
 
+TEST(IdentityRules, DuplicateNameIsFoundIfTheListedProcessIsPolledLater) {
+    AnalyzerFixture scenario;
+    const auto pollProcess = [&scenario](const char* address) {
+        ViewBuilder view("db");
+        view.alive("a-01").alive("a-02").alive("db").address(address);
+        view.polledAddress(address);
+        scenario.feedView(view);
+    };
+    pollProcess("10.9.9.2:7946");
+    scenario.wait(10ms).pollRound(
+        memberNames("a", 2), [](ViewBuilder& view) { view.alive("db").address("10.9.9.1:7946"); });
+    scenario.wait(2s);
+    pollProcess("10.9.9.1:7946");
+    EXPECT_EQ(scenario.text(CauseCode::DuplicateName),
+              "Duplicate node name: db at 10.9.9.1:7946 and 10.9.9.2:7946")
+        << scenario.dump();
+}
+
 TEST(IdentityRules, TreatsIpv4MappedAddressAsEqual) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 3), [](ViewBuilder& view) {

@@ -127,7 +127,7 @@ TEST_F(LifecycleRules, NodeThatPeersReachIsNoCandidateForDead) {
     EXPECT_EQ(
         std::ranges::count(status().probeRequests, Probe::IndirectProbes, &ProbeRequest::probe), 1);
     feed(test::makeLinkResult("a", "f", /*reaches=*/true));
-    EXPECT_EQ(text(CauseCode::Unreachable), "Unreachable from this host but not from peers: f");
+    EXPECT_EQ(text(CauseCode::Unreachable), "Running, but unreachable from this host: f");
     EXPECT_EQ(countDeadCandidates(), 0);
 }
 

@@ -280,6 +280,23 @@ TEST(LinkMatrix, BrokenLinkIsOneFinding) {
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
+TEST(LinkMatrix, SeveralBrokenLinksAreOneFinding) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 6);
+    scenario.pollAll(all);
+    probeAllLinks(scenario, all);
+    for (int i = 0; i < 2; ++i) {
+        probeAllLinks(scenario, all, [](poller::LinkProbed& probe) {
+            if (isBetween(probe, "a-01", "a-02") || isBetween(probe, "a-03", "a-04")) {
+                fail(probe);
+            }
+        });
+    }
+    EXPECT_EQ(scenario.text(CauseCode::LinkBroken),
+              "Links down: 2 pairs of nodes cannot reach each other");
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
 TEST(LinkMatrix, BrokenLinkRequiresAPathAroundIt) {
     AnalyzerFixture scenario;
     scenario.pollRound(memberNames("a", 4));

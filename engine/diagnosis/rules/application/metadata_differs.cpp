@@ -61,6 +61,12 @@ void reportMetadataConflict(const ClusterSnapshot& snapshot, const Pool& pool, s
 
 void reportMetadataConflicts(const RuleContext& context, Reporter& out) {
     for (const std::size_t member : context.snapshot.matrix().conflictingMembers()) {
+        // Two processes with one name are expected to differ.
+        if (std::ranges::count(context.evidence.duplicateProcesses,
+                               context.snapshot.memberName(member),
+                               &DuplicateProcesses::name) > 0) {
+            continue;
+        }
         for (const Pool& pool : context.evidence.pools) {
             reportMetadataConflict(context.snapshot, pool, member, out);
         }

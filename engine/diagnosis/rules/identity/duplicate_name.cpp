@@ -19,47 +19,15 @@ FindingBuilder& addNameConflict(Reporter& out, std::string_view name, const base
                    "Otherwise, the node has moved and some peers still list its old address."));
 }
 
-/// Returns true if the member lists disagree about the node's address, and one of them lists the
-/// node as alive at `address`.
-bool isAliveAtDisputedAddress(const ClusterSnapshot& snapshot, std::string_view name,
-                              const base::Endpoint& address) {
-    const auto member = snapshot.matrix().findMember(name);
-    if (!member || !snapshot.matrix().hasAddressConflict(*member)) {
-        return false;
-    }
-    for (std::size_t peer = 0; peer < snapshot.responderCount(); ++peer) {
-        const poller::ViewRow* row = snapshot.row(*member, peer);
-        if (row && row->state == wire::NodeState::Alive && row->identity->address() == address) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/// Reports processes that respond under one name at the same time, each at the address that it
-/// advertises.
 void reportDuplicateProcesses(const RuleContext& context, Reporter& out) {
-    std::map<std::string_view, std::pair<base::Endpoint, const AddressHistory::Period*>> byName;
-    for (const auto& [address, periods] : context.store.names.periods()) {
-        const AddressHistory::Period& period = periods.back();
-        // Only one address per name is polled regularly, so the peers confirm the other one.
-        if (!period.isAdvertised ||
-            (context.snapshot.now() > period.last + kNameConflictTime &&
-             !isAliveAtDisputedAddress(context.snapshot, period.name, address))) {
-            continue;
-        }
-        const auto [firstAddress, first] =
-            byName.try_emplace(period.name, address, &period).first->second;
-        if (first != &period && std::max(first->from, period.from) <
-                                    std::min(first->last, period.last) + kMinMoveTime) {
-            out.add(period.name)
-                .culprit(period.name)
-                .text(phrase("Duplicate node name: {0} at {1} and {2}", period.name,
-                             firstAddress.toString(), address.toString()))
-                .evidence(phrase("Each address has a separate process that uses this name and "
-                                 "advertises that address"))
-                .advice(phrase("Set a unique node name for each process."));
-        }
+    for (const auto& [name, first, second] : context.evidence.duplicateProcesses) {
+        out.add(name)
+            .culprit(name)
+            .text(phrase("Duplicate node name: {0} at {1} and {2}", name, first.toString(),
+                         second.toString()))
+            .evidence(phrase("Each address has a separate process that uses this name and "
+                             "advertises that address"))
+            .advice(phrase("Set a unique node name for each process."));
     }
 }
 

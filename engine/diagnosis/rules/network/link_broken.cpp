@@ -38,6 +38,37 @@ bool isDirectionUntested(const LinkResults& results) {
     return results.failures > 0 && results.isOneWayTestPending && !results.oneWayDelivered;
 }
 
+/// Links that fail at the same time usually have one cause, so they form one finding.
+void reportSingleLinks(const std::vector<const LinkTracker::Links::value_type*>& broken,
+                       FindingBuilder& finding) {
+    if (broken.size() > 1) {
+        std::vector<std::string> pairs;
+        for (const auto* entry : broken) {
+            const auto& [first, second] = entry->first;
+            finding.culprit(first).culprit(second);
+            pairs.push_back(first + " – " + second);
+        }
+        finding
+            .text(phrase("Links down: {0} pairs of nodes cannot reach each other", broken.size()))
+            .evidence(phrase("Affected pairs: {0}", formatList(pairs, 12)))
+            .advice(phrase("Check the firewalls, routes and NAT between the advertise addresses of "
+                           "these nodes. Other nodes relay their gossip and probes."));
+        return;
+    }
+    const auto& [names, link] = *broken.front();
+    const auto [from, to] =
+        link.forward.failures > 0 ? names : std::pair(names.second, names.first);
+    finding
+        .text(link.forward.failures > 0 && link.back.failures > 0
+                  ? phrase("Link down: {0} and {1} cannot reach each other", from, to)
+                  : phrase("Link down: {0} cannot reach {1} (reverse not measured yet)", from, to))
+        .advice(phrase("Check firewalls and routing between {0} and {1}, starting with UDP. "
+                       "Other nodes relay their gossip and probes.",
+                       from, to))
+        .culprit(from)
+        .culprit(to);
+}
+
 void reportBrokenLinks(const RuleContext& context, Reporter& out) {
     reportUntestedLinks(context, out);
     std::vector<const LinkTracker::Links::value_type*> broken;
@@ -61,23 +92,11 @@ void reportBrokenLinks(const RuleContext& context, Reporter& out) {
             .culprit(name)
             .affected(names);
     }
-    for (const auto* entry : broken) {
-        const auto& [names, link] = *entry;
-        const auto [from, to] =
-            link.forward.failures > 0 ? names : std::pair(names.second, names.first);
-        if (peers.contains(from) || peers.contains(to)) {
-            continue;
-        }
-        out.add(names.first + "|" + names.second)
-            .text(link.forward.failures > 0 && link.back.failures > 0
-                      ? phrase("Link down: {0} and {1} cannot reach each other", from, to)
-                      : phrase("Link down: {0} cannot reach {1} (reverse not measured yet)", from,
-                               to))
-            .advice(phrase("Check firewalls and routing between {0} and {1}, starting with UDP. "
-                           "Other nodes relay their gossip and probes.",
-                           from, to))
-            .culprit(from)
-            .culprit(to);
+    std::erase_if(broken, [&peers](const auto* entry) {
+        return peers.contains(entry->first.first) || peers.contains(entry->first.second);
+    });
+    if (!broken.empty()) {
+        reportSingleLinks(broken, out.add("links"));
     }
 }
 

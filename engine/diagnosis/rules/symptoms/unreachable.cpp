@@ -69,14 +69,14 @@ void reportUnreachableNodes(const RuleContext& context, Reporter& out) {
     }
     if (!reached.empty()) {
         finding.evidence(
-            phrase("Indirect probes show that peers reach {0}", formatList(reached, 12)));
+            phrase("Indirect probes show that peers reach {0} over UDP", formatList(reached, 12)));
     }
     if (reached.size() == names.size()) {
-        finding
-            .text(phrase("Unreachable from this host but not from peers: {0}", formatList(names)))
-            .advice(
-                phrase("Check the routes, VPN and firewalls between this host and these nodes. The "
-                       "nodes are running, but the results do not include their member views."));
+        finding.text(phrase("Running, but unreachable from this host: {0}", formatList(names)))
+            .advice(phrase(
+                "Check that the firewalls of these nodes allow inbound TCP and UDP on the gossip "
+                "port, then the routes and the VPN of this host. If the peers log "
+                "failed push/pulls, they are blocked too."));
     } else {
         finding
             .text(phrase("Cannot poll {0}: {1}", counted(names.size(), "{0} node", "{0} nodes"),

@@ -234,6 +234,20 @@ TEST(RingRules, TwoIngestersAreDownOnlyAfterAPollAndThenStopWrites) {
     EXPECT_EQ(scenario.status().headline.health, Health::Critical);
 }
 
+TEST(RingRules, InstanceThatKeepsSendingHeartbeatsIsNotDown) {
+    test::AnalyzerFixture scenario;
+    scenario.feed(diagnosis::WallClockSynced{base::WallTime(std::chrono::seconds(kRingStart)) +
+                                             scenario.now().time_since_epoch()});
+    for (int round = 0; round < 4; ++round) {
+        const base::Bytes state = makeRing("ring", {"a", "b", "c", "d"}, scenario.wait(5s).now());
+        scenario.pollRound({"a", "b", "c"}, [&](auto& view) { view.suspect("d").state(state); });
+        scenario.feedNoResponse("d", poller::FetchError::Refused).status();
+    }
+    EXPECT_EQ(scenario.status().headline.text.english(),
+              "Gossip port blocked: d (running, but unreachable)")
+        << scenario.dump();
+}
+
 TEST(RingRules, LossOfOneZoneIsAWarningEvenBeforeItsNodesAreDead) {
     test::AnalyzerFixture scenario;
     test::RingBuilder ring("ring");

@@ -62,7 +62,7 @@ private Q_SLOTS:
         QVERIFY(ended.timeText.contains(", lasted at least 50"));
         QVERIFY(OverviewText::describeBand(ended).contains("active when last observed"));
         const FindingBand active = layOut(builder).bands[0];
-        QVERIFY(active.timeText.startsWith("since "));
+        QVERIFY(active.timeText.startsWith("began at "));
         QVERIFY(OverviewText::describeBand(active).contains(", active\n"));
     }
 };
