@@ -9,7 +9,7 @@
 
 #include "engine/apps/app_protocol.h"
 #include "engine/apps/limits.h"
-#include "engine/apps/msgpack_json.h"
+#include "engine/apps/payload.h"
 #include "engine/apps/tags.h"
 #include "engine/json/json.h"
 #include "engine/wire/checksum.h"
@@ -59,11 +59,28 @@ void flattenObject(const json::Value& object, const std::string& prefix, Tags& f
     }
 }
 
-/// Returns a null value unless `bytes` is JSON or a msgpack container within the limits.
-json::Value parseJsonOrMsgpack(base::BytesView bytes, std::size_t maxDepth) {
-    const std::optional<std::string> converted = msgpackToJson(bytes);
-    const std::string_view text = converted ? std::string_view(*converted) : base::asText(bytes);
-    return json::parse(text, maxDepth).value_or(json::Value{});
+std::size_t measureDepth(const json::Value& value) {
+    std::size_t depth = 0;
+    for (const json::Value& child : value.children) {
+        depth = std::max(depth, measureDepth(child));
+    }
+    const bool isContainer = value.type == json::Type::Object || value.type == json::Type::Array;
+    return isContainer ? depth + 1 : 0;
+}
+
+/// Returns true for JSON or msgpack with at most `maxDepth` levels. Unlike protobuf, those formats
+/// name their fields.
+bool hasNamedFields(const DecodedPayload& payload, std::size_t maxDepth) {
+    return payload.isStructured() && payload.format != DecodedPayload::Format::Protobuf &&
+           measureDepth(payload.value) <= maxDepth;
+}
+
+std::optional<std::string> writeCanonical(DecodedPayload& payload) {
+    if (!hasNamedFields(payload, kMaxCanonicalDepth)) {
+        return std::nullopt;
+    }
+    canonicalize(payload.value);
+    return json::write(payload.value);
 }
 
 }  // namespace
@@ -72,40 +89,34 @@ PayloadFormat detectPayloadFormat(base::BytesView payload) {
     if (payload.empty()) {
         return PayloadFormat::Empty;
     }
-    if (const auto value = json::parse(base::asText(payload), kMaxMetaDepth);
-        value && value->type == json::Type::Object) {
-        return PayloadFormat::Json;
-    }
-    if (const auto converted = msgpackToJson(payload); converted && converted->starts_with('{')) {
-        return PayloadFormat::Msgpack;
+    const DecodedPayload decoded = decodePayload(payload);
+    if (!decoded.isGuess() && hasNamedFields(decoded, kMaxMetaDepth) &&
+        decoded.value.type == json::Type::Object) {
+        return decoded.format == DecodedPayload::Format::Json ? PayloadFormat::Json
+                                                              : PayloadFormat::Msgpack;
     }
     return decodeTagText(payload).empty() ? PayloadFormat::Unknown : PayloadFormat::TagText;
 }
 
 std::optional<std::string> toCanonicalJson(base::BytesView bytes) {
-    if (bytes.size() > kMaxDecodedBytes) {
-        return std::nullopt;
-    }
-    json::Value value = parseJsonOrMsgpack(bytes, kMaxCanonicalDepth);
-    if (value.type != json::Type::Object && value.type != json::Type::Array) {
-        return std::nullopt;
-    }
-    canonicalize(value);
-    return json::write(value);
+    DecodedPayload payload = decodePayload(bytes);
+    return writeCanonical(payload);
 }
 
 std::uint32_t digestByValue(base::BytesView bytes) {
-    const std::optional<std::string> json = toCanonicalJson(bytes);
-    return wire::crc32(json ? base::asBytes(*json) : bytes);
+    DecodedPayload payload = decodePayload(bytes);
+    const std::optional<std::string> json = writeCanonical(payload);
+    return json ? wire::crc32(base::asBytes(*json)) + payload.typeByte.value_or(0)
+                : wire::crc32(bytes);
 }
 
 Tags readDisplayTags(base::BytesView meta) {
-    if (meta.size() <= kMaxMetaBytes) {
+    if (meta.size() <= kMaxMetaBytes && !isTagMap(meta)) {
         // Fields take precedence, because JSON that contains "=" can also be valid tag text.
-        const json::Value value = parseJsonOrMsgpack(meta, kMaxMetaDepth);
+        const DecodedPayload payload = decodePayload(meta);
         Tags fields;
-        if (value.type == json::Type::Object) {
-            flattenObject(value, "", fields);
+        if (payload.value.type == json::Type::Object && hasNamedFields(payload, kMaxMetaDepth)) {
+            flattenObject(payload.value, "", fields);
         }
         if (!fields.empty() && fields.size() <= kMaxMetaFields) {
             return fields;

@@ -34,10 +34,11 @@ PayloadFormat detectPayloadFormat(base::BytesView payload);
 Tags readDisplayTags(base::BytesView meta);
 
 /// Converts a JSON or msgpack container to compact JSON with sorted keys, so that equal values have
-/// equal text. Returns nullopt for other input and above kMaxDecodedBytes. Callable from any
-/// thread.
+/// equal text. A type byte is skipped. Returns nullopt for other input and above kMaxDecodedBytes.
+/// Callable from any thread.
 std::optional<std::string> toCanonicalJson(base::BytesView bytes);
-/// Returns the CRC-32 of toCanonicalJson(), or else of the bytes. Go encodes maps in random order.
+/// Returns a CRC-32 of toCanonicalJson() and the type byte, or else of the bytes. Go encodes maps
+/// in random order.
 std::uint32_t digestByValue(base::BytesView bytes);
 
 }  // namespace swimscope::apps

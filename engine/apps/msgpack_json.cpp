@@ -125,7 +125,7 @@ private:
 
 }  // namespace
 
-std::optional<std::string> msgpackToJson(base::BytesView bytes) {
+std::optional<json::Value> decodeMsgpack(base::BytesView bytes) {
     wire::MsgpackScanner scanner;
     if (bytes.empty() || bytes.size() > kMaxDecodedBytes ||
         !isMsgpackContainer(msgpackTypeOf(bytes.front())) ||
@@ -134,8 +134,13 @@ std::optional<std::string> msgpackToJson(base::BytesView bytes) {
         return std::nullopt;
     }
     json::Value value;
-    return MsgpackConverter(bytes).readValue(value) ? std::optional(json::write(value))
+    return MsgpackConverter(bytes).readValue(value) ? std::optional(std::move(value))
                                                     : std::nullopt;
+}
+
+std::optional<std::string> msgpackToJson(base::BytesView bytes) {
+    const std::optional<json::Value> value = decodeMsgpack(bytes);
+    return value ? std::optional(json::write(*value)) : std::nullopt;
 }
 
 }  // namespace swimscope::apps

@@ -1,6 +1,8 @@
 #include "engine/events/event_description.h"
 
 #include "engine/apps/app_protocol.h"
+#include "engine/apps/limits.h"
+#include "engine/apps/payload.h"
 #include "engine/base/format.h"
 #include "engine/swim/membership/transition.h"
 
@@ -507,7 +509,7 @@ std::string formatMetadata(base::BytesView meta) {
         return text;
     }
     const base::BytesView raw = apps::displayableMeta(meta);
-    return base::isPrintableUtf8(raw) ? base::printable(base::asText(raw)) : base::toHex(raw);
+    return apps::previewPayload(raw, apps::kMaxMetaBytes).english();
 }
 
 std::optional<EventDescription> describeEvent(const EventRecord& record,

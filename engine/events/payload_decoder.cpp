@@ -2,23 +2,20 @@
 
 #include "engine/apps/limits.h"
 #include "engine/apps/message_kind.h"
-#include "engine/apps/msgpack_json.h"
 #include "engine/products/products.h"
 
 namespace swimscope::events {
 
-std::optional<DecodedPayload> decodePayload(base::BytesView bytes, std::string_view productId) {
-    if (bytes.size() > apps::kMaxDecodedBytes || apps::containsKeys(bytes)) {
-        return std::nullopt;
-    }
+apps::DecodedPayload decodeMessage(base::BytesView bytes, std::string_view productId) {
     const diagnosis::Product& product = products::all().find(productId);
-    const std::optional<diagnosis::MessageDescription> message = product.describeMessage(bytes);
-    std::optional<std::string> json =
-        message ? product.convertToJson(bytes) : apps::msgpackToJson(bytes);
-    if (!json) {
-        return std::nullopt;
+    const bool isDecodable = bytes.size() <= apps::kMaxDecodedBytes && !apps::containsKeys(bytes);
+    const auto message = isDecodable ? product.describeMessage(bytes) : std::nullopt;
+    const auto json = message ? product.convertToJson(bytes) : std::nullopt;
+    apps::DecodedPayload payload = apps::decodePayload(json ? base::asBytes(*json) : bytes);
+    if (json) {
+        payload.productFormat = message->format;
     }
-    return DecodedPayload{message ? message->format : "msgpack", *std::move(json)};
+    return payload;
 }
 
 }  // namespace swimscope::events

@@ -11,7 +11,6 @@
 #include <utility>
 
 #include "engine/apps/display_tags.h"
-#include "engine/apps/limits.h"
 #include "gui/models/common/text_format.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/tables/cell_paint.h"
@@ -24,6 +23,22 @@ namespace {
 constexpr qsizetype kMaxShownChars = 100'000;
 /// Characters in a line of a hex dump with 16 bytes, plus a margin for the scroll bar.
 constexpr int kWideHexDumpChars = 77;
+
+/// The time to wrap a line grows with the square of its length.
+constexpr qsizetype kMaxLineChars = 2000;
+
+QString breakLongLines(const QString& text) {
+    QStringList lines;
+    for (QStringView line : QStringView(text).split(u'\n')) {
+        while (line.size() > kMaxLineChars) {
+            const qsizetype length = kMaxLineChars - (line[kMaxLineChars].isLowSurrogate() ? 1 : 0);
+            lines << line.first(length).toString();
+            line = line.sliced(length);
+        }
+        lines << line.toString();
+    }
+    return lines.join(u'\n');
+}
 
 /// Colors added and removed lines while `base` is set.
 class DiffHighlighter final : public QSyntaxHighlighter {
@@ -81,9 +96,7 @@ void PayloadView::setPayload(const QByteArray& payload, const QString& placehold
     m_payload = payload;
     m_base = base;
     m_productId = productId;
-    m_json = std::cmp_greater(payload.size(), apps::kMaxDecodedBytes)
-                 ? std::nullopt
-                 : formatPayloadAsJson(payload, productId);
+    m_json = formatPayloadAsJson(payload, productId);
     Format best = Json;
     if (!m_json) {
         best = base::isPrintableUtf8(toBytesView(payload)) ? Text : Hex;
@@ -141,7 +154,7 @@ void PayloadView::showPayload() {
     // A state can change with every poll while the user reads it.
     const int position =
         m_editor->underMouse() || m_editor->hasFocus() ? m_editor->verticalScrollBar()->value() : 0;
-    m_editor->setPlainText(text);
+    m_editor->setPlainText(breakLongLines(text));
     m_editor->verticalScrollBar()->setValue(position);
 }
 

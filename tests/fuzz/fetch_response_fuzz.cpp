@@ -18,7 +18,7 @@ void readState(base::BytesView state) {
         view->state = products::all().decodeState(*view, product->traits().application);
         require(!view->state || view->state->byteSize() <= 2 * diagnosis::kMaxDecodedStateBytes);
         events::describeState({{view}});
-        events::decodePayload(state, product->traits().id);
+        events::decodeMessage(state, product->traits().id);
     }
 }
 

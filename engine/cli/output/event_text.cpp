@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "engine/apps/payload.h"
 #include "engine/base/format.h"
 #include "engine/cli/output/metrics.h"
 #include "engine/cli/output/wall_time.h"
@@ -16,7 +17,7 @@ using EventLines = std::vector<std::string>;
 
 std::string formatPayload(base::BytesView bytes) {
     return base::isPrintableUtf8(bytes) ? "\"" + printable(base::asText(bytes)) + "\""
-                                        : base::toHex(bytes);
+                                        : apps::previewPayload(bytes, 4 * bytes.size()).english();
 }
 
 std::string metadataSuffix(const swim::Member& member) {

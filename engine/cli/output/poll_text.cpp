@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "engine/apps/app_protocol.h"
+#include "engine/apps/payload.h"
 #include "engine/apps/tags.h"
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/status_text.h"
@@ -13,6 +14,7 @@ namespace swimscope::cli {
 namespace {
 
 constexpr std::size_t kMaxNamesListed = 10;
+constexpr std::size_t kMaxMetadataChars = 60;
 
 std::string pluralize(std::size_t count, const std::string& noun) {
     return std::to_string(count) + " " + noun + (count == 1 ? "" : "s");
@@ -65,11 +67,7 @@ std::string metadataText(base::BytesView meta, const apps::Tags& productTags) {
     if (!text.empty()) {
         return text;
     }
-    const base::BytesView visible = apps::displayableMeta(meta);
-    if (!base::isPrintableUtf8(visible)) {
-        return pluralize(visible.size(), "byte");
-    }
-    return printable(base::truncateText(base::asText(visible), 60));
+    return apps::previewPayload(apps::displayableMeta(meta), kMaxMetadataChars).english();
 }
 
 std::string namesText(const std::vector<std::string>& names) {

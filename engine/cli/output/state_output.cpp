@@ -4,6 +4,7 @@
 #include <cctype>
 
 #include "engine/apps/display_tags.h"
+#include "engine/apps/payload.h"
 #include "engine/base/format.h"
 #include "engine/cli/output/json_line.h"
 #include "engine/cli/output/text_table.h"
@@ -24,11 +25,10 @@ std::string formatStatePayload(const diagnosis::StateRow& row, std::size_t limit
         return row.missingReason.english();
     }
     const base::BytesView bytes = *row.payload;
-    std::optional<std::string> text = apps::toCanonicalJson(bytes);
-    if (!text) {
-        text = base::isPrintableUtf8(bytes) ? std::string(base::asText(bytes)) : base::toHex(bytes);
-    }
-    return base::printable(base::truncateText(*text, limit));
+    // Sorted keys make the states of two nodes comparable.
+    const auto sorted =
+        apps::decodePayload(bytes).isGuess() ? std::nullopt : apps::toCanonicalJson(bytes);
+    return apps::previewPayload(sorted ? base::asBytes(*sorted) : bytes, limit).english();
 }
 
 std::string formatStateTable(const diagnosis::StateTable& table, const TextStyle& style) {

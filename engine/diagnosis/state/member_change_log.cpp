@@ -4,6 +4,8 @@
 
 #include "engine/apps/app_protocol.h"
 #include "engine/apps/display_tags.h"
+#include "engine/apps/limits.h"
+#include "engine/apps/payload.h"
 #include "engine/diagnosis/formatting.h"
 
 namespace swimscope::diagnosis {
@@ -18,8 +20,7 @@ std::string formatTagValue(const std::string& value) {
 }
 
 std::string formatRawMetadata(base::BytesView meta) {
-    return formatTagValue(base::isPrintableUtf8(meta) ? std::string(base::asText(meta))
-                                                      : base::toHex(meta));
+    return formatTagValue(apps::previewPayload(meta, apps::kMaxMetaBytes).english());
 }
 
 /// Formats the added, changed and removed tags with their old and new values.

@@ -7,6 +7,7 @@
 #include <cctype>
 
 #include "engine/apps/app_protocol.h"
+#include "engine/apps/payload.h"
 #include "engine/diagnosis/formatting.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/member_state.h"
@@ -130,31 +131,8 @@ QString TextFormat::age(qint64 milliseconds, bool isStartTimeEstimated) {
     return isStartTimeEstimated ? tr("more than %1", "a duration").arg(least) : least;
 }
 
-QString TextFormat::hex(base::BytesView bytes, int maxBytes) {
-    const auto visible = std::min<qsizetype>(static_cast<qsizetype>(bytes.size()), maxBytes);
-    QString line =
-        QString::fromLatin1(toByteArray(bytes.first(static_cast<std::size_t>(visible))).toHex(' '));
-    if (visible < static_cast<qsizetype>(bytes.size())) {
-        line += QStringLiteral(" …");
-    }
-    return line;
-}
-
 QString TextFormat::preview(base::BytesView bytes, int maxChars) {
-    if (!base::isPrintableUtf8(bytes)) {
-        return hex(bytes, maxChars / 3);
-    }
-    // A UTF-8 character has at most four bytes, so this many bytes always contain more than
-    // `maxChars` characters.
-    const std::size_t prefixSize =
-        std::min(bytes.size(), static_cast<std::size_t>(maxChars) * 4 + 4);
-    QString line = QString::fromUtf8(toByteArray(bytes.first(prefixSize)));
-    line.replace(QLatin1Char('\n'), QLatin1Char(' ')).replace(QLatin1Char('\t'), QLatin1Char(' '));
-    if (line.size() > maxChars) {
-        line.truncate(maxChars);
-        line += QStringLiteral("…");
-    }
-    return line;
+    return translatePhrase(apps::previewPayload(bytes, static_cast<std::size_t>(maxChars)));
 }
 
 QString TextFormat::metadata(base::BytesView meta, int maxChars) {

@@ -14,10 +14,9 @@
 #include "engine/base/format.h"
 #include "engine/base/localized_text.h"
 #include "engine/swim/member.h"
+#include "gui/models/common/member_state.h"
 
 namespace swimscope::gui {
-
-enum class MemberState;
 
 /// Formats values for display. Times, durations and sizes come from engine/base/format.h. Their
 /// units are translated, and numbers and the names of months follow the user's locale.
@@ -63,10 +62,7 @@ public:
     /// the text has the form "more than 3 min 08 s".
     static QString age(qint64 milliseconds, bool isStartTimeEstimated);
 
-    /// Formats bytes as "01 02 2a", with an ellipsis after `maxBytes`.
-    static QString hex(base::BytesView bytes, int maxBytes);
-    /// Returns a single-line preview of about `maxChars` characters: text if the bytes are
-    /// printable UTF-8, otherwise hex.
+    /// See apps::previewPayload().
     static QString preview(base::BytesView bytes, int maxChars);
 
     static QString metadata(base::BytesView meta, int maxChars);

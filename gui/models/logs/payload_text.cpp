@@ -6,23 +6,12 @@
 
 #include "engine/events/payload_decoder.h"
 #include "engine/json/json.h"
+#include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
 
 namespace {
-
-constexpr std::size_t kMaxPayloadDepth = 1024;
-
-/// Returns nullopt unless `text` is a JSON object or array.
-std::optional<PayloadJson> indentJson(std::string_view format, std::string_view text) {
-    const std::optional<json::Value> value = json::parse(text, kMaxPayloadDepth);
-    if (!value || (value->type != json::Type::Object && value->type != json::Type::Array)) {
-        return std::nullopt;
-    }
-    return PayloadJson{QString::fromStdString(std::string(format)),
-                       QString::fromStdString(json::write(*value, json::Layout::Indented))};
-}
 
 using DiffLines = std::span<const QString>;
 
@@ -58,11 +47,12 @@ std::pair<std::size_t, std::size_t> findCommonLine(DiffLines before, DiffLines a
 
 std::optional<PayloadJson> formatPayloadAsJson(const QByteArray& payload,
                                                std::string_view productId) {
-    if (auto indented = indentJson("JSON", base::asText(toBytesView(payload)))) {
-        return indented;
+    const apps::DecodedPayload decoded = events::decodeMessage(toBytesView(payload), productId);
+    if (!decoded.isStructured()) {
+        return std::nullopt;
     }
-    const auto decoded = events::decodePayload(toBytesView(payload), productId);
-    return decoded ? indentJson(decoded->format, decoded->json) : std::nullopt;
+    return PayloadJson{translatePhrase(decoded.describeFormat()),
+                       QString::fromStdString(json::write(decoded.value, json::Layout::Indented))};
 }
 
 QString formatHexDump(const QByteArray& payload, int bytesPerLine, qsizetype start) {

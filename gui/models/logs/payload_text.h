@@ -13,8 +13,7 @@ struct PayloadJson {
     QString text;
 };
 
-/// Formats a JSON object or array, or a payload that events::decodePayload() accepts. Returns
-/// nullopt for other payloads.
+/// Returns nullopt unless events::decodeMessage() finds a structured format.
 std::optional<PayloadJson> formatPayloadAsJson(const QByteArray& payload,
                                                std::string_view productId = {});
 

@@ -15,7 +15,7 @@ Banner::Message makeDiagnosisMessage(const diagnosis::EndpointDiagnosis& finding
     advice.removeAll(QString());
     QStringList evidence = translatePhrase(finding.evidence);
     if (!finding.bytes.empty()) {
-        evidence << TextFormat::hex(finding.bytes, kMaxDumpBytes);
+        evidence << TextFormat::preview(finding.bytes, 3 * kMaxDumpBytes);
     }
     return {severity, translatePhrase(finding.text), advice.join(QLatin1Char('\n')),
             evidence.join(QLatin1Char('\n'))};

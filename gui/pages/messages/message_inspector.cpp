@@ -274,12 +274,8 @@ void MessageInspector::refreshButtons() {
     const OutgoingMessage& content = m_message->content;
     const QString incomplete =
         m_message->isTruncated() ? tr("The complete payload is not available") : QString();
-    // The composer has no field for the tag filter of a console query, or for an unknown sender.
-    const bool isEditable =
-        m_message->outgoing
-            ? content.tags.empty()
-            : replyError().isEmpty() || content.delivery == events::Delivery::UserEvent;
-    m_edit->setVisible(isEditable);
+    // The composer has no field for the tag filter of a console query.
+    m_edit->setVisible(content.tags.empty());
     setDisabledReason(*m_edit, incomplete);
     if (!m_message->outgoing) {
         setDisabledReason(*m_send, replyError());

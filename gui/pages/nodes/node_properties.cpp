@@ -2,7 +2,6 @@
 
 #include <QLabel>
 
-#include "engine/apps/msgpack_json.h"
 #include "engine/apps/serf/coordinate.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_text.h"
@@ -48,9 +47,7 @@ QString ackPayloadText(base::BytesView payload) {
     if (apps::decodeAckPayload(payload)) {
         return NodeProperties::tr("Serf network coordinate");
     }
-    const std::optional<std::string> json = apps::msgpackToJson(payload);
-    return payload.empty() ? QString()
-                           : TextFormat::preview(json ? base::asBytes(*json) : payload, kMaxChars);
+    return TextFormat::preview(payload, kMaxChars);
 }
 
 QString versionText(const NodeRecord& record) {

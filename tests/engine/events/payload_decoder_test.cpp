@@ -9,8 +9,10 @@ namespace swimscope::events {
 namespace {
 
 std::string decodeToText(base::BytesView bytes, std::string_view product = "plain") {
-    const auto decoded = decodePayload(bytes, product);
-    return decoded ? decoded->format + " " + decoded->json : "not decoded";
+    const apps::DecodedPayload decoded = decodeMessage(bytes, product);
+    return decoded.isStructured()
+               ? decoded.describeFormat().english() + " " + json::write(decoded.value)
+               : "not decoded";
 }
 
 TEST(PayloadDecoder, DecodesMsgpackAndSerfMessages) {
@@ -47,9 +49,11 @@ TEST(PayloadDecoder, AppliesOnlyTheDecoderOfTheClustersProduct) {
     for (const int field : {1, 2, 3}) {
         test::appendProtoField(threeStrings, field, "sil");
     }
-    EXPECT_EQ(decodeToText(threeStrings), "not decoded");
-    EXPECT_EQ(decodeToText(threeStrings, "serf"), "not decoded");
-    EXPECT_EQ(decodeToText(apps::encode(apps::SerfJoin{7, "n1"})), "not decoded");
+    const std::string guess = R"(protobuf (guess) {"1":"sil","2":"sil","3":"sil"})";
+    EXPECT_EQ(decodeToText(threeStrings), guess);
+    EXPECT_EQ(decodeToText(threeStrings, "serf"), guess);
+    EXPECT_EQ(decodeToText(apps::encode(apps::SerfJoin{7, "n1"})),
+              R"(type 1 + msgpack (guess) {"LTime":7,"Node":"n1"})");
 }
 
 TEST(PayloadDecoder, RefusesKeyQueries) {

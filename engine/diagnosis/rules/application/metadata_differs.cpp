@@ -1,6 +1,8 @@
 #include <algorithm>
 
 #include "engine/apps/app_protocol.h"
+#include "engine/apps/limits.h"
+#include "engine/apps/payload.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
@@ -13,7 +15,7 @@ Phrase formatMetadata(base::BytesView meta) {
         text += (text.empty() ? "" : " ") + key + "=" + value;
     }
     if (text.empty()) {
-        text = base::isPrintableUtf8(meta) ? std::string(base::asText(meta)) : base::toHex(meta);
+        text = apps::previewPayload(meta, apps::kMaxMetaBytes).english();
     }
     return text.empty() ? phrase("no metadata") : base::verbatim(base::truncateText(text, 120));
 }
