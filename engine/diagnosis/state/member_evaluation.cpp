@@ -234,9 +234,10 @@ void updateAbsence(const EvaluationInputs& inputs, const RowUpdate& update,
         history.currentAbsence.reset();
         return;
     }
-    // The member left and rejoined. Only a higher incarnation overrides a leave.
+    // The member left and was restarted. The new process can respond before it has refuted the
+    // leave with a higher incarnation, which shows a restart only if the leave was observed.
     if (before && before->verdict() == Verdict::Left && now.verdict() == Verdict::Alive &&
-        now.incarnation > before->incarnation()) {
+        (now.incarnation > before->incarnation() || !before->isStartTimeEstimated())) {
         appendBounded(
             history.absences,
             Absence{before->verdictSince(), inputs.now, /*refused=*/true, /*graceful=*/true},

@@ -1090,6 +1090,35 @@ TEST(Analyzer, RollingRestartIsNotAFinding) {
     }
 }
 
+TEST(Analyzer, RestartedNodeThatRespondsBeforeItRefutesItsLeaveIsNotFlapping) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 6);
+    const std::vector<std::string> peers(all.begin() + 1, all.end());
+    const auto listFirstAs = [&](wire::NodeState state, std::uint32_t incarnation) {
+        return [&, state, incarnation](ViewBuilder& view) {
+            view.row(all[0], state, incarnation);
+            for (const std::string& name : peers) {
+                view.alive(name);
+            }
+        };
+    };
+    EXPECT_EQ(scenario.pollRound(all).status().counts.alive, all.size());
+    for (std::uint32_t incarnation = 1; incarnation <= 4; ++incarnation) {
+        const auto left = listFirstAs(wire::NodeState::Left, incarnation);
+        scenario.wait(5s)
+            .feedNoResponse(all[0], poller::FetchError::Refused)
+            .pollRound(peers, left);
+        EXPECT_EQ(scenario.status().counts.left, 1u);
+        scenario.wait(10s).pollRound(peers, left);
+        scenario.pollRound({all[0]}, listFirstAs(wire::NodeState::Alive, 1));
+        EXPECT_EQ(scenario.status().counts.left, 0u);
+        scenario.wait(1s).pollRound(all, listFirstAs(wire::NodeState::Alive, incarnation + 1));
+        EXPECT_TRUE(scenario.status().findings.empty()) << scenario.dump();
+    }
+    const std::vector<Change> changes = scenario.analyzer().takeChanges();
+    EXPECT_EQ(std::ranges::count(changes, Change::Kind::Restarted, &Change::kind), 4);
+}
+
 TEST(Analyzer, GracefulRollingRestartIsNotAFinding) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 6);
