@@ -162,7 +162,8 @@ class PollHostsTest(Case):
         blocked = time.monotonic()
         self.hosts().add_rule(home, f"ip daddr {self.host_of(agents[2])} reject")
         at, found = poller.wait_event("finding", cause="local-firewall")
-        self.assertEqual(found["nodes"], ["a3"])
+        self.assertEqual(found["nodes"], [], "the fault is on this host")
+        self.assertIn("a3", found["text"])
         for _ in range(FALLBACK_POLLS):
             poller.wait_event("poll", since=poller.mark())
         active = active_problems(active_findings(poller.seen(bool)))

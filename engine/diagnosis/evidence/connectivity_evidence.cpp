@@ -93,6 +93,7 @@ private:
         if (links.cutOffNodes.empty() && !m_observed.partitions.isPartitioned() &&
             history.separatedAt > m_snapshot.now() - kLinkRetestTime) {
             links.failedLinks.clear();
+            links.peersOfFaultyNodes.clear();
         }
         return links;
     }

@@ -322,6 +322,13 @@ LinkPattern readLinkMatrix(const ClusterSnapshot& snapshot, const LinkTracker& l
             failing, std::back_inserter(pattern.failedLinks),
             [&](const LinkEntry* entry) { return isPersistentFailure(snapshot, rows, *entry); });
     }
+    for (const LinkEntry* entry : pattern.failedLinks) {
+        const auto& [first, second] = entry->first;
+        pattern.peersOfFaultyNodes[first].push_back(second);
+        pattern.peersOfFaultyNodes[second].push_back(first);
+    }
+    std::erase_if(pattern.peersOfFaultyNodes,
+                  [](const auto& entry) { return entry.second.size() < kMinRowLinks; });
     return pattern;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -24,8 +25,16 @@ struct LinkPattern {
     std::vector<std::string> cutOffNodes;
     /// The remaining links that fail persistently.
     std::vector<const LinkTracker::Links::value_type*> failedLinks;
+    /// The nodes with at least kMinRowLinks of `failedLinks`, each with the peers of those links.
+    /// The fault is on such a node, whichever direction of its links fails.
+    std::map<std::string, std::vector<std::string>> peersOfFaultyNodes;
     /// When the failures began.
     base::Instant since{};
+
+    bool touchesFaultyNode(const LinkTracker::Links::value_type& link) const {
+        return peersOfFaultyNodes.contains(link.first.first) ||
+               peersOfFaultyNodes.contains(link.first.second);
+    }
 };
 
 /// Returns the pattern of the current failures. `isEvaluated` selects the nodes to consider.

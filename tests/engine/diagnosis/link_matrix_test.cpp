@@ -228,6 +228,25 @@ TEST(LinkMatrix, ReportsDirectionOfOneWayLink) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
+TEST(LinkMatrix, FirewallThatAdmitsFewPeersIsOneFindingOnItsNode) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 8);
+    scenario.pollAll(all);
+    for (int i = 0; i < 2; ++i) {
+        probeAllLinks(scenario, all, [](poller::LinkProbed& probe) {
+            for (const char* peer : {"a-02", "a-03", "a-04", "a-05"}) {
+                if (isBetween(probe, "a-07", peer)) {
+                    fail(probe);
+                    probe.oneWayDelivered = probe.from == "a-07";
+                }
+            }
+        });
+    }
+    EXPECT_EQ(scenario.text(CauseCode::LinkBroken),
+              "Links down: a-07 cannot reach some of its peers");
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
 TEST(LinkMatrix, OneWayLinkWithTwoLostPingsIsNotPacketLoss) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 8);

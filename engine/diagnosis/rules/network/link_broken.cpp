@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <map>
 
 #include "engine/diagnosis/rules/network/group_text.h"
 
@@ -71,30 +70,25 @@ void reportSingleLinks(const std::vector<const LinkTracker::Links::value_type*>&
 
 void reportBrokenLinks(const RuleContext& context, Reporter& out) {
     reportUntestedLinks(context, out);
-    std::vector<const LinkTracker::Links::value_type*> broken;
-    std::map<std::string, std::vector<std::string>> peers;
-    for (const auto* entry : context.evidence.connectivity.links.failedLinks) {
-        const PeerLink& link = entry->second;
-        if (!link.findOnlyFailedDirection() && !isDirectionUntested(link.forward) &&
-            !isDirectionUntested(link.back)) {
-            broken.push_back(entry);
-            peers[entry->first.first].push_back(entry->first.second);
-            peers[entry->first.second].push_back(entry->first.first);
-        }
-    }
-    // A node with several broken links gets one finding for all of them.
-    std::erase_if(peers, [](const auto& entry) { return entry.second.size() < kMinRowLinks; });
-    for (const auto& [name, names] : peers) {
+    const LinkPattern& links = context.evidence.connectivity.links;
+    for (const auto& [name, peers] : links.peersOfFaultyNodes) {
         out.add(name)
             .text(phrase("Links down: {0} cannot reach some of its peers", name))
-            .evidence(phrase("Unreachable peers: {0}", formatList(names, 12)))
-            .advice(phrase("Check the firewall and routes of {0} for these peers.", name))
+            .evidence(phrase("Unreachable peers: {0}", formatList(peers, 12)))
+            .advice(phrase("Check the inbound and outbound firewall rules and the routes of {0} "
+                           "for these peers.",
+                           name))
             .culprit(name)
-            .affected(names);
+            .affected(peers);
     }
-    std::erase_if(broken, [&peers](const auto* entry) {
-        return peers.contains(entry->first.first) || peers.contains(entry->first.second);
-    });
+    std::vector<const LinkTracker::Links::value_type*> broken;
+    for (const auto* entry : links.failedLinks) {
+        const PeerLink& link = entry->second;
+        if (!links.touchesFaultyNode(*entry) && !link.findOnlyFailedDirection() &&
+            !isDirectionUntested(link.forward) && !isDirectionUntested(link.back)) {
+            broken.push_back(entry);
+        }
+    }
     if (!broken.empty()) {
         reportSingleLinks(broken, out.add("links"));
     }

@@ -5,10 +5,11 @@ namespace swimscope::diagnosis {
 namespace {
 
 void reportOneWayLinks(const RuleContext& context, Reporter& out) {
-    for (const auto* entry : context.evidence.connectivity.links.failedLinks) {
+    const LinkPattern& links = context.evidence.connectivity.links;
+    for (const auto* entry : links.failedLinks) {
         const auto& [names, link] = *entry;
         const LinkResults* failed = link.findOnlyFailedDirection();
-        if (!failed) {
+        if (!failed || links.touchesFaultyNode(*entry)) {
             continue;
         }
         const auto [from, to] =

@@ -32,11 +32,17 @@ void reportFlappingNodes(const RuleContext& context, Reporter& out) {
         });
     FindingBuilder& finding = out.add("");
     if (standsOut) {
-        finding.text(phrase("Node flapping: {0} (repeatedly suspected, refutes each time)", worst))
-            .advice(phrase(
-                "Check the load on {0} and the network between that node and its peers. Probes "
-                "are lost, or their acks arrive after the probe timeout.",
-                worst));
+        finding.text(phrase("Node flapping: {0} (repeatedly suspected, refutes each time)", worst));
+        if (context.evidence.factsOf(context.snapshot, worst).has(Fact::FetchFailed)) {
+            finding.advice(
+                phrase("Check that the firewall of {0} admits all peers. The node is "
+                       "running, but this host cannot poll it either.",
+                       worst));
+        }
+        finding.advice(
+            phrase("Check the load on {0} and the network between that node and its peers. Probes "
+                   "are lost, or their acks arrive after the probe timeout.",
+                   worst));
     } else {
         // Clean paths from this host do not exclude loss between the nodes.
         finding.text(phrase("Several nodes flapping (repeated suspicions and refutations)"))

@@ -11,8 +11,8 @@ EndpointMessage describeUnexplainedResponse(const CheckedEndpoint& check) {
     return {check.rows > 0
                 ? phrase("The node at {0} stops responding to pings at times.", address)
                 : phrase("{0} accepts TCP connections but does not return a member list.", address),
-            phrase("Check the log and load of the process and the network path to it. The cause is "
-                   "not confirmed."),
+            phrase("Check the log and load of the process and the network path to it. Run 'status' "
+                   "with the address of another node to confirm the cause."),
             &check.first()};
 }
 
