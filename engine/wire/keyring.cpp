@@ -18,6 +18,17 @@ Keyring::~Keyring() = default;
 Keyring::Keyring(Keyring&&) noexcept = default;
 Keyring& Keyring::operator=(Keyring&&) noexcept = default;
 
+Keyring::Keyring(const Keyring& other) : m_keys(other.m_keys) {
+    for (const base::Bytes& key : m_keys) {
+        // add() has validated the key.
+        m_ciphers.push_back(*Cipher::create(key));
+    }
+}
+
+Keyring& Keyring::operator=(const Keyring& other) {
+    return *this = Keyring(other);
+}
+
 base::Result<Keyring> Keyring::create(std::span<const base::Bytes> keys, base::BytesView primary) {
     Keyring ring;
     if (primary.empty()) {

@@ -16,6 +16,9 @@ class Keyring {
 public:
     Keyring();
     ~Keyring();
+    /// A copy has its own cipher contexts, so it can be used on another thread.
+    Keyring(const Keyring& other);
+    Keyring& operator=(const Keyring& other);
     Keyring(Keyring&&) noexcept;
     Keyring& operator=(Keyring&&) noexcept;
 

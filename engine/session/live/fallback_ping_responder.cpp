@@ -18,20 +18,6 @@
 
 namespace swimscope::session {
 
-namespace {
-
-wire::Security cloneSecurity(const wire::Security& security) {
-    auto keys = wire::Keyring::create(security.keyring.keys(), security.keyring.primary());
-    return {keys ? *std::move(keys) : wire::Keyring(),
-            security.label,
-            security.skipInboundLabelCheck,
-            security.verifyIncoming,
-            security.verifyOutgoing,
-            security.protocolVersion};
-}
-
-}  // namespace
-
 struct FallbackPingResponder::Impl final : wire::PacketSink {
     using Clock = std::chrono::steady_clock;
 
@@ -53,7 +39,7 @@ struct FallbackPingResponder::Impl final : wire::PacketSink {
           socket(udpSocket),
           node(std::move(localNode)),
           handover(std::make_shared<PacketHandoff>(std::move(onPacket))),
-          security(cloneSecurity(initialSecurity)) {
+          security(initialSecurity) {
         if (!stopEvent.isValid() || !wakeTimer.isValid()) {
             throw std::system_error(errno, std::generic_category());
         }
@@ -202,7 +188,7 @@ void FallbackPingResponder::setSecurity(const wire::Security& security) {
     if (current.keyring.keys() != security.keyring.keys() ||
         current.verifyIncoming != security.verifyIncoming ||
         current.verifyOutgoing != security.verifyOutgoing) {
-        current = cloneSecurity(security);
+        current = security;
     }
 }
 
