@@ -19,8 +19,8 @@ endif()
 # tests/lint/rules.py lists what each layer may include.
 set(layers platform base wire io swim net cluster)
 if(SWIMSCOPE_PROGRAMS)
-  list(APPEND layers json poller apps diagnosis products events recording sim lab logging session service
-    command_line cli)
+  list(APPEND layers json poller apps diagnosis products events capture recording sim lab logging session
+    service command_line cli)
 endif()
 foreach(layer ${layers})
   # The fuzz targets use the remaining layers only to parse files, so optimization does not pay off.

@@ -15,8 +15,8 @@ set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES
 add_custom_target(unit_tests)
 
 # One test program per engine layer, from every *_test.cpp below tests/engine/<layer>.
-foreach(layer platform base json wire io swim poller apps diagnosis products events net cluster sim lab
-        logging recording session service cli)
+foreach(layer platform base json wire io swim poller apps diagnosis products events capture net cluster
+        sim lab logging recording session service cli)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/engine/${layer}/*_test.cpp)
   if(sources AND TARGET swimscope_${layer})
     add_executable(${layer}_test ${sources})

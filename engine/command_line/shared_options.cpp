@@ -95,6 +95,12 @@ void addJson(CLI::App& app, bool& json) {
     app.add_flag("--json", json, "Print one JSON object per line");
 }
 
+void addPackets(CLI::App& app, bool& printsPackets) {
+    app.add_flag("--packets", printsPackets,
+                 "Print each packet that Swimscope sends or receives; with --json, also its layers "
+                 "and fields");
+}
+
 void addShowAll(CLI::App& app, bool& showAll) {
     app.add_flag("--all", showAll, "List every node and finding (default: fewer than 100 lines)");
 }

@@ -26,6 +26,7 @@ CLI::Option* addSeedOption(CLI::App& app, GivenSettings& given, const std::strin
 void rejectIfFailed(const base::Status& status);
 
 void addJson(CLI::App& app, bool& json);
+void addPackets(CLI::App& app, bool& printsPackets);
 void addShowAll(CLI::App& app, bool& showAll);
 void addVersion(CLI::App& app);
 

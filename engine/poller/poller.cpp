@@ -140,6 +140,10 @@ void Poller::submitCommand(base::Instant now, PollerCommandId id, PollerCommand 
     m_impl->submitCommand(now, id, std::move(command));
 }
 
+const wire::Security& Poller::responseSecurity() const {
+    return m_impl->context.peerSecurity.forResponses();
+}
+
 void Poller::setSecurity(wire::Security security) {
     m_impl->context.security = std::move(security);
     m_impl->context.peerSecurity.reset();

@@ -47,6 +47,8 @@ public:
     void submitCommand(base::Instant now, PollerCommandId id, PollerCommand command);
     /// Replaces the keys and security settings. Open connections continue with the new settings.
     void setSecurity(wire::Security security);
+    /// Returns the settings that decode responses; see PeerSecurity::forResponses().
+    const wire::Security& responseSecurity() const;
     /// Restricts plaintext as if an encrypted member list had arrived; see PeerSecurity. Does
     /// nothing without a key.
     void restrictPlaintext();

@@ -14,6 +14,9 @@
 #include "engine/session/live_settings.h"
 #include "engine/swim/options.h"
 
+namespace swimscope::capture {
+class PacketQueue;
+}
 namespace swimscope::recording {
 class EntrySink;
 }
@@ -46,6 +49,8 @@ public:
 struct SessionContext {
     /// If set, receives the same entries as a recording, on the engine thread.
     std::shared_ptr<recording::EntrySink> entrySink{};
+    /// If set, receives the engine's traffic while it is enabled. An attached session has none.
+    std::shared_ptr<capture::PacketQueue> packets{};
     /// The nodes and findings that a remote engine restores, because that engine has no recording.
     diagnosis::HistoryRestored history{};
     /// The pods of a KubeSource when a remote engine starts. They replace the seeds.

@@ -104,6 +104,10 @@ void PacketDecoder::decode(base::BytesView datagram, const Security& security, P
             datagram);
         return;
     }
+    if (label.headerLength > 0) {
+        sink.enterLayer(Layer::Label, datagram.first(label.headerLength));
+        sink.leaveLayer();
+    }
     base::BytesView rest = datagram.subspan(label.headerLength);
     if (security.encryptionEnabled() && !decrypt(rest, security, sink)) {
         return;
@@ -113,6 +117,7 @@ void PacketDecoder::decode(base::BytesView datagram, const Security& security, P
             sink.onPacketFault(PacketFault::BadCrc, base::phrase("checksum mismatch"), rest);
             return;
         }
+        sink.enterLayer(Layer::Checksum, rest);
         rest = rest.subspan(kCrcHeader);
     }
     unwrap(rest, 0, sink);
@@ -123,6 +128,7 @@ bool PacketDecoder::decrypt(base::BytesView& rest, const Security& security, Pac
     const auto opened =
         decryptWithKeyring(security.keyring, rest, base::asBytes(security.label), m_plain);
     if (opened) {
+        sink.enterLayer(Layer::Encryption, rest);
         rest = m_plain;
         return true;
     }
@@ -186,20 +192,20 @@ void PacketDecoder::unwrapCompound(base::BytesView message, std::size_t depth, P
         return;
     }
     m_partsTotal += parts.size();
+    sink.enterLayer(Layer::Compound, message);
     sink.prefetchMessages(parts);
-    for (const base::BytesView part : parts) {
-        if (m_inflatedTotal >= m_maxInflated) {
-            return sink.prefetchMessages({});
-        }
-        unwrap(part, depth + 1, sink);
+    auto part = parts.begin();
+    for (; part != parts.end() && m_inflatedTotal < m_maxInflated; ++part) {
+        unwrap(*part, depth + 1, sink);
     }
     sink.prefetchMessages({});
-    if (*truncatedParts > 0) {
+    if (part == parts.end() && *truncatedParts > 0) {
         sink.onPacketFault(
             PacketFault::BadCompound,
             base::phrase("compound message truncated (missing parts: {0})", *truncatedParts),
             message);
     }
+    sink.leaveLayer();
 }
 
 void PacketDecoder::unwrapCompressed(base::BytesView message, std::size_t depth, PacketSink& sink) {
@@ -224,7 +230,9 @@ void PacketDecoder::unwrapCompressed(base::BytesView message, std::size_t depth,
     m_inflatedTotal = result == LzwResult::TooLarge ? m_maxInflated : m_inflatedTotal + written;
     switch (result) {
         case LzwResult::Ok:
+            sink.enterLayer(Layer::Compression, message);
             unwrap(inflated, depth + 1, sink);
+            sink.leaveLayer();
             return;
         case LzwResult::Corrupt:
             sink.onPacketFault(PacketFault::BadCompress, base::phrase("corrupt compressed data"),

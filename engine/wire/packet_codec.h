@@ -32,6 +32,9 @@ enum class PacketFault {
 };
 const char* packetFaultName(PacketFault fault);
 
+/// A wrapper around the messages of a packet or a stream, outermost first (protocol.md 2.1).
+enum class Layer : std::uint8_t { Label, Encryption, Checksum, Compression, Compound };
+
 class PacketSink {
 public:
     virtual ~PacketSink() = default;
@@ -46,6 +49,11 @@ public:
     }
     virtual void onPacketFault(PacketFault fault, const base::LocalizedText& reason,
                                base::BytesView bytes) = 0;
+    /// Reports a valid layer with its encoded bytes. The calls up to the matching leaveLayer()
+    /// concern its contents. Only the layers that can have a sibling are left: Label, Compression
+    /// and Compound. A label has no contents.
+    virtual void enterLayer(Layer, base::BytesView) {}
+    virtual void leaveLayer() {}
 };
 
 /// Decodes packets layer by layer: label, encryption, checksum, compression, compound (protocol.md

@@ -74,6 +74,8 @@ public:
     bool wasCompressed() const { return m_unwrapper.wasCompressed(); }
     /// Returns the number of bytes allocated for decompression, even if it failed.
     std::size_t decompressionBufferSize() const { return m_unwrapper.decompressionBufferSize(); }
+    /// Returns the layers around the message, as far as they have been removed.
+    const StreamUnwrapper& layers() const { return m_unwrapper; }
 
 private:
     Progress advance();

@@ -95,7 +95,7 @@ std::optional<StreamError> StreamUnwrapper::readLabel() {
         return StreamError{StreamFault::BadLabel, label.reason};
     }
     if (label.verdict == LabelCheck::Verdict::Accepted) {
-        m_offset += label.headerLength;
+        m_offset = m_labelSize = label.headerLength;
         m_step = Step::Encryption;
     }
     return std::nullopt;

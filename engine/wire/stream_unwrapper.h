@@ -56,6 +56,11 @@ public:
     /// Returns the keyring index of the key that decrypted the stream, or nullopt for plaintext.
     std::optional<std::size_t> keyIndex() const { return m_keyIndex; }
     bool wasCompressed() const { return m_layer == &m_inflated; }
+    /// Return the bytes that precede and that follow the end of a valid label header, and the
+    /// result of the decryption. The views are valid until the next feed().
+    base::BytesView labelHeader() const { return base::BytesView(m_input).first(m_labelSize); }
+    base::BytesView afterLabel() const { return base::BytesView(m_input).subspan(m_labelSize); }
+    base::BytesView decrypted() const { return m_plain; }
     std::size_t decompressionBufferSize() const { return m_inflated.capacity(); }
 
 private:
@@ -76,6 +81,7 @@ private:
     /// The buffer that is being parsed: the raw input, the decrypted data or the decompressed data.
     const base::Bytes* m_layer = &m_input;
     std::size_t m_offset = 0;
+    std::size_t m_labelSize = 0;
     std::optional<std::size_t> m_keyIndex;
     /// Finds the end of the compress message.
     MsgpackScanner m_scanner;

@@ -5,6 +5,7 @@
 #include <utility>
 #include <variant>
 
+#include "engine/capture/packet_queue.h"
 #include "engine/events/event_description.h"
 #include "engine/session/console.h"
 #include "engine/session/settings.h"
@@ -65,8 +66,9 @@ base::Result<std::unique_ptr<session::Session>> createSession(const ConnectionSe
     if (!mapped) {
         return base::Error{mapped.error()};
     }
-    return session::startLive(*std::move(mapped), ignoreWakeUp,
-                              {.askpassEnvironment = settings.askpassEnvironment});
+    return session::startLive(
+        *std::move(mapped), ignoreWakeUp,
+        {.packets = settings.packets, .askpassEnvironment = settings.askpassEnvironment});
 }
 
 /// Starts the demo cluster and points `settings` to it.
@@ -130,6 +132,7 @@ SessionBridge::SessionBridge(SessionFactory factory, QObject* parent)
                 },
                 *this, [done = std::move(done)](bool) { done(); });
         });
+    connect(&m_packets, &PacketLogModel::stateChanged, this, &SessionBridge::updateCapture);
     connectHistory();
 }
 
@@ -218,11 +221,15 @@ QString SessionBridge::startSession(ConnectionSettings settings) {
         demo = *std::move(cluster);
     }
     settings.recording = m_recorder.makeSettings(settings);
+    settings.packets = settings.attach() ? nullptr : std::make_shared<capture::PacketQueue>();
+    m_packetQueue = settings.packets;
+    updateCapture();
     auto session = m_factory(settings);
     if (!session) {
         return translatePhrase(session.error().phrase());
     }
     resetModels(settings);
+    m_packets.setHasSource(m_packetQueue != nullptr);
     m_active = true;
     m_leaveRequested = false;
     m_demoCluster = std::move(demo);
@@ -237,6 +244,7 @@ QString SessionBridge::startSession(ConnectionSettings settings) {
 
 void SessionBridge::resetModels(const ConnectionSettings& settings) {
     m_models.reset();
+    m_packets.clear();
     m_recorder.reset();
     m_historyBridge.open({});
     m_consoleCommands.clear();
@@ -399,6 +407,7 @@ void SessionBridge::processSessionEvents() {
     if (!m_feed.isEmpty()) {
         applyEvents(m_feed.takeBatch());
     }
+    fetchPackets();
     const bool isLeaveInterrupted = m_leaving && !m_status.remote().isConnected();
     if ((m_feed.hasEnded() || isLeaveInterrupted) && m_session) {
         shutdownAsync();
@@ -413,6 +422,18 @@ void SessionBridge::fetchEvents() {
     if (m_session) {
         m_feed.fetchEvents(*m_session);
         m_recorder.poll();
+    }
+}
+
+void SessionBridge::fetchPackets() {
+    if (m_packetQueue && m_packets.capture() != PacketLogModel::Capture::NotStarted) {
+        m_packets.append(m_packetQueue->take(), m_models.liveHeadline().status());
+    }
+}
+
+void SessionBridge::updateCapture() {
+    if (m_packetQueue) {
+        m_packetQueue->setEnabled(m_packets.capture() == PacketLogModel::Capture::Running);
     }
 }
 
@@ -504,6 +525,9 @@ void SessionBridge::onShutdownFinished() {
     if (m_shutdownThread.joinable()) {
         m_shutdownThread.join();
     }
+    fetchPackets();
+    m_packetQueue.reset();
+    m_packets.setHasSource(false);
     m_demoCluster.reset();
     m_historyBridge.setGrowing(false);
     m_historyBridge.refresh();

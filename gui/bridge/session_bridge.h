@@ -22,14 +22,15 @@
 #include "gui/models/connection/outgoing_message.h"
 #include "gui/models/history/history_model.h"
 #include "gui/models/logs/console_model.h"
+#include "gui/models/logs/packet_log_model.h"
 #include "gui/models/status/session_status.h"
 
 namespace swimscope::gui {
 
 /// Connects the GUI to a session. It starts and stops the session, delivers
 /// its events to the models in batches, and turns requests from the views into commands. While the
-/// history has a cursor, the models show that instant, but status() and console() stay live. GUI
-/// thread only.
+/// history has a cursor, the models show that instant, but status(), console() and packets() stay
+/// live. GUI thread only.
 class SessionBridge final : public QObject {
     Q_OBJECT
 
@@ -47,6 +48,7 @@ public:
     NodeTableModel& nodes() { return m_models.nodes; }
     EventLogModel& events() { return m_models.eventLog; }
     MessageLogModel& messages() { return m_models.messages; }
+    PacketLogModel& packets() { return m_packets; }
     ConsoleModel& console() { return m_console; }
     SessionStatus& status() { return m_status; }
     MemberViewsModel& memberViews() { return m_models.memberViews; }
@@ -121,6 +123,8 @@ private:
     /// Fetches new events from the session and applies one batch to the models.
     void processSessionEvents();
     void fetchEvents();
+    void fetchPackets();
+    void updateCapture();
     void applyEvents(const std::vector<events::EventRecord>& records);
     void handleEvent(const events::EventRecord& record);
     void printResult(const swim::CommandResult& result);
@@ -134,6 +138,9 @@ private:
     void maybeFinishShutdown();
 
     SessionModels m_models;
+    PacketLogModel m_packets;
+    /// Null unless a session runs that can capture.
+    std::shared_ptr<capture::PacketQueue> m_packetQueue;
     ConsoleModel m_console;
     SessionStatus m_status;
     HistoryModel m_history;

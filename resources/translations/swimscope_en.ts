@@ -274,4 +274,21 @@
             </translation>
         </message>
     </context>
+    <context>
+        <name>PacketsPage</name>
+        <message numerus="yes">
+            <source>%n packet(s)</source>
+            <translation>
+                <numerusform>%n packet</numerusform>
+                <numerusform>%n packets</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%1 of %n packet(s)</source>
+            <translation>
+                <numerusform>%1 of %n packet</numerusform>
+                <numerusform>%1 of %n packets</numerusform>
+            </translation>
+        </message>
+    </context>
 </TS>

@@ -4306,10 +4306,6 @@
             <translation>不可达的节点：{0}</translation>
         </message>
         <message>
-            <source>Check the firewall and routes of {0} for these peers.</source>
-            <translation>请检查 {0} 上针对这些节点的防火墙规则和路由。</translation>
-        </message>
-        <message>
             <source>Check firewalls and routing between {0} and {1}, starting with UDP. Other nodes relay their gossip and probes.</source>
             <translation>请检查 {0} 与 {1} 之间的防火墙和路由，先从 UDP 查起。其他节点会转发它们的 Gossip 和探测。</translation>
         </message>
@@ -4668,10 +4664,6 @@
         <message>
             <source>{0} accepts TCP connections but does not return a member list.</source>
             <translation>{0} 接受 TCP 连接，但不返回成员表。</translation>
-        </message>
-        <message>
-            <source>Check the log and load of the process and the network path to it. The cause is not confirmed.</source>
-            <translation>请检查该进程的日志、负载及通往它的网络路径。原因尚未确认。</translation>
         </message>
         <message>
             <source>{0} responds over TCP but does not ack UDP pings</source>
@@ -7529,6 +7521,102 @@
             <source>Check the firewall, network policy and sidecar in front of the gossip port of {0}. Do not remove the instance from the ring.</source>
             <translation>请检查 {0} 的 gossip 端口前的防火墙、网络策略和 sidecar。不要从哈希环中移除该实例。</translation>
         </message>
+        <message>
+            <source>text</source>
+            <translation>文本</translation>
+        </message>
+        <message>
+            <source>gossip keys (redacted)</source>
+            <translation>gossip 密钥（已隐去）</translation>
+        </message>
+        <message>
+            <source>binary</source>
+            <translation>二进制</translation>
+        </message>
+        <message>
+            <source>type {0} + {1} (guess)</source>
+            <translation>类型 {0} + {1}（推测）</translation>
+        </message>
+        <message>
+            <source>{0} (guess)</source>
+            <translation>{0}（推测）</translation>
+        </message>
+        <message>
+            <source>Packet</source>
+            <translation>数据包</translation>
+        </message>
+        <message>
+            <source>Label</source>
+            <translation>标签</translation>
+        </message>
+        <message>
+            <source>Encryption</source>
+            <translation>加密</translation>
+        </message>
+        <message>
+            <source>Checksum</source>
+            <translation>校验和</translation>
+        </message>
+        <message>
+            <source>Compression</source>
+            <translation>压缩</translation>
+        </message>
+        <message>
+            <source>Compound</source>
+            <translation>复合消息</translation>
+        </message>
+        <message>
+            <source>Message</source>
+            <translation>消息</translation>
+        </message>
+        <message>
+            <source>{0} (leave)</source>
+            <translation>{0}（离开）</translation>
+        </message>
+        <message>
+            <source>(gossip keys, withheld)</source>
+            <translation>（gossip 密钥，已隐去）</translation>
+        </message>
+        <message>
+            <source>({0})</source>
+            <translation>（{0}）</translation>
+        </message>
+        <message>
+            <source>(join, {0})</source>
+            <translation>（加入，{0}）</translation>
+        </message>
+        <message>
+            <source>Serf tags</source>
+            <translation>Serf 标签</translation>
+        </message>
+        <message>
+            <source>AES-GCM, {0}</source>
+            <translation>AES-GCM，{0}</translation>
+        </message>
+        <message>
+            <source>CRC-32, correct</source>
+            <translation>CRC-32，正确</translation>
+        </message>
+        <message>
+            <source>{0} + {1}</source>
+            <translation>{0} + {1}</translation>
+        </message>
+        <message>
+            <source>rejected ({0}: {1})</source>
+            <translation>已拒绝（{0}：{1}）</translation>
+        </message>
+        <message>
+            <source>Check the inbound and outbound firewall rules and the routes of {0} for these peers.</source>
+            <translation>请检查 {0} 针对这些对等节点的入站、出站防火墙规则和路由。</translation>
+        </message>
+        <message>
+            <source>Check that the firewall of {0} admits all peers. The node is running, but this host cannot poll it either.</source>
+            <translation>请检查 {0} 的防火墙是否放行所有对等节点。该节点正在运行，但本机也无法轮询它。</translation>
+        </message>
+        <message>
+            <source>Check the log and load of the process and the network path to it. Run &apos;status&apos; with the address of another node to confirm the cause.</source>
+            <translation>请检查该进程的日志、负载以及到它的网络路径。使用另一个节点的地址运行“status”以确认原因。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -8866,6 +8954,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>State</source>
             <translation>状态</translation>
+        </message>
+        <message>
+            <source>Packets</source>
+            <translation>数据包</translation>
         </message>
     </context>
     <context>
@@ -12729,6 +12821,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>St&amp;ate</source>
             <translation>状态(&amp;A)</translation>
         </message>
+        <message>
+            <source>Pac&amp;kets</source>
+            <translation>数据包(&amp;K)</translation>
+        </message>
     </context>
     <context>
         <name>WindowLayout</name>
@@ -14308,6 +14404,136 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>none detected</source>
             <translation>未检测到</translation>
+        </message>
+    </context>
+    <context>
+        <name>PacketInspector</name>
+        <message>
+            <source>The bytes are withheld, because they may contain gossip keys.</source>
+            <translation>这些字节可能包含 gossip 密钥，因此已隐去。</translation>
+        </message>
+        <message>
+            <source>Only the first %1 of %2 were captured.</source>
+            <translation>共 %2，仅捕获了前 %1。</translation>
+        </message>
+        <message>
+            <source>%1: %2</source>
+            <comment>field and value</comment>
+            <translation>%1：%2</translation>
+        </message>
+        <message>
+            <source>Layers and fields of the packet</source>
+            <translation>数据包的各层和字段</translation>
+        </message>
+        <message>
+            <source>Bytes of the selected part</source>
+            <translation>所选部分的字节</translation>
+        </message>
+        <message>
+            <source>Select a packet to inspect its layers and bytes.</source>
+            <translation>选择一个数据包以查看其各层和字节。</translation>
+        </message>
+    </context>
+    <context>
+        <name>PacketLogModel</name>
+        <message>
+            <source>Sent</source>
+            <translation>发送</translation>
+        </message>
+        <message>
+            <source>Received</source>
+            <translation>接收</translation>
+        </message>
+        <message>
+            <source>Time</source>
+            <translation>时间</translation>
+        </message>
+        <message>
+            <source>Direction</source>
+            <translation>方向</translation>
+        </message>
+        <message>
+            <source>Peer</source>
+            <translation>对端</translation>
+        </message>
+        <message>
+            <source>Transport</source>
+            <translation>传输</translation>
+        </message>
+        <message>
+            <source>Bytes</source>
+            <translation>字节</translation>
+        </message>
+        <message>
+            <source>Summary</source>
+            <translation>摘要</translation>
+        </message>
+    </context>
+    <context>
+        <name>PacketsPage</name>
+        <message>
+            <source>Packets</source>
+            <translation>数据包</translation>
+        </message>
+        <message>
+            <source>Filter, e.g. type:suspect dir:in</source>
+            <translation>筛选，例如 type:suspect dir:in</translation>
+        </message>
+        <message>
+            <source>Packets, oldest first</source>
+            <translation>数据包，最早的在前</translation>
+        </message>
+        <message>
+            <source>Show the response (%1 later)</source>
+            <translation>显示响应（%1 之后）</translation>
+        </message>
+        <message>
+            <source>Show the ping (%1 earlier)</source>
+            <translation>显示 ping（%1 之前）</translation>
+        </message>
+        <message>
+            <source>No packets match the filter.</source>
+            <translation>没有符合筛选条件的数据包。</translation>
+        </message>
+        <message>
+            <source>Packets are captured only while Swimscope observes or joins a cluster. A recording and a service do not provide them.</source>
+            <translation>只有在 Swimscope 观察或加入集群时才会捕获数据包。录制文件和服务不提供数据包。</translation>
+        </message>
+        <message>
+            <source>The capture is paused.</source>
+            <translation>捕获已暂停。</translation>
+        </message>
+        <message>
+            <source>Waiting for packets.</source>
+            <translation>正在等待数据包。</translation>
+        </message>
+        <message>
+            <source>Resume</source>
+            <translation>继续</translation>
+        </message>
+        <message>
+            <source>Pause</source>
+            <translation>暂停</translation>
+        </message>
+        <message>
+            <source>No capture is running</source>
+            <translation>没有正在进行的捕获</translation>
+        </message>
+        <message numerus="yes">
+            <source>%n packet(s)</source>
+            <translation>
+                <numerusform>%n 个数据包</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%1 of %n packet(s)</source>
+            <translation>
+                <numerusform>%n 个数据包中的 %1 个</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>%1, %2 dropped</source>
+            <translation>%1，已丢弃 %2 个</translation>
         </message>
     </context>
 </TS>

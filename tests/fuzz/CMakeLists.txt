@@ -1,6 +1,6 @@
 # With SWIMSCOPE_FUZZ and Clang, the targets are libFuzzer programs. Otherwise they are linked with
 # a small main() that replays the seed inputs as ordinary tests.
-set(fuzz_targets packet stream node poller fetch_response file recording remote)
+set(fuzz_targets packet stream node poller fetch_response file recording remote capture)
 set(packet_needs swimscope_wire)
 set(stream_needs swimscope_wire)
 set(node_needs swimscope_swim)
@@ -9,6 +9,7 @@ set(fetch_response_needs swimscope_events)
 set(file_needs swimscope_lab swimscope_session)
 set(recording_needs swimscope_recording)
 set(remote_needs swimscope_session)
+set(capture_needs swimscope_capture)
 set(replay_main ${CMAKE_CURRENT_SOURCE_DIR}/replay_main.cpp)
 
 foreach(target ${fuzz_targets})
@@ -36,7 +37,7 @@ if(SWIMSCOPE_FUZZ)
   # Instrument the code under test for coverage. The options propagate to dependent targets.
   foreach(library swimscope_platform swimscope_base swimscope_wire swimscope_swim swimscope_poller
           swimscope_apps swimscope_diagnosis swimscope_recording swimscope_sim swimscope_lab
-          swimscope_json swimscope_products swimscope_session)
+          swimscope_json swimscope_products swimscope_capture swimscope_session)
     target_compile_options(${library} PUBLIC -fsanitize=address,fuzzer-no-link)
     target_link_options(${library} PUBLIC -fsanitize=address)
   endforeach()

@@ -19,11 +19,12 @@ LAYERS = {
     "diagnosis": {"base", "wire", "io", "swim", "poller", "apps"},
     "events": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis"},
     "recording": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis", "events"},
+    "capture": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis", "events"},
     "net": {"base", "io"},
     "sim": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis", "events"},
     "logging": {"base"},
     "session": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis",
-                "events", "recording", "net", "logging"},
+                "events", "capture", "recording", "net", "logging"},
 }
 LAYERS["products"] = LAYERS["diagnosis"] | {"diagnosis"}
 LAYERS = {layer: allowed | {"products"} if "diagnosis" in allowed else allowed
@@ -45,6 +46,7 @@ LAYERS["examples"] = set()
 VALUE_LAYERS = {"base", "json", "diagnosis", "products", "events", "apps"}
 VALUE_HEADERS = {"engine/swim/member.h", "engine/swim/event.h", "engine/swim/counters.h",
                "engine/poller/member_view.h", "engine/poller/event.h",
+               "engine/capture/packet.h", "engine/capture/packet_description.h",
                "engine/recording/summary.h",
                "engine/recording/recording_settings.h", "engine/session/live_settings.h",
                "engine/session/setting_table.h"}
@@ -91,7 +93,7 @@ SYSTEM_EXCEPTIONS = (
 THREADED_LAYERS = {"platform", "logging", "session", "service", "cli", "cluster", "examples"}
 THREAD_HEADERS = {"thread", "mutex", "shared_mutex", "condition_variable", "future", "semaphore",
                   "latch", "barrier", "stop_token"}
-THREAD_EXCEPTIONS = re.compile(r"engine/(events/event_queue|net/loop)\.(h|cpp)$")
+THREAD_EXCEPTIONS = re.compile(r"engine/(events/event_queue|capture/packet_queue|net/loop)\.(h|cpp)$")
 # Matches any use of a clock that can lead to now(). Naming its time_point type is allowed.
 CLOCK_READ = re.compile(
     r"\b(?:steady|system|high_resolution)_clock\b"

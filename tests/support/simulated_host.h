@@ -12,6 +12,7 @@
 
 #include "engine/base/check.h"
 #include "engine/base/time.h"
+#include "engine/capture/tap.h"
 #include "engine/diagnosis/saved_history.h"
 #include "engine/session/live/live_engine.h"
 #include "engine/sim/cluster/cluster.h"
@@ -182,6 +183,9 @@ public:
     std::function<base::Duration()> readCpuTime;
     /// If set before start(), receives the recording of the session.
     recording::EntrySink* entrySink = nullptr;
+    /// If set, the state machines are behind a tap, so the faults that select the local node do not
+    /// apply.
+    std::shared_ptr<capture::PacketQueue> packets;
     /// See SessionConfig::isRemote.
     bool isRemote = false;
 
@@ -299,10 +303,21 @@ private:
             m_host.updateFirewall();
             flush();
         }
-        bool isNode() const { return dynamic_cast<apps::AppNode*>(m_machine) != nullptr; }
+        bool isNode() const { return m_isNode; }
 
         base::Endpoint localEndpoint() const override { return m_bound; }
-        void attach(io::StateMachine& machine) override { m_machine = &machine; }
+        void attach(io::StateMachine& machine,
+                    std::function<const wire::Security&()> security) override {
+            m_isNode = dynamic_cast<apps::AppNode*>(&machine) != nullptr;
+            m_machine = &machine;
+            if (m_host.packets) {
+                m_machine = &m_tap.emplace(
+                    machine, *m_host.packets,
+                    capture::Tap::Sources{
+                        std::move(security), [this] { return m_host.now(); },
+                        [this] { return m_host.bootTime + m_host.now().time_since_epoch(); }});
+            }
+        }
         void start() override { replug(); }
         void flush() override { m_host.m_cluster.drainActions(m_port->id); }
         bool hasOutboundStream(const base::Endpoint& from) const override {
@@ -319,6 +334,8 @@ private:
     private:
         SimulatedHost& m_host;
         const base::Endpoint m_bound;
+        bool m_isNode = false;
+        std::optional<capture::Tap> m_tap;
         io::StateMachine* m_machine = nullptr;
         Port* m_port = nullptr;
     };

@@ -13,6 +13,7 @@
 #include "engine/cli/terminal/approval_prompt.h"
 #include "engine/cli/terminal/event_loop.h"
 #include "engine/cli/terminal/join_prompt.h"
+#include "engine/cli/terminal/packet_printer.h"
 #include "engine/command_line/shared_options.h"
 #include "engine/products/products.h"
 #include "engine/session/settings.h"
@@ -88,11 +89,12 @@ bool isLocalNodeEvent(const events::EventRecord& report, const std::string& name
 /// Runs the local node with a terminal or pipes as its console.
 class NodeProgram {
 public:
-    NodeProgram(bool json, const Stdio& stdio)
-        : m_json(json),
+    NodeProgram(const NodeProgramOptions& options, const Stdio& stdio)
+        : m_json(options.json),
           m_stdio(stdio),
-          m_loop(stdio, json),
-          m_findings(json, detectTextStyle(stdio.output)),
+          m_loop(stdio, m_json),
+          m_packets(m_loop, options.printsPackets, m_json),
+          m_findings(m_json, detectTextStyle(stdio.output)),
           m_approvals(m_loop, stdio, [this](const std::string& error) { abandon(error); }),
           m_joinPrompt(m_loop, stdio) {}
 
@@ -118,6 +120,7 @@ private:
     const bool m_json;
     const Stdio m_stdio;
     EventLoop m_loop;
+    PacketPrinter m_packets;
     std::unique_ptr<session::Session> m_session;
     FindingFeed m_findings;
     ApprovalPrompt m_approvals;
@@ -137,7 +140,8 @@ private:
 };
 
 int NodeProgram::run(const session::LiveSettings& settings) {
-    auto session = session::startLive(settings, [this] { m_loop.wake(); });
+    auto session = session::startLive(
+        settings, [this] { m_loop.wake(); }, m_packets.makeContext());
     if (!session) {
         printError(m_stdio.errors, session.error().phrase().english());
         return 1;
@@ -206,6 +210,7 @@ void NodeProgram::abandon(const std::string& error) {
 }
 
 void NodeProgram::handleEvent(const events::EventRecord& record) {
+    m_packets.handle(record);
     const auto* result = std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&record.event));
     if (result != nullptr && result->id == m_quitId && !m_mustLeave) {
         // There was nothing to leave, and all earlier commands have been executed.
@@ -301,6 +306,7 @@ ParsedNodeOptions parseNodeOptions(command_line::Arguments arguments,
         ->description("Set the application; use serf for Consul and Nomad (default: auto)")
         ->type_name(formatJoinableApplications());
     command_line::addJson(app, options.json);
+    command_line::addPackets(app, options.printsPackets);
     app.formatter(std::make_shared<NodeHelpFormatter>());
     app.footer(std::string(command_line::kKeyPrivacyNote) +
                "\nConsole commands are read from standard input; type help to list them. End of "
@@ -323,7 +329,7 @@ ParsedNodeOptions parseNodeOptions(command_line::Arguments arguments,
 }
 
 int runNode(const NodeProgramOptions& options, const Stdio& stdio) {
-    return NodeProgram(options.json, stdio).run(options.settings);
+    return NodeProgram(options, stdio).run(options.settings);
 }
 
 }  // namespace swimscope::cli

@@ -9,6 +9,7 @@ namespace swimscope::cli {
 struct NodeProgramOptions {
     session::LiveSettings settings;
     bool json = false;
+    bool printsPackets = false;
 };
 using ParsedNodeOptions = command_line::Parsed<NodeProgramOptions>;
 

@@ -31,6 +31,7 @@ constexpr std::array kPollCommands{&kMembersCommand, &kStatusCommand, &kConnecti
 /// Adds the options of all four commands.
 void addPollOptions(CLI::App& app, PollProgramOptions& options) {
     command_line::addJson(app, options.json);
+    command_line::addPackets(app, options.printsPackets);
     command_line::addDuration(app, "--for", options.duration,
                               "Exit after at most this time, such as 30s (default: no limit)");
 }
@@ -61,10 +62,12 @@ PollCommand::PollCommand(const PollProgramOptions& options, const Stdio& stdio)
       m_loop(stdio, options.json),
       m_printer(options, detectTextStyle(stdio.output)),
       m_progress(stdio.errors),
+      m_packets(m_loop, options.printsPackets, options.json),
       m_approvals(m_loop, stdio, [this](const std::string& error) { abandon(error); }) {}
 
 int PollCommand::run() {
-    auto session = session::startLive(m_options.settings, [this] { m_loop.wake(); });
+    auto session = session::startLive(
+        m_options.settings, [this] { m_loop.wake(); }, m_packets.makeContext());
     if (!session) {
         printError(m_stdio.errors, session.error().phrase().english());
         return kExitUnreachable;
@@ -80,6 +83,7 @@ int PollCommand::run() {
 }
 
 void PollCommand::handle(const events::EventRecord& record) {
+    m_packets.handle(record);
     m_loop.printEvent(record, m_printer.handle(record));
     const auto* result = std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&record.event));
     if (handleConnectionEvent(record)) {

@@ -8,6 +8,7 @@
 #include "engine/cli/output/poll_printer.h"
 #include "engine/cli/terminal/approval_prompt.h"
 #include "engine/cli/terminal/event_loop.h"
+#include "engine/cli/terminal/packet_printer.h"
 #include "engine/cli/terminal/progress_bar.h"
 #include "engine/command_line/shared_options.h"
 
@@ -71,6 +72,7 @@ private:
     void handleStop(bool isConfirmed);
     void printFinalOutput();
 
+    PacketPrinter m_packets;
     ApprovalPrompt m_approvals;
     std::unique_ptr<session::Session> m_session;
     /// Number of seeds that the session has diagnosed as faulty.

@@ -23,6 +23,7 @@ struct PollProgramOptions {
     bool showAll = false;
     /// Prints the piggybacked gossip that `status` receives (--gossip).
     bool printGossip = false;
+    bool printsPackets = false;
     /// If set, `status` polls at this interval until the program is stopped (--watch).
     std::optional<base::Duration> interval;
     /// Maximum run time (--for).

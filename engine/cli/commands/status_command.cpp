@@ -44,7 +44,7 @@ void addStatusOptions(CLI::App& app, PollProgramOptions& options) {
 
 void configureStatus(const CLI::App& app, PollProgramOptions& options) {
     command_line::rejectCombination(app, "--tcp-only", {"--gossip", "--rate"});
-    command_line::rejectCombination(app, "--attach", {"--record", "--rate"});
+    command_line::rejectCombination(app, "--attach", {"--record", "--rate", "--packets"});
     session::LiveSettings& settings = options.settings;
     if (settings.recording) {
         const std::string& target =

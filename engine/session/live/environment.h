@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <span>
@@ -22,8 +23,10 @@ public:
     virtual ~Transport() = default;
 
     virtual base::Endpoint localEndpoint() const = 0;
-    /// Connects the sockets to `machine`, which must outlive the transport.
-    virtual void attach(io::StateMachine& machine) = 0;
+    /// Connects the sockets to `machine`, which must outlive the transport. `security` returns the
+    /// settings with which `machine` currently decodes its input, for the packet capture.
+    virtual void attach(io::StateMachine& machine,
+                        std::function<const wire::Security&()> security) = 0;
     virtual void start() = 0;
     /// Performs the actions that the state machine has queued after a direct call.
     virtual void flush() = 0;

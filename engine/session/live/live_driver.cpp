@@ -3,6 +3,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "engine/capture/tap.h"
 #include "engine/net/bound_socket.h"
 #include "engine/net/driver.h"
 #include "engine/net/local_address.h"
@@ -18,18 +19,28 @@ namespace {
 class SocketTransport final : public Transport {
 public:
     SocketTransport(net::Loop& loop, std::unique_ptr<net::Sockets> sockets, std::string resolvConf,
+                    std::shared_ptr<capture::PacketQueue> packets,
                     std::function<void(base::Instant)> onDrained)
         : m_loop(loop),
           m_endpoint(sockets->localEndpoint()),
           m_udpSocket(sockets->boundSockets().front().udp.native_handle()),
           m_sockets(std::move(sockets)),
           m_resolvConf(std::move(resolvConf)),
+          m_packets(std::move(packets)),
           m_onDrained(std::move(onDrained)) {}
 
     base::Endpoint localEndpoint() const override { return m_endpoint; }
-    void attach(io::StateMachine& machine) override {
+    void attach(io::StateMachine& machine,
+                std::function<const wire::Security&()> security) override {
         m_machine = &machine;
-        m_driver.emplace(m_loop, std::move(m_sockets), machine, m_onDrained, m_resolvConf);
+        if (m_packets) {
+            m_machine = &m_tap.emplace(
+                machine, *m_packets,
+                capture::Tap::Sources{
+                    std::move(security), [this] { return m_loop.now(); },
+                    []() -> base::WallTime { return std::chrono::system_clock::now(); }});
+        }
+        m_driver.emplace(m_loop, std::move(m_sockets), *m_machine, m_onDrained, m_resolvConf);
     }
     void start() override { m_driver->start(); }
     void flush() override { m_driver->flush(); }
@@ -52,7 +63,9 @@ private:
     const int m_udpSocket;
     std::unique_ptr<net::Sockets> m_sockets;
     const std::string m_resolvConf;
+    const std::shared_ptr<capture::PacketQueue> m_packets;
     const std::function<void(base::Instant)> m_onDrained;
+    std::optional<capture::Tap> m_tap;
     io::StateMachine* m_machine = nullptr;
     std::optional<net::Driver> m_driver;
     std::optional<FallbackPingResponder> m_fallback;
@@ -98,6 +111,7 @@ LiveDriver::LiveDriver(net::Loop& loop, SessionConfig config, Sink sink)
     : m_loop(loop),
       m_resolvConf(config.settings.dnsConfig.empty() ? net::kResolvConf
                                                      : config.settings.dnsConfig),
+      m_packets(config.context.packets),
       m_sink(std::move(sink)),
       m_recorder(config.settings.recording ? std::make_unique<Recorder>(*config.settings.recording)
                                            : nullptr),
@@ -164,7 +178,7 @@ base::Result<std::unique_ptr<Transport>> LiveDriver::openTransport(
         return base::Error{sockets.error()};
     }
     return std::unique_ptr<Transport>(std::make_unique<SocketTransport>(
-        m_loop, *std::move(sockets), m_resolvConf,
+        m_loop, *std::move(sockets), m_resolvConf, m_packets,
         [this](base::Instant) { run([this](base::Instant now) { m_engine.drain(now); }); }));
 }
 

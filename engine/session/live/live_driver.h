@@ -50,6 +50,7 @@ private:
 
     net::Loop& m_loop;
     const std::string m_resolvConf;
+    const std::shared_ptr<capture::PacketQueue> m_packets;
     Sink m_sink;
     std::function<std::uint64_t()> m_dropped = [] { return std::uint64_t{0}; };
     std::function<void()> m_onFinished;

@@ -124,7 +124,9 @@ base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
     m_countedTraffic = {};
     m_withheldJoin.clear();
     m_transport = *std::move(transport);
-    m_transport->attach(*m_node);
+    m_transport->attach(*m_node, [node = m_node.get()]() -> const wire::Security& {
+        return node->node().security();
+    });
     return {};
 }
 

@@ -23,6 +23,9 @@ inline constexpr std::size_t kMaxRetainedViewBytes = std::size_t{1} << 30;
 inline constexpr std::size_t kMaxPreambleBytes = 65'536;
 /// A connection is closed if this much output is waiting for the peer.
 inline constexpr std::size_t kMaxPendingOutputBytes = std::size_t{128} << 20;
+/// Captured packets are dropped while this much output is waiting, so that they cannot delay the
+/// results for long.
+inline constexpr std::size_t kMaxPendingCaptureBytes = std::size_t{256} << 10;
 /// Maximum size of the executable to upload.
 inline constexpr std::size_t kMaxUploadBytes = std::size_t{120} << 20;
 /// Size of one part of a service's history, and the maximum total size.

@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "engine/base/result.h"
+#include "engine/capture/packet.h"
 #include "engine/session/remote/limits.h"
 #include "engine/session/session_state.h"
 
@@ -58,17 +59,22 @@ struct KeyRequest {};
 struct KeyList {
     std::vector<base::Bytes> keys;
 };
+/// Starts or pauses the capture of a live session. The server then sends capture::PacketBatch.
+struct CaptureRequest {
+    bool isEnabled = false;
+};
 /// The server has rejected the request. The client must close the connection.
 struct Refusal {
     base::Phrase reason;
 };
 
-using Message = std::variant<Heartbeat, StartRequest, AttachRequest, CommandRequest, ChunkRequest,
-                             HistoryChunk, EntryBlock, Refusal, StateReport, KeyRequest, KeyList,
-                             diagnosis::HistoryRestored, diagnosis::PodsListed>;
+using Message =
+    std::variant<Heartbeat, StartRequest, AttachRequest, CommandRequest, ChunkRequest, HistoryChunk,
+                 EntryBlock, Refusal, StateReport, KeyRequest, KeyList, diagnosis::HistoryRestored,
+                 diagnosis::PodsListed, CaptureRequest, capture::PacketBatch>;
 
 /// Version of proto/remote.proto, and of the keys and values of the settings in a StartRequest.
-inline constexpr std::uint32_t kProtocolVersion = 2;
+inline constexpr std::uint32_t kProtocolVersion = 3;
 
 /// Start of the text line that a server sends first. streamVersion() follows.
 inline constexpr std::string_view kGreetingPrefix = "swimscope-stream ";

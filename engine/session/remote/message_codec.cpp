@@ -5,6 +5,7 @@
 #include <type_traits>
 #include <utility>
 
+#include "engine/capture/limits.h"
 #include "engine/recording/codec/limits.h"
 #include "engine/recording/codec/text_codec.h"
 #include "engine/session/setting_table.h"
@@ -84,6 +85,9 @@ constexpr auto findLast(poller::PollCluster::Coverage) {
 constexpr auto findLast(poller::CheckScope) {
     return poller::CheckScope::Node;
 }
+constexpr auto findLast(capture::Part::Kind) {
+    return capture::Part::Kind::Message;
+}
 
 // The encoder returns the representation of `value`. The decoder validates `stored` and assigns
 // `value`.
@@ -145,6 +149,18 @@ std::string convert(Mapper& mapper, const std::string& stored, base::Bytes& valu
         value = base::toBytes(std::string_view(stored));
     }
     return std::string(base::asText(value));
+}
+
+std::string convert(Mapper& mapper, const std::string& stored, base::Phrase& value) {
+    if (!mapper.isDecoding) {
+        return value.empty() ? "" : std::string(base::asText(recording::encodePhrase(value)));
+    }
+    if (!stored.empty()) {
+        const auto decoded = recording::decodePhrase(base::asBytes(stored));
+        mapper.require(static_cast<bool>(decoded));
+        value = decoded ? *decoded : base::Phrase();
+    }
+    return {};
 }
 
 template <typename Input>
@@ -503,15 +519,47 @@ void map(Mapper& mapper, pb::Empty&, EntryBlock& value) {
 }
 
 void map(Mapper& mapper, pb::Empty&, Refusal& value) {
-    if (!mapper.isDecoding) {
-        mapper.data = base::asText(recording::encodePhrase(value.reason));
-        return;
+    mapData(mapper, value.reason);
+}
+
+void map(Mapper& mapper, pb::CaptureRequest& pb, CaptureRequest& value) {
+    MAP_FIELD(is_enabled, isEnabled);
+}
+
+/// Makes both lists equally long, and calls `mapElement` for each pair of elements.
+template <typename Stored, typename Element, typename MapElement>
+void mapEach(Mapper& mapper, Repeated<Stored>& pb, std::vector<Element>& list,
+             MapElement mapElement) {
+    if (mapper.isDecoding) {
+        list.resize(static_cast<std::size_t>(pb.size()));
     }
-    const auto reason = recording::decodePhrase(base::asBytes(mapper.data));
-    mapper.require(static_cast<bool>(reason));
-    if (reason) {
-        value.reason = *reason;
+    int index = 0;
+    for (Element& element : list) {
+        mapElement(mapper, mapper.isDecoding ? pb[index++] : *pb.Add(), element);
     }
+}
+
+void mapPart(Mapper& mapper, pb::PacketPart& pb, capture::Part& value) {
+    MAP_FIELD(kind, kind);
+    MAP_FIELD(depth, depth);
+    MAP_FIELD(size, size);
+    MAP_FIELD(content, bytes);
+    MAP_FIELD(is_withheld, isWithheld);
+    MAP_FIELD(error, error);
+}
+
+void mapPacket(Mapper& mapper, pb::Packet& pb, capture::Packet& value) {
+    MAP_FIELD(time, time);
+    MAP_FIELD(is_outgoing, isOutgoing);
+    MAP_FIELD(is_tcp, isTcp);
+    MAP_NESTED(peer, peer);
+    mapEach(mapper, *pb.mutable_parts(), value.parts, mapPart);
+    mapper.require(value.memoryUsage() <= capture::kMaxQueuedBytes);
+}
+
+void map(Mapper& mapper, pb::PacketBatch& pb, capture::PacketBatch& value) {
+    MAP_FIELD(dropped, dropped);
+    mapEach(mapper, *pb.mutable_packets(), value.packets, mapPacket);
 }
 
 void map(Mapper& mapper, pb::KeyList& pb, KeyList& value) {
@@ -527,7 +575,7 @@ void map(Mapper& mapper, pb::Empty&, diagnosis::PodsListed& value) {
 }
 
 void map(Mapper& mapper, pb::Message& pb, Message& value) {
-    static_assert(std::variant_size_v<Message> == 13, "Map the new message");
+    static_assert(std::variant_size_v<Message> == 15, "Map the new message");
     MAP_ALTERNATIVE(heartbeat, Heartbeat);
     MAP_ALTERNATIVE(start_request, StartRequest);
     MAP_ALTERNATIVE(attach_request, AttachRequest);
@@ -541,6 +589,8 @@ void map(Mapper& mapper, pb::Message& pb, Message& value) {
     MAP_ALTERNATIVE(key_list, KeyList);
     MAP_ALTERNATIVE(history_restored, diagnosis::HistoryRestored);
     MAP_ALTERNATIVE(pods_listed, diagnosis::PodsListed);
+    MAP_ALTERNATIVE(capture_request, CaptureRequest);
+    MAP_ALTERNATIVE(packet_batch, capture::PacketBatch);
     mapper.require(false);
 }
 

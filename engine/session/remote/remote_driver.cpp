@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/base/format.h"
+#include "engine/capture/packet_queue.h"
 #include "engine/session/key_sources.h"
 #include "engine/session/sent_message.h"
 
@@ -33,6 +34,7 @@ RemoteDriver::RemoteDriver(net::Loop& loop, SessionConfig config, Sink sink)
       m_sink(std::move(sink)),
       m_request{std::move(config.settings)},
       m_askpassEnvironment(std::move(config.context.askpassEnvironment)),
+      m_packets(settings().attach() ? nullptr : std::move(config.context.packets)),
       m_recorder(makeRecorder(m_request.settings)),
       m_follower(m_request.settings.recording, settings().attach() != nullptr, m_recorder.get(),
                  readWallClock()),
@@ -128,6 +130,8 @@ void RemoteDriver::sendRequest() {
         }
         return m_launcher->send(attach);
     }
+    m_isCapturing = false;
+    updateCapture();
     m_request.sentAt = readWallClock();
     m_launcher->send(m_request);
     // These commands were submitted during the first attempt to connect.
@@ -151,6 +155,13 @@ base::Status RemoteDriver::handleMessage(const Message& message) {
         if (const auto keys = rereadKeyFile(m_request.settings.keyFile); keys && !keys->empty()) {
             m_launcher->send(KeyList{*keys});
         }
+        return {};
+    }
+    if (const auto* batch = std::get_if<capture::PacketBatch>(&message); batch && m_packets) {
+        for (const capture::Packet& packet : batch->packets) {
+            m_packets->add(packet);
+        }
+        m_packets->addDropped(batch->dropped);
         return {};
     }
     const auto* block = std::get_if<EntryBlock>(&message);
@@ -223,9 +234,17 @@ void RemoteDriver::watchResults() {
             handleClosed({base::phrase("No current results have arrived for {0}",
                                        base::formatDuration(kMaxResultLag))});
         } else {
+            updateCapture();
             watchResults();
         }
     });
+}
+
+void RemoteDriver::updateCapture() {
+    const bool isEnabled = m_packets && m_packets->isEnabled();
+    if (m_launcher && std::exchange(m_isCapturing, isEnabled) != isEnabled) {
+        m_launcher->send(CaptureRequest{isEnabled});
+    }
 }
 
 void RemoteDriver::handleState(StateReport report) {

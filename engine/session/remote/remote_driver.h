@@ -54,6 +54,8 @@ private:
     /// Ends the connection once `m_lag` exceeds kMaxResultLag. Heartbeats and parts of a message
     /// show only that the transport works.
     void watchResults();
+    /// Tells the engine if the consumer has started or paused the capture.
+    void updateCapture();
     void handleState(StateReport report);
     void handleClosed(const Launcher::Failure& failure);
     void end(const base::Phrase& reason);
@@ -69,6 +71,10 @@ private:
     const Sink m_sink;
     StartRequest m_request;
     const std::vector<std::string> m_askpassEnvironment;
+    /// Null if the session cannot capture.
+    const std::shared_ptr<capture::PacketQueue> m_packets;
+    /// The last CaptureRequest of this connection.
+    bool m_isCapturing = false;
     PendingCommands m_pending;
     /// Outlives the recorder that writes to it.
     AttachedHistory m_history;

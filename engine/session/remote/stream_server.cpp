@@ -49,7 +49,7 @@ std::optional<std::vector<base::Bytes>> unsealKeys(base::BytesView sealed,
 
 StreamServer::StreamServer(net::Loop& loop, platform::Descriptor input, platform::Descriptor output,
                            std::function<void(const base::Phrase&)> onFinished)
-    : m_loop(loop), m_onFinished(std::move(onFinished)), m_timer(loop) {
+    : m_loop(loop), m_onFinished(std::move(onFinished)), m_timer(loop), m_captureTimer(loop) {
     const auto onMessage = [this](Message message) {
         if (const base::Status status = handleMessage(std::move(message)); !status) {
             m_client->send(Refusal{status.error().phrase()});
@@ -65,6 +65,7 @@ void StreamServer::finish(const base::Phrase& error) {
         return;
     }
     // The client must not receive the end of this session, because it would then not reconnect.
+    m_captureTimer.cancel();
     m_sender.reset();
     m_service.reset();
     m_client.reset();
@@ -88,6 +89,8 @@ base::Status StreamServer::handleMessage(Message message) {
     }
     if (auto* request = std::get_if<CommandRequest>(&message); request && m_engine) {
         m_engine->execute(request->id, std::move(request->command));
+        // A client that ends after this command must have all packets.
+        sendPackets();
         return {};
     }
     if (auto* list = std::get_if<KeyList>(&message); list && m_engine) {
@@ -101,6 +104,12 @@ base::Status StreamServer::handleMessage(Message message) {
     }
     if (const auto* pods = std::get_if<diagnosis::PodsListed>(&message); pods && m_engine) {
         m_engine->setPods(*pods);
+        return {};
+    }
+    // The request can precede the start, so that the first packets are captured too.
+    if (const auto* request = std::get_if<CaptureRequest>(&message)) {
+        m_packets->setEnabled(request->isEnabled);
+        sendPackets();
         return {};
     }
     if (auto* start = std::get_if<StartRequest>(&message); start && !m_sender) {
@@ -135,6 +144,7 @@ base::Status StreamServer::startEngine(StartRequest request) {
     const auto feed = std::make_shared<EntryFeed>();
     m_sender.emplace(m_loop, feed, *m_client, /*includePayloads=*/true);
     auto config = checkSettings(std::move(settings), {.entrySink = feed,
+                                                      .packets = m_packets,
                                                       .history = std::move(request.history),
                                                       .pods = std::move(request.pods)});
     if (!config) {
@@ -174,6 +184,19 @@ void StreamServer::reportState() {
         report.sealedKeys = sealKeys(std::exchange(report.state.keys, {}), m_fileKeys.front());
     }
     m_client->send(report);
+}
+
+void StreamServer::sendPackets() {
+    m_captureTimer.cancel();
+    if (m_client && m_client->queuedBytes() < kMaxPendingCaptureBytes) {
+        if (capture::PacketBatch batch = m_packets->take();
+            !batch.packets.empty() || batch.dropped > 0) {
+            m_client->send(std::move(batch));
+        }
+    }
+    if (m_packets->isEnabled()) {
+        m_captureTimer.after(kBatchInterval, [this] { sendPackets(); });
+    }
 }
 
 base::Status StreamServer::relayToService(const AttachRequest& request) {

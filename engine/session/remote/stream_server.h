@@ -4,6 +4,7 @@
 #include <memory>
 #include <optional>
 
+#include "engine/capture/packet_queue.h"
 #include "engine/session/live/live_driver.h"
 #include "engine/session/remote/entry_feed.h"
 
@@ -30,11 +31,16 @@ private:
     base::Result<std::vector<base::Bytes>> rereadKeys(const std::string& file);
     /// Sends the engine's state if it has changed.
     void reportState();
+    /// Sends the captured packets, and repeats that while the capture is enabled.
+    void sendPackets();
     base::Status relayToService(const AttachRequest& request);
 
     net::Loop& m_loop;
     std::function<void(const base::Phrase&)> m_onFinished;
     net::TimerSet m_timer;
+    net::TimerSet m_captureTimer;
+    const std::shared_ptr<capture::PacketQueue> m_packets =
+        std::make_shared<capture::PacketQueue>();
     std::optional<Channel> m_client;
     std::unique_ptr<Channel> m_service;
     std::optional<EntrySender> m_sender;

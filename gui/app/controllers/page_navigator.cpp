@@ -53,6 +53,7 @@ void PageNavigator::addActions(WindowMenus& menus) {
     addPage(SideBar::Findings, tr("Find&ings"), "findings");
     addPage(SideBar::Events, tr("&Events"), "events");
     addPage(SideBar::Messages, tr("&Messages"), "messages");
+    addPage(SideBar::Packets, tr("Pac&kets"), "packets");
     const auto filterBar = [this] { return m_widgets.pages->currentPage().traits().filterBar; };
     menus.add(
         Section::Find, {"actionFind", tr("&Find"), "Ctrl+F", "search"},

@@ -1,11 +1,16 @@
 #pragma once
 
 #include <QString>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "engine/session/live_settings.h"
+
+namespace swimscope::capture {
+class PacketQueue;
+}
 
 namespace swimscope::gui {
 
@@ -35,6 +40,7 @@ struct ConnectionSettings : session::LiveSettings {
     bool encrypted = false;
     /// See session::SessionContext.
     std::vector<std::string> askpassEnvironment;
+    std::shared_ptr<capture::PacketQueue> packets;
     /// Derived from the profile when a session starts.
     bool isProduction = false;
     QString profileId;

@@ -54,6 +54,21 @@ public:
         const std::size_t index = lowerBound(number);
         return hasLineNumberAt(index, number) ? &m_lines[index].line : nullptr;
     }
+    /// Returns the nearest line after or before `row` that satisfies `predicate`, including the
+    /// lines that the filter hides. Returns null if there is none within `maxDistance` lines.
+    const Line* findNearest(int row, bool isForward, std::size_t maxDistance,
+                            const Predicate& predicate) const {
+        const std::size_t start = lowerBound(lineNumberAt(row));
+        const std::size_t count =
+            std::min(maxDistance, isForward ? m_lines.size() - start - 1 : start);
+        for (std::size_t distance = 1; distance <= count; ++distance) {
+            const Line& line = m_lines[isForward ? start + distance : start - distance].line;
+            if (predicate(line)) {
+                return &line;
+            }
+        }
+        return nullptr;
+    }
     /// Applies `update` to the line with this number, if it exists, and adjusts the total size.
     template <typename Update>
     void updateLine(std::uint64_t number, const Update& update) {

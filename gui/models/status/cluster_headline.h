@@ -35,6 +35,8 @@ public:
 
     /// Returns false before the first status update and in sessions that run no diagnosis.
     bool isAvailable() const { return m_status && !m_status->headline.text.empty(); }
+    /// Returns null before the first status update.
+    const diagnosis::ClusterStatusRef& status() const { return m_status; }
     /// Returns Incomplete if no headline is available.
     diagnosis::Health health() const;
     /// Returns the translated name of health(), such as "Warning".

@@ -20,6 +20,7 @@
 #include "gui/pages/nodes/nodes_page.h"
 #include "gui/pages/nodes/selection_summary.h"
 #include "gui/pages/overview/overview_page.h"
+#include "gui/pages/packets/packets_page.h"
 #include "gui/pages/row_menu.h"
 #include "gui/pages/state/state_page.h"
 #include "gui/widgets/widget_kit.h"
@@ -44,6 +45,7 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_findings = new FindingsPage(models.findings, m_stack);
     m_events = new EventsPage(models.events, m_stack);
     m_messages = new MessagesPage(models.messages, m_stack);
+    auto* packets = new PacketsPage(models.packets, m_stack);
     m_rowMenu = new RowMenu(this);
     m_rowMenu->attach(m_nodes->table(), *m_nodes);
     m_rowMenu->attach(m_memberViews->matrix(), *m_memberViews);
@@ -52,6 +54,7 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_rowMenu->attach(m_findings->list(), *m_findings);
     m_rowMenu->attach(m_events->table(), *m_events);
     m_rowMenu->attach(m_messages->table(), *m_messages);
+    m_rowMenu->attach(packets->table(), *packets);
     m_selectionSummary = new SelectionSummary(models.nodes, this);
     m_stack->addWidget(new OverviewPage(models.history, models.findings, m_stack));
     m_stack->addWidget(m_nodes);
@@ -61,6 +64,7 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_stack->addWidget(m_findings);
     m_stack->addWidget(m_events);
     m_stack->addWidget(m_messages);
+    m_stack->addWidget(packets);
     makeColumnLayout(this, {{m_stack, 1}, m_selectionSummary});
 }
 

@@ -20,6 +20,7 @@ class MessagesPage;
 class NodesPage;
 class NodeTableModel;
 class OverviewPage;
+class PacketLogModel;
 class Page;
 class RowMenu;
 class SelectionSummary;
@@ -35,6 +36,7 @@ struct PageModels {
     FindingsModel& findings;
     EventLogModel& events;
     MessageLogModel& messages;
+    PacketLogModel& packets;
     const SessionStatus& status;
     HistoryModel& history;
 };

@@ -138,12 +138,14 @@ SideBar::SideBar(QWidget* parent) : QFrame(parent) {
             << new SideBarItem(QStringLiteral("sideBarState"), QStringLiteral("state"), this)
             << new SideBarItem(QStringLiteral("sideBarFindings"), QStringLiteral("findings"), this)
             << new SideBarItem(QStringLiteral("sideBarEvents"), QStringLiteral("events"), this)
-            << new SideBarItem(QStringLiteral("sideBarMessages"), QStringLiteral("messages"), this);
-    makeColumnLayout(this,
-                     {m_clusterTitle, m_items[Overview], m_items[Nodes], m_items[MemberViews],
-                      m_items[Connectivity], m_items[State], m_items[Findings], Spacing{8},
-                      m_activityTitle, m_items[Events], m_items[Messages], Stretch{}},
-                     {.margins = {0, 8, 0, 8}, .spacing = 1});
+            << new SideBarItem(QStringLiteral("sideBarMessages"), QStringLiteral("messages"), this)
+            << new SideBarItem(QStringLiteral("sideBarPackets"), QStringLiteral("packets"), this);
+    makeColumnLayout(
+        this,
+        {m_clusterTitle, m_items[Overview], m_items[Nodes], m_items[MemberViews],
+         m_items[Connectivity], m_items[State], m_items[Findings], Spacing{8}, m_activityTitle,
+         m_items[Events], m_items[Messages], m_items[Packets], Stretch{}},
+        {.margins = {0, 8, 0, 8}, .spacing = 1});
     connect(&Zoom::instance(), &Zoom::changed, this, [this] { setCompact(m_compact); });
     for (int i = 0; i < m_items.size(); ++i) {
         connect(m_items[i], &QAbstractButton::clicked, this, [this, i] { Q_EMIT viewSelected(i); });
@@ -151,8 +153,9 @@ SideBar::SideBar(QWidget* parent) : QFrame(parent) {
     setView(Overview);
     setCompact(false);
     setAccessibleName(tr("Pages"));
-    const QStringList names{tr("Overview"), tr("Nodes"),    tr("Member views"), tr("Connectivity"),
-                            tr("State"),    tr("Findings"), tr("Events"),       tr("Messages")};
+    const QStringList names{tr("Overview"),     tr("Nodes"),    tr("Member views"),
+                            tr("Connectivity"), tr("State"),    tr("Findings"),
+                            tr("Events"),       tr("Messages"), tr("Packets")};
     for (int i = 0; i < m_items.size(); ++i) {
         m_items[i]->setText(names[i]);
         m_items[i]->setAccessibleName(names[i]);

@@ -51,6 +51,7 @@ public:
         Findings,
         Events,
         Messages,
+        Packets,
         ViewCount
     };
 

@@ -9,6 +9,7 @@
 #include "gui/models/history/history_model.h"
 #include "gui/models/logs/event_log_model.h"
 #include "gui/models/logs/message_log_model.h"
+#include "gui/models/logs/packet_log_model.h"
 #include "gui/models/member_views/member_views_model.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/models/status/findings_model.h"
@@ -36,10 +37,11 @@ class RowMenuTest : public QObject {
         FindingsModel findings;
         EventLogModel events;
         MessageLogModel messages;
+        PacketLogModel packets;
         SessionStatus status;
         HistoryModel history;
         SessionPages pages{
-            {nodes, memberViews, links, findings, events, messages, status, history}};
+            {nodes, memberViews, links, findings, events, messages, packets, status, history}};
     };
     std::unique_ptr<Window> m_window;
     EventBuilder m_builder;

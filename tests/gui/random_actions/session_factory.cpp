@@ -43,7 +43,9 @@ public:
         }
     }
 
-    base::Status start(session::LiveSettings settings) {
+    base::Status start(session::LiveSettings settings,
+                       std::shared_ptr<capture::PacketQueue> packets) {
+        m_host.packets = std::move(packets);
         settings.seeds = {m_cluster.addressOf(1).toString()};
         settings.source = {};
         // The loopback address of a demo session cannot reach the simulated nodes.
@@ -128,12 +130,14 @@ SessionFactory::Result SessionFactory::start(ConnectionSettings settings) {
     if (!live) {
         return base::Error{live.error()};
     }
-    return startSimulated(*std::move(live));
+    return startSimulated(*std::move(live), settings.packets);
 }
 
-SessionFactory::Result SessionFactory::startSimulated(session::LiveSettings settings) {
+SessionFactory::Result SessionFactory::startSimulated(
+    session::LiveSettings settings, std::shared_ptr<capture::PacketQueue> packets) {
     auto started = std::make_unique<SimulatedSession>(m_random.next(), settings, m_wallTime);
-    if (const base::Status status = started->start(std::move(settings)); !status) {
+    if (const base::Status status = started->start(std::move(settings), std::move(packets));
+        !status) {
         return base::Error{status.error()};
     }
     return std::unique_ptr<session::Session>(std::move(started));

@@ -21,7 +21,8 @@ public:
     explicit SessionFactory(std::uint64_t seed) : m_random(seed) {}
 
     Result start(ConnectionSettings settings);
-    Result startSimulated(session::LiveSettings settings);
+    Result startSimulated(session::LiveSettings settings,
+                          std::shared_ptr<capture::PacketQueue> packets = {});
 
 private:
     base::Random m_random;

@@ -1,9 +1,13 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QMenu>
+#include <QPushButton>
+#include <QTableView>
 #include <QToolButton>
+#include <QTreeWidget>
 
 #include "gui/pages/nodes/node_table_view.h"
+#include "gui/widgets/tables/filter_bar.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
@@ -107,6 +111,46 @@ private Q_SLOTS:
         bridge().send({.nodes = nodes, .payload = "last", .envelope = true});
         QTRY_COMPARE_WITH_TIMEOUT(listEchoSenders("last"), nodes, kTimeoutMs);
         QCOMPARE(listEchoSenders("hello"), nodes);
+    }
+
+    void followsABroadcastOnThePacketsPage() {
+        startDemo();
+        PacketLogModel& packets = bridge().packets();
+        QCOMPARE(packets.totalCount(), 0);
+        m_fixture->window->showView(SideBar::Packets);
+        auto& filter = m_fixture->find<FilterBar>("packetFilterBar");
+        filter.setText("type:user dir:out needle");
+        bridge().send({.payload = "needle", .delivery = swimscope::events::Delivery::Broadcast});
+        QTRY_VERIFY_WITH_TIMEOUT(packets.rowCount() > 1, kTimeoutMs);
+        m_fixture->find<QTableView>("packetTable").selectRow(0);
+        const auto& tree = m_fixture->find<QTreeWidget>("packetTree");
+        QVERIFY(!tree.findItems("needle", Qt::MatchContains | Qt::MatchRecursive).isEmpty());
+    }
+
+    void linksAPingToItsAckAndPausesTheCapture() {
+        startDemo();
+        PacketLogModel& packets = bridge().packets();
+        m_fixture->window->showView(SideBar::Packets);
+        m_fixture->find<FilterBar>("packetFilterBar").setText("type:ping dir:out");
+        const auto findAckedPing = [&packets] {
+            for (int row = 0; row < packets.rowCount(); ++row) {
+                if (packets.findCounterpart(row) != nullptr) {
+                    return row;
+                }
+            }
+            return -1;
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(findAckedPing() >= 0, kTimeoutMs);
+        m_fixture->find<QPushButton>("packetPause").click();
+        QCOMPARE(packets.capture(), PacketLogModel::Capture::Paused);
+        auto& table = m_fixture->find<QTableView>("packetTable");
+        table.selectRow(findAckedPing());
+        const auto summary = [&] {
+            return table.currentIndex().siblingAtColumn(PacketLogModel::Summary).data().toString();
+        };
+        const QString sequenceNumber = summary().section(' ', 1, 1);
+        m_fixture->find<QPushButton>("packetCounterpart").click();
+        QCOMPARE(summary().section(' ', 0, 1), "ack " + sequenceNumber);
     }
 
     void continuesAcrossAModeSwitch() {

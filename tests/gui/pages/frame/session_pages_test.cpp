@@ -4,6 +4,7 @@
 #include "gui/models/history/history_model.h"
 #include "gui/models/logs/event_log_model.h"
 #include "gui/models/logs/message_log_model.h"
+#include "gui/models/logs/packet_log_model.h"
 #include "gui/models/member_views/member_views_model.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/models/status/findings_model.h"
@@ -31,13 +32,14 @@ class SessionPagesTest : public QObject {
     FindingsModel m_findings;
     EventLogModel m_events;
     MessageLogModel m_messages;
+    PacketLogModel m_packets;
     SessionStatus m_status;
     HistoryModel m_history;
 
 private Q_SLOTS:
     void showsSelectedPage() {
         SessionPages pages({m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages,
-                            m_status, m_history});
+                            m_packets, m_status, m_history});
         pages.show();
         QVERIFY(pages.overview().isVisible());
         pages.setCurrentIndex(SideBar::Nodes);
@@ -58,7 +60,7 @@ private Q_SLOTS:
 
     void hasAccessibleNames() {
         SessionPages pages({m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages,
-                            m_status, m_history});
+                            m_packets, m_status, m_history});
         QCOMPARE(findUnnamedWidgets(pages).join('\n'), QString());
     }
 };

@@ -1,0 +1,1 @@
+swimscope_add_layer(capture LINKS swimscope_events)

@@ -1,0 +1,25 @@
+#pragma once
+
+#include <vector>
+
+#include "engine/capture/packet.h"
+#include "engine/wire/security.h"
+
+/// Splits traffic into its layers and messages with the decoders of the wire layer. This step needs
+/// the gossip keys, so it runs in the engine that captures the traffic.
+///
+/// A part is withheld, together with every part that encloses it, if it is
+///  - a Serf message that carries keys (apps::containsKeys()),
+///  - a message that contains one of the keys in `security`, as bytes or in Base64, or
+///  - rejected after its decryption, because its contents are then unknown.
+namespace swimscope::capture {
+
+/// Which side has sent the bytes of a TCP connection.
+enum class StreamSide : std::uint8_t { Dialer, Acceptor };
+
+/// Plaintext is decoded unless `security` has keys and verifies incoming traffic.
+std::vector<Part> dissectDatagram(base::BytesView bytes, const wire::Security& security);
+std::vector<Part> dissectStream(base::BytesView bytes, StreamSide sender,
+                                const wire::Security& security);
+
+}  // namespace swimscope::capture

@@ -1,0 +1,25 @@
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+
+#include "engine/base/time.h"
+
+/// Limits that keep a capture from slowing the engine or exhausting its memory.
+namespace swimscope::capture {
+
+/// Maximum number of bytes that are kept of one part, and of all parts of a packet.
+inline constexpr std::size_t kMaxPartBytes = 65'536;
+inline constexpr std::size_t kMaxPacketBytes = 4 * kMaxPartBytes;
+/// Maximum memory of the packets that wait for the consumer.
+inline constexpr std::size_t kMaxQueuedBytes = 2u << 20;
+/// At most this many packets are dissected in each window, which makes 2,000 per second.
+inline constexpr std::size_t kMaxPacketsPerWindow = 400;
+inline constexpr base::Duration kRateWindow = std::chrono::milliseconds(200);
+/// Maximum number of TCP connections that are followed, and of their received and sent bytes.
+inline constexpr std::size_t kMaxStreams = 512;
+inline constexpr std::size_t kMaxStreamBytes = 32u << 20;
+/// Maximum number of push/pull entries and of payload values that a description lists.
+inline constexpr std::size_t kMaxListedItems = 1000;
+
+}  // namespace swimscope::capture

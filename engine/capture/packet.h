@@ -1,0 +1,67 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <vector>
+
+#include "engine/base/address.h"
+#include "engine/base/bytes.h"
+#include "engine/base/phrase.h"
+#include "engine/base/time.h"
+
+/// The capture of a session's own gossip traffic. Packets are not session events, so they cannot
+/// reach a recording or an attached session.
+namespace swimscope::capture {
+
+/// One layer or message of a packet.
+struct Part {
+    enum class Kind : std::uint8_t {
+        Packet,
+        Label,
+        Encryption,
+        Checksum,
+        Compression,
+        Compound,
+        /// A memberlist message, starting with its type byte.
+        Message,
+    };
+    Kind kind = Kind::Packet;
+    /// Number of enclosing parts.
+    std::uint8_t depth = 0;
+    /// Encoded size in bytes, including the contents.
+    std::uint64_t size = 0;
+    /// The start of the encoded part, at most kMaxPartBytes. Empty if `isWithheld`.
+    base::Bytes bytes{};
+    /// True if the part contains gossip keys or may do so.
+    bool isWithheld = false;
+    /// Why the part was rejected, or empty.
+    base::Phrase error{};
+
+    bool operator==(const Part&) const = default;
+};
+
+/// A UDP packet, or all that one side of a TCP connection has sent.
+struct Packet {
+    /// Position among all packets of the capture, from 1. Dropped packets leave gaps.
+    std::uint64_t number = 0;
+    base::WallTime time{};
+    bool isOutgoing = false;
+    bool isTcp = false;
+    base::Endpoint peer{};
+    /// In depth-first order, starting with the whole packet.
+    std::vector<Part> parts{};
+
+    std::uint64_t size() const { return parts.empty() ? 0 : parts.front().size; }
+    /// Returns an estimate in bytes.
+    std::size_t memoryUsage() const;
+    bool operator==(const Packet&) const = default;
+};
+
+/// The packets that were captured since the previous batch.
+struct PacketBatch {
+    std::vector<Packet> packets{};
+    /// Number of packets that were dropped since the previous batch.
+    std::uint64_t dropped = 0;
+};
+
+}  // namespace swimscope::capture

@@ -1,0 +1,410 @@
+#include "engine/capture/packet_description.h"
+
+#include <algorithm>
+
+#include "engine/apps/tags.h"
+#include "engine/base/format.h"
+#include "engine/capture/limits.h"
+#include "engine/events/payload_decoder.h"
+#include "engine/wire/message_codec.h"
+#include "engine/wire/msgpack_scanner.h"
+#include "engine/wire/push_pull_reader.h"
+
+namespace swimscope::capture {
+
+namespace {
+
+using base::phrase;
+using base::Phrase;
+using base::verbatim;
+using Kind = Part::Kind;
+using Type = wire::MessageType;
+
+constexpr std::size_t kMaxSummarizedMessages = 8;
+constexpr std::size_t kMaxValueChars = 200;
+/// Deeper parts come only from a faulty remote engine.
+constexpr std::size_t kMaxTreeDepth = 32;
+constexpr std::string_view kRejected = "rejected";
+
+constexpr std::pair<Type, std::string_view> kTypeNames[] = {
+    {Type::Ping, "ping"},       {Type::IndirectPing, "ping-req"},
+    {Type::Ack, "ack"},         {Type::Nack, "nack"},
+    {Type::Suspect, "suspect"}, {Type::Alive, "alive"},
+    {Type::Dead, "dead"},       {Type::User, "user"},
+    {Type::Err, "error"},       {Type::PushPull, "push/pull"},
+};
+
+std::string_view nameType(Type type) {
+    const auto* found =
+        std::ranges::find(kTypeNames, type, [](const auto& entry) { return entry.first; });
+    return found == std::end(kTypeNames) ? kRejected : found->second;
+}
+
+/// Only user messages and application state can contain keys, and the former are far more common.
+Type readType(const Part& part) {
+    return part.bytes.empty() ? Type::User : static_cast<Type>(part.bytes.front());
+}
+
+base::BytesView readBody(const Part& part) {
+    return base::BytesView(part.bytes).subspan(part.bytes.empty() ? 0 : 1);
+}
+
+/// On a stream, a header with the length precedes the payload.
+base::BytesView readUserPayload(const Part& part, bool isTcp) {
+    const base::BytesView body = readBody(part);
+    wire::MsgpackScanner header;
+    const bool hasHeader = isTcp && header.advance(body) == wire::MsgpackScanner::State::Done;
+    return body.subspan(hasHeader ? header.length() : 0);
+}
+
+std::uint64_t measureUserPayload(const Part& part, bool isTcp) {
+    const std::uint64_t header =
+        std::max<std::size_t>(part.bytes.size() - readUserPayload(part, isTcp).size(), 1);
+    return part.size - std::min(part.size, header);
+}
+
+Phrase nameLayer(Kind kind) {
+    switch (kind) {
+        case Kind::Packet:
+            return phrase("Packet");
+        case Kind::Label:
+            return phrase("Label");
+        case Kind::Encryption:
+            return phrase("Encryption");
+        case Kind::Checksum:
+            return phrase("Checksum");
+        case Kind::Compression:
+            return phrase("Compression");
+        case Kind::Compound:
+            return phrase("Compound");
+        case Kind::Message:
+            break;
+    }
+    return phrase("Message");
+}
+
+std::string formatAddress(base::BytesView ip, std::uint16_t port) {
+    const auto address = base::IpAddress::fromBytes(ip);
+    return address ? base::Endpoint{*address, port}.toString() : base::toHex(ip);
+}
+
+/// Reads one message for the summary and, if a field is given, for the tree.
+class MessageReader {
+public:
+    MessageReader(const Part& part, bool isTcp, Field* field = nullptr,
+                  std::string_view productId = {})
+        : m_field(field), m_productId(productId) {
+        const base::BytesView body = readBody(part);
+        switch (readType(part)) {
+            case Type::Ping:
+                read(wire::decodePing(body, m_scratch));
+                break;
+            case Type::IndirectPing:
+                read(wire::decodeIndirectPing(body, m_scratch));
+                break;
+            case Type::Ack:
+                read(wire::decodeAck(body, m_scratch));
+                break;
+            case Type::Nack:
+                read(wire::decodeNack(body, m_scratch));
+                break;
+            case Type::Suspect:
+                read(wire::decodeSuspect(body, m_scratch));
+                break;
+            case Type::Alive:
+                read(wire::decodeAlive(body, m_scratch));
+                break;
+            case Type::Dead:
+                read(wire::decodeDead(body, m_scratch));
+                break;
+            case Type::Err:
+                read(wire::decodeErr(body, m_scratch));
+                break;
+            case Type::PushPull:
+                readPushPull(body);
+                break;
+            case Type::User:
+                readUser(part, isTcp);
+                break;
+            default:
+                break;
+        }
+    }
+
+    /// The text after the type in a summary.
+    Phrase detail;
+    std::string node;
+    std::optional<std::uint32_t> seqNo;
+
+private:
+    template <typename Message>
+    void read(const base::Result<Message>& message) {
+        if (message) {
+            read(*message);
+        }
+    }
+    void read(const wire::Ping& ping) {
+        setSeqNo(ping.seqNo);
+        setNode(ping.node);
+        addSource(ping);
+    }
+    void read(const wire::IndirectPing& ping) {
+        setSeqNo(ping.seqNo);
+        setNode(ping.node);
+        detail = verbatim(std::to_string(ping.seqNo) + " " + node);
+        add("Target", formatAddress(ping.target, ping.port));
+        add("Nack", ping.nack ? "true" : "false");
+        addSource(ping);
+    }
+    void read(const wire::Ack& ack) {
+        setSeqNo(ack.seqNo);
+        addPayload("Payload", ack.payload.value_or(base::BytesView()));
+    }
+    void read(const wire::Nack& nack) { setSeqNo(nack.seqNo); }
+    void read(const wire::Suspect& suspect) {
+        setSubject(suspect.node, suspect.incarnation);
+        add("From", suspect.from);
+    }
+    void read(const wire::Dead& dead) {
+        setSubject(dead.node, dead.incarnation);
+        add("From", dead.from);
+        if (dead.from == dead.node) {
+            detail = phrase("{0} (leave)", detail);
+        }
+    }
+    void read(const wire::Alive& alive) {
+        setSubject(alive.node, alive.incarnation);
+        addIdentity(alive);
+    }
+    void read(const wire::Err& error) {
+        detail = verbatim(base::truncateText(error.error, kMaxValueChars));
+        add("Error", error.error);
+    }
+    void readUser(const Part& part, bool isTcp);
+    void readPushPull(base::BytesView body);
+
+    void setSeqNo(std::uint32_t number) {
+        seqNo = number;
+        detail = verbatim(std::to_string(number));
+        add("SeqNo", std::to_string(number));
+    }
+    void setNode(std::string_view name) {
+        node = base::truncateText(name, kMaxValueChars);
+        add("Node", name);
+    }
+    void setSubject(std::string_view name, std::uint32_t incarnation) {
+        setNode(name);
+        detail = verbatim(node);
+        add("Incarnation", std::to_string(incarnation));
+    }
+    void addSource(const auto& ping) {
+        add("SourceNode", ping.sourceNode);
+        if (!ping.sourceAddr.empty()) {
+            add("SourceAddr", formatAddress(ping.sourceAddr, ping.sourcePort));
+        }
+    }
+    void addIdentity(const auto& entry) {
+        add("Addr", formatAddress(entry.addr, entry.port));
+        std::string versions;
+        for (const std::uint8_t version :
+             entry.vsn.first(std::min<std::size_t>(entry.vsn.size(), 6))) {
+            versions += (versions.empty() ? "" : " ") + std::to_string(version);
+        }
+        add("Vsn", versions);
+        addPayload("Meta", entry.meta);
+    }
+    /// Omits a field without a value.
+    void add(const char* name, std::string_view value) {
+        if (m_field && !value.empty()) {
+            m_field->children.push_back(
+                {verbatim(name), verbatim(base::truncateText(value, kMaxValueChars))});
+        }
+    }
+    void addPayload(const char* name, base::BytesView bytes, std::string_view productId = {});
+    void addValues(const json::Value& container, Field& parent, std::size_t depth);
+
+    Field* m_field;
+    const std::string_view m_productId;
+    wire::Scratch m_scratch;
+    std::size_t m_valueCount = 0;
+};
+
+void MessageReader::readUser(const Part& part, bool isTcp) {
+    if (part.isWithheld) {
+        detail = phrase("(gossip keys, withheld)");
+        return;
+    }
+    const std::uint64_t size = measureUserPayload(part, isTcp);
+    detail = phrase("({0})", base::formatSize(size));
+    const base::BytesView payload = readUserPayload(part, isTcp);
+    addPayload("Payload", payload, m_productId);
+    if (m_field && !payload.empty()) {
+        m_field->children.back().size = size;
+    }
+}
+
+void MessageReader::readPushPull(base::BytesView body) {
+    wire::PushPullReader reader(body);
+    if (!reader.hasHeader()) {
+        return;
+    }
+    const wire::PushPullHeader& header = reader.header();
+    const Phrase count = base::counted(reader.unreadNodeCount(), "{0} node", "{0} nodes");
+    detail = header.join ? phrase("(join, {0})", count) : phrase("({0})", count);
+    add("Nodes", std::to_string(header.nodes));
+    add("UserStateLen", std::to_string(header.userStateLen));
+    add("Join", header.join ? "true" : "false");
+    Field* const message = m_field;
+    for (std::size_t i = 0; message && i < kMaxListedItems; ++i) {
+        const std::optional<wire::PushNodeState> entry = reader.next();
+        if (!entry) {
+            break;
+        }
+        m_field = &message->children.emplace_back(
+            Field{verbatim(base::truncateText(entry->name, kMaxValueChars)),
+                  verbatim(wire::stateName(wire::parseNodeState(entry->state)))});
+        add("Incarnation", std::to_string(entry->incarnation));
+        addIdentity(*entry);
+    }
+    m_field = message;
+    if (message && reader.unreadNodeCount() > 0) {
+        message->children.push_back({phrase("{0} more", reader.unreadNodeCount())});
+    }
+    addPayload("UserState", reader.userState());
+}
+
+void MessageReader::addPayload(const char* name, base::BytesView bytes,
+                               std::string_view productId) {
+    if (!m_field || bytes.empty()) {
+        return;
+    }
+    const apps::DecodedPayload payload = events::decodeMessage(bytes, productId);
+    Field& field = m_field->children.emplace_back(
+        Field{verbatim(name),
+              payload.isStructured() ? payload.describeFormat()
+                                     : apps::previewPayload(bytes, kMaxValueChars),
+              base::toBytes(bytes), bytes.size()});
+    if (apps::isTagMap(bytes) && payload.isStructured()) {
+        field.value = phrase("Serf tags");
+    }
+    addValues(payload.value, field, 0);
+}
+
+void MessageReader::addValues(const json::Value& container, Field& parent, std::size_t depth) {
+    for (std::size_t i = 0; i < container.children.size(); ++i) {
+        if (++m_valueCount > kMaxListedItems * 8 || depth > kMaxTreeDepth) {
+            parent.children.push_back({phrase("{0} more", container.children.size() - i)});
+            return;
+        }
+        const json::Value& value = container.children[i];
+        Field& field = parent.children.emplace_back(Field{verbatim(
+            container.type == json::Type::Object ? base::truncateText(value.key, kMaxValueChars)
+                                                 : std::to_string(i))});
+        if (value.children.empty()) {
+            field.value = verbatim(base::truncateText(json::write(value), kMaxValueChars));
+        }
+        addValues(value, field, depth + 1);
+    }
+}
+
+bool isValidMessage(const Part& part) {
+    return part.kind == Kind::Message && part.error.empty();
+}
+
+Phrase describeLayer(const Part& part) {
+    constexpr std::size_t kLabelHeader = 2;
+    if (part.kind == Kind::Label && part.bytes.size() > kLabelHeader) {
+        return verbatim(std::string(base::asText(part.bytes).substr(kLabelHeader)));
+    }
+    const Phrase size = base::formatSize(part.size);
+    if (part.kind == Kind::Encryption) {
+        return phrase("AES-GCM, {0}", size);
+    }
+    return part.kind == Kind::Checksum ? phrase("CRC-32, correct") : size;
+}
+
+Field describePart(const Part& part, bool isTcp, std::string_view productId) {
+    Field field{nameLayer(part.kind), part.error,         part.bytes, part.size,
+                part.isWithheld,      !part.error.empty()};
+    if (isValidMessage(part)) {
+        field.name = verbatim(std::string(nameType(readType(part))));
+        field.value = MessageReader(part, isTcp, &field, productId).detail;
+    } else if (!field.isError) {
+        field.value = describeLayer(part);
+    }
+    return field;
+}
+
+}  // namespace
+
+std::vector<std::string_view> listMessageTypes() {
+    std::vector<std::string_view> names{kRejected};
+    for (const auto& entry : kTypeNames) {
+        names.push_back(entry.second);
+    }
+    return names;
+}
+
+PacketSummary summarize(const Packet& packet) {
+    PacketSummary summary;
+    std::size_t count = 0;
+    const auto append = [&](std::string_view type, const Phrase& text) {
+        if (std::ranges::count(summary.types, type) == 0) {
+            summary.types.push_back(type);
+        }
+        if (++count <= kMaxSummarizedMessages) {
+            summary.text = count == 1 ? text : phrase("{0} + {1}", summary.text, text);
+        }
+    };
+    for (const Part& part : packet.parts) {
+        if (!part.error.empty()) {
+            summary.isRejected = true;
+            append(kRejected, phrase("rejected ({0}: {1})", nameLayer(part.kind), part.error));
+        } else if (part.kind == Kind::Message) {
+            const Type type = readType(part);
+            const MessageReader message(part, packet.isTcp);
+            append(nameType(type), phrase("{0} {1}", nameType(type), message.detail));
+            if (!message.node.empty()) {
+                summary.nodes.push_back(message.node);
+            }
+            if (message.seqNo && !summary.probe) {
+                const bool isPing = type == Type::Ping || type == Type::IndirectPing;
+                summary.probe = {*message.seqNo, isPing == packet.isOutgoing, packet.peer.ip};
+            }
+        }
+    }
+    if (count > kMaxSummarizedMessages) {
+        summary.text =
+            phrase("{0} + {1}", summary.text, phrase("{0} more", count - kMaxSummarizedMessages));
+    }
+    return summary;
+}
+
+std::vector<base::BytesView> listUserPayloads(const Packet& packet) {
+    std::vector<base::BytesView> payloads;
+    for (const Part& part : packet.parts) {
+        if (isValidMessage(part) && !part.bytes.empty() && readType(part) == Type::User) {
+            payloads.push_back(readUserPayload(part, packet.isTcp));
+        }
+    }
+    return payloads;
+}
+
+Field describe(const Packet& packet, std::string_view productId) {
+    Field root{nameLayer(Kind::Packet)};
+    std::vector<Field*> open;
+    for (const Part& part : packet.parts) {
+        Field field = describePart(part, packet.isTcp, productId);
+        if (open.empty()) {
+            root = std::move(field);
+            open.push_back(&root);
+            continue;
+        }
+        open.resize(std::clamp<std::size_t>(part.depth, 1, std::min(open.size(), kMaxTreeDepth)));
+        open.push_back(&open.back()->children.emplace_back(std::move(field)));
+    }
+    root.name = verbatim(packet.isTcp ? "TCP" : "UDP");
+    return root;
+}
+
+}  // namespace swimscope::capture

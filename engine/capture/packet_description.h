@@ -1,0 +1,58 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "engine/capture/packet.h"
+
+/// The text of a packet for the GUI and the CLI. Messages and their fields have memberlist's names.
+/// The functions accept the packets of an untrusted remote engine, and are thread-safe.
+namespace swimscope::capture {
+
+/// Identifies one exchange of a ping or an indirect ping and its ack or nack.
+struct ProbeId {
+    std::uint32_t seqNo = 0;
+    /// True if Swimscope has sent the ping.
+    bool isOwnPing = false;
+    /// The peer's port is omitted, because an ack can go to another port than the ping came from.
+    base::IpAddress peer{};
+
+    bool operator==(const ProbeId&) const = default;
+};
+
+struct PacketSummary {
+    /// Such as "ping 812 + suspect db-1 + user (24 B)".
+    base::Phrase text;
+    /// The distinct types of the messages, each one of listMessageTypes().
+    std::vector<std::string_view> types;
+    /// The names of the nodes in those messages, except in a push/pull.
+    std::vector<std::string> nodes;
+    /// Set if the packet has a ping, an indirect ping, an ack or a nack.
+    std::optional<ProbeId> probe;
+    bool isRejected = false;
+};
+PacketSummary summarize(const Packet& packet);
+/// Returns "ping", "ack" and so on, and "rejected".
+std::vector<std::string_view> listMessageTypes();
+
+/// Returns the payloads of the user messages that are not withheld. They point into `packet`.
+std::vector<base::BytesView> listUserPayloads(const Packet& packet);
+
+/// An item in the tree of a packet.
+struct Field {
+    base::Phrase name;
+    base::Phrase value{};
+    /// Set for a part and for a payload. Any other field lies within the bytes of its parent.
+    std::optional<base::Bytes> bytes{};
+    /// The full size in bytes, which can exceed that of `bytes`.
+    std::uint64_t size = 0;
+    bool isWithheld = false;
+    bool isError = false;
+    std::vector<Field> children{};
+};
+/// Returns the layers, messages and fields. `productId` selects the schema of user messages.
+Field describe(const Packet& packet, std::string_view productId = {});
+
+}  // namespace swimscope::capture

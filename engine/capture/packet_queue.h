@@ -1,0 +1,36 @@
+#pragma once
+
+#include <atomic>
+#include <mutex>
+
+#include "engine/capture/packet.h"
+
+namespace swimscope::capture {
+
+/// Carries packets from the engine thread to a consumer, which also switches the capture on and
+/// off. It drops and counts the packets above the limits in limits.h. Thread-safe.
+class PacketQueue {
+public:
+    void setEnabled(bool isEnabled) { m_isEnabled.store(isEnabled, std::memory_order_relaxed); }
+    bool isEnabled() const { return m_isEnabled.load(std::memory_order_relaxed); }
+
+    /// Returns true if there is room for a packet at `now`. Otherwise counts it as dropped, so that
+    /// the caller need not dissect it.
+    bool admit(base::Instant now);
+    /// Numbers and appends a packet, or drops it if the queue is full.
+    void add(Packet packet);
+    void addDropped(std::uint64_t count);
+    PacketBatch take();
+
+private:
+    std::atomic<bool> m_isEnabled = false;
+    std::mutex m_mutex;
+    PacketBatch m_batch;
+    std::size_t m_bytes = 0;
+    /// Number of all packets, including the dropped ones.
+    std::uint64_t m_count = 0;
+    base::Instant m_windowEnd{};
+    std::size_t m_windowCount = 0;
+};
+
+}  // namespace swimscope::capture

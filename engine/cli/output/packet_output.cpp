@@ -1,0 +1,66 @@
+#include "engine/cli/output/packet_output.h"
+
+#include "engine/base/format.h"
+#include "engine/capture/packet_description.h"
+#include "engine/cli/output/json_line.h"
+
+namespace swimscope::cli {
+
+namespace {
+
+JsonLine fieldJson(const capture::Field& field) {
+    JsonLine json;
+    json.add("name", field.name.english()).add("value", field.value.english());
+    if (field.isError) {
+        json.add("rejected", true);
+    }
+    if (field.isWithheld) {
+        json.add("bytes", field.size).add("withheld", true);
+    } else if (field.bytes) {
+        json.add("bytes", field.size).add("hex", base::toHex(*field.bytes));
+    }
+    std::vector<JsonLine> children;
+    for (const capture::Field& child : field.children) {
+        children.push_back(fieldJson(child));
+    }
+    return children.empty() ? json : json.addObjects("children", children);
+}
+
+std::string packetJson(const capture::Packet& packet, std::string_view productId) {
+    return beginLine("packet", packet.time)
+        .add("number", packet.number)
+        .add("direction", packet.isOutgoing ? "out" : "in")
+        .add("peer", packet.peer.toString())
+        .add("transport", packet.isTcp ? "tcp" : "udp")
+        .add("bytes", packet.size())
+        .add("text", capture::summarize(packet).text.english())
+        .addObject("tree", fieldJson(capture::describe(packet, productId)))
+        .finish();
+}
+
+std::string packetText(const capture::Packet& packet) {
+    return base::formatTime(packet.time, base::TimeStyle::Millisecond) + " packet     " +
+           (packet.isTcp ? "TCP" : "UDP") + (packet.isOutgoing ? " to   " : " from ") +
+           packet.peer.toString() + " " + base::formatSize(packet.size()).english() + ": " +
+           base::printable(capture::summarize(packet).text.english()) + "\n";
+}
+
+}  // namespace
+
+std::string formatPackets(const capture::PacketBatch& batch, bool isJson,
+                          std::string_view productId, base::WallTime now) {
+    std::string text;
+    for (const capture::Packet& packet : batch.packets) {
+        text += isJson ? packetJson(packet, productId) : packetText(packet);
+    }
+    if (batch.dropped == 0) {
+        return text;
+    }
+    if (isJson) {
+        return text + beginLine("packetsDropped", now).add("count", batch.dropped).finish();
+    }
+    return text + base::formatTime(now, base::TimeStyle::Millisecond) + " packet     " +
+           std::to_string(batch.dropped) + " not captured, because they arrived too fast\n";
+}
+
+}  // namespace swimscope::cli

@@ -1,0 +1,303 @@
+#include "gui/models/logs/packet_log_model.h"
+
+#include <algorithm>
+#include <numeric>
+#include <utility>
+
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+/// The filter fields that are no column.
+enum PacketField { TypeField = PacketLogModel::ColumnCount, MentionedNodeField, SeqNoField };
+
+constexpr int kSearchedPayloadChars = 2000;
+/// An ack follows its ping within the probe interval, so it is not searched further away.
+constexpr std::size_t kMaxCounterpartDistance = 10'000;
+
+QString directionName(const capture::Packet& packet) {
+    return packet.isOutgoing ? QStringLiteral("out") : QStringLiteral("in");
+}
+
+QString transportName(const capture::Packet& packet) {
+    return packet.isTcp ? QStringLiteral("TCP") : QStringLiteral("UDP");
+}
+
+QString peerAddress(const capture::Packet& packet) {
+    return QString::fromStdString(packet.peer.toString());
+}
+
+QStringList toStringList(const std::vector<std::string_view>& names) {
+    QStringList list;
+    for (const std::string_view name : names) {
+        list << QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size()));
+    }
+    return list;
+}
+
+QString formatPacketCell(const LoggedPacket& logged, int column) {
+    const capture::Packet& packet = logged.packet;
+    switch (column) {
+        case PacketLogModel::Time:
+            return TextFormat::timeOfDay(base::toUnixMilliseconds(packet.time),
+                                         /*withMilliseconds=*/true);
+        case PacketLogModel::Direction:
+            return packet.isOutgoing ? PacketLogModel::tr("Sent") : PacketLogModel::tr("Received");
+        case PacketLogModel::Peer:
+            return logged.peerName.isEmpty() ? peerAddress(packet) : logged.peerName;
+        case PacketLogModel::Transport:
+            return transportName(packet);
+        case PacketLogModel::Bytes:
+            return TextFormat::number(static_cast<qint64>(packet.size()));
+        default:
+            return translatePhrase(logged.summary.text);
+    }
+}
+
+QString makePacketTerm(const LoggedPacket& logged, int column) {
+    const auto term = [](const char* field, const QString& value) {
+        return makeFilterTerm(QLatin1String(field), QStringLiteral(":"), value);
+    };
+    switch (column) {
+        case PacketLogModel::Direction:
+            return term("dir", directionName(logged.packet));
+        case PacketLogModel::Peer:
+            return term("peer", formatPacketCell(logged, column));
+        case PacketLogModel::Transport:
+            return term("transport", transportName(logged.packet).toLower());
+        case PacketLogModel::Summary:
+            return logged.summary.types.empty()
+                       ? QString()
+                       : term("type", toStringList(logged.summary.types).last());
+        default:
+            return {};
+    }
+}
+
+bool matchesFreeText(const LoggedPacket& logged, const FilterTerm& term) {
+    return term.matchesAny({logged.peerName, peerAddress(logged.packet),
+                            translatePhrase(logged.summary.text)}) ||
+           std::ranges::any_of(
+               capture::listUserPayloads(logged.packet), [&term](base::BytesView payload) {
+                   return term.matchesText(TextFormat::preview(payload, kSearchedPayloadChars));
+               });
+}
+
+bool matchesPacket(const LoggedPacket& logged, const FilterTerm& term) {
+    const capture::Packet& packet = logged.packet;
+    switch (term.field) {
+        case PacketLogModel::Direction:
+            return term.matchesText(directionName(packet));
+        case PacketLogModel::Peer:
+            return term.matchesAny({logged.peerName, peerAddress(packet),
+                                    QString::fromStdString(packet.peer.ip.toString())});
+        case PacketLogModel::Transport:
+            return term.matchesText(transportName(packet));
+        case PacketLogModel::Bytes:
+            return term.matchesNumber(static_cast<double>(packet.size()));
+        case TypeField:
+            return term.matchesAny(toStringList(logged.summary.types));
+        case MentionedNodeField:
+            return term.matchesAny(TextFormat::nodeNames(logged.summary.nodes));
+        case SeqNoField:
+            return logged.summary.probe && term.matchesNumber(logged.summary.probe->seqNo);
+        default:
+            return matchesFreeText(logged, term);
+    }
+}
+
+}  // namespace
+
+std::size_t LoggedPacket::memoryUsage() const {
+    constexpr std::size_t kSummaryBytesPerPart = 256;
+    return sizeof(LoggedPacket) + packet.memoryUsage() + packet.parts.size() * kSummaryBytesPerPart;
+}
+
+PacketLogModel::PacketLogModel(QObject* parent)
+    : KeyedModel(parent),
+      m_log(kMaxRows, kMaxBytes,
+            {[this](int first, int last) { beginInsertRows({}, first, last); },
+             [this] { endInsertRows(); },
+             [this](int first, int last) { beginRemoveRows({}, first, last); },
+             [this] { endRemoveRows(); }}) {}
+
+int PacketLogModel::rowCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : m_log.rowCount();
+}
+
+int PacketLogModel::columnCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : ColumnCount;
+}
+
+QVariant PacketLogModel::data(const QModelIndex& index, int role) const {
+    if (!checkIndex(index, CheckIndexOption::IndexIsValid)) {
+        return {};
+    }
+    const LoggedPacket& logged = m_log.at(index.row());
+    switch (role) {
+        case Qt::DisplayRole:
+            return formatPacketCell(logged, index.column());
+        case Qt::ToolTipRole:
+            return TextFormat::toolTip(index.column() == Peer
+                                           ? peerAddress(logged.packet)
+                                           : formatPacketCell(logged, index.column()));
+        case RejectedRole:
+            return logged.summary.isRejected;
+        case FilterRole:
+            return makePacketTerm(logged, index.column());
+        default:
+            return {};
+    }
+}
+
+QVariant PacketLogModel::headerData(int section, Qt::Orientation orientation, int role) const {
+    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
+        return {};
+    }
+    return QStringList{tr("Time"),      tr("Direction"), tr("Peer"),
+                       tr("Transport"), tr("Bytes"),     tr("Summary")}
+        .value(section);
+}
+
+capture::Field PacketLogModel::describe(int row) const {
+    return capture::describe(packet(row).packet, m_status ? m_status->productId : "");
+}
+
+const LoggedPacket* PacketLogModel::findCounterpart(int row) const {
+    const LoggedPacket& logged = packet(row);
+    if (!logged.summary.probe) {
+        return nullptr;
+    }
+    const bool isPing = logged.summary.probe->isOwnPing == logged.packet.isOutgoing;
+    return m_log.findNearest(row, /*isForward=*/isPing, kMaxCounterpartDistance,
+                             [&](const LoggedPacket& other) {
+                                 return other.summary.probe == logged.summary.probe &&
+                                        other.packet.isTcp == logged.packet.isTcp &&
+                                        other.packet.isOutgoing != logged.packet.isOutgoing;
+                             });
+}
+
+int PacketLogModel::findRow(std::uint64_t number) const {
+    int low = 0;
+    for (int high = rowCount(); low < high;) {
+        const int middle = std::midpoint(low, high);
+        if (packet(middle).packet.number < number) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return low < rowCount() && packet(low).packet.number == number ? low : -1;
+}
+
+void PacketLogModel::setCapture(Capture capture) {
+    if (std::exchange(m_capture, capture) != capture) {
+        Q_EMIT stateChanged();
+    }
+}
+
+void PacketLogModel::setHasSource(bool hasSource) {
+    if (std::exchange(m_hasSource, hasSource) != hasSource) {
+        Q_EMIT stateChanged();
+    }
+}
+
+void PacketLogModel::append(capture::PacketBatch batch, const diagnosis::ClusterStatusRef& status) {
+    if (batch.packets.empty() && batch.dropped == 0) {
+        return;
+    }
+    updatePeerNames(status);
+    m_seenCount += batch.packets.size() + batch.dropped;
+    std::vector<LoggedPacket> rows;
+    for (capture::Packet& packet : batch.packets) {
+        const auto name = m_peerNames.find(packet.peer);
+        const bool isNamed = name != m_peerNames.end() && !name->second.empty();
+        capture::PacketSummary summary = capture::summarize(packet);
+        rows.push_back({std::move(packet), std::move(summary),
+                        isNamed ? TextFormat::nodeName(name->second) : QString()});
+    }
+    m_log.append(std::move(rows));
+    Q_EMIT stateChanged();
+}
+
+void PacketLogModel::updatePeerNames(const diagnosis::ClusterStatusRef& status) {
+    if (std::exchange(m_status, status) == status) {
+        return;
+    }
+    m_peerNames.clear();
+    if (!status) {
+        return;
+    }
+    for (const diagnosis::MemberStatus& member : status->members) {
+        if (member.verdict() != diagnosis::Verdict::Left &&
+            !status->successors.contains(member.name())) {
+            const auto [entry, isNew] = m_peerNames.emplace(member.address(), member.name());
+            entry->second = isNew ? entry->second : std::string_view();
+        }
+    }
+}
+
+void PacketLogModel::clear() {
+    beginResetModel();
+    m_log.clear();
+    m_seenCount = 0;
+    updatePeerNames(nullptr);
+    endResetModel();
+    Q_EMIT stateChanged();
+}
+
+FilterFields PacketLogModel::filterFields() {
+    return {{TypeField, QStringLiteral("type"), FilterField::Keyword,
+             toStringList(capture::listMessageTypes())},
+            {Peer, QStringLiteral("peer")},
+            {MentionedNodeField, QStringLiteral("node")},
+            {Direction,
+             QStringLiteral("dir"),
+             FilterField::Keyword,
+             {QStringLiteral("in"), QStringLiteral("out")}},
+            {Transport,
+             QStringLiteral("transport"),
+             FilterField::Keyword,
+             {QStringLiteral("udp"), QStringLiteral("tcp")}},
+            {Bytes, QStringLiteral("bytes"), FilterField::Number},
+            {SeqNoField, QStringLiteral("seq"), FilterField::Number}};
+}
+
+FilterError PacketLogModel::setFilter(const QString& text) {
+    const Filter filter(text, filterFields());
+    FilteredLog<LoggedPacket>::Predicate predicate;
+    if (!filter.isEmpty()) {
+        predicate = [filter](const LoggedPacket& logged) {
+            return filter.matches(
+                [&](const FilterTerm& term) { return matchesPacket(logged, term); });
+        };
+    }
+    changeRows([&] { m_log.setFilter(predicate); },
+               [this](int row) { return m_log.lineNumberAt(row); },
+               [this](std::uint64_t number) { return m_log.findRow(number); });
+    Q_EMIT stateChanged();
+    return filter.error();
+}
+
+ExportTable PacketLogModel::exportRows(const QList<int>& rows) const {
+    std::vector<QVariantList> cells;
+    for (const int row : rows) {
+        const capture::Packet& captured = packet(row).packet;
+        cells.push_back({makeTimeCell(base::toUnixMilliseconds(captured.time)),
+                         directionName(captured), peerAddress(captured),
+                         transportName(captured).toLower(), static_cast<qint64>(captured.size()),
+                         formatPacketCell(packet(row), Summary)});
+    }
+    return {
+        QStringLiteral("packets"),
+        {"at", "direction", "peer", "transport", "bytes", "text"},
+        rows.size(),
+        [cells = std::move(cells)](qsizetype row) { return cells[static_cast<std::size_t>(row)]; }};
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_packet_log_model.cpp"

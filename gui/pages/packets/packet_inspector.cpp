@@ -1,0 +1,108 @@
+#include "gui/pages/packets/packet_inspector.h"
+
+#include <QPlainTextEdit>
+#include <QTreeWidget>
+
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
+#include "gui/models/logs/payload_text.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+enum FieldRole { BytesRole = Qt::UserRole, NoteRole };
+
+/// Characters in a line of a hex dump with 16 bytes, plus a margin for the scroll bar.
+constexpr int kWideDumpChars = 77;
+
+QString describeMissingBytes(const capture::Field& field) {
+    if (field.isWithheld) {
+        return PacketInspector::tr("The bytes are withheld, because they may contain gossip keys.");
+    }
+    if (field.bytes->size() < field.size) {
+        return PacketInspector::tr("Only the first %1 of %2 were captured.")
+            .arg(TextFormat::byteSize(std::ssize(*field.bytes)),
+                 TextFormat::byteSize(static_cast<qint64>(field.size)));
+    }
+    return {};
+}
+
+void addFieldItem(QTreeWidgetItem& parent, const capture::Field& field) {
+    auto* item = new QTreeWidgetItem(&parent);
+    const QString name = translatePhrase(field.name);
+    const QString text = field.value.empty() ? name
+                                             : PacketInspector::tr("%1: %2", "field and value")
+                                                   .arg(name, translatePhrase(field.value));
+    item->setText(0, text);
+    item->setToolTip(0, TextFormat::toolTip(text));
+    if (field.bytes) {
+        item->setData(0, BytesRole, toByteArray(*field.bytes));
+        item->setData(0, NoteRole, describeMissingBytes(field));
+    }
+    if (field.isError) {
+        item->setForeground(0, theme().error);
+    }
+    for (const capture::Field& child : field.children) {
+        addFieldItem(*item, child);
+    }
+    // The entries of a push/pull stay collapsed, so that the tree shows the whole structure.
+    item->setExpanded(field.bytes.has_value());
+}
+
+}  // namespace
+
+PacketInspector::PacketInspector(QWidget* parent) : QSplitter(parent) {
+    setObjectName(QStringLiteral("packetInspector"));
+    m_tree = makeWidget<QTreeWidget>(this, QStringLiteral("packetTree"));
+    m_tree->setAccessibleName(tr("Layers and fields of the packet"));
+    m_tree->setHeaderHidden(true);
+    m_tree->setUniformRowHeights(true);
+    m_tree->setIndentation(14);
+    m_bytes = makeWidget<QPlainTextEdit>(this, QStringLiteral("packetBytes"));
+    m_bytes->setAccessibleName(tr("Bytes of the selected part"));
+    m_bytes->setReadOnly(true);
+    m_bytes->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    m_bytes->setTabChangesFocus(true);
+    m_bytes->setFont(fontForRole(FontRole::Mono));
+    setChildrenCollapsible(false);
+    // The sizes act as weights.
+    setSizes({4400, 5600});
+    connect(m_tree, &QTreeWidget::currentItemChanged, this, &PacketInspector::showBytes);
+    onWidgetEvents(*m_bytes, {QEvent::Resize}, [this] { showBytes(); });
+    setPacket(nullptr);
+}
+
+void PacketInspector::setPacket(const capture::Field* root) {
+    m_tree->clear();
+    if (root != nullptr) {
+        addFieldItem(*m_tree->invisibleRootItem(), *root);
+        m_tree->setCurrentItem(m_tree->topLevelItem(0));
+    }
+    showBytes();
+}
+
+void PacketInspector::showBytes() {
+    const QTreeWidgetItem* item = m_tree->currentItem();
+    while (item != nullptr && !item->data(0, BytesRole).isValid()) {
+        item = item->parent();
+    }
+    if (item == nullptr) {
+        m_bytes->clear();
+        m_bytes->setPlaceholderText(tr("Select a packet to inspect its layers and bytes."));
+        return;
+    }
+    const QByteArray bytes = item->data(0, BytesRole).toByteArray();
+    const QString note = item->data(0, NoteRole).toString();
+    const bool isWide =
+        m_bytes->width() >= kWideDumpChars * m_bytes->fontMetrics().horizontalAdvance(u'0');
+    m_bytes->setLineWrapMode(bytes.isEmpty() ? QPlainTextEdit::WidgetWidth
+                                             : QPlainTextEdit::NoWrap);
+    m_bytes->setPlaceholderText({});
+    m_bytes->setPlainText((formatHexDump(bytes, isWide ? 16 : 8) + u'\n' + note).trimmed());
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_packet_inspector.cpp"

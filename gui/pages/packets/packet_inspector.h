@@ -1,0 +1,29 @@
+#pragma once
+
+#include <QSplitter>
+
+#include "engine/capture/packet_description.h"
+
+class QPlainTextEdit;
+class QTreeWidget;
+class QTreeWidgetItem;
+
+namespace swimscope::gui {
+
+/// The tree of one packet, beside the bytes of the selected part.
+class PacketInspector final : public QSplitter {
+    Q_OBJECT
+
+public:
+    explicit PacketInspector(QWidget* parent);
+    /// Shows `root`, or nothing for null.
+    void setPacket(const capture::Field* root);
+
+private:
+    void showBytes();
+
+    QTreeWidget* m_tree;
+    QPlainTextEdit* m_bytes;
+};
+
+}  // namespace swimscope::gui

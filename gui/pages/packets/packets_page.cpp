@@ -1,0 +1,212 @@
+#include "gui/pages/packets/packets_page.h"
+
+#include <QLabel>
+#include <QPushButton>
+#include <QScrollBar>
+#include <QTableView>
+#include <utility>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/logs/packet_log_model.h"
+#include "gui/pages/packets/packet_inspector.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/tables/cell_paint.h"
+#include "gui/widgets/tables/column_fitter.h"
+#include "gui/widgets/tables/filter_bar.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+using Capture = PacketLogModel::Capture;
+
+class PacketDelegate final : public RowDelegate {
+public:
+    using RowDelegate::RowDelegate;
+
+protected:
+    void paintContent(QPainter& painter, const QRect& content,
+                      const QModelIndex& index) const override {
+        TextRun run{index.data().toString(), theme().text2, fontForRole(FontRole::Body)};
+        if (index.column() == PacketLogModel::Bytes) {
+            return paintRunsRightAligned(painter, content, {run});
+        }
+        if (index.column() == PacketLogModel::Summary || index.column() == PacketLogModel::Peer) {
+            run.color =
+                index.data(PacketLogModel::RejectedRole).toBool() ? theme().error : theme().text;
+        }
+        paintRuns(painter, content, {run});
+    }
+};
+
+}  // namespace
+
+PacketsPage::PacketsPage(PacketLogModel& model, QWidget* parent)
+    : TablePage(parent), m_model(model) {
+    setObjectName(QStringLiteral("packetsView"));
+    setAccessibleName(tr("Packets"));
+    makeFilterBar();
+    auto* splitter = makeWidget<QSplitter>(this, QStringLiteral("packetsSplitter"));
+    splitter->setOrientation(Qt::Vertical);
+    splitter->addWidget(makeList());
+    QFrame* details = makePanel(splitter, QStringLiteral("packetDetails"), "foot");
+    m_counterpart = makeButton(details, QStringLiteral("packetCounterpart"), "link");
+    m_inspector = new PacketInspector(details);
+    makeColumnLayout(details, {{m_counterpart, 0, Qt::AlignLeft}, {m_inspector, 1}},
+                     {.margins = {8, 4, 8, 6}, .spacing = 2});
+    splitter->setChildrenCollapsible(false);
+    splitter->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    // The sizes act as weights.
+    splitter->setSizes({5000, 5000});
+    makeColumnLayout(this, {m_filter, {splitter, 1}});
+
+    connect(&model, &PacketLogModel::stateChanged, this, &PacketsPage::refresh);
+    connect(m_counterpart, &QPushButton::clicked, this, &PacketsPage::showCounterpart);
+    refresh();
+    inspectSelection();
+    setTraits({.mainView = m_table, .filterBar = m_filter});
+}
+
+/// Deletes the table first, because its signals must not reach a partly destroyed page.
+PacketsPage::~PacketsPage() {
+    delete m_table;
+}
+
+void PacketsPage::makeFilterBar() {
+    m_filter = new FilterBar(this);
+    m_filter->setObjectName(QStringLiteral("packetFilterBar"));
+    m_filter->setPlaceholder(tr("Filter, e.g. type:suspect dir:in"));
+    m_filter->setFields(&PacketLogModel::filterFields);
+    m_pause = makeButton(m_filter, QStringLiteral("packetPause"));
+    m_filter->addTrailingWidget(m_pause);
+    connect(m_filter, &FilterBar::filterChanged, this,
+            [this](const QString& text) { m_filter->setError(m_model.setFilter(text)); });
+    connect(m_pause, &QPushButton::clicked, this, [this] {
+        m_isFollowing = m_model.capture() == Capture::Paused;
+        m_model.setCapture(m_isFollowing ? Capture::Running : Capture::Paused);
+    });
+}
+
+QWidget* PacketsPage::makeList() {
+    m_table = new QTableView(this);
+    m_table->setAccessibleName(tr("Packets, oldest first"));
+    setUpTable(*m_table, QStringLiteral("packetTable"));
+    m_table->setModel(&m_model);
+    m_table->setItemDelegate(new PacketDelegate(m_table));
+    m_table->setSelectionMode(QAbstractItemView::SingleSelection);
+    new ColumnFitter(*m_table, [](int column) { return column == PacketLogModel::Summary; });
+    m_empty = makePlaceholderLabel(*m_table, QStringLiteral("packetsEmpty"));
+    connect(m_filter, &FilterBar::escapePressed, m_table, qOverload<>(&QWidget::setFocus));
+    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
+        m_isFollowing = selectedRow() < 0;
+        inspectSelection();
+    });
+    // Without this, the view would select the next row each time that the oldest one is dropped.
+    connect(&m_model, &QAbstractItemModel::rowsAboutToBeRemoved, m_table,
+            [this](const QModelIndex&, int, int last) {
+                if (m_table->currentIndex().row() <= last + 1) {
+                    m_table->selectionModel()->clear();
+                }
+            });
+    QScrollBar* bar = m_table->verticalScrollBar();
+    connect(bar, &QScrollBar::actionTriggered, this,
+            [this, bar] { m_isFollowing = bar->sliderPosition() >= bar->maximum(); });
+    onRowActivated(*m_table, [this] { showCounterpart(); });
+    return m_table;
+}
+
+ExportTable PacketsPage::exportRows(RowScope which) const {
+    return m_model.exportRows(rowIndexes(*m_table, which));
+}
+
+TablePage::RowContext PacketsPage::rowContext() const {
+    const QModelIndex cell = m_table->currentIndex();
+    QStringList members;
+    if (cell.isValid() && !m_model.packet(cell.row()).peerName.isEmpty()) {
+        members << m_model.packet(cell.row()).peerName;
+    }
+    return {members, cell.data(PacketLogModel::FilterRole).toString()};
+}
+
+void PacketsPage::showEvent(QShowEvent* event) {
+    TablePage::showEvent(event);
+    if (m_model.capture() == Capture::NotStarted) {
+        m_model.setCapture(Capture::Running);
+    }
+    refresh();
+}
+
+int PacketsPage::selectedRow() const {
+    return m_table->selectionModel()->selectedRows().value(0).row();
+}
+
+void PacketsPage::inspectSelection() {
+    const int row = selectedRow();
+    const std::uint64_t number = row < 0 ? 0 : m_model.packet(row).packet.number;
+    if (std::exchange(m_inspected, number) != number) {
+        const capture::Field root = row < 0 ? capture::Field() : m_model.describe(row);
+        m_inspector->setPacket(row < 0 ? nullptr : &root);
+    }
+    const LoggedPacket* other = row < 0 ? nullptr : m_model.findCounterpart(row);
+    m_counterpart->setVisible(other != nullptr);
+    if (other != nullptr) {
+        const base::Duration delay = other->packet.time - m_model.packet(row).packet.time;
+        const QString length = TextFormat::rtt(base::toMilliseconds(std::chrono::abs(delay)));
+        m_counterpart->setText((other->packet.number > number ? tr("Show the response (%1 later)")
+                                                              : tr("Show the ping (%1 earlier)"))
+                                   .arg(length));
+    }
+}
+
+void PacketsPage::showCounterpart() {
+    const LoggedPacket* other =
+        selectedRow() < 0 ? nullptr : m_model.findCounterpart(selectedRow());
+    if (other == nullptr) {
+        return;
+    }
+    const std::uint64_t number = other->packet.number;
+    if (m_model.findRow(number) < 0) {
+        m_filter->setText({});
+    }
+    m_table->selectRow(m_model.findRow(number));
+}
+
+QString PacketsPage::describeEmptyList() const {
+    if (m_model.totalCount() > 0) {
+        return tr("No packets match the filter.");
+    }
+    if (!m_model.hasSource()) {
+        return tr(
+            "Packets are captured only while Swimscope observes or joins a cluster. A recording "
+            "and a service do not provide them.");
+    }
+    return m_model.capture() == Capture::Paused ? tr("The capture is paused.")
+                                                : tr("Waiting for packets.");
+}
+
+void PacketsPage::refresh() {
+    m_pause->setText(m_model.capture() == Capture::Paused ? tr("Resume") : tr("Pause"));
+    setDisabledReason(*m_pause, reasonIf(!m_model.hasSource(), tr("No capture is running")));
+    if (!isVisible()) {
+        return;
+    }
+    const int total = m_model.totalCount();
+    QString count = m_model.rowCount() == total
+                        ? tr("%n packet(s)", nullptr, total)
+                        : tr("%1 of %n packet(s)", nullptr, total).arg(m_model.rowCount());
+    if (m_model.droppedCount() > 0) {
+        count = tr("%1, %2 dropped")
+                    .arg(count, TextFormat::number(static_cast<qint64>(m_model.droppedCount())));
+    }
+    m_filter->setCountText(count);
+    m_empty->setText(describeEmptyList());
+    m_empty->setVisible(m_model.rowCount() == 0);
+    if (m_isFollowing) {
+        m_table->scrollToBottom();
+    }
+    inspectSelection();
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_packets_page.cpp"

@@ -1,0 +1,52 @@
+#include "engine/apps/payload.h"
+#include "engine/capture/dissector.h"
+#include "engine/capture/limits.h"
+#include "engine/capture/packet_description.h"
+#include "tests/fuzz/fuzz_security.h"
+
+namespace swimscope::fuzz {
+namespace {
+
+void describeParts(std::vector<capture::Part> parts, bool isTcp) {
+    std::size_t total = 0;
+    for (const capture::Part& part : parts) {
+        require(part.bytes.size() <= part.size && (part.bytes.empty() || !part.isWithheld));
+        total += part.bytes.size();
+    }
+    require(!parts.empty() && total <= capture::kMaxPacketBytes);
+    const capture::Packet packet{.isTcp = isTcp, .parts = std::move(parts)};
+    touch(capture::summarize(packet).text.english());
+    for (const char* product : {"", "serf"}) {
+        touch(capture::describe(packet, product).value.english());
+    }
+}
+
+void decodeAsPayload(base::BytesView bytes) {
+    const apps::DecodedPayload payload = apps::decodePayload(bytes);
+    if (payload.isStructured()) {
+        require(json::parse(json::write(payload.value), /*maxDepth=*/2048).has_value());
+    }
+    require(apps::previewPayload(bytes, 80).english().find('\n') == std::string::npos);
+}
+
+}  // namespace
+}  // namespace swimscope::fuzz
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+    using namespace swimscope;
+    const base::BytesView bytes(data, size);
+    fuzz::decodeAsPayload(bytes);
+    for (const wire::Security& security : fuzz::securities()) {
+        fuzz::describeParts(capture::dissectDatagram(bytes, security), /*isTcp=*/false);
+        for (const auto side : {capture::StreamSide::Dialer, capture::StreamSide::Acceptor}) {
+            fuzz::describeParts(capture::dissectStream(bytes, side, security), /*isTcp=*/true);
+        }
+    }
+    // A remote engine can send any bytes as a message.
+    fuzz::describeParts(
+        {{},
+         {capture::Part::Kind::Message, size == 0 ? std::uint8_t{} : data[size - 1], size,
+          base::toBytes(bytes.first(std::min(size, capture::kMaxPartBytes)))}},
+        /*isTcp=*/size % 2 == 0);
+    return 0;
+}
