@@ -22,9 +22,12 @@ using namespace std::chrono_literals;
 
 Topology classifyTopology(const Partitions& partitions) {
     if (!partitions.isPartitioned()) {
-        return Topology::Connected;
+        return {};
     }
-    return partitions.areSeparateClusters() ? Topology::SeparateClusters : Topology::Partitioned;
+    if (partitions.areSeparateClusters()) {
+        return {Topology::Kind::SeparateClusters};
+    }
+    return {Topology::Kind::Partitioned, partitions.groups()[1].size()};
 }
 
 /// States which culprits only the history knows. If their absence is the whole finding, the advice
@@ -63,7 +66,7 @@ struct Analyzer::Impl {
     poller::ViewBudget stateBudget{kMaxRetainedStateBytes};
     ObservationStore store;
     FindingTracker findingTracker;
-    Topology topology = Topology::Connected;
+    Topology topology;
     bool dirty = false;
     ObservationPeriods periods;
     ClusterStatusRef status;

@@ -4,28 +4,21 @@
 
 namespace swimscope::diagnosis {
 
+namespace {
+
+/// In the order of MemberState.
+constexpr std::array kCountFields{&VerdictCounts::alive,    &VerdictCounts::suspect,
+                                  &VerdictCounts::dead,     &VerdictCounts::left,
+                                  &VerdictCounts::disputed, &VerdictCounts::unknown};
+
+}  // namespace
+
 void VerdictCounts::add(const NodeVerdict& nodeVerdict) {
-    if (nodeVerdict.disputed) {
-        ++disputed;
-        return;
-    }
-    switch (nodeVerdict.verdict) {
-        case Verdict::Unknown:
-            ++unknown;
-            break;
-        case Verdict::Alive:
-            ++alive;
-            break;
-        case Verdict::Suspect:
-            ++suspect;
-            break;
-        case Verdict::Dead:
-            ++dead;
-            break;
-        case Verdict::Left:
-            ++left;
-            break;
-    }
+    ++(this->*kCountFields[static_cast<std::size_t>(nodeVerdict.state())]);
+}
+
+std::size_t VerdictCounts::of(MemberState state) const {
+    return this->*kCountFields[static_cast<std::size_t>(state)];
 }
 
 const char* healthName(Health health) {

@@ -34,6 +34,7 @@ struct VerdictCounts {
     std::size_t unknown = 0;
 
     void add(const NodeVerdict& nodeVerdict);
+    std::size_t of(MemberState state) const;
     std::size_t total() const { return alive + suspect + dead + left + disputed + unknown; }
     bool operator==(const VerdictCounts&) const = default;
 };

@@ -24,13 +24,11 @@ struct TimeRange {
     bool operator==(const TimeRange&) const = default;
 };
 
-/// The state of a node in the timeline. Partitioned means that the node responds but is outside the
-/// largest group of a partition. The nodes of the largest group stay Alive.
-enum class LaneState : std::uint8_t { Alive, Suspect, Dead, Left, Partitioned, Disputed, Unknown };
+using diagnosis::MemberState;
 
 struct StateInterval {
     TimeRange time;
-    LaneState state = LaneState::Alive;
+    MemberState state = MemberState::Alive;
 
     bool operator==(const StateInterval&) const = default;
 };

@@ -161,12 +161,9 @@ void addEventCounters(MetricWriter& out, const ClusterState& cluster) {
 }
 
 void addNodeCounts(MetricWriter& out, const ClusterStatus& status) {
-    const diagnosis::VerdictCounts& counts = status.counts;
-    for (const auto& [verdict, count] :
-         {std::pair("alive", counts.alive), std::pair("suspect", counts.suspect),
-          std::pair("dead", counts.dead), std::pair("left", counts.left),
-          std::pair("disputed", counts.disputed), std::pair("unknown", counts.unknown)}) {
-        out.add({"nodes", "Nodes by verdict."}, count, {{"verdict", verdict}});
+    for (const diagnosis::MemberState state : diagnosis::kMemberStates) {
+        out.add({"nodes", "Nodes by verdict."}, status.counts.of(state),
+                {{"verdict", memberStateName(state)}});
     }
     out.add({"member_views", "Nodes whose member list counts toward the verdicts."},
             status.matrix.responderCount());
@@ -248,8 +245,7 @@ void addNodeDetails(MetricWriter& out, const ClusterStatus& status) {
             node.verdict == diagnosis::Verdict::Alive || node.verdict == diagnosis::Verdict::Left;
         if ((node.disputed || !isNormal) && count++ < kMaxNodeSeries) {
             out.add({"node_verdict", "Nodes that are not alive and have not left. Always 1."}, 1,
-                    {{"node", member.name()},
-                     {"verdict", node.disputed ? "disputed" : verdictName(node.verdict)}});
+                    {{"node", member.name()}, {"verdict", memberStateName(node.state())}});
         }
     }
 }

@@ -78,6 +78,7 @@ endif()
 
 if(TARGET gui_app_test)
   add_dependencies(gui_app_test swimscope)
+  target_link_libraries(gui_app_test PRIVATE swimscope_cli)
   target_compile_definitions(gui_app_test PRIVATE SWIMSCOPE_GUI_PROGRAM="$<TARGET_FILE:swimscope>")
 endif()
 if(TARGET gui_app_test AND TARGET swimscope_gopeer)

@@ -22,7 +22,7 @@ std::string verdictJson(const diagnosis::ClusterStatus& status,
     JsonLine json = beginLine("verdict", now.wall);
     json.add("node", member.name())
         .add("address", member.address().ip.empty() ? "" : member.address().toString())
-        .add("verdict", verdict.disputed ? "disputed" : state)
+        .add("verdict", diagnosis::memberStateName(verdict.state()))
         .add("state", state)
         .add("unread", verdict.indirect)
         .add("since", base::formatTime(now.toWallTime(member.verdictSince()), base::TimeStyle::Iso))

@@ -26,12 +26,10 @@ constexpr std::size_t kCheckStateWidth = 13;
 /// Returns text such as "7 nodes: 4 alive, 2 dead, 1 disputed".
 std::string countsText(const diagnosis::VerdictCounts& counts) {
     std::string text;
-    for (const auto& [count, name] :
-         {std::pair(counts.alive, "alive"), std::pair(counts.suspect, "suspect"),
-          std::pair(counts.dead, "dead"), std::pair(counts.left, "left"),
-          std::pair(counts.disputed, "disputed"), std::pair(counts.unknown, "unknown")}) {
-        if (count > 0) {
-            text += (text.empty() ? ": " : ", ") + std::to_string(count) + " " + name;
+    for (const diagnosis::MemberState state : diagnosis::kMemberStates) {
+        if (const std::size_t count = counts.of(state); count > 0) {
+            text +=
+                (text.empty() ? ": " : ", ") + std::to_string(count) + " " + memberStateName(state);
         }
     }
     return std::to_string(counts.total()) + (counts.total() == 1 ? " node" : " nodes") + text +

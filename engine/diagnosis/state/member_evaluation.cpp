@@ -63,6 +63,19 @@ bool isStartTimeUnknown(const EvaluationInputs& inputs, const RowUpdate& update)
            !(update.tracking.observedSince && *update.tracking.observedSince < inputs.now);
 }
 
+/// Returns 1 if the member is a responding observer, whose own entry no tally counts, or else 0.
+std::uint32_t countSelfVote(const EvaluationInputs& inputs, std::size_t row) {
+    const auto column = inputs.matrix.selfColumn(row);
+    return column && inputs.matrix.isResponding(*column) ? 1 : 0;
+}
+
+/// Returns true if the cluster is partitioned and only the largest group has as many nodes as list
+/// the member as alive.
+bool isInLargestGroup(const EvaluationInputs& inputs, std::size_t row, const Tally& tally) {
+    return inputs.topology.kind == Topology::Kind::Partitioned &&
+           tally.alive + countSelfVote(inputs, row) > inputs.topology.secondGroupSize;
+}
+
 VerdictInputs collectVerdictInputs(const EvaluationInputs& inputs, RowUpdate& update) {
     const std::size_t row = update.row;
     const std::string_view name = update.name;
@@ -106,7 +119,7 @@ VerdictInputs collectVerdictInputs(const EvaluationInputs& inputs, RowUpdate& up
         votes.hasLeft = false;
         votes.reportsSelfAsLeft = false;
     }
-    if (!hasConflict(votes.tally, votes.responds)) {
+    if (!hasConflict(votes.tally, votes.responds) || isInLargestGroup(inputs, row, votes.tally)) {
         tracking.conflictSince.reset();
         tracking.reportedGone = false;
         return votes;
@@ -116,8 +129,8 @@ VerdictInputs collectVerdictInputs(const EvaluationInputs& inputs, RowUpdate& up
     tracking.reportedGone = tracking.reportedGone || votes.tally.dead + votes.tally.left > 0;
     const base::Duration timeout = tracking.reportedGone ? estimateGossipPropagationTime(members)
                                                          : estimateAntiEntropyTime(members);
-    votes.hasPersistentConflict = inputs.topology != Topology::SeparateClusters &&
-                                  (inputs.topology == Topology::Partitioned ||
+    votes.hasPersistentConflict = inputs.topology.kind != Topology::Kind::SeparateClusters &&
+                                  (inputs.topology.kind == Topology::Kind::Partitioned ||
                                    inputs.now >= *tracking.conflictSince + timeout);
     return votes;
 }
@@ -184,10 +197,10 @@ void countAgreeingObservers(const EvaluationInputs& inputs, const VerdictInputs&
     NodeEvaluation& now = update.evaluation;
     // An observer that has never listed the member does not confirm its verdict.
     Tally tally = update.tracking.isOnlyRestored ? Tally() : votes.tally;
-    const auto column = inputs.matrix.selfColumn(row);
-    const std::uint32_t selfVote = column && inputs.matrix.isResponding(*column) ? 1 : 0;
+    const std::uint32_t selfVote = countSelfVote(inputs, row);
     // The nodes of another pool are not expected to list the member.
-    if (inputs.topology == Topology::SeparateClusters && tally.listedCount() + selfVote > 0) {
+    if (inputs.topology.kind == Topology::Kind::SeparateClusters &&
+        tally.listedCount() + selfVote > 0) {
         tally.absent = 0;
     }
     now.observerCount = tally.total() + selfVote;

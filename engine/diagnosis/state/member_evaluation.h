@@ -16,7 +16,14 @@ namespace swimscope::diagnosis {
 
 /// Whether the responding nodes form one cluster, a partitioned cluster or several unrelated
 /// clusters.
-enum class Topology : std::uint8_t { Connected, Partitioned, SeparateClusters };
+struct Topology {
+    enum class Kind : std::uint8_t { Connected, Partitioned, SeparateClusters };
+    Kind kind = Kind::Connected;
+    /// The number of responding nodes in the second largest group of a partition.
+    std::size_t secondGroupSize = 0;
+
+    bool operator==(const Topology&) const = default;
+};
 
 /// The inputs of one evaluation that all members share.
 struct EvaluationInputs {
@@ -35,9 +42,9 @@ struct EvaluationInputs {
     bool hasCompletedRound = false;
     /// Name of the local node, or empty if not joined.
     const std::string& self;
-    /// During a partition, a member on which the observers disagree is marked as disputed
-    /// immediately, without waiting for gossip to spread.
-    Topology topology = Topology::Connected;
+    /// During a partition, a member outside the largest group is marked as disputed immediately,
+    /// without waiting for gossip to spread.
+    Topology topology{};
     /// True if the poll rounds are sampled and the first one has ended.
     bool isSampled = false;
     /// True in the first evaluation after SystemResumed. A verdict may have changed at any time

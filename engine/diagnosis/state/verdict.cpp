@@ -77,6 +77,17 @@ const char* verdictName(Verdict verdict) {
     return wire::stateName(toNodeState(verdict));
 }
 
+const char* memberStateName(MemberState state) {
+    constexpr std::array kNames{"alive", "suspect", "dead", "left", "disputed", "unknown"};
+    return kNames[static_cast<std::size_t>(state)];
+}
+
+MemberState NodeVerdict::state() const {
+    using enum MemberState;
+    constexpr std::array kStates{Unknown, Alive, Suspect, Dead, Left};
+    return disputed ? Disputed : kStates[static_cast<std::size_t>(verdict)];
+}
+
 bool hasConflict(const Tally& all, bool responds) {
     const Tally tally = dropSingleOutlier(all);
     const bool isAlive = responds || tally.alive > 0;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 
@@ -47,13 +48,24 @@ struct VerdictInputs {
     std::optional<wire::NodeState> localState = {};
 };
 
+/// The one state under which every view shows and counts a node, in the order of the counts. A node
+/// on which the observers disagree is Disputed instead of having its verdict.
+enum class MemberState : std::uint8_t { Alive, Suspect, Dead, Left, Disputed, Unknown };
+inline constexpr std::array kMemberStates{MemberState::Alive,    MemberState::Suspect,
+                                          MemberState::Dead,     MemberState::Left,
+                                          MemberState::Disputed, MemberState::Unknown};
+/// Returns the stable name, such as "disputed", for scripts, filters and files.
+const char* memberStateName(MemberState state);
+
 struct NodeVerdict {
     Verdict verdict = Verdict::Unknown;
-    /// True if the observers persistently disagree about the member.
+    /// True if the observers persistently disagree about the member. In a partition, this applies
+    /// to the nodes outside the largest group, or to all nodes in a tie.
     bool disputed = false;
     /// True if the member is alive only according to its peers and has not responded itself.
     bool indirect = false;
 
+    MemberState state() const;
     bool operator==(const NodeVerdict&) const = default;
 };
 

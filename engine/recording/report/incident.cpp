@@ -43,12 +43,13 @@ std::vector<TimeRange> findGaps(const Summary& summary) {
 
 std::vector<StateInterval> findProblems(const NodeLane& lane) {
     std::vector<StateInterval> problems;
-    LaneState previous = LaneState::Left;
+    MemberState previous = MemberState::Left;
     for (const StateInterval& interval : lane.intervals) {
-        const bool isOldLeave = interval.state == LaneState::Left && previous == LaneState::Left;
-        if (interval.state != LaneState::Unknown) {
+        const bool isOldLeave =
+            interval.state == MemberState::Left && previous == MemberState::Left;
+        if (interval.state != MemberState::Unknown) {
             previous = interval.state;
-            if (interval.state != LaneState::Alive && !isOldLeave) {
+            if (interval.state != MemberState::Alive && !isOldLeave) {
                 problems.push_back(interval);
             }
         }
@@ -97,27 +98,26 @@ Incident::Incident(const Summary& source)
         static_cast<std::size_t>(std::ranges::count_if(nodes, &NodeHistory::isAffected));
 }
 
-int rankState(LaneState state) {
-    using enum LaneState;
-    constexpr std::array kOrder{Alive, Unknown, Left, Suspect, Disputed, Partitioned, Dead};
+int rankState(MemberState state) {
+    using enum MemberState;
+    constexpr std::array kOrder{Alive, Unknown, Left, Suspect, Disputed, Dead};
     return static_cast<int>(std::ranges::find(kOrder, state) - kOrder.begin());
 }
 
-base::Phrase describeLaneState(LaneState state) {
+base::Phrase describeLaneState(MemberState state) {
     switch (state) {
-        case LaneState::Alive:
+        case MemberState::Alive:
             return base::phrase("alive");
-        case LaneState::Suspect:
+        case MemberState::Suspect:
             return base::phrase("suspect");
-        case LaneState::Dead:
+        case MemberState::Dead:
             return base::phrase("dead");
-        case LaneState::Left:
+        case MemberState::Left:
             return base::phrase("left");
-        case LaneState::Partitioned:
-            return base::phrase("partitioned");
-        case LaneState::Disputed:
+
+        case MemberState::Disputed:
             return base::phrase("disputed");
-        case LaneState::Unknown:
+        case MemberState::Unknown:
             break;
     }
     return base::phrase("unknown");

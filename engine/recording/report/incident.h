@@ -46,8 +46,8 @@ struct Incident {
 };
 
 /// Returns a higher number for a more severe state.
-int rankState(LaneState state);
-base::Phrase describeLaneState(LaneState state);
+int rankState(MemberState state);
+base::Phrase describeLaneState(MemberState state);
 /// Returns the part of `time` that is in `range`.
 TimeRange clip(TimeRange time, TimeRange range);
 /// Returns the ID of the element that has the details of the finding with this number.

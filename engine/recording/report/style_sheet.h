@@ -59,8 +59,7 @@ text{fill:var(--color,var(--text2))}
 .lane.alive{stroke:var(--alive);stroke-width:9;opacity:.28}
 .lane.suspect{stroke:var(--suspect)}
 .lane.dead{stroke:var(--dead)}
-.lane.partitioned{stroke:var(--disputed)}
-.lane.disputed{stroke:var(--disputed);opacity:.45}
+.lane.disputed{stroke:var(--disputed)}
 .lane.left{stroke:var(--left);stroke-width:9;opacity:.4}
 .lane.unknown{stroke:var(--left);stroke-width:2}
 .grid{stroke:var(--line)}

@@ -223,8 +223,8 @@ void TimelinePainter::drawLanes() {
 }
 
 void TimelinePainter::drawLane(const std::string& label, std::span<const NodeHistory> nodes) {
-    std::array<std::optional<LaneState>, kColumns> columns;
-    const auto fill = [&](TimeRange time, LaneState state) {
+    std::array<std::optional<MemberState>, kColumns> columns;
+    const auto fill = [&](TimeRange time, MemberState state) {
         const int first = std::min((toX(time.from) - kPlotLeft) / kColumnWidth, kColumns - 1);
         const int end = std::max((toX(time.until) - kPlotLeft) / kColumnWidth, first + 1);
         for (auto column = columns.begin() + first; column != columns.begin() + end; ++column) {
@@ -236,15 +236,15 @@ void TimelinePainter::drawLane(const std::string& label, std::span<const NodeHis
     for (const NodeHistory& node : nodes) {
         for (const StateInterval& interval : node.lane->intervals) {
             // A node that left before the range must not hide the state of the other nodes.
-            if (interval.state != LaneState::Left || node.isAffected() || nodes.size() == 1) {
+            if (interval.state != MemberState::Left || node.isAffected() || nodes.size() == 1) {
                 fill(interval.time, interval.state);
             }
         }
         for (const base::WallTime time : node.suspicions) {
-            fill({time, time}, LaneState::Suspect);
+            fill({time, time}, MemberState::Suspect);
         }
     }
-    std::map<LaneState, std::string> paths;
+    std::map<MemberState, std::string> paths;
     for (auto run = columns.begin(); run != columns.end();) {
         const auto end = std::find_if(run, columns.end(), [&](auto next) { return next != *run; });
         if (*run) {
@@ -258,7 +258,7 @@ void TimelinePainter::drawLane(const std::string& label, std::span<const NodeHis
     Markup lane =
         element("title", Markup(label)) + drawText("", 0, m_y + 12, elide(label, kPlotLeft - 6));
     for (const auto& [state, steps] : paths) {
-        lane += drawPath(std::string("lane ") + storage::stateColumnValue(state), steps);
+        lane += drawPath(std::string("lane ") + diagnosis::memberStateName(state), steps);
     }
     m_content += element("g", lane);
     m_y += kLanePitch;
@@ -271,9 +271,8 @@ void TimelinePainter::drawLegend() {
         m_content += symbol + drawText("", x + 19, m_y + 4, text);
         x += estimateWidth(text) + 36;
     };
-    using enum LaneState;
-    for (const LaneState state : {Alive, Suspect, Dead, Partitioned, Disputed, Left, Unknown}) {
-        add(drawPath(std::string("lane ") + storage::stateColumnValue(state),
+    for (const MemberState state : diagnosis::kMemberStates) {
+        add(drawPath(std::string("lane ") + diagnosis::memberStateName(state),
                      moveTo(x, m_y) + "h14"),
             describeLaneState(state));
     }

@@ -10,31 +10,14 @@
 
 namespace swimscope::recording::storage {
 
-LaneState NodeSummarizer::Conditions::laneState(const diagnosis::MemberStatus& member) const {
-    if (isConnectionLost) {
-        return LaneState::Unknown;
-    }
-    if (const auto grouped = partitionStates.find(member.name());
-        grouped != partitionStates.end()) {
-        return grouped->second;
-    }
-    if (member.nodeVerdict().disputed) {
-        return LaneState::Disputed;
-    }
-    switch (member.verdict()) {
-        case diagnosis::Verdict::Alive:
-            return LaneState::Alive;
-        case diagnosis::Verdict::Suspect:
-            return LaneState::Suspect;
-        case diagnosis::Verdict::Dead:
-            return LaneState::Dead;
-        case diagnosis::Verdict::Left:
-            return LaneState::Left;
-        case diagnosis::Verdict::Unknown:
-            break;
-    }
-    return LaneState::Unknown;
+namespace {
+
+/// A lane does not continue the last known state while no node responds.
+MemberState selectLaneState(const diagnosis::MemberStatus& member, bool isConnectionLost) {
+    return isConnectionLost ? MemberState::Unknown : member.nodeVerdict().state();
 }
+
+}  // namespace
 
 void NodeSummarizer::update(base::WallTime now, base::Instant instant,
                             const diagnosis::ClusterStatus& status) {
@@ -49,26 +32,13 @@ void NodeSummarizer::update(base::WallTime now, base::Instant instant,
             }
         }
     }
-    const bool isConnectionLost = status.connectionLostSince.has_value();
-    if (isConnectionLost == m_conditions.isConnectionLost &&
-        status.partitions == m_conditions.partitions) {
-        return compareMembers(now, status.members, m_conditions);
-    }
-    Conditions conditions{isConnectionLost, status.partitions, {}};
-    for (std::size_t group = 0; group < status.partitions.size(); ++group) {
-        for (const std::string& name : status.partitions[group]) {
-            conditions.partitionStates[name] =
-                group == 0 ? LaneState::Alive : LaneState::Partitioned;
-        }
-    }
-    compareMembers(now, status.members, conditions);
-    m_conditions = std::move(conditions);
+    compareMembers(now, status.members, status.connectionLostSince.has_value());
 }
 
 void NodeSummarizer::compareMembers(base::WallTime now, const diagnosis::MemberStatuses& members,
-                                    const Conditions& conditions) {
+                                    bool isConnectionLost) {
     constexpr std::size_t kBlock = diagnosis::MemberStatuses::kBlockSize;
-    const bool hasSameConditions = &conditions == &m_conditions;
+    const bool wasConnectionLost = std::exchange(m_isConnectionLost, isConnectionLost);
     for (std::size_t old = 0, next = 0; old < m_members.size() || next < members.size();) {
         const diagnosis::MemberStatus* before = old < m_members.size() ? &m_members[old] : nullptr;
         const diagnosis::MemberStatus* after = next < members.size() ? &members[next] : nullptr;
@@ -77,9 +47,9 @@ void NodeSummarizer::compareMembers(base::WallTime now, const diagnosis::MemberS
         } else if (!before || after->name() < before->name()) {
             writeIdentity(*after);
             saveMember(now, *after);
-            openInterval(now, after->name(), conditions.laneState(*after));
+            openInterval(now, after->name(), selectLaneState(*after, isConnectionLost));
             ++next;
-        } else if (hasSameConditions && old == next && old % kBlock == 0 &&
+        } else if (wasConnectionLost == isConnectionLost && old == next && old % kBlock == 0 &&
                    members.sharesBlock(old / kBlock, m_members)) {
             old = next = old + kBlock;
         } else {
@@ -92,8 +62,8 @@ void NodeSummarizer::compareMembers(base::WallTime now, const diagnosis::MemberS
                        before->isAcknowledged() != after->isAcknowledged()) {
                 saveMember(now, *after);
             }
-            const LaneState state = conditions.laneState(*after);
-            if (state != m_conditions.laneState(*before)) {
+            const MemberState state = selectLaneState(*after, isConnectionLost);
+            if (state != selectLaneState(*before, wasConnectionLost)) {
                 closeInterval(now, after->name());
                 openInterval(now, after->name(), state);
             }
@@ -147,9 +117,9 @@ void NodeSummarizer::saveMember(base::WallTime now, const diagnosis::MemberStatu
                        {member.isSwimscopeNode() ? Value() : encodeMember(saved), member.name()}});
 }
 
-void NodeSummarizer::openInterval(base::WallTime now, std::string_view node, LaneState state) {
-    m_batch.push_back(
-        {"INSERT INTO node_states VALUES (?, NULL, ?, ?)", {now, node, stateColumnValue(state)}});
+void NodeSummarizer::openInterval(base::WallTime now, std::string_view node, MemberState state) {
+    m_batch.push_back({"INSERT INTO node_states VALUES (?, NULL, ?, ?)",
+                       {now, node, diagnosis::memberStateName(state)}});
 }
 
 void NodeSummarizer::closeInterval(base::WallTime now, std::string_view node) {

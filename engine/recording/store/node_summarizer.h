@@ -22,27 +22,18 @@ public:
     std::size_t nodeCount() const { return m_members.size(); }
 
 private:
-    /// The cluster-wide conditions that override a member's verdict.
-    struct Conditions {
-        bool isConnectionLost = false;
-        std::vector<std::vector<std::string>> partitions;
-        std::map<std::string, LaneState, std::less<>> partitionStates;
-
-        LaneState laneState(const diagnosis::MemberStatus& member) const;
-    };
-
     void compareMembers(base::WallTime now, const diagnosis::MemberStatuses& members,
-                        const Conditions& conditions);
+                        bool isConnectionLost);
     void removeMember(base::WallTime now, const diagnosis::MemberStatus& member);
     void writeIdentity(const diagnosis::MemberStatus& member);
     /// Stores what a later session restores.
     void saveMember(base::WallTime now, const diagnosis::MemberStatus& member);
-    void openInterval(base::WallTime now, std::string_view node, LaneState state);
+    void openInterval(base::WallTime now, std::string_view node, MemberState state);
     void closeInterval(base::WallTime now, std::string_view node);
 
     Batch& m_batch;
     diagnosis::MemberStatuses m_members;
-    Conditions m_conditions;
+    bool m_isConnectionLost = false;
     std::map<std::string, std::string, std::less<>> m_successors;
     base::Instant m_instant{};
 };

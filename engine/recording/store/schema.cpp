@@ -132,24 +132,4 @@ base::WallTime subtractAge(base::WallTime now, base::Duration age) {
                       now);
 }
 
-const char* stateColumnValue(LaneState state) {
-    switch (state) {
-        case LaneState::Alive:
-            return "alive";
-        case LaneState::Suspect:
-            return "suspect";
-        case LaneState::Dead:
-            return "dead";
-        case LaneState::Left:
-            return "left";
-        case LaneState::Partitioned:
-            return "partitioned";
-        case LaneState::Disputed:
-            return "disputed";
-        case LaneState::Unknown:
-            break;
-    }
-    return "unknown";
-}
-
 }  // namespace swimscope::recording::storage

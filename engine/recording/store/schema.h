@@ -24,7 +24,5 @@ base::WallTime queryObservedUntil(Database& database);
 
 /// Returns the time `age` before `now`, limited to the range from the epoch to `now`.
 base::WallTime subtractAge(base::WallTime now, base::Duration age);
-/// Returns the name of a state in `node_states`.
-const char* stateColumnValue(LaneState state);
 
 }  // namespace swimscope::recording::storage

@@ -105,7 +105,8 @@ void queryLanes(Database& database, TimeRange range, Summary& summary) {
         // Longer names are truncated, so the intervals of different nodes could overlap.
         if (row.blob(2).size() <= kMaxTextBytes) {
             lanes[row.text(2)].push_back(
-                {time, parseColumn(database, row.text(3), LaneState::Unknown, stateColumnValue)});
+                {time, parseColumn(database, row.text(3), MemberState::Unknown,
+                                   diagnosis::memberStateName)});
         }
     };
     summary.isTruncated |=

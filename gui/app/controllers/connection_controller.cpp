@@ -358,11 +358,13 @@ void ConnectionController::retry() {
 ConfirmationContext ConnectionController::confirmationContext() const {
     const NodeTableModel& nodes = m_bridge.nodes();
     const auto isLive = [](const NodeRecord* node) {
-        return node != nullptr && (node->verdict.verdict == diagnosis::Verdict::Alive ||
-                                   node->verdict.verdict == diagnosis::Verdict::Suspect);
+        return node != nullptr &&
+               (node->state() == MemberState::Alive || node->state() == MemberState::Suspect ||
+                node->state() == MemberState::Disputed);
     };
-    const int liveCount =
-        nodes.countByVerdict(MemberState::Alive) + nodes.countByVerdict(MemberState::Suspect);
+    const int liveCount = nodes.countByState(MemberState::Alive) +
+                          nodes.countByState(MemberState::Suspect) +
+                          nodes.countByState(MemberState::Disputed);
     const bool localNodeIsLive = isLive(nodes.record(m_bridge.status().nodeName()));
     ConfirmationContext context(m_cluster, liveCount - (localNodeIsLive ? 1 : 0));
     context.usesSerfProtocol = m_bridge.status().cluster().product().traits().usesSerfProtocol();

@@ -2,11 +2,6 @@
 
 namespace swimscope::gui {
 
-MemberState toMemberState(const diagnosis::NodeVerdict& verdict) {
-    return verdict.disputed ? MemberState::Disputed
-                            : toMemberState(diagnosis::toNodeState(verdict.verdict));
-}
-
 MemberState toMemberState(wire::NodeState state) {
     switch (state) {
         case wire::NodeState::Alive:
@@ -21,24 +16,6 @@ MemberState toMemberState(wire::NodeState state) {
             break;
     }
     return MemberState::Unknown;
-}
-
-const char* memberStateName(MemberState state) {
-    switch (state) {
-        case MemberState::Alive:
-            return "alive";
-        case MemberState::Suspect:
-            return "suspect";
-        case MemberState::Dead:
-            return "dead";
-        case MemberState::Left:
-            return "left";
-        case MemberState::Disputed:
-            return "disputed";
-        case MemberState::Unknown:
-            break;
-    }
-    return "unknown";
 }
 
 }  // namespace swimscope::gui

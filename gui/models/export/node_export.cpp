@@ -85,8 +85,7 @@ std::vector<NodeField> nodeFields() {
     std::vector<NodeField> fields{
         {"node", [](const NodeExportRow& n) { return n.name; }},
         {"address", [](const NodeExportRow& n) { return makeTextCell(n.address); }},
-        {"verdict",
-         [](const NodeExportRow& n) { return memberStateName(toMemberState(n.verdict)); }},
+        {"verdict", [](const NodeExportRow& n) { return memberStateName(n.verdict.state()); }},
         {"state", [](const NodeExportRow& n) { return verdictName(n.verdict.verdict); }},
         {"indirect", [](const NodeExportRow& n) { return n.verdict.indirect; }},
         {"since", [](const NodeExportRow& n) { return makeTimeCell(n.since); }},

@@ -39,7 +39,7 @@ std::vector<ExportField<MemberViewExportRow>> cellExportFields(const WallClock& 
          [](const MemberViewExportRow& b) { return TextFormat::nodeName(b.member.name()); }},
         {"verdict",
          [](const MemberViewExportRow& b) {
-             return memberStateName(toMemberState(b.member.nodeVerdict()));
+             return memberStateName(b.member.nodeVerdict().state());
          }},
         {"agree", [](const MemberViewExportRow& b) { return b.member.agreeingObserverCount(); }},
         {"observers", [](const MemberViewExportRow& b) { return b.member.observerCount(); }},

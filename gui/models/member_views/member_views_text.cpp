@@ -59,7 +59,7 @@ QString MemberViewsText::stateExplanation(const ViewCellDetails& details) {
     if (details.agreeing == details.observers) {
         return tr("All nodes agree.");
     }
-    const MemberState verdictState = toMemberState(diagnosis::NodeVerdict{details.verdict.verdict});
+    const MemberState verdictState = toMemberState(toNodeState(details.verdict.verdict));
     return toMemberState(details.cell.state) == verdictState
                ? tr("This entry matches the state that most nodes report.")
                : tr("Most nodes report this node as %1.").arg(TextFormat::stateLabel(verdictState));

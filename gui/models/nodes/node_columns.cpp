@@ -61,7 +61,7 @@ QString agreementToolTip(const Node& node, qint64) {
     }
     return NodeColumns::tr("Reported as %3 by %1 of %2 nodes")
         .arg(TextFormat::number(node.agreeingCount()), TextFormat::number(node.observerCount()),
-             TextFormat::stateLabel(toMemberState({node.verdict.verdict})));
+             TextFormat::stateLabel(toMemberState(toNodeState(node.verdict.verdict))));
 }
 
 QString suspectedByToolTip(const Node& node, qint64) {

@@ -29,7 +29,7 @@ struct StateSpan {
     diagnosis::NodeVerdict verdict{diagnosis::Verdict::Alive};
     std::uint32_t incarnation = 0;
 
-    MemberState state() const { return toMemberState(verdict); }
+    MemberState state() const { return verdict.state(); }
 };
 
 /// A node that suspects another node or has declared it dead.
@@ -113,7 +113,7 @@ struct NodeRecord {
     static constexpr std::size_t kMaxRttSamples = 600;
     static constexpr std::size_t kMaxStateSpans = 200;
 
-    MemberState state() const { return toMemberState(verdict); }
+    MemberState state() const { return verdict.state(); }
     /// agreeingCount() returns the number of responding observers that agree with the verdict.
     /// observerCount() returns the number of all responding observers. Both return 0 if there are
     /// no observers, or if the local node has just left and no poll has confirmed the leave yet.

@@ -413,7 +413,7 @@ void NodeStore::addSample(const std::string& node, std::optional<base::Duration>
 }
 
 void NodeStore::setVerdict(NodeRecord& record, const diagnosis::NodeVerdict& verdict, qint64 at) {
-    const MemberState state = toMemberState(verdict);
+    const MemberState state = verdict.state();
     if (record.history.empty() || record.history.back().state() != state) {
         record.addStateSpan({at, verdict, record.incarnation});
         record.since = at;

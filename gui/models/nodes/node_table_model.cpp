@@ -192,10 +192,6 @@ int NodeTableModel::countByState(MemberState state) const {
     return m_counts.states[static_cast<std::size_t>(state)];
 }
 
-int NodeTableModel::countByVerdict(MemberState state) const {
-    return m_counts.verdicts[static_cast<std::size_t>(state)];
-}
-
 const NodeRecord* NodeTableModel::record(const QString& name) const {
     const int found = m_store.find(name);
     return found < 0 ? nullptr : &m_store.at(found);
@@ -343,8 +339,6 @@ void NodeTableModel::updateCounts() {
     for (int i = 0; i < m_store.size(); ++i) {
         const NodeRecord& record = m_store.at(i);
         ++m_counts.states[static_cast<std::size_t>(record.state())];
-        const MemberState verdict = toMemberState(diagnosis::toNodeState(record.verdict.verdict));
-        ++m_counts.verdicts[static_cast<std::size_t>(verdict)];
         for (const NodeColumn& column : nodeColumns()) {
             if (column.hasData != nullptr && column.hasData(record)) {
                 m_counts.populatedColumns << column.column;

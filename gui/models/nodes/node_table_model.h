@@ -101,8 +101,7 @@ public:
     /// Returns the number of records in this state, ignoring the filter. The counts add up to
     /// totalCount().
     int countByState(MemberState state) const;
-    /// Like countByState(), but counts a disputed node under its verdict.
-    int countByVerdict(MemberState state) const;
+
     const NodeRecord* record(const QString& name) const;
     int findRow(const QString& name) const;
     /// Returns the state that each polled observer reports for the node, with dissenting observers
@@ -159,7 +158,6 @@ private:
     qint64 m_now = 0;
     struct Counts {
         std::array<int, kMemberStates.size()> states{};
-        std::array<int, kMemberStates.size()> verdicts{};
         /// The columns for which hasColumnData() is true.
         QSet<int> populatedColumns;
     };

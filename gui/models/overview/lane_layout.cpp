@@ -16,18 +16,18 @@
 namespace swimscope::gui {
 namespace {
 
-using recording::LaneState;
+using diagnosis::MemberState;
 
 constexpr std::size_t kMaxGroupTags = 100;
 constexpr std::size_t kMaxSuggestedGroups = 12;
 /// Without groups, healthy lanes displace no problem, so this many are scrolled, not collapsed.
 constexpr std::size_t kMaxScrolledLanes = 60;
 
-constexpr std::array kLaneStatesByUrgency{
-    LaneState::Alive,    LaneState::Unknown,     LaneState::Left, LaneState::Suspect,
-    LaneState::Disputed, LaneState::Partitioned, LaneState::Dead};
+constexpr std::array kLaneStatesByUrgency{MemberState::Alive,    MemberState::Unknown,
+                                          MemberState::Left,     MemberState::Suspect,
+                                          MemberState::Disputed, MemberState::Dead};
 
-std::size_t laneUrgency(LaneState state) {
+std::size_t laneUrgency(MemberState state) {
     return static_cast<std::size_t>(std::ranges::find(kLaneStatesByUrgency, state) -
                                     kLaneStatesByUrgency.begin());
 }
@@ -67,12 +67,12 @@ NodeInRange clipLane(const recording::NodeLane& lane, const recording::TimeRange
     const bool isCulprit = culprits.contains(lane.name);
     const QString name = TextFormat::nodeName(lane.name);
     NodeInRange node{{.key = QLatin1String("node ") + name, .name = name},
-                     isCulprit ? laneUrgency(LaneState::Suspect) : 0};
+                     isCulprit ? laneUrgency(MemberState::Suspect) : 0};
     for (const recording::StateInterval& interval : lane.intervals) {
         if (overlaps(interval.time, range)) {
             node.row.intervals.push_back(interval);
             // Every node is unknown while the connection is lost, so only the last state counts.
-            if (interval.state != LaneState::Unknown || &interval == &lane.intervals.back()) {
+            if (interval.state != MemberState::Unknown || &interval == &lane.intervals.back()) {
                 node.urgency = std::max(node.urgency, laneUrgency(interval.state));
             }
         }
@@ -157,9 +157,9 @@ std::vector<recording::StateInterval> mergeWorstStates(std::span<const NodeInRan
     }
     std::vector<recording::StateInterval> merged;
     StateCounts counts{};
-    std::optional<LaneState> previous;
+    std::optional<MemberState> previous;
     for (const auto& [time, change] : changes) {
-        std::optional<LaneState> worst;
+        std::optional<MemberState> worst;
         for (std::size_t i = 0; i < counts.size(); ++i) {
             counts[i] += change[i];
             if (counts[i] > 0) {

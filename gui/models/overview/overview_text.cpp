@@ -10,26 +10,6 @@
 
 namespace swimscope::gui {
 
-QString OverviewText::stateLabel(recording::LaneState state) {
-    switch (state) {
-        case recording::LaneState::Alive:
-            return TextFormat::stateLabel(MemberState::Alive);
-        case recording::LaneState::Suspect:
-            return TextFormat::stateLabel(MemberState::Suspect);
-        case recording::LaneState::Dead:
-            return TextFormat::stateLabel(MemberState::Dead);
-        case recording::LaneState::Left:
-            return TextFormat::stateLabel(MemberState::Left);
-        case recording::LaneState::Partitioned:
-            return tr("partitioned");
-        case recording::LaneState::Disputed:
-            return TextFormat::stateLabel(MemberState::Disputed);
-        case recording::LaneState::Unknown:
-            break;
-    }
-    return TextFormat::stateLabel(MemberState::Unknown);
-}
-
 QString OverviewText::period(const recording::TimeRange& time) {
     return tr("%1 to %2 (%3)")
         .arg(TextFormat::shortTime(base::toUnixMilliseconds(time.from)),
@@ -38,7 +18,8 @@ QString OverviewText::period(const recording::TimeRange& time) {
 }
 
 QString OverviewText::describeInterval(const recording::StateInterval& interval) {
-    return tr("%1: %2", "state and period").arg(stateLabel(interval.state), period(interval.time));
+    return tr("%1: %2", "state and period")
+        .arg(TextFormat::stateLabel(interval.state), period(interval.time));
 }
 
 QString OverviewText::describeGap(const recording::TimeRange& gap) {
@@ -137,7 +118,7 @@ QString OverviewText::describeRow(const LaneRow& row) {
     QStringList parts{rowLabel(row)};
     for (auto it = row.intervals.rbegin(); it != row.intervals.rend() && parts.size() < kMaxParts;
          ++it) {
-        if (it->state != recording::LaneState::Alive || it == row.intervals.rbegin()) {
+        if (it->state != diagnosis::MemberState::Alive || it == row.intervals.rbegin()) {
             parts << describeInterval(*it);
         }
     }

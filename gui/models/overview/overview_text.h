@@ -13,8 +13,6 @@ class OverviewText {
     Q_DECLARE_TR_FUNCTIONS(OverviewText)
 
 public:
-    /// Returns the name of a state.
-    static QString stateLabel(recording::LaneState state);
     /// Formats a period, as in "03:12:41 to 03:14:02 (1 min 21 s)".
     static QString period(const recording::TimeRange& time);
     static QString describeInterval(const recording::StateInterval& interval);

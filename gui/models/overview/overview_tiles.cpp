@@ -3,7 +3,6 @@
 #include <QLocale>
 #include <QStringList>
 #include <algorithm>
-#include <map>
 
 #include "gui/models/common/text_format.h"
 
@@ -40,45 +39,29 @@ OverviewTile OverviewTiles::nodes(const diagnosis::ClusterStatus& status) {
         tile.detail = tr("connection lost");
         return tile;
     }
-    std::map<diagnosis::Verdict, int> counts;
-    const diagnosis::MemberStatus* lastDead = nullptr;
-    for (const diagnosis::MemberStatus& member : status.members) {
-        if (status.successors.contains(member.name())) {
-            continue;
-        }
-        ++counts[member.verdict()];
-        if (member.verdict() == diagnosis::Verdict::Dead) {
-            lastDead = &member;
-        }
-    }
-    const int dead = counts[diagnosis::Verdict::Dead];
-    const int suspect = counts[diagnosis::Verdict::Suspect];
-    const int unknown = counts[diagnosis::Verdict::Unknown];
-    const int left = counts[diagnosis::Verdict::Left];
-    const auto alive = static_cast<std::size_t>(counts[diagnosis::Verdict::Alive]);
-    tile.value = formatShare(alive, alive + static_cast<std::size_t>(dead + suspect + unknown));
-    if (dead + suspect > 0) {
+    const diagnosis::VerdictCounts& counts = status.counts;
+    tile.value = formatShare(counts.alive, counts.total());
+    if (counts.dead + counts.suspect + counts.disputed > 0) {
         tile.severity = problemSeverity(status);
     }
-    if (lastDead && dead == 1) {
-        tile.node = TextFormat::nodeName(lastDead->name());
+    if (counts.dead == 1 && counts.alive + 1 == counts.total()) {
+        for (const diagnosis::MemberStatus& member : status.members) {
+            if (member.nodeVerdict().state() == MemberState::Dead) {
+                tile.node = TextFormat::nodeName(member.name());
+            }
+        }
         tile.detail = tr("%1 is down").arg(tile.node);
-    } else {
-        if (dead > 0) {
-            tile.detail = tr("%1 down", "nodes").arg(TextFormat::number(dead));
-        } else if (suspect > 0) {
-            tile.detail = tr("%1 suspect", "nodes").arg(TextFormat::number(suspect));
-        } else if (unknown > 0) {
-            tile.detail = tr("%1 unknown", "nodes").arg(TextFormat::number(unknown));
-        } else if (!status.successors.empty()) {
-            tile.detail =
-                tr("%1 replaced", "nodes").arg(TextFormat::number(std::ssize(status.successors)));
-        } else if (left > 0) {
-            tile.detail = tr("%1 left", "nodes").arg(TextFormat::number(left));
-        } else {
-            tile.detail = tr("none down");
+        return tile;
+    }
+    QStringList others;
+    for (const MemberState state : kMemberStates) {
+        if (state != MemberState::Alive && counts.of(state) > 0) {
+            others << tr("%1 %2", "node count and state")
+                          .arg(TextFormat::number(static_cast<qint64>(counts.of(state))),
+                               TextFormat::stateLabel(state));
         }
     }
+    tile.detail = others.isEmpty() ? tr("none down") : TextFormat::joinList(others);
     return tile;
 }
 
@@ -152,31 +135,6 @@ std::optional<OverviewTile> OverviewTiles::rtt(const recording::Summary& summary
         tile.value = tr("%1 / %2 ms").arg(formatTileRtt(last->p50), formatTileRtt(last->p99));
         tile.node = TextFormat::nodeName(last->slowestNode);
         tile.detail = tr("slowest: %1").arg(tile.node);
-    }
-    return tile;
-}
-
-OverviewTile OverviewTiles::suspicions(const recording::Summary& summary,
-                                       const recording::TimeRange& range) {
-    qint64 total = 0;
-    std::map<std::string_view, qint64> bySuspecter;
-    for (const recording::SummarySuspicion& suspicion : summary.suspicions) {
-        if (range.contains(suspicion.at)) {
-            ++total;
-            ++bySuspecter[suspicion.suspectedBy];
-        }
-    }
-    bySuspecter.erase(std::string_view());
-    OverviewTile tile{
-        tr("Suspicions"), TextFormat::number(total),
-        tr("in %1").arg(TextFormat::duration(range.length(), base::DurationStyle::OneUnit))};
-    const auto top =
-        std::ranges::max_element(bySuspecter, {}, [](const auto& entry) { return entry.second; });
-    if (top != bySuspecter.end()) {
-        tile.title = tr("Suspicions in %1")
-                         .arg(TextFormat::duration(range.length(), base::DurationStyle::OneUnit));
-        tile.detail = tr("%1 raised by %2")
-                          .arg(TextFormat::number(top->second), TextFormat::nodeName(top->first));
     }
     return tile;
 }

@@ -26,14 +26,12 @@ class OverviewTiles {
     Q_DECLARE_TR_FUNCTIONS(OverviewTiles)
 
 public:
-    /// Counts the alive nodes among those that have neither left nor been replaced.
+    /// Shows the alive nodes, the total, and the counts of the other states.
     static OverviewTile nodes(const diagnosis::ClusterStatus& status);
     static std::optional<OverviewTile> servers(const diagnosis::ClusterStatus& status);
     static OverviewTile memberViews(const diagnosis::ClusterStatus& status);
     /// Shows the last RTTs that were measured up to `time`.
     static std::optional<OverviewTile> rtt(const recording::Summary& summary, base::WallTime time);
-    static OverviewTile suspicions(const recording::Summary& summary,
-                                   const recording::TimeRange& range);
 };
 
 }  // namespace swimscope::gui

@@ -29,8 +29,7 @@ StateCounts::StateCounts(const NodeTableModel& model, QWidget* parent)
 }
 
 int StateCounts::count(MemberState state) const {
-    return state == MemberState::Disputed ? m_model.countByState(state)
-                                          : m_model.countByVerdict(state);
+    return m_model.countByState(state);
 }
 
 std::vector<MemberState> StateCounts::visibleStates() const {

@@ -209,13 +209,13 @@ QString MemberViewsMatrix::rowNote(int row) const {
         return tr("history", "source of a node's state");
     }
     return tr("%1 %2/%3", "verdict, agreeing observers, total observers")
-        .arg(TextFormat::stateLabel(toMemberState(member.nodeVerdict())))
+        .arg(TextFormat::stateLabel(member.nodeVerdict().state()))
         .arg(member.agreeingObserverCount())
         .arg(member.observerCount());
 }
 
 QColor MemberViewsMatrix::rowNoteColor(int row) const {
-    return stateColors(toMemberState(m_model.snapshot().memberStatus(row).nodeVerdict())).text;
+    return stateColors(m_model.snapshot().memberStatus(row).nodeVerdict().state()).text;
 }
 
 QString MemberViewsMatrix::columnNote(int column) const {

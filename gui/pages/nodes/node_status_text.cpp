@@ -52,7 +52,8 @@ QString describeDisputedNode(const NodeRecord& record, qint64 now) {
                     : NodeStatusText::tr("Reported as %3 by %1 of %2 nodes.")
                           .arg(record.agreeingCount())
                           .arg(record.observerCount())
-                          .arg(TextFormat::stateLabel(toMemberState({record.verdict.verdict}))));
+                          .arg(TextFormat::stateLabel(
+                              toMemberState(toNodeState(record.verdict.verdict)))));
 }
 
 QString describeDeadNode(const NodeRecord& record) {

@@ -20,7 +20,7 @@
 namespace swimscope::gui {
 namespace {
 
-enum OverviewTileIndex { NodesTile, ServersTile, MemberViewsTile, RttTile, SuspicionsTile };
+enum OverviewTileIndex { NodesTile, ServersTile, MemberViewsTile, RttTile };
 
 /// The range lengths of the preset buttons. Zero fits the recording.
 constexpr std::array<std::chrono::minutes, 5> kRangePresets{
@@ -94,7 +94,6 @@ void OverviewPage::makeTiles() {
     addTile("serversTile", SideBar::Nodes);
     addTile("memberViewsTile", SideBar::MemberViews);
     addTile("rttTile", SideBar::Nodes);
-    addTile("suspicionsTile", SideBar::Events);
 }
 
 QLayout* OverviewPage::makeControls() {
@@ -135,18 +134,15 @@ void OverviewPage::updateTiles() {
         return;
     }
     const diagnosis::ClusterStatus* status = m_findings.status().get();
-    std::array<std::optional<OverviewTile>, SuspicionsTile + 1> tiles;
+    std::array<std::optional<OverviewTile>, RttTile + 1> tiles;
     if (status != nullptr && status->members.size() > 0) {
         tiles[NodesTile] = OverviewTiles::nodes(*status);
         tiles[ServersTile] = OverviewTiles::servers(*status);
         tiles[MemberViewsTile] = OverviewTiles::memberViews(*status);
     }
     if (m_history.isAvailable()) {
-        recording::TimeRange range = m_history.range();
-        range.until = std::clamp(m_history.cursor().value_or(range.until), range.from, range.until);
-        const recording::Summary& summary = *m_history.summary();
-        tiles[RttTile] = OverviewTiles::rtt(summary, m_history.cursor().value_or(range.until));
-        tiles[SuspicionsTile] = OverviewTiles::suspicions(summary, range);
+        tiles[RttTile] = OverviewTiles::rtt(*m_history.summary(),
+                                            m_history.cursor().value_or(m_history.range().until));
     }
     // The tiles have equal widths unless that would elide a text.
     const auto count = std::ranges::count_if(tiles, &std::optional<OverviewTile>::has_value);

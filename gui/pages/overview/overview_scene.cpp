@@ -61,9 +61,9 @@ double measureBandLabel(const QString& title, const QString& timeText) {
            (timeText.isEmpty() ? 0 : metrics.horizontalAdvance(timeText) + padding);
 }
 
-std::vector<recording::LaneState> listLegendStates(const recording::Summary& summary) {
-    using enum recording::LaneState;
-    std::set states{Alive, Suspect, Dead, Left, Partitioned};
+std::vector<diagnosis::MemberState> listLegendStates(const recording::Summary& summary) {
+    using enum diagnosis::MemberState;
+    std::set states{Alive, Suspect, Dead, Left};
     for (const recording::NodeLane& lane : summary.nodes) {
         for (const recording::StateInterval& interval : lane.intervals) {
             states.insert(interval.state);
@@ -75,8 +75,8 @@ std::vector<recording::LaneState> listLegendStates(const recording::Summary& sum
 /// Fills in the legend, which wraps at the right end of the lanes. Returns its height.
 int layOutLegend(OverviewScene& scene) {
     QStringList labels;
-    for (const recording::LaneState state : scene.states) {
-        labels << OverviewText::stateLabel(state);
+    for (const diagnosis::MemberState state : scene.states) {
+        labels << TextFormat::stateLabel(state);
     }
     for (const diagnosis::Change::Kind kind : kMarkedChanges) {
         if (std::ranges::count(scene.summary->events, kind, &recording::SummaryEvent::kind) > 0) {

@@ -47,7 +47,7 @@ public:
     FindingBands findings;
     std::vector<LaneRow> rows;
     /// The states and marks that the legend explains.
-    std::vector<recording::LaneState> states;
+    std::vector<diagnosis::MemberState> states;
     std::vector<diagnosis::Change::Kind> markKinds;
     /// One entry per state and per kind of mark, then the suspicion tick, the gap, and a warning if
     /// the summary is truncated. The areas are relative to `legendArea` and start with the swatch.

@@ -5,15 +5,13 @@
 #include <cmath>
 #include <vector>
 
-#include "gui/models/overview/overview_text.h"
+#include "gui/models/common/text_format.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
 #include "gui/widgets/style/zoom.h"
 
 namespace swimscope::gui {
 namespace {
-
-using recording::LaneState;
 
 constexpr double kMinStateWidth = 3;
 constexpr double kStateRadius = 2.5;
@@ -25,8 +23,9 @@ QColor withOpacity(QColor color, float opacity) {
     return color;
 }
 
-bool isQuietState(LaneState state) {
-    return state == LaneState::Alive || state == LaneState::Left || state == LaneState::Unknown;
+bool isQuietState(MemberState state) {
+    return state == MemberState::Alive || state == MemberState::Left ||
+           state == MemberState::Unknown;
 }
 
 struct LaneStyle {
@@ -35,39 +34,36 @@ struct LaneStyle {
     QColor text;
 };
 
-LaneStyle laneStyle(LaneState state) {
+LaneStyle laneStyle(MemberState state) {
     const Theme& t = theme();
     // The amber and pink fills are the same in both themes.
     const QColor onFill = Theme::light().text;
     switch (state) {
-        case LaneState::Alive:
+        case MemberState::Alive:
             return {withOpacity(t.aliveFill, t.isDark ? 0.32F : 0.22F), Qt::NoPen, {}};
-        case LaneState::Suspect:
+        case MemberState::Suspect:
             return {t.suspectFill, Qt::NoPen, onFill};
-        case LaneState::Dead:
+        case MemberState::Dead:
             return {t.deadFill, Qt::NoPen, t.onAccent};
-        case LaneState::Partitioned:
+        case MemberState::Disputed:
             return {t.disputedFill, Qt::NoPen, onFill};
-        case LaneState::Disputed:
-            return {t.disputedTint, QPen(t.isDark ? t.disputedFill : t.disputedOutline, 1),
-                    t.disputedText};
-        case LaneState::Left:
+        case MemberState::Left:
             return {t.leftTint, QPen(t.control, 1), t.leftText};
-        case LaneState::Unknown:
+        case MemberState::Unknown:
             break;
     }
     return {t.surface, QPen(t.control, 1, Qt::DashLine), t.leftText};
 }
 
 /// Paints the shape that distinguishes the three saturated states.
-void paintStateMark(QPainter& painter, const QPointF& center, LaneState state,
+void paintStateMark(QPainter& painter, const QPointF& center, MemberState state,
                     const QColor& color) {
     const double r = scaled(5) / 2.0;
     painter.setPen(QPen(color, 1.4, Qt::SolidLine, Qt::RoundCap));
-    if (state == LaneState::Dead) {
+    if (state == MemberState::Dead) {
         painter.drawLine(center + QPointF(-r, -r), center + QPointF(r, r));
         painter.drawLine(center + QPointF(-r, r), center + QPointF(r, -r));
-    } else if (state == LaneState::Partitioned) {
+    } else if (state == MemberState::Disputed) {
         painter.drawLine(center + QPointF(-1.5, -r), center + QPointF(-1.5, r));
         painter.drawLine(center + QPointF(1.5, -r), center + QPointF(1.5, r));
     } else {
@@ -80,7 +76,7 @@ void paintStateMark(QPainter& painter, const QPointF& center, LaneState state,
 
 /// A run of one state, in whole pixels.
 struct LaneBar {
-    LaneState state;
+    MemberState state;
     double left;
     double right;
 };
@@ -94,7 +90,7 @@ std::vector<LaneBar> layOutBars(const WallTimeScale& scale,
         const LaneBar bar{interval.state, std::round(scale.toX(interval.time.from)),
                           std::round(scale.toX(interval.time.until))};
         // Every node is unknown until its first poll, which must not look like a problem.
-        const bool isDiscovery = bars.empty() && bar.state == LaneState::Unknown &&
+        const bool isDiscovery = bars.empty() && bar.state == MemberState::Unknown &&
                                  bar.right - bar.left < 2 * kStateRadius;
         if (isDiscovery || !overlaps(interval.time, scale.range)) {
             continue;
@@ -116,7 +112,7 @@ QRectF placeTimeLabel(const QPainter& painter, const QPointF& top, const QString
 
 }  // namespace
 
-void paintLaneState(QPainter& painter, const QRectF& box, LaneState state) {
+void paintLaneState(QPainter& painter, const QRectF& box, MemberState state) {
     const LaneStyle style = laneStyle(state);
     const double inset =
         isQuietState(state) ? std::round(box.height() * (1 - kQuietHeightShare) / 2) : 0;
@@ -132,7 +128,7 @@ void paintLaneState(QPainter& painter, const QRectF& box, LaneState state) {
     painter.drawRoundedRect(hasOutline ? bar.adjusted(0.5, 0.5, -0.5, -0.5) : bar, kStateRadius,
                             kStateRadius);
     const int markWidth = scaled(kStateMarkWidth);
-    if (state == LaneState::Alive || bar.width() < markWidth) {
+    if (state == MemberState::Alive || bar.width() < markWidth) {
         return;
     }
     if (!hasOutline) {
@@ -140,7 +136,7 @@ void paintLaneState(QPainter& painter, const QRectF& box, LaneState state) {
                        style.text);
     }
     const QRectF textBox = bar.adjusted(hasOutline ? scaled(5) : markWidth, 0, -3, 0);
-    const QString label = OverviewText::stateLabel(state);
+    const QString label = TextFormat::stateLabel(state);
     painter.setFont(fontForRole(FontRole::Tiny));
     const QFontMetrics metrics = painter.fontMetrics();
     if (metrics.ascent() <= bar.height() + 1 &&
@@ -167,9 +163,9 @@ void paintLane(QPainter& painter, const WallTimeScale& scale, double top, double
             if (isQuietState(state) != quiet) {
                 continue;
             }
-            const double minWidth = state == LaneState::Alive ? 0 : kMinStateWidth;
+            const double minWidth = state == MemberState::Alive ? 0 : kMinStateWidth;
             const QRectF box(left, top, std::max(right - left, minWidth), height);
-            if (box.width() > 0 && (box != previous || state == LaneState::Dead)) {
+            if (box.width() > 0 && (box != previous || state == MemberState::Dead)) {
                 paintLaneState(painter, box, state);
                 previous = box;
             }

@@ -14,7 +14,7 @@ namespace swimscope::gui {
 
 /// Paints one state in `box`, which has the full height of a lane. A wide box gets the state's
 /// name.
-void paintLaneState(QPainter& painter, const QRectF& box, recording::LaneState state);
+void paintLaneState(QPainter& painter, const QRectF& box, diagnosis::MemberState state);
 /// Paints the tick of a suspicion, centered on `x`.
 void paintSuspicionTick(QPainter& painter, double x, double top, double height);
 /// Paints the states and suspicions of a lane. Both must be sorted by time.

@@ -23,22 +23,22 @@ constexpr double kMaxTimeZoom = 64;
 /// Screen readers get only this many recent spans instead of the whole history.
 constexpr std::size_t kMaxDescribedSpans = 10;
 
-recording::LaneState toLaneState(MemberState state) {
+diagnosis::MemberState toLaneState(MemberState state) {
     switch (state) {
         case MemberState::Alive:
-            return recording::LaneState::Alive;
+            return diagnosis::MemberState::Alive;
         case MemberState::Suspect:
-            return recording::LaneState::Suspect;
+            return diagnosis::MemberState::Suspect;
         case MemberState::Dead:
-            return recording::LaneState::Dead;
+            return diagnosis::MemberState::Dead;
         case MemberState::Left:
-            return recording::LaneState::Left;
+            return diagnosis::MemberState::Left;
         case MemberState::Disputed:
-            return recording::LaneState::Disputed;
+            return diagnosis::MemberState::Disputed;
         case MemberState::Unknown:
             break;
     }
-    return recording::LaneState::Unknown;
+    return diagnosis::MemberState::Unknown;
 }
 
 }  // namespace
@@ -80,7 +80,7 @@ QString StateHistoryBar::describeInterval(std::size_t i) const {
         return OverviewText::describeInterval(interval);
     }
     return tr("%1 for %3 starting at %2, incarnation %4")
-        .arg(OverviewText::stateLabel(interval.state),
+        .arg(TextFormat::stateLabel(interval.state),
              TextFormat::timeOfDay(base::toUnixMilliseconds(interval.time.from)),
              TextFormat::duration(interval.time.length()))
         .arg(m_incarnations[i]);
@@ -101,7 +101,7 @@ QString StateHistoryBar::accessibleSummary() const {
 int StateHistoryBar::suspicionCount() const {
     return m_isRecording ? static_cast<int>(m_history.suspicions.size())
                          : static_cast<int>(std::ranges::count(m_history.intervals,
-                                                               recording::LaneState::Suspect,
+                                                               diagnosis::MemberState::Suspect,
                                                                &recording::StateInterval::state));
 }
 

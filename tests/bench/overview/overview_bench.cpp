@@ -30,12 +30,12 @@ gui::test::SummaryBuilder makeDay() {
         day.nodes(zone, kNodesPerZone, {{"zone", zone}});
     }
     for (int i = 1; i <= kNodesPerZone; ++i) {
-        day.state("b" + std::to_string(i), recording::LaneState::Partitioned, 30000, 33000);
+        day.state("b" + std::to_string(i), diagnosis::MemberState::Disputed, 30000, 33000);
     }
     day.finding(diagnosis::CauseCode::Partition, "b1", diagnosis::Severity::Critical, 30000, 33000);
     for (int i = 1; i <= 200; ++i) {
         const std::string node = "d" + std::to_string(i);
-        day.state(node, recording::LaneState::Dead, i * 400, i * 400 + 900);
+        day.state(node, diagnosis::MemberState::Dead, i * 400, i * 400 + 900);
         day.finding(diagnosis::CauseCode::Dead, node, diagnosis::Severity::Warning, i * 400,
                     i * 400 + 900);
     }

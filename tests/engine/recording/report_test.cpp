@@ -29,7 +29,7 @@ protected:
             {name,
              "10.0.0.1:7946",
              {},
-             {{between(0s, 10min), LaneState::Alive}, {between(10min, 1h), LaneState::Dead}}});
+             {{between(0s, 10min), MemberState::Alive}, {between(10min, 1h), MemberState::Dead}}});
         diagnosis::Finding finding;
         finding.cause = diagnosis::CauseCode::Dead;
         finding.text = base::verbatim("Node down: " + name);
@@ -51,8 +51,8 @@ TEST_F(IncidentReport, ContainsFindingsAffectedNodesAndGaps) {
     diagnosis::Finding& finding = addDeadNode("web-1");
     finding.evidence = {base::verbatim("Connection refused")};
     finding.advice = base::verbatim("Restart the agent.");
-    summary.nodes.push_back({"web-2", "10.0.0.2:7946", {}, {{summary.range, LaneState::Alive}}});
-    summary.nodes.push_back({"web-3", "10.0.0.3:7946", {}, {{summary.range, LaneState::Left}}});
+    summary.nodes.push_back({"web-2", "10.0.0.2:7946", {}, {{summary.range, MemberState::Alive}}});
+    summary.nodes.push_back({"web-3", "10.0.0.3:7946", {}, {{summary.range, MemberState::Left}}});
     summary.observed = {between(0s, 20min), between(25min, 1h)};
     summary.rtt = {{between(0s, 10s), 5, 0, 2ms, 7ms, "web-2"}};
     render();
@@ -98,7 +98,7 @@ TEST_F(IncidentReport, SizeIsLimitedForALargeCluster) {
     }
     addDeadNode("last").severity = diagnosis::Severity::Critical;
     for (int i = 0; i < 3'999; ++i) {
-        summary.nodes.push_back({std::to_string(i), "", {}, {{summary.range, LaneState::Alive}}});
+        summary.nodes.push_back({std::to_string(i), "", {}, {{summary.range, MemberState::Alive}}});
     }
     render();
     EXPECT_LT(html.size(), 200'000u);

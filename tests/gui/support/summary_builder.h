@@ -33,7 +33,7 @@ public:
         return *this;
     }
     /// Interrupts the node's last interval with another state.
-    SummaryBuilder& state(const std::string& name, recording::LaneState laneState, int from,
+    SummaryBuilder& state(const std::string& name, diagnosis::MemberState laneState, int from,
                           int until) {
         auto& intervals =
             std::ranges::find(m_summary.nodes, name, &recording::NodeLane::name)->intervals;

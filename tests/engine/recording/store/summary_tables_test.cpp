@@ -15,35 +15,29 @@ TEST_F(SummaryTables, StoresVerdictsAsIntervals) {
     const Summary summary = readAll();
     EXPECT_EQ(summary.observed, std::vector{between(0s, 30s)});
     ASSERT_EQ(summary.nodes.size(), 3U);
-    EXPECT_EQ(summary.nodes[0].intervals, (Intervals{{between(10s, 20s), LaneState::Alive},
-                                                     {between(20s, 30s), LaneState::Disputed}}));
-    EXPECT_EQ(summary.nodes[1].intervals, (Intervals{{between(0s, 10s), LaneState::Alive},
-                                                     {between(10s, 20s), LaneState::Suspect},
-                                                     {between(20s, 30s), LaneState::Dead}}));
-    EXPECT_EQ(summary.nodes[2].intervals, (Intervals{{between(0s, 20s), LaneState::Alive}}));
+    EXPECT_EQ(summary.nodes[0].intervals, (Intervals{{between(10s, 20s), MemberState::Alive},
+                                                     {between(20s, 30s), MemberState::Disputed}}));
+    EXPECT_EQ(summary.nodes[1].intervals, (Intervals{{between(0s, 10s), MemberState::Alive},
+                                                     {between(10s, 20s), MemberState::Suspect},
+                                                     {between(20s, 30s), MemberState::Dead}}));
+    EXPECT_EQ(summary.nodes[2].intervals, (Intervals{{between(0s, 20s), MemberState::Alive}}));
 
     const Summary part = valueOf(openReader()->readSummary(between(25s, 26s)));
     ASSERT_EQ(part.nodes.size(), 2U);
-    EXPECT_EQ(part.nodes[1].intervals, (Intervals{{between(20s, 30s), LaneState::Dead}}));
+    EXPECT_EQ(part.nodes[1].intervals, (Intervals{{between(20s, 30s), MemberState::Dead}}));
     EXPECT_TRUE(valueOf(openReader()->readSummary(between(31s, 40s))).nodes.empty());
 }
 
-TEST_F(SummaryTables, PartitionsAndConnectionLossOverrideVerdicts) {
+TEST_F(SummaryTables, StateIsUnknownWhileTheConnectionIsLost) {
     startSession();
-    auto status = makeStatus({makeMember("a", Verdict::Alive, {}, /*isDisputed=*/true),
-                              makeMember("b"), makeMember("c")});
-    status.partitions = {{"a", "b"}, {"c"}};
+    auto status = makeStatus({makeMember("a")});
     emit(0s, status);
-    status.partitions.clear();
-    emit(10s, status);
     status.connectionLostSince = base::Instant(20s);
     emit(20s, status);
     commit(30s);
-    const Summary summary = readAll();
-    EXPECT_EQ(summary.nodes.at(0).intervals.at(0).state, LaneState::Alive);
-    EXPECT_EQ(summary.nodes.at(2).intervals, (Intervals{{between(0s, 10s), LaneState::Partitioned},
-                                                        {between(10s, 20s), LaneState::Alive},
-                                                        {between(20s, 30s), LaneState::Unknown}}));
+    EXPECT_EQ(readAll().nodes.at(0).intervals,
+              (Intervals{{between(0s, 20s), MemberState::Alive},
+                         {between(20s, 30s), MemberState::Unknown}}));
 }
 
 TEST_F(SummaryTables, PauseIsAGap) {

@@ -235,7 +235,7 @@ private Q_SLOTS:
     }
 
     void showsEachStateOfTenKillsInTheTableAndTheLane() {
-        using swimscope::recording::LaneState;
+        using swimscope::diagnosis::MemberState;
         QCOMPARE(m_fixture->startDemo(), QString());
         SessionBridge& bridge = *m_fixture->bridge;
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
@@ -243,11 +243,11 @@ private Q_SLOTS:
         victims.removeAll("scope");
         for (const QString& name : victims + victims) {
             const auto listLaneStates = [&] {
-                QList<LaneState> states;
+                QList<MemberState> states;
                 for (const auto& lane : bridge.history().summary()->nodes) {
                     for (const auto& interval : lane.intervals) {
                         if (lane.name == name.toStdString() &&
-                            interval.state != LaneState::Unknown) {
+                            interval.state != MemberState::Unknown) {
                             states << interval.state;
                         }
                     }
@@ -260,8 +260,8 @@ private Q_SLOTS:
             QTRY_COMPARE_WITH_TIMEOUT(bridge.nodes().record(name)->state(), MemberState::Dead,
                                       kTimeoutMs);
             QTRY_COMPARE_WITH_TIMEOUT(
-                listLaneStates(), (QList{LaneState::Alive, LaneState::Suspect, LaneState::Dead}),
-                kTimeoutMs);
+                listLaneStates(),
+                (QList{MemberState::Alive, MemberState::Suspect, MemberState::Dead}), kTimeoutMs);
             QVERIFY(bridge.demoCluster()->restart(name.toStdString()));
             QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
         }

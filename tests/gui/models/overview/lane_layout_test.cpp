@@ -10,7 +10,7 @@ using namespace swimscope::gui::test;
 class LaneLayoutTest : public QObject {
     Q_OBJECT
 
-    using State = swimscope::recording::LaneState;
+    using State = swimscope::diagnosis::MemberState;
 
     LaneOptions m_options;
 
@@ -31,7 +31,7 @@ private Q_SLOTS:
     void sortsProblemsFirstAndThenByName() {
         SummaryBuilder builder;
         builder.node("n10").nodes("n", 5).state("n4", State::Dead, 50, 600);
-        builder.state("n3", State::Partitioned, 10, 20);
+        builder.state("n3", State::Disputed, 10, 20);
         builder.finding(swimscope::diagnosis::CauseCode::PacketLoss, "n5",
                         swimscope::diagnosis::Severity::Warning, 10, 20);
         QCOMPARE(labels(builder), "n4, n3, n5, n1, n2, n10");
@@ -73,7 +73,7 @@ private Q_SLOTS:
         m_options.capacity = 8;
         SummaryBuilder builder = twoZones(100).state("b7", State::Suspect, 50, 60);
         for (int i = 1; i <= 100; ++i) {
-            builder.state("a" + std::to_string(i), State::Partitioned, 50, 60);
+            builder.state("a" + std::to_string(i), State::Disputed, 50, 60);
         }
         QCOMPARE(labels(builder),
                  "zone=a (100), a1, a2, a3, 97 more, zone=b (100), b7, 99 healthy");

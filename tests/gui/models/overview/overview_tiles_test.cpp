@@ -20,7 +20,7 @@ private Q_SLOTS:
         builder.recovered("a", {}).deadWithoutAddress("b").headline(
             swimscope::diagnosis::Health::Warning, {});
         const OverviewTile tile = OverviewTiles::nodes(*builder.build());
-        QCOMPARE(tile.value, "1 / 2");
+        QCOMPARE(tile.value, "3 / 4");
         QCOMPARE(tile.node, "b");
         QCOMPARE(tile.severity, Level::Warning);
         QCOMPARE(OverviewTiles::nodes(*builder.connectionLost({}).build()).detail,
@@ -56,16 +56,6 @@ private Q_SLOTS:
         QCOMPARE(OverviewTiles::rtt(builder.build(), SummaryBuilder::at(5))->node, "slow");
         QCOMPARE(OverviewTiles::rtt(builder.build(), SummaryBuilder::at(500))->detail,
                  "no samples");
-    }
-
-    void countsTheSuspicionsInTheRange() {
-        SummaryBuilder builder;
-        builder.suspicion("a", "x", 1).suspicion("a", "y", 20).suspicion("b", "y", 30);
-        builder.suspicion("b", "", 40);
-        const OverviewTile tile = OverviewTiles::suspicions(
-            builder.build(), {SummaryBuilder::at(10), SummaryBuilder::at(70)});
-        QCOMPARE(tile.value, "3");
-        QCOMPARE(tile.detail, "2 raised by y");
     }
 };
 

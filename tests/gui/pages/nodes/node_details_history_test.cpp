@@ -31,7 +31,7 @@ private Q_SLOTS:
         QVERIFY(bar->accessibleDescription().contains("incarnation"));
 
         SummaryBuilder builder;
-        builder.node("n1").state("n1", swimscope::recording::LaneState::Dead, 100, 200);
+        builder.node("n1").state("n1", swimscope::diagnosis::MemberState::Dead, 100, 200);
         builder.rtt(0, 10, 5000, 9000).rtt(400, 410, 1000, 2000).load(history);
         QVERIFY(bar->accessibleDescription().contains("dead"));
         QVERIFY2(numbers->text().contains("peak 9.0 ms"), qPrintable(numbers->text()));

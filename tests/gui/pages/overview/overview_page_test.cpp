@@ -19,7 +19,7 @@ using namespace swimscope::gui::test;
 class OverviewPageTest : public QObject {
     Q_OBJECT
 
-    using State = swimscope::recording::LaneState;
+    using State = swimscope::diagnosis::MemberState;
     using Cause = swimscope::diagnosis::CauseCode;
     using Level = swimscope::diagnosis::Severity;
     static constexpr auto at = SummaryBuilder::at;
@@ -52,7 +52,7 @@ private Q_SLOTS:
         m_page->show();
         SummaryBuilder builder;
         builder.nodes("a", 4, {{"zone", "a"}}).nodes("b", 3, {{"zone", "b"}});
-        builder.state("b1", State::Partitioned, 60, 120).state("a2", State::Dead, 200, 600);
+        builder.state("b1", State::Disputed, 60, 120).state("a2", State::Dead, 200, 600);
         builder.finding(Cause::Partition, "b1", Level::Critical, 60, 120)
             .finding(Cause::Dead, "a2", Level::Warning, 200, 600)
             .finding(Cause::Hung, "a3", Level::Warning, 300, 302);
@@ -76,7 +76,7 @@ private Q_SLOTS:
         builder.nodes("a", 4, {{"zone", "a"}}).nodes("b", 3, {{"zone", "b"}});
         const QStringList problems{"a1", "a2", "b1", "b2", "b3"};
         for (const QString& node : problems) {
-            builder.state(node.toStdString(), State::Partitioned, 60, 120);
+            builder.state(node.toStdString(), State::Disputed, 60, 120);
         }
         builder.rtt(0, 400, 900, 3400).load(*m_history);
         const LaneOptions options{.range = {}, .groupTag = "zone"};
@@ -174,12 +174,6 @@ private Q_SLOTS:
         QCOMPARE(scene().scale.range.from, at(300));
     }
 
-    void countsSuspicionsUpToTheCursor() {
-        QVERIFY(find<QWidget>("suspicionsTile")->accessibleName().endsWith(": 1"));
-        m_history->seek(at(100));
-        QVERIFY(find<QWidget>("suspicionsTile")->accessibleName().endsWith(": 0"));
-    }
-
     void groupsByTheSelectedTag() {
         auto* groupBy = find<QComboBox>("overviewGroupBy");
         QCOMPARE(groupBy->currentText(), "Group by: zone");
@@ -192,8 +186,8 @@ private Q_SLOTS:
         QSignalSpy page(m_page.get(), &OverviewPage::pageRequested);
         QSignalSpy report(m_page.get(), &OverviewPage::reportRequested);
         QVERIFY(find<QWidget>("serversTile")->isHidden());
-        QTest::keyClick(find<QWidget>("suspicionsTile"), Qt::Key_Space);
-        QCOMPARE(page.at(0).at(0).toInt(), int(SideBar::Events));
+        QTest::keyClick(find<QWidget>("rttTile"), Qt::Key_Space);
+        QCOMPARE(page.at(0).at(0).toInt(), int(SideBar::Nodes));
         find<QPushButton>("overviewExport")->click();
         QCOMPARE(report.count(), 1);
     }

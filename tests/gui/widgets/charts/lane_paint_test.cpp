@@ -11,7 +11,7 @@ class LanePaintTest : public QObject {
     Q_OBJECT
 
     using Interval = swimscope::recording::StateInterval;
-    using State = swimscope::recording::LaneState;
+    using State = swimscope::diagnosis::MemberState;
 
     static Interval interval(State state, qint64 fromMs, qint64 untilMs) {
         return {{swimscope::base::fromUnixMilliseconds(fromMs),
