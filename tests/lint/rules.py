@@ -47,7 +47,9 @@ VALUE_LAYERS = {"base", "json", "diagnosis", "products", "events", "apps"}
 VALUE_HEADERS = {"engine/swim/member.h", "engine/swim/event.h", "engine/swim/counters.h",
                "engine/poller/member_view.h", "engine/poller/event.h",
                "engine/capture/packet.h", "engine/capture/packet_description.h",
-               "engine/recording/summary.h",
+               "engine/recording/summary.h", "engine/recording/timeline/finding_bands.h",
+               "engine/recording/timeline/lane_layout.h",
+               "engine/recording/timeline/wall_time_scale.h",
                "engine/recording/recording_settings.h", "engine/session/live_settings.h",
                "engine/session/setting_table.h"}
 STATEFUL_HEADERS = {"engine/events/event_queue.h", "engine/diagnosis/analyzer.h",

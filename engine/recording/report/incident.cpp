@@ -1,30 +1,17 @@
 #include "engine/recording/report/incident.h"
 
 #include <algorithm>
-#include <array>
 #include <map>
-#include <span>
 #include <tuple>
+
+#include "engine/recording/timeline/finding_bands.h"
+#include "engine/recording/timeline/lane_layout.h"
 
 namespace swimscope::recording::report {
 
 namespace {
 
-/// Returns the kMaxReportedFindings most severe findings in order of time, and then the others.
-std::vector<const FindingSpan*> selectFindings(const Summary& summary) {
-    std::vector<const FindingSpan*> findings;
-    for (const FindingSpan& span : summary.findings) {
-        findings.push_back(&span);
-    }
-    std::ranges::stable_sort(findings, std::greater(),
-                             [](const FindingSpan* span) { return span->finding.severity; });
-    std::ranges::stable_sort(
-        std::span(findings).first(std::min(findings.size(), kMaxReportedFindings)), {},
-        [](const FindingSpan* span) { return span->time.from; });
-    return findings;
-}
-
-std::vector<TimeRange> findGaps(const Summary& summary) {
+std::vector<TimeRange> findUnobservedParts(const Summary& summary) {
     std::vector<TimeRange> gaps;
     base::WallTime covered = summary.range.from;
     for (const TimeRange& period : summary.observed) {
@@ -58,7 +45,7 @@ std::vector<StateInterval> findProblems(const NodeLane& lane) {
 }
 
 auto rankNode(const NodeHistory& node) {
-    int worst = 0;
+    std::size_t worst = 0;
     for (const StateInterval& interval : node.problems) {
         worst = std::max(worst, rankState(interval.state));
     }
@@ -68,7 +55,10 @@ auto rankNode(const NodeHistory& node) {
 }  // namespace
 
 Incident::Incident(const Summary& source)
-    : summary(source), findings(selectFindings(source)), gaps(findGaps(source)) {
+    : summary(source),
+      findings(numberFindings(source, source.range)),
+      findingCount(source.findings.size()),
+      gaps(findUnobservedParts(source)) {
     for (const NodeLane& lane : summary.nodes) {
         nodes.push_back({&lane, findProblems(lane)});
     }
@@ -81,27 +71,21 @@ Incident::Incident(const Summary& source)
             node->second->suspicions.push_back(suspicion.at);
         }
     }
-    findingCount = findings.size();
-    for (std::size_t i = 0; i < findingCount; ++i) {
-        for (const std::string& name : findings[i]->finding.nodes) {
+    for (const FindingSpan& span : summary.findings) {
+        const auto numbered = std::ranges::find(findings, &span);
+        for (const std::string& name : span.finding.nodes) {
             if (const auto node = byName.find(name); node != byName.end()) {
                 node->second->hasFinding = true;
-                if (i < kMaxReportedFindings) {
-                    node->second->findings.push_back(i + 1);
+                if (numbered != findings.end()) {
+                    node->second->findings.push_back(
+                        static_cast<std::size_t>(numbered - findings.begin()) + 1);
                 }
             }
         }
     }
-    findings.resize(std::min(findingCount, kMaxReportedFindings));
     std::ranges::stable_sort(nodes, std::greater(), rankNode);
     affectedCount =
         static_cast<std::size_t>(std::ranges::count_if(nodes, &NodeHistory::isAffected));
-}
-
-int rankState(MemberState state) {
-    using enum MemberState;
-    constexpr std::array kOrder{Alive, Unknown, Left, Suspect, Disputed, Dead};
-    return static_cast<int>(std::ranges::find(kOrder, state) - kOrder.begin());
 }
 
 base::Phrase describeLaneState(MemberState state) {

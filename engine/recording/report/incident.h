@@ -9,10 +9,9 @@
 namespace swimscope::recording::report {
 
 /// Limits on the size of a report.
-inline constexpr std::size_t kMaxReportedFindings = 100;
 inline constexpr std::size_t kMaxReportedNodes = 200;
 inline constexpr std::size_t kMaxReportedEvents = 100;
-inline constexpr std::size_t kMaxLanes = 40;
+inline constexpr int kMaxLanes = 40;
 
 /// What happened to one node in the time range.
 struct NodeHistory {
@@ -34,9 +33,9 @@ struct Incident {
     explicit Incident(const Summary& source);
 
     const Summary& summary;
-    /// The reported findings, oldest first. A finding's number is its index plus 1.
+    /// See numberFindings().
     std::vector<const FindingSpan*> findings;
-    /// Number of all findings, including those beyond kMaxReportedFindings.
+    /// Number of all findings, including those beyond kMaxNumberedFindings.
     std::size_t findingCount = 0;
     /// All nodes, the most severely affected first.
     std::vector<NodeHistory> nodes;
@@ -45,8 +44,6 @@ struct Incident {
     std::vector<TimeRange> gaps;
 };
 
-/// Returns a higher number for a more severe state.
-int rankState(MemberState state);
 base::Phrase describeLaneState(MemberState state);
 /// Returns the part of `time` that is in `range`.
 TimeRange clip(TimeRange time, TimeRange range);

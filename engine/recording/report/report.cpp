@@ -331,15 +331,16 @@ Markup ReportWriter::write(const RecordingInfo& info) const {
                     base::formatDuration(range.length(), base::DurationStyle::TwoUnits))) +
         note(phrase("This report contains node names, addresses and tag values. Check it "
                     "before you share it.")) +
-        element("h2", text(phrase("Summary"))) + writeTiles() + writeChronology();
-    if (m_summary.isTruncated) {
-        body += note(phrase("The time range has too many entries, so the oldest are omitted."));
-    }
+        element("h2", text(phrase("Summary"))) + writeTiles();
     body += element("h2", text(phrase("Timeline"))) + drawTimeline(m_incident, m_language) +
             element("div", {{"class", "note"}},
                     writeItems("div", m_incident.gaps, [this](TimeRange gap) {
                         return text(phrase("Not observed: {0}", describePeriod(gap)));
                     }));
+    body += writeChronology();
+    if (m_summary.isTruncated) {
+        body += note(phrase("The time range has too many entries, so the oldest are omitted."));
+    }
     body += m_incident.findings.empty() ? Markup() : element("h2", text(phrase("Findings")));
     for (std::size_t i = 0; i < m_incident.findings.size(); ++i) {
         body += writeFinding(i + 1, *m_incident.findings[i]);

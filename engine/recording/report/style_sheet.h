@@ -62,6 +62,12 @@ text{fill:var(--color,var(--text2))}
 .lane.disputed{stroke:var(--disputed)}
 .lane.left{stroke:var(--left);stroke-width:9;opacity:.4}
 .lane.unknown{stroke:var(--left);stroke-width:2}
+.share{fill:var(--left);opacity:.4}
+.share.alive{fill:var(--alive);opacity:.28}
+.share.suspect{fill:var(--suspect);opacity:1}
+.share.dead{fill:var(--dead);opacity:1}
+.share.disputed{fill:var(--disputed);opacity:1}
+.culprit{fill:var(--color)}
 .grid{stroke:var(--line)}
 pattern path{stroke:var(--hatch)}
 .gap{fill:url(#hatch)}

@@ -1,14 +1,13 @@
 #include "engine/recording/report/timeline_svg.h"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <map>
-#include <optional>
-#include <span>
+#include <ranges>
 
 #include "engine/base/format.h"
-#include "engine/recording/store/schema.h"
+#include "engine/recording/timeline/finding_bands.h"
+#include "engine/recording/timeline/lane_layout.h"
 
 namespace swimscope::recording::report {
 
@@ -22,12 +21,11 @@ constexpr int kPlotRight = kPlotLeft + kPlotWidth;
 constexpr int kBandPitch = 23;
 constexpr int kLanePitch = 17;
 constexpr int kChartHeight = 80;
-constexpr int kMaxTitleWidth = 480;
-/// Lanes are drawn in columns of this width, which keeps a short state visible and limits the size.
-constexpr int kColumnWidth = 2;
-constexpr int kColumns = kPlotWidth / kColumnWidth;
-constexpr std::size_t kMaxBandRows = 10;
-constexpr int kMaxTicks = 9;
+constexpr int kMinBandWidth = 24;
+constexpr int kLaneHeight = 14;
+/// A state is drawn at least this wide, which keeps a short one visible and limits the size.
+constexpr int kMinStateWidth = 2;
+constexpr int kMinTickDistance = 90;
 
 std::string number(int value) {
     return std::to_string(value);
@@ -94,21 +92,13 @@ std::string moveTo(int x, int y) {
     return "M" + number(x) + " " + number(y);
 }
 
-std::chrono::seconds chooseTickInterval(base::Duration length) {
-    for (const int seconds :
-         {1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10800, 21600, 43200}) {
-        if (std::chrono::seconds(seconds) * kMaxTicks >= length) {
-            return std::chrono::seconds(seconds);
-        }
-    }
-    return std::chrono::ceil<std::chrono::days>(length / kMaxTicks);
-}
-
 /// Draws the parts from top to bottom.
 class TimelinePainter {
 public:
     TimelinePainter(const Incident& incident, const ReportLanguage& language)
-        : m_incident(incident), m_range(incident.summary.range), m_language(language) {}
+        : m_incident(incident),
+          m_scale(incident.summary.range, kPlotLeft, kPlotRight, incident.gaps),
+          m_language(language) {}
 
     Markup draw();
 
@@ -116,22 +106,22 @@ private:
     int toX(base::WallTime time) const;
     void drawFindings();
     void drawLanes();
-    void drawLane(const std::string& label, std::span<const NodeHistory> nodes);
+    std::string describeRow(const LaneRow& row) const;
+    Markup drawStates(const LaneRow& row) const;
+    Markup drawShares(const LaneRow& row) const;
     void drawLegend();
     void drawRtt();
     Markup drawGapsAndAxis() const;
 
     const Incident& m_incident;
-    const TimeRange m_range;
+    const WallTimeScale m_scale;
     const ReportLanguage& m_language;
     Markup m_content;
     int m_y = 4;
 };
 
 int TimelinePainter::toX(base::WallTime time) const {
-    const auto offset = std::clamp(time, m_range.from, m_range.until) - m_range.from;
-    const double share = 1.0 * offset / std::max(m_range.length(), base::Duration(1));
-    return kPlotLeft + static_cast<int>(share * kPlotWidth);
+    return static_cast<int>(std::lround(m_scale.toX(time)));
 }
 
 Markup TimelinePainter::draw() {
@@ -148,120 +138,113 @@ Markup TimelinePainter::draw() {
 }
 
 void TimelinePainter::drawFindings() {
-    std::vector<std::vector<std::pair<int, int>>> rows;
-    std::size_t omitted = m_incident.findingCount - m_incident.findings.size();
-    // Critical findings take their rows first, and info findings have no band.
-    std::vector<std::size_t> order;
-    for (const auto severity : {diagnosis::Severity::Critical, diagnosis::Severity::Warning}) {
-        for (std::size_t index = 0; index < m_incident.findings.size(); ++index) {
-            if (m_incident.findings[index]->finding.severity == severity) {
-                order.push_back(index);
-            }
-        }
-    }
-    for (const std::size_t index : order) {
-        const FindingSpan& span = *m_incident.findings[index];
-        const std::string title = base::printable(
-            m_language.render(base::phrase("{0}. {1}", index + 1, span.finding.text)));
-        const int left = std::min(toX(span.time.from), kPlotRight - 4);
-        const int right = std::max(toX(span.time.until), left + 4);
-        const int availableWidth = std::max({right - left, kWidth - right, left - kPlotLeft}) - 6;
-        const std::string label = elide(title, std::min(availableWidth, kMaxTitleWidth));
-        const int labelWidth = estimateWidth(label) + 6;
-        // The label is inside the band, or else beside it where space permits.
-        const bool isInside = right - left >= labelWidth;
-        const bool isBefore = !isInside && right + labelWidth > kWidth;
-        const int from = isBefore ? left - labelWidth : left;
-        const int until = (isInside || isBefore ? right : right + labelWidth) + 4;
-        auto row = std::ranges::find_if(rows, [&](const auto& used) {
-            return std::ranges::none_of(
-                used, [&](auto other) { return other.first < until && from < other.second; });
-        });
-        if (row == rows.end() && rows.size() == kMaxBandRows) {
-            ++omitted;
-            continue;
-        }
-        row = row == rows.end() ? rows.emplace(row) : row;
-        row->emplace_back(from, until);
-        const auto labelStart = (isInside ? left : right) + 6;
-        const int y = m_y + static_cast<int>(row - rows.begin()) * kBandPitch;
+    const FindingBands findings = layOutFindings(m_incident.summary, m_scale, kMinBandWidth);
+    for (const FindingBand& band : findings.bands) {
+        const diagnosis::Finding& finding = band.span->finding;
+        const std::string title =
+            m_language.render(base::phrase("{0}. {1}", band.number, finding.text));
+        const auto left = static_cast<int>(band.left);
+        const int y = m_y + band.row * kBandPitch;
         m_content += element(
             "a",
-            {{"class", diagnosis::severityName(span.finding.severity)},
-             {"href", "#" + findingAnchor(index + 1)}},
-            element("title", Markup(title)) + drawRect("band", left, y, right - left, 19) +
-                drawText(isBefore ? "end" : "", isBefore ? left - 6 : labelStart, y + 14, label));
+            {{"class", diagnosis::severityName(finding.severity)},
+             {"href", "#" + findingAnchor(band.number)}},
+            element("title", Markup(base::printable(title))) +
+                drawRect("band", left, y, static_cast<int>(band.right) - left, 19) +
+                drawText("middle", left + kMinBandWidth / 2, y + 14, std::to_string(band.number)));
     }
-    if (!rows.empty()) {
+    if (findings.rowCount > 0) {
         m_content += drawText("heading", 0, m_y + 14, m_language.render(base::phrase("Findings")));
-        m_y += static_cast<int>(rows.size()) * kBandPitch + 8;
-    }
-    if (omitted > 0) {
-        m_content += drawText("", kPlotLeft, m_y + 6,
-                              m_language.render(base::counted(omitted, "{0} finding is not drawn.",
-                                                              "{0} findings are not drawn.")));
-        m_y += kBandPitch;
+        m_y += findings.rowCount * kBandPitch + 8;
     }
 }
 
 void TimelinePainter::drawLanes() {
-    const std::span<const NodeHistory> nodes = m_incident.nodes;
-    const std::size_t affected = m_incident.affectedCount;
-    const std::size_t separate =
-        nodes.size() <= kMaxLanes ? nodes.size() : std::min(affected, kMaxLanes - 2);
-    for (std::size_t i = 0; i < separate; ++i) {
-        drawLane(base::printableName(nodes[i].lane->name), nodes.subspan(i, 1));
-    }
-    if (affected > separate) {
-        drawLane(m_language.render(base::phrase("{0} more affected", affected - separate)),
-                 nodes.subspan(separate, affected - separate));
-    }
-    if (const auto rest = nodes.subspan(std::max(affected, separate)); !rest.empty()) {
-        drawLane(m_language.render(base::phrase("{0} unaffected", rest.size())), rest);
+    const Summary& summary = m_incident.summary;
+    for (const LaneRow& row : layOutLanes(summary, {.range = summary.range,
+                                                   .groupTag = suggestGroupTag(summary),
+                                                   .capacity = kMaxLanes})) {
+        const std::string label = describeRow(row);
+        const char* style = row.kind == LaneRow::Kind::Group ? "heading" : "";
+        m_content += element("g", element("title", Markup(label)) +
+                                      drawText(style, 0, m_y + 12, elide(label, kPlotLeft - 6)) +
+                                      drawShares(row) + drawStates(row));
+        m_y += kLanePitch;
     }
     m_y += 20;
 }
 
-void TimelinePainter::drawLane(const std::string& label, std::span<const NodeHistory> nodes) {
-    std::array<std::optional<MemberState>, kColumns> columns;
-    const auto fill = [&](TimeRange time, MemberState state) {
-        const int first = std::min((toX(time.from) - kPlotLeft) / kColumnWidth, kColumns - 1);
-        const int end = std::max((toX(time.until) - kPlotLeft) / kColumnWidth, first + 1);
-        for (auto column = columns.begin() + first; column != columns.begin() + end; ++column) {
-            if (!*column || rankState(state) > rankState(**column)) {
-                *column = state;
-            }
+std::string TimelinePainter::describeRow(const LaneRow& row) const {
+    const std::string name = base::printableName(row.name);
+    switch (row.kind) {
+        case LaneRow::Kind::Group:
+            return m_language.render(row.name.empty()
+                                         ? base::phrase("No tag ({0})", row.nodeCount)
+                                         : base::phrase("{0} ({1})", name, row.nodeCount));
+        case LaneRow::Kind::Remainder:
+            return m_language.render(row.problemCount > 0
+                                         ? base::phrase("{0} more", row.nodeCount)
+                                         : base::phrase("{0} healthy", row.nodeCount));
+        case LaneRow::Kind::Node:
+            break;
+    }
+    return name;
+}
+
+Markup TimelinePainter::drawStates(const LaneRow& row) const {
+    std::map<MemberState, std::string> paths;
+    std::map<MemberState, int> drawnUntil;
+    const auto add = [&](TimeRange time, MemberState state) {
+        const int left = std::max(toX(time.from), drawnUntil[state]);
+        const int right = std::max(toX(time.until), toX(time.from) + kMinStateWidth);
+        if (right - left >= kMinStateWidth) {
+            paths[state] += moveTo(left, m_y + 8) + "H" + number(right);
+            drawnUntil[state] = right;
         }
     };
-    for (const NodeHistory& node : nodes) {
-        for (const StateInterval& interval : node.lane->intervals) {
-            // A node that left before the range must not hide the state of the other nodes.
-            if (interval.state != MemberState::Left || node.isAffected() || nodes.size() == 1) {
-                fill(interval.time, interval.state);
-            }
-        }
-        for (const base::WallTime time : node.suspicions) {
-            fill({time, time}, MemberState::Suspect);
-        }
+    for (const StateInterval& interval : row.intervals) {
+        add(interval.time, interval.state);
     }
-    std::map<MemberState, std::string> paths;
-    for (auto run = columns.begin(); run != columns.end();) {
-        const auto end = std::find_if(run, columns.end(), [&](auto next) { return next != *run; });
-        if (*run) {
-            paths[**run] +=
-                moveTo(kPlotLeft + static_cast<int>(run - columns.begin()) * kColumnWidth,
-                       m_y + 8) +
-                "h" + number(static_cast<int>(end - run) * kColumnWidth);
-        }
-        run = end;
+    drawnUntil.clear();
+    for (const base::WallTime time : row.suspicions) {
+        add({time, time}, MemberState::Suspect);
     }
-    Markup lane =
-        element("title", Markup(label)) + drawText("", 0, m_y + 12, elide(label, kPlotLeft - 6));
+    Markup lane;
     for (const auto& [state, steps] : paths) {
-        lane += drawPath(std::string("lane ") + diagnosis::memberStateName(state), steps);
+        lane += drawPath(std::string("lane ") + memberStateName(state), steps);
     }
-    m_content += element("g", lane);
-    m_y += kLanePitch;
+    for (const FindingSpan* span : row.findings | std::views::take(kMaxNumberedFindings)) {
+        const int left = toX(span->time.from);
+        lane += drawRect(std::string("culprit ") + severityName(span->finding.severity), left,
+                         m_y + kLaneHeight - 1,
+                         std::max(toX(span->time.until) - left, kMinStateWidth), 2);
+    }
+    return lane;
+}
+
+Markup TimelinePainter::drawShares(const LaneRow& row) const {
+    std::map<MemberState, std::string> paths;
+    int drawnUntil = 0;
+    for (const StateShares& shares : row.shares) {
+        const int left = std::max(toX(shares.time.from), drawnUntil);
+        const int right = toX(shares.time.until);
+        if (right <= left) {
+            continue;
+        }
+        drawnUntil = right;
+        for (const LaneSlice& slice : sliceLane(shares)) {
+            const auto toY = [this](double share) {
+                return m_y + 1 + static_cast<int>(std::lround(share * kLaneHeight));
+            };
+            paths[slice.state] += moveTo(left, toY(slice.top)) + "H" + number(right) + "V" +
+                                  number(toY(slice.top + slice.height)) + "H" + number(left);
+        }
+    }
+    Markup lane;
+    for (const auto& [state, steps] : paths) {
+        lane += drawPath(std::string("share ") + memberStateName(state), steps);
+    }
+    return lane;
 }
 
 void TimelinePainter::drawLegend() {
@@ -331,23 +314,12 @@ Markup TimelinePainter::drawGapsAndAxis() const {
             gaps += moveTo(left, 0) + "V" + number(m_y) + "H" + number(drawnUntil = right) + "V0z";
         }
     }
-    const std::chrono::seconds interval = chooseTickInterval(m_range.length());
-    base::TimeStyle style = base::TimeStyle::DayAndMinute;
-    if (interval < std::chrono::minutes(1)) {
-        style = base::TimeStyle::Second;
-    } else if (m_range.length() < std::chrono::days(1)) {
-        style = base::TimeStyle::Minute;
-    }
-    const auto sinceTick =
-        (m_range.from + base::utcOffsetAt(m_range.from)).time_since_epoch() % interval;
     std::string grid;
     Markup labels;
-    for (base::WallTime tick = m_range.from - sinceTick; tick <= m_range.until; tick += interval) {
-        if (tick >= m_range.from) {
-            grid += moveTo(toX(tick), 0) + "V" + number(m_y + 4);
-            labels += drawText("middle", std::min(toX(tick), kWidth - 40), m_y + 18,
-                               base::formatTime(tick, style));
-        }
+    for (const WallTimeScale::Tick& tick : m_scale.ticks(kMinTickDistance)) {
+        grid += moveTo(toX(tick.time), 0) + "V" + number(m_y + 4);
+        labels += drawText("middle", std::min(toX(tick.time), kWidth - 40), m_y + 18,
+                           base::formatTime(tick.time, tick.style));
     }
     return Markup::literal(
                R"svg(<defs><pattern id="hatch" width="6" height="6" patternUnits="userSpaceOnUse" )svg"

@@ -6,8 +6,8 @@
 
 namespace swimscope::recording::report {
 
-/// Returns an SVG element with the finding bands, the node lanes, the RTT chart and the gaps. Nodes
-/// beyond kMaxLanes share a lane that shows their most severe state. Colors come from the classes
+/// Returns an SVG element with the finding bands, the node lanes, the RTT chart and the gaps. The
+/// layout is that of the Overview. Colors come from the classes
 /// in the report's style sheet.
 Markup drawTimeline(const Incident& incident, const ReportLanguage& language);
 

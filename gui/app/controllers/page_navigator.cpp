@@ -101,8 +101,6 @@ void PageNavigator::connectOverview() {
     const OverviewTimeline* timeline = &overview.timeline();
     connect(timeline, &OverviewTimeline::nodeSelected, this, &PageNavigator::selectNode);
     connect(timeline, &OverviewTimeline::nodeActivated, this, &PageNavigator::showNode);
-    connect(timeline, &OverviewTimeline::findingsRequested, this,
-            [this] { showPage(SideBar::Findings); });
     connect(timeline, &OverviewTimeline::findingActivated, this,
             [this](const QString& id, base::WallTime end) {
                 // A replay lists a finding only after its start.

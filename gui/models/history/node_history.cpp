@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "gui/models/overview/wall_time_scale.h"
+#include "engine/recording/timeline/wall_time_scale.h"
 
 namespace swimscope::gui {
 namespace {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "engine/base/natural_order.h"
 #include "gui/models/nodes/node_columns.h"
 #include "gui/models/nodes/node_text.h"
 
@@ -18,49 +19,11 @@ struct NodeSortKey {
     int index = 0;
 };
 
-qsizetype digitRunLength(QStringView text, qsizetype from) {
-    qsizetype end = from;
-    while (end < text.size() && text[end].isDigit()) {
-        ++end;
-    }
-    return end - from;
-}
-
-int compareDigits(QStringView a, QStringView b) {
-    while (a.size() > 1 && a.front() == QLatin1Char('0')) {
-        a = a.mid(1);
-    }
-    while (b.size() > 1 && b.front() == QLatin1Char('0')) {
-        b = b.mid(1);
-    }
-    return a.size() != b.size() ? static_cast<int>(a.size() - b.size()) : a.compare(b);
-}
-
 }  // namespace
 
 int compareNatural(QStringView a, QStringView b) {
-    qsizetype i = 0;
-    qsizetype j = 0;
-    while (i < a.size() && j < b.size()) {
-        const qsizetype digitsA = digitRunLength(a, i);
-        const qsizetype digitsB = digitRunLength(b, j);
-        int order = 0;
-        if (digitsA > 0 && digitsB > 0) {
-            order = compareDigits(a.mid(i, digitsA), b.mid(j, digitsB));
-        } else {
-            order = a.mid(i, 1).compare(b.mid(j, 1), Qt::CaseInsensitive);
-        }
-        if (order != 0) {
-            return order;
-        }
-        i += std::max<qsizetype>(digitsA, 1);
-        j += std::max<qsizetype>(digitsB, 1);
-    }
-    const qsizetype restA = a.size() - i;
-    const qsizetype restB = b.size() - j;
-    // The shorter name sorts first. If the names differ only in case or leading zeros, compare them
-    // exactly to get a deterministic order.
-    return restA != restB ? static_cast<int>(restA - restB) : a.compare(b);
+    return base::compareNatural(std::u16string_view(a.utf16(), static_cast<std::size_t>(a.size())),
+                                std::u16string_view(b.utf16(), static_cast<std::size_t>(b.size())));
 }
 
 int stateRank(MemberState state) {

@@ -22,6 +22,17 @@ QString OverviewText::describeInterval(const recording::StateInterval& interval)
         .arg(TextFormat::stateLabel(interval.state), period(interval.time));
 }
 
+QString OverviewText::describeShares(const recording::StateShares& shares) {
+    QStringList parts;
+    for (const MemberState state : kMemberStates) {
+        if (const int count = shares.counts[static_cast<std::size_t>(state)]; count > 0) {
+            parts << tr("%1 %2", "node count and state")
+                         .arg(TextFormat::number(count), TextFormat::stateLabel(state));
+        }
+    }
+    return tr("%1: %2", "state and period").arg(TextFormat::joinList(parts), period(shares.time));
+}
+
 QString OverviewText::describeGap(const recording::TimeRange& gap) {
     return tr("Not observed: %1").arg(period(gap));
 }
@@ -55,8 +66,14 @@ QString OverviewText::describeMark(const recording::SummaryEvent& event) {
              translatePhrase(event.text));
 }
 
-QString OverviewText::bandTime(const FindingBand& band, const recording::TimeRange& range) {
-    const recording::FindingSpan& span = *band.span;
+QString OverviewText::bandTitle(const recording::FindingBand& band) {
+    return tr("%1. %2", "number and title")
+        .arg(band.number)
+        .arg(translateCapitalized(band.span->finding.text));
+}
+
+QString OverviewText::findingTime(const recording::FindingSpan& span,
+                                  const recording::TimeRange& range, bool isLive) {
     const auto format = [&range](base::WallTime time) {
         const qint64 at = base::toUnixMilliseconds(time);
         return (range.contains(time) ? TextFormat::timeOfDay(at) : TextFormat::shortTime(at))
@@ -64,29 +81,28 @@ QString OverviewText::bandTime(const FindingBand& band, const recording::TimeRan
     };
     const QString start =
         translatePhrase(diagnosis::formatStart(span.time.from, span.finding.startMargin, format));
-    if (band.isActive) {
-        return tr("began %1").arg(start);
+    if (isLive && !span.isResolved) {
+        return tr("active, began %1").arg(start);
     }
     const bool isExact = span.isEndObserved() && span.finding.isStartObserved();
     return (isExact ? tr("%1, lasted %2", "start time and duration") : tr("%1, lasted at least %2"))
         .arg(start, TextFormat::duration(span.time.length()));
 }
 
-QString OverviewText::describeBand(const FindingBand& band) {
+QString OverviewText::describeBand(const recording::FindingBand& band, bool isLive) {
     const diagnosis::Finding& finding = band.span->finding;
     QString pattern;
     if (band.span->isResolved) {
         pattern = tr("%1, resolved");
     } else if (finding.state == diagnosis::FindingState::Recovering) {
         pattern = tr("%1, recovering");
-    } else if (band.isActive) {
+    } else if (isLive) {
         pattern = tr("%1, active");
     } else {
         pattern = tr("%1, active when last observed");
     }
     const recording::TimeRange& time = band.span->time;
-    QStringList lines{translateCapitalized(finding.text),
-                      pattern.arg(FindingsModel::severityLabel(finding.severity)),
+    QStringList lines{bandTitle(band), pattern.arg(FindingsModel::severityLabel(finding.severity)),
                       tr("Began %1")
                           .arg(TextFormat::findingStart(base::toUnixMilliseconds(time.from),
                                                         finding.startMargin))};
@@ -98,24 +114,31 @@ QString OverviewText::describeBand(const FindingBand& band) {
     return lines.join(QLatin1Char('\n'));
 }
 
-QString OverviewText::rowLabel(const LaneRow& row) {
+QString OverviewText::rowLabel(const recording::LaneRow& row) {
     const QString count = TextFormat::number(row.nodeCount);
     switch (row.kind) {
-        case LaneRow::Kind::Group:
-            return row.name.isEmpty() ? tr("No tag (%1)").arg(count)
-                                      : tr("%1 (%2)", "tag and node count").arg(row.name, count);
-        case LaneRow::Kind::Remainder:
+        case recording::LaneRow::Kind::Group:
+            return row.name.empty() ? tr("No tag (%1)").arg(count)
+                                    : tr("%1 (%2)", "tag and node count")
+                                          .arg(TextFormat::nodeName(row.name), count);
+        case recording::LaneRow::Kind::Remainder:
             return (row.problemCount > 0 ? tr("%1 more", "nodes") : tr("%1 healthy", "nodes"))
                 .arg(count);
-        case LaneRow::Kind::Node:
+        case recording::LaneRow::Kind::Node:
             break;
     }
-    return row.name;
+    return TextFormat::nodeName(row.name);
 }
 
-QString OverviewText::describeRow(const LaneRow& row) {
+QString OverviewText::describeRow(const recording::LaneRow& row) {
     constexpr qsizetype kMaxParts = 8;
     QStringList parts{rowLabel(row)};
+    if (!row.shares.empty()) {
+        parts << describeShares(row.shares.back());
+    }
+    if (!row.findings.empty()) {
+        parts << translateCapitalized(row.findings.back()->finding.text);
+    }
     for (auto it = row.intervals.rbegin(); it != row.intervals.rend() && parts.size() < kMaxParts;
          ++it) {
         if (it->state != diagnosis::MemberState::Alive || it == row.intervals.rbegin()) {

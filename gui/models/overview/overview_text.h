@@ -3,8 +3,8 @@
 #include <QCoreApplication>
 #include <QString>
 
-#include "gui/models/overview/finding_bands.h"
-#include "gui/models/overview/lane_layout.h"
+#include "engine/recording/timeline/finding_bands.h"
+#include "engine/recording/timeline/lane_layout.h"
 
 namespace swimscope::gui {
 
@@ -16,20 +16,23 @@ public:
     /// Formats a period, as in "03:12:41 to 03:14:02 (1 min 21 s)".
     static QString period(const recording::TimeRange& time);
     static QString describeInterval(const recording::StateInterval& interval);
+    static QString describeShares(const recording::StateShares& shares);
     static QString describeGap(const recording::TimeRange& gap);
     static QString describeSuspicion(const recording::SummarySuspicion& suspicion);
     static QString describeRtt(const recording::RttRollup& rollup);
     static QString describeMark(const recording::SummaryEvent& event);
 
     /// Returns the start of a finding, with its duration unless it is active. The day is omitted if
-    /// the time axis of `range` shows it.
-    static QString bandTime(const FindingBand& band, const recording::TimeRange& range);
-    /// Returns the title, severity and period of a finding.
-    static QString describeBand(const FindingBand& band);
+    /// the time axis of `range` shows it. `isLive` is true while a session runs.
+    static QString findingTime(const recording::FindingSpan& span,
+                               const recording::TimeRange& range, bool isLive);
+    /// Returns the number, title, severity and period of a finding.
+    static QString describeBand(const recording::FindingBand& band, bool isLive);
+    static QString bandTitle(const recording::FindingBand& band);
 
-    static QString rowLabel(const LaneRow& row);
+    static QString rowLabel(const recording::LaneRow& row);
     /// Returns the label of a row and its most recent problems, for screen readers.
-    static QString describeRow(const LaneRow& row);
+    static QString describeRow(const recording::LaneRow& row);
 };
 
 }  // namespace swimscope::gui

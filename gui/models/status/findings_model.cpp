@@ -7,9 +7,9 @@
 
 #include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/headline.h"
+#include "engine/recording/timeline/wall_time_scale.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
-#include "gui/models/overview/wall_time_scale.h"
 
 namespace swimscope::gui {
 

@@ -3,17 +3,17 @@
 #include <QCoreApplication>
 #include <utility>
 
+#include "engine/recording/timeline/wall_time_scale.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/history/history_model.h"
-#include "gui/models/overview/wall_time_scale.h"
 #include "gui/models/status/findings_model.h"
 #include "gui/widgets/style/severity_glyph.h"
 
 namespace swimscope::gui {
 namespace {
 
-/// The slider's values are the coordinates of a WallTimeScale from 0 to this number.
+/// The slider's values are the coordinates of a recording::WallTimeScale from 0 to this number.
 constexpr int kHistorySliderMaximum = 1'000'000'000;
 
 /// Connects a TimeSlider to a HistoryModel. It is a child of the slider.
@@ -35,7 +35,7 @@ private:
     HistoryModel& m_history;
     std::function<void(bool)> m_stepToEvent;
     TimeSlider* m_slider;
-    WallTimeScale m_scale;
+    recording::WallTimeScale m_scale;
     HistoryModel::SummaryRef m_outline;
     /// The finding of each mark. Points into m_outline.
     std::vector<const recording::FindingSpan*> m_marked;

@@ -6,9 +6,9 @@
 #include <cmath>
 #include <optional>
 
+#include "engine/recording/timeline/wall_time_scale.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_text.h"
-#include "gui/models/overview/wall_time_scale.h"
 #include "gui/widgets/charts/time_series_chart.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
@@ -61,7 +61,7 @@ void RoundTripSection::showNode(const NodeRecord& record,
         m_chart->setSeries({toRttSeries(samples, now)}, -static_cast<double>(span) / 1000, 0);
     }
     const bool hasCursor = recorded && recorded->cursor;
-    m_chart->setPlayhead(hasCursor ? std::optional(toEpochSeconds(*recorded->cursor))
+    m_chart->setPlayhead(hasCursor ? std::optional(recording::toEpochSeconds(*recorded->cursor))
                                    : std::nullopt);
     m_chart->setVisible(!record.isLocal && !samples.empty());
     setVisible(!samples.empty() || (record.state() != MemberState::Left && !record.isPolled));

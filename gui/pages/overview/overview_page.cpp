@@ -12,6 +12,7 @@
 #include "gui/models/common/text_format.h"
 #include "gui/models/status/findings_model.h"
 #include "gui/pages/frame/side_bar.h"
+#include "gui/pages/overview/finding_list.h"
 #include "gui/pages/overview/overview_timeline.h"
 #include "gui/pages/overview/tile_button.h"
 #include "gui/widgets/style/zoom.h"
@@ -41,7 +42,9 @@ OverviewPage::OverviewPage(HistoryModel& history, const FindingsModel& findings,
     QLayout* controls = makeControls();
     m_timeline = new OverviewTimeline(history, this);
     auto* content = new QWidget(this);
-    makeColumnLayout(content, {m_tileRow, controls, {m_timeline, 1}},
+    QLayout* list = makeRowLayout(nullptr, {new FindingList(*m_timeline, content)},
+                                  {.margins = {kOverviewMargin, 0, kOverviewMargin, 0}});
+    makeColumnLayout(content, {m_tileRow, controls, {m_timeline, 1}, list},
                      {.margins = {0, 10, 0, 2}, .spacing = 8});
     QLabel* note = makeLabel(this, QStringLiteral("overviewNote"), FontRole::Body, "secondary");
     note->setText(tr("The overview appears when a node has responded."));

@@ -28,7 +28,7 @@ constexpr std::chrono::seconds kMaxRttPause{15};
 
 /// Returns the medians with their p99, interrupted where no ping was answered. The times are
 /// x coordinates, because the scale is not linear.
-TimeSeries makeRttSeries(const recording::Summary& summary, const WallTimeScale& scale) {
+TimeSeries makeRttSeries(const recording::Summary& summary, const recording::WallTimeScale& scale) {
     TimeSeries series;
     std::optional<base::WallTime> previousEnd;
     for (const recording::RttRollup& rollup : summary.rtt) {
@@ -105,29 +105,31 @@ void OverviewPainter::paintTimeAxis() {
     const QFontMetrics metrics(font);
     const QString date = TextFormat::time(m_scene.scale.range.from, base::TimeStyle::Date);
     paintText(gutter(area.top(), area.height()), date, font, theme().axis);
-    for (const WallTimeScale::Tick& tick : m_scene.scale.ticks(scaled(kMinTickDistance))) {
+    for (const recording::WallTimeScale::Tick& tick :
+         m_scene.scale.ticks(scaled(kMinTickDistance))) {
         const double x = std::round(m_scene.scale.toX(tick.time));
         m_painter.fillRect(QRectF(x, m_scene.lanesArea.top(), 1, m_scene.lanesArea.height()),
                            theme().grid);
         m_painter.fillRect(QRectF(x, m_scene.rttArea.top(), 1, m_scene.rttArea.height() + 3),
                            theme().grid);
-        const double width = metrics.horizontalAdvance(tick.label) + 2;
+        const QString label = TextFormat::time(tick.time, tick.style);
+        const double width = metrics.horizontalAdvance(label) + 2;
         const auto isCoveredBy = [&](std::optional<base::WallTime> marker) {
             return marker && m_scene.scale.range.contains(*marker) &&
                    std::abs(m_scene.scale.toX(*marker) - x) < width / 2 + scaled(kTimeMarkerReach);
         };
         if (x + width / 2 <= area.right() && !isCoveredBy(m_highlights.cursor) &&
             !isCoveredBy(m_highlights.pointer)) {
-            paintText({x - width / 2, area.top(), width, area.height()}, tick.label, font,
-                      theme().axis, Qt::AlignHCenter);
+            paintText({x - width / 2, area.top(), width, area.height()}, label, font, theme().axis,
+                      Qt::AlignHCenter);
         }
     }
 }
 
 void OverviewPainter::paintFindings() {
-    const FindingBands& findings = m_scene.findings;
+    const recording::FindingBands& findings = m_scene.findings;
     const QFont font = fontForRole(FontRole::Small);
-    const QRectF title = gutter(m_scene.findingsArea.top(), scaled(23));
+    const QRectF title = gutter(m_scene.findingsArea.top(), scaled(20));
     paintText(title, tr("Findings"), font, theme().text2);
     const int count = static_cast<int>(findings.bands.size());
     if (count == 0) {
@@ -135,50 +137,32 @@ void OverviewPainter::paintFindings() {
                    QPointF(m_scene.scale.right, title.bottom())},
                   tr("None in this time range"), font, theme().text3);
     }
-    if (findings.unlabeledCount > 0) {
-        paintText(m_scene.moreLinkRect(),
-                  tr("%1 more", "findings").arg(TextFormat::number(findings.unlabeledCount)),
-                  fontForRole(FontRole::Tiny), theme().link);
-    }
     for (int item = 0; item < count; ++item) {
         paintBand(item);
     }
 }
 
 void OverviewPainter::paintBand(int item) {
-    const FindingBand& band = *m_scene.band(item);
+    const recording::FindingBand& band = *m_scene.band(item);
     const diagnosis::Severity severity = band.span->finding.severity;
     const StateColors colors = severityColors(severity);
     const QRectF area = m_scene.itemRect(item);
     const bool isHovered = item == m_highlights.hoveredItem;
     QColor outline = colors.text;
     if (!isHovered) {
-        outline.setAlphaF(band.title.isEmpty() ? 0.4F : 0.7F);
+        outline.setAlphaF(0.7F);
     }
     const QRectF box(QPointF(std::round(band.left) + 0.5, area.top() + 1.5),
                      QPointF(std::round(band.right) - 0.5, area.bottom() - 1.5));
-    if (band.title.isEmpty()) {
-        m_painter.fillRect(box.adjusted(-0.5, 1.5, 0.5, -1.5).toRect(), outline);
-        return paintFocus(item, area);
-    }
     const double radius = std::min(4.0, box.width() / 2);
     m_painter.setRenderHint(QPainter::Antialiasing);
     m_painter.setPen(QPen(outline, 1));
     m_painter.setBrush(colors.tint);
     m_painter.drawRoundedRect(box, radius, radius);
 
-    const int padding = scaled(kBandLabelPadding);
-    QRectF label(QPointF(band.labelLeft + padding, box.top()),
-                 QPointF(band.labelRight - padding, box.bottom()));
-    const double size = scaled(kBandGlyphWidth - 4);
-    paintGlyph(m_painter, {label.left(), label.center().y() - size / 2, size, size},
-               severityGlyph(severity));
-    label.setLeft(label.left() + scaled(kBandGlyphWidth));
-    QFont font = fontForRole(FontRole::Small);
-    paintText(label, band.timeText, font, theme().text2, Qt::AlignRight);
-    const QString title = elideText(band.title, font, qRound(label.width()));
-    font.setUnderline(isHovered);
-    paintText(label, title, font, colors.text);
+    paintText({box.topLeft(), QSizeF(scaled(kBandNumberWidth) - 1, box.height())},
+              QString::number(band.number), fontForRole(FontRole::TinyStrong), colors.text,
+              Qt::AlignHCenter);
     paintFocus(item, area);
 }
 
@@ -192,10 +176,11 @@ void OverviewPainter::paintRows() {
     m_painter.setClipRect(area, Qt::IntersectClip);
     for (int item = first;
          item < m_scene.itemCount() && m_scene.itemRect(item).top() < area.bottom(); ++item) {
-        const LaneRow& row = *m_scene.row(item);
+        const recording::LaneRow& row = *m_scene.row(item);
         const QRectF box = m_scene.itemRect(item);
         const QRectF label = gutter(box.top(), box.height());
-        const bool isSelected = item == m_highlights.currentItem && row.kind == LaneRow::Kind::Node;
+        const bool isSelected =
+            item == m_highlights.currentItem && row.kind == recording::LaneRow::Kind::Node;
         if (isSelected || item == m_highlights.hoveredItem) {
             m_painter.setRenderHint(QPainter::Antialiasing);
             m_painter.setPen(Qt::NoPen);
@@ -212,8 +197,15 @@ void OverviewPainter::paintRows() {
                 theme().grid);
         }
         const int margin = (m_scene.rowHeight - barHeight) / 2;
+        paintLaneShares(m_painter, m_scene.scale, box.top() + margin, barHeight, row.shares);
         paintLane(m_painter, m_scene.scale, box.top() + margin, barHeight, row.intervals,
                   row.suspicions);
+        for (const recording::FindingSpan* span : row.findings) {
+            const double left = m_scene.scale.toX(span->time.from);
+            const double width = std::max(m_scene.scale.toX(span->time.until) - left, 3.0);
+            m_painter.fillRect(QRectF(left, box.top() + margin + barHeight - 2, width, 2),
+                               severityColors(span->finding.severity).text);
+        }
         std::map<diagnosis::Change::Kind, double> nextX;
         for (const recording::SummaryEvent* mark : row.marks) {
             if (const double x = m_scene.scale.toX(mark->at); x >= nextX[mark->kind]) {
@@ -227,12 +219,13 @@ void OverviewPainter::paintRows() {
     m_painter.restore();
 }
 
-void OverviewPainter::paintRowLabel(const LaneRow& row, const QRectF& box) {
-    const bool isGroup = row.kind == LaneRow::Kind::Group;
-    const QColor color = isGroup || (row.kind == LaneRow::Kind::Node && row.problemCount > 0)
-                             ? theme().text
-                             : theme().text2;
-    if (row.kind != LaneRow::Kind::Node) {
+void OverviewPainter::paintRowLabel(const recording::LaneRow& row, const QRectF& box) {
+    const bool isGroup = row.kind == recording::LaneRow::Kind::Group;
+    const QColor color =
+        isGroup || (row.kind == recording::LaneRow::Kind::Node && row.problemCount > 0)
+            ? theme().text
+            : theme().text2;
+    if (row.kind != recording::LaneRow::Kind::Node) {
         const double r = scaled(7) / 2.0;
         const QPointF center(box.left() + r + 1, box.center().y());
         const QPolygonF arrow = row.isExpanded ? QPolygonF{{-r, -r / 2}, {r, -r / 2}, {0, r * 0.8}}
@@ -241,6 +234,17 @@ void OverviewPainter::paintRowLabel(const LaneRow& row, const QRectF& box) {
         m_painter.setPen(Qt::NoPen);
         m_painter.setBrush(color);
         m_painter.drawPolygon(arrow.translated(center));
+    }
+    diagnosis::Severity severity = diagnosis::Severity::Info;
+    for (const recording::FindingSpan* span : row.findings) {
+        const bool isActive =
+            m_highlights.cursor ? span->time.contains(*m_highlights.cursor) : !span->isResolved;
+        severity = isActive ? std::max(severity, span->finding.severity) : severity;
+    }
+    if (severity != diagnosis::Severity::Info) {
+        const double size = scaled(12);
+        paintGlyph(m_painter, {box.left(), box.center().y() - size / 2, size, size},
+                   severityGlyph(severity));
     }
     QFont font = fontForRole(FontRole::Small);
     font.setWeight(isGroup ? QFont::DemiBold : QFont::Normal);
@@ -295,14 +299,14 @@ void OverviewPainter::paintLegend() {
 }
 
 void OverviewPainter::paintRtt() {
-    const WallTimeScale& scale = m_scene.scale;
+    const recording::WallTimeScale& scale = m_scene.scale;
     const QRectF& area = m_scene.rttArea;
     if (area.isEmpty()) {
         return;
     }
     const TimeSeries series = makeRttSeries(*m_scene.summary, scale);
-    const Axis time{scale.left, scale.right, scale.left, scale.right};
-    const Axis values =
+    const base::Axis time{scale.left, scale.right, scale.left, scale.right};
+    const base::Axis values =
         makeValueAxis(chooseRttAxisMax(series), area.bottom() - 1, area.top() + scaled(6));
     const QFont font = fontForRole(FontRole::Tiny);
     const int line = scaled(15);
@@ -320,6 +324,29 @@ void OverviewPainter::paintRtt() {
                    [](double value) { return QLocale().toString(value, 'g', 6); });
     paintSeries(m_painter, series, time, values);
     paintGaps(m_painter, scale, values.end, values.start - values.end + 1, m_scene.gaps);
+    paintRttPeaks(series, values);
+}
+
+void OverviewPainter::paintRttPeaks(const TimeSeries& series, const base::Axis& values) {
+    const TimeSeries::Point* highest = nullptr;
+    const double r = scaledF(4);
+    m_painter.setRenderHint(QPainter::Antialiasing);
+    m_painter.setPen(Qt::NoPen);
+    m_painter.setBrush(theme().text);
+    for (const TimeSeries::Point& point : series.points) {
+        if (point.bound > values.to) {
+            m_painter.drawPolygon(
+                QPolygonF{{-r, r}, {0, -r}, {r, r}}.translated(point.seconds, values.end));
+            highest = highest == nullptr || point.bound > highest->bound ? &point : highest;
+        }
+    }
+    if (highest != nullptr) {
+        const bool isOnLeft = 2 * highest->seconds < m_scene.scale.left + m_scene.scale.right;
+        const QRectF anchor(highest->seconds + (isOnLeft ? 2 * r : -2 * r), values.end, 0,
+                            scaled(8));
+        paintText(anchor, TextFormat::rtt(*highest->bound), fontForRole(FontRole::TinyStrong),
+                  theme().text, isOnLeft ? Qt::AlignLeft : Qt::AlignRight);
+    }
 }
 
 void OverviewPainter::paintTimeMarker(base::WallTime time, const QColor& color,

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "gui/pages/overview/overview_scene.h"
+#include "gui/widgets/charts/time_series.h"
 
 class QPainter;
 
@@ -36,10 +37,12 @@ private:
     void paintFindings();
     void paintBand(int item);
     void paintRows();
-    void paintRowLabel(const LaneRow& row, const QRectF& box);
+    void paintRowLabel(const recording::LaneRow& row, const QRectF& box);
     void paintGapLabels();
     void paintLegend();
     void paintRtt();
+    /// Marks the values above the axis, and labels the highest one.
+    void paintRttPeaks(const TimeSeries& series, const base::Axis& values);
     void paintTimeMarker(base::WallTime time, const QColor& color, const QColor& textColor);
     void paintFocus(int item, const QRectF& box);
     /// Paints one line of text, vertically centered in `box`.

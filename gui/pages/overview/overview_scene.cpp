@@ -6,6 +6,7 @@
 #include <cmath>
 #include <set>
 
+#include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/overview/overview_text.h"
 #include "gui/widgets/style/type_scale.h"
@@ -15,14 +16,13 @@ namespace swimscope::gui {
 namespace {
 
 // Heights and widths in pixels at normal zoom.
-constexpr int kBandRowHeight = 23;
-constexpr int kUnlabeledRowHeight = 12;
+constexpr int kBandRowHeight = 20;
 constexpr int kMinLaneHeight = 14;
 constexpr int kMaxLaneHeight = 30;
 constexpr int kLaneLegendHeight = 24;
 constexpr int kLegendLineHeight = 17;
 constexpr int kTimeAxisHeight = 22;
-constexpr int kMinRttHeight = 44;
+constexpr int kMinRttHeight = 64;
 constexpr int kMaxRttHeight = 240;
 constexpr int kMinGutterWidth = 112;
 constexpr int kMaxGutterWidth = 260;
@@ -41,24 +41,17 @@ int measureGutter(const recording::Summary& summary, const std::string& groupTag
             value = tag->second;
         }
     }
-    LaneRow sample{.kind = LaneRow::Kind::Group,
-                   .key = {},
-                   .name = TextFormat::nodeName(groupTag + '=' + std::string(value)),
-                   .nodeCount = static_cast<int>(summary.nodes.size())};
+    recording::LaneRow sample{.kind = recording::LaneRow::Kind::Group,
+                              .key = {},
+                              .name = groupTag + '=' + std::string(value),
+                              .nodeCount = static_cast<int>(summary.nodes.size())};
     const QFontMetrics metrics(fontForRole(FontRole::Heading));
     const int groupWidth = metrics.horizontalAdvance(OverviewText::rowLabel(sample));
-    sample.kind = LaneRow::Kind::Remainder;
+    sample.kind = recording::LaneRow::Kind::Remainder;
     const int width = std::max({groupWidth, metrics.horizontalAdvance(TextFormat::nodeName(name)),
                                 metrics.horizontalAdvance(OverviewText::rowLabel(sample))});
     return std::clamp(width + scaled(kLaneLabelIndent + 8), scaled(kMinGutterWidth),
                       scaled(kMaxGutterWidth));
-}
-
-double measureBandLabel(const QString& title, const QString& timeText) {
-    const int padding = scaled(kBandLabelPadding);
-    const QFontMetrics metrics(fontForRole(FontRole::Small));
-    return scaled(kBandGlyphWidth) + metrics.horizontalAdvance(title) + 2 * padding + 1 +
-           (timeText.isEmpty() ? 0 : metrics.horizontalAdvance(timeText) + padding);
 }
 
 std::vector<diagnosis::MemberState> listLegendStates(const recording::Summary& summary) {
@@ -78,7 +71,7 @@ int layOutLegend(OverviewScene& scene) {
     for (const diagnosis::MemberState state : scene.states) {
         labels << TextFormat::stateLabel(state);
     }
-    for (const diagnosis::Change::Kind kind : kMarkedChanges) {
+    for (const diagnosis::Change::Kind kind : recording::kMarkedChanges) {
         if (std::ranges::count(scene.summary->events, kind, &recording::SummaryEvent::kind) > 0) {
             scene.markKinds.push_back(kind);
             labels << (kind == diagnosis::Change::Kind::Restarted
@@ -104,10 +97,10 @@ int layOutLegend(OverviewScene& scene) {
 }
 
 /// Returns true if a node with a problem is in a collapsed Remainder or beyond `capacity` rows.
-bool hidesProblemLanes(const std::vector<LaneRow>& rows, int capacity) {
-    for (const LaneRow& row : rows) {
+bool hidesProblemLanes(const std::vector<recording::LaneRow>& rows, int capacity) {
+    for (const recording::LaneRow& row : rows) {
         const bool isHidden =
-            capacity-- <= 0 || (row.kind == LaneRow::Kind::Remainder && !row.isExpanded);
+            capacity-- <= 0 || (row.kind == recording::LaneRow::Kind::Remainder && !row.isExpanded);
         if (isHidden && row.problemCount > 0) {
             return true;
         }
@@ -115,7 +108,7 @@ bool hidesProblemLanes(const std::vector<LaneRow>& rows, int capacity) {
     return false;
 }
 
-QString describeLanePosition(const OverviewScene& scene, const LaneRow& row, double x) {
+QString describeLanePosition(const OverviewScene& scene, const recording::LaneRow& row, double x) {
     QStringList lines{OverviewText::rowLabel(row)};
     const recording::TimeRange reach{scene.scale.toTime(x - kTickReach),
                                      scene.scale.toTime(x + kTickReach)};
@@ -125,6 +118,16 @@ QString describeLanePosition(const OverviewScene& scene, const LaneRow& row, dou
             lines << OverviewText::describeInterval(interval);
         }
     }
+    for (const recording::StateShares& shares : row.shares) {
+        if (overlaps(shares.time, reach) && lines.size() < kMaxLines) {
+            lines << OverviewText::describeShares(shares);
+        }
+    }
+    for (const recording::FindingSpan* span : row.findings) {
+        if (overlaps(span->time, reach) && lines.size() < kMaxLines) {
+            lines << translateCapitalized(span->finding.text);
+        }
+    }
     for (const recording::SummaryEvent* mark : row.marks) {
         if (reach.contains(mark->at) && lines.size() < kMaxLines) {
             lines << OverviewText::describeMark(*mark);
@@ -132,8 +135,8 @@ QString describeLanePosition(const OverviewScene& scene, const LaneRow& row, dou
     }
     for (const recording::SummarySuspicion& suspicion : scene.summary->suspicions) {
         if (reach.contains(suspicion.at) && lines.size() < kMaxLines &&
-            (row.kind == LaneRow::Kind::Node
-                 ? TextFormat::nodeName(suspicion.node) == row.name
+            (row.kind == recording::LaneRow::Kind::Node
+                 ? suspicion.node == row.name
                  : std::ranges::binary_search(row.suspicions, suspicion.at))) {
             lines << OverviewText::describeSuspicion(suspicion);
         }
@@ -143,7 +146,7 @@ QString describeLanePosition(const OverviewScene& scene, const LaneRow& row, dou
 
 }  // namespace
 
-OverviewScene OverviewScene::create(const HistoryModel& history, LaneOptions options,
+OverviewScene OverviewScene::create(const HistoryModel& history, recording::LaneOptions options,
                                     const QSize& size) {
     OverviewScene scene;
     scene.summary = history.summary();
@@ -155,13 +158,9 @@ OverviewScene OverviewScene::create(const HistoryModel& history, LaneOptions opt
     scene.scale = {history.range(), left,
                    std::max<double>(size.width() - kOverviewMargin, left + 1), history.gaps()};
     scene.gaps = history.gaps();
-    const bool isLive = history.source() == HistoryModel::Source::RunningSession;
-
-    const int bandHeight = scaled(kBandRowHeight);
-    const int maxBandRows = std::clamp(size.height() / 4 / bandHeight, 3, 6);
-    scene.findings = layOutFindings(summary, scene.scale, isLive, maxBandRows, measureBandLabel);
-    const int findingsHeight = std::max(scene.findings.labeledRowCount, 1) * bandHeight +
-                               scene.findings.unlabeledRowCount * scaled(kUnlabeledRowHeight);
+    scene.isLive = history.source() == HistoryModel::Source::RunningSession;
+    scene.findings = layOutFindings(summary, scene.scale, scaled(kBandNumberWidth));
+    const int findingsHeight = std::max(scene.findings.rowCount, 1) * scaled(kBandRowHeight);
 
     scene.states = listLegendStates(summary);
     const int legendHeight = layOutLegend(scene);
@@ -179,7 +178,7 @@ OverviewScene OverviewScene::create(const HistoryModel& history, LaneOptions opt
         // Problem lanes displace the RTT chart. A tall timeline keeps the chart if its space would
         // not be enough for them, as in a mass failure.
         options.capacity = shared / scaled(kMinLaneHeight);
-        std::vector<LaneRow> rows = layOutLanes(summary, options);
+        std::vector<recording::LaneRow> rows = layOutLanes(summary, options);
         if (minRttHeight > shared / 5 || !hidesProblemLanes(rows, options.capacity)) {
             scene.rows = std::move(rows);
             availableHeight = shared;
@@ -205,36 +204,31 @@ OverviewScene OverviewScene::create(const HistoryModel& history, LaneOptions opt
     return scene;
 }
 
-const FindingBand* OverviewScene::band(int item) const {
+const recording::FindingBand* OverviewScene::band(int item) const {
     const auto index = static_cast<std::size_t>(item);
     return item >= 0 && index < findings.bands.size() ? &findings.bands[index] : nullptr;
 }
 
-const LaneRow* OverviewScene::row(int item) const {
+const recording::LaneRow* OverviewScene::row(int item) const {
     return item >= 0 && item < itemCount() && band(item) == nullptr
                ? &rows[static_cast<std::size_t>(item) - findings.bands.size()]
                : nullptr;
 }
 
 QString OverviewScene::itemKey(int item) const {
-    return band(item) != nullptr ? band(item)->key() : row(item)->key;
+    return TextFormat::nodeName(band(item) != nullptr ? band(item)->span->finding.id
+                                                      : row(item)->key);
 }
 
 QString OverviewScene::describeItem(int item) const {
-    return band(item) != nullptr ? OverviewText::describeBand(*band(item))
+    return band(item) != nullptr ? OverviewText::describeBand(*band(item), isLive)
                                  : OverviewText::describeRow(*row(item));
 }
 
 QRectF OverviewScene::itemRect(int item) const {
-    if (const FindingBand* found = band(item)) {
-        const double left = std::min(found->left, found->labelLeft);
-        const bool isLabeled = found->row < findings.labeledRowCount;
-        const int height = scaled(isLabeled ? kBandRowHeight : kUnlabeledRowHeight);
-        const double top =
-            isLabeled ? found->row * height
-                      : moreLinkRect().top() + (found->row - findings.labeledRowCount) * height;
-        return {left, top, std::max(found->right, found->labelRight) - left,
-                static_cast<double>(height)};
+    if (const recording::FindingBand* found = band(item)) {
+        const double height = scaled(kBandRowHeight);
+        return {found->left, found->row * height, found->right - found->left, height};
     }
     const int index = item - static_cast<int>(findings.bands.size());
     return {0, lanesArea.top() + index * rowHeight - scroll, lanesArea.width(),
@@ -288,12 +282,6 @@ QString OverviewScene::describePosition(const QPointF& position) const {
         }
     }
     return {};
-}
-
-QRectF OverviewScene::moreLinkRect() const {
-    const double height = findings.unlabeledRowCount * scaled(kUnlabeledRowHeight);
-    const double left = kOverviewMargin + scaled(kLaneLabelIndent);
-    return {left, findingsArea.bottom() - height, scale.left - left - 1, height};
 }
 
 int OverviewScene::maxScroll() const {

@@ -6,9 +6,9 @@
 #include <optional>
 #include <utility>
 
+#include "engine/recording/timeline/finding_bands.h"
+#include "engine/recording/timeline/lane_layout.h"
 #include "gui/models/history/history_model.h"
-#include "gui/models/overview/finding_bands.h"
-#include "gui/models/overview/lane_layout.h"
 
 namespace swimscope::gui {
 
@@ -21,16 +21,16 @@ struct OverviewScene {
 public:
     /// Lays out the current range of `history`. The range and the capacity of `options` are
     /// ignored.
-    static OverviewScene create(const HistoryModel& history, LaneOptions options,
+    static OverviewScene create(const HistoryModel& history, recording::LaneOptions options,
                                 const QSize& size);
 
     int itemCount() const { return static_cast<int>(findings.bands.size() + rows.size()); }
     /// Return null if the item is of the other kind or does not exist.
-    const FindingBand* band(int item) const;
-    const LaneRow* row(int item) const;
+    const recording::FindingBand* band(int item) const;
+    const recording::LaneRow* row(int item) const;
     QString itemKey(int item) const;
     QString describeItem(int item) const;
-    /// Returns the area of a band with its label, or of a whole row.
+    /// Returns the area of a band or of a whole row.
     QRectF itemRect(int item) const;
     /// Return -1 if there is no such item.
     int itemAt(const QPointF& position) const;
@@ -38,14 +38,14 @@ public:
     /// Returns the plain text that explains `position`, or an empty string.
     QString describePosition(const QPointF& position) const;
     int maxScroll() const;
-    /// Returns the area of the link that counts the bands without a label. It may be empty.
-    QRectF moreLinkRect() const;
 
     HistoryModel::SummaryRef summary;
-    WallTimeScale scale;
+    /// True while a session runs.
+    bool isLive = false;
+    recording::WallTimeScale scale;
     std::vector<recording::TimeRange> gaps;
-    FindingBands findings;
-    std::vector<LaneRow> rows;
+    recording::FindingBands findings;
+    std::vector<recording::LaneRow> rows;
     /// The states and marks that the legend explains.
     std::vector<diagnosis::MemberState> states;
     std::vector<diagnosis::Change::Kind> markKinds;
@@ -65,11 +65,9 @@ public:
     int scroll = 0;
 };
 
-/// Horizontal padding of a band's label, and the indent of a row's label, at normal zoom.
-inline constexpr int kBandLabelPadding = 7;
-inline constexpr int kLaneLabelIndent = 14;
-/// Width of the severity glyph in a band's label, including its spacing.
-inline constexpr int kBandGlyphWidth = 16;
+/// The width of a band's number, and the indent of a row's label, at normal zoom.
+inline constexpr int kBandNumberWidth = 22;
+inline constexpr int kLaneLabelIndent = 16;
 /// Width of a swatch in the legend, including its spacing.
 inline constexpr int kLegendSwatchWidth = 19;
 /// Left and right margin of the Overview's content.

@@ -43,9 +43,9 @@ struct AccessibleOverviewItems {
         const OverviewScene& scene = timeline.scene();
         state.selected = item == current(timeline);
         state.focused = state.selected && timeline.hasFocus();
-        if (const LaneRow* row = scene.row(item)) {
+        if (const recording::LaneRow* row = scene.row(item)) {
             state.offscreen = !scene.lanesArea.intersects(scene.itemRect(item));
-            state.expandable = row->kind != LaneRow::Kind::Node;
+            state.expandable = row->kind != recording::LaneRow::Kind::Node;
             state.expanded = row->isExpanded;
             state.collapsed = state.expandable && !row->isExpanded;
         }
@@ -105,6 +105,7 @@ void OverviewTimeline::refresh() {
     m_scrollBar->setVisible(m_scene.maxScroll() > 0);
     m_scene.scroll = m_scrollBar->value();
     update();
+    Q_EMIT sceneChanged();
 }
 
 bool OverviewTimeline::event(QEvent* event) {
@@ -159,14 +160,17 @@ void OverviewTimeline::mouseMoveEvent(QMouseEvent* event) {
     const QPointF position = event->position();
     m_pointer = position;
     const double distance = m_drag ? m_drag->origin.x() - position.x() : 0;
-    if (m_drag && (m_drag->selection || std::abs(distance) >= QApplication::startDragDistance())) {
+    if (m_drag && m_scene.axisArea.contains(m_drag->origin)) {
+        m_history.seek(m_scene.scale.toTime(position.x()));
+    } else if (m_drag &&
+               (m_drag->selection || std::abs(distance) >= QApplication::startDragDistance())) {
         const base::WallTime time = m_scene.scale.toTime(position.x());
         m_drag->selection = {std::min(m_drag->start, time), std::max(m_drag->start, time)};
         setCursor(Qt::SizeHorCursor);
     } else {
         const int item = m_scene.itemAt(position);
         const bool isLink = m_scene.band(item) != nullptr ||
-                            m_scene.moreLinkRect().contains(position) ||
+
                             (item >= 0 && position.x() < m_scene.scale.left);
         setCursor(isLink ? Qt::PointingHandCursor : Qt::ArrowCursor);
     }
@@ -198,9 +202,7 @@ void OverviewTimeline::click(const QPointF& position) {
     if (item >= 0) {
         setCurrentItem(item);
     }
-    if (m_scene.moreLinkRect().contains(position)) {
-        Q_EMIT findingsRequested();
-    } else if (m_scene.band(item) != nullptr || isOnLabel) {
+    if (m_scene.band(item) != nullptr || isOnLabel) {
         activate(item);
     } else {
         m_history.seek(m_scene.scale.toTime(position.x()));
@@ -276,23 +278,24 @@ void OverviewTimeline::setCurrentItem(int item) {
     focus.setChild(m_currentItem);
     QAccessible::updateAccessibility(&focus);
     update();
-    if (const LaneRow* row = m_scene.row(m_currentItem)) {
+    if (const recording::LaneRow* row = m_scene.row(m_currentItem)) {
         const QRectF box = m_scene.itemRect(m_currentItem);
         const double above = std::min(box.top() - m_scene.lanesArea.top(), 0.0);
         const double below = std::max(box.bottom() - m_scene.lanesArea.bottom(), 0.0);
         m_scrollBar->setValue(m_scene.scroll + qRound(above + below));
-        if (row->kind == LaneRow::Kind::Node) {
-            Q_EMIT nodeSelected(QString(row->name));
+        if (row->kind == recording::LaneRow::Kind::Node) {
+            Q_EMIT nodeSelected(TextFormat::nodeName(row->name));
         }
     }
 }
 
 void OverviewTimeline::activate(int item) {
     // The signals can rebuild the scene, so their arguments are copies.
-    if (const FindingBand* band = m_scene.band(item)) {
-        Q_EMIT findingActivated(band->key(), band->span->time.until);
-    } else if (const LaneRow* row = m_scene.row(item); row && row->kind == LaneRow::Kind::Node) {
-        Q_EMIT nodeActivated(QString(row->name));
+    if (const recording::FindingBand* band = m_scene.band(item)) {
+        Q_EMIT findingActivated(m_scene.itemKey(item), band->span->time.until);
+    } else if (const recording::LaneRow* row = m_scene.row(item);
+               row && row->kind == recording::LaneRow::Kind::Node) {
+        Q_EMIT nodeActivated(TextFormat::nodeName(row->name));
     } else if (row != nullptr) {
         m_options.expanded[row->key] = !row->isExpanded;
         refresh();
@@ -302,12 +305,15 @@ void OverviewTimeline::activate(int item) {
 void OverviewTimeline::seekToChange(bool forward) {
     const recording::TimeRange range = m_scene.scale.range;
     std::vector<base::WallTime> changes;
-    if (const FindingBand* band = m_scene.band(m_currentItem)) {
+    if (const recording::FindingBand* band = m_scene.band(m_currentItem)) {
         changes = {band->span->time.from, band->span->time.until};
-    } else if (const LaneRow* row = m_scene.row(m_currentItem)) {
+    } else if (const recording::LaneRow* row = m_scene.row(m_currentItem)) {
         changes = row->suspicions;
         for (const recording::SummaryEvent* mark : row->marks) {
             changes.push_back(mark->at);
+        }
+        for (const recording::StateShares& shares : row->shares) {
+            changes.push_back(shares.time.from);
         }
         for (const recording::StateInterval& interval : row->intervals) {
             changes.push_back(interval.time.from);
@@ -330,7 +336,7 @@ void OverviewTimeline::zoom(double factor, base::WallTime anchor) {
     factor = std::clamp(factor, HistoryModel::kMinRangeLength / (1.0 * range.length()),
                         longest / (1.0 * range.length()));
     // Zooming in follows the compressed axis. Zooming out is linear, so that it crosses a long gap.
-    const WallTimeScale scale(range, 0, 1, m_history.gaps());
+    const recording::WallTimeScale scale(range, 0, 1, m_history.gaps());
     const auto move = [&](base::WallTime edge) {
         return factor < 1 ? scale.toTime(std::lerp(scale.toX(anchor), scale.toX(edge), factor))
                           : anchor + std::chrono::round<milliseconds>((edge - anchor) * factor);

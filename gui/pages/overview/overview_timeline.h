@@ -17,16 +17,19 @@ class OverviewTimeline final : public QWidget {
 public:
     explicit OverviewTimeline(HistoryModel& history, QWidget* parent = nullptr);
 
-    /// See LaneOptions.
+    /// See recording::LaneOptions.
     void setArrangement(const std::string& groupTag, bool problemsFirst);
     const OverviewScene& scene() const { return m_scene; }
     /// Returns the scene's item that the keyboard acts on, or -1.
     int currentItem() const { return m_currentItem; }
+    /// Opens a finding or a node, or expands or collapses a row.
+    void activate(int item);
 
 Q_SIGNALS:
     /// `end` is the last recorded instant of the finding.
     void findingActivated(const QString& id, base::WallTime end);
-    void findingsRequested();
+    /// Emitted when scene() has been rebuilt.
+    void sceneChanged();
     void nodeSelected(const QString& name);
     /// Emitted to show the details of a node.
     void nodeActivated(const QString& name);
@@ -52,8 +55,6 @@ private:
     /// Rebuilds the scene. While the widget is hidden, this is deferred until it is shown.
     void refresh();
     void setCurrentItem(int item);
-    /// Opens a finding or a node, or expands or collapses a row.
-    void activate(int item);
     void click(const QPointF& position);
     /// Moves the cursor to the current item's next or previous change in the range.
     void seekToChange(bool forward);
@@ -64,7 +65,7 @@ private:
 
     HistoryModel& m_history;
     QScrollBar* m_scrollBar;
-    LaneOptions m_options;
+    recording::LaneOptions m_options;
     OverviewScene m_scene;
     int m_currentItem = -1;
     /// True if the keyboard was used more recently than the mouse.

@@ -83,7 +83,7 @@ struct LaneBar {
 
 /// Returns the visible bars. Intervals of one state that touch, such as those of two consecutive
 /// sessions, form one bar.
-std::vector<LaneBar> layOutBars(const WallTimeScale& scale,
+std::vector<LaneBar> layOutBars(const recording::WallTimeScale& scale,
                                 std::span<const recording::StateInterval> intervals) {
     std::vector<LaneBar> bars;
     for (const recording::StateInterval& interval : intervals) {
@@ -152,7 +152,7 @@ void paintSuspicionTick(QPainter& painter, double x, double top, double height) 
     painter.fillRect(QRectF(left, top, kMinStateWidth, height), theme().suspectFill);
 }
 
-void paintLane(QPainter& painter, const WallTimeScale& scale, double top, double height,
+void paintLane(QPainter& painter, const recording::WallTimeScale& scale, double top, double height,
                std::span<const recording::StateInterval> intervals,
                std::span<const base::WallTime> suspicions) {
     const std::vector<LaneBar> bars = layOutBars(scale, intervals);
@@ -183,6 +183,23 @@ void paintLane(QPainter& painter, const WallTimeScale& scale, double top, double
     paintStates(/*quiet=*/false);
 }
 
+void paintLaneShares(QPainter& painter, const recording::WallTimeScale& scale, double top,
+                     double height, std::span<const recording::StateShares> periods) {
+    for (const recording::StateShares& shares : periods) {
+        const double left = std::round(scale.toX(shares.time.from));
+        const double right = std::round(scale.toX(shares.time.until));
+        if (right <= left) {
+            continue;
+        }
+        for (const recording::LaneSlice& slice : sliceLane(shares)) {
+            painter.fillRect(
+                QRectF(QPointF(left, std::round(top + slice.top * height)),
+                       QPointF(right, std::round(top + (slice.top + slice.height) * height))),
+                laneStyle(slice.state).fill);
+        }
+    }
+}
+
 void paintGap(QPainter& painter, const QRectF& box) {
     painter.setRenderHint(QPainter::Antialiasing, false);
     painter.fillRect(box, theme().sunken);
@@ -191,7 +208,7 @@ void paintGap(QPainter& painter, const QRectF& box) {
     painter.fillRect(QRectF(box.right() - 1, box.top(), 1, box.height()), theme().borderStrong);
 }
 
-void paintGaps(QPainter& painter, const WallTimeScale& scale, double top, double height,
+void paintGaps(QPainter& painter, const recording::WallTimeScale& scale, double top, double height,
                std::span<const recording::TimeRange> gaps) {
     for (const recording::TimeRange& gap : gaps) {
         if (overlaps(gap, scale.range)) {
@@ -202,8 +219,8 @@ void paintGaps(QPainter& painter, const WallTimeScale& scale, double top, double
     }
 }
 
-void paintCursorLine(QPainter& painter, const WallTimeScale& scale, double top, double height,
-                     std::optional<base::WallTime> cursor) {
+void paintCursorLine(QPainter& painter, const recording::WallTimeScale& scale, double top,
+                     double height, std::optional<base::WallTime> cursor) {
     if (cursor && scale.range.contains(*cursor)) {
         painter.fillRect(QRectF(std::round(scale.toX(*cursor)), top, 1, height), theme().accent);
     }

@@ -5,7 +5,8 @@
 #include <optional>
 #include <span>
 
-#include "gui/models/overview/wall_time_scale.h"
+#include "engine/recording/timeline/lane_layout.h"
+#include "engine/recording/timeline/wall_time_scale.h"
 
 class QPainter;
 
@@ -18,17 +19,20 @@ void paintLaneState(QPainter& painter, const QRectF& box, diagnosis::MemberState
 /// Paints the tick of a suspicion, centered on `x`.
 void paintSuspicionTick(QPainter& painter, double x, double top, double height);
 /// Paints the states and suspicions of a lane. Both must be sorted by time.
-void paintLane(QPainter& painter, const WallTimeScale& scale, double top, double height,
+void paintLane(QPainter& painter, const recording::WallTimeScale& scale, double top, double height,
                std::span<const recording::StateInterval> intervals,
                std::span<const base::WallTime> suspicions);
+/// Paints a collapsed lane, in which each state has its share of the height.
+void paintLaneShares(QPainter& painter, const recording::WallTimeScale& scale, double top,
+                     double height, std::span<const recording::StateShares> periods);
 /// Paints the hatching of a period that was not observed.
 void paintGap(QPainter& painter, const QRectF& box);
 /// Paints those of `gaps` that overlap the scale.
-void paintGaps(QPainter& painter, const WallTimeScale& scale, double top, double height,
+void paintGaps(QPainter& painter, const recording::WallTimeScale& scale, double top, double height,
                std::span<const recording::TimeRange> gaps);
 /// Paints the cursor if there is one within the scale.
-void paintCursorLine(QPainter& painter, const WallTimeScale& scale, double top, double height,
-                     std::optional<base::WallTime> cursor);
+void paintCursorLine(QPainter& painter, const recording::WallTimeScale& scale, double top,
+                     double height, std::optional<base::WallTime> cursor);
 /// Paint the label of a tick, and the badge with the time under the pointer. `top` is the middle of
 /// the top edge. Both stay within a widget that is `width` pixels wide.
 void paintTickLabel(QPainter& painter, const QPointF& top, const QString& text, int width);

@@ -105,7 +105,7 @@ int StateHistoryBar::suspicionCount() const {
                                                                &recording::StateInterval::state));
 }
 
-WallTimeScale StateHistoryBar::scale() const {
+recording::WallTimeScale StateHistoryBar::scale() const {
     recording::TimeRange range = m_history.range;
     if (!m_isRecording) {
         const auto zoomed = std::chrono::round<std::chrono::milliseconds>(range.length() / m_zoom);
@@ -116,7 +116,7 @@ WallTimeScale StateHistoryBar::scale() const {
 
 void StateHistoryBar::paintEvent(QPaintEvent*) {
     QPainter painter(this);
-    const WallTimeScale mapping = scale();
+    const recording::WallTimeScale mapping = scale();
     const int laneHeight = scaled(kHistoryLaneHeight);
     paintGaps(painter, mapping, 2, laneHeight, m_history.gaps);
     paintLane(painter, mapping, 2, laneHeight, m_history.intervals, m_history.suspicions);

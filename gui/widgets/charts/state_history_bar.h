@@ -3,8 +3,8 @@
 #include <QWidget>
 #include <vector>
 
+#include "engine/recording/timeline/wall_time_scale.h"
 #include "gui/models/history/node_history.h"
-#include "gui/models/overview/wall_time_scale.h"
 
 namespace swimscope::gui {
 
@@ -35,7 +35,7 @@ private:
     QString describeInterval(std::size_t i) const;
     QString accessibleSummary() const;
     void zoom(double factor);
-    WallTimeScale scale() const;
+    recording::WallTimeScale scale() const;
 
     NodeHistory m_history;
     /// The incarnation in each interval of a node record.

@@ -28,9 +28,9 @@ void paintSegments(QPainter& painter, const TimeSeries& series, const QList<QLin
 
 /// Returns a step that gives at most five intervals and leaves room for the labels. The result is
 /// the same before and after the end of the axis is rounded up to a multiple of the step.
-double valueTickStep(const Axis& values) {
+double valueTickStep(const base::Axis& values) {
     const double intervals = std::floor((values.start - values.end) / scaled(15));
-    return Axis::roundUp(values.to / std::clamp(intervals, 1.0, 5.0));
+    return base::Axis::roundUp(values.to / std::clamp(intervals, 1.0, 5.0));
 }
 
 }  // namespace
@@ -57,8 +57,8 @@ QColor seriesRangeColor(const TimeSeries& series) {
     return color;
 }
 
-void paintSeries(QPainter& painter, const TimeSeries& series, const Axis& time, const Axis& values,
-                 double lineWidth) {
+void paintSeries(QPainter& painter, const TimeSeries& series, const base::Axis& time,
+                 const base::Axis& values, double lineWidth) {
     const auto toPosition = [&](double seconds, double value) {
         return QPointF(time.toPixel(time.clamp(seconds)), values.toPixel(values.clamp(value)));
     };
@@ -99,14 +99,14 @@ void paintSeriesSample(QPainter& painter, const QRectF& rect, const TimeSeries& 
     paintSegments(painter, series, {QLineF(rect.left(), y, rect.right(), y)}, rect.center(), 1.6);
 }
 
-Axis makeValueAxis(double maximum, double bottom, double top) {
-    Axis axis{0, maximum, bottom, top};
+base::Axis makeValueAxis(double maximum, double bottom, double top) {
+    base::Axis axis{0, maximum, bottom, top};
     const double step = valueTickStep(axis);
     axis.to = step * std::max(1.0, std::ceil(maximum / step - 1e-6));
     return axis;
 }
 
-void paintValueGrid(QPainter& painter, const Axis& time, const Axis& values,
+void paintValueGrid(QPainter& painter, const base::Axis& time, const base::Axis& values,
                     const ValueFormat& format) {
     painter.setFont(fontForRole(FontRole::Tiny));
     painter.setPen(theme().axis);

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "gui/models/common/axis.h"
+#include "engine/base/axis.h"
 #include "gui/widgets/style/theme.h"
 
 class QPainter;
@@ -43,16 +43,16 @@ struct TimeSeries {
 
 /// Paints the line, its value range and its end mark. Values are clamped to the axes. `lineWidth`
 /// is in pixels.
-void paintSeries(QPainter& painter, const TimeSeries& series, const Axis& time, const Axis& values,
-                 double lineWidth = 1.6);
+void paintSeries(QPainter& painter, const TimeSeries& series, const base::Axis& time,
+                 const base::Axis& values, double lineWidth = 1.6);
 /// Paints a sample of the line's color and end mark for a legend.
 void paintSeriesSample(QPainter& painter, const QRectF& rect, const TimeSeries& series);
 /// Returns the translucent color of the value range.
 QColor seriesRangeColor(const TimeSeries& series);
 /// Returns an axis from zero at the y coordinate `bottom` to the first tick at or above `maximum`.
-Axis makeValueAxis(double maximum, double bottom, double top);
+base::Axis makeValueAxis(double maximum, double bottom, double top);
 /// Paints the grid lines of `values` along `time`, with their labels to the left.
-void paintValueGrid(QPainter& painter, const Axis& time, const Axis& values,
+void paintValueGrid(QPainter& painter, const base::Axis& time, const base::Axis& values,
                     const ValueFormat& format);
 
 }  // namespace swimscope::gui

@@ -38,7 +38,8 @@ public:
     }
 };
 
-void paintFailureMarks(QPainter& painter, const TimeSeries& series, const Axis& time, double y) {
+void paintFailureMarks(QPainter& painter, const TimeSeries& series, const base::Axis& time,
+                       double y) {
     painter.setPen(QPen(theme().error, 1.3));
     for (const TimeSeries::Point& point : series.points) {
         if (!point.value) {
@@ -81,7 +82,8 @@ void TimeSeriesChart::setSeries(std::vector<TimeSeries> series, double from, dou
 
 void TimeSeriesChart::setSeries(std::vector<TimeSeries> series, recording::TimeRange range,
                                 std::vector<recording::TimeRange> gaps) {
-    setSeries(std::move(series), toEpochSeconds(range.from), toEpochSeconds(range.until));
+    setSeries(std::move(series), recording::toEpochSeconds(range.from),
+              recording::toEpochSeconds(range.until));
     m_wallScale.emplace(range, m_from, m_to, gaps);
     for (TimeSeries& line : m_series) {
         for (TimeSeries::Point& point : line.points) {
@@ -143,7 +145,7 @@ QString TimeSeriesChart::accessibleValue() const {
     return TextFormat::joinList(parts);
 }
 
-Axis TimeSeriesChart::valueAxis() const {
+base::Axis TimeSeriesChart::valueAxis() const {
     double maximum = m_minTop;
     for (const TimeSeries& series : m_series) {
         for (const TimeSeries::Point& point : series.points) {
@@ -154,7 +156,7 @@ Axis TimeSeriesChart::valueAxis() const {
                          scaled(kChartMargin + (m_title.isEmpty() ? 0 : kChartHeaderHeight)));
 }
 
-Axis TimeSeriesChart::timeAxis() const {
+base::Axis TimeSeriesChart::timeAxis() const {
     // The extra digit leaves room for a label below the top one that has a decimal more.
     const double labelWidth =
         QFontMetricsF(fontForRole(FontRole::Tiny))
@@ -178,8 +180,8 @@ bool TimeSeriesChart::event(QEvent* event) {
 
 void TimeSeriesChart::paintEvent(QPaintEvent*) {
     QPainter painter(this);
-    const Axis time = timeAxis();
-    const Axis values = valueAxis();
+    const base::Axis time = timeAxis();
+    const base::Axis values = valueAxis();
     const double plotHeight = values.start - values.end;
     if (!m_title.isEmpty()) {
         paintHeader(painter);
@@ -237,15 +239,15 @@ void TimeSeriesChart::paintHeader(QPainter& painter) const {
     }
 }
 
-void TimeSeriesChart::paintTimeLabels(QPainter& painter, const Axis& time, double top) const {
+void TimeSeriesChart::paintTimeLabels(QPainter& painter, const base::Axis& time, double top) const {
     const auto paintLabel = [&](double seconds, const QString& text) {
         paintTickLabel(painter, {time.toPixel(seconds), top}, text, width());
     };
     const double spacing = scaled(kChartTickSpacing);
     if (m_wallScale) {
-        const WallTimeScale scale{m_wallScale->range, time.start, time.end, m_gaps};
-        for (const WallTimeScale::Tick& tick : scale.ticks(1.2 * spacing)) {
-            paintLabel(m_wallScale->toX(tick.time), tick.label);
+        const recording::WallTimeScale scale{m_wallScale->range, time.start, time.end, m_gaps};
+        for (const recording::WallTimeScale::Tick& tick : scale.ticks(1.2 * spacing)) {
+            paintLabel(m_wallScale->toX(tick.time), TextFormat::time(tick.time, tick.style));
         }
         return;
     }
@@ -254,8 +256,8 @@ void TimeSeriesChart::paintTimeLabels(QPainter& painter, const Axis& time, doubl
     }
 }
 
-void TimeSeriesChart::paintCrosshair(QPainter& painter, const Axis& time,
-                                     const Axis& values) const {
+void TimeSeriesChart::paintCrosshair(QPainter& painter, const base::Axis& time,
+                                     const base::Axis& values) const {
     const double x = time.toPixel(time.clamp(*m_crosshair));
     painter.setPen(QPen(theme().accent, 1, Qt::DotLine));
     painter.drawLine(QPointF(x, values.end), QPointF(x, values.start));

@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "gui/models/overview/wall_time_scale.h"
+#include "engine/recording/timeline/wall_time_scale.h"
 #include "gui/widgets/charts/time_series.h"
 
 namespace swimscope::gui {
@@ -33,7 +33,7 @@ public:
     std::optional<double> crosshair() const { return m_crosshair; }
     /// Returns the time and the values at the crosshair, or the last values if it is hidden.
     QString accessibleValue() const;
-    Axis valueAxis() const;
+    base::Axis valueAxis() const;
 
     QSize sizeHint() const override { return {320, 150}; }
     QSize minimumSizeHint() const override { return {220, 120}; }
@@ -46,13 +46,13 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    Axis timeAxis() const;
+    base::Axis timeAxis() const;
     QString formatTime(double seconds) const;
     QString valueText(const TimeSeries& series) const;
     void moveCrosshair(std::optional<double> seconds);
     void paintHeader(QPainter& painter) const;
-    void paintTimeLabels(QPainter& painter, const Axis& time, double top) const;
-    void paintCrosshair(QPainter& painter, const Axis& time, const Axis& values) const;
+    void paintTimeLabels(QPainter& painter, const base::Axis& time, double top) const;
+    void paintCrosshair(QPainter& painter, const base::Axis& time, const base::Axis& values) const;
 
     QString m_title;
     ValueFormat m_format;
@@ -62,7 +62,7 @@ private:
     double m_to = 1;
     /// Set if the axis shows times of day.
     /// Maps recorded times to the seconds of the axis, which differ if a gap is compressed.
-    std::optional<WallTimeScale> m_wallScale;
+    std::optional<recording::WallTimeScale> m_wallScale;
     std::vector<recording::TimeRange> m_gaps;
     std::optional<double> m_playhead;
     std::optional<double> m_crosshair;

@@ -82,7 +82,7 @@ void TimeSlider::setTickFormat(Format format) {
     setScaledHeight(*this, kSliderHeightWithTicks);
 }
 
-Axis TimeSlider::axis() const {
+base::Axis TimeSlider::axis() const {
     return {static_cast<double>(minimum()), static_cast<double>(maximum()), scaledF(kSliderMargin),
             width() - scaledF(kSliderMargin)};
 }
@@ -108,7 +108,7 @@ void TimeSlider::forwardAction(int action) {
 }
 
 std::vector<TimeSlider::MarkGroup> TimeSlider::groupMarks() const {
-    const Axis mapping = axis();
+    const base::Axis mapping = axis();
     const int spacing = scaled(kSliderMarkSpacing);
     std::vector<MarkGroup> groups;
     for (std::size_t i = 0; i < m_marks.size(); ++i) {
@@ -159,7 +159,7 @@ void TimeSlider::paintEvent(QPaintEvent*) {
 }
 
 void TimeSlider::paintGroove(QPainter& painter, double y) const {
-    const Axis mapping = axis();
+    const base::Axis mapping = axis();
     const auto spanRect = [&](const Span& span, double height) {
         const double left = mapping.toPixel(span.from);
         return QRectF(left, y - height / 2, std::max(2.0, mapping.toPixel(span.to) - left), height);

@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "gui/models/common/axis.h"
+#include "engine/base/axis.h"
 #include "gui/widgets/style/state_glyph.h"
 
 namespace swimscope::gui {
@@ -48,7 +48,7 @@ public:
     void setMarks(std::vector<Mark> marks, MarkText text);
     /// Labels round values below the groove, which makes the slider taller.
     void setTickFormat(Format format);
-    Axis axis() const;
+    base::Axis axis() const;
 
 Q_SIGNALS:
     void stepRequested(swimscope::gui::TimeSlider::Step step, bool forward);

@@ -102,9 +102,9 @@ TEST_F(IncidentReport, SizeIsLimitedForALargeCluster) {
     }
     render();
     EXPECT_LT(html.size(), 200'000u);
-    for (const char* text : {">1. Node down: last", "100 most severe of 1001 findings",
-                             "200 most affected of 1001 nodes", "963 more affected",
-                             "3999 unaffected", "991 findings are not drawn"}) {
+    for (const char* text :
+         {">1. Node down: last", "100 most severe of 1001 findings",
+          "200 most affected of 1001 nodes", ">4961 more<", "class=\"share dead\""}) {
         EXPECT_TRUE(has(text)) << text;
     }
 }

@@ -1,11 +1,11 @@
-#include "gui/models/common/axis.h"
+#include "engine/base/axis.h"
 
 #include "tests/gui/support/test_program.h"
 
 class AxisTest : public QObject {
     Q_OBJECT
 
-    using Axis = swimscope::gui::Axis;
+    using Axis = swimscope::base::Axis;
 
 private Q_SLOTS:
     void mapsInBothDirections() {

@@ -2,8 +2,8 @@
 
 #include <QSignalSpy>
 
+#include "engine/recording/timeline/wall_time_scale.h"
 #include "gui/models/history/history_player.h"
-#include "gui/models/overview/wall_time_scale.h"
 #include "tests/gui/support/history_builder.h"
 #include "tests/gui/support/test_program.h"
 
@@ -95,7 +95,8 @@ private Q_SLOTS:
     }
 
     void scaleShortensLongGaps() {
-        const WallTimeScale scale(recordedRange(0, 86'600), 0, 1, {recordedRange(100, 86'500)});
+        const swimscope::recording::WallTimeScale scale(recordedRange(0, 86'600), 0, 1,
+                                                        {recordedRange(100, 86'500)});
         QVERIFY(scale.toX(recordedAt(100)) > 0.45);
         QVERIFY(scale.toX(recordedAt(86'500)) > scale.toX(recordedAt(100)) + 0.02);
         for (const int second : {0, 50, 100, 40'000, 86'550, 86'600}) {
@@ -106,7 +107,7 @@ private Q_SLOTS:
     }
 
     void scaleAcceptsSingleInstant() {
-        const WallTimeScale scale(recordedRange(5, 5));
+        const swimscope::recording::WallTimeScale scale(recordedRange(5, 5));
         QCOMPARE(scale.toX(recordedAt(5)), 1.0);
         QVERIFY(scale.toTime(0.5) == recordedAt(5));
     }

@@ -1,4 +1,4 @@
-#include "gui/models/overview/lane_layout.h"
+#include "engine/recording/timeline/lane_layout.h"
 
 #include "gui/models/overview/overview_text.h"
 #include "tests/gui/support/summary_builder.h"
@@ -12,11 +12,11 @@ class LaneLayoutTest : public QObject {
 
     using State = swimscope::diagnosis::MemberState;
 
-    LaneOptions m_options;
+    swimscope::recording::LaneOptions m_options;
 
     QString labels(const SummaryBuilder& builder) const {
         QStringList result;
-        for (const LaneRow& row : layOutLanes(builder.build(), m_options)) {
+        for (const swimscope::recording::LaneRow& row : layOutLanes(builder.build(), m_options)) {
             result << OverviewText::rowLabel(row);
         }
         return result.join(", ");
@@ -63,7 +63,8 @@ private Q_SLOTS:
         m_options.groupTag = "zone";
         const SummaryBuilder builder = twoZones(100).state("b7", State::Dead, 50, 600);
         QCOMPARE(labels(builder), "zone=b (100), b7, 99 healthy, zone=a (100)");
-        const std::vector<LaneRow> rows = layOutLanes(builder.build(), m_options);
+        const std::vector<swimscope::recording::LaneRow> rows =
+            layOutLanes(builder.build(), m_options);
         m_options.expanded = {{rows[2].key, true}, {rows[3].key, true}};
         QCOMPARE(layOutLanes(builder.build(), m_options).size(), 203U);
     }
@@ -79,20 +80,21 @@ private Q_SLOTS:
                  "zone=a (100), a1, a2, a3, 97 more, zone=b (100), b7, 99 healthy");
     }
 
-    void showsWorstStateOfCollapsedNodes() {
+    void showsProportionsOfCollapsedNodes() {
         m_options.groupTag = "zone";
         m_options.expanded = {{"group zone=a", false}};
         SummaryBuilder builder = twoZones(2).state("a1", State::Suspect, 10, 30);
         builder.state("a2", State::Dead, 20, 40).gap(100, 200).suspicion("a2", "b1", 15);
-        const LaneRow row = layOutLanes(builder.build(), m_options).front();
+        const swimscope::recording::LaneRow row = layOutLanes(builder.build(), m_options).front();
         const auto at = SummaryBuilder::at;
-        const std::vector<swimscope::recording::StateInterval> expected{
-            {{at(0), at(10)}},
-            {{at(10), at(20)}, State::Suspect},
-            {{at(20), at(40)}, State::Dead},
-            {{at(40), at(100)}},
-            {{at(200), at(600)}}};
-        QVERIFY(row.intervals == expected);
+        const std::vector<swimscope::recording::StateShares> expected{
+            {{at(0), at(10)}, {2}},        {{at(10), at(20)}, {1, 1}},
+            {{at(20), at(30)}, {0, 1, 1}}, {{at(30), at(40)}, {1, 0, 1}},
+            {{at(40), at(100)}, {2}},      {{at(200), at(600)}, {2}}};
+        QVERIFY(row.shares == expected);
+        const auto slices = sliceLane(swimscope::recording::StateShares{{}, {1640, 0, 22}});
+        QVERIFY(slices.at(1).state == State::Dead && slices[1].height > 0.1 &&
+                slices[1].height < 0.2);
         QVERIFY(row.suspicions == std::vector{at(15)});
     }
 

@@ -6,8 +6,8 @@
 #include <QLabel>
 #include <QPushButton>
 
+#include "engine/recording/timeline/wall_time_scale.h"
 #include "gui/models/common/text_format.h"
-#include "gui/models/overview/wall_time_scale.h"
 #include "gui/pages/history/history_bar.h"
 #include "gui/pages/history/history_dialogs.h"
 #include "tests/gui/support/history_builder.h"
@@ -24,7 +24,8 @@ class HistorySliderTest : public QObject {
     QList<bool> m_steps;
 
     QPoint grooveAt(int seconds) const {
-        const WallTimeScale scale(m_history->range(), 0, 1, m_history->gaps());
+        const swimscope::recording::WallTimeScale scale(m_history->range(), 0, 1,
+                                                        m_history->gaps());
         const double value = scale.toX(recordedAt(seconds)) * m_slider->maximum();
         return {qRound(m_slider->axis().toPixel(value)), m_slider->height() - 16};
     }

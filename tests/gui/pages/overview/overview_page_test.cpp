@@ -4,6 +4,7 @@
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QToolButton>
+#include <QTreeWidget>
 
 #include "gui/models/status/findings_model.h"
 #include "gui/pages/frame/side_bar.h"
@@ -63,7 +64,10 @@ private Q_SLOTS:
 
     void showsAllIncidentsInASmallWindow() {
         QVERIFY(find<QWidget>("overviewSortBy")->isVisible());
-        QCOMPARE(scene().findings.unlabeledCount, 0);
+        const auto* list = find<QTreeWidget>("overviewFindings");
+        QCOMPARE(list->topLevelItemCount(), 3);
+        QVERIFY(list->isVisible() && list->topLevelItem(0)->text(0).startsWith("2. "));
+        QVERIFY(list->topLevelItem(0)->text(1).startsWith("active, began at "));
         QCOMPARE(scene().maxScroll(), 0);
         QVERIFY(scene().axisArea.bottom() <= timeline()->height());
         const QImage image = grabImage(*timeline());
@@ -79,14 +83,14 @@ private Q_SLOTS:
             builder.state(node.toStdString(), State::Disputed, 60, 120);
         }
         builder.rtt(0, 400, 900, 3400).load(*m_history);
-        const LaneOptions options{.range = {}, .groupTag = "zone"};
+        const swimscope::recording::LaneOptions options{.range = {}, .groupTag = "zone"};
         const auto small = OverviewScene::create(*m_history, options, {976, 220});
         for (const QString& node : problems) {
             QVERIFY(small.findItem("node " + node) >= 0);
         }
         QCOMPARE(small.maxScroll(), 0);
         QVERIFY(small.rttArea.isEmpty());
-        QVERIFY(!OverviewScene::create(*m_history, options, {976, 300}).rttArea.isEmpty());
+        QVERIFY(!OverviewScene::create(*m_history, options, {976, 320}).rttArea.isEmpty());
     }
 
     void hidesMinorControlsInANarrowWindow() {
@@ -99,7 +103,7 @@ private Q_SLOTS:
 
     void explainsWhatIsUnderThePointer() {
         QVERIFY(scene().describePosition(lanePosition("b1", 250)).contains("restarted"));
-        QVERIFY(scene().describePosition(position(0, 90)).startsWith("Node b1 is down"));
+        QVERIFY(scene().describePosition(position(0, 90)).startsWith("1. Node b1 is down"));
         QVERIFY(scene().describePosition(lanePosition("a2", 300)).contains("dead: "));
         QVERIFY(scene().describePosition(lanePosition("a2", 190)).contains("a2 suspected by a1"));
         QVERIFY(scene().describePosition(lanePosition("a2", 450)).startsWith("Not observed"));
@@ -110,7 +114,7 @@ private Q_SLOTS:
         SummaryBuilder builder;
         builder.nodes("a", 2, {{"role", "node"}, {"dc", "dc1"}, {"id", "1"}});
         builder.state("a2", State::Dead, 200, 600).load(*m_history);
-        const auto consul = OverviewScene::create(*m_history, {}, {976, 300});
+        const auto consul = OverviewScene::create(*m_history, {}, {976, 320});
         QVERIFY(consul.describeItem(consul.findItem("node a2")).contains("dead: "));
     }
 

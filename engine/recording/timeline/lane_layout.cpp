@@ -1,23 +1,22 @@
-#include "gui/models/overview/lane_layout.h"
+#include "engine/recording/timeline/lane_layout.h"
 
 #include <algorithm>
 #include <array>
 #include <map>
+#include <numeric>
 #include <optional>
 #include <set>
 #include <span>
 #include <string_view>
 #include <utility>
 
-#include "gui/models/common/text_format.h"
-#include "gui/models/nodes/node_order.h"
-#include "gui/models/overview/wall_time_scale.h"
+#include "engine/base/natural_order.h"
+#include "engine/recording/timeline/wall_time_scale.h"
 
-namespace swimscope::gui {
+namespace swimscope::recording {
 namespace {
 
-using diagnosis::MemberState;
-
+constexpr double kMinSliceShare = 0.15;
 constexpr std::size_t kMaxGroupTags = 100;
 constexpr std::size_t kMaxSuggestedGroups = 12;
 /// Without groups, healthy lanes displace no problem, so this many are scrolled, not collapsed.
@@ -27,73 +26,68 @@ constexpr std::array kLaneStatesByUrgency{MemberState::Alive,    MemberState::Un
                                           MemberState::Left,     MemberState::Suspect,
                                           MemberState::Disputed, MemberState::Dead};
 
-std::size_t laneUrgency(MemberState state) {
-    return static_cast<std::size_t>(std::ranges::find(kLaneStatesByUrgency, state) -
-                                    kLaneStatesByUrgency.begin());
-}
-
 struct NodeInRange {
     LaneRow row;
-    /// The highest laneUrgency() in the range, or 0 for a healthy node. The culprit of a
+    /// The highest rankState() in the range, or 0 for a healthy node. The culprit of a
     /// finding that lasts until the end of the range ranks above all other nodes.
     std::size_t urgency = 0;
 };
 
 struct LaneGroup {
-    QString name;
+    std::string name;
     std::vector<NodeInRange> nodes;
     std::size_t urgency = 0;
     int problemCount = 0;
 };
 
-/// The value is true if a finding about the node lasts until the end of the range.
-using LaneCulprits = std::map<std::string_view, bool>;
+using LaneCulprits = std::map<std::string_view, std::vector<const FindingSpan*>>;
 
-LaneCulprits findCulprits(const recording::Summary& summary, const recording::TimeRange& range) {
+LaneCulprits findCulprits(const Summary& summary, const TimeRange& range) {
     LaneCulprits culprits;
-    for (const recording::FindingSpan& span : summary.findings) {
-        const diagnosis::Finding& finding = span.finding;
-        if (overlaps(span.time, range) && finding.severity != diagnosis::Severity::Info) {
-            for (const std::string& node : finding.nodes) {
-                culprits[node] |= !span.isResolved || span.time.until > range.until;
+    for (const FindingSpan& span : summary.findings) {
+        if (overlaps(span.time, range) && span.finding.severity != diagnosis::Severity::Info) {
+            for (const std::string& node : span.finding.nodes) {
+                culprits[node].push_back(&span);
             }
         }
     }
     return culprits;
 }
 
-NodeInRange clipLane(const recording::NodeLane& lane, const recording::TimeRange& range,
-                     const LaneCulprits& culprits) {
-    const bool isCulprit = culprits.contains(lane.name);
-    const QString name = TextFormat::nodeName(lane.name);
-    NodeInRange node{{.key = QLatin1String("node ") + name, .name = name},
-                     isCulprit ? laneUrgency(MemberState::Suspect) : 0};
-    for (const recording::StateInterval& interval : lane.intervals) {
+NodeInRange clipLane(const NodeLane& lane, const TimeRange& range, const LaneCulprits& culprits) {
+    NodeInRange node{{.key = "node " + lane.name, .name = lane.name}};
+    if (const auto found = culprits.find(lane.name); found != culprits.end()) {
+        node.row.findings = found->second;
+        node.urgency = rankState(MemberState::Suspect);
+    }
+    for (const StateInterval& interval : lane.intervals) {
         if (overlaps(interval.time, range)) {
             node.row.intervals.push_back(interval);
             // Every node is unknown while the connection is lost, so only the last state counts.
             if (interval.state != MemberState::Unknown || &interval == &lane.intervals.back()) {
-                node.urgency = std::max(node.urgency, laneUrgency(interval.state));
+                node.urgency = std::max(node.urgency, rankState(interval.state));
             }
         }
     }
-    if (isCulprit && culprits.at(lane.name)) {
+    const auto lastsToTheEnd = [&range](const FindingSpan* span) {
+        return !span->isResolved || span->time.until > range.until;
+    };
+    if (std::ranges::any_of(node.row.findings, lastsToTheEnd)) {
         node.urgency += kLaneStatesByUrgency.size();
     }
     node.row.problemCount = node.urgency > 0 ? 1 : 0;
     return node;
 }
 
-std::vector<LaneGroup> collectLaneGroups(const recording::Summary& summary,
-                                         const LaneOptions& options) {
+std::vector<LaneGroup> collectLaneGroups(const Summary& summary, const LaneOptions& options) {
     std::map<std::string_view, std::vector<base::WallTime>> suspicions;
-    for (const recording::SummarySuspicion& suspicion : summary.suspicions) {
+    for (const SummarySuspicion& suspicion : summary.suspicions) {
         if (options.range.contains(suspicion.at)) {
             suspicions[suspicion.node].push_back(suspicion.at);
         }
     }
-    std::map<std::string_view, std::vector<const recording::SummaryEvent*>> marks;
-    for (const recording::SummaryEvent& event : summary.events) {
+    std::map<std::string_view, std::vector<const SummaryEvent*>> marks;
+    for (const SummaryEvent& event : summary.events) {
         if (options.range.contains(event.at) &&
             std::ranges::count(kMarkedChanges, event.kind) > 0) {
             marks[event.node].push_back(&event);
@@ -101,7 +95,7 @@ std::vector<LaneGroup> collectLaneGroups(const recording::Summary& summary,
     }
     const LaneCulprits culprits = findCulprits(summary, options.range);
     std::map<std::optional<std::string_view>, LaneGroup> byValue;
-    for (const recording::NodeLane& lane : summary.nodes) {
+    for (const NodeLane& lane : summary.nodes) {
         NodeInRange node = clipLane(lane, options.range, culprits);
         if (node.row.intervals.empty()) {
             continue;
@@ -116,7 +110,7 @@ std::vector<LaneGroup> collectLaneGroups(const recording::Summary& summary,
         const bool hasTag = !options.groupTag.empty() && tag != lane.tags.end();
         LaneGroup& group = hasTag ? byValue[tag->second] : byValue[std::nullopt];
         if (hasTag && group.nodes.empty()) {
-            group.name = TextFormat::nodeName(tag->first + '=' + tag->second);
+            group.name = tag->first + '=' + tag->second;
         }
         group.urgency = std::max(group.urgency, node.urgency);
         group.problemCount += node.row.problemCount;
@@ -134,66 +128,60 @@ void sortLaneGroups(std::vector<LaneGroup>& groups, bool problemsFirst) {
         if (problemsFirst && a.urgency != b.urgency) {
             return a.urgency > b.urgency;
         }
-        return a.name.isEmpty() != b.name.isEmpty() ? b.name.isEmpty()
-                                                    : compareNatural(a.name, b.name) < 0;
+        return a.name.empty() != b.name.empty() ? b.name.empty()
+                                                : base::compareNatural(a.name, b.name) < 0;
     });
     for (LaneGroup& group : groups) {
         std::ranges::stable_sort(group.nodes, [&](const NodeInRange& a, const NodeInRange& b) {
             return problemsFirst && a.urgency != b.urgency
                        ? a.urgency > b.urgency
-                       : compareNatural(a.row.name, b.row.name) < 0;
+                       : base::compareNatural(a.row.name, b.row.name) < 0;
         });
     }
 }
 
-std::vector<recording::StateInterval> mergeWorstStates(std::span<const NodeInRange> nodes) {
-    using StateCounts = std::array<int, kLaneStatesByUrgency.size()>;
-    std::map<base::WallTime, StateCounts> changes;
+std::vector<StateShares> sumStates(std::span<const NodeInRange> nodes) {
+    using Counts = decltype(StateShares::counts);
+    std::map<base::WallTime, Counts> changes;
     for (const NodeInRange& node : nodes) {
-        for (const recording::StateInterval& interval : node.row.intervals) {
-            ++changes[interval.time.from][laneUrgency(interval.state)];
-            --changes[interval.time.until][laneUrgency(interval.state)];
+        for (const StateInterval& interval : node.row.intervals) {
+            ++changes[interval.time.from][static_cast<std::size_t>(interval.state)];
+            --changes[interval.time.until][static_cast<std::size_t>(interval.state)];
         }
     }
-    std::vector<recording::StateInterval> merged;
-    StateCounts counts{};
-    std::optional<MemberState> previous;
+    std::vector<StateShares> sums;
+    Counts counts{};
     for (const auto& [time, change] : changes) {
-        std::optional<MemberState> worst;
-        for (std::size_t i = 0; i < counts.size(); ++i) {
-            counts[i] += change[i];
-            if (counts[i] > 0) {
-                worst = kLaneStatesByUrgency[i];
-            }
+        if (counts != Counts{}) {
+            sums.back().time.until = time;
         }
-        if (previous) {
-            merged.back().time.until = time;
+        std::ranges::transform(counts, change, counts.begin(), std::plus());
+        if (counts != Counts{} && change != Counts{}) {
+            sums.push_back({{time, time}, counts});
         }
-        if (worst && worst != previous) {
-            merged.push_back({{time, time}, *worst});
-        }
-        previous = worst;
     }
-    return merged;
+    return sums;
 }
 
-LaneRow summarizeLanes(LaneRow::Kind kind, const QString& name, std::span<const NodeInRange> nodes,
-                       const LaneOptions& options, bool isExpandedByDefault) {
+LaneRow summarizeLanes(LaneRow::Kind kind, const std::string& name,
+                       std::span<const NodeInRange> nodes, const LaneOptions& options,
+                       bool isExpandedByDefault) {
     LaneRow row{.kind = kind,
-                .key = QLatin1String(kind == LaneRow::Kind::Group ? "group " : "rest ") + name,
+                .key = (kind == LaneRow::Kind::Group ? "group " : "rest ") + name,
                 .name = name,
                 .nodeCount = static_cast<int>(nodes.size())};
-    row.isExpanded = options.expanded.value(row.key, isExpandedByDefault);
+    const auto choice = options.expanded.find(row.key);
+    row.isExpanded = choice == options.expanded.end() ? isExpandedByDefault : choice->second;
     for (const NodeInRange& node : nodes) {
         row.problemCount += node.row.problemCount;
     }
     if (!row.isExpanded) {
-        row.intervals = mergeWorstStates(nodes);
+        row.shares = sumStates(nodes);
         for (const NodeInRange& node : nodes) {
             std::ranges::copy(node.row.suspicions, std::back_inserter(row.suspicions));
             std::ranges::copy(node.row.marks, std::back_inserter(row.marks));
         }
-        std::ranges::stable_sort(row.marks, {}, &recording::SummaryEvent::at);
+        std::ranges::stable_sort(row.marks, {}, &SummaryEvent::at);
         std::ranges::sort(row.suspicions);
     }
     return row;
@@ -239,7 +227,29 @@ void appendProblemLanes(std::vector<LaneRow>& rows, LaneGroup& group, int maxPro
 
 }  // namespace
 
-std::vector<LaneRow> layOutLanes(const recording::Summary& summary, const LaneOptions& options) {
+std::size_t rankState(MemberState state) {
+    return static_cast<std::size_t>(std::ranges::find(kLaneStatesByUrgency, state) -
+                                    kLaneStatesByUrgency.begin());
+}
+
+std::vector<LaneSlice> sliceLane(const StateShares& shares) {
+    const double total = std::accumulate(shares.counts.begin(), shares.counts.end(), 0.0);
+    std::vector<LaneSlice> slices;
+    double height = 0;
+    for (const MemberState state : kLaneStatesByUrgency) {
+        if (const int count = shares.counts[static_cast<std::size_t>(state)]; count > 0) {
+            slices.push_back({state, height, std::max(count / total, kMinSliceShare)});
+            height += slices.back().height;
+        }
+    }
+    for (LaneSlice& slice : slices) {
+        slice.top /= height;
+        slice.height /= height;
+    }
+    return slices;
+}
+
+std::vector<LaneRow> layOutLanes(const Summary& summary, const LaneOptions& options) {
     std::vector<LaneGroup> groups = collectLaneGroups(summary, options);
     sortLaneGroups(groups, options.problemsFirst);
     const bool hasHeaders = !options.groupTag.empty();
@@ -271,9 +281,9 @@ std::vector<LaneRow> layOutLanes(const recording::Summary& summary, const LaneOp
     return rows;
 }
 
-std::vector<std::string> listGroupTags(const recording::Summary& summary) {
+std::vector<std::string> listGroupTags(const Summary& summary) {
     std::set<std::string_view> names;
-    for (const recording::NodeLane& lane : summary.nodes) {
+    for (const NodeLane& lane : summary.nodes) {
         for (const auto& tag : lane.tags) {
             if (names.size() < kMaxGroupTags) {
                 names.insert(tag.first);
@@ -283,10 +293,10 @@ std::vector<std::string> listGroupTags(const recording::Summary& summary) {
     return {names.begin(), names.end()};
 }
 
-std::string suggestGroupTag(const recording::Summary& summary) {
+std::string suggestGroupTag(const Summary& summary) {
     for (const char* name : {"zone", "az", "dc", "datacenter", "region", "rack", "role"}) {
         std::set<std::string_view> values;
-        for (const recording::NodeLane& lane : summary.nodes) {
+        for (const NodeLane& lane : summary.nodes) {
             if (const auto tag = lane.tags.find(name); tag != lane.tags.end()) {
                 values.insert(tag->second);
             }
@@ -299,4 +309,4 @@ std::string suggestGroupTag(const recording::Summary& summary) {
     return {};
 }
 
-}  // namespace swimscope::gui
+}  // namespace swimscope::recording

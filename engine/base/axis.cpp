@@ -1,9 +1,9 @@
-#include "gui/models/common/axis.h"
+#include "engine/base/axis.h"
 
 #include <algorithm>
 #include <cmath>
 
-namespace swimscope::gui {
+namespace swimscope::base {
 namespace {
 
 /// Relative error that the rounding ignores, so that 0.1 + 0.1 does not round up to 0.5.
@@ -65,4 +65,4 @@ double Axis::roundUp(double value) {
     return 10 * power;
 }
 
-}  // namespace swimscope::gui
+}  // namespace swimscope::base

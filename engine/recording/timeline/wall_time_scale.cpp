@@ -1,27 +1,27 @@
-#include "gui/models/overview/wall_time_scale.h"
+#include "engine/recording/timeline/wall_time_scale.h"
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
-#include "gui/models/common/axis.h"
-#include "gui/models/common/text_format.h"
+#include "engine/base/axis.h"
 
-namespace swimscope::gui {
+namespace swimscope::recording {
 namespace {
 
 /// Maximum length of one gap and of all gaps, relative to the observed time.
 constexpr double kMaxGapShare = 0.06;
 constexpr double kMaxTotalGapShare = 0.25;
 
-recording::TimeRange intersect(const recording::TimeRange& a, const recording::TimeRange& b) {
+TimeRange intersect(const TimeRange& a, const TimeRange& b) {
     const base::WallTime from = std::max(a.from, b.from);
     return {from, std::max(from, std::min(a.until, b.until))};
 }
 
 }  // namespace
 
-std::vector<recording::TimeRange> findGaps(const std::vector<recording::TimeRange>& observed) {
-    std::vector<recording::TimeRange> gaps;
+std::vector<TimeRange> findGaps(const std::vector<TimeRange>& observed) {
+    std::vector<TimeRange> gaps;
     for (std::size_t i = 1; i < observed.size(); ++i) {
         if (observed[i - 1].until < observed[i].from) {
             gaps.push_back({observed[i - 1].until, observed[i].from});
@@ -30,20 +30,19 @@ std::vector<recording::TimeRange> findGaps(const std::vector<recording::TimeRang
     return gaps;
 }
 
-base::Duration measureObservedTime(const recording::TimeRange& range,
-                                   const std::vector<recording::TimeRange>& gaps) {
+base::Duration measureObservedTime(const TimeRange& range, const std::vector<TimeRange>& gaps) {
     base::Duration length = range.length();
-    for (const recording::TimeRange& gap : gaps) {
+    for (const TimeRange& gap : gaps) {
         length -= intersect(gap, range).length();
     }
     return length;
 }
 
-WallTimeScale::WallTimeScale(recording::TimeRange times, double leftX, double rightX,
-                             const std::vector<recording::TimeRange>& gaps)
+WallTimeScale::WallTimeScale(TimeRange times, double leftX, double rightX,
+                             const std::vector<TimeRange>& gaps)
     : range(times), left(leftX), right(rightX), m_points{{times.from, 0}} {
-    const auto count = std::ranges::count_if(
-        gaps, [this](const recording::TimeRange& gap) { return overlaps(gap, range); });
+    const auto count =
+        std::ranges::count_if(gaps, [this](const TimeRange& gap) { return overlaps(gap, range); });
     const double maxGap =
         base::toMilliseconds(measureObservedTime(range, gaps)) *
         std::min(kMaxGapShare, kMaxTotalGapShare / static_cast<double>(count + 1));
@@ -51,8 +50,8 @@ WallTimeScale::WallTimeScale(recording::TimeRange times, double leftX, double ri
         const Point last = m_points.back();
         m_points.push_back({time, last.offset + base::toMilliseconds(time - last.time)});
     };
-    for (const recording::TimeRange& gap : gaps) {
-        const recording::TimeRange visible = intersect(gap, range);
+    for (const TimeRange& gap : gaps) {
+        const TimeRange visible = intersect(gap, range);
         if (maxGap > 0 && base::toMilliseconds(visible.length()) > maxGap) {
             extendTo(visible.from);
             m_points.push_back({visible.until, m_points.back().offset + maxGap});
@@ -69,11 +68,11 @@ double WallTimeScale::toX(base::WallTime time) const {
     const Point& before = after[-1];
     const double share = 1.0 * (time - before.time) / (after->time - before.time);
     const double offset = std::lerp(before.offset, after->offset, share);
-    return Axis{0, m_points.back().offset, left, right}.toPixel(offset);
+    return base::Axis{0, m_points.back().offset, left, right}.toPixel(offset);
 }
 
 base::WallTime WallTimeScale::toTime(double x) const {
-    const double offset = Axis{0, m_points.back().offset, left, right}.toValue(x);
+    const double offset = base::Axis{0, m_points.back().offset, left, right}.toValue(x);
     const auto after = std::ranges::upper_bound(m_points, offset, {}, &Point::offset);
     if (after == m_points.begin() || after == m_points.end()) {
         return after == m_points.end() ? range.until : range.from;
@@ -86,23 +85,24 @@ base::WallTime WallTimeScale::toTime(double x) const {
 
 std::vector<WallTimeScale::Tick> WallTimeScale::ticks(double minDistance) const {
     const double step =
-        Axis{0, m_points.back().offset / 1000, left, right}.clockTickStep(minDistance);
+        base::Axis{0, m_points.back().offset / 1000, left, right}.clockTickStep(minDistance);
     const auto offset = static_cast<int>(base::utcOffsetAt(range.from).count());
     const base::TimeStyle style = step < 60 ? base::TimeStyle::Second : base::TimeStyle::Minute;
-    QString date = TextFormat::time(range.from, base::TimeStyle::Date);
+    std::string date = base::formatTime(range.from, base::TimeStyle::Date);
     std::vector<Tick> result;
     for (std::size_t i = 0; i < m_points.size(); i += 2) {
-        const Axis part{toEpochSeconds(m_points[i].time), toEpochSeconds(m_points[i + 1].time)};
+        const base::Axis part{toEpochSeconds(m_points[i].time),
+                              toEpochSeconds(m_points[i + 1].time)};
         for (const double seconds : part.ticks(step, -offset)) {
             const base::WallTime time(std::chrono::seconds(std::llround(seconds)));
             if (result.empty() || std::ceil(toX(time) - toX(result.back().time)) >= minDistance) {
-                const QString day = TextFormat::time(time, base::TimeStyle::Date);
+                const std::string day = base::formatTime(time, base::TimeStyle::Date);
                 const bool isNewDay = std::exchange(date, day) != day;
-                result.push_back({time, isNewDay ? day : TextFormat::time(time, style)});
+                result.push_back({time, isNewDay ? base::TimeStyle::Date : style});
             }
         }
     }
     return result;
 }
 
-}  // namespace swimscope::gui
+}  // namespace swimscope::recording

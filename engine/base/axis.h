@@ -2,7 +2,7 @@
 
 #include <vector>
 
-namespace swimscope::gui {
+namespace swimscope::base {
 
 /// Linear mapping from the values `from` to `to` onto the pixels `start` to `end`, with round
 /// ticks. `end` is less than `start` on a vertical axis. All charts, lanes and sliders use it.
@@ -30,4 +30,4 @@ struct Axis {
     static double roundUp(double value);
 };
 
-}  // namespace swimscope::gui
+}  // namespace swimscope::base

@@ -1,16 +1,37 @@
 #pragma once
 
-#include <QHash>
-#include <QString>
 #include <array>
+#include <map>
 #include <string>
 #include <vector>
 
 #include "engine/recording/summary.h"
 
-namespace swimscope::gui {
+namespace swimscope::recording {
 
-/// One row of the Overview's timeline.
+/// The number of nodes in each state during a period.
+struct StateShares {
+    TimeRange time;
+    /// By MemberState.
+    std::array<int, diagnosis::kMemberStates.size()> counts{};
+
+    bool operator==(const StateShares&) const = default;
+};
+
+/// A part of a lane's height, as fractions from its top.
+struct LaneSlice {
+    MemberState state;
+    double top = 0;
+    double height = 0;
+};
+/// Divides a lane among the states in proportion to their counts, the most severe at the bottom. A
+/// state that occurs gets enough height to be visible.
+std::vector<LaneSlice> sliceLane(const StateShares& shares);
+
+/// Returns a higher number for a more severe state, and 0 for Alive.
+std::size_t rankState(MemberState state);
+
+/// One row of a timeline.
 struct LaneRow {
     enum class Kind {
         Node,
@@ -21,23 +42,26 @@ struct LaneRow {
     };
     Kind kind = Kind::Node;
     /// Identifies the row across layouts.
-    QString key;
-    /// The display name of a node, "zone=a" for a group, and empty for the group of nodes without
+    std::string key;
+    /// The unescaped name of a node, "zone=a" for a group, and empty for the group of nodes without
     /// the tag.
-    QString name;
+    std::string name;
     /// The number of nodes that the row stands for, and how many of them had a problem.
     int nodeCount = 1;
     int problemCount = 0;
     /// True if the nodes of a Group or Remainder follow in their own rows.
     bool isExpanded = false;
-    /// The states within the range. A collapsed row has the worst state of its nodes at each time,
-    /// and an expanded row has none.
-    std::vector<recording::StateInterval> intervals{};
+    /// The states of a Node within the range.
+    std::vector<StateInterval> intervals{};
+    /// The states of a collapsed Group or Remainder within the range.
+    std::vector<StateShares> shares{};
+    /// The warnings and critical findings about a Node. They point into the summary.
+    std::vector<const FindingSpan*> findings{};
     /// The times at which the row's nodes were suspected, sorted.
     std::vector<base::WallTime> suspicions{};
     /// The restarts and tag changes of the row's nodes, sorted by time. They point into the
     /// summary.
-    std::vector<const recording::SummaryEvent*> marks{};
+    std::vector<const SummaryEvent*> marks{};
 };
 
 /// The changes that the states of a lane do not show.
@@ -45,7 +69,7 @@ inline constexpr std::array kMarkedChanges{diagnosis::Change::Kind::Restarted,
                                            diagnosis::Change::Kind::TagsChanged};
 
 struct LaneOptions {
-    recording::TimeRange range;
+    TimeRange range;
     /// The tag whose values form the groups. Empty for no groups.
     std::string groupTag{};
     /// If false, groups and nodes are sorted by name only.
@@ -53,17 +77,17 @@ struct LaneOptions {
     /// The number of rows that fit without scrolling.
     int capacity = 0;
     /// The rows that the user has expanded (true) or collapsed (false), by LaneRow::key.
-    QHash<QString, bool> expanded{};
+    std::map<std::string, bool> expanded{};
 };
 
 /// Returns the rows for the nodes that existed in the range. If they exceed the capacity, healthy
 /// nodes are collapsed, and so are the problems of one group that would displace other groups.
-std::vector<LaneRow> layOutLanes(const recording::Summary& summary, const LaneOptions& options);
+std::vector<LaneRow> layOutLanes(const Summary& summary, const LaneOptions& options);
 
 /// Returns the tag names of all nodes, sorted, at most 100.
-std::vector<std::string> listGroupTags(const recording::Summary& summary);
+std::vector<std::string> listGroupTags(const Summary& summary);
 /// Returns a well-known tag, such as "zone", that divides the nodes into a few groups. Returns an
 /// empty string if there is none.
-std::string suggestGroupTag(const recording::Summary& summary);
+std::string suggestGroupTag(const Summary& summary);
 
-}  // namespace swimscope::gui
+}  // namespace swimscope::recording

@@ -1,23 +1,22 @@
 #pragma once
 
-#include <QString>
 #include <vector>
 
-#include "gui/models/history/history_model.h"
+#include "engine/base/format.h"
+#include "engine/recording/summary.h"
 
-namespace swimscope::gui {
+namespace swimscope::recording {
 
 /// Returns true if the ranges share at least one instant.
-inline bool overlaps(const recording::TimeRange& a, const recording::TimeRange& b) {
+inline bool overlaps(const TimeRange& a, const TimeRange& b) {
     return a.from <= b.until && b.from <= a.until;
 }
 
 /// Returns the periods between the `observed` ones, which must be sorted.
-std::vector<recording::TimeRange> findGaps(const std::vector<recording::TimeRange>& observed);
+std::vector<TimeRange> findGaps(const std::vector<TimeRange>& observed);
 
 /// Returns the length of `range` without the `gaps`.
-base::Duration measureObservedTime(const recording::TimeRange& range,
-                                   const std::vector<recording::TimeRange>& gaps);
+base::Duration measureObservedTime(const TimeRange& range, const std::vector<TimeRange>& gaps);
 
 inline double toEpochSeconds(base::WallTime time) {
     return static_cast<double>(base::toUnixMilliseconds(time)) / 1000;
@@ -29,12 +28,13 @@ class WallTimeScale {
 public:
     struct Tick {
         base::WallTime time;
-        QString label;
+        /// A tick that starts another day shows the date.
+        base::TimeStyle style;
     };
 
     /// `gaps` must be sorted.
-    WallTimeScale(recording::TimeRange times = {}, double leftX = 0, double rightX = 1,
-                  const std::vector<recording::TimeRange>& gaps = {});
+    WallTimeScale(TimeRange times = {}, double leftX = 0, double rightX = 1,
+                  const std::vector<TimeRange>& gaps = {});
 
     /// Both conversions clamp their result to the scale.
     double toX(base::WallTime time) const;
@@ -43,7 +43,7 @@ public:
     /// compressed gap.
     std::vector<Tick> ticks(double minDistance) const;
 
-    recording::TimeRange range;
+    TimeRange range;
     double left;
     double right;
 
@@ -58,4 +58,4 @@ private:
     std::vector<Point> m_points;
 };
 
-}  // namespace swimscope::gui
+}  // namespace swimscope::recording

@@ -1,0 +1,24 @@
+#pragma once
+
+#include <QTreeWidget>
+
+namespace swimscope::gui {
+
+class OverviewTimeline;
+
+/// The titles of the numbered findings of a timeline: the unresolved ones first, and then the
+/// newest. The list is hidden while it is empty.
+class FindingList final : public QTreeWidget {
+    Q_OBJECT
+
+public:
+    /// `timeline` must outlive the list.
+    FindingList(OverviewTimeline& timeline, QWidget* parent);
+
+private:
+    void refresh();
+
+    OverviewTimeline& m_timeline;
+};
+
+}  // namespace swimscope::gui
