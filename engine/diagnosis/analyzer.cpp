@@ -83,6 +83,7 @@ struct Analyzer::Impl {
                         ClusterStatus& next);
     /// Applies the inputs that concern the findings or the time between two evaluations.
     void applyToHistory(base::Instant now, const Input& input);
+    void acknowledgeFinding(const Acknowledged& change);
     static void addAddressEvidence(const ClusterSnapshot& snapshot, Finding& finding);
     void compareStates(ClusterStatus& next);
     void evaluate(base::Instant now);
@@ -308,6 +309,15 @@ void Analyzer::Impl::collectChanges(base::Instant now, const ClusterStatus& next
     }
 }
 
+void Analyzer::Impl::acknowledgeFinding(const Acknowledged& change) {
+    if (const Finding* finding = findingTracker.acknowledge(change.subject, change.acknowledged)) {
+        for (const std::string& node : finding->nodes) {
+            store.tracker.acknowledge(node, change.acknowledged);
+        }
+        dirty = true;
+    }
+}
+
 void Analyzer::Impl::applyToHistory(base::Instant now, const Input& input) {
     if (const auto* restored = std::get_if<HistoryRestored>(&input)) {
         std::vector<std::string> members;
@@ -354,6 +364,9 @@ poller::MemberViewRef Analyzer::decodeState(poller::MemberViewRef view) {
 
 bool Analyzer::apply(base::Instant now, const Input& input) {
     m_impl->applyToHistory(now, input);
+    if (const auto* change = std::get_if<Acknowledged>(&input)) {
+        m_impl->acknowledgeFinding(*change);
+    }
     if (const auto* fetched = std::get_if<poller::FetchSucceeded>(&input)) {
         poller::FetchSucceeded decoded = *fetched;
         decoded.view = decodeState(fetched->view);

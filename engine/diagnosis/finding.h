@@ -86,8 +86,9 @@ struct Finding {
     /// `endMargin` after it. The margin is zero if the end was observed.
     std::optional<base::Instant> until;
     base::Duration endMargin{};
-    /// True if the user has acknowledged every culprit. Such a finding
-    /// raises no notification, and the headline prefers other findings.
+    /// True if the user has acknowledged the finding, or every culprit as a dead node. The former
+    /// ends with a new cause, a new culprit or a higher severity, but not with a relapse. Such a
+    /// finding raises no notification, and the headline prefers other findings.
     bool isAcknowledged = false;
     /// Oldest first, at most kMaxFindingStages.
     std::vector<FindingStage> stages;

@@ -116,11 +116,12 @@ struct InboundUdpChecked {
 struct UdpProbingChanged {
     bool isEnabled = false;
 };
-/// The user has set or cleared the acknowledgment that a node is dead. Ignored unless the node is
-/// dead or already acknowledged. The acknowledgment ends when the node returns or leaves. See
-/// Finding::isAcknowledged and MemberStatus::isOnlyInHistory().
-struct NodeAcknowledged {
-    std::string node;
+/// The user has set or cleared the acknowledgment of an active finding or a dead node. A finding
+/// includes its dead culprits. The acknowledgment of a node ends when the node returns or leaves.
+/// See Finding::isAcknowledged and MemberStatus::isOnlyInHistory().
+struct Acknowledged {
+    /// A Finding::id or a node name. Any other subject is ignored.
+    std::string subject;
     bool acknowledged = true;
 };
 
@@ -143,7 +144,7 @@ using Input = std::variant<
     // Facts from the session.
     apps::SerfMemberAddress, WallClockSynced, SystemResumed, PollingPaused, LocalAddressesFound,
     HistoryRestored, LocalNodeStarted, LocalNodeStopped, InboundUdpChecked, UdpProbingChanged,
-    NodeAcknowledged, RuleDisabled, NodeCountExpected, PodsListed>;
+    Acknowledged, RuleDisabled, NodeCountExpected, PodsListed>;
 
 /// Returns the event as an input, or nullopt if the analyzer does not use events of its type.
 std::optional<Input> toInput(const poller::PollerEvent& event);

@@ -191,8 +191,8 @@ struct InputVisitor {
     bool operator()(const RuleDisabled& input) {
         return store.disabledRules.insert(input.code).second;
     }
-    bool operator()(const NodeAcknowledged& input) {
-        return store.tracker.acknowledge(input.node, input.acknowledged);
+    bool operator()(const Acknowledged& input) {
+        return store.tracker.acknowledge(input.subject, input.acknowledged);
     }
 
     /// Records an ack to one of the local node's SWIM probes in the ping statistics. An ack that

@@ -106,10 +106,10 @@ struct SetVerificationCommand {
     std::optional<bool> incoming = std::nullopt;
     std::optional<bool> outgoing = std::nullopt;
 };
-/// Marks a dead node as acknowledged, which means that the user knows about the failure, or clears
-/// that mark. See diagnosis::NodeAcknowledged.
+/// Records that the user knows about a finding or a dead node, or clears that mark. See
+/// diagnosis::Acknowledged.
 struct AcknowledgeCommand {
-    std::string node;
+    std::string subject;
     bool acknowledged = true;
 };
 /// Asks every node to ping every other node. The measurement sends UDP packets, which TCP-only

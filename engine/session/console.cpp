@@ -214,7 +214,7 @@ ParseResult parsePing(Arguments& arguments) {
 ParseResult parseAcknowledge(Arguments& arguments) {
     const bool undo = arguments.takeIf("--undo");
     if (arguments.remaining() != 1) {
-        return base::Error{base::phrase("Usage: acknowledge [--undo] NODE")};
+        return base::Error{base::phrase("Usage: acknowledge [--undo] NODE|ID")};
     }
     return toConsoleLine(AcknowledgeCommand{arguments.takeNext(), !undo});
 }
@@ -389,8 +389,8 @@ constexpr auto kCommandSpecs = std::to_array<CommandSpec>({
      "Show or set whether incoming and outgoing traffic must be encrypted. Turn both off while "
      "enabling encryption on a running cluster.",
      parseVerify},
-    {"acknowledge", "acknowledge [--undo] NODE",
-     "Acknowledge a dead node, or forget one that is known only from the history.",
+    {"acknowledge", "acknowledge [--undo] NODE|ID",
+     "Acknowledge a finding or a dead node, or forget a node known only from the history.",
      parseAcknowledge, true},
     {"refresh", "refresh", "Poll every node once, even while polling is paused.", parseRefresh},
     {"pause", "pause", "Pause all polls and probes. A joined local node keeps running.",

@@ -320,9 +320,9 @@ void SessionBridge::setAccessMode(AccessMode mode) {
     submit(session::SetModeCommand{mode});
 }
 
-void SessionBridge::setNodesAcknowledged(const QStringList& nodes, bool acknowledged) {
-    for (const QString& node : nodes) {
-        submit(session::AcknowledgeCommand{TextFormat::unescapeNodeName(node), acknowledged});
+void SessionBridge::setAcknowledged(const QStringList& subjects, bool acknowledged) {
+    for (const QString& subject : subjects) {
+        submit(session::AcknowledgeCommand{TextFormat::unescapeNodeName(subject), acknowledged});
     }
 }
 

@@ -89,8 +89,8 @@ public:
     void includeSkippedNodes();
     /// Changes the access mode of the running session. In Join mode, this contacts the seeds again.
     void setAccessMode(AccessMode mode);
-    /// Marks dead nodes as acknowledged by the user, or removes that mark.
-    void setNodesAcknowledged(const QStringList& nodes, bool acknowledged);
+    /// Sets or clears the acknowledgment of findings or dead nodes, by ID or display name.
+    void setAcknowledged(const QStringList& subjects, bool acknowledged);
     /// Executes one console line. The output appears in the console model.
     void submitLine(const QString& line, const CommandFilter& approve = {});
     ConsoleCompletion completionsForLine(const QString& line) const;

@@ -73,15 +73,15 @@ void RowMenu::open(QAbstractScrollArea& view, TablePage& page, const QPoint& at)
         QPoint(std::clamp(at.x(), 0, inside.right()), std::clamp(at.y(), 0, inside.bottom()))));
 }
 
-void RowMenu::updateAcknowledgeButton(QAbstractButton& button, const DeadNodes& nodes) {
-    button.setVisible(!nodes.names.isEmpty());
-    if (nodes.acknowledged) {
+void RowMenu::updateAcknowledgeButton(QAbstractButton& button, const Acknowledgment& state) {
+    button.setVisible(!state.findingId.isEmpty());
+    if (state.isSet) {
         button.setText(tr("Undo acknowledgment"));
     } else {
-        button.setText(nodes.isOnlyInHistory ? tr("Forget") : tr("Acknowledge"));
+        button.setText(state.isOnlyInHistory ? tr("Forget") : tr("Acknowledge"));
     }
     if (button.isEnabled()) {
-        button.setToolTip(acknowledgeToolTip(nodes.isOnlyInHistory));
+        button.setToolTip(acknowledgeToolTip(state.isOnlyInHistory));
     }
 }
 
@@ -89,7 +89,7 @@ QString RowMenu::acknowledgeToolTip(bool isOnlyInHistory) {
     if (isOnlyInHistory) {
         return tr("Removes a node that is known only from the history. Its past stays recorded.");
     }
-    return tr("An acknowledged node is still shown as dead but no longer triggers alerts.");
+    return tr("The problem stays visible, but triggers no notification unless it worsens.");
 }
 
 void RowMenu::addRowActions(QMenu& menu, TablePage& page) const {

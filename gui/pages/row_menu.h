@@ -10,7 +10,7 @@ class QMenu;
 namespace swimscope::gui {
 
 class TablePage;
-struct DeadNodes;
+struct Acknowledgment;
 
 /// Context menu for table rows, shared by all pages. It lists actions for the row's nodes, followed
 /// by actions for the row itself. It opens on a right click, the menu key or Shift+F10; Ctrl+C
@@ -26,8 +26,8 @@ public:
     /// Copies the selected rows to the clipboard. Leaves the clipboard unchanged if no row is
     /// selected.
     static void copyRows(const TablePage& page, CopyFormat format);
-    /// Sets the text and tooltip of an Acknowledge button. Hides it if `nodes` is empty.
-    static void updateAcknowledgeButton(QAbstractButton& button, const DeadNodes& nodes);
+    /// Sets the text and tooltip of an Acknowledge button. Hides it without a finding.
+    static void updateAcknowledgeButton(QAbstractButton& button, const Acknowledgment& state);
     static QString acknowledgeToolTip(bool isOnlyInHistory);
     /// Prepares text received from a peer for a menu: escapes mnemonics and elides the text.
     static QString toItemText(const QMenu& menu, const QString& text);

@@ -648,10 +648,6 @@
             <translation>标签（label）发送完毕后连接被关闭</translation>
         </message>
         <message>
-            <source>received {0} bytes in {1}, starting with {2}</source>
-            <translation>{1}内收到 {0} 字节，开头为 {2}</translation>
-        </message>
-        <message>
             <source>ack received in {0}</source>
             <translation>{0}内收到应答</translation>
         </message>
@@ -741,7 +737,7 @@
         </message>
         <message>
             <source>[Acknowledged] {0}</source>
-            <translation>[已确认] {0}</translation>
+            <translation>[已知] {0}</translation>
         </message>
         <message numerus="yes">
             <source>{0} (and {1} more findings)</source>
@@ -1744,10 +1740,6 @@
             <translation>用法：ping NODE [IP[:PORT]]</translation>
         </message>
         <message>
-            <source>Usage: acknowledge [--undo] NODE</source>
-            <translation>用法：acknowledge [--undo] NODE</translation>
-        </message>
-        <message>
             <source>Usage: connectivity [--yes]</source>
             <translation>用法：connectivity [--yes]</translation>
         </message>
@@ -1920,20 +1912,12 @@
             <translation>未安装密钥，通信未加密。</translation>
         </message>
         <message>
-            <source>Acknowledged that {0} is dead</source>
-            <translation>已确认 {0} 失效</translation>
-        </message>
-        <message>
-            <source>Cannot acknowledge {0}: no dead node has this name</source>
-            <translation>无法确认 {0}：没有使用此名称的失效节点</translation>
-        </message>
-        <message>
             <source>Removed the acknowledgment for {0}</source>
-            <translation>已撤销对 {0} 的确认</translation>
+            <translation>已取消 {0} 的已知标记</translation>
         </message>
         <message>
             <source>Cannot undo: {0} is not acknowledged</source>
-            <translation>无法撤销：{0} 未被确认</translation>
+            <translation>无法撤销：{0} 未被标为已知</translation>
         </message>
         <message>
             <source>Measuring connectivity sends {0} UDP packets to {1} nodes, which then ping each other. Run &quot;connectivity --yes&quot; to measure anyway, or run &quot;mode observe&quot; to switch from Observe (TCP only) to Observe mode, which allows UDP.</source>
@@ -5010,10 +4994,6 @@
             <translation>无法重放：录制数据为空</translation>
         </message>
         <message>
-            <source>partitioned</source>
-            <translation>已分区</translation>
-        </message>
-        <message>
             <source>{0} min {1} s</source>
             <translation>{0} 分 {1} 秒</translation>
         </message>
@@ -5184,14 +5164,6 @@
             </translation>
         </message>
         <message>
-            <source>{0} more affected</source>
-            <translation>另有 {0} 个受影响</translation>
-        </message>
-        <message>
-            <source>{0} unaffected</source>
-            <translation>{0} 个未受影响</translation>
-        </message>
-        <message>
             <source>not observed</source>
             <translation>未观察</translation>
         </message>
@@ -5202,12 +5174,6 @@
         <message>
             <source>p99 (area)</source>
             <translation>p99（面积）</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} findings are not drawn.</source>
-            <translation>
-                <numerusform>有 {0} 项诊断未绘出。</numerusform>
-            </translation>
         </message>
         <message>
             <source>Cannot read {0}: the recording exceeds the size limits</source>
@@ -7617,6 +7583,30 @@
             <source>Check the log and load of the process and the network path to it. Run &apos;status&apos; with the address of another node to confirm the cause.</source>
             <translation>请检查该进程的日志、负载以及到它的网络路径。使用另一个节点的地址运行“status”以确认原因。</translation>
         </message>
+        <message>
+            <source>received {0} bytes in {1}</source>
+            <translation>在 {1}内收到 {0} 字节</translation>
+        </message>
+        <message>
+            <source>No tag ({0})</source>
+            <translation>无标签（{0}）</translation>
+        </message>
+        <message>
+            <source>{0} healthy</source>
+            <translation>{0} 个健康</translation>
+        </message>
+        <message>
+            <source>Usage: acknowledge [--undo] NODE|ID</source>
+            <translation>用法：acknowledge [--undo] NODE|ID</translation>
+        </message>
+        <message>
+            <source>Acknowledged {0}</source>
+            <translation>已将 {0} 标为已知</translation>
+        </message>
+        <message>
+            <source>Cannot acknowledge {0}: expected a dead node or the ID of an active finding</source>
+            <translation>无法将 {0} 标为已知：应为失效节点或未解决诊断的 ID</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -7764,14 +7754,6 @@
     <context>
         <name>DockTitleBar</name>
         <message>
-            <source>Float or dock</source>
-            <translation>浮动或停靠</translation>
-        </message>
-        <message>
-            <source>Float or dock %1</source>
-            <translation>浮动或停靠“%1”</translation>
-        </message>
-        <message>
             <source>Close</source>
             <translation>关闭</translation>
         </message>
@@ -7876,14 +7858,6 @@
             <translation>没有可显示的行</translation>
         </message>
         <message>
-            <source>Push/pull</source>
-            <translation>推拉同步</translation>
-        </message>
-        <message>
-            <source>Show successful periodic push/pulls</source>
-            <translation>显示成功的定期推拉同步</translation>
-        </message>
-        <message>
             <source>Filter, e.g. node:db-1</source>
             <translation>过滤，例如 node:db-1</translation>
         </message>
@@ -7894,6 +7868,14 @@
         <message>
             <source>Events until %1 are from the history, which lists only node changes and the start and end of findings. Replay that time to see gossip, polls and messages.</source>
             <translation>%1 及之前的事件来自历史记录，其中只列出节点变化以及诊断的开始和结束。回放该时段可查看 gossip、轮询和消息。</translation>
+        </message>
+        <message>
+            <source>Routine</source>
+            <translation>常规事件</translation>
+        </message>
+        <message>
+            <source>Show periodic push/pulls, health scores, repeated poll failures and duplicate gossip</source>
+            <translation>显示周期性 push/pull、健康分数、重复的轮询失败和重复的 gossip</translation>
         </message>
     </context>
     <context>
@@ -8463,7 +8445,11 @@
         </message>
         <message>
             <source>, acknowledged</source>
-            <translation>，已确认</translation>
+            <translation>，已标为已知</translation>
+        </message>
+        <message>
+            <source>, named in an active finding</source>
+            <translation>，涉及未解决的诊断</translation>
         </message>
     </context>
     <context>
@@ -8999,10 +8985,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>%1，%2</translation>
         </message>
         <message>
-            <source>Lesson %1: %2</source>
-            <translation>第 %1 课：%2</translation>
-        </message>
-        <message>
             <source>Welcome</source>
             <translation>欢迎</translation>
         </message>
@@ -9071,12 +9053,12 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>打开文件…</translation>
         </message>
         <message>
-            <source>Lessons: %1</source>
-            <translation>课程：%1</translation>
-        </message>
-        <message>
             <source>Open free lab</source>
             <translation>打开自由实验</translation>
+        </message>
+        <message>
+            <source>Learn SWIM in short lessons</source>
+            <translation>通过简短课程学习 SWIM</translation>
         </message>
     </context>
     <context>
@@ -9423,7 +9405,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
         <message>
             <source>%1 · Acknowledged · Began %2</source>
-            <translation>%1 · 已确认 · 开始于 %2</translation>
+            <translation>%1 · 已知 · 开始于 %2</translation>
         </message>
         <message>
             <source>%1 · Active · Began %2</source>
@@ -9902,6 +9884,26 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Merge</source>
             <translation>合并</translation>
         </message>
+        <message>
+            <source>Connect</source>
+            <translation>连接</translation>
+        </message>
+        <message>
+            <source>This window is connected to %1.</source>
+            <translation>此窗口已连接到 %1。</translation>
+        </message>
+        <message>
+            <source>With a new window, Swimscope continues to monitor and record that cluster.</source>
+            <translation>如果打开新窗口，Swimscope 会继续监控并记录该集群。</translation>
+        </message>
+        <message>
+            <source>Replace connection</source>
+            <translation>替换连接</translation>
+        </message>
+        <message>
+            <source>Open new window</source>
+            <translation>打开新窗口</translation>
+        </message>
     </context>
     <context>
         <name>ConfirmDialog</name>
@@ -10131,14 +10133,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>重新轮询所有节点</translation>
         </message>
         <message>
-            <source>Muted</source>
-            <translation>已静音</translation>
-        </message>
-        <message>
-            <source>Mute</source>
-            <translation>静音</translation>
-        </message>
-        <message>
             <source>Evidence</source>
             <translation>证据</translation>
         </message>
@@ -10165,14 +10159,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Copy the finding as text</source>
             <translation>以文本形式复制该诊断</translation>
-        </message>
-        <message>
-            <source>Mute desktop notifications for this finding</source>
-            <translation>关闭此诊断的桌面通知</translation>
-        </message>
-        <message>
-            <source>Mute desktop notifications for this finding, even if it recurs</source>
-            <translation>关闭此诊断的桌面通知，再次出现时也不通知</translation>
         </message>
         <message>
             <source>Possible causes</source>
@@ -10343,15 +10329,11 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
         <message>
             <source>Undo acknowledgment</source>
-            <translation>撤销确认</translation>
+            <translation>取消已知标记</translation>
         </message>
         <message>
             <source>Acknowledge</source>
-            <translation>确认</translation>
-        </message>
-        <message>
-            <source>An acknowledged node is still shown as dead but no longer triggers alerts.</source>
-            <translation>已确认的节点仍显示为失效，但不再触发告警。</translation>
+            <translation>标为已知</translation>
         </message>
         <message>
             <source>&amp;Filter by this value</source>
@@ -10380,6 +10362,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Removes a node that is known only from the history. Its past stays recorded.</source>
             <translation>移除仅见于历史记录的节点。其过去的记录会保留。</translation>
+        </message>
+        <message>
+            <source>The problem stays visible, but triggers no notification unless it worsens.</source>
+            <translation>该问题仍会显示，但除非情况恶化，否则不再触发通知。</translation>
         </message>
     </context>
     <context>
@@ -10545,7 +10531,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
         <message>
             <source>Since %1</source>
-            <translation>自 %1 起</translation>
+            <translation>开始时间：%1</translation>
         </message>
         <message>
             <source>State</source>
@@ -11164,7 +11150,7 @@ Samples: %4 (latest %5 ago)</source>
         </message>
         <message>
             <source>Acknowledged.</source>
-            <translation>已确认。</translation>
+            <translation>已标为已知。</translation>
         </message>
         <message>
             <source>Reaped from all member lists as of %1.</source>
@@ -12071,11 +12057,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>此时间范围内没有诊断</translation>
         </message>
         <message>
-            <source>%1 more</source>
-            <comment>findings</comment>
-            <translation>另外 %1 项</translation>
-        </message>
-        <message>
             <source>Not observed</source>
             <translation>未观察</translation>
         </message>
@@ -12094,10 +12075,6 @@ Samples: %4 (latest %5 ago)</source>
     </context>
     <context>
         <name>OverviewText</name>
-        <message>
-            <source>partitioned</source>
-            <translation>已分区</translation>
-        </message>
         <message>
             <source>%1 to %2 (%3)</source>
             <translation>%1 至 %2（%3）</translation>
@@ -12178,10 +12155,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>%1，恢复中</translation>
         </message>
         <message>
-            <source>began %1</source>
-            <translation>开始于 %1</translation>
-        </message>
-        <message>
             <source>%1, lasted %2</source>
             <comment>start time and duration</comment>
             <translation>%1，持续 %2</translation>
@@ -12198,6 +12171,20 @@ Samples: %4 (latest %5 ago)</source>
             <source>Ended %1</source>
             <translation>结束于 %1</translation>
         </message>
+        <message>
+            <source>%1 %2</source>
+            <comment>node count and state</comment>
+            <translation>%1 个%2</translation>
+        </message>
+        <message>
+            <source>%1. %2</source>
+            <comment>number and title</comment>
+            <translation>%1. %2</translation>
+        </message>
+        <message>
+            <source>active, began %1</source>
+            <translation>未解决，开始于 %1</translation>
+        </message>
     </context>
     <context>
         <name>OverviewTiles</name>
@@ -12212,26 +12199,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>%1 is down</source>
             <translation>%1 已宕机</translation>
-        </message>
-        <message>
-            <source>%1 down</source>
-            <comment>nodes</comment>
-            <translation>%1 个宕机</translation>
-        </message>
-        <message>
-            <source>%1 suspect</source>
-            <comment>nodes</comment>
-            <translation>%1 个可疑</translation>
-        </message>
-        <message>
-            <source>%1 unknown</source>
-            <comment>nodes</comment>
-            <translation>%1 个未知</translation>
-        </message>
-        <message>
-            <source>%1 left</source>
-            <comment>nodes</comment>
-            <translation>%1 个已离开</translation>
         </message>
         <message>
             <source>none down</source>
@@ -12296,25 +12263,9 @@ Samples: %4 (latest %5 ago)</source>
             <translation>最慢：%1</translation>
         </message>
         <message>
-            <source>Suspicions</source>
-            <translation>怀疑</translation>
-        </message>
-        <message>
-            <source>in %1</source>
-            <translation>%1内</translation>
-        </message>
-        <message>
-            <source>Suspicions in %1</source>
-            <translation>%1内的怀疑</translation>
-        </message>
-        <message>
-            <source>%1 raised by %2</source>
-            <translation>%1 次由 %2 发起</translation>
-        </message>
-        <message>
-            <source>%1 replaced</source>
-            <comment>nodes</comment>
-            <translation>%1 个已替换</translation>
+            <source>%1 %2</source>
+            <comment>node count and state</comment>
+            <translation>%1 个%2</translation>
         </message>
     </context>
     <context>
@@ -12746,7 +12697,7 @@ Samples: %4 (latest %5 ago)</source>
         </message>
         <message>
             <source>&amp;Undo acknowledgment</source>
-            <translation>撤销确认(&amp;U)</translation>
+            <translation>取消已知标记(&amp;U)</translation>
         </message>
         <message>
             <source>Waiting for an ack…</source>
@@ -12835,10 +12786,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>&amp;Console</source>
             <translation>控制台(&amp;C)</translation>
-        </message>
-        <message>
-            <source>&amp;Reset layout</source>
-            <translation>重置布局(&amp;R)</translation>
         </message>
         <message>
             <source>&amp;Full screen</source>
@@ -14534,6 +14481,13 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>%1, %2 dropped</source>
             <translation>%1，已丢弃 %2 个</translation>
+        </message>
+    </context>
+    <context>
+        <name>FindingList</name>
+        <message>
+            <source>Findings in this time range</source>
+            <translation>此时间范围内的诊断</translation>
         </message>
     </context>
 </TS>

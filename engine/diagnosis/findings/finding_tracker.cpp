@@ -150,7 +150,6 @@ void FindingTracker::update(const Context& context, std::vector<Match> matches) 
         const Match* lead = findLeadingMatch(assignment[i]);
         if (lead && canLead(context, tracked, *lead, assignment[i])) {
             tracked.revise(now, summarizeMatches(*lead, assignment[i], context.conditions));
-            tracked.finding.isAcknowledged = context.conditions.isAcknowledged(tracked.finding);
         } else if (!tracked.finding.until &&
                    (m_observedSince ||
                     (isAccessFault(tracked.finding) && context.visibility == Visibility::Full))) {
@@ -163,6 +162,9 @@ void FindingTracker::update(const Context& context, std::vector<Match> matches) 
     applyImpact(context);
     for (std::size_t i = 0; i < m_findings.size(); ++i) {
         TrackedFinding& tracked = m_findings[i];
+        if (tracked.finding.state == FindingState::Active) {
+            tracked.updateAcknowledgment(context.conditions.isAcknowledged(tracked.finding));
+        }
         if (tracked.matchedAt == now && isNewPeak(tracked.finding, tracked.peak)) {
             tracked.peak = tracked.finding;
         }
@@ -511,6 +513,16 @@ void FindingTracker::emitEvent(const Context& context, const Finding& before,
     m_events.push_back(std::move(event));
 }
 
+const Finding* FindingTracker::acknowledge(std::string_view id, bool isAcknowledged) {
+    for (TrackedFinding& tracked : m_findings) {
+        if (tracked.finding.id == id && tracked.finding.state == FindingState::Active) {
+            tracked.acknowledged = isAcknowledged ? std::optional(tracked.finding) : std::nullopt;
+            return &tracked.finding;
+        }
+    }
+    return nullptr;
+}
+
 void FindingTracker::restore(Finding finding, base::Instant observedUntil,
                              const std::vector<std::string>& members) {
     const auto hasSameId = [&finding](auto& tracked) { return tracked.finding.id == finding.id; };
@@ -539,6 +551,9 @@ void FindingTracker::restore(Finding finding, base::Instant observedUntil,
         tracked.addStage(finding.since, finding.text);
     }
     tracked.peak = tracked.finding;
+    if (finding.isAcknowledged) {
+        tracked.acknowledged = finding;
+    }
     if (isClusterWide(finding)) {
         m_widespreadAt = observedUntil;
     }

@@ -96,6 +96,9 @@ public:
     /// culprit is assumed to involve all `members`.
     void restore(Finding finding, base::Instant observedUntil,
                  const std::vector<std::string>& members);
+    /// Sets or clears the acknowledgment of an active finding as of the next update. Returns that
+    /// finding, or null if there is none.
+    const Finding* acknowledge(std::string_view id, bool isAcknowledged);
     /// Records that observation was interrupted since the last update.
     void interrupt();
 

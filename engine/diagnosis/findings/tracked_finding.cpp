@@ -43,6 +43,19 @@ void TrackedFinding::describe(Match summary) {
     finding.startMargin = isPrompt ? promptStartMargin : sampledStartMargin;
 }
 
+void TrackedFinding::updateAcknowledgment(bool areCulpritsAcknowledged) {
+    const auto isKnown = [this](const std::string& node) {
+        return std::ranges::count(acknowledged->nodes, node) > 0;
+    };
+    const bool isUnchanged = acknowledged && acknowledged->cause == finding.cause &&
+                             acknowledged->severity >= finding.severity &&
+                             std::ranges::all_of(finding.nodes, isKnown);
+    if (areCulpritsAcknowledged || !isUnchanged) {
+        acknowledged.reset();
+    }
+    finding.isAcknowledged = areCulpritsAcknowledged || isUnchanged;
+}
+
 void TrackedFinding::limitEvidence() {
     std::vector<base::Phrase>& lines = finding.evidence;
     // The lines about single nodes of a group repeat each other, so their number is of no interest.

@@ -30,7 +30,12 @@ struct TrackedFinding {
     std::optional<base::Instant> criticalAt = {};
     /// True if the finding has had no lead since observation was interrupted.
     bool isUnconfirmed = false;
+    /// The finding as the user has acknowledged it.
+    std::optional<Finding> acknowledged = {};
 
+    /// Updates Finding::isAcknowledged. `areCulpritsAcknowledged` is true if all culprits are dead
+    /// and acknowledged, in which case the finding follows their acknowledgments.
+    void updateAcknowledgment(bool areCulpritsAcknowledged);
     /// Takes the cause, severity, texts and nodes from `summary`.
     void describe(Match summary);
     /// Applies kMaxEvidenceLines or kMaxGroupEvidenceLines.

@@ -48,7 +48,7 @@ public:
     /// Discards the history of a member whose matrix row was removed.
     void remove(const std::string& member);
 
-    /// See NodeAcknowledged. Returns false if the request is ignored.
+    /// See Acknowledged. Returns false if the request is ignored.
     bool acknowledge(std::string_view member, bool acknowledged);
     /// Adds a member saved by an earlier run. Its `since` time may be earlier than the start of the
     /// program.

@@ -339,8 +339,8 @@ void map(Mapper& mapper, pb::UdpProbingChanged& pb, diagnosis::UdpProbingChanged
     PB_FIELD(is_enabled, isEnabled);
 }
 
-void map(Mapper& mapper, pb::NodeAcknowledged& pb, diagnosis::NodeAcknowledged& value) {
-    PB_FIELD(node, node);
+void map(Mapper& mapper, pb::Acknowledged& pb, diagnosis::Acknowledged& value) {
+    PB_FIELD(subject, subject);
     PB_FIELD(acknowledged, acknowledged);
 }
 
@@ -429,7 +429,7 @@ bool map(Mapper& mapper, pb::Input& pb, diagnosis::Input& value) {
     PB_ALTERNATIVE(local_node_stopped, diagnosis::LocalNodeStopped);
     PB_ALTERNATIVE(inbound_udp_checked, diagnosis::InboundUdpChecked);
     PB_ALTERNATIVE(udp_probing_changed, diagnosis::UdpProbingChanged);
-    PB_ALTERNATIVE(node_acknowledged, diagnosis::NodeAcknowledged);
+    PB_ALTERNATIVE(acknowledged, diagnosis::Acknowledged);
     PB_ALTERNATIVE(rule_disabled, diagnosis::RuleDisabled);
     return false;
 }

@@ -493,11 +493,15 @@ void CommandRunner::listKeys() {
 }
 
 void CommandRunner::operator()(const AcknowledgeCommand& command) {
-    const std::string& name = command.node;
+    const std::string& name = command.subject;
     const bool ok = m_monitor.analyzer().acknowledge(m_now, name, command.acknowledged);
     if (command.acknowledged) {
-        reply(ok, ok ? base::phrase("Acknowledged that {0} is dead", name)
-                     : base::phrase("Cannot acknowledge {0}: no dead node has this name", name));
+        reply(
+            ok,
+            ok ? base::phrase("Acknowledged {0}", name)
+               : base::phrase(
+                     "Cannot acknowledge {0}: expected a dead node or the ID of an active finding",
+                     name));
     } else {
         reply(ok, ok ? base::phrase("Removed the acknowledgment for {0}", name)
                      : base::phrase("Cannot undo: {0} is not acknowledged", name));

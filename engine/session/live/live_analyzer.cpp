@@ -60,11 +60,17 @@ void LiveAnalyzer::apply(base::Instant now, const diagnosis::Input& input) {
     }
 }
 
-bool LiveAnalyzer::acknowledge(base::Instant now, const std::string& member, bool acknowledged) {
-    const diagnosis::MemberStatus* node = m_status->find(member);
-    const bool accepted = node && (acknowledged ? node->verdict() == diagnosis::Verdict::Dead
-                                                : node->isAcknowledged());
-    apply(now, diagnosis::NodeAcknowledged{member, acknowledged});
+bool LiveAnalyzer::acknowledge(base::Instant now, const std::string& subject, bool acknowledged) {
+    const auto finding = std::ranges::find(m_status->findings, subject, &diagnosis::Finding::id);
+    bool accepted = false;
+    if (finding != m_status->findings.end()) {
+        accepted = acknowledged ? finding->state == diagnosis::FindingState::Active
+                                : finding->isAcknowledged;
+    } else if (const diagnosis::MemberStatus* node = m_status->find(subject)) {
+        accepted =
+            acknowledged ? node->verdict() == diagnosis::Verdict::Dead : node->isAcknowledged();
+    }
+    apply(now, diagnosis::Acknowledged{subject, acknowledged});
     evaluate(now);
     return accepted;
 }

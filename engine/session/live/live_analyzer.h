@@ -49,9 +49,9 @@ public:
     }
     bool isUdpUnavailable() const { return m_analyzer.isUdpUnavailable(); }
     base::Duration probeTimeout() const { return m_analyzer.probeTimeout(); }
-    /// Applies diagnosis::NodeAcknowledged and reports the new status at once. Returns false if the
-    /// node is not dead or, when clearing, not acknowledged.
-    bool acknowledge(base::Instant now, const std::string& member, bool acknowledged);
+    /// Applies diagnosis::Acknowledged and reports the new status at once. Returns false if the
+    /// subject is no active finding or dead node or, when clearing, not acknowledged.
+    bool acknowledge(base::Instant now, const std::string& subject, bool acknowledged);
     /// Evaluates all events received so far and reports the results immediately.
     void evaluate(base::Instant now);
     /// Calls evaluate() if an event has arrived since the last evaluation.

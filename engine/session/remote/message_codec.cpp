@@ -406,7 +406,7 @@ void map(Mapper& mapper, pb::SetModeCommand& pb, SetModeCommand& value) {
 }
 
 void map(Mapper& mapper, pb::AcknowledgeCommand& pb, AcknowledgeCommand& value) {
-    MAP_FIELD(node, node);
+    MAP_FIELD(subject, subject);
     MAP_FIELD(acknowledged, acknowledged);
 }
 

@@ -208,7 +208,7 @@ void NodeActions::addAcknowledgeActions(QMenu& menu, const QStringList& names) {
         QAction* action = menu.addAction(
             icon(acknowledge ? QStringLiteral("check") : QStringLiteral("undo")),
             acknowledge ? label : tr("&Undo acknowledgment"), this,
-            [this, nodes, acknowledge] { m_bridge.setNodesAcknowledged(nodes, acknowledge); });
+            [this, nodes, acknowledge] { m_bridge.setAcknowledged(nodes, acknowledge); });
         setDisabledReason(*action, m_bridge.status().commandBlockReason());
         if (action->isEnabled()) {
             action->setToolTip(RowMenu::acknowledgeToolTip(isOnlyInHistory));

@@ -81,9 +81,9 @@ void PageNavigator::connectPages() {
     connect(&pages.memberViews(), &MemberViewsPage::nodeRequested, this, &PageNavigator::showNode);
     connect(&pages.findings(), &FindingsPage::nodeRequested, this, &PageNavigator::showNode);
     connect(&pages.findings(), &FindingsPage::acknowledgeRequested, &m_bridge,
-            &SessionBridge::setNodesAcknowledged);
+            &SessionBridge::setAcknowledged);
     connect(m_widgets.headline, &HeadlineBar::acknowledgeRequested, &m_bridge,
-            &SessionBridge::setNodesAcknowledged);
+            &SessionBridge::setAcknowledged);
     connect(m_widgets.details, &NodeDetailsView::memberViewRequested, this,
             &PageNavigator::showReportedState);
     connect(m_widgets.headline, &HeadlineBar::clicked, this, &PageNavigator::showHeadlinePage);

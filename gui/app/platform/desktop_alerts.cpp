@@ -5,7 +5,6 @@
 #include <QMenu>
 #include <QSettings>
 #include <QSystemTrayIcon>
-#include <QUrl>
 #include <QWidget>
 #include <utility>
 
@@ -21,11 +20,6 @@ constexpr int kEvaluateIntervalMs = 1000;
 
 QString enabledSettingsKey() {
     return QStringLiteral("alerts/wanted");
-}
-
-/// Percent-encodes the cluster name, because QSettings treats slashes as group separators.
-QString mutedFindingsSettingsKey(const QString& cluster) {
-    return QStringLiteral("alerts/muted-") + QString::fromLatin1(QUrl::toPercentEncoding(cluster));
 }
 
 }  // namespace
@@ -56,27 +50,12 @@ DesktopAlerts::DesktopAlerts(const ClusterHeadline& headline, const SessionStatu
 
 void DesktopAlerts::resetForSession() {
     m_policy.reset();
-    m_policy.setMutedKeys({});
-    if (m_persistent && !m_status.isDemo()) {
-        const QStringList keys =
-            QSettings().value(mutedFindingsSettingsKey(m_cluster())).toStringList();
-        m_policy.setMutedKeys({keys.begin(), keys.end()});
-    }
     if (m_status.isDemo()) {
         m_timer.stop();
     } else {
         m_timer.start();
     }
     updateTray();
-}
-
-void DesktopAlerts::setMuted(const QString& muteKey, bool muted) {
-    m_policy.mute(muteKey, muted);
-    // An opened recording has no session, and must not replace the settings of its cluster.
-    if (m_persistent && m_status.phase() != SessionStatus::Phase::Offline) {
-        QSettings().setValue(mutedFindingsSettingsKey(m_cluster()),
-                             QStringList(m_policy.mutedKeys().begin(), m_policy.mutedKeys().end()));
-    }
 }
 
 void DesktopAlerts::handle(const diagnosis::FindingEvent& event) {

@@ -25,15 +25,13 @@ class DesktopAlerts final : public QObject {
 
 public:
     /// `enabledAction` is the checkable menu item that turns alerts on. `cluster` returns the
-    /// current cluster's name. If `persistent` is false, the state of `enabledAction` and the muted
-    /// findings are neither loaded nor saved.
+    /// current cluster's name. If `persistent` is false, the state of `enabledAction` is neither
+    /// loaded nor saved.
     DesktopAlerts(const ClusterHeadline& headline, const SessionStatus& status,
                   QAction& enabledAction, std::function<QString()> cluster, bool persistent,
                   QWidget& window);
 
-    bool isMuted(const QString& muteKey) const { return m_policy.isMuted(muteKey); }
-    void setMuted(const QString& muteKey, bool muted);
-    /// Resets the alert history and loads the muted findings for a new session.
+    /// Resets the alert history for a new session.
     void resetForSession();
     void handle(const diagnosis::FindingEvent& event);
 

@@ -239,9 +239,6 @@ void MainWindow::connectAlerts(bool persistent) {
     });
     connect(&m_bridge, &SessionBridge::findingChanged, alerts, &DesktopAlerts::handle);
     connect(&m_bridge, &SessionBridge::started, alerts, &DesktopAlerts::resetForSession);
-    FindingsPage& findings = m_widgets.pages->findings();
-    findings.setMutePredicate([alerts](const QString& key) { return alerts->isMuted(key); });
-    connect(&findings, &FindingsPage::muteRequested, alerts, &DesktopAlerts::setMuted);
 }
 
 void MainWindow::addHelpActions() {

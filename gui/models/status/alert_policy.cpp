@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "gui/models/common/engine_text.h"
-#include "gui/models/status/findings_model.h"
 
 namespace swimscope::gui {
 
@@ -30,7 +29,7 @@ std::optional<Alert> AlertPolicy::evaluate(qint64 now, bool windowActive) {
     for (auto& [id, entry] : m_entries) {
         if (entry.isPending() && windowActive) {
             entry.reported = entry.finding->severity;
-        } else if (entry.isPending() && !isMuted(makeMuteKey(*entry.finding))) {
+        } else if (entry.isPending()) {
             pending.push_back(&entry);
             isDue = isDue || now - entry.pendingSince >= kBatchDelayMs;
         }
@@ -56,14 +55,6 @@ std::optional<Alert> AlertPolicy::evaluate(qint64 now, bool windowActive) {
 void AlertPolicy::reset() {
     m_entries.clear();
     m_lastAlert.reset();
-}
-
-void AlertPolicy::mute(const QString& key, bool muted) {
-    if (muted) {
-        m_mutedKeys.insert(key);
-    } else {
-        m_mutedKeys.remove(key);
-    }
 }
 
 }  // namespace swimscope::gui

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <QCoreApplication>
-#include <QSet>
 #include <QString>
 #include <QStringList>
 #include <map>
@@ -22,7 +21,7 @@ struct Alert {
 
 /// Decides which desktop notifications to show and when. A finding causes an alert when it becomes
 /// an alarm, and another one if it becomes critical. Findings that begin within a few seconds share
-/// one alert. A finding causes no alert if it is restored, acknowledged or muted, or if the window
+/// one alert. A finding causes no alert if it is restored or acknowledged, or if the window
 /// was active in the meantime. Times are milliseconds from any monotonic clock.
 class AlertPolicy {
     Q_DECLARE_TR_FUNCTIONS(AlertPolicy)
@@ -40,12 +39,6 @@ public:
     /// Clears the alert history. Call when connecting to another cluster.
     void reset();
 
-    /// Mutes or unmutes the findings with the given makeMuteKey(). Muting does not expire.
-    void mute(const QString& key, bool muted);
-    bool isMuted(const QString& key) const { return m_mutedKeys.contains(key); }
-    const QSet<QString>& mutedKeys() const { return m_mutedKeys; }
-    void setMutedKeys(const QSet<QString>& keys) { m_mutedKeys = keys; }
-
 private:
     struct Entry {
         base::Shared<diagnosis::Finding> finding;
@@ -58,7 +51,6 @@ private:
 
     /// The unresolved findings by ID.
     std::map<std::string, Entry> m_entries;
-    QSet<QString> m_mutedKeys;
     std::optional<qint64> m_lastAlert;
 };
 

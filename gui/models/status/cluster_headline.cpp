@@ -1,25 +1,25 @@
 #include "gui/models/status/cluster_headline.h"
 
+#include <algorithm>
+
 #include "engine/diagnosis/formatting.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
 
-DeadNodes findDeadNodes(const std::vector<std::string>& nodes,
-                        const diagnosis::ClusterStatus& status) {
-    DeadNodes dead;
-    for (const std::string& node : nodes) {
-        const diagnosis::MemberStatus* member = status.find(node);
-        if (member != nullptr && member->verdict() == diagnosis::Verdict::Dead) {
-            dead.acknowledged =
-                member->isAcknowledged() && (dead.acknowledged || dead.names.isEmpty());
-            dead.isOnlyInHistory =
-                member->isOnlyInHistory() && (dead.isOnlyInHistory || dead.names.isEmpty());
-            dead.names << TextFormat::nodeName(node);
-        }
+Acknowledgment::Acknowledgment(const diagnosis::Finding& finding,
+                               const diagnosis::ClusterStatus& status) {
+    if (finding.state != diagnosis::FindingState::Active) {
+        return;
     }
-    return dead;
+    findingId = TextFormat::nodeName(finding.id);
+    isSet = finding.isAcknowledged;
+    isOnlyInHistory = !finding.nodes.empty() &&
+                      std::ranges::all_of(finding.nodes, [&status](const std::string& name) {
+                          const diagnosis::MemberStatus* member = status.find(name);
+                          return member != nullptr && member->isOnlyInHistory();
+                      });
 }
 
 diagnosis::Health ClusterHeadline::health() const {
@@ -66,8 +66,15 @@ QStringList ClusterHeadline::affectedNodes() const {
     return isAvailable() ? TextFormat::nodeNames(headline().nodes) : QStringList();
 }
 
-DeadNodes ClusterHeadline::deadNodes() const {
-    return isAvailable() && !m_ended ? findDeadNodes(headline().nodes, *m_status) : DeadNodes();
+Acknowledgment ClusterHeadline::acknowledgment() const {
+    if (!isAlarm() || m_ended) {
+        return {};
+    }
+    const auto named =
+        std::ranges::find_if(m_status->findings, [this](const diagnosis::Finding& finding) {
+            return finding.isAlarm() && finding.isAcknowledged == isAcknowledged();
+        });
+    return named == m_status->findings.end() ? Acknowledgment() : Acknowledgment(*named, *m_status);
 }
 
 }  // namespace swimscope::gui

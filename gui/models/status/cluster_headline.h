@@ -9,19 +9,18 @@
 
 namespace swimscope::gui {
 
-/// The nodes to which an Acknowledge button applies.
-struct DeadNodes {
-    /// Display names.
-    QStringList names;
-    /// True if all of these nodes are already acknowledged. The button then undoes the
-    /// acknowledgment.
-    bool acknowledged = false;
-    /// True if all of these nodes are known only from the history. The button then removes them.
+/// The state of an Acknowledge button.
+struct Acknowledgment {
+    Acknowledgment() = default;
+    Acknowledgment(const diagnosis::Finding& finding, const diagnosis::ClusterStatus& status);
+
+    /// Empty if there is no active finding to acknowledge.
+    QString findingId;
+    /// If true, the button undoes the acknowledgment.
+    bool isSet = false;
+    /// True if all culprits are known only from the history. The button then removes them.
     bool isOnlyInHistory = false;
 };
-/// Returns the nodes among `nodes` whose verdict is dead.
-DeadNodes findDeadNodes(const std::vector<std::string>& nodes,
-                        const diagnosis::ClusterStatus& status);
 
 /// One-sentence summary of the cluster, shown below the tool bar, in the window title and
 /// in the tray. Text is translated on each call. Copies share the underlying status.
@@ -53,8 +52,8 @@ public:
     QString makeTitle(const QString& cluster) const;
     diagnosis::Headline::Page targetPage() const;
     QStringList affectedNodes() const;
-    /// Returns the dead nodes among nodes(); none after the session has ended.
-    DeadNodes deadNodes() const;
+    /// Refers to the alarm that text() names, and to none after the session has ended.
+    Acknowledgment acknowledgment() const;
 
 private:
     const diagnosis::Headline& headline() const { return m_status->headline; }

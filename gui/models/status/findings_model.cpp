@@ -19,11 +19,6 @@ constexpr std::size_t kMaxEndedFindings = 1000;
 
 }  // namespace
 
-QString makeMuteKey(const diagnosis::Finding& finding) {
-    const QStringList culprits = TextFormat::nodeNames(finding.nodes);
-    return QLatin1String(finding.code()) + QLatin1Char(' ') + culprits.join(QLatin1Char(' '));
-}
-
 qint64 FindingsModel::Row::timeOf(const diagnosis::FindingStage& stage) const {
     return since + std::chrono::floor<std::chrono::milliseconds>(stage.offset).count();
 }
@@ -115,14 +110,13 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
             return translatePhrase(diagnosis::formatCandidates(finding.candidates));
         case OccurrencesRole:
             return static_cast<int>(finding.occurrences);
-        case DeadNodesRole:
-            return QVariant::fromValue(row.until != 0 ? DeadNodes()
-                                                      : findDeadNodes(finding.nodes, *m_status));
+        case AcknowledgmentRole:
+            return QVariant::fromValue(row.until != 0 ? Acknowledgment()
+                                                      : Acknowledgment(finding, *m_status));
         case IsConnectivityRole:
             return diagnosis::pageForCause(finding.cause) ==
                    diagnosis::Headline::Page::Connectivity;
-        case MuteKeyRole:
-            return makeMuteKey(finding);
+
         default:
             return {};
     }

@@ -39,13 +39,12 @@ public:
         CandidatesRole,
         /// int: see Finding::occurrences.
         OccurrencesRole,
-        /// DeadNodes: the dead nodes that an active finding names.
-        DeadNodesRole,
+        /// Acknowledgment: the dead nodes that an active finding names.
+        AcknowledgmentRole,
         /// bool: the finding is about links between nodes, which only a connectivity measurement
         /// reveals.
         IsConnectivityRole,
-        /// QString: see makeMuteKey().
-        MuteKeyRole
+
     };
 
     explicit FindingsModel(QObject* parent = nullptr);
@@ -114,8 +113,5 @@ private:
     WallClock m_clock;
     ClusterHeadline m_headline;
 };
-
-/// Returns the cause and the culprits of a finding, which stay the same if the fault recurs.
-QString makeMuteKey(const diagnosis::Finding& finding);
 
 }  // namespace swimscope::gui

@@ -54,7 +54,6 @@ FindingCard::FindingCard(QWidget* parent) : QFrame(parent) {
     makeColumnLayout(this, {{scroll, 1}, makeFooter()}, {.margins = {1, 0, 0, 0}});
     updateRecheckAccessibleName();
     setPollEnabled(m_recheckButton->isEnabledTo(this));
-    setMuteState(!m_mute->isHidden(), m_mute->isChecked());
 }
 
 QWidget* FindingCard::makeBody() {
@@ -70,7 +69,7 @@ QWidget* FindingCard::makeBody() {
         makeCardSection(body, QStringLiteral("findingCandidates"), tr("Possible causes"));
     m_acknowledge = makeButton(body, QStringLiteral("findingAcknowledge"));
     connect(m_acknowledge, &QPushButton::clicked, this, [this] {
-        Q_EMIT acknowledgeRequested(QStringList(m_deadNodes.names), !m_deadNodes.acknowledged);
+        Q_EMIT acknowledgeRequested({m_acknowledgment.findingId}, !m_acknowledgment.isSet);
     });
     for (QLabel* label : {m_title, m_stages, m_evidence, m_candidates, m_advice}) {
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -106,12 +105,7 @@ QWidget* FindingCard::makeFooter() {
         makeButton(footer, QStringLiteral("findingCopy"), nullptr, QStringLiteral("copy"));
     copy->setText(tr("Copy report"));
     copy->setAccessibleName(tr("Copy the finding as text"));
-    m_mute = makeButton(footer, QStringLiteral("findingMute"), "flat");
-    m_mute->setCheckable(true);
-    m_mute->setAccessibleName(tr("Mute desktop notifications for this finding"));
-    m_mute->setToolTip(tr("Mute desktop notifications for this finding, even if it recurs"));
-    m_mute->hide();
-    makeRowLayout(footer, {m_show, m_recheckButton, copy, Stretch{}, m_mute},
+    makeRowLayout(footer, {m_show, m_recheckButton, copy, Stretch{}},
                   {.margins = {20, 10, 20, 10}, .spacing = 8});
     connect(m_show, &QPushButton::clicked, this, [this] {
         if (!m_nodes.isEmpty()) {
@@ -123,7 +117,6 @@ QWidget* FindingCard::makeFooter() {
     connect(m_recheckButton, &QPushButton::clicked, this,
             [this] { m_isLinkFinding ? Q_EMIT measureRequested() : Q_EMIT pollRequested(); });
     connect(copy, &QPushButton::clicked, this, &FindingCard::copyRequested);
-    connect(m_mute, &QPushButton::clicked, this, &FindingCard::muteRequested);
     return footer;
 }
 
@@ -151,8 +144,8 @@ void FindingCard::showFinding(const QModelIndex& finding, qint64 now) {
     m_nodes = finding.data(FindingsModel::NodesRole).toStringList();
     // Some findings do not refer to a specific node.
     m_show->setVisible(!m_nodes.isEmpty());
-    m_deadNodes = finding.data(FindingsModel::DeadNodesRole).value<DeadNodes>();
-    RowMenu::updateAcknowledgeButton(*m_acknowledge, m_deadNodes);
+    m_acknowledgment = finding.data(FindingsModel::AcknowledgmentRole).value<Acknowledgment>();
+    RowMenu::updateAcknowledgeButton(*m_acknowledge, m_acknowledgment);
     m_isLinkFinding = finding.data(FindingsModel::IsConnectivityRole).toBool();
     updateRecheckAccessibleName();
 }
@@ -166,19 +159,13 @@ void FindingCard::setPollEnabled(bool enabled) {
 
 void FindingCard::setAcknowledgeDisabledReason(const QString& reason) {
     setDisabledReason(*m_acknowledge, reason);
-    RowMenu::updateAcknowledgeButton(*m_acknowledge, m_deadNodes);
+    RowMenu::updateAcknowledgeButton(*m_acknowledge, m_acknowledgment);
 }
 
 void FindingCard::updateRecheckAccessibleName() {
     m_recheckButton->setAccessibleName(m_isLinkFinding
                                            ? tr("Measure connectivity between all nodes again")
                                            : tr("Poll all nodes again"));
-}
-
-void FindingCard::setMuteState(bool available, bool muted) {
-    m_mute->setVisible(available);
-    m_mute->setChecked(muted);
-    m_mute->setText(muted ? tr("Muted") : tr("Mute"));
 }
 
 }  // namespace swimscope::gui

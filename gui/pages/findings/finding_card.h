@@ -25,9 +25,6 @@ public:
     void setPollEnabled(bool enabled);
     /// Disables the Acknowledge button with `reason` as its tooltip. An empty string enables it.
     void setAcknowledgeDisabledReason(const QString& reason);
-    /// Updates the Mute button. It is hidden unless `available` is true, because there is nothing
-    /// to mute without desktop alerts.
-    void setMuteState(bool available, bool muted);
 
 Q_SIGNALS:
     void nodeRequested(const QString& name);
@@ -37,8 +34,7 @@ Q_SIGNALS:
     /// of pollRequested(), because polling member lists cannot verify links.
     void measureRequested();
     void copyRequested();
-    void acknowledgeRequested(const QStringList& nodes, bool acknowledged);
-    void muteRequested(bool mute);
+    void acknowledgeRequested(const QStringList& subjects, bool acknowledged);
 
 private:
     QWidget* makeBody();
@@ -55,9 +51,8 @@ private:
     QPushButton* m_show;
     QPushButton* m_recheckButton;
     QPushButton* m_acknowledge;
-    QPushButton* m_mute;
     QStringList m_nodes;
-    DeadNodes m_deadNodes;
+    Acknowledgment m_acknowledgment;
     bool m_isLinkFinding = false;
 };
 

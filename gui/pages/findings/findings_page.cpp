@@ -151,11 +151,6 @@ FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
     connect(m_card, &FindingCard::acknowledgeRequested, this, &FindingsPage::acknowledgeRequested);
     connect(m_card, &FindingCard::copyRequested, this,
             [this] { QApplication::clipboard()->setText(selectedText()); });
-    connect(m_card, &FindingCard::muteRequested, this, [this](bool mute) {
-        Q_EMIT muteRequested(
-            m_model.index(selectedRow(), 0).data(FindingsModel::MuteKeyRole).toString(), mute);
-        showSelectedFinding();
-    });
     setAccessibleName(tr("Findings"));
     refresh();
     setTraits({.mainView = m_list});
@@ -233,11 +228,6 @@ void FindingsPage::setAcknowledgeDisabledReason(const QString& reason) {
     m_card->setAcknowledgeDisabledReason(reason);
 }
 
-void FindingsPage::setMutePredicate(std::function<bool(const QString& key)> isMuted) {
-    m_isMuted = std::move(isMuted);
-    showSelectedFinding();
-}
-
 void FindingsPage::refresh() {
     const int activeCount = m_model.activeCount();
     m_filterButtons[All]->setText(tr("All"));
@@ -297,8 +287,6 @@ void FindingsPage::showSelectedFinding() {
     }
     const QModelIndex index = m_model.index(row, FindingsModel::Text);
     m_card->showFinding(index, m_now);
-    m_card->setMuteState(m_isMuted != nullptr,
-                         m_isMuted && m_isMuted(index.data(FindingsModel::MuteKeyRole).toString()));
 }
 
 /// Selects the first active finding if a resolved one or the checks were shown, because a returning

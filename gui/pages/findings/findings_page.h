@@ -1,7 +1,5 @@
 #pragma once
 
-#include <functional>
-
 #include "gui/pages/table_page.h"
 
 class QLabel;
@@ -34,9 +32,6 @@ public:
     void setPollEnabled(bool enabled);
     /// Disables the Acknowledge button with `reason` as its tooltip. An empty string enables it.
     void setAcknowledgeDisabledReason(const QString& reason);
-    /// Sets the function that returns whether a finding's alerts are muted. Null means that alerts
-    /// are disabled.
-    void setMutePredicate(std::function<bool(const QString& key)> isMuted);
 
 Q_SIGNALS:
     void nodeRequested(const QString& name);
@@ -44,9 +39,7 @@ Q_SIGNALS:
     void startRequested(const QString& id);
     void pollRequested();
     void measureRequested();
-    void acknowledgeRequested(const QStringList& nodes, bool acknowledged);
-    /// See makeMuteKey() for `key`.
-    void muteRequested(const QString& key, bool mute);
+    void acknowledgeRequested(const QStringList& subjects, bool acknowledged);
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -65,7 +58,6 @@ private:
     QListView* m_list;
     FindingCard* m_card;
     ChecksPanel* m_checks;
-    std::function<bool(const QString&)> m_isMuted;
     qint64 m_now = 0;
 };
 

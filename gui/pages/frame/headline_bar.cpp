@@ -89,8 +89,8 @@ HeadlineBar::HeadlineBar(const FindingsModel& model, QWidget* parent)
     m_acknowledge = makeButton(this, QStringLiteral("headlineAcknowledge"), "link");
     m_acknowledge->hide();
     connect(m_acknowledge, &QPushButton::clicked, this, [this] {
-        const DeadNodes dead = m_model.headline().deadNodes();
-        Q_EMIT acknowledgeRequested(dead.names, !dead.acknowledged);
+        const Acknowledgment current = m_model.headline().acknowledgment();
+        Q_EMIT acknowledgeRequested({current.findingId}, !current.isSet);
     });
     connect(&model, &FindingsModel::statusUpdated, this, &HeadlineBar::refresh);
     connect(&Zoom::instance(), &Zoom::changed, this, &HeadlineBar::fitHeight);
@@ -144,7 +144,7 @@ void HeadlineBar::setAcknowledgeDisabledReason(const QString& reason) {
 }
 
 void HeadlineBar::placeAcknowledgeButton() {
-    RowMenu::updateAcknowledgeButton(*m_acknowledge, m_model.headline().deadNodes());
+    RowMenu::updateAcknowledgeButton(*m_acknowledge, m_model.headline().acknowledgment());
     const QSize size = m_acknowledge->sizeHint();
     m_acknowledge->setGeometry(width() - pageLinkWidth() - size.width(),
                                (scaled(kHeadlineHeight) - size.height()) / 2, size.width(),

@@ -12,7 +12,7 @@ class FindingsModel;
 
 /// One-sentence cluster summary, shown on every page below the tool bar. The glyph and
 /// background show the severity, and the text is followed by the start time and a link to the most
-/// relevant page. Clicking the bar requests that page. A button acknowledges the dead nodes that
+/// relevant page. Clicking the bar requests that page. A button acknowledges the finding that
 /// the summary names. The bar wraps to a second line if needed and is hidden until the status is
 /// known.
 class HeadlineBar final : public QAbstractButton {
@@ -27,7 +27,7 @@ public:
     void setAcknowledgeDisabledReason(const QString& reason);
 
 Q_SIGNALS:
-    void acknowledgeRequested(const QStringList& nodes, bool acknowledged);
+    void acknowledgeRequested(const QStringList& subjects, bool acknowledged);
 
 protected:
     void paintEvent(QPaintEvent* event) override;

@@ -1314,8 +1314,8 @@ TEST(Analyzer, RefusesToAcknowledgeALiveNode) {
         }
     };
     rounds(wire::NodeState::Alive);
-    EXPECT_FALSE(scenario.analyzer().apply(scenario.now(), NodeAcknowledged{"x", true}));
-    EXPECT_FALSE(scenario.analyzer().apply(scenario.now(), NodeAcknowledged{"unknown", true}));
+    EXPECT_FALSE(scenario.analyzer().apply(scenario.now(), Acknowledged{"x", true}));
+    EXPECT_FALSE(scenario.analyzer().apply(scenario.now(), Acknowledged{"unknown", true}));
     rounds(wire::NodeState::Dead);
     EXPECT_FALSE(scenario.status().find("x")->isAcknowledged());
     EXPECT_EQ(scenario.count(CauseCode::Suspected), 1u) << scenario.dump();
@@ -1329,9 +1329,9 @@ TEST(Analyzer, FindingIsAcknowledgedOnlyWithAllItsDeadNodes) {
         scenario.status();
     }
     ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
-    scenario.feed(NodeAcknowledged{"x", true});
+    scenario.feed(Acknowledged{"x", true});
     EXPECT_FALSE(scenario.findings()[0].isAcknowledged);
-    scenario.feed(NodeAcknowledged{"y", true});
+    scenario.feed(Acknowledged{"y", true});
     EXPECT_TRUE(scenario.findings()[0].isAcknowledged);
 }
 
@@ -1342,7 +1342,7 @@ TEST(Analyzer, UnacknowledgedFindingTakesTheHeadline) {
     takeDown(scenario, all, {"a-01"}, 6);
     takeDown(scenario, all, {"a-01", "a-02"}, 6);
     EXPECT_EQ(scenario.status().headline.nodes, std::vector<std::string>{"a-02"});
-    scenario.feed(NodeAcknowledged{"a-02", true});
+    scenario.feed(Acknowledged{"a-02", true});
     const Headline headline = scenario.status().headline;
     EXPECT_EQ(headline.health, Health::Warning);
     EXPECT_EQ(headline.nodes, std::vector<std::string>{"a-01"});

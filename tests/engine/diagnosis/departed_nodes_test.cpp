@@ -157,7 +157,7 @@ TEST_F(RestoredNode, IsAttributedToTheHistoryAndCanBeForgotten) {
     ASSERT_TRUE(test::evidenceContains(finding, "Known only from the history"));
     EXPECT_NE(finding->advice.english().find("Forget"), std::string::npos);
 
-    scenario.feed(NodeAcknowledged{"d"}).status();
+    scenario.feed(Acknowledged{"d"}).status();
     EXPECT_EQ(scenario.wait(1s).status().find("d"), nullptr);
     for (int round = 0; round < 4; ++round) {
         poll();
@@ -172,7 +172,7 @@ TEST_F(RestoredNode, IsAnOrdinaryDeadNodeOnceAMemberListHasIncludedIt) {
     poll();
     EXPECT_FALSE(scenario.status().find("d")->isOnlyInHistory());
     EXPECT_EQ(scenario.status().find("d")->agreeingObserverCount(), 3u);
-    scenario.feed(NodeAcknowledged{"d"}).status();
+    scenario.feed(Acknowledged{"d"}).status();
     poll();
     EXPECT_NE(scenario.status().find("d"), nullptr);
 }

@@ -328,7 +328,7 @@ TEST_P(Account, AcknowledgedNodeIsGoneOnceItIsReaped) {
     start(5);
     inject(sim::Kill{5}, 3min);
     ASSERT_TRUE(account().at(0).isAlarm());
-    host().apply(NodeAcknowledged{"n-0005"});
+    host().apply(Acknowledged{"n-0005"});
     run(75s);
     EXPECT_EQ(account().at(0).state, FindingState::Resolved);
     EXPECT_EQ(status().headline.health, Health::Healthy);

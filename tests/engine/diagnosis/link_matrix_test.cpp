@@ -299,6 +299,31 @@ TEST(LinkMatrix, BrokenLinkIsOneFinding) {
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
+TEST(LinkMatrix, AcknowledgmentOfAFindingLastsUntilItHasANewCulprit) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 6);
+    scenario.pollAll(all);
+    const auto probeWithBrokenLinks = [&](int count) {
+        for (int i = 0; i < 2; ++i) {
+            probeAllLinks(scenario, all, [count](poller::LinkProbed& probe) {
+                if (isBetween(probe, "a-01", "a-02") ||
+                    (count > 1 && isBetween(probe, "a-03", "a-04"))) {
+                    fail(probe);
+                }
+            });
+        }
+        return scenario.status().headline.isAcknowledged;
+    };
+    EXPECT_FALSE(probeWithBrokenLinks(1));
+    const std::string id = scenario.findings().at(0).id;
+    scenario.feed(Acknowledged{id});
+    EXPECT_TRUE(probeWithBrokenLinks(1));
+    scenario.feed(Acknowledged{id, false});
+    EXPECT_FALSE(probeWithBrokenLinks(1));
+    scenario.feed(Acknowledged{id});
+    EXPECT_FALSE(probeWithBrokenLinks(2));
+}
+
 TEST(LinkMatrix, SeveralBrokenLinksAreOneFinding) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 6);

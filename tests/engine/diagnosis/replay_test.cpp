@@ -48,7 +48,7 @@ std::vector<RecordedCall> recordIncident(std::uint64_t seed) {
     run(10s);
     EXPECT_TRUE(cluster.apply(sim::Kill{7}));
     run(20s);
-    apply(NodeAcknowledged{"n-0007"});
+    apply(Acknowledged{"n-0007"});
     for (sim::HostId left = 1; left <= 3; ++left) {
         for (sim::HostId right = 4; right <= 6; ++right) {
             EXPECT_TRUE(cluster.apply(sim::Cut{left, right}));

@@ -140,7 +140,7 @@ TEST(SerfState, AcknowledgedNodeStaysDeadUntilItReturns) {
         return scenario.count(CauseCode::Suspected);
     };
     ASSERT_EQ(rounds(10), 1u) << scenario.dump();
-    scenario.feed(NodeAcknowledged{"db-3", true});
+    scenario.feed(Acknowledged{"db-3", true});
     EXPECT_EQ(rounds(10), 1u) << scenario.dump();
     EXPECT_EQ(scenario.status().find("db-3")->verdict(), Verdict::Dead);
     EXPECT_EQ(scenario.status().counts.left, 0u);
@@ -148,10 +148,10 @@ TEST(SerfState, AcknowledgedNodeStaysDeadUntilItReturns) {
     EXPECT_TRUE(scenario.status().headline.text.english().starts_with(
         "[Acknowledged] Node reported dead: db-3"));
     EXPECT_TRUE(scenario.saveHistory().members.front().isAcknowledged);
-    scenario.feed(NodeAcknowledged{"db-3", false});
+    scenario.feed(Acknowledged{"db-3", false});
     EXPECT_EQ(scenario.status().headline.health, Health::Warning);
-    EXPECT_FALSE(scenario.analyzer().apply(scenario.now(), NodeAcknowledged{"db-3", false}));
-    scenario.feed(NodeAcknowledged{"db-3", true});
+    EXPECT_FALSE(scenario.analyzer().apply(scenario.now(), Acknowledged{"db-3", false}));
+    scenario.feed(Acknowledged{"db-3", true});
     // The node rejoins, so its next failure is reported again.
     const std::vector<std::string> four{"db-3", "s-01", "s-02", "s-03"};
     for (int i = 0; i < 3; ++i) {

@@ -107,7 +107,7 @@ private Q_SLOTS:
                          [](QMenu& menu) { findAction(menu, "Acknowledge")->trigger(); }));
         std::set<std::string> names;
         for (const session::SessionCommand& command : m_script.commands) {
-            names.insert(std::get<session::AcknowledgeCommand>(command).node);
+            names.insert(std::get<session::AcknowledgeCommand>(command).subject);
         }
         QVERIFY(names == std::set<std::string>({"x", "y"}));
     }

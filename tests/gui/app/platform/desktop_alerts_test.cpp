@@ -153,15 +153,6 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(m_service.notifications.size(), 1, kNotifyTimeoutMs);
         QVERIFY(m_service.notifications.first().body.startsWith("Remote connection lost"));
     }
-
-    void persistsMutesPerCluster() {
-        startSession();
-        m_alerts->setMuted(QStringLiteral("dead db-3"), /*muted=*/true);
-        startSession(demoSettings());
-        QVERIFY(!m_alerts->isMuted(QStringLiteral("dead db-3")));
-        startSession();
-        QVERIFY(m_alerts->isMuted(QStringLiteral("dead db-3")));
-    }
 };
 
 SWIMSCOPE_GUI_TEST(DesktopAlertsTest)

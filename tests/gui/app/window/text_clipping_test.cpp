@@ -21,7 +21,6 @@
 #include "gui/app/window/window_menus.h"
 #include "gui/pages/connect/connection_dialog.h"
 #include "gui/pages/connect/join_dialog.h"
-#include "gui/pages/findings/finding_card.h"
 #include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/nodes/node_details_view.h"
@@ -396,11 +395,10 @@ private Q_SLOTS:
                             window());
             }
             window().showView(SideBar::Findings);
-            auto& card = m_fixture->find<FindingCard>("findingDetails");
             auto& list = m_fixture->find<QListView>("findingsList");
             for (int row = 0; row < list.model()->rowCount(); ++row) {
                 list.setCurrentIndex(list.model()->index(row, 0));
-                card.setMuteState(/*available=*/true, /*muted=*/true);
+
                 checkWidget(QStringLiteral("finding %1").arg(row), window());
             }
         }

@@ -86,14 +86,6 @@ private Q_SLOTS:
         QCOMPARE(collectAlerts(10), QStringList{"Node b is down"});
     }
 
-    void skipsMutedFindings() {
-        m_policy->mute("dead a", /*muted=*/true);
-        report("a");
-        QCOMPARE(collectAlerts(60), QStringList());
-        m_policy->mute("dead a", /*muted=*/false);
-        QCOMPARE(collectAlerts(60).size(), 1);
-    }
-
     void truncatesLongList() {
         for (const char* name : {"a", "b", "c", "d", "e", "f"}) {
             report(name);

@@ -113,7 +113,7 @@ private Q_SLOTS:
         QCOMPARE(findUnnamedWidgets(view).join('\n'), QString());
     }
 
-    void acknowledgesTheDeadNodesOfAFinding() {
+    void acknowledgesAnyActiveFinding() {
         FindingsModel model;
         FindingsPage view(model);
         view.resize(900, 500);
@@ -125,7 +125,7 @@ private Q_SLOTS:
         QVERIFY(button.isVisible());
         QSignalSpy requested(&view, &FindingsPage::acknowledgeRequested);
         button.click();
-        QCOMPARE(requested.at(0).at(0).toStringList(), (QStringList{"g", "h"}));
+        QCOMPARE(requested.at(0).at(0).toStringList(), QStringList{model.keyAt(0)});
         QVERIFY(requested.at(0).at(1).toBool());
         model.apply(builder
                         .add(events::StatusUpdated{
@@ -137,7 +137,7 @@ private Q_SLOTS:
         button.click();
         QVERIFY(!requested.at(1).at(1).toBool());
         view.select(1);
-        QVERIFY(!button.isVisible());
+        QCOMPARE(button.text(), QStringLiteral("Acknowledge"));
     }
 
     void emittedNameSurvivesCardRefresh() {
@@ -190,24 +190,6 @@ private Q_SLOTS:
         view.select(1);
         QVERIFY(!list.isRowHidden(1));
         QCOMPARE(find<QLabel>(view, "findingTitle").text(), QStringLiteral("Node h is down"));
-    }
-
-    void mutesSelectedFinding() {
-        FindingsModel model;
-        FindingsPage view(model);
-        view.show();
-        EventBuilder builder;
-        model.apply(builder.add(events::StatusUpdated{StatusBuilder().dead("g")}).take());
-        auto& mute = find<QPushButton>(view, "findingMute");
-        QVERIFY(!mute.isVisible());
-        QStringList muted;
-        view.setMutePredicate([&](const QString& key) { return muted.contains(key); });
-        connect(&view, &FindingsPage::muteRequested, this,
-                [&](const QString& key, bool) { muted << key; });
-        QVERIFY(mute.isVisible() && !mute.isChecked());
-        mute.click();
-        QCOMPARE(muted, QStringList{"dead g"});
-        QVERIFY(mute.isChecked());
     }
 
     void rechecksLinkFindingByMeasuring() {

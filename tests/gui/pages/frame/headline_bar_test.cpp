@@ -85,7 +85,7 @@ private Q_SLOTS:
         QCOMPARE(background(), theme().danger);
     }
 
-    void offersToAcknowledgeTheDeadNodes() {
+    void offersToAcknowledgeItsFinding() {
         using Place = diagnosis::Headline::Page;
         const auto& button = *m_bar->findChild<QPushButton*>("headlineAcknowledge");
         const auto message = base::phrase("2 nodes down");
@@ -103,7 +103,7 @@ private Q_SLOTS:
         QSignalSpy pressed(m_bar, &QAbstractButton::clicked);
         QSignalSpy requested(m_bar, &HeadlineBar::acknowledgeRequested);
         QTest::mouseClick(m_bar->findChild<QPushButton*>("headlineAcknowledge"), Qt::LeftButton);
-        QCOMPARE(requested.at(0).at(0).toStringList(), (QStringList{"g", "h"}));
+        QCOMPARE(requested.at(0).at(0).toStringList(), QStringList{m_model.keyAt(0)});
         QCOMPARE(pressed.count(), 0);
     }
 
