@@ -1,8 +1,10 @@
 #include "gui/bridge/settings_mapping.h"
 
 #include <QCoreApplication>
+#include <QEventLoop>
 #include <QFileInfo>
 #include <QProcess>
+#include <QTimer>
 
 #include "engine/recording/store/store_reader.h"
 #include "engine/session/console.h"
@@ -48,8 +50,14 @@ void resolveKubeContext(ConnectionSettings& settings) {
     }
     // This command reads only local files. If it fails, the session reports the reason.
     QProcess kubectl;
+    // The event loop keeps the window and a running session alive while kubectl starts.
+    QEventLoop loop;
+    QObject::connect(&kubectl, &QProcess::finished, &loop, &QEventLoop::exit);
+    QObject::connect(
+        &kubectl, &QProcess::errorOccurred, &loop, [&loop] { loop.exit(1); }, Qt::QueuedConnection);
+    QTimer::singleShot(kTimeoutMs, &loop, [&loop] { loop.exit(1); });
     kubectl.start(QStringLiteral("kubectl"), {"config", "current-context"});
-    if (kubectl.waitForFinished(kTimeoutMs) && kubectl.exitCode() == 0) {
+    if (loop.exec(QEventLoop::ExcludeUserInputEvents) == 0) {
         settings.kube()->context = kubectl.readAllStandardOutput().trimmed().toStdString();
     }
 }

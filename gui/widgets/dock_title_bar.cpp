@@ -19,12 +19,8 @@ DockTitleBar::DockTitleBar(QDockWidget* dock) : QFrame(dock), m_dock(dock) {
     setProperty("panel", QStringLiteral("dockTitle"));
     setScaledHeight(*this, kTitleHeight);
     m_title = makeLabel(this, QStringLiteral("dockTitleText"), FontRole::Heading);
-    m_float = makeIconButton(this, QStringLiteral("dockFloatButton"), QStringLiteral("float"));
     m_close = makeIconButton(this, QStringLiteral("dockCloseButton"), QStringLiteral("close"));
-    makeRowLayout(this, {m_title, Stretch{}, m_float, m_close},
-                  {.margins = {12, 0, 6, 0}, .spacing = 2});
-    connect(m_float, &QToolButton::clicked, dock,
-            [dock] { dock->setFloating(!dock->isFloating()); });
+    makeRowLayout(this, {m_title, Stretch{}, m_close}, {.margins = {12, 0, 6, 0}, .spacing = 2});
     connect(m_close, &QToolButton::clicked, dock, &QWidget::close);
     connect(dock, &QWidget::windowTitleChanged, this, &DockTitleBar::updateTitle);
     dock->setTitleBarWidget(this);
@@ -35,8 +31,6 @@ void DockTitleBar::updateTitle() {
     const QString title = m_dock->windowTitle();
     m_title->setText(title);
     setAccessibleName(title);
-    m_float->setToolTip(tr("Float or dock"));
-    m_float->setAccessibleName(tr("Float or dock %1").arg(title));
     m_close->setToolTip(tr("Close"));
     m_close->setAccessibleName(tr("Close %1").arg(title));
 }

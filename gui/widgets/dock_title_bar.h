@@ -21,7 +21,6 @@ private:
 
     QDockWidget* m_dock;
     QLabel* m_title;
-    QToolButton* m_float;
     QToolButton* m_close;
 };
 

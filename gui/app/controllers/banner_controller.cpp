@@ -86,6 +86,10 @@ Banner::Message BannerController::describeConnection() const {
     if (const diagnosis::EndpointDiagnosis* failure = findFailure()) {
         Banner::Message message = makeDiagnosisMessage(*failure);
         message.isDismissible = m_status.hasReachedCluster();
+        // The headline already raises the alarm for an outage.
+        if (m_status.hasReachedCluster() && m_bridge.liveHeadline().isAlarm()) {
+            message.severity = Banner::Severity::Info;
+        }
         return message;
     }
     if (m_status.clock().isReplaying() && canReconnect()) {

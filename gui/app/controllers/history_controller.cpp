@@ -17,6 +17,7 @@
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/status_line.h"
 #include "gui/pages/history/history_dialogs.h"
+#include "gui/pages/overview/overview_page.h"
 #include "gui/pages/page.h"
 #include "gui/widgets/banner.h"
 #include "gui/widgets/widget_kit.h"
@@ -73,6 +74,10 @@ HistoryController::HistoryController(SessionBridge& bridge, WindowMenus& menus,
             &StatusLine::showTemporaryMessage);
     connect(&bridge, &SessionBridge::commandRefused, widgets.status,
             &StatusLine::showTemporaryMessage);
+    // The Overview has its own time axis.
+    onWidgetEvents(widgets.pages->overview(), {QEvent::Show, QEvent::Hide}, [this] {
+        m_timeBar->setSliderVisible(!m_widgets.pages->overview().isVisible());
+    });
     connectPages();
     refresh();
 }
@@ -154,6 +159,7 @@ QString HistoryController::atEndReason() const {
 
 void HistoryController::refresh() {
     const bool isRunning = m_bridge.history().source() == HistoryModel::Source::RunningSession;
+    m_timeBar->setVisible(m_bridge.history().cursor() || !m_bridge.history().isFollowingEnd());
     m_menus.refresh();
     m_actions.goLive->setText(isRunning ? tr("&Go live") : tr("&Go to end"));
     const base::Duration length = m_bridge.history().rangeLength();

@@ -22,16 +22,13 @@ namespace swimscope::gui {
 
 LabController::LabController(WindowMenus& menus, WelcomePage& welcome, Translator& translator,
                              const QString& userLessons, QWidget& mainWindow)
-    : m_welcome(welcome),
-      m_translator(translator),
-      m_mainWindow(mainWindow),
-      m_library(userLessons) {
+    : m_translator(translator), m_mainWindow(mainWindow), m_library(userLessons) {
     const auto section = WindowMenus::Section::LabStart;
     QAction* freeLab = menus.add(section, {"actionFreeLab", tr("Open free &lab"), "Ctrl+L", "lab"},
                                  [this] { showError(open({})); });
     m_lessonsMenu = &menus.addSubmenu(section, {"lessonsMenu", tr("L&essons")});
     connect(&welcome, &WelcomePage::simulationRequested, freeLab, &QAction::trigger);
-    connect(&welcome, &WelcomePage::lessonRequested, this, &LabController::openLesson);
+    connect(&welcome, &WelcomePage::lessonsRequested, this, [this] { openLesson(0); });
     connect(&m_library, &LessonLibrary::changed, this, &LabController::listLessons);
     listLessons();
 }
@@ -40,21 +37,16 @@ LabController::~LabController() = default;
 
 void LabController::listLessons() {
     m_lessonsMenu->clear();
-    QStringList titles;
-    QStringList parts;
     for (std::size_t i = 0; i < m_library.lessons().size(); ++i) {
-        if (i > 0 && m_library.formatPart(i) != parts.last()) {
+        if (i > 0 && m_library.formatPart(i) != m_library.formatPart(i - 1)) {
             m_lessonsMenu->addSeparator();
         }
-        titles << LessonText::formatTitle(m_library.lessons()[i].lesson);
-        parts << m_library.formatPart(i);
         const QString text =
             m_library.formatEntry(i).replace(QLatin1Char('&'), QLatin1String("&&"));
         QAction* action =
             m_lessonsMenu->addAction(text, this, [this, i] { openLesson(static_cast<int>(i)); });
         action->setObjectName(QStringLiteral("actionLesson%1").arg(i + 1));
     }
-    m_welcome.setLessons(titles, parts);
 }
 
 QString LabController::showWindow(const std::function<QString(LabWindow&)>& load) {

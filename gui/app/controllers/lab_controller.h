@@ -49,7 +49,6 @@ private:
     void listLessons();
     void askToExportCourse();
 
-    WelcomePage& m_welcome;
     Translator& m_translator;
     QWidget& m_mainWindow;
     QMenu* m_lessonsMenu;

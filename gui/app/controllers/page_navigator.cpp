@@ -1,7 +1,5 @@
 #include "gui/app/controllers/page_navigator.h"
 
-#include <utility>
-
 #include "gui/app/window/window_layout.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
@@ -112,22 +110,17 @@ void PageNavigator::connectOverview() {
 }
 
 void PageNavigator::connectSession() {
-    connect(&m_bridge, &SessionBridge::started, this,
-            [this] { m_previousNode = std::exchange(m_node, {}); });
     NodeTableModel& nodes = m_bridge.nodes();
-    connect(&nodes, &NodeTableModel::countsChanged, this, [this, &nodes] {
-        if (m_node.isEmpty() && nodes.rowCount() > 0) {
-            const int row = qMax(0, nodes.findRow(m_previousNode));
-            selectNode(nodes.index(row, 0).data(NodeTableModel::NodeNameRole).toString());
-        }
-    });
-    // The selected node's row returns after a filter or a jump in the history has removed it.
-    connect(&nodes, &NodeTableModel::layoutChanged, this, [this] {
+    // The selected node's row returns after a filter, a reconnection or a jump in the history has
+    // removed it.
+    const auto restoreSelection = [this] {
         if (NodeTableView& table = m_widgets.pages->nodes().table();
             !table.currentIndex().isValid()) {
             table.selectNode(m_node);
         }
-    });
+    };
+    connect(&nodes, &NodeTableModel::layoutChanged, this, restoreSelection);
+    connect(&nodes, &NodeTableModel::countsChanged, this, restoreSelection);
     connect(&m_bridge.messages(), &MessageLogModel::unreadChanged, this, [this] {
         m_widgets.sideBar->setBadge(SideBar::Messages, m_bridge.messages().unreadCount());
     });
@@ -146,6 +139,7 @@ void PageNavigator::selectNode(const QString& name) {
     m_widgets.pages->nodes().table().selectNode(name);
     m_widgets.details->setNode(name);
     m_widgets.pages->selectionSummary().setNode(name);
+    m_layout.setNodeSelected(!name.isEmpty());
     Q_EMIT nodeSelected();
 }
 

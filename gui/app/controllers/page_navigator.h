@@ -52,8 +52,6 @@ private:
     const WindowWidgets& m_widgets;
     WindowLayout& m_layout;
     QString m_node;
-    /// The selection of the previous session, which a reconnection restores.
-    QString m_previousNode;
 };
 
 }  // namespace swimscope::gui

@@ -59,7 +59,6 @@ void WindowLayout::addActions() {
         [this] { return !m_widgets.consoleDock->isHidden(); });
     bindButton(*m_widgets.toolBar->detailsButton, *details);
     bindButton(*m_widgets.toolBar->consoleButton, *console);
-    m_menus.add(Section::Screen, {"actionResetLayout", tr("&Reset layout")}, [this] { reset(); });
     m_menus.add(
         Section::Screen, {"actionFullScreen", tr("&Full screen"), "F11"},
         [this] { setFullScreen(!m_window.isFullScreen()); }, {},
@@ -101,8 +100,15 @@ void WindowLayout::updateDocks() {
     updateSelectionSummary();
 }
 
+void WindowLayout::setNodeSelected(bool isSelected) {
+    if (std::exchange(m_hasSelectedNode, isSelected) != isSelected) {
+        updateDocks();
+    }
+}
+
 bool WindowLayout::shouldShowDetails() const {
-    return m_detailsEnabled && !m_isProjectorMode && m_window.width() >= scaled(kCompactWidth) &&
+    return m_detailsEnabled && m_hasSelectedNode && !m_isProjectorMode &&
+           m_window.width() >= scaled(kCompactWidth) &&
            m_widgets.pages->currentPage().traits().nodeInfo == Page::NodeInfo::Details;
 }
 
@@ -133,15 +139,6 @@ void WindowLayout::setConsoleVisible(bool visible) {
 void WindowLayout::setDetailsVisible(bool visible) {
     m_detailsEnabled = visible;
     m_widgets.detailsDock->setVisible(visible);
-}
-
-void WindowLayout::reset() {
-    m_widgets.detailsDock->setFloating(false);
-    m_widgets.consoleDock->setFloating(false);
-    m_window.addDockWidget(Qt::RightDockWidgetArea, m_widgets.detailsDock);
-    m_window.addDockWidget(Qt::BottomDockWidgetArea, m_widgets.consoleDock);
-    setDetailsVisible(m_sessionVisible);
-    setConsoleVisible(false);
 }
 
 void WindowLayout::setProjectorMode(bool on) {

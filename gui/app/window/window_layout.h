@@ -27,6 +27,8 @@ public:
     QString noPagesReason() const;
     /// Updates the details dock after a page change. Only some pages have space for it.
     void updateDocks();
+    /// The details dock opens only after the user has selected a node.
+    void setNodeSelected(bool isSelected);
     /// Switches between the compact and normal layout after the width or zoom changes.
     void fitToWidth();
 
@@ -48,7 +50,6 @@ Q_SIGNALS:
 private:
     void addActions();
     void connectDocks();
-    void reset();
     void setFullScreen(bool on);
     bool shouldShowDetails() const;
     void updateSelectionSummary();
@@ -58,6 +59,7 @@ private:
     QMainWindow& m_window;
     bool m_sessionVisible = false;
     bool m_detailsEnabled = true;
+    bool m_hasSelectedNode = false;
     bool m_isProjectorMode = false;
     QShortcut* m_exitProjectorShortcut;
 };

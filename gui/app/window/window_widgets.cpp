@@ -36,6 +36,7 @@ void addFixedToolBar(QMainWindow& window, Qt::ToolBarArea area, QToolBar* bar,
 
 QDockWidget* makeDock(QMainWindow& window, Qt::DockWidgetArea area, const QString& objectName) {
     auto* dock = makeWidget<QDockWidget>(&window, objectName);
+    dock->setFeatures(QDockWidget::DockWidgetClosable);
     window.addDockWidget(area, dock);
     return dock;
 }
@@ -106,9 +107,8 @@ void WindowWidgets::makeCentralWidget(QMainWindow& window, SessionBridge& bridge
 
 void WindowWidgets::makeDocks(QMainWindow& window, SessionBridge& bridge) {
     window.setCorner(Qt::BottomRightCorner, Qt::RightDockWidgetArea);
-    window.setDockOptions(QMainWindow::AllowTabbedDocks | QMainWindow::AllowNestedDocks);
+    window.setDockOptions({});
     detailsDock = makeDock(window, Qt::RightDockWidgetArea, QStringLiteral("detailsDock"));
-    detailsDock->setAllowedAreas(Qt::LeftDockWidgetArea | Qt::RightDockWidgetArea);
     details = new NodeDetailsView(bridge.nodes(), detailsDock);
     details->setHistory(bridge.history());
     detailsDock->setWidget(details);

@@ -33,7 +33,8 @@ public:
     /// True for events that peers can trigger at any rate. Such lines are merged if their source
     /// and detail text are equal.
     bool isMergeable = false;
-    /// True for a periodic push/pull that succeeded.
+    /// True for a successful periodic push/pull, a health score, a repeated poll failure, and
+    /// gossip that repeats the state of a node.
     bool isRoutine = false;
     /// True if the line comes from the history instead of the event stream.
     bool isRecorded = false;

@@ -216,6 +216,9 @@ void EventLogModel::apply(const std::vector<events::EventRecord>& reports) {
             m_localName = TextFormat::nodeName(started->name);
         }
         auto line = makeEventLine(report, m_localName);
+        if (m_repetitions.add(report) && line) {
+            line->isRoutine = true;
+        }
         m_clock = WallClock::fromEvent(report);
         const auto* update = eventAs<diagnosis::FindingEvent>(report);
         if (line && (update != nullptr || eventAs<diagnosis::Change>(report) != nullptr)) {
@@ -331,6 +334,7 @@ void EventLogModel::clear() {
     beginResetModel();
     m_log->clear();
     m_repeatGroups.clear();
+    m_repetitions = {};
     m_localStateTimes.clear();
     m_clock = {};
     m_streamStart = base::WallTime::max();

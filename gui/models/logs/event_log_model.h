@@ -15,6 +15,7 @@
 #include "gui/models/export/export_table.h"
 #include "gui/models/filter/filter.h"
 #include "gui/models/history/history_model.h"
+#include "gui/models/logs/repetition_tracker.h"
 
 namespace swimscope::gui {
 
@@ -120,6 +121,7 @@ private:
     recording::TimeRange m_range{base::WallTime::min(), base::WallTime::max()};
     Filter m_filter;
     Group m_group = All;
+    RepetitionTracker m_repetitions;
     bool m_isRoutineVisible = false;
     /// Time at which the local node last reported each node and state, in milliseconds since the
     /// epoch.

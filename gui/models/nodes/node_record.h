@@ -93,6 +93,8 @@ struct NodeRecord {
     QString serfStatus;
     /// Display name of the node that has replaced this dead node, or an empty string.
     QString successor;
+    /// The highest severity of the active findings that list the node as a culprit.
+    diagnosis::Severity findingSeverity = diagnosis::Severity::Info;
     /// Name of the node's Kubernetes pod, or an empty string.
     QString pod;
     /// The entry of the engine's cluster status from which the record was last updated.

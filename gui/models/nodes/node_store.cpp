@@ -259,6 +259,7 @@ void NodeStore::applyStatus(const events::StatusUpdated& event) {
             }
         }
     }
+    updateFindingMarks(before.get());
     if (!m_status->podNames.empty() || (before && !before->podNames.empty())) {
         updatePodNames();
     }
@@ -268,6 +269,30 @@ void NodeStore::applyStatus(const events::StatusUpdated& event) {
     m_connectionLostSince = m_status->connectionLostSince
                                 ? std::optional(toWallTime(*m_status->connectionLostSince))
                                 : std::nullopt;
+}
+
+void NodeStore::updateFindingMarks(const diagnosis::ClusterStatus* before) {
+    std::map<std::string_view, diagnosis::Severity> severities;
+    if (before != nullptr) {
+        for (const diagnosis::Finding& finding : before->findings) {
+            for (const std::string& name : finding.nodes) {
+                severities[name] = diagnosis::Severity::Info;
+            }
+        }
+    }
+    for (const diagnosis::Finding& finding : m_status->findings) {
+        for (const std::string& name : finding.nodes) {
+            diagnosis::Severity& severity =
+                severities.try_emplace(name, diagnosis::Severity::Info).first->second;
+            severity = finding.isAlarm() ? std::max(severity, finding.severity) : severity;
+        }
+    }
+    for (const auto& [name, severity] : severities) {
+        if (const int index = find(TextFormat::nodeName(name));
+            index >= 0 && at(index).findingSeverity != severity) {
+            findForUpdate(name)->findingSeverity = severity;
+        }
+    }
 }
 
 void NodeStore::updatePodNames() {

@@ -81,6 +81,8 @@ public:
 private:
     void applyNodeEvent(const events::EventRecord& report);
     void applyStatus(const events::StatusUpdated& event);
+    /// `before` is the previous status, or null.
+    void updateFindingMarks(const diagnosis::ClusterStatus* before);
     void updatePodNames();
     void applyMemberStatus(NodeRecord& record, const diagnosis::MemberStatus& status);
     void applySuspicions(const diagnosis::SuspectedNode& event);

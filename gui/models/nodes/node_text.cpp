@@ -111,6 +111,9 @@ QString accessibleSummary(const NodeRecord& record, qint64 now) {
         text += NodeRow::tr(", reaped from all member lists (%1)")
                     .arg(TextFormat::startTime(*record.reapedAt, record.isReapTimeEstimated));
     }
+    if (record.findingSeverity != diagnosis::Severity::Info) {
+        text += NodeRow::tr(", named in an active finding");
+    }
     if (record.isAcknowledged()) {
         text += NodeRow::tr(", acknowledged");
     }

@@ -1,7 +1,6 @@
 #include "gui/pages/connect/welcome_page.h"
 
 #include <QFrame>
-#include <QGridLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
@@ -296,9 +295,9 @@ QWidget* WelcomePage::makeLabCard() {
     QLayout* simulation = makeOffer(QStringLiteral("welcomeSimulation"), tr("Open free lab"),
                                     tr("Step through the protocol in virtual time."),
                                     &WelcomePage::simulationRequested);
-    m_lessons = new QGridLayout;
-    m_lessons->setHorizontalSpacing(12);
-    m_lessons->setVerticalSpacing(0);
+    QPushButton* lessons = makeButton(card, QStringLiteral("welcomeLessons"), "link");
+    lessons->setText(tr("Learn SWIM in short lessons"));
+    connect(lessons, &QPushButton::clicked, this, &WelcomePage::lessonsRequested);
     QPushButton* open = makeButton(card, QStringLiteral("welcomeOpen"), "link");
     open->setText(tr("Open file…"));
     connect(open, &QPushButton::clicked, this, &WelcomePage::openFileRequested);
@@ -306,33 +305,9 @@ QWidget* WelcomePage::makeLabCard() {
         card,
         {makeTitleRow(makeCardIcon(card, QStringLiteral("lab")), title), Spacing{4},
          makeRowLayout(nullptr, {{demo, 1}, {simulation, 1}}, {.spacing = 12}), Spacing{4},
-         m_lessons, makeRowLayout(nullptr, {open, Stretch{}}, {.spacing = 16}), Stretch{}},
+         makeRowLayout(nullptr, {lessons, open, Stretch{}}, {.spacing = 16}), Stretch{}},
         {.margins = {20, 16, 20, 16}, .spacing = 8});
     return card;
-}
-
-void WelcomePage::setLessons(const QStringList& titles, const QStringList& parts) {
-    qDeleteAll(std::exchange(m_lessonWidgets, {}));
-    constexpr int kColumns = 2;
-    int cell = 0;
-    for (int i = 0; i < titles.size(); ++i, ++cell) {
-        if (parts.value(i) != parts.value(i - 1)) {
-            auto* heading =
-                makeLabel(this, QStringLiteral("lessonsPart"), FontRole::Small, "secondary");
-            heading->setText(tr("Lessons: %1").arg(parts.value(i)));
-            const int row = (cell + kColumns - 1) / kColumns;
-            m_lessons->addWidget(heading, row, 0, 1, kColumns);
-            m_lessonWidgets << heading;
-            cell = (row + 1) * kColumns;
-        }
-        auto* button = makeButton(this, QStringLiteral("lesson%1").arg(i + 1), "lesson");
-        button->setText(QStringLiteral("%1  %2").arg(i + 1).arg(titles[i]));
-        button->setAccessibleName(tr("Lesson %1: %2").arg(i + 1).arg(titles[i]));
-        connect(button, &QPushButton::clicked, this, [this, i] { Q_EMIT lessonRequested(i); });
-        m_lessons->addWidget(button, cell / kColumns, cell % kColumns);
-        m_lessonWidgets << button;
-    }
-    setTabOrderFromLayout(*this);
 }
 
 }  // namespace swimscope::gui

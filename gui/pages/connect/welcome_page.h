@@ -6,7 +6,6 @@
 
 #include "gui/models/connection/recent_clusters.h"
 
-class QGridLayout;
 class QLabel;
 class QLineEdit;
 class QListWidget;
@@ -23,9 +22,7 @@ public:
     explicit WelcomePage(QWidget* parent = nullptr);
     /// Sets the recently used and saved clusters. `now` is in milliseconds since the epoch.
     void setRecentClusters(const QList<RecentCluster>& recent, qint64 now);
-    /// Sets the lesson titles, in teaching order.
-    /// `parts` has the heading of each lesson, which is shown where it changes.
-    void setLessons(const QStringList& titles, const QStringList& parts = {});
+
     /// Shows why the entered address is invalid, until the user edits it.
     void setError(const QString& message);
 
@@ -37,8 +34,7 @@ Q_SIGNALS:
     void recentClusterRequested(const RecentCluster& recent);
     void demoRequested();
     void simulationRequested();
-    /// `lesson` is a zero-based index into the titles passed to setLessons().
-    void lessonRequested(int lesson);
+    void lessonsRequested();
     void openFileRequested();
 
 private:
@@ -59,8 +55,6 @@ private:
     QListWidget* m_recent;
     QLabel* m_noRecent;
     QPushButton* m_more;
-    QGridLayout* m_lessons;
-    QList<QWidget*> m_lessonWidgets;
 };
 
 }  // namespace swimscope::gui

@@ -117,6 +117,13 @@ EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : TablePage(parent
             [this](const QModelIndex&, int first, int last) { onRowsInserted(last - first + 1); });
     connect(&model, &QAbstractItemModel::modelReset, this, &EventsPage::followTail);
     connect(m_table->verticalScrollBar(), &QScrollBar::valueChanged, this, &EventsPage::onScrolled);
+    // The table is laid out only when it becomes visible.
+    connect(m_table->verticalScrollBar(), &QScrollBar::rangeChanged, this,
+            [this](int, int maximum) {
+                if (m_followingTail) {
+                    m_table->verticalScrollBar()->setValue(maximum);
+                }
+            });
     connect(m_newEventsButton, &QPushButton::clicked, this, &EventsPage::followTail);
     onRowActivated(*m_table, [this] {
         const QModelIndex index = m_table->currentIndex();
@@ -157,9 +164,10 @@ void EventsPage::addCategoryButtons() {
         });
     }
     m_filter->addTrailingWidget(groups);
-    auto* routine = makeWidget<QCheckBox>(m_filter, QStringLiteral("showPushPull"));
-    routine->setText(tr("Push/pull"));
-    routine->setToolTip(tr("Show successful periodic push/pulls"));
+    auto* routine = makeWidget<QCheckBox>(m_filter, QStringLiteral("showRoutine"));
+    routine->setText(tr("Routine"));
+    routine->setToolTip(
+        tr("Show periodic push/pulls, health scores, repeated poll failures and duplicate gossip"));
     routine->setAccessibleName(routine->toolTip());
     connect(routine, &QCheckBox::toggled, &m_model, &EventLogModel::setRoutineVisible);
     m_filter->addTrailingWidget(routine);

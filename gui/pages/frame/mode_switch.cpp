@@ -11,6 +11,7 @@ namespace swimscope::gui {
 ModeSwitch::ModeSwitch(const SessionStatus& status, QWidget* parent)
     : QWidget(parent), m_status(status) {
     setObjectName(QStringLiteral("modeSwitch"));
+    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
     const QList<QToolButton*> buttons = makeSegmentButtons(this, QStringLiteral("modeSwitch"), 2);
     m_observe = buttons[0];
     m_join = buttons[1];

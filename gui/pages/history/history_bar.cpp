@@ -93,6 +93,10 @@ HistoryBar::HistoryBar(HistoryModel& history, const HistoryActions& actions, QWi
     updateTime();
 }
 
+void HistoryBar::setSliderVisible(bool visible) {
+    m_slider->setVisible(visible);
+}
+
 void HistoryBar::placeSlider() {
     const int controlsWidth = m_grid->itemAtPosition(1, 0)->sizeHint().width() +
                               m_grid->itemAtPosition(1, 2)->sizeHint().width();

@@ -27,6 +27,7 @@ class HistoryBar final : public QFrame {
 
 public:
     HistoryBar(HistoryModel& history, const HistoryActions& actions, QWidget* parent = nullptr);
+    void setSliderVisible(bool visible);
 
 Q_SIGNALS:
     /// Emitted with the number of recorded seconds per real second.

@@ -8,6 +8,7 @@
 #include "gui/models/nodes/node_columns.h"
 #include "gui/models/nodes/node_text.h"
 #include "gui/widgets/charts/time_series.h"
+#include "gui/widgets/style/severity_glyph.h"
 #include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
@@ -53,14 +54,20 @@ void paintState(QPainter& painter, const QRect& content, Record record, const QS
 
 void paintName(QPainter& painter, const QRect& content, Record record) {
     const QFont font = fontForRole(FontRole::BodyStrong);
-    const int starWidth = record.isLocal ? kGlyphSize + kGlyphGap : 0;
-    const QString text = elideMiddle(record.name, font, content.width() - starWidth);
+    std::optional<Glyph> mark;
+    if (record.findingSeverity != diagnosis::Severity::Info) {
+        mark = severityGlyph(record.findingSeverity);
+    } else if (record.isLocal) {
+        mark = Glyph::Self;
+    }
+    const int markWidth = mark ? kGlyphSize + kGlyphGap : 0;
+    const QString text = elideMiddle(record.name, font, content.width() - markWidth);
     paintRuns(painter, content, {{text, bodyTextColor(record), font}});
-    if (record.isLocal) {
+    if (mark) {
         const int left = content.left() + QFontMetrics(font).horizontalAdvance(text) + kGlyphGap;
         paintGlyph(painter,
                    QRectF(left, content.center().y() - kGlyphSize / 2.0, kGlyphSize, kGlyphSize),
-                   Glyph::Self);
+                   *mark);
     }
 }
 
@@ -300,11 +307,8 @@ QSize NodeDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelInd
     if (index.column() == NodeTableModel::Name) {
         size = textCellSize(index.data().toString(), fontForRole(FontRole::BodyStrong));
     }
-    const auto* record =
-        static_cast<const NodeRecord*>(index.data(NodeTableModel::RecordRole).value<const void*>());
-    const bool isLocal = record != nullptr && record->isLocal;
-    if (index.column() == NodeTableModel::StateColumn ||
-        (index.column() == NodeTableModel::Name && isLocal)) {
+    // A name can get a mark at any time.
+    if (index.column() == NodeTableModel::StateColumn || index.column() == NodeTableModel::Name) {
         size.rwidth() += kGlyphSize + kGlyphGap;
     }
     if (index.column() == NodeTableModel::Rtt) {

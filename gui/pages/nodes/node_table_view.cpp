@@ -203,7 +203,9 @@ void NodeTableView::dataChanged(const QModelIndex& first, const QModelIndex& las
 }
 
 void NodeTableView::focusInEvent(QFocusEvent* event) {
-    if (currentIndex().isValid()) {
+    const bool isTabKey =
+        event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason;
+    if (currentIndex().isValid() || isTabKey) {
         QTableView::focusInEvent(event);
         return;
     }

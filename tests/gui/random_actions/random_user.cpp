@@ -62,6 +62,7 @@ RandomUser::~RandomUser() {
 void RandomUser::run() {
     log(QStringLiteral("launch"));
     m_input.clear();
+    QObject::connect(m_fixture.window.get(), &MainWindow::closed, &QCoreApplication::quit);
     QApplication::exec();
 }
 

@@ -31,16 +31,12 @@ private Q_SLOTS:
         QCOMPARE(findUnnamedWidgets(*title).join('\n'), QString());
     }
 
-    void floatsAndCloses() {
+    void closesTheDock() {
         QMainWindow window;
         auto* dock = new QDockWidget(&window);
         window.addDockWidget(Qt::RightDockWidgetArea, dock);
         auto* title = new DockTitleBar(dock);
         window.show();
-        title->findChild<QToolButton*>("dockFloatButton")->click();
-        QVERIFY(dock->isFloating());
-        title->findChild<QToolButton*>("dockFloatButton")->click();
-        QVERIFY(!dock->isFloating());
         title->findChild<QToolButton*>("dockCloseButton")->click();
         QVERIFY(dock->isHidden());
     }

@@ -2,6 +2,7 @@
 #include <nlohmann/json.hpp>
 
 #include "engine/cli/output/poll_printer.h"
+#include "engine/cli/output/status_text.h"
 #include "poll_builder.h"
 
 namespace swimscope::cli {
@@ -55,6 +56,13 @@ protected:
                                                     makeMember("b", {diagnosis::Verdict::Dead})});
 };
 
+TEST_F(StatusReport, DecidingChecksNeedVerboseOutput) {
+    addSymptom();
+    EXPECT_EQ(findingsText(m_status.findings, {}).find("padded pings"), std::string::npos);
+    EXPECT_NE(findingsText(m_status.findings, {}, {.isVerbose = true}).find("padded pings"),
+              std::string::npos);
+}
+
 TEST_F(StatusReport, TextHasPoolsChecksAndCandidates) {
     addSymptom();
     PollPrinter printer = makePrinter(/*asJson=*/false);
@@ -63,7 +71,7 @@ TEST_F(StatusReport, TextHasPoolsChecksAndCandidates) {
     for (const char* part :
          {"Consul LAN pool, datacenter dc1: 2 nodes, 1 of 3 servers alive",
           "last announced leader a, 2 elections\n", "pending      UDP\nnot-checked  Raft\n",
-          "1 alive, 1 dead\n", "(3 occurrences)", "Possible cause: ", "padded pings"}) {
+          "1 alive, 1 dead\n", "(3 occurrences)", "Possible causes: "}) {
         EXPECT_NE(text.find(part), std::string::npos) << part << " is missing in\n" << text;
     }
 }

@@ -74,7 +74,9 @@ private Q_SLOTS:
         window().resize(1024, 600);
         QTRY_COMPARE(window().width(), 1024);
         m_fixture->find<QWidget>("detailsDock").show();
-        QCoreApplication::processEvents();
+        QVERIFY2(m_fixture->find<QWidget>("historyBar").isHidden(), "The pages are live");
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->action("actionPlay").isEnabled(), kTimeoutMs);
+        m_fixture->action("actionPlay").trigger();
         QTRY_VERIFY(m_fixture->find<QWidget>("historySlider").width() >= 220);
     }
 

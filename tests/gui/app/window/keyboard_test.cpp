@@ -153,6 +153,7 @@ private Q_SLOTS:
     void reachesTheDemoBar() {
         QCOMPARE(m_fixture->startDemo(), QString());
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+        m_fixture->window->selectNode("db-1");
         verifyNoViolations(checkTabChain("demo", window()));
     }
 

@@ -47,6 +47,8 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->startDemo(), QString());
         QAction& details = m_fixture->action("actionDetails");
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+        QVERIFY2(!details.isChecked(), "No node is selected yet");
+        m_fixture->find<NodeTableView>("nodeTable").selectRow(0);
         QVERIFY(details.isChecked());
         details.trigger();
         QVERIFY(!details.isChecked());
@@ -61,7 +63,8 @@ private Q_SLOTS:
     void restoresAppearance() {
         m_fixture->window->resize(1280, 800);
         QCOMPARE(m_fixture->startDemo(), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->action("actionDetails").isChecked(), kTimeoutMs);
+        m_fixture->window->selectNode("db-1");
+        QVERIFY(m_fixture->action("actionDetails").isChecked());
         auto* header = m_fixture->find<NodeTableView>("nodeTable").horizontalHeader();
         header->resizeSection(NodeTableModel::Name, 222);
         m_fixture->find<QWidget>("nodeTable")

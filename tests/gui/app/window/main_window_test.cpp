@@ -60,7 +60,8 @@ private Q_SLOTS:
         QVERIFY(table.isVisible());
         QCOMPARE(table.model()->rowCount(), kDemoMembers);
         QVERIFY(window().windowTitle().contains("Demo"));
-        QTRY_VERIFY_WITH_TIMEOUT(!table.selectedNode().isEmpty(), kTimeoutMs);
+        QCOMPARE(table.selectedNode(), QString());
+        window().selectNode("db-1");
         for (int number = 0; number < SideBar::ViewCount; ++number) {
             window().showView(number);
             QCOMPARE(findUnnamedWidgets(window()).join('\n'), QString());
@@ -86,7 +87,9 @@ private Q_SLOTS:
         window().resize(1280, 800);
         QCOMPARE(m_fixture->startDemo(), QString());
         auto& dock = m_fixture->find<QDockWidget>("detailsDock");
-        QTRY_VERIFY_WITH_TIMEOUT(dock.isVisible(), kTimeoutMs);
+        QVERIFY(!dock.isVisible());
+        window().selectNode("db-1");
+        QVERIFY(dock.isVisible());
         press(Qt::Key_F9);
         QVERIFY(!dock.isVisible());
         press(Qt::Key_F9);

@@ -82,7 +82,6 @@ private Q_SLOTS:
         recent.settings.seeds = {"10.0.0.1:7946"};
         recent.lastUsedAt = 1;
         m_view->setStyleSheet(styleSheet(Theme::light()));
-        m_view->setLessons(QStringList(9, "The probe and the indirect probe"));
         m_view->setRecentClusters(QList<RecentCluster>(5, recent), 120'001);
         for (const QSize size : {QSize(1280, 770), QSize(1024, 770), QSize(1024, 570)}) {
             m_view->resize(size);
@@ -112,16 +111,6 @@ private Q_SLOTS:
         list->setFocus(Qt::TabFocusReason);
         QTRY_VERIFY(list->hasFocus());
         QVERIFY(grabImage(*list) != before);
-    }
-
-    void showsFullLessonTitles() {
-        m_view->setLessons({"The probe and the indirect probe", "The slow member and Lifeguard"});
-        m_view->resize(1280, 700);
-        QCoreApplication::processEvents();
-        for (const char* name : {"lesson1", "lesson2"}) {
-            const auto* button = m_view->findChild<QPushButton*>(name);
-            QVERIFY(button->width() >= button->sizeHint().width());
-        }
     }
 
     void fitsItsSmallestWindow() {

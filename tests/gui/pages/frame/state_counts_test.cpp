@@ -52,7 +52,7 @@ private Q_SLOTS:
         QVERIFY2(counts.summaryText().contains("as of "), qPrintable(counts.summaryText()));
     }
 
-    void countsRespondingNodesAsAliveInAPartition() {
+    void countsEachNodeOnceInAPartition() {
         NodeTableModel model;
         StateCounts counts(model);
         EventBuilder builder;
@@ -61,7 +61,7 @@ private Q_SLOTS:
                                    MemberViewBuilder("b").add("b").add("a", wire::NodeState::Dead)})
                 .take());
         QCOMPARE(counts.summaryText(),
-                 QStringLiteral("2 alive, 0 suspect, 0 dead, 0 left, 2 disputed"));
+                 QStringLiteral("0 alive, 0 suspect, 0 dead, 0 left, 2 disputed"));
     }
 
     void omitsStateNamesWhenNarrow() {

@@ -102,6 +102,8 @@ private Q_SLOTS:
     }
 
     void explainsWhatIsUnderThePointer() {
+        m_page->resize(976, 560);
+        QTRY_VERIFY(!scene().rttArea.isEmpty());
         QVERIFY(scene().describePosition(lanePosition("b1", 250)).contains("restarted"));
         QVERIFY(scene().describePosition(position(0, 90)).startsWith("1. Node b1 is down"));
         QVERIFY(scene().describePosition(lanePosition("a2", 300)).contains("dead: "));
