@@ -22,8 +22,8 @@
 #include "gui/app/platform/diagnostics.h"
 #include "gui/app/platform/termination_signals.h"
 #include "gui/app/platform/translator.h"
-#include "gui/app/window/main_window.h"
 #include "gui/app/window/screenshot_tour.h"
+#include "gui/app/window/window_list.h"
 #include "gui/bridge/askpass.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/bridge/settings_mapping.h"
@@ -96,14 +96,14 @@ QString optionOrSetting(const QString& given, const char* key) {
     return given.isEmpty() ? QSettings().value(QLatin1String(key)).toString() : given;
 }
 
-/// The session that the atexit handler shuts down. Qt exits immediately when the X server
+/// The sessions that the atexit handler shuts down. Qt exits immediately when the X server
 /// connection is lost, for example at logout. Without a graceful leave, peers would mark the local
 /// node as failed.
-SessionBridge* sessionAtExit = nullptr;
+WindowList* windowsAtExit = nullptr;
 
 void leaveAtExit() {
-    if (sessionAtExit != nullptr) {
-        sessionAtExit->shutdown();
+    if (windowsAtExit != nullptr) {
+        windowsAtExit->shutdown();
     }
 }
 
@@ -151,14 +151,6 @@ int run(const StartOptions& options) {
     const bool takesScreenshots = !options.screenshotDirectory.isEmpty();
     // Screenshots must neither show nor change the user's history.
     const auto screenshotHistory = takesScreenshots ? std::make_unique<QTemporaryDir>() : nullptr;
-    SessionBridge bridge;
-    std::atexit(leaveAtExit);
-    leaveWhenWaylandEnds();
-    sessionAtExit = &bridge;
-    const auto guard = qScopeGuard([] { sessionAtExit = nullptr; });
-    bridge.recorder().setFolder(
-        takesScreenshots ? screenshotHistory->path()
-                         : QFile::decodeName(swimscope::recording::defaultHistoryFolder().c_str()));
     ProfileStore profiles(ProfileStore::defaultDirectory());
     KeyStore keyStore(makeKeyring());
     std::optional<ClusterProfile> profile;
@@ -169,14 +161,23 @@ int run(const StartOptions& options) {
             return command_line::kExitUsage;
         }
     }
-    MainWindow window(
-        bridge, translator, profiles, keyStore,
-        takesScreenshots ? MainWindow::Persistence::Disabled : MainWindow::Persistence::Enabled);
+    WindowList windows(
+        {translator, profiles, keyStore,
+         takesScreenshots ? screenshotHistory->path()
+                          : QFile::decodeName(swimscope::recording::defaultHistoryFolder().c_str()),
+         takesScreenshots ? MainWindow::Persistence::Disabled : MainWindow::Persistence::Enabled});
+    std::atexit(leaveAtExit);
+    leaveWhenWaylandEnds();
+    windowsAtExit = &windows;
+    const auto guard = qScopeGuard([] { windowsAtExit = nullptr; });
+    WindowList::Entry& first = windows.add();
+    MainWindow& window = first.window;
     const TerminationSignals signals;
-    QObject::connect(&signals, &TerminationSignals::received, &window, &QWidget::close);
-    QObject::connect(&window, &MainWindow::restartRequested, &window, [&] {
+    QObject::connect(&signals, &TerminationSignals::received, &windows, &WindowList::closeAll);
+    QObject::connect(&windows, &WindowList::lastWindowClosed, &QCoreApplication::quit);
+    QObject::connect(&windows, &WindowList::restartRequested, &windows, [&] {
         isRestarting = true;
-        window.close();
+        windows.closeAll();
     });
     if (options.lab) {
         if (const QString error = window.lab().open(*options.lab); !error.isEmpty()) {
@@ -217,7 +218,7 @@ int run(const StartOptions& options) {
     }
     std::unique_ptr<ScreenshotTour> tour;
     if (takesScreenshots) {
-        tour = std::make_unique<ScreenshotTour>(window, bridge, options.screenshotDirectory,
+        tour = std::make_unique<ScreenshotTour>(window, first.bridge, options.screenshotDirectory,
                                                 options.screenshotDelaySeconds);
         tour->start();
     }

@@ -117,6 +117,18 @@ ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent)
     } else {
         cancel->setFocus();
     }
+    if (!question.alternativeLabel.isEmpty()) {
+        addAlternative(*footer, question.alternativeLabel);
+    }
+}
+
+void ConfirmDialog::addAlternative(QLayout& footer, const QString& label) {
+    QPushButton* button = makeButton(this, QStringLiteral("confirmAlternative"), "primary");
+    button->setText(label);
+    footer.addWidget(button);
+    button->setDefault(true);
+    button->setFocus();
+    connect(button, &QPushButton::clicked, this, [this] { done(kAlternativeResult); });
 }
 
 void ConfirmDialog::addForm(QWidget* form) {

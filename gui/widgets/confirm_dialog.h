@@ -27,6 +27,9 @@ struct Confirmation {
     bool asksForSecret = false;
     /// Secondary text below `detail`. If not empty, `detail` has the primary text color.
     QString footnote = {};
+    /// Label of a harmless alternative, which becomes the default. It ends the dialog with
+    /// ConfirmDialog::kAlternativeResult.
+    QString alternativeLabel = {};
 };
 
 /// Asks the user to confirm an irreversible action or to enter a password, or reports an error.
@@ -34,6 +37,8 @@ class ConfirmDialog : public QDialog {
     Q_OBJECT
 
 public:
+    static constexpr int kAlternativeResult = Accepted + 1;
+
     explicit ConfirmDialog(const Confirmation& question, QWidget* parent = nullptr);
     /// Shows the dialog modally and returns true if the user confirms.
     static bool confirm(const Confirmation& question, QWidget* parent);
@@ -48,6 +53,7 @@ protected:
     void setBlockReason(const QString& reason);
 
 private:
+    void addAlternative(QLayout& footer, const QString& label);
     void updateConfirmButton();
 
     QString m_requiredInput;

@@ -95,6 +95,26 @@ bool confirmLeave(const QString& cluster, bool joined, QWidget* window) {
         window);
 }
 
+WindowChoice chooseWindow(const QString& currentCluster, QWidget* window) {
+    ConfirmDialog dialog(
+        {.title = Confirmations::tr("Connect"),
+         .message = Confirmations::tr("This window is connected to %1.").arg(currentCluster),
+         .detail = Confirmations::tr(
+             "With a new window, Swimscope continues to monitor and record that cluster."),
+         .confirmLabel = Confirmations::tr("Replace connection"),
+         .requiredInput = {},
+         .alternativeLabel = Confirmations::tr("Open new window")},
+        window);
+    switch (dialog.exec()) {
+        case ConfirmDialog::kAlternativeResult:
+            return WindowChoice::New;
+        case QDialog::Accepted:
+            return WindowChoice::Current;
+        default:
+            return WindowChoice::Canceled;
+    }
+}
+
 bool confirmEndMonitoring(SessionBridge& bridge, QWidget* window) {
     const SessionStatus& status = bridge.status();
     if (!bridge.isRunning() || status.isDemo() || !status.hasReachedCluster() ||

@@ -117,8 +117,24 @@ QString ConnectionController::clusterName() const {
     return profileDisplayName(m_cluster);
 }
 
+bool ConnectionController::wouldEndMonitoring(const ClusterProfile& cluster) const {
+    const SessionStatus& status = m_bridge.status();
+    const bool isSameProfile = !cluster.id.isEmpty() && cluster.id == m_cluster.id;
+    return m_bridge.isRunning() && status.hasReachedCluster() && !status.isDemo() &&
+           !isSameProfile && describeTarget(cluster.settings) != describeTarget(m_cluster.settings);
+}
+
 QString ConnectionController::start(const ClusterProfile& cluster) {
     m_pendingProfile.reset();
+    if (m_openWindow && wouldEndMonitoring(cluster)) {
+        const WindowChoice choice = chooseWindow(clusterName(), &m_window);
+        if (choice == WindowChoice::New) {
+            m_openWindow(cluster);
+        }
+        if (choice != WindowChoice::Current) {
+            return {};
+        }
+    }
     m_sessionDoctor.cancel();
     Q_EMIT diagnosingChanged();
     // The bridge emits started() before start() returns, so the cluster name must be set first.
@@ -163,6 +179,10 @@ void ConnectionController::rememberCluster() {
 void ConnectionController::addToRecents() {
     ConnectionSettings settings = m_cluster.settings;
     settings.mode = m_requestedMode;
+    // Another window may have added a cluster.
+    if (m_persistent) {
+        m_recents.restore();
+    }
     m_recents.add(m_cluster.id, settings, QDateTime::currentMSecsSinceEpoch());
     // Save now, so that the entry survives a crash.
     if (m_persistent) {
@@ -425,10 +445,6 @@ void ConnectionController::diagnose() {
 void ConnectionController::restore() {
     m_recents.restore();
     m_persistent = true;
-}
-
-void ConnectionController::save() const {
-    m_recents.save();
 }
 
 }  // namespace swimscope::gui

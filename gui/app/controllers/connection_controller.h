@@ -2,6 +2,7 @@
 
 #include <QMap>
 #include <QObject>
+#include <functional>
 #include <optional>
 
 #include "gui/app/controllers/confirmations.h"
@@ -38,8 +39,12 @@ public:
     const RecentClusters& recents() const { return m_recents; }
 
     /// Starts a session. Returns an error message on failure, in which case a running session
-    /// continues. A command that needs approval is such a failure.
+    /// continues. A command that needs approval is such a failure. While another cluster is
+    /// monitored, the user can choose a new window or cancel, which are no failures.
     QString start(const ClusterProfile& cluster);
+    using WindowOpener = std::function<void(const ClusterProfile& cluster)>;
+    /// Without an opener, a new session replaces the running one.
+    void setWindowOpener(WindowOpener open) { m_openWindow = std::move(open); }
     /// Starts a saved profile, whose settings the caller may have changed. If they have no keys,
     /// the stored keys apply. A failure opens the connection dialog.
     void startProfile(ClusterProfile profile);
@@ -76,7 +81,6 @@ public:
     bool isDiagnosing() const { return m_sessionDoctor.isBusy(); }
 
     void restore();
-    void save() const;
 
 Q_SIGNALS:
     /// `isSameCluster` is true if the session has the seeds of the one that the window showed.
@@ -86,6 +90,8 @@ Q_SIGNALS:
 private:
     void connectDialogSignals(ConnectionDialog& dialog);
     void testConnection(ConnectionDialog& dialog);
+    /// Returns true if starting `cluster` would end the recording of another one.
+    bool wouldEndMonitoring(const ClusterProfile& cluster) const;
     void connectPrompts();
     void updateApproval();
     /// Asks the user if the command of `cluster` needs approval, and stores the approval in
@@ -104,6 +110,7 @@ private:
     ProfileStore& m_store;
     KeyStore& m_keyStore;
     QWidget& m_window;
+    WindowOpener m_openWindow;
     RecentClusters m_recents;
     /// True if recent clusters are saved for later runs.
     bool m_persistent = false;

@@ -101,6 +101,7 @@ void MainWindow::connectSession() {
     connect(&m_bridge, &SessionBridge::started, this, [this] {
         m_layout.setSessionVisible(true);
         if (m_bridge.history().source() == HistoryModel::Source::File) {
+            m_navigator.selectNode({});
             m_navigator.showPage(SideBar::Overview);
         }
     });
@@ -112,6 +113,7 @@ void MainWindow::connectSession() {
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this, &MainWindow::refresh);
     connect(&m_connections, &ConnectionController::started, this, [this](bool isSameCluster) {
         if (!isSameCluster) {
+            m_navigator.selectNode({});
             m_navigator.showPage(SideBar::Overview);
         }
         refresh();
@@ -167,7 +169,10 @@ void MainWindow::addSessionActions() {
         [this] {
             return reasonIf(!m_layout.isSessionVisible(), tr("The start page is already open"));
         });
-    m_menus.add(Section::Quit, {"actionQuit", tr("&Quit"), "Ctrl+Q"}, [this] { close(); });
+    m_menus.add(Section::Quit, {"actionQuit", tr("&Quit"), "Ctrl+Q"}, [this] {
+        Q_EMIT quitRequested();
+        close();
+    });
 
     QMenu& modes = m_menus.addSubmenu(Section::Mode, {"modeMenu", tr("M&ode")});
     const auto addMode = [&](const WindowMenus::Label& label, AccessMode mode) {
@@ -353,9 +358,8 @@ void MainWindow::closeEvent(QCloseEvent* event) {
     }
     if (m_persistence == Persistence::Enabled) {
         m_appearance.save(m_layout, m_widgets.pages->nodes(), m_bridge.console());
-        m_connections.save();
     }
-    QCoreApplication::quit();
+    Q_EMIT closed();
 }
 
 bool MainWindow::event(QEvent* event) {

@@ -42,8 +42,13 @@ public:
     void setConsoleVisible(bool visible) { m_layout.setConsoleVisible(visible); }
     /// Refreshes all time-dependent text.
     void tick();
+    ConnectionController& connections() { return m_connections; }
 
 Q_SIGNALS:
+    /// Emitted when the window has closed and its session has ended.
+    void closed();
+    /// Emitted to close the other windows too.
+    void quitRequested();
     /// Emitted when the user chooses to restart the program in another language.
     void restartRequested();
 

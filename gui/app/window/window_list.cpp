@@ -1,0 +1,70 @@
+#include "gui/app/window/window_list.h"
+
+#include <algorithm>
+
+namespace swimscope::gui {
+namespace {
+
+SessionBridge& setHistoryFolder(SessionBridge& bridge, const QString& folder) {
+    bridge.recorder().setFolder(folder);
+    return bridge;
+}
+
+}  // namespace
+
+WindowList::Entry::Entry(const Services& services)
+    : window(setHistoryFolder(bridge, services.historyFolder), services.translator,
+             services.profiles, services.keyStore, services.persistence) {}
+
+WindowList::Entry& WindowList::add() {
+    Entry& entry = m_entries.emplace_back(m_services);
+    MainWindow* window = &entry.window;
+    window->connections().setWindowOpener(
+        [this](const ClusterProfile& cluster) { openCluster(cluster); });
+    connect(window, &MainWindow::quitRequested, this, &WindowList::closeAll);
+    connect(window, &MainWindow::restartRequested, this, &WindowList::restartRequested);
+    connect(window, &MainWindow::closed, this, [this, &entry] {
+        entry.isClosed = true;
+        if (std::ranges::all_of(m_entries, &Entry::isClosed)) {
+            Q_EMIT lastWindowClosed();
+            return;
+        }
+        // A deferred deletion waits until the event loops of open dialogs have returned.
+        auto* deferred = new QObject(this);
+        connect(deferred, &QObject::destroyed, this, &WindowList::removeClosedWindows);
+        deferred->deleteLater();
+    });
+    return entry;
+}
+
+void WindowList::openCluster(const ClusterProfile& cluster) {
+    MainWindow& window = add().window;
+    window.show();
+    if (const QString error = window.connections().start(cluster); !error.isEmpty()) {
+        window.connections().openDialog(cluster, error);
+    }
+}
+
+void WindowList::closeAll() {
+    for (Entry& entry : m_entries) {
+        if (!entry.isClosed) {
+            entry.window.close();
+        }
+    }
+}
+
+void WindowList::removeClosedWindows() {
+    if (!std::ranges::all_of(m_entries, &Entry::isClosed)) {
+        m_entries.remove_if([](const Entry& entry) { return entry.isClosed; });
+    }
+}
+
+void WindowList::shutdown() {
+    for (Entry& entry : m_entries) {
+        entry.bridge.shutdown();
+    }
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_window_list.cpp"
