@@ -1,6 +1,7 @@
+#include <algorithm>
 #include <array>
 #include <cstdlib>
-#include <string_view>
+#include <string>
 #include <system_error>
 #include <utility>
 
@@ -70,12 +71,22 @@ constexpr std::array<int (*)(Arguments), cli::kSubcommands.size()> kPrograms{
 }  // namespace
 
 int main(int argc, char** argv) {
+    Arguments arguments(argv + 1, argv + argc);
+    // A node without options would open an unencrypted gossip port.
+    if (arguments.empty()) {
+        arguments = {"--help"};
+    } else if (arguments.front() == "help") {
+        arguments.erase(arguments.begin());
+        arguments.emplace_back("--help");
+    }
+    const auto command = std::ranges::find_if_not(arguments, [](const std::string& word) {
+        return word == "-v" || word == "-vv" || word == "--verbose";
+    });
     for (std::size_t i = 0; i < kPrograms.size(); ++i) {
-        if (argc > 1 && std::string_view(argv[1]) == cli::kSubcommands[i].name) {
-            return kPrograms[i]({argv + 2, argv + argc});
+        if (command != arguments.end() && *command == cli::kSubcommands[i].name) {
+            arguments.erase(command);
+            return kPrograms[i](std::move(arguments));
         }
     }
-    // A node without options would open an unencrypted gossip port.
-    const Arguments arguments = argc > 1 ? Arguments(argv + 1, argv + argc) : Arguments{"--help"};
     return run(cli::parseNodeOptions(arguments, readEnvironmentKeys()), cli::runNode);
 }

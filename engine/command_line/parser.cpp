@@ -1,16 +1,59 @@
 #include "engine/command_line/parser.h"
 
 #include <algorithm>
+#include <cctype>
 #include <cstdio>
 #include <cstdlib>
+#include <sstream>
 
 #include "engine/base/key_parser.h"
 #include "engine/logging/log.h"
+#include "engine/platform/terminal.h"
 
 namespace swimscope::command_line {
 
+namespace {
+
+/// Replaces CLI11's "--watch: 1 required TIME missing".
+std::string rewordError(const std::string& text) {
+    const std::size_t colon = text.find(": 1 required ");
+    if (colon == std::string::npos || !text.ends_with(" missing")) {
+        return text;
+    }
+    return "Missing value for " + text.substr(0, colon);
+}
+
+}  // namespace
+
+std::string wrapHelp(const std::string& help, std::size_t width) {
+    std::string wrapped;
+    std::istringstream lines(help);
+    for (std::string line; std::getline(lines, line);) {
+        // The source breaks the lines of a paragraph near this column.
+        constexpr std::size_t kFullLine = 70;
+        for (std::string last = line; last.size() > kFullLine && !line.starts_with(' ') &&
+                                      std::isalnum(lines.peek()) && std::getline(lines, last);) {
+            line += " " + last;
+        }
+        // The description of an option continues in its own column.
+        const std::size_t gap = line.rfind("  ", width / 2);
+        const std::size_t indent = gap == std::string::npos ? 0 : gap + 2;
+        while (line.size() > width) {
+            const std::size_t space = line.rfind(' ', width);
+            if (space == std::string::npos || space <= indent) {
+                break;
+            }
+            wrapped += line.substr(0, space) + "\n";
+            line = std::string(indent, ' ') + line.substr(space + 1);
+        }
+        wrapped += line + "\n";
+    }
+    return wrapped;
+}
+
 int EarlyExit::print() const {
-    std::fputs(output.c_str(), stdout);
+    const std::size_t width = platform::terminalWidth(fileno(stdout));
+    std::fputs((width == 0 ? output : wrapHelp(output, width - 1)).c_str(), stdout);
     std::fputs(error.c_str(), stderr);
     return exitCode;
 }
@@ -43,8 +86,9 @@ void checkRange(const std::string& option, double value, int minimum, int maximu
 std::optional<EarlyExit> parseArguments(CLI::App& app, Arguments arguments,
                                         const std::function<void()>& validate) {
     logging::Options log;
-    app.add_flag("-v,--verbose", log.verbosity,
-                 "Log to standard error; repeat as -vv to include debug messages");
+    app.add_flag(
+        "-v,--verbose", log.verbosity,
+        "Print more details and log to standard error; repeat as -vv to include debug messages");
     app.add_option("--log-file", log.file, "Append the log to this file instead of standard error")
         ->type_name("FILE");
     try {
@@ -62,7 +106,8 @@ std::optional<EarlyExit> parseArguments(CLI::App& app, Arguments arguments,
         return EarlyExit{0, std::string(version.what()) + "\n", {}};
     } catch (const CLI::ParseError& error) {
         const std::string program = app.get_name().substr(0, app.get_name().find(' '));
-        return EarlyExit{kExitUsage, {}, program + ": " + base::maskKeys(error.what()) + "\n"};
+        return EarlyExit{
+            kExitUsage, {}, program + ": " + base::maskKeys(rewordError(error.what())) + "\n"};
     }
 }
 

@@ -22,6 +22,9 @@ void rejectCombination(const CLI::App& app, const std::string& option,
 /// Rejects the command line unless the value of `option` is in this inclusive range.
 void checkRange(const std::string& option, double value, int minimum, int maximum);
 
+/// Breaks the lines of a help text at spaces, so that they have at most `width` characters.
+std::string wrapHelp(const std::string& help, std::size_t width);
+
 /// Adds --verbose and --log-file to `app`, parses the arguments and runs `validate`, which may call
 /// reject(). On success, configures the log of the process and returns nullopt.
 std::optional<EarlyExit> parseArguments(CLI::App& app, Arguments arguments,

@@ -90,10 +90,14 @@ Phrase formatHealth(Health health) {
     return phrase("Healthy");
 }
 
+Phrase nameCandidate(const Candidate& candidate) {
+    return findRule(candidate.cause).candidate.name;
+}
+
 std::vector<Phrase> formatCandidates(std::span<const Candidate> candidates) {
     std::vector<Phrase> lines;
     for (const Candidate& candidate : candidates) {
-        const Phrase& name = findRule(candidate.cause).candidate.name;
+        const Phrase name = nameCandidate(candidate);
         lines.push_back(candidate.check.empty()
                             ? name
                             : phrase("{0}. Deciding check: {1}", name, candidate.check));

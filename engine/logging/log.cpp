@@ -50,6 +50,7 @@ struct Log {
 
     std::atomic<Level> threshold = Level::Info;
     spdlog::sinks::ringbuffer_sink_mt recent{kRecentLines};
+    std::atomic<bool> isVerbose = false;
     std::mutex outputMutex;
     Output output;
 };
@@ -139,12 +140,17 @@ base::Status configure(const Options& options) {
     }
     [[maybe_unused]] static const int registered = std::atexit([] { replaceOutput({}); });
     processLog().threshold = options.verbosity >= 2 ? Level::Debug : Level::Info;
+    processLog().isVerbose = options.verbosity > 0;
     replaceOutput(*std::move(output));
     return {};
 }
 
 bool isEnabled(Level level) {
     return level >= processLog().threshold;
+}
+
+bool isVerbose() {
+    return processLog().isVerbose;
 }
 
 bool isWritingToStderr() {

@@ -33,6 +33,8 @@ base::Status configure(const Options& options);
 /// Returns false if write() would discard a line of this level.
 bool isEnabled(Level level);
 bool isWritingToStderr();
+/// Returns true if Options::verbosity is at least 1.
+bool isVerbose();
 
 /// Logs one line, escaped and truncated to 2 KiB. Never waits for the output: if the output is too
 /// slow, its oldest queued lines are dropped. `text` must not contain keys or payloads.

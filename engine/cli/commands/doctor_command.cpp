@@ -31,7 +31,8 @@ private:
     void onDiagnosis(const events::EndpointDiagnosed& diagnosed) override {
         m_diagnoses.push_back(*diagnosed.finding);
         if (!m_options.json) {
-            m_loop.print(diagnosisText(*diagnosed.finding));
+            m_progress.finish();
+            m_loop.print(diagnosisText(*diagnosed.finding, detectTextStyle(m_stdio.output)));
         }
     }
 

@@ -122,6 +122,7 @@ bool PollCommand::handleConnectionEvent(const events::EventRecord& record) {
         // Time limits start here, because a remote engine can take long to start.
         if (!std::exchange(m_hasStarted, true)) {
             start();
+            showWaiting(m_loop.now());
         }
         return true;
     }
@@ -153,6 +154,16 @@ bool PollCommand::handleConnectionEvent(const events::EventRecord& record) {
                                text + "\n");
     }
     return true;
+}
+
+void PollCommand::showWaiting(base::Instant since) {
+    constexpr base::Duration kTypicalWait = std::chrono::seconds(8);
+    constexpr base::Duration kInterval = std::chrono::milliseconds(250);
+    if (!m_hasResponded && m_diagnosedSeeds == 0) {
+        m_progress.show(base::toSeconds(m_loop.now() - since) / base::toSeconds(kTypicalWait),
+                        "Waiting for a response");
+        after(kInterval, [this, since] { showWaiting(since); });
+    }
 }
 
 void PollCommand::abandon(const std::string& error) {

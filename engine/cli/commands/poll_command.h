@@ -59,6 +59,8 @@ protected:
     std::vector<std::string> m_seeds;
 
 private:
+    /// Shows the progress until a node has responded or a seed has been diagnosed.
+    void showWaiting(base::Instant since);
     void handle(const events::EventRecord& record);
     /// Handles the start and the end of the session and the state of a remote connection. Returns
     /// false for other events.

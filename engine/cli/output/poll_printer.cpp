@@ -144,7 +144,7 @@ std::string PollPrinter::reportDiagnosis(const diagnosis::EndpointDiagnosis& res
     if (result.cause) {
         m_explainedCauses.insert(*result.cause);
     }
-    return diagnosisText(result);
+    return diagnosisText(result, m_style);
 }
 
 std::string PollPrinter::finishRound() {

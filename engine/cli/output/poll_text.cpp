@@ -1,5 +1,7 @@
 #include "engine/cli/output/poll_text.h"
 
+#include <algorithm>
+#include <iterator>
 #include <vector>
 
 #include "engine/apps/app_protocol.h"
@@ -47,27 +49,58 @@ std::string observerName(const poller::MemberView& view) {
     return view.observer.empty() ? "Unidentified node" : printableName(view.observer);
 }
 
+apps::Tags collectTags(const NodeMetadata& node) {
+    apps::Tags tags = apps::readDisplayTags(node.meta);
+    // Go encodes every field of a struct, and the empty ones would push the others off the line.
+    if (apps::detectPayloadFormat(node.meta) != apps::PayloadFormat::TagText &&
+        !apps::isTagMap(node.meta)) {
+        std::erase_if(tags, [](const auto& field) { return field.second.empty(); });
+    }
+    tags.insert(node.productTags.begin(), node.productTags.end());
+    return tags;
+}
+
+std::string tagsText(const apps::Tags& tags, const apps::Tags& shared) {
+    std::string text;
+    for (const bool isShared : {false, true}) {
+        for (const auto& [key, value] : tags) {
+            if (shared.contains(key) == isShared) {
+                text += (text.empty() ? "" : " ") + printable(key) + "=" + printable(value);
+            }
+        }
+    }
+    return text;
+}
+
 }  // namespace
 
 apps::MemberRole agentRole(const apps::MemberRole& role) {
     return role.isAgent ? role : apps::MemberRole();
 }
 
-std::string metadataText(base::BytesView meta, const apps::Tags& productTags) {
-    std::string text;
-    apps::Tags tags = apps::readDisplayTags(meta);
-    // Go encodes every field of a struct, and the empty ones would push the others off the line.
-    if (apps::detectPayloadFormat(meta) != apps::PayloadFormat::TagText && !apps::isTagMap(meta)) {
-        std::erase_if(tags, [](const auto& field) { return field.second.empty(); });
+std::vector<std::string> metadataTexts(const std::vector<NodeMetadata>& nodes,
+                                       const TextStyle& style) {
+    std::vector<apps::Tags> tags;
+    std::ranges::transform(nodes, std::back_inserter(tags), collectTags);
+    apps::Tags shared = style.width > 0 && !tags.empty() ? tags.front() : apps::Tags();
+    for (const apps::Tags& own : tags) {
+        std::erase_if(shared, [&own](const auto& tag) {
+            return !own.contains(tag.first) || own.at(tag.first) != tag.second;
+        });
     }
-    tags.insert(productTags.begin(), productTags.end());
-    for (const auto& [key, value] : tags) {
-        text += (text.empty() ? "" : " ") + printable(key) + "=" + printable(value);
+    std::vector<std::string> texts;
+    for (std::size_t i = 0; i < nodes.size(); ++i) {
+        if (nodes[i].isAgent && !style.isVerbose) {
+            texts.emplace_back();
+        } else if (tags[i].empty()) {
+            texts.push_back(
+                apps::previewPayload(apps::displayableMeta(nodes[i].meta), kMaxMetadataChars)
+                    .english());
+        } else {
+            texts.push_back(tagsText(tags[i], shared));
+        }
     }
-    if (!text.empty()) {
-        return text;
-    }
-    return apps::previewPayload(apps::displayableMeta(meta), kMaxMetadataChars).english();
+    return texts;
 }
 
 std::string namesText(const std::vector<std::string>& names) {
@@ -93,27 +126,33 @@ std::string viewText(const poller::MemberView& view, const TextStyle& style) {
     const diagnosis::Product& product = products::all().findProduct(view.state);
     std::vector<TableRow> rows{
         {"NODE", "ADDRESS", "STATE", "TYPE", "VERSION", "DC", "INCARNATION", "TAGS"}};
+    std::vector<NodeMetadata> metadata;
     for (const poller::ViewRow& row : view.rows) {
         const apps::MemberRole role =
             agentRole(products::all().describeMember(row.identity->meta()));
-        rows.push_back(
-            {printableName(row.name()), row.identity->address().toString(),
-             TableCell(wire::stateName(row.state), stateColor(row.state)), printable(role.role),
-             printable(role.version), printable(role.datacenter), std::to_string(row.incarnation),
-             metadataText(row.identity->meta(), product.decodeTags(row.identity->meta()))});
+        rows.push_back({printableName(row.name()), row.identity->address().toString(),
+                        TableCell(wire::stateName(row.state), stateColor(row.state)),
+                        printable(role.role), printable(role.version), printable(role.datacenter),
+                        std::to_string(row.incarnation)});
+        metadata.push_back(
+            {row.identity->meta(), product.decodeTags(row.identity->meta()), role.isAgent});
+    }
+    const std::vector<std::string> tags = metadataTexts(metadata, style);
+    for (std::size_t i = 0; i < tags.size(); ++i) {
+        rows[i + 1].emplace_back(tags[i]);
     }
     return text + formatTable(rows, style, {"TAGS", "INCARNATION", "VERSION", "DC", "TYPE"});
 }
 
-std::string diagnosisText(const diagnosis::EndpointDiagnosis& finding) {
+std::string diagnosisText(const diagnosis::EndpointDiagnosis& finding, const TextStyle& style) {
     std::string text = printable(finding.text.english()) + "\n";
     for (const std::string& line : base::english(finding.evidence)) {
         text += indentLines(line);
     }
-    if (!finding.bytes.empty()) {
+    if (!finding.bytes.empty() && style.isVerbose) {
         text += "    Received bytes: " + base::toHex(finding.bytes) + "\n";
     }
-    text += candidatesText(finding.candidates);
+    text += candidatesText(finding.candidates, style);
     text += "    -> " + printable(finding.advice.english()) + "\n";
     return finding.joinAdvice.empty() ? text
                                       : text + "    Join: " + finding.joinAdvice.english() + "\n";

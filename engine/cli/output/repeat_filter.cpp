@@ -40,7 +40,21 @@ struct SeriesKey {
     std::uint64_t limit = 1;
 };
 
+/// Number of nodes that get a line of their own in a mass failure.
+constexpr std::uint64_t kMaxSimilarChanges = 10;
+
 struct SeriesKeyVisitor {
+    bool isJson = false;
+
+    /// Scripts need the change of every node.
+    SeriesKey operator()(const diagnosis::Change& e) const {
+        using enum diagnosis::Change::Kind;
+        const bool isFailure =
+            e.kind == Suspected || e.kind == Died || e.kind == Disputed || e.kind == Returned;
+        return isFailure && !isJson
+                   ? SeriesKey{diagnosis::changeName(e.kind), "", kMaxSimilarChanges}
+                   : SeriesKey{};
+    }
     template <typename Event>
     SeriesKey operator()(const Event&) const {
         return {};
@@ -77,7 +91,7 @@ struct SeriesKeyVisitor {
 
 std::string RepeatFilter::filter(const events::EventRecord& report, std::string line,
                                  Clock::time_point now) {
-    const SeriesKey kind = std::visit(SeriesKeyVisitor(), report.event);
+    const SeriesKey kind = std::visit(SeriesKeyVisitor{m_json}, report.event);
     if (kind.topic.empty() || line.empty()) {
         return line;
     }

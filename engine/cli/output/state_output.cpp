@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <span>
 
 #include "engine/apps/display_tags.h"
 #include "engine/apps/payload.h"
@@ -31,6 +32,32 @@ std::string formatStatePayload(const diagnosis::StateRow& row, std::size_t limit
     return apps::previewPayload(sorted ? base::asBytes(*sorted) : bytes, limit).english();
 }
 
+/// Returns one text per row. If the states are too long, their common beginning is omitted.
+std::vector<std::string> formatStates(std::span<const diagnosis::StateRow> rows) {
+    constexpr std::size_t kMaxComparedBytes = 1 << 20;
+    constexpr std::size_t kContextBytes = 40;
+    std::vector<std::string> texts;
+    std::size_t shared = rows.size() > 1 ? kMaxComparedBytes : 0;
+    bool isTooLong = false;
+    for (const diagnosis::StateRow& row : rows) {
+        const std::string& text = texts.emplace_back(formatStatePayload(row, kMaxComparedBytes));
+        const auto difference = std::ranges::mismatch(text, texts.front()).in1;
+        shared = std::min(shared, static_cast<std::size_t>(difference - text.begin()));
+        isTooLong = isTooLong || text.size() > kMaxPrintedStateBytes;
+    }
+    for (std::string& text : texts) {
+        if (isTooLong && shared > kContextBytes) {
+            // The cut must not split a UTF-8 sequence.
+            const auto start =
+                std::find_if(text.begin() + static_cast<std::ptrdiff_t>(shared - kContextBytes),
+                             text.end(), [](char c) { return (c & 0xc0) != 0x80; });
+            text = "(equal beginning omitted) …" + std::string(start, text.end());
+        }
+        text = base::truncateText(text, kMaxPrintedStateBytes);
+    }
+    return texts;
+}
+
 std::string formatStateTable(const diagnosis::StateTable& table, const TextStyle& style) {
     const std::size_t count = std::min(table.rows.size(), kMaxPrintedStateRows);
     std::vector<TableRow> rows(count + 1);
@@ -52,13 +79,15 @@ std::string formatStateTable(const diagnosis::StateTable& table, const TextStyle
     if (table.payloads == Payloads::Events) {
         rows[0].emplace_back("PAYLOAD");
     }
+    const std::vector<std::string> states =
+        formatStates(std::span(table.rows).first(table.payloads == Payloads::States ? count : 0));
     for (std::size_t i = 0; i < count; ++i) {
         const diagnosis::StateRow& row = table.rows[i];
         if (table.payloads == Payloads::Events) {
             rows[i + 1].emplace_back(formatStatePayload(row, kMaxPrintedEventBytes));
         } else if (table.payloads == Payloads::States) {
             footer += "\nState of " + base::formatList(row.nodes).english() + ":\n    " +
-                      formatStatePayload(row, kMaxPrintedStateBytes) + "\n";
+                      states[i] + "\n";
         }
     }
     if (count < table.rows.size()) {

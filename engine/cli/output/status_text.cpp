@@ -122,7 +122,7 @@ std::string agreementCell(const diagnosis::MemberStatus& member) {
 
 /// Leaves the SINCE cell empty if `now` is null, and the RTT cell if `pings` is null.
 TableRow makeRow(const diagnosis::ClusterStatus& status, const diagnosis::MemberStatus& member,
-                 const WallAnchor* now, const PingResults* pings) {
+                 const WallAnchor* now, const PingResults* pings, const std::string& tags) {
     const apps::MemberRole role = agentRole(*member.role());
     const auto pod = status.podNames.find(member.name());
     return {printableName(member.name()),
@@ -137,7 +137,7 @@ TableRow makeRow(const diagnosis::ClusterStatus& status, const diagnosis::Member
             agreementCell(member),
             pings ? rttText(member, *pings) : "",
             now ? formatSinceTime(member.verdictSince(), member.isStartTimeEstimated(), *now) : "",
-            metadataText(member.identity()->meta(), member.productTags())};
+            tags};
 }
 
 /// Returns text such as "c: suspect according to a, b; alive according to d", or an empty string if
@@ -228,7 +228,7 @@ std::string findingTitleText(const diagnosis::Finding& finding, const WallAnchor
     return text + ": " + printable(finding.text.english()) + "\n";
 }
 
-std::string findingDetailsText(const diagnosis::Finding& finding) {
+std::string findingDetailsText(const diagnosis::Finding& finding, const TextStyle& style) {
     if (finding.state == diagnosis::FindingState::Recovering && !finding.stages.empty()) {
         return "    " + printable(finding.stages.back().text.english()) + "\n";
     }
@@ -236,7 +236,7 @@ std::string findingDetailsText(const diagnosis::Finding& finding) {
     for (const std::string& line : base::english(finding.evidence)) {
         text += "    " + printable(line) + "\n";
     }
-    return text + candidatesText(finding.candidates);
+    return text + candidatesText(finding.candidates, style);
 }
 
 }  // namespace
@@ -281,8 +281,15 @@ std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor
     });
     std::vector<TableRow> rows{{"NODE", "POD", "ADDRESS", "VERDICT", "TYPE", "VERSION", "DC",
                                 "AGREE", "RTT", "SINCE", "TAGS"}};
+    std::vector<NodeMetadata> metadata;
     for (const diagnosis::MemberStatus* member : members) {
-        rows.push_back(makeRow(status, *member, anyOnsetKnown ? &now : nullptr, pings));
+        metadata.push_back(
+            {member->identity()->meta(), member->productTags(), member->role()->isAgent});
+    }
+    const std::vector<std::string> tags = metadataTexts(metadata, style);
+    for (std::size_t i = 0; i < members.size(); ++i) {
+        rows.push_back(
+            makeRow(status, *members[i], anyOnsetKnown ? &now : nullptr, pings, tags[i]));
     }
     std::string text = countsText(status.counts);
     if (!members.empty()) {
@@ -329,8 +336,15 @@ std::string checksText(std::span<const diagnosis::Check> checks, const TextStyle
     return text;
 }
 
-std::string candidatesText(std::span<const diagnosis::Candidate> candidates) {
+std::string candidatesText(std::span<const diagnosis::Candidate> candidates,
+                           const TextStyle& style) {
     std::string text;
+    if (!style.isVerbose) {
+        for (const diagnosis::Candidate& candidate : candidates) {
+            text += (text.empty() ? "" : "; ") + diagnosis::nameCandidate(candidate).english();
+        }
+        return text.empty() ? text : "    Possible causes: " + printable(text) + "\n";
+    }
     for (const std::string& line : base::english(diagnosis::formatCandidates(candidates))) {
         text += "    Possible cause: " + printable(line) + "\n";
     }
@@ -346,7 +360,7 @@ std::string findingsText(std::span<const diagnosis::Finding> findings, const Wal
     std::string text;
     for (const diagnosis::Finding& finding : findings.first(shown)) {
         text += findingTitleText(finding, now, style);
-        const std::string details = findingDetailsText(finding);
+        const std::string details = findingDetailsText(finding, style);
         usedLines += countLines(details);
         if (usedLines <= maxLines) {
             text += details;

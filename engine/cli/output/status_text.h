@@ -34,8 +34,10 @@ std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor
 std::string poolsText(std::span<const diagnosis::PoolSummary> pools);
 /// Formats one line per check, starting with its state.
 std::string checksText(std::span<const diagnosis::Check> checks, const TextStyle& style = {});
-/// Formats one indented line per candidate cause, with the check that would decide.
-std::string candidatesText(std::span<const diagnosis::Candidate> candidates);
+/// Formats the candidate causes in one indented line, or if verbose in one line each, with the
+/// check that would decide.
+std::string candidatesText(std::span<const diagnosis::Candidate> candidates,
+                           const TextStyle& style);
 /// Formats one line per finding, followed by its evidence, candidates and advice. Empty if there
 /// are no findings. To fit into `maxLines`, later findings lose their details or are only counted.
 std::string findingsText(std::span<const diagnosis::Finding> findings, const WallAnchor& now,

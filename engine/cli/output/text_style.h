@@ -14,6 +14,8 @@ struct TextStyle {
     /// Maximum width of a table in columns, or 0 for no limit.
     std::size_t width = 0;
     bool color = false;
+    /// True to include hex dumps, deciding checks and the internal tags of Consul and Nomad.
+    bool isVerbose = false;
 
     /// Returns `text` with the escape sequences for `paint`, if color is enabled.
     std::string colored(const std::string& text, Color paint) const {

@@ -7,6 +7,7 @@
 
 #include "engine/base/bytes.h"
 #include "engine/base/key_parser.h"
+#include "engine/logging/log.h"
 #include "engine/platform/terminal.h"
 
 namespace swimscope::cli {
@@ -27,7 +28,8 @@ std::string_view environmentValue(const char* name) {
 TextStyle detectTextStyle(int descriptor) {
     const bool allowsColor =
         environmentValue("NO_COLOR").empty() && environmentValue("TERM") != "dumb";
-    return {platform::terminalWidth(descriptor), platform::isTerminal(descriptor) && allowsColor};
+    return {platform::terminalWidth(descriptor), platform::isTerminal(descriptor) && allowsColor,
+            logging::isVerbose()};
 }
 
 int writeText(int descriptor, std::string_view text) {

@@ -102,11 +102,8 @@ Phrase formatResponse(const CheckResponse& response) {
         default:
             break;
     }
-    const auto prefix =
-        base::BytesView(response.bytes).first(std::min<std::size_t>(response.bytes.size(), 16));
-    return phrase("received {0} bytes in {1}, starting with {2}", response.received,
-                  base::formatDuration(response.elapsed, base::DurationStyle::Milliseconds),
-                  base::toHex(prefix));
+    return phrase("received {0} bytes in {1}", response.received,
+                  base::formatDuration(response.elapsed, base::DurationStyle::Milliseconds));
 }
 
 void appendPingEvidence(const PingResult& pings, const Phrase& target, std::vector<Phrase>& out) {

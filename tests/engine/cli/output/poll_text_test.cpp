@@ -39,7 +39,7 @@ TEST(PollText, DiagnosisHasSummaryEvidenceAndAdvice) {
         "10.0.0.1:7946", diagnosis::CauseCode::NothingListens, "Connection refused.");
     finding.evidence = {base::verbatim("TCP: sent"), base::verbatim("TCP: received")};
     finding.advice = base::verbatim("Check the port.");
-    EXPECT_EQ(diagnosisText(finding),
+    EXPECT_EQ(diagnosisText(finding, {.isVerbose = true}),
               "Connection refused.\n    TCP: sent\n    TCP: received\n    Received bytes: 0a00\n"
               "    -> Check the port.\n");
 }
