@@ -13,6 +13,9 @@ using recording::StoreReader;
 using recording::TimeRange;
 
 constexpr auto kHistoryRefreshInterval = std::chrono::seconds(2);
+/// Loading a summary takes time for each node, so that of a large cluster is loaded less often
+/// while nothing changes.
+constexpr std::size_t kNodesPerSkippedRefresh = 500;
 constexpr auto kProgressDelay = std::chrono::seconds(1);
 constexpr auto kProgressInterval = std::chrono::milliseconds(100);
 /// A summary is reloaded when its observed time has grown by this fraction, about half a pixel.
@@ -51,7 +54,7 @@ HistoryBridge::HistoryBridge(HistoryModel& model, QObject* parent)
       m_source(new Source{{}, m_progress}) {
     m_worker.setMaxThreadCount(1);
     m_timer.setInterval(kHistoryRefreshInterval);
-    connect(&m_timer, &QTimer::timeout, this, &HistoryBridge::refresh);
+    connect(&m_timer, &QTimer::timeout, this, &HistoryBridge::refreshIfDue);
     connect(&model, &HistoryModel::selectionChanged, this, &HistoryBridge::loadSummary);
     connect(&model, &HistoryModel::cursorChanged, this, &HistoryBridge::replay);
     connect(&m_progressTimer, &QTimer::timeout, this, [this] {
@@ -135,6 +138,15 @@ void HistoryBridge::submit(Request& request, void (HistoryBridge::*repeat)(), Jo
                  (this->*repeat)();
              }
          });
+}
+
+void HistoryBridge::refreshIfDue() {
+    const recording::Summary& summary = *m_model.summary();
+    if (summary.range.until <= m_lastChange ||
+        ++m_skippedRefreshes > summary.nodes.size() / kNodesPerSkippedRefresh) {
+        m_skippedRefreshes = 0;
+        refresh();
+    }
 }
 
 void HistoryBridge::refresh() {

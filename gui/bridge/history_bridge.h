@@ -91,6 +91,7 @@ private:
     void submit(Request& request, void (HistoryBridge::*repeat)(), Job job, Done done);
     bool isLoading() const;
     void endLoad();
+    void refreshIfDue();
     void loadSummary();
     void replay();
     void takeStep();
@@ -108,6 +109,7 @@ private:
     /// True if the consumer has received all steps of the replayer since its last reset.
     bool m_canContinueReplay = false;
     base::WallTime m_lastChange{};
+    std::size_t m_skippedRefreshes = 0;
     base::Phrase m_replayError;
     base::Phrase m_readError;
     QTimer m_timer;
