@@ -340,10 +340,6 @@
             <translation>无法连接到 {0}：{1}。</translation>
         </message>
         <message>
-            <source>Check the address, routing and firewalls. A closed port would have refused the connection immediately.</source>
-            <translation>请检查地址、路由和防火墙。如果只是端口未开放，连接会立即被拒绝。</translation>
-        </message>
-        <message>
             <source>The node at {0} responds to UDP pings but not to TCP requests. It may be out of file descriptors.</source>
             <translation>{0} 上的节点响应 UDP ping，但不处理 TCP 连接，其文件描述符可能已耗尽。</translation>
         </message>
@@ -7016,10 +7012,6 @@
             <translation>{0} 未达到法定人数：{1} 从未选出 leader</translation>
         </message>
         <message>
-            <source>Check that the node is running and listening on this port (defaults: {0}).</source>
-            <translation>请检查节点是否正在运行并监听此端口（默认：{0}）。</translation>
-        </message>
-        <message>
             <source>a name that sorts before an Alertmanager replica delays its notifications</source>
             <translation>排在 Alertmanager 副本之前的名称会延迟该副本的通知</translation>
         </message>
@@ -7606,6 +7598,14 @@
         <message>
             <source>Cannot acknowledge {0}: expected a dead node or the ID of an active finding</source>
             <translation>无法将 {0} 标为已知：应为失效节点或未解决诊断的 ID</translation>
+        </message>
+        <message>
+            <source>Check the address, routing and firewalls. A closed port would have refused the connection immediately. If the host is down, use the address of another node.</source>
+            <translation>请检查地址、路由和防火墙。如果只是端口未开放，连接会立即被拒绝。如果该主机已宕机，请使用另一个节点的地址。</translation>
+        </message>
+        <message>
+            <source>Check that the node is running and listening on this port (defaults: {0}). If it is down, use the address of another node.</source>
+            <translation>请检查节点是否正在运行并监听此端口（默认端口：{0}）。如果该节点已宕机，请使用另一个节点的地址。</translation>
         </message>
     </context>
     <context>
@@ -10223,8 +10223,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
     <context>
         <name>StateCounts</name>
         <message>
-            <source>as of %1</source>
-            <translation>截至 %1</translation>
+            <source>no response since %1</source>
+            <translation>自 %1 起无响应</translation>
         </message>
     </context>
     <context>
@@ -12185,6 +12185,14 @@ Samples: %4 (latest %5 ago)</source>
             <source>active, began %1</source>
             <translation>未解决，开始于 %1</translation>
         </message>
+        <message>
+            <source>recovering, began %1</source>
+            <translation>正在恢复，开始于 %1</translation>
+        </message>
+        <message>
+            <source>acknowledged, began %1</source>
+            <translation>已知，开始于 %1</translation>
+        </message>
     </context>
     <context>
         <name>OverviewTiles</name>
@@ -12266,6 +12274,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>%1 %2</source>
             <comment>node count and state</comment>
             <translation>%1 个%2</translation>
+        </message>
+        <message>
+            <source>Nodes alive and undisputed</source>
+            <translation>存活且无争议的节点</translation>
         </message>
     </context>
     <context>

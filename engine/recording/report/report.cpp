@@ -206,20 +206,27 @@ Markup ReportWriter::writeChronology() const {
         if (isReportedEvent(*event) && ++eventCount <= kMaxReportedEvents) {
             cells.emplace_hint(
                 cells.begin(), event->at,
-                element("td", {{"class", "name"}, {"colspan", "4"}}, text(event->text)));
+                makeCell("nowrap", Markup(formatTime(event->at))) +
+                    element("td", {{"class", "name"}, {"colspan", "4"}}, text(event->text)));
         }
     }
     std::size_t number = 0;
     for (const FindingSpan* span : m_incident.findings) {
         const Markup title = text(phrase("{0}. {1}", ++number, span->finding.text));
-        cells.emplace(span->time.from, makeCell("name", linkToFinding(number, title)) +
+        const auto format = [this](base::WallTime time) { return formatTime(time); };
+        const Markup start =
+            span->finding.isStartObserved()
+                ? Markup(format(span->time.from))
+                : text(diagnosis::formatStart(span->time.from, span->finding.startMargin, format));
+        cells.emplace(span->time.from, makeCell("nowrap", start) +
+                                           makeCell("name", linkToFinding(number, title)) +
                                            makeCell("", writeBadge(span->finding.severity)) +
                                            makeCell("nowrap", text(describeDuration(*span))) +
                                            makeCell("", text(describeEnd(*span))));
     }
     Markup rows;
     for (const auto& [time, content] : cells) {
-        rows += element("tr", makeCell("nowrap", Markup(formatTime(time))) + content);
+        rows += element("tr", content);
     }
     Markup section;
     if (number == 0) {

@@ -39,6 +39,8 @@ BannerController::BannerController(SessionBridge& bridge, ConnectionController& 
     m_diagnose = m_connection->addButton("diagnose", tr("Diagnose"));
     m_edit = m_connection->addButton("editConnection", tr("Edit connection…"));
     connect(&m_bridge.history(), &HistoryModel::summaryChanged, this, &BannerController::refresh);
+    connect(&bridge, &SessionBridge::findingChanged, this, &BannerController::refresh,
+            Qt::QueuedConnection);
     connect(m_editor, &QLineEdit::textEdited, this, &BannerController::refresh);
     connect(m_editor, &QLineEdit::returnPressed, m_retry, &QAction::trigger);
     connect(m_retry, &QAction::triggered, this, &BannerController::retry);
@@ -64,6 +66,13 @@ const diagnosis::EndpointDiagnosis* BannerController::findFailure() const {
         m_status.phase() == SessionStatus::Phase::Ended) {
         return nullptr;
     }
+    // The headline reports an outage, and an address that has worked needs no correction.
+    const ClusterHeadline& headline = m_bridge.liveHeadline();
+    if (headline.isAlarm() && m_status.hasReachedCluster() && m_status.isObserving() &&
+        findFaultyField(*failure, m_connections.clusterProfile().settings) ==
+            ConnectionForm::Field::Seeds) {
+        return nullptr;
+    }
     return m_status.isJoinRefused() && !diagnosis::preventsJoin(*failure) ? nullptr : failure;
 }
 
@@ -86,10 +95,6 @@ Banner::Message BannerController::describeConnection() const {
     if (const diagnosis::EndpointDiagnosis* failure = findFailure()) {
         Banner::Message message = makeDiagnosisMessage(*failure);
         message.isDismissible = m_status.hasReachedCluster();
-        // The headline already raises the alarm for an outage.
-        if (m_status.hasReachedCluster() && m_bridge.liveHeadline().isAlarm()) {
-            message.severity = Banner::Severity::Info;
-        }
         return message;
     }
     if (m_status.clock().isReplaying() && canReconnect()) {

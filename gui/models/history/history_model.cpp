@@ -12,6 +12,8 @@ namespace {
 /// Limits on the observed time in a range that fits the recording.
 constexpr base::Duration kMinFittedLength = std::chrono::minutes(1);
 constexpr base::Duration kMaxFittedLength = std::chrono::hours(24);
+/// Time after a diagnosis within which the member lists show the fault too.
+constexpr base::Duration kFaultSpreadTime = std::chrono::seconds(15);
 
 }  // namespace
 
@@ -65,7 +67,16 @@ void HistoryModel::goLive() {
 void HistoryModel::seekToFinding(const std::string& id) {
     const auto span = std::ranges::find(m_outline->findings, id,
                                         [](const auto& other) { return other.finding.id; });
-    seek(span != m_outline->findings.end() ? span->detectedAt : base::WallTime::max());
+    if (span == m_outline->findings.end()) {
+        return seek(base::WallTime::max());
+    }
+    base::WallTime named = span->detectedAt;
+    if (const auto stage = std::ranges::find(span->finding.stages, span->finding.text,
+                                             &diagnosis::FindingStage::text);
+        stage != span->finding.stages.end()) {
+        named = std::max(named, span->timeOf(*stage));
+    }
+    seek(named + std::clamp<base::Duration>((span->time.until - named) / 2, {}, kFaultSpreadTime));
 }
 
 bool HistoryModel::revealCursor() {

@@ -50,8 +50,8 @@ public:
 
     /// Moves all pages to `time`, clamped to the recording, and scrolls the range to include it.
     void seek(base::WallTime time);
-    /// Seeks to the instant at which a finding was first reported, which can be later than its
-    /// start. Seeks to the end if the finding has not been recorded yet.
+    /// Seeks to an instant at which a finding has its title and the pages show its fault, which is
+    /// later than its start. Seeks to the end if the finding has not been recorded yet.
     void seekToFinding(const std::string& id);
     /// Returns to the live session, or to the end of a file, and makes the range follow it. A zoom
     /// into the past ends.

@@ -82,7 +82,11 @@ QString OverviewText::findingTime(const recording::FindingSpan& span,
     const QString start =
         translatePhrase(diagnosis::formatStart(span.time.from, span.finding.startMargin, format));
     if (isLive && !span.isResolved) {
-        return tr("active, began %1").arg(start);
+        if (span.finding.state == diagnosis::FindingState::Recovering) {
+            return tr("recovering, began %1").arg(start);
+        }
+        return (span.finding.isAcknowledged ? tr("acknowledged, began %1") : tr("active, began %1"))
+            .arg(start);
     }
     const bool isExact = span.isEndObserved() && span.finding.isStartObserved();
     return (isExact ? tr("%1, lasted %2", "start time and duration") : tr("%1, lasted at least %2"))

@@ -41,6 +41,9 @@ OverviewTile OverviewTiles::nodes(const diagnosis::ClusterStatus& status) {
     }
     const diagnosis::VerdictCounts& counts = status.counts;
     tile.value = formatShare(counts.alive, counts.total());
+    if (counts.disputed > 0) {
+        tile.title = tr("Nodes alive and undisputed");
+    }
     if (counts.dead + counts.suspect + counts.disputed > 0) {
         tile.severity = problemSeverity(status);
     }

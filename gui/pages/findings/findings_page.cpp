@@ -140,7 +140,8 @@ FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
     });
     const auto requestStart = [this] {
         if (selectedRow() >= 0) {
-            Q_EMIT startRequested(m_model.keyAt(selectedRow()));
+            m_replayedId = m_model.keyAt(selectedRow());
+            Q_EMIT startRequested(QString(m_replayedId));
         }
     };
     onRowActivated(*m_list, requestStart);
@@ -275,6 +276,10 @@ void FindingsPage::applyFilter() {
     m_list->setVisible(first >= 0);
     m_card->setVisible(first >= 0);
     m_checks->setVisible(first < 0);
+    if (const int row = m_model.findRow(m_replayedId); row >= 0 && row < activeCount) {
+        m_replayedId.clear();
+        select(row);
+    }
     if (first >= 0 && (selectedRow() < 0 || m_list->isRowHidden(selectedRow()))) {
         select(first);
     }

@@ -58,6 +58,8 @@ private:
     QListView* m_list;
     FindingCard* m_card;
     ChecksPanel* m_checks;
+    /// The finding to select again once the replay has reached it. Its row is removed in between.
+    QString m_replayedId;
     qint64 m_now = 0;
 };
 

@@ -43,7 +43,8 @@ std::vector<MemberState> StateCounts::visibleStates() const {
 
 QString StateCounts::staleSinceText() const {
     const auto lostSince = m_model.connectionLostSince();
-    return lostSince ? tr("as of %1").arg(TextFormat::shortTime(*lostSince)) : QString();
+    return lostSince ? tr("no response since %1").arg(TextFormat::shortTime(*lostSince))
+                     : QString();
 }
 
 QString StateCounts::summaryText() const {

@@ -203,7 +203,7 @@ void OverviewPainter::paintRows() {
         for (const recording::FindingSpan* span : row.findings) {
             const double left = m_scene.scale.toX(span->time.from);
             const double width = std::max(m_scene.scale.toX(span->time.until) - left, 3.0);
-            m_painter.fillRect(QRectF(left, box.top() + margin + barHeight - 2, width, 2),
+            m_painter.fillRect(QRectF(left, box.top() + margin + barHeight, width, 2),
                                severityColors(span->finding.severity).text);
         }
         std::map<diagnosis::Change::Kind, double> nextX;
@@ -237,8 +237,8 @@ void OverviewPainter::paintRowLabel(const recording::LaneRow& row, const QRectF&
     }
     diagnosis::Severity severity = diagnosis::Severity::Info;
     for (const recording::FindingSpan* span : row.findings) {
-        const bool isActive =
-            m_highlights.cursor ? span->time.contains(*m_highlights.cursor) : !span->isResolved;
+        const bool isActive = m_highlights.cursor ? span->time.contains(*m_highlights.cursor)
+                                                  : !span->isResolved && span->finding.isAlarm();
         severity = isActive ? std::max(severity, span->finding.severity) : severity;
     }
     if (severity != diagnosis::Severity::Info) {
@@ -341,11 +341,14 @@ void OverviewPainter::paintRttPeaks(const TimeSeries& series, const base::Axis& 
         }
     }
     if (highest != nullptr) {
+        const QString text = TextFormat::rtt(*highest->bound);
+        const QFont font = fontForRole(FontRole::TinyStrong);
+        QRectF label({}, QFontMetrics(font).size(0, text) + QSize(4, 0));
         const bool isOnLeft = 2 * highest->seconds < m_scene.scale.left + m_scene.scale.right;
-        const QRectF anchor(highest->seconds + (isOnLeft ? 2 * r : -2 * r), values.end, 0,
-                            scaled(8));
-        paintText(anchor, TextFormat::rtt(*highest->bound), fontForRole(FontRole::TinyStrong),
-                  theme().text, isOnLeft ? Qt::AlignLeft : Qt::AlignRight);
+        label.moveCenter(
+            {highest->seconds + (isOnLeft ? 1 : -1) * (r + 2 + label.width() / 2), values.end + 2});
+        m_painter.fillRect(label, theme().surface);
+        paintText(label, text, font, theme().text, Qt::AlignHCenter);
     }
 }
 

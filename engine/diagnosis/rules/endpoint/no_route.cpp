@@ -16,7 +16,7 @@ EndpointMessage describeNoRoute(const CheckedEndpoint& check) {
     }
     return {phrase("Cannot connect to {0}: {1}.", check.address.toString(), first.detail),
             phrase("Check the address, routing and firewalls. A closed port would have refused the "
-                   "connection immediately."),
+                   "connection immediately. If the host is down, use the address of another node."),
             &first};
 }
 

@@ -6,7 +6,8 @@ namespace {
 
 EndpointMessage describeConnectionRefused(const CheckedEndpoint& check) {
     return {phrase("Connection refused at {0}.", check.address.toString()),
-            phrase("Check that the node is running and listening on this port (defaults: {0}).",
+            phrase("Check that the node is running and listening on this port (defaults: {0}). If "
+                   "it is down, use the address of another node.",
                    check.products.formatGossipPorts()),
             &check.first()};
 }

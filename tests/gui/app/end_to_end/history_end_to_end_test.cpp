@@ -185,8 +185,10 @@ private Q_SLOTS:
         m_fixture->find<QPushButton>("findingStart").click();
         QVERIFY(moved.wait(kTimeoutMs));
         QVERIFY(hasActiveFinding(key));
-        m_fixture->action("actionPreviousEvent").trigger();
-        QVERIFY(moved.wait(kTimeoutMs));
+        for (int step = 0; step < 20 && hasActiveFinding(key); ++step) {
+            m_fixture->action("actionPreviousEvent").trigger();
+            QVERIFY(moved.wait(kTimeoutMs));
+        }
         QVERIFY(!hasActiveFinding(key));
         m_fixture->action("actionNextEvent").trigger();
         QVERIFY(moved.wait(kTimeoutMs));

@@ -49,7 +49,8 @@ private Q_SLOTS:
         lost->connectionLostSince = builder.instant();
         model.apply(builder.add(events::StatusUpdated{lost}).take());
         QCOMPARE(countPixels(grabImage(counts), theme().aliveFill), 0);
-        QVERIFY2(counts.summaryText().contains("as of "), qPrintable(counts.summaryText()));
+        QVERIFY2(counts.summaryText().contains("no response since "),
+                 qPrintable(counts.summaryText()));
     }
 
     void countsEachNodeOnceInAPartition() {
