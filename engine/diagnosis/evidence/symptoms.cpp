@@ -104,13 +104,20 @@ private:
         }
         const base::Instant first = earliestReportTime(sides.left);
         const auto& absences = status.history()->absences;
-        const base::Instant due =
-            std::max(first, absences.empty() ? first : absences.back().until) + kLeaveGraceTime;
-        const auto reporters = std::ranges::count_if(sides.left, [&](std::size_t responder) {
-            return m_snapshot.view(responder).requestedAt >= due;
-        });
-        if (reporters == 0 || reach->fetchedAt() < due) {
-            return m_snapshot.requestRecheck(due);
+        const base::Instant restart = absences.empty() ? first : absences.back().until;
+        std::size_t reporters = 0;
+        base::Instant nextDue = base::Instant::max();
+        // Each list is timed separately, because an old one can still show an earlier leave.
+        for (const std::size_t responder : sides.left) {
+            const base::Instant due =
+                std::max(earliestReportTime({responder}), restart) + kLeaveGraceTime;
+            if (m_snapshot.view(responder).requestedAt >= due && reach->fetchedAt() >= due) {
+                ++reporters;
+            }
+            nextDue = std::min(nextDue, due);
+        }
+        if (reporters == 0) {
+            return m_snapshot.requestRecheck(nextDue);
         }
         addSymptom(Fact::ReportedDead,
                    phrase("{0} is responding but is marked as left by {1} of {2}", status.name(),

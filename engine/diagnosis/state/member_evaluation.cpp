@@ -295,7 +295,9 @@ void updateAbsence(const EvaluationInputs& inputs, const RowUpdate& update,
     const bool refuted = before && before->identity() == update.identity &&
                          before->incarnation() > 0 && now.incarnation > before->incarnation() &&
                          now.verdict() == Verdict::Alive;
-    if (refuted) {
+    // A restarted node refutes its own leave, even if no poll has found it absent.
+    const bool hasJustLeft = update.tracking.leaveSeenAt >= inputs.now - kRejoinTime;
+    if (refuted && !hasJustLeft) {
         appendBounded(history.refutations, inputs.now, kMaxRefutations);
     }
 }

@@ -1119,6 +1119,28 @@ TEST(Analyzer, RestartedNodeThatRespondsBeforeItRefutesItsLeaveIsNotFlapping) {
     EXPECT_EQ(std::ranges::count(changes, Change::Kind::Restarted, &Change::kind), 4);
 }
 
+TEST(Analyzer, RefutedLeavesBetweenTwoPollsAreNotFlapping) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 6);
+    scenario.pollRound(all);
+    for (std::uint32_t incarnation = 1; incarnation <= 4; ++incarnation) {
+        const auto listFirstAs = [&](wire::NodeState state, std::uint32_t number) {
+            return [&, state, number](ViewBuilder& view) {
+                for (const std::string& name : all) {
+                    view.row(name, name == all[0] ? state : wire::NodeState::Alive,
+                             name == all[0] ? number : 1);
+                }
+            };
+        };
+        scenario.wait(5s).pollRound(all, listFirstAs(wire::NodeState::Alive, incarnation));
+        scenario.wait(5s).pollRound({all[1], all[2]},
+                                    listFirstAs(wire::NodeState::Left, incarnation));
+        EXPECT_EQ(scenario.status().counts.left, 0u);
+        scenario.wait(5s).pollRound(all, listFirstAs(wire::NodeState::Alive, incarnation + 1));
+        EXPECT_TRUE(scenario.status().findings.empty()) << scenario.dump();
+    }
+}
+
 TEST(Analyzer, GracefulRollingRestartIsNotAFinding) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 6);
