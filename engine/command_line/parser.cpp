@@ -32,7 +32,7 @@ std::string wrapHelp(const std::string& help, std::size_t width) {
         // The source breaks the lines of a paragraph near this column.
         constexpr std::size_t kFullLine = 70;
         for (std::string last = line; last.size() > kFullLine && !line.starts_with(' ') &&
-                                      std::isalnum(lines.peek()) && std::getline(lines, last);) {
+                                      std::islower(lines.peek()) && std::getline(lines, last);) {
             line += " " + last;
         }
         // The description of an option continues in its own column.

@@ -102,6 +102,10 @@ void PollCommand::handle(const events::EventRecord& record) {
         if (m_options.json) {
             m_loop.print(eventJson(record, {}));
         }
+        // The seed has recovered, so the next poll of `status` succeeds.
+        if (m_options.subcommand == PollSubcommand::Status && diagnosed->finding->isHealthy()) {
+            return;
+        }
         ++m_diagnosedSeeds;
         onDiagnosis(*diagnosed);
     } else if (const auto* notice = std::get_if<events::SessionNotice>(&record.event)) {

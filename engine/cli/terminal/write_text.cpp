@@ -28,8 +28,9 @@ std::string_view environmentValue(const char* name) {
 TextStyle detectTextStyle(int descriptor) {
     const bool allowsColor =
         environmentValue("NO_COLOR").empty() && environmentValue("TERM") != "dumb";
-    return {platform::terminalWidth(descriptor), platform::isTerminal(descriptor) && allowsColor,
-            logging::isVerbose()};
+    // Verbose output is never truncated.
+    return {logging::isVerbose() ? 0 : platform::terminalWidth(descriptor),
+            platform::isTerminal(descriptor) && allowsColor, logging::isVerbose()};
 }
 
 int writeText(int descriptor, std::string_view text) {
