@@ -6574,10 +6574,6 @@
             <translation>正在 Pod {0} 中启动调试容器。</translation>
         </message>
         <message>
-            <source>No running container has a shell and a writable folder. Swimscope can add a debug container ({0}) to pod {1}/{2} in the context {3}, and run swimscope-node there. The container cannot be removed until the pod is deleted.</source>
-            <translation>没有同时具备 shell 和可写文件夹的运行中容器。Swimscope 可以向上下文 {3} 中的 Pod {1}/{2} 添加调试容器（{0}），并在其中运行 swimscope-node。在删除该 Pod 之前，此容器无法移除。</translation>
-        </message>
-        <message>
             <source>Invalid Kubernetes target &quot;{0}&quot;: expected [NAMESPACE/]KIND/NAME[:PORT], where KIND is svc, sts or pod</source>
             <translation>Kubernetes 目标“{0}”无效：应为 [NAMESPACE/]KIND/NAME[:PORT]，其中 KIND 为 svc、sts 或 pod</translation>
         </message>
@@ -6592,10 +6588,6 @@
         <message>
             <source>{0} It cannot be uploaded, because no folder there is writable and allows execution. To use another folder, add &quot;env XDG_CACHE_HOME=FOLDER&quot; to the command.</source>
             <translation>{0}远程主机上没有可写且允许执行的文件夹，因此无法上传。要使用其他文件夹，请在命令中添加“env XDG_CACHE_HOME=FOLDER”。</translation>
-        </message>
-        <message>
-            <source>{0} It cannot be uploaded, because this installation has no static swimscope-node for {1}.</source>
-            <translation>{0}当前安装不包含适用于 {1} 的静态 swimscope-node，因此无法上传。</translation>
         </message>
         <message>
             <source>{0} Check the user name and the password, or load the key into an ssh agent.</source>
@@ -7606,6 +7598,18 @@
         <message>
             <source>Check that the node is running and listening on this port (defaults: {0}). If it is down, use the address of another node.</source>
             <translation>请检查节点是否正在运行并监听此端口（默认端口：{0}）。如果该节点已宕机，请使用另一个节点的地址。</translation>
+        </message>
+        <message>
+            <source>No running container has a shell, a suitable folder and 64 MB of free memory. Swimscope can add a debug container ({0}) to pod {1}/{2} in the context {3}, and run swimscope-node there. The container cannot be removed until the pod is deleted.</source>
+            <translation>没有正在运行的容器同时具备 shell、合适的文件夹和 64 MB 可用内存。Swimscope 可以向上下文 {3} 中的 Pod {1}/{2} 添加调试容器（{0}），并在其中运行 swimscope-node。该容器在 Pod 删除之前无法移除。</translation>
+        </message>
+        <message>
+            <source>The container has less than 64 MB of free memory.</source>
+            <translation>容器的可用内存不足 64 MB。</translation>
+        </message>
+        <message>
+            <source>{0} It cannot be uploaded, because this installation has no static swimscope-node for {1}. Install swimscope-node on the remote host, or use the GUI bundle or the package swimscope-node-static.</source>
+            <translation>{0}无法上传，因为此安装不包含适用于 {1} 的静态 swimscope-node。请在远程主机上安装 swimscope-node，或使用 GUI 捆绑包或 swimscope-node-static 软件包。</translation>
         </message>
     </context>
     <context>

@@ -29,12 +29,13 @@ constexpr std::chrono::milliseconds kExitGrace(250);
 // The scripts assemble these markers with printf, so that an echo of a script does not match.
 constexpr std::string_view kMissingMarker = "swimscope-missing ";
 constexpr std::string_view kTerminalMarker = "swimscope-terminal";
+constexpr std::string_view kMemoryMarker = "swimscope-memory";
 constexpr std::string_view kUploadMarker = "swimscope-upload";
 
 /// Runs a swimscope-node with the streamVersion() `$id`. Otherwise it reports the architecture, the
 /// ID of the installed program and the first folder `$d` in which a new file can be executed. The
 /// arguments are the folders to try. Other users can write to some of them, so the script uses only
-/// a folder that the user owns.
+/// a folder that the user owns and that the function `allows` accepts.
 constexpr std::string_view kLookupScript = R"sh(
     [ -t 0 ] && printf 'swimscope-%s\n' terminal && exit;
     run() { v="$("$1" stream </dev/null 2>/dev/null)"; [ "${v#* }" = "$id" ] && exec "$1" stream; };
@@ -44,12 +45,27 @@ constexpr std::string_view kLookupScript = R"sh(
     umask 077;
     for d; do
         for p in "$d" "${d%/*}" "${d%/*/*}/"; do [ -e "$p" ] && break; done;
+        allows "$(cd -P "$p" 2>/dev/null && pwd)/" || { d=; continue; };
         t="$p/.swimscope.$$";
         (set -C; [ "$p" != "$d" ] || owns "$d" && echo : >"$t" && chmod 700 "$t" && "$t") 2>/dev/null || d=;
         rm -f "$t" 2>/dev/null;
         [ "$d" ] && break;
     done;
     printf 'swimscope-%s %s:%s:%s\n' missing "$(uname -sm)" "${v#* }" "$d")sh";
+
+/// Precedes kLookupScript in a container that the engine would share with an application. It ends
+/// the shell if the cgroup (v2 or v1) has less than 64 MB free, counting the page cache as free.
+constexpr std::string_view kMemoryScript = R"sh(
+    show() { cat "/sys/fs/cgroup/memory.$1" "/sys/fs/cgroup/memory/memory.$2" 2>/dev/null; };
+    limit=$(show max limit_in_bytes);
+    used=$(show stat stat | {
+        c=$(show current usage_in_bytes);
+        while read k n; do case $k in active_file|inactive_file) c=$((c - n));; esac; done;
+        echo ${c:-0};
+    });
+    case $limit in ''|*[!0-9]*) ;; *)
+        [ $((limit - used)) -ge 64000000 ] || { printf 'swimscope-%s\n' memory; exit; };;
+    esac)sh";
 
 /// Follows kLookupScript. Stores the next `$n` bytes as the executable and runs it.
 constexpr std::string_view kUploadScript = R"sh(
@@ -65,13 +81,22 @@ std::string joinScript(std::string assignments, std::string_view script) {
     return assignments + "\n";
 }
 
-std::string makeLookupScript(std::vector<std::string> folders) {
+std::string makeLookupScript(const Route& route) {
+    std::vector<std::string> folders = route.folders;
     std::string assignments =
         "id=" + streamVersion() +
         R"sh(; u=$(id -u); set -- "${XDG_CACHE_HOME:-${HOME%/}/.cache}/swimscope")sh";
     folders.insert(folders.begin(), {"/tmp", "/var/tmp"});
     for (const std::string& folder : folders) {
         assignments += " " + quoteForShell(folder) + "/.swimscope-$u";
+    }
+    assignments += "; allows() { case $1 in ''";
+    for (const std::string& folder : route.forbiddenFolders) {
+        assignments += "|" + quoteForShell(folder.ends_with('/') ? folder : folder + "/") + "*";
+    }
+    assignments += ") return 1;; esac; }";
+    if (!route.pod.empty() && !route.isDedicated) {
+        assignments.append(";").append(kMemoryScript);
     }
     return joinScript(std::move(assignments), kLookupScript);
 }
@@ -200,7 +225,7 @@ void Launcher::runCommand(Step step) {
     m_channel = std::make_unique<Channel>(m_loop, *std::move(m_process->output),
                                           *std::move(m_process->input), makeChannelHandlers());
     if (step == Step::Shell) {
-        m_channel->write(makeLookupScript(m_route.folders));
+        m_channel->write(makeLookupScript(m_route));
     }
 }
 
@@ -210,6 +235,9 @@ void Launcher::handleLine(const std::string& line) {
         handleMissingProgram(line.substr(at + kMissingMarker.size(), kErrorTailBytes));
     } else if (line.find(kTerminalMarker) != std::string::npos) {
         fail({base::phrase("The command allocates a terminal. Remove its -t option.")});
+    } else if (line.ends_with(kMemoryMarker) && m_step == Step::Shell) {
+        fail({base::phrase("The container has less than 64 MB of free memory."),
+              Failure::Kind::Unsuitable});
     } else if (line.ends_with(kUploadMarker) && m_step == Step::Upload && !m_upload.empty()) {
         sendProgram();
     } else {
@@ -241,7 +269,8 @@ void Launcher::handleMissingProgram(const std::string& report) {
     if (path.empty()) {
         return fail(
             {base::phrase("{0} It cannot be uploaded, because this installation has no "
-                          "static swimscope-node for {1}.",
+                          "static swimscope-node for {1}. Install swimscope-node on the remote "
+                          "host, or use the GUI bundle or the package swimscope-node-static.",
                           problem, architecture)});
     }
     if (const auto error = platform::readFile(path, kMaxUploadBytes, m_upload)) {

@@ -25,6 +25,8 @@ struct Route {
     std::string pod{};
     /// Folders for an upload, in case that no standard folder is usable.
     std::vector<std::string> folders{};
+    /// No upload goes into these folders or below them.
+    std::vector<std::string> forbiddenFolders{};
     /// True if the container exists only for Swimscope, so that an upload needs no approval.
     bool isDedicated = false;
 };
@@ -46,7 +48,7 @@ public:
     struct Failure {
         enum class Kind : std::uint8_t {
             Other,
-            /// The remote host has no shell or no folder for an upload.
+            /// The remote host has no shell, no folder for an upload or too little memory.
             Unsuitable,
             /// The ssh server rejected the credentials.
             Authentication,

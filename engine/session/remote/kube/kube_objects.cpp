@@ -111,18 +111,12 @@ std::pair<const json::Value&, std::uint16_t> findGossipPort(const PodQuery& quer
     return {containers.children.front(), query.port != 0 ? query.port : kDefaultPort};
 }
 
-std::vector<std::string> listVolumeFolders(const json::Value& item, const json::Value& container) {
-    std::vector<std::string> folders;
-    for (const char* type : {"emptyDir", "persistentVolumeClaim"}) {
-        for (const json::Value& mount : container.at("volumeMounts").children) {
-            const json::Value& volume = findElement(item.at("spec/volumes"), textAt(mount, "name"));
-            // The kubelet evicts a pod that exceeds a size limit.
-            if (hasMember(volume, type) && !hasMember(volume.at(type), "sizeLimit")) {
-                folders.push_back(textAt(mount, "mountPath"));
-            }
-        }
-    }
-    return folders;
+/// Returns true for an unlimited emptyDir on disk. The kubelet evicts a pod that exceeds a size
+/// limit, a file in memory counts toward the application's limit, and other volumes outlive the
+/// pod.
+bool isScratchVolume(const json::Value& volume) {
+    return hasMember(volume, "emptyDir") && !hasMember(volume.at("emptyDir"), "sizeLimit") &&
+           textAt(volume, "emptyDir/medium").empty();
 }
 
 std::vector<DebugContainer> listDebugContainers(const json::Value& item) {
@@ -181,7 +175,11 @@ KubePod readPod(const PodQuery& query, const json::Value& item, const base::IpAd
     for (const json::Value* owner : {&item.at("spec"), &container}) {
         pod.user = owner->at("securityContext/runAsUser").toInteger().value_or(pod.user);
     }
-    pod.folders = listVolumeFolders(item, container);
+    for (const json::Value& mount : container.at("volumeMounts").children) {
+        const json::Value& volume = findElement(item.at("spec/volumes"), textAt(mount, "name"));
+        (isScratchVolume(volume) ? pod.folders : pod.forbiddenFolders)
+            .push_back(textAt(mount, "mountPath"));
+    }
     pod.debugContainers = listDebugContainers(item);
     return pod;
 }

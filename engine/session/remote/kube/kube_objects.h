@@ -44,8 +44,9 @@ struct KubePod {
     bool hasReadOnlyRoot = false;
     /// `runAsUser`, or 0 if that is not set.
     std::int64_t user = 0;
-    /// The mount points at which the engine may be stored, temporary volumes first.
+    /// The mount points of the volumes in which the engine may be stored, and of all other volumes.
     std::vector<std::string> folders;
+    std::vector<std::string> forbiddenFolders;
     std::vector<DebugContainer> debugContainers;
 };
 

@@ -146,7 +146,8 @@ bool KubeRouter::useRunningContainer() {
     for (const KubePod& pod : m_pods) {
         m_lastConfiguration = describeConfiguration(pod);
         if (pod.isContainerRunning && !m_rejected.contains(m_lastConfiguration)) {
-            return use(pod, pod.container, {.folders = pod.folders});
+            return use(pod, pod.container,
+                       {.folders = pod.folders, .forbiddenFolders = pod.forbiddenFolders});
         }
     }
     return false;
@@ -197,7 +198,8 @@ void KubeRouter::addDebugContainer() {
         m_proposedPod = pod.pod.name;
         m_lastPod = pod.pod.name;
         base::Phrase request = base::phrase(
-            "No running container has a shell and a writable folder. Swimscope can add a debug "
+            "No running container has a shell, a suitable folder and 64 MB of free memory. "
+            "Swimscope can add a debug "
             "container ({0}) to pod {1}/{2} in the context {3}, and run swimscope-node "
             "there. The container cannot be removed until the pod is deleted.",
             m_settings.image, m_query->namespaceName, pod.pod.name, m_kubectl->context);

@@ -14,11 +14,13 @@ constexpr const char* kPodList = R"({"items": [
   {"metadata": {"name": "loki-0"},
    "spec": {"securityContext": {"runAsUser": 10001},
      "volumes": [{"name": "data", "persistentVolumeClaim": {}}, {"name": "host", "hostPath": {}},
-       {"name": "small", "emptyDir": {"sizeLimit": "1Mi"}}, {"name": "scratch", "emptyDir": {}}],
+       {"name": "small", "emptyDir": {"sizeLimit": "1Mi"}}, {"name": "scratch", "emptyDir": {}},
+       {"name": "memory", "emptyDir": {"medium": "Memory"}}],
      "containers": [{"name": "proxy", "ports": [{"name": "http", "containerPort": 80}]},
        {"name": "loki", "ports": [{"name": "http-memberlist", "containerPort": 7000}],
         "volumeMounts": [{"name": "data", "mountPath": "/d"}, {"name": "host", "mountPath": "/h"},
-          {"name": "small", "mountPath": "/l"}, {"name": "scratch", "mountPath": "/s"}]}]},
+          {"name": "small", "mountPath": "/l"}, {"name": "scratch", "mountPath": "/s"},
+          {"name": "memory", "mountPath": "/tmp"}]}]},
    "status": {"phase": "Running", "podIP": "fd00::3", "startTime": "2026-12-28T00:00:00Z",
      "containerStatuses": [{"name": "loki", "restartCount": 0,
        "state": {"running": {"startedAt": "2026-12-29T00:00:00Z"}}}]}}]})";
@@ -66,7 +68,8 @@ TEST(KubeObjects, ReadsRunningPods) {
     EXPECT_EQ(pods->at(0).pod.address.toString(), "[fd00::3]:7000");
     EXPECT_EQ(pods->at(0).container, "loki");
     EXPECT_EQ(pods->at(0).user, 10001);
-    EXPECT_THAT(pods->at(0).folders, testing::ElementsAre("/s", "/d"));
+    EXPECT_THAT(pods->at(0).folders, testing::ElementsAre("/s"));
+    EXPECT_THAT(pods->at(0).forbiddenFolders, testing::ElementsAre("/d", "/h", "/l", "/tmp"));
     EXPECT_FALSE(pods->at(0).pod.isExpected);
     EXPECT_TRUE(readPods({}, kPodList, kPodStart + std::chrono::minutes(1))->at(0).pod.isExpected);
 }
