@@ -251,6 +251,16 @@ def no_clocks_below_session(tree):
             yield Violation(source.path, line, f"clock read '{match[0].strip()}' below session")
 
 
+def no_range_views(tree):
+    """Clang 14 cannot compile the views of libstdc++ 12, or the algorithms that return one."""
+    pattern = re.compile(r"\bviews::|\branges::(?:subrange|unique|(?:stable_)?partition|"
+                         r"remove(?:_if)?|rotate|equal_range|search|find_end)\b")
+    for source in tree.engine() + tree.gui() + tree.tests():
+        if source.is_cpp:
+            for line, match in source.matches(pattern, source.code):
+                yield Violation(source.path, line, f"'{match[0]}' does not build with Clang 14")
+
+
 def one_wall_time_type(tree):
     """The period of system_clock depends on the standard library, so the clock is only read."""
     for source in tree.engine() + tree.gui() + tree.tests():
@@ -475,7 +485,7 @@ def _walked_names(source):
 
 RULES = [layers, gui_layers, product_boundary, no_causes_in_tracker,
          full_include_paths, libraries, system_headers_in_platform,
-         qt_free_engine, no_threads_below_session, one_wall_time_type,
+         qt_free_engine, no_threads_below_session, no_range_views, one_wall_time_type,
          no_clocks_below_session, ordered_iteration, colors_in_theme,
          no_change_event_overrides, close_on_exec_sockets, no_work_markers, plain_statements,
          no_skipped_tests, no_sleeping_tests, unique_test_addresses, parity_table, citations,

@@ -153,6 +153,11 @@ class DeterminismRules(RuleTest):
         self.assertPasses(rules.one_wall_time_type, "engine/session/a.cpp",
                           "base::WallTime now = std::chrono::system_clock::now();")
 
+    def test_range_views_are_rejected(self):
+        for text in ["rows | std::views::take(3);", "std::ranges::stable_partition(rows, f);"]:
+            self.assertViolates(rules.no_range_views, "gui/app/a.cpp", text)
+        self.assertPasses(rules.no_range_views, "gui/app/a.cpp", "std::ranges::sort(rows);")
+
     def test_unordered_iteration_is_rejected(self):
         declared = "std::unordered_map<std::string, std::vector<int>> m_rows;\n"
         for walk in ["for (const auto& [name, row] : m_rows) {}", "auto it = m_rows.begin();",

@@ -112,8 +112,8 @@ FindingBuilder& FindingBuilder::markTentative() {
 }
 
 Match FindingBuilder::build() {
-    std::ranges::stable_partition(
-        m_match.involved, [this](const std::string& name) { return m_culprits.contains(name); });
+    std::stable_partition(m_match.involved.begin(), m_match.involved.end(),
+                          [this](const std::string& name) { return m_culprits.contains(name); });
     return std::move(m_match);
 }
 

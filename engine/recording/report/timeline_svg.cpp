@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
-#include <ranges>
+#include <span>
 
 #include "engine/base/format.h"
 #include "engine/recording/timeline/finding_bands.h"
@@ -213,7 +213,8 @@ Markup TimelinePainter::drawStates(const LaneRow& row) const {
     for (const auto& [state, steps] : paths) {
         lane += drawPath(std::string("lane ") + memberStateName(state), steps);
     }
-    for (const FindingSpan* span : row.findings | std::views::take(kMaxNumberedFindings)) {
+    for (const FindingSpan* span :
+         std::span(row.findings).last(std::min(row.findings.size(), kMaxNumberedFindings))) {
         const int left = toX(span->time.from);
         lane += drawRect(std::string("culprit ") + severityName(span->finding.severity), left,
                          m_y + kLaneHeight - 1,

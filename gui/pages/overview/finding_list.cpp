@@ -62,7 +62,8 @@ void FindingList::refresh() {
     const OverviewScene& scene = m_timeline.scene();
     std::vector<recording::FindingBand> bands(scene.findings.bands.rbegin(),
                                               scene.findings.bands.rend());
-    std::ranges::stable_partition(bands, [](const auto& band) { return !band.span->isResolved; });
+    std::stable_partition(bands.begin(), bands.end(),
+                          [](const auto& band) { return !band.span->isResolved; });
     // The rows are reused, so that the scroll position and the current row stay.
     const int count = static_cast<int>(bands.size());
     while (topLevelItemCount() > count) {
