@@ -12,6 +12,12 @@ option(SWIMSCOPE_PCH "Precompile the standard library and Qt headers" OFF)
 option(SWIMSCOPE_WERROR "Treat compiler warnings as errors (for developers and CI)" OFF)
 option(SWIMSCOPE_FUZZ "Build the libFuzzer targets with fuzzing instrumentation (clang)" OFF)
 
+# A plain `cmake -B build` gives the optimized unity build of the release preset.
+if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
+  set(CMAKE_BUILD_TYPE Release CACHE STRING "Type of the build" FORCE)
+  set(CMAKE_UNITY_BUILD ON CACHE BOOL "Compile each layer as one unit")
+endif()
+
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)

@@ -9,6 +9,15 @@ find_package(ZLIB REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(SWIMSCOPE_CARES REQUIRED IMPORTED_TARGET libcares>=1.18)
 
+if(SWIMSCOPE_PROGRAMS)
+  # Only protobuf's own package links the Abseil libraries that version 22 and later need. Debian
+  # does not ship that package.
+  find_package(Protobuf CONFIG QUIET)
+  if(NOT Protobuf_FOUND)
+    find_package(Protobuf REQUIRED)
+  endif()
+endif()
+
 if(SWIMSCOPE_FAST_ENGINE)
   # Same flags as a release build, including the workaround for GCC bug 105651.
   set(engine_is_optimized ON)

@@ -1,6 +1,5 @@
 # The generated code is a separate library. This exempts it from the project's warning flags, and
 # the private link hides its headers from other layers.
-find_package(Protobuf REQUIRED)
 file(GLOB protos CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/proto/*.proto)
 add_library(swimscope_protobuf STATIC ${protos})
 target_link_libraries(swimscope_protobuf PUBLIC protobuf::libprotobuf-lite)

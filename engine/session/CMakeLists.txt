@@ -1,5 +1,4 @@
 # The generated code is a separate library, which exempts it from the project's warning flags.
-find_package(Protobuf REQUIRED)
 add_library(swimscope_session_protobuf STATIC remote/proto/remote.proto)
 target_link_libraries(swimscope_session_protobuf PUBLIC protobuf::libprotobuf-lite)
 target_include_directories(swimscope_session_protobuf SYSTEM PUBLIC

@@ -35,7 +35,7 @@ base::Bytes encode(const Envelope& envelope) {
     pb.set_spread(envelope.rebroadcast);
     assignBytes(*pb.mutable_payload(), envelope.bytes);
     base::Bytes out(pb.ByteSizeLong());
-    pb.SerializeWithCachedSizesToArray(out.data());
+    static_cast<void>(pb.SerializeWithCachedSizesToArray(out.data()));
     return out;
 }
 

@@ -27,7 +27,7 @@ void encodeRecords(Mapper& mapper, pb::List& pb, ListKind kind, std::size_t slot
         message.mutable_key()->assign(record.key);
         message.mutable_value()->assign(record.value);
         message.mutable_payload()->assign(isOmitted ? std::string_view() : record.payload);
-        message.SerializeToString(&bytes);
+        bytes = message.SerializeAsString();
         mapper.require(bytes.size() <= kMaxMessageBytes);
         items.push_back({mapper.define(bytes), record.version});
     }
