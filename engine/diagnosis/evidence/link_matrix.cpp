@@ -102,7 +102,7 @@ NodeGroups findConnectedGroups(const LinkRows& rows) {
         }
         std::sort(group.begin(), group.end());
     }
-    std::ranges::stable_sort(groups, std::greater(), &std::vector<std::string>::size);
+    std::ranges::stable_sort(groups, std::greater(), std::ranges::size);
     return groups;
 }
 
@@ -253,7 +253,7 @@ NodeGroups findLossyGroups(const LinkTracker& links, base::Instant from,
     for (const auto& [name, side] : sides) {
         groups[side ? 1 : 0].push_back(name);
     }
-    std::ranges::stable_sort(groups, std::greater(), &std::vector<std::string>::size);
+    std::ranges::stable_sort(groups, std::greater(), std::ranges::size);
     if (groups.back().size() < 2) {
         return {};
     }

@@ -7,6 +7,7 @@
 #include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/state/addresses.h"
 #include "engine/diagnosis/thresholds.h"
+#include "engine/wire/checksum.h"
 
 namespace swimscope::diagnosis {
 
@@ -76,7 +77,7 @@ private:
         const std::size_t count = std::min(m_references.size(), kReferenceNodes);
         std::ranges::partial_sort(
             m_references, m_references.begin() + static_cast<std::ptrdiff_t>(count), {},
-            [](const auto* entry) { return std::hash<std::string>()(entry->first); });
+            [](const auto* entry) { return wire::crc32(base::asBytes(entry->first)); });
         m_references.resize(count);
     }
 

@@ -148,7 +148,8 @@ void OverviewPage::updateTiles() {
                                             m_history.cursor().value_or(m_history.range().until));
     }
     // The tiles have equal widths unless that would elide a text.
-    const auto count = std::ranges::count_if(tiles, &std::optional<OverviewTile>::has_value);
+    const auto count =
+        std::ranges::count_if(tiles, [](const auto& tile) { return tile.has_value(); });
     const int equalWidth = (width() - 2 * kOverviewMargin) / std::max(static_cast<int>(count), 1) -
                            m_tileRow->spacing();
     bool fitsEqualWidths = true;
