@@ -152,11 +152,13 @@ configure() {
     fi
 }
 
+cores() { nproc 2>/dev/null || getconf _NPROCESSORS_ONLN 2>/dev/null || echo 1; }
+
 # Prints the number of parallel compiler jobs: one per core, limited to one per 2 GB of memory.
 compilers() {
     local fit
     fit="$(awk '/^MemTotal:/ { print int($2 / 1900000) }' /proc/meminfo)"
-    echo $((fit < 1 ? 1 : fit < $(nproc) ? fit : $(nproc)))
+    echo $((fit < 1 ? 1 : fit < $(cores) ? fit : $(cores)))
 }
 
 # build PRESET [TARGET ...]
