@@ -4,7 +4,8 @@ find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
 set(rules layers gui_layers full_include_paths libraries system_headers_in_platform
   qt_free_engine no_threads_below_session
   no_clocks_below_session ordered_iteration colors_in_theme no_change_event_overrides
-  close_on_exec_sockets no_work_markers plain_statements no_skipped_tests no_sleeping_tests
+  close_on_exec_sockets no_work_markers plain_statements no_range_views
+  no_skipped_tests no_sleeping_tests
   unique_test_addresses parity_table citations names_in_documents engine_translations gui_translations
   chinese_terms one_wall_time_type product_boundary no_causes_in_tracker
   options_in_messages security_tests)
