@@ -1,7 +1,7 @@
 find_package(GTest REQUIRED)
 include(GoogleTest)
 
-# Tests with the label "full" run only in `packaging/test --full`. See docs/testing.md.
+# Tests with the label "full" run only in `packaging/test --full`. See docs/internals/testing.md.
 
 set(sans_family "DejaVu Sans")
 configure_file(support/fonts.conf.in fonts-dejavu.conf @ONLY)

@@ -9,7 +9,7 @@ namespace swimscope::diagnosis {
 struct Rule;
 
 /// Identifies a rule and the findings that it reports. A code is built in or belongs to a product.
-/// Codes compare in the order of their rules' precedence. docs/findings.md describes each code.
+/// Codes compare in the order of their rules' precedence. findings.md describes each code.
 class CauseCode {
 public:
     enum Builtin : std::uint8_t {

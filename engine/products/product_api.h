@@ -5,7 +5,7 @@
 #include "engine/diagnosis/product/state_table.h"
 #include "engine/diagnosis/rules/rule.h"
 
-/// The interfaces that a product implements. See docs/products.md.
+/// The interfaces that a product implements. See products.md.
 namespace swimscope::products {
 
 // A product extends the diagnosis, so its code uses the same names as a built-in rule.

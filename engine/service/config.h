@@ -9,7 +9,7 @@
 #include "engine/base/result.h"
 #include "engine/session/live_settings.h"
 
-/// The configuration file of the service. docs/service.md describes the keys.
+/// The configuration file of the service. service.md describes the keys.
 namespace swimscope::service {
 
 inline constexpr std::uint16_t kDefaultHttpPort = 9946;

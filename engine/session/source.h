@@ -7,7 +7,7 @@
 
 #include "engine/base/time.h"
 
-/// The sources of a connection. docs/remote.md describes those in another process.
+/// The sources of a connection. remote.md describes those in another process.
 namespace swimscope::session {
 
 /// Default path of the Unix socket on which `swimscope-node serve` accepts attached sessions.

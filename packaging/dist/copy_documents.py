@@ -41,7 +41,7 @@ def copy(source, folder, visited):
 
 def main(folder):
     visited = set()
-    for document in DOCS.glob("*.md"):
+    for document in DOCS.rglob("*.md"):
         copy(document, Path(folder), visited)
 
 

@@ -1,5 +1,5 @@
 # Prometheus alert rules for `swimscope-node serve`. Requires Prometheus 2.42 or later.
-# docs/service.md describes the alerts.
+# docs/guides/service.md describes the alerts.
 groups:
   - name: swimscope-findings
     rules:

@@ -1,4 +1,4 @@
-"""The service under a real systemd, set up with the examples of docs/service.md."""
+"""The service under a real systemd, set up with the examples of docs/guides/service.md."""
 
 import base64
 import re
@@ -28,8 +28,8 @@ PACKAGE = {
 
 
 def documented(language):
-    """Returns the first code block of docs/service.md in this language."""
-    text = (ROOT / "docs/service.md").read_text(encoding="utf-8")
+    """Returns the first code block of docs/guides/service.md in this language."""
+    text = (ROOT / "docs/guides/service.md").read_text(encoding="utf-8")
     return textwrap.dedent(re.search(rf"```{language}\n(.*?) *```", text, re.DOTALL)[1])
 
 

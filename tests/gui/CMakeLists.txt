@@ -85,7 +85,7 @@ if(TARGET gui_app_test AND TARGET swimscope_gopeer)
   add_dependencies(gui_app_test swimscope_gopeer)
 endif()
 
-# The random-action test (docs/testing.md). packaging/test runs it with random seeds.
+# The random-action test (docs/internals/testing.md). packaging/test runs it with random seeds.
 if(TARGET swimscope_app)
   add_executable(gui_random_actions_test random_actions/main.cpp random_actions/random_user.cpp
     random_actions/session_factory.cpp)

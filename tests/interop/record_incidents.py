@@ -4,7 +4,7 @@
 Usage: record_incidents.py BUILD_DIR [INCIDENT ...]
 
 Each method test_NAME injects one fault, waits for the finding that the fault must cause, and
-replaces NAME.swimscope if that finding appears. See docs/testing.md, "Recorded incidents".
+replaces NAME.swimscope if that finding appears. See docs/internals/testing.md, "Recorded incidents".
 """
 
 import base64

@@ -28,7 +28,7 @@ add_step(serf_member installed_library example_programs ${CMAKE_COMMAND} ${proje
   -DFROM=${CMAKE_CURRENT_SOURCE_DIR}/serf_member -DTO=${examples}/serf_member
   "-DFLAGS=${CMAKE_CXX_FLAGS} ${strict}" -DPREFIX=${installed} -P ${script})
 # Checks that every low-level API name in the migration guide exists.
-set(guide ${PROJECT_SOURCE_DIR}/docs/library.md)
+set(guide ${PROJECT_SOURCE_DIR}/docs/guides/library.md)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${guide})
 file(READ ${guide} text)
 string(REGEX MATCHALL "(base|wire|io|swim|net)::[A-Za-z]+" names "${text}")

@@ -5,7 +5,7 @@ import re
 
 from source_tree import Violation
 
-# Matches "protocol.md 4.4", "docs/testing.md" and "protocol.md sections 4 to 7". A name after a
+# Matches "protocol.md 4.4", "docs/internals/testing.md" and "protocol.md sections 4 to 7". A name after a
 # variable, as in "$folder/README.md" and "%1.md", is not a citation.
 CITATION = re.compile(
     r"(?<![\w./$%-])(?P<name>[\w.-]+(?:/[\w.-]+)*\.md)\b`?"
@@ -14,7 +14,7 @@ LINK = re.compile(r"\]\((?!\w+:)([^)#\s]*)(?:#([^)\s]+))?\)")
 NUMBER = re.compile(r"\d+(?:\.\d+)*")
 HEADING = re.compile(r"^#+ +(.+?)\s*$", re.MULTILINE)
 # The protocol reference and the library guide also name Go identifiers.
-PAGE = re.compile(r"docs/(architecture|diagnosis|simulator|CONTRIBUTING|SECURITY)\.md$")
+PAGE = re.compile(r"docs/(internals/(architecture|diagnosis|simulator)|CONTRIBUTING|SECURITY)\.md$")
 # An identifier, a file, or a path such as `sim/cluster` or `tests/interop/test_*.py`.
 NAMED = re.compile(r"`([A-Za-z_]\w*(?:(?:::|/)[\w*]+)*(?:\.(?:h|cpp|py|inc|proto|txt))?/?)`")
 # A citation may continue on the next comment line.

@@ -356,7 +356,7 @@ def unique_test_addresses(tree):
 
 def parity_table(tree):
     """Each row of the memberlist feature table names an existing source file and test."""
-    path = "docs/parity.md"
+    path = "docs/reference/parity.md"
     file = tree.root / path
     lines = file.read_text(encoding="utf-8").splitlines() if file.exists() else []
     tests = _named_tests(tree)

@@ -252,7 +252,7 @@ class ParityRule(RuleTest):
                        for section, row in rows.items())
 
     def violations(self, readme):
-        return self.found(rules.parity_table, {**self.SOURCES, "docs/parity.md": readme})
+        return self.found(rules.parity_table, {**self.SOURCES, "docs/reference/parity.md": readme})
 
     def test_complete_table_passes(self):
         self.assertEqual(self.violations(self.table()), [])
@@ -260,7 +260,7 @@ class ParityRule(RuleTest):
     def test_no_table_is_rejected(self):
         all_but_one = "".join(f"## {section} Terms (0 rows)\n"
                               for section in rules.PARITY_SECTIONS[:-1])
-        self.assertViolates(rules.parity_table, "docs/parity.md", all_but_one)
+        self.assertViolates(rules.parity_table, "docs/reference/parity.md", all_but_one)
         self.assertEqual(len(self.violations("")), len(rules.PARITY_SECTIONS))
 
     def test_invalid_rows_are_rejected(self):
@@ -271,7 +271,7 @@ class ParityRule(RuleTest):
                     "| 1.2.1 | x |  | `A.Works` |\n",
                     f"| 1.2.1 | x | {where} | Not applicable: no. |\n",
                     f"| 1.2.1 | x | {where} | `A.Works` |\n| 1.2.2 | x | {where} | `A.Works` |\n"]:
-            self.assertEqual(self.violations(self.table(**{"1.2": row})), ["docs/parity.md"], row)
+            self.assertEqual(self.violations(self.table(**{"1.2": row})), ["docs/reference/parity.md"], row)
 
     def test_a_reason_replaces_a_test(self):
         row = "| 1.2.1 | x | `engine/swim/a.cpp` | Not applicable: we never do a thing like that. |\n"
@@ -318,7 +318,7 @@ class CitationRule(RuleTest):
 
     def test_document_names_must_exist(self):
         source = {"engine/swim/node_table.h": "class NodeTable { void tick(); };"}
-        page = "docs/architecture." + "md"
+        page = "docs/internals/architecture." + "md"
         for name in ["NodeTable", "NodeTable::tick", "node_table", "node_table.h",
                      "swim/node_table", "engine/swim/", "engine/swim/node_*.h", "--live", "x = 1"]:
             self.assertEqual(self.found(rules.names_in_documents, {**source, page: f"`{name}`"}), [],

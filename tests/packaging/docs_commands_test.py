@@ -1,6 +1,6 @@
 """Usage: docs_commands_test.py SOURCE_DIRECTORY CLI GUI PEER_DIRECTORY [TEST ...]
 
-Runs the examples in docs/applications.md against real peers, in a private network
+Runs the examples in docs/guides/applications.md against real peers, in a private network
 namespace that has only loopback. The language of a code block determines its use:
 
   sh       Shell commands. A command that ends with "&" runs until the end of the section.
@@ -26,7 +26,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 ROOT, CLI, GUI, PEERS = (Path(argument).absolute() for argument in sys.argv[1:5])
-PAGES = ("README.md", "docs/user-guide.md", "docs/applications.md")
+PAGES = ("README.md", "docs/guides/user-guide.md", "docs/guides/applications.md")
 # The location of the peers in the examples, relative to the working directory.
 DOCUMENTED_PEERS = "build/dev/tests/interop"
 TIMEOUT = 60

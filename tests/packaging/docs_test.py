@@ -41,14 +41,14 @@ class FindingsTest(unittest.TestCase):
         self.assertCountEqual(codes, registered)
         products = "\n".join(map(read, (ROOT / "engine/products").rglob("*.cpp")))
         product_codes = re.findall(r'\.code = "(.*?)"', products)
-        headings = re.findall(r"^### (.*)", read("docs/findings.md"), re.MULTILINE)
+        headings = re.findall(r"^### (.*)", read("docs/reference/findings.md"), re.MULTILINE)
         self.assertCountEqual(headings, [*codes.values(), *product_codes])
 
 
 class CliTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.page = read("docs/cli.md")
+        cls.page = read("docs/reference/cli.md")
         cls.help = run(CLI, "--help")
         listing = cls.help.split("\nCommands")[1].split("\n\n")[0]
         cls.commands = set(re.findall(r"^  (\w+)", listing, re.MULTILINE))
@@ -71,7 +71,7 @@ class CliTest(unittest.TestCase):
 class JsonTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.page = read("docs/json.md")
+        cls.page = read("docs/reference/json.md")
         cls.sources = "\n".join(read(path) for path in (ROOT / "engine/cli").rglob("*.cpp")
                                 if path.parent.name in ("commands", "output"))
 

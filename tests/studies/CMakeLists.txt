@@ -1,5 +1,5 @@
 # The invariant checks, the chaos test, the diagnosis study and the experiments from the papers
-# (docs/simulator.md). Nothing in this folder is installed.
+# (docs/internals/simulator.md). Nothing in this folder is installed.
 find_package(CLI11 REQUIRED CONFIG)
 
 add_library(swimscope_studies STATIC chaos_runner.cpp diagnosis_study.cpp incident.cpp

@@ -1,5 +1,5 @@
 // swimscope-study, the developer program for the invariant checks, the chaos test, the diagnosis
-// study and the experiments from the papers. See docs/simulator.md.
+// study and the experiments from the papers. See docs/internals/simulator.md.
 #include <cstdint>
 #include <iostream>
 #include <memory>

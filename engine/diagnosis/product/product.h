@@ -35,7 +35,7 @@ struct Elections {
 };
 
 /// Everything that Swimscope knows about one program that embeds memberlist, or one family of such
-/// programs. The defaults describe plain memberlist. docs/products.md explains how to add one.
+/// programs. The defaults describe plain memberlist. products.md explains how to add one.
 ///
 /// Instances are immutable and live until the process ends. All functions are callable from any
 /// thread. Their input is untrusted.

@@ -157,7 +157,7 @@ enum class Detection : std::uint8_t {
 enum class OverloadSign : std::uint8_t { No, WithOtherCauses, ByItself };
 
 /// Declares one finding code. A rule reads evidence and never the result of another rule, so
-/// disabling a rule cannot make another rule match. docs/diagnosis.md explains how to add one.
+/// disabling a rule cannot make another rule match. diagnosis.md explains how to add one.
 struct Rule {
     /// The stable name, for example "dead".
     const char* code = "";

@@ -12,7 +12,7 @@
 #include "engine/sim/script/script.h"
 
 /// A lesson is a simulator script with steps and an exercise. Each step names a moment of the run,
-/// and stageLesson() records the scene at that moment. The syntax is in docs/simulator.md.
+/// and stageLesson() records the scene at that moment. The syntax is in simulator.md.
 namespace swimscope::lab {
 
 /// A text keyed by language: "" is English and "zh_CN" is Simplified Chinese.

@@ -166,7 +166,7 @@ struct Scene {
     }
 };
 
-/// What a picture shows in addition to the nodes and packets. See "show" in docs/simulator.md.
+/// What a picture shows in addition to the nodes and packets. See "show" in simulator.md.
 struct Display {
     enum class Item : std::uint8_t {
         Lists,

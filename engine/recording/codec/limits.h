@@ -6,7 +6,7 @@
 
 #include "engine/base/time.h"
 
-/// Limits of the segment format. docs/recording.md lists them.
+/// Limits of the segment format. recording.md lists them.
 namespace swimscope::recording::codec {
 
 inline constexpr std::uint32_t kFormatVersion = 3;

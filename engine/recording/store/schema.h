@@ -6,7 +6,7 @@
 #include "engine/recording/store/database.h"
 #include "engine/recording/store/stored_connection.h"
 
-/// The tables of a recording, which docs/recording.md describes. Errors are left in the Database.
+/// The tables of a recording, which recording.md describes. Errors are left in the Database.
 namespace swimscope::recording::storage {
 
 /// Creates the tables in an empty database. Requires a transaction.

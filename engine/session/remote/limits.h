@@ -5,7 +5,7 @@
 
 #include "engine/base/time.h"
 
-/// Size limits and timing constants of the stream protocol. docs/remote.md lists them.
+/// Size limits and timing constants of the stream protocol. remote.md lists them.
 namespace swimscope::session::remote {
 
 /// Maximum size of one message. It allows for a reliable user message of the maximum size.

@@ -10,7 +10,7 @@
 #include "engine/session/remote/limits.h"
 #include "engine/session/session_state.h"
 
-/// The stream protocol between a session and an engine in another process; see docs/remote.md. The
+/// The stream protocol between a session and an engine in another process; see remote.md. The
 /// session is the client. Both sides treat their input as untrusted.
 namespace swimscope::session::remote {
 

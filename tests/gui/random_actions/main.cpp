@@ -1,4 +1,4 @@
-// The random-action test; see docs/testing.md.
+// The random-action test; see docs/internals/testing.md.
 
 #include <QApplication>
 #include <QDir>
