@@ -18,8 +18,8 @@ if(SWIMSCOPE_GUI)
 endif()
 install(TARGETS ${programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 
-# The sanitizers do not support static linking.
-if(SWIMSCOPE_STATIC AND NOT SWIMSCOPE_FUZZ AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
+# The sanitizers and macOS do not support static linking.
+if(SWIMSCOPE_STATIC AND NOT APPLE AND NOT SWIMSCOPE_FUZZ AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   add_subdirectory(static_link)
 endif()
 

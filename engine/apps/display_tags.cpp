@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <charconv>
+#include <locale>
 #include <optional>
+#include <sstream>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -23,10 +25,11 @@ constexpr std::size_t kMaxCanonicalDepth = 32;
 /// Gives "1.0" and "1e0" the form "1". A number that a double might round stays unchanged.
 std::string normalizeNumber(std::string_view word) {
     constexpr std::size_t kExactDigits = 15;
-    const char* end = word.data() + word.size();
+    // The libc++ of macOS lacks std::from_chars() for floating-point numbers.
+    std::istringstream stream{std::string(word)};
+    stream.imbue(std::locale::classic());
     double number = 0;
-    const auto parsed = std::from_chars(word.data(), end, number);
-    if (word.size() > kExactDigits || parsed.ec != std::errc() || parsed.ptr != end) {
+    if (word.size() > kExactDigits || !(stream >> number) || !stream.eof()) {
         return std::string(word);
     }
     char text[32];

@@ -1,6 +1,8 @@
 #include "engine/platform/allocator.h"
 
+#if __has_include(<malloc.h>)
 #include <malloc.h>
+#endif
 
 namespace swimscope::platform {
 

@@ -4,13 +4,22 @@
 #include <cerrno>
 #include <csignal>
 #include <thread>
+#include <utility>
 
 #include <fcntl.h>
 #include <spawn.h>
-#include <sys/auxv.h>
 #include <sys/utsname.h>
 #include <sys/wait.h>
 #include <unistd.h>
+
+#ifdef __APPLE__
+#include <mach-o/dyld.h>
+#include <sys/syslimits.h>
+
+extern char** environ;
+#else
+#include <sys/auxv.h>
+#endif
 
 namespace swimscope::platform {
 
@@ -52,13 +61,13 @@ std::error_code ChildProcess::start(const std::vector<std::string>& arguments,
                                     const std::vector<std::string>& variables, bool isDetached) {
     std::vector<Descriptor> childEnds;
     for (std::optional<Descriptor>* parentEnd : {&input, &output, &errors}) {
-        int ends[2];
-        if (::pipe2(ends, O_CLOEXEC) != 0) {
+        Pipe pipe = createPipe();
+        if (!pipe.reader) {
             return {errno, std::generic_category()};
         }
         const bool isInput = parentEnd == &input;
-        parentEnd->emplace(ends[isInput ? 1 : 0]);
-        childEnds.emplace_back(ends[isInput ? 0 : 1]);
+        parentEnd->emplace(std::move(isInput ? pipe.writer : pipe.reader));
+        childEnds.push_back(std::move(isInput ? pipe.reader : pipe.writer));
     }
     posix_spawn_file_actions_t actions;
     ::posix_spawn_file_actions_init(&actions);
@@ -69,9 +78,9 @@ std::error_code ChildProcess::start(const std::vector<std::string>& arguments,
     posix_spawnattr_t attributes;
     ::posix_spawnattr_init(&attributes);
     sigset_t signals;
-    ::sigemptyset(&signals);
+    sigemptyset(&signals);
     ::posix_spawnattr_setsigmask(&attributes, &signals);
-    ::sigaddset(&signals, SIGPIPE);
+    sigaddset(&signals, SIGPIPE);
     ::posix_spawnattr_setsigdefault(&attributes, &signals);
     // A process group lets stop() reach descendants, such as ssh's askpass program. With a
     // controlling terminal, the child must stay in the foreground group to read a password.
@@ -120,8 +129,31 @@ std::string systemArchitecture() {
     return std::string(names.sysname) + " " + names.machine;
 }
 
+#ifdef __APPLE__
+
+std::filesystem::path executablePath() {
+    char path[PATH_MAX];
+    std::uint32_t size = sizeof path;
+    std::error_code ignored;
+    return ::_NSGetExecutablePath(path, &size) == 0 ? std::filesystem::canonical(path, ignored)
+                                                    : "";
+}
+
+bool isStaticallyLinked() {
+    return false;
+}
+
+#else
+
+std::filesystem::path executablePath() {
+    std::error_code ignored;
+    return std::filesystem::read_symlink("/proc/self/exe", ignored);
+}
+
 bool isStaticallyLinked() {
     return ::getauxval(AT_BASE) == 0;
 }
+
+#endif
 
 }  // namespace swimscope::platform

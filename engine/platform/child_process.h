@@ -1,6 +1,7 @@
 #pragma once
 
 #include <chrono>
+#include <filesystem>
 #include <optional>
 #include <string>
 #include <system_error>
@@ -39,6 +40,8 @@ private:
 
 /// Returns the system and CPU architecture as `uname -sm` prints them, such as "Linux x86_64".
 std::string systemArchitecture();
+/// Returns the file of this program, or an empty path if it is unknown.
+std::filesystem::path executablePath();
 /// Returns true if this program runs without a dynamic loader.
 bool isStaticallyLinked();
 

@@ -26,20 +26,33 @@ private:
     int m_fd;
 };
 
+/// Sets close-on-exec on a new descriptor and takes ownership. A program that another thread starts
+/// in between inherits the descriptor, so use this function only if the system has no atomic call.
+Descriptor adoptCloseOnExec(int fd);
+/// Returns false on failure, and errno then contains the reason.
+bool setNonBlocking(const Descriptor& descriptor);
+
+struct Pipe {
+    Descriptor reader;
+    Descriptor writer;
+};
+/// Like pipe(). On failure, both ends are invalid and errno contains the reason.
+Pipe createPipe();
+
 /// A flag that an event loop can wait for. fd() is readable while the flag is set.
 class WakeupEvent {
 public:
     /// If no file descriptor is available, isValid() returns false and errno contains the reason.
     WakeupEvent();
 
-    bool isValid() const { return static_cast<bool>(m_descriptor); }
-    int fd() const { return m_descriptor.get(); }
+    bool isValid() const { return static_cast<bool>(m_pipe.reader); }
+    int fd() const { return m_pipe.reader.get(); }
     /// Sets the flag. Async-signal-safe.
     void set() const;
     void clear() const;
 
 private:
-    Descriptor m_descriptor;
+    Pipe m_pipe;
 };
 
 /// A one-shot timer that waitReadable() can wait for. fd() is readable from the expiry until the

@@ -7,12 +7,15 @@
 
 #include <arpa/inet.h>
 #include <ifaddrs.h>
-#include <linux/netlink.h>
-#include <linux/rtnetlink.h>
-#include <linux/sock_diag.h>
 #include <net/if.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
+
+#ifdef __linux__
+#include <linux/netlink.h>
+#include <linux/rtnetlink.h>
+#include <linux/sock_diag.h>
+#endif
 
 namespace swimscope::platform {
 
@@ -28,18 +31,33 @@ int familyOf(const RawAddress& address) {
     return address.bytes.size() == sizeof(in_addr) ? AF_INET : AF_INET6;
 }
 
-sockaddr_storage toSockaddr(const RawAddress& address, std::uint16_t port) {
+struct SocketAddress {
+    sockaddr* get() { return reinterpret_cast<sockaddr*>(&storage); }
+
     sockaddr_storage storage{};
+    /// Only Linux accepts a size that exceeds that of the address family.
+    socklen_t size = sizeof storage;
+};
+
+SocketAddress toSocketAddress(const RawAddress& address, std::uint16_t port) {
+    SocketAddress result;
     if (familyOf(address) == AF_INET) {
-        sockaddr_in v4{AF_INET, htons(port), {}, {}};
+        sockaddr_in v4{};
+        v4.sin_family = AF_INET;
+        v4.sin_port = htons(port);
         std::memcpy(&v4.sin_addr, address.bytes.data(), sizeof v4.sin_addr);
-        std::memcpy(&storage, &v4, sizeof v4);
+        result.size = sizeof v4;
+        std::memcpy(&result.storage, &v4, sizeof v4);
     } else {
-        sockaddr_in6 v6{AF_INET6, htons(port), 0, {}, address.scopeId};
+        sockaddr_in6 v6{};
+        v6.sin6_family = AF_INET6;
+        v6.sin6_port = htons(port);
+        v6.sin6_scope_id = address.scopeId;
         std::memcpy(&v6.sin6_addr, address.bytes.data(), sizeof v6.sin6_addr);
-        std::memcpy(&storage, &v6, sizeof v6);
+        result.size = sizeof v6;
+        std::memcpy(&result.storage, &v6, sizeof v6);
     }
-    return storage;
+    return result;
 }
 
 /// Returns an empty string if this host has no such interface.
@@ -113,6 +131,8 @@ std::vector<InterfaceEntry> listInterfaces() {
     return found;
 }
 
+#ifdef __linux__
+
 AddressChangeMonitor::AddressChangeMonitor()
     : m_socket(::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, NETLINK_ROUTE)) {
     const sockaddr_nl groups{AF_NETLINK, 0, 0,
@@ -120,6 +140,12 @@ AddressChangeMonitor::AddressChangeMonitor()
     m_subscribed =
         ::bind(m_socket.get(), reinterpret_cast<const sockaddr*>(&groups), sizeof groups) == 0;
 }
+
+#else
+
+AddressChangeMonitor::AddressChangeMonitor() : m_socket(-1), m_subscribed(false) {}
+
+#endif
 
 bool AddressChangeMonitor::hasChanged() {
     bool changed = !m_subscribed;
@@ -132,23 +158,29 @@ bool AddressChangeMonitor::hasChanged() {
 
 std::optional<RawAddress> findSourceAddress(const RawAddress& peer) {
     constexpr std::uint16_t kDiscardPort = 9;
-    sockaddr_storage storage = toSockaddr(peer, kDiscardPort);
-    auto* const address = reinterpret_cast<sockaddr*>(&storage);
-    socklen_t size = sizeof storage;
+    SocketAddress address = toSocketAddress(peer, kDiscardPort);
     // connect() on a UDP socket sends no packet. It only selects a route, and getsockname() then
     // returns the source address of that route.
     const Descriptor socket = createSocket(familyOf(peer), SOCK_DGRAM);
-    const bool found = socket && ::connect(socket.get(), address, size) == 0 &&
-                       ::getsockname(socket.get(), address, &size) == 0;
-    return found ? fromSockaddr(address) : std::nullopt;
+    const bool found = socket && ::connect(socket.get(), address.get(), address.size) == 0 &&
+                       ::getsockname(socket.get(), address.get(), &address.size) == 0;
+    return found ? fromSockaddr(address.get()) : std::nullopt;
 }
 
 Descriptor createSocket(int family, int type) {
+#ifdef SOCK_CLOEXEC
     return Descriptor(::socket(family, type | SOCK_CLOEXEC, 0));
+#else
+    return adoptCloseOnExec(::socket(family, type, 0));
+#endif
 }
 
 Descriptor acceptConnection(int listener) {
+#ifdef SOCK_CLOEXEC
     return Descriptor(::accept4(listener, nullptr, nullptr, SOCK_CLOEXEC));
+#else
+    return adoptCloseOnExec(::accept(listener, nullptr, nullptr));
+#endif
 }
 
 std::optional<ReceivedPacket> receivePacket(int socket, std::span<std::uint8_t> buffer) {
@@ -168,17 +200,20 @@ std::optional<ReceivedPacket> receivePacket(int socket, std::span<std::uint8_t> 
 void sendPacket(int socket, std::span<const std::uint8_t> bytes, const RawAddress& address,
                 std::uint16_t port) {
     // Linux accepts an IPv4 destination on a dual-stack socket.
-    const sockaddr_storage to = toSockaddr(address, port);
-    ::sendto(socket, bytes.data(), bytes.size(), MSG_DONTWAIT,
-             reinterpret_cast<const sockaddr*>(&to), sizeof to);
+    SocketAddress to = toSocketAddress(address, port);
+    ::sendto(socket, bytes.data(), bytes.size(), MSG_DONTWAIT, to.get(), to.size);
 }
 
-std::uint64_t countDroppedPackets(int socket) {
+std::uint64_t countDroppedPackets([[maybe_unused]] int socket) {
+#ifdef SO_MEMINFO
     // The array stays zero if the call fails or the kernel reports fewer values.
     std::array<std::uint32_t, SK_MEMINFO_VARS> memInfo{};
     socklen_t size = sizeof memInfo;
     ::getsockopt(socket, SOL_SOCKET, SO_MEMINFO, memInfo.data(), &size);
     return memInfo[SK_MEMINFO_DROPS];
+#else
+    return 0;
+#endif
 }
 
 }  // namespace swimscope::platform

@@ -16,7 +16,7 @@ class SignalBlocker {
 public:
     SignalBlocker() {
         sigset_t all;
-        ::sigfillset(&all);
+        sigfillset(&all);
         ::pthread_sigmask(SIG_SETMASK, &all, &m_previousMask);
     }
     ~SignalBlocker() { ::pthread_sigmask(SIG_SETMASK, &m_previousMask, nullptr); }
@@ -57,7 +57,12 @@ std::chrono::nanoseconds threadCpuTime() {
 }
 
 std::chrono::nanoseconds timeSinceBoot() {
+#ifdef CLOCK_BOOTTIME
     return readClock(CLOCK_BOOTTIME);
+#else
+    // On macOS, this clock continues during sleep.
+    return readClock(CLOCK_MONOTONIC);
+#endif
 }
 
 std::vector<int> terminationSignals() {

@@ -16,7 +16,12 @@ double cpuSeconds() {
 std::uint64_t peakMemoryBytes() {
     rusage usage{};
     getrusage(RUSAGE_SELF, &usage);
-    return static_cast<std::uint64_t>(usage.ru_maxrss) * 1024;
+#ifdef __APPLE__
+    constexpr std::uint64_t kUnitBytes = 1;
+#else
+    constexpr std::uint64_t kUnitBytes = 1024;
+#endif
+    return static_cast<std::uint64_t>(usage.ru_maxrss) * kUnitBytes;
 }
 
 }  // namespace swimscope::platform

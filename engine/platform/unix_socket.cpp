@@ -12,6 +12,8 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "engine/platform/network.h"
+
 namespace swimscope::platform {
 
 namespace {
@@ -28,12 +30,13 @@ Descriptor openUnixSocket(const std::string& path, Function setUp) {
         return Descriptor(-1);
     }
     path.copy(address.sun_path, path.size());
-    const int fd = ::socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-    if (fd < 0 || setUp(fd, reinterpret_cast<const sockaddr*>(&address))) {
-        return Descriptor(fd);
+    Descriptor socket = createSocket(AF_UNIX, SOCK_STREAM);
+    if (!setNonBlocking(socket) ||
+        setUp(socket.get(), reinterpret_cast<const sockaddr*>(&address))) {
+        return socket;
     }
     const int error = errno;
-    ::close(fd);
+    ::close(socket.release());
     errno = error;
     return Descriptor(-1);
 }
@@ -73,14 +76,16 @@ void notifyServiceReady() {
         address.sun_path[0] = '\0';
     }
     constexpr std::string_view kMessage = "READY=1";
-    const Descriptor sender(::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0));
+    const Descriptor sender = createSocket(AF_UNIX, SOCK_DGRAM);
     ::sendto(sender.get(), kMessage.data(), kMessage.size(), MSG_NOSIGNAL,
              reinterpret_cast<const sockaddr*>(&address),
              static_cast<socklen_t>(offsetof(sockaddr_un, sun_path) + length));
 }
 
 Descriptor acceptConnection(const Descriptor& listener) {
-    return Descriptor(::accept4(listener.get(), nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC));
+    Descriptor socket = acceptConnection(listener.get());
+    setNonBlocking(socket);
+    return socket;
 }
 
 void sendText(const Descriptor& socket, const std::string& text) {

@@ -9,10 +9,9 @@
 namespace swimscope::session {
 
 base::Status checkFreeFileDescriptors(std::size_t count) {
-    std::vector<platform::WakeupEvent> opened;
-    opened.reserve(count);
-    while (opened.size() < count) {
-        if (!opened.emplace_back().isValid()) {
+    std::vector<platform::Pipe> opened;
+    while (2 * opened.size() < count) {
+        if (!opened.emplace_back(platform::createPipe()).reader) {
             const std::string reason = std::generic_category().message(errno);
             return base::Error{base::phrase(
                 "Cannot open {0} more file descriptors: {1}. Check ulimit -n.", count, reason)};

@@ -32,7 +32,7 @@ target_link_libraries(swimscope_library PRIVATE
   OpenSSL::Crypto PkgConfig::SWIMSCOPE_CARES Snappy::snappy ZLIB::ZLIB Threads::Threads)
 
 get_target_property(type swimscope_library TYPE)
-if(type STREQUAL SHARED_LIBRARY)
+if(type STREQUAL SHARED_LIBRARY AND NOT APPLE)
   set(exports ${CMAKE_CURRENT_SOURCE_DIR}/exports.map)
   target_link_options(swimscope_library PRIVATE
     -Wl,--version-script=${exports} -Wl,-Bsymbolic-functions -Wl,--no-undefined)

@@ -105,7 +105,7 @@ std::string makeLookupScript(const Route& route) {
 /// output of `uname -sm`. Returns an empty path if there is none.
 std::filesystem::path findStaticProgram(const std::string& architecture) {
     std::error_code ignored;
-    std::filesystem::path self = std::filesystem::read_symlink("/proc/self/exe", ignored);
+    std::filesystem::path self = platform::executablePath();
     std::vector<std::string> names;
     if (architecture == platform::systemArchitecture()) {
         if (platform::isStaticallyLinked()) {
