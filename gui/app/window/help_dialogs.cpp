@@ -38,6 +38,10 @@ QString stripMnemonic(const QAction& action) {
     return action.text().remove(letter).remove(QLatin1Char('&'));
 }
 
+QString nameKeys(const QKeySequence& keys) {
+    return keys.toString(QKeySequence::NativeText);
+}
+
 void addCloseButton(QDialog& dialog, QVBoxLayout& column) {
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, &dialog);
     buttons->setObjectName(QStringLiteral("closeButtons"));
@@ -59,14 +63,13 @@ void showShortcuts(const WindowMenus& menus, QWidget* parent) {
     grid->setVerticalSpacing(6);
     QList<QPair<QString, QString>> lines;
     for (const QAction* action : menus.actionsWithShortcuts()) {
-        lines.append(
-            {action->shortcut().toString(QKeySequence::NativeText), stripMnemonic(*action)});
+        lines.append({nameKeys(action->shortcut()), stripMnemonic(*action)});
     }
-    lines.append({QStringLiteral("Ctrl+Enter"), HelpDialogs::tr("Send the message")});
-    lines.append({QStringLiteral("Ctrl+C"), HelpDialogs::tr("Copy the selected rows")});
-    lines.append({QStringLiteral("Shift+F10"),
+    lines.append({nameKeys(Qt::CTRL | Qt::Key_Enter), HelpDialogs::tr("Send the message")});
+    lines.append({nameKeys(QKeySequence::Copy), HelpDialogs::tr("Copy the selected rows")});
+    lines.append({nameKeys(Qt::SHIFT | Qt::Key_F10),
                   HelpDialogs::tr("Open the context menu for the selected row")});
-    lines.append({QStringLiteral("Esc"),
+    lines.append({nameKeys(Qt::Key_Escape),
                   HelpDialogs::tr("Clear the filter or, if already empty, return to the table")});
     lines.append({QStringLiteral("Tab"), HelpDialogs::tr("Autocomplete a console command")});
     for (int row = 0; row < lines.size(); ++row) {

@@ -43,7 +43,6 @@ WindowMenus::WindowMenus(QMainWindow& window) : QObject(&window), m_window(windo
     QMenuBar& bar = *window.menuBar();
     bar.setObjectName(QStringLiteral("menuBar"));
     bar.setAccessibleName(tr("Menu bar"));
-    bar.setNativeMenuBar(false);
     const auto addMenu = [&](const Label& label, std::initializer_list<Section> sections) {
         QMenu& menu = makeMenu(bar, label);
         bar.addMenu(&menu);

@@ -159,7 +159,9 @@ SideBar::SideBar(QWidget* parent) : QFrame(parent) {
     for (int i = 0; i < m_items.size(); ++i) {
         m_items[i]->setText(names[i]);
         m_items[i]->setAccessibleName(names[i]);
-        m_items[i]->setToolTip(QStringLiteral("%1 (Ctrl+%2)").arg(names[i]).arg(i + 1));
+        const QKeySequence keys(QStringLiteral("Ctrl+%1").arg(i + 1));
+        m_items[i]->setToolTip(
+            QStringLiteral("%1 (%2)").arg(names[i], keys.toString(QKeySequence::NativeText)));
     }
 }
 

@@ -97,7 +97,7 @@ MessageComposer::MessageComposer(QWidget* parent)
 QLayout* MessageComposer::makeFooter() {
     m_size = makeParagraph(this, QStringLiteral("sizeMeter"), FontRole::Small, "secondary");
     QLabel* shortcut = makeLabel(this, QStringLiteral("sendShortcut"), FontRole::Small, "hint");
-    shortcut->setText(tr("Ctrl+Enter"));
+    shortcut->setText(QKeySequence(Qt::CTRL | Qt::Key_Enter).toString(QKeySequence::NativeText));
     m_unlock = makeButton(this, QStringLiteral("unlockButton"));
     m_send = makeButton(this, QStringLiteral("sendButton"), "primary", QStringLiteral("send"));
     connect(m_send, &QPushButton::clicked, this, &MessageComposer::sendDraft);
