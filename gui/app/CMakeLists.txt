@@ -1,22 +1,16 @@
 swimscope_add_gui_layer(app LINKS swimscope_gui_lab swimscope_pages swimscope_bridge
-  swimscope_command_line Qt6::DBus)
+  swimscope_command_line)
 swimscope_use_light_optimization(swimscope_app)
+if(TARGET Qt6::DBus)
+  target_link_libraries(swimscope_app PUBLIC Qt6::DBus)
+else()
+  message(STATUS "Building without Qt D-Bus: there are no desktop notifications")
+endif()
 
 add_executable(swimscope main.cpp)
 swimscope_use_light_optimization(swimscope)
 target_link_libraries(swimscope PRIVATE swimscope_app)
 target_compile_definitions(swimscope PRIVATE SWIMSCOPE_VERSION="${PROJECT_VERSION}")
-# The relocation table is read at every start and stays in memory. Packing it requires a linker and
-# C library from 2022 or later. With mold 1.10, the packed program does not start.
-if(NOT CMAKE_CROSSCOMPILING AND NOT SWIMSCOPE_HAS_MOLD)
-  include(CheckSourceRuns)
-  set(CMAKE_REQUIRED_LINK_OPTIONS LINKER:-z,pack-relative-relocs)
-  check_source_runs(CXX "int main() {}" SWIMSCOPE_PACKED_RELOCATIONS)
-  if(SWIMSCOPE_PACKED_RELOCATIONS)
-    target_link_options(swimscope PRIVATE ${CMAKE_REQUIRED_LINK_OPTIONS})
-  endif()
-  unset(CMAKE_REQUIRED_LINK_OPTIONS)
-endif()
 
 # The translations cover all GUI layers and the engine. The English file has only plural forms.
 set(translations ${CMAKE_SOURCE_DIR}/resources/translations)

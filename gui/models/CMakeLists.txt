@@ -1,3 +1,10 @@
-find_package(Qt6Keychain REQUIRED)
-swimscope_add_gui_layer(models LINKS swimscope_session qt6keychain)
+swimscope_add_gui_layer(models LINKS swimscope_session)
 swimscope_use_light_optimization(swimscope_models)
+
+find_package(Qt6Keychain QUIET)
+if(Qt6Keychain_FOUND)
+  target_link_libraries(swimscope_models PUBLIC qt6keychain)
+  target_compile_definitions(swimscope_models PRIVATE SWIMSCOPE_HAS_KEYCHAIN)
+else()
+  message(STATUS "Building without QtKeychain: gossip keys are kept only in memory")
+endif()

@@ -24,6 +24,9 @@ set_tests_properties(gui.window_without_screen PROPERTIES
 foreach(folder models bridge widgets pages lab app)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS
     ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*_test.cpp)
+  if(NOT TARGET Qt6::DBus)
+    list(FILTER sources EXCLUDE REGEX "/desktop_alerts_test\\.cpp$")
+  endif()
   set(library swimscope_${folder})
   if(folder STREQUAL lab)
     set(library swimscope_gui_lab)

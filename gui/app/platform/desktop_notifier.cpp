@@ -1,12 +1,19 @@
 #include "gui/app/platform/desktop_notifier.h"
 
+#ifdef QT_DBUS_LIB
 #include <QDBusConnection>
 #include <QDBusMessage>
 #include <QDBusPendingCallWatcher>
 #include <QDBusPendingReply>
 #include <QVariantMap>
+#endif
 
 namespace swimscope::gui {
+
+DesktopNotifier::DesktopNotifier(QObject* parent) : QObject(parent) {}
+
+#ifdef QT_DBUS_LIB
+
 namespace {
 
 const QString& serviceName() {
@@ -24,8 +31,6 @@ QDBusMessage makeMethodCall(const char* method) {
 }
 
 }  // namespace
-
-DesktopNotifier::DesktopNotifier(QObject* parent) : QObject(parent) {}
 
 void DesktopNotifier::subscribe() {
     m_subscribed = m_subscribed ||
@@ -68,6 +73,14 @@ void DesktopNotifier::close() {
         m_id = 0;
     }
 }
+
+#else
+
+void DesktopNotifier::show(const QString&, const QString&, bool) {}
+
+void DesktopNotifier::close() {}
+
+#endif
 
 void DesktopNotifier::onAction(quint32 id, const QString&) {
     if (id == m_id && id != 0) {

@@ -6,7 +6,7 @@
 namespace swimscope::gui {
 
 /// Client of the desktop notification service (org.freedesktop.Notifications). It does nothing if
-/// there is no session bus or service.
+/// there is no session bus or service, or if Qt lacks its D-Bus module.
 class DesktopNotifier final : public QObject {
     Q_OBJECT
 

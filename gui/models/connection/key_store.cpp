@@ -1,8 +1,11 @@
 #include "gui/models/connection/key_store.h"
 
+#include <QTimer>
 #include <utility>
 
+#ifdef SWIMSCOPE_HAS_KEYCHAIN
 #include <qt6keychain/keychain.h>
+#endif
 
 #include "gui/models/common/text_format.h"
 
@@ -16,6 +19,8 @@ constexpr int kMaxKeys = 64;
 QString entryName(const QString& profile, int index) {
     return QStringLiteral("%1/%2").arg(profile).arg(index);
 }
+
+#ifdef SWIMSCOPE_HAS_KEYCHAIN
 
 SecretService::Status toStatus(QKeychain::Error error) {
     switch (error) {
@@ -71,6 +76,28 @@ private:
     /// The keychain jobs delete themselves.
     QObject m_context;
 };
+
+#else
+
+/// The keyring of a build without QtKeychain.
+class Keyring final : public SecretService {
+public:
+    void read(const QString&, Callback callback) override { fail(std::move(callback)); }
+    void write(const QString&, const QByteArray&, Callback callback) override {
+        fail(std::move(callback));
+    }
+    void remove(const QString&, Callback callback) override { fail(std::move(callback)); }
+
+private:
+    void fail(Callback callback) {
+        QTimer::singleShot(0, &m_context,
+                           [done = std::move(callback)] { done(Status::NoService, {}); });
+    }
+
+    QObject m_context;
+};
+
+#endif
 
 }  // namespace
 
