@@ -163,6 +163,8 @@ void Analyzer::Impl::recordEvidence(base::Instant now, const Partitions& partiti
         store.gossipLags.lags.erase(symptom.node);
     }
     next.isForwarded = evidence.cluster.has(Fact::Forwarded);
+    next.enginePod = store.pods.list.enginePod;
+    next.isEnginePodIsolated = evidence.cluster.has(Fact::EnginePodIsolated);
 }
 
 void Analyzer::Impl::recordReplacement(base::Instant now, const NodeEvidence& node) {

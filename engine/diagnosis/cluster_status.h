@@ -174,6 +174,10 @@ struct ClusterStatus {
     std::map<std::string, std::string, std::less<>> successors;
     /// The name of the Kubernetes pod of each node that has or had one, by node name.
     std::map<std::string, std::string, std::less<>> podNames;
+    /// The pod in which the engine runs. Empty outside Kubernetes.
+    std::string enginePod;
+    /// True if that pod reaches no other pod, so the status shows nothing about them.
+    bool isEnginePodIsolated = false;
     /// The probes that would decide between candidates or keep a finding's evidence current.
     std::vector<ProbeRequest> probeRequests;
     /// The gossip pools that the members belong to, largest first.

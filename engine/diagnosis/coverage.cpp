@@ -142,6 +142,15 @@ private:
         }
         Phrase text =
             phrase("Pods: {0} of {1} running pods are members", members, pods.list.pods.size());
+        if (m_status.isEnginePodIsolated) {
+            return add(
+                Kind::Pods, State::NotChecked,
+                phrase("Pods not checked: Swimscope runs in pod {0}, which reaches no other pod",
+                       m_status.enginePod));
+        }
+        if (!m_status.enginePod.empty()) {
+            text = phrase("{0}, checked from pod {1}", text, m_status.enginePod);
+        }
         if (!starting.empty()) {
             text = phrase("{0}; started less than a minute ago: {1}", text, formatList(starting));
         }

@@ -96,6 +96,8 @@ struct PodsListed {
     std::vector<Pod> pods;
     /// If not empty, the reason why `pods` could not be refreshed.
     base::Phrase error = {};
+    /// The name of the pod in which the engine runs.
+    std::string enginePod = {};
 
     bool operator==(const PodsListed&) const = default;
 };

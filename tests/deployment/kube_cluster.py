@@ -158,6 +158,13 @@ class Namespace:
         return self.kubectl("exec", pod, "--", "find", "/", "(", "-path", "/proc", "-o", "-path",
                             "/sys", ")", "-prune", "-o", "-name", "*swimscope*", "-print").split()
 
+    def isolate(self, pod):
+        """Drops all packets that reach a pod from outside, as a wrong network policy does."""
+        process = run("pgrep", "-f", f"^serf agent -node=node-{pod} -bind={self.pods()[pod]['status']['podIP']}:")
+        run("nsenter", "-n", "-t", process.strip(), "nft",
+            "add table ip f; add chain ip f in { type filter hook input priority 0; }; "
+            "add rule ip f in iifname eth0 drop")
+
     def permit(self, verbs, resources):
         """Grants a permission to the user "developer"."""
         role = resources.replace("/", "-")

@@ -291,6 +291,8 @@ class UnjoinedPodTest(KubeCase):
         cls.not_listening = cls.start_namespace("not-listening", "127.0.0.1")
         cls.several = cls.start_namespace("several", "$(IP)")
         cls.several.add_pod("d", join=False, bind="127.0.0.1")
+        cls.isolated = cls.start_namespace("isolated", "$(IP)")
+        cls.isolated.isolate("a")
         cls.started = time.monotonic()
 
     @staticmethod
@@ -321,11 +323,26 @@ class UnjoinedPodTest(KubeCase):
     def test_several_pods_share_one_warning(self):
         self.assert_one_warning(self.several, "2 pods not joined: (a and d|d and a)")
 
+    def test_an_isolated_engine_pod_is_the_only_suspect(self):
+        self.addCleanup(self.isolated.delete_pods)
+        wait_until(lambda: time.monotonic() > self.started + JOIN_SECONDS, "the pods are old enough",
+                   2 * JOIN_SECONDS)
+        self.status(f"{self.isolated.name}/pod/a", "--upload")
+        # Without --upload, the engine can run only in the pod that already has it.
+        for options, cause, check in (((), "connection-lost", "runs in pod a"),
+                                      (("--upload",), "pod-not-joined", "checked from pod b")):
+            events = self.status(self.isolated.service, *options, expected_status=EXIT_FINDING)
+            findings = {finding["id"]: finding for finding in select_events(events, "finding")}
+            active = [(finding["cause"], finding["nodes"]) for finding in findings.values()
+                      if finding["state"] == "active"]
+            self.assertEqual(active, [(cause, ["a"])], findings)
+            self.assertIn(check, pods_check(events))
+
     def test_new_pods_are_no_warning(self):
         namespace = self.make_namespace(["a", "b"])
         # The upload comes first, so that the new pods do not age during it.
         self.status(namespace.service, "--upload")
         namespace.add_pod("c", join=False)
         namespace.add_pod("d", join=False, bind="127.0.0.1")
-        events = self.status(namespace.service, "--for", "15s", expected_status=0)
+        events = self.status(namespace.service)
         self.assertIn("less than a minute ago: c and d", pods_check(events))

@@ -44,7 +44,7 @@ inline void expectSameMatrix(const diagnosis::ViewMatrix& a, const diagnosis::Vi
 }
 
 inline void expectSameStatus(const diagnosis::ClusterStatus& a, const diagnosis::ClusterStatus& b) {
-    static_assert(countFields<diagnosis::ClusterStatus>() == 22,
+    static_assert(countFields<diagnosis::ClusterStatus>() == 24,
                   "Compare the new field here, and add it to pb::StatusDelta");
     EXPECT_EQ(a.at, b.at);
     EXPECT_EQ(a.connectionLostSince, b.connectionLostSince);
@@ -61,6 +61,8 @@ inline void expectSameStatus(const diagnosis::ClusterStatus& a, const diagnosis:
     EXPECT_EQ(a.productId, b.productId);
     EXPECT_TRUE(a.stateVersions == b.stateVersions);
     EXPECT_EQ(a.isForwarded, b.isForwarded);
+    EXPECT_EQ(a.enginePod, b.enginePod);
+    EXPECT_EQ(a.isEnginePodIsolated, b.isEnginePodIsolated);
     EXPECT_EQ(a.checks, b.checks);
     EXPECT_EQ(a.skippedNodeCount, b.skippedNodeCount);
     EXPECT_EQ(a.failedPollCount, b.failedPollCount);

@@ -145,7 +145,9 @@ bool PollCommand::handleConnectionEvent(const events::EventRecord& record) {
         writeText(m_stdio.errors, base::printable(state->text.english()) + "\n");
     }
     const bool isLost = state->kind == Kind::Reconnecting;
-    if (isLost && !m_options.interval) {
+    // The session moves the engine out of an isolated pod, and the run continues there.
+    const bool isMoving = m_printer.results().status->isEnginePodIsolated;
+    if (isLost && !m_options.interval && !isMoving) {
         abandon("Cannot complete the run: the remote connection was lost");
     } else if (const bool wasLost = std::exchange(m_isConnectionLost, isLost); wasLost || isLost) {
         m_progress.finish();

@@ -12,6 +12,8 @@ namespace {
 constexpr base::Duration kFirstReportWait = std::chrono::seconds(2);
 /// Interval at which a run tests whether its report is due.
 constexpr base::Duration kReportCheckInterval = std::chrono::milliseconds(50);
+/// Maximum duration of a one-shot run that waits for its engine to move to another pod.
+constexpr base::Duration kMaxMoveWait = std::chrono::minutes(2);
 /// Default ping rate of a one-shot run after the first poll, per node and second.
 constexpr double kOneShotPingRate = 4;
 
@@ -64,6 +66,7 @@ private:
     void onPollFinished(const poller::PollProgress& progress) override;
     int exitCode() const override;
     void awaitReport();
+    void awaitNextEngine();
 
     base::Instant m_start{};
     /// Time at which the first poll with a response ended.
@@ -102,6 +105,9 @@ int StatusCommand::exitCode() const {
 /// time is up.
 void StatusCommand::awaitReport() {
     const diagnosis::ClusterStatus& status = *m_printer.results().status;
+    if (!m_options.interval && status.isPaused) {
+        return awaitNextEngine();
+    }
     const base::Duration elapsed = m_loop.now() - m_start;
     base::Duration limit = oneShotTimeLimit(status);
     if (!m_firstPoll) {
@@ -119,6 +125,18 @@ void StatusCommand::awaitReport() {
                         limit > kCheckTimeLimit ? "Testing possible causes" : "Running checks");
     }
     after(kReportCheckInterval, [this] { awaitReport(); });
+}
+
+/// Starts the checks of a one-shot run again once its engine has moved to another pod.
+void StatusCommand::awaitNextEngine() {
+    if (!m_printer.results().status->isPaused) {
+        m_firstPoll.reset();
+        start();
+    } else if (m_loop.now() > m_start + kMaxMoveWait) {
+        finish();
+    } else {
+        after(kReportCheckInterval, [this] { awaitNextEngine(); });
+    }
 }
 
 int runStatus(const PollProgramOptions& options, const Stdio& stdio) {

@@ -83,11 +83,13 @@ enum class Fact : std::uint8_t {
     // This host's access to the cluster (evidence/access_evidence.cpp). All are about the cluster.
     SendsForbidden,  ///< The operating system rejects traffic to at least one node.
     /// Several nodes have just stopped responding, and no host has responded since. This host may
-    /// be
-    /// cut off.
+    /// be cut off.
     ContactFading,
     NoNodeResponds,  ///< Polls fail, and no host responds or refuses the connection.
     HostOffline,     ///< In addition, this host has no route or no address.
+    /// The engine runs in a pod that reaches no other pod. Implies NoNodeResponds, although the
+    /// node in that pod may respond.
+    EnginePodIsolated,
     NoNodeAcks,      ///< Pings to several nodes were lost since the last ack from any node.
     UdpUnavailable,  ///< In addition, nodes respond over TCP. Also set if reverse probes fail.
 

@@ -37,6 +37,8 @@ struct PathEvidence {
     std::vector<std::string> forbiddenNodes;
     std::vector<std::string> silentNodes;
     std::vector<std::string> tcpOnlyNodes;
+    /// The pods behind EnginePodIsolated.
+    std::vector<std::string> silentPods;
     /// When any node last responded. Set with NoNodeResponds.
     base::Instant lastResponseAt{};
 };

@@ -320,6 +320,7 @@ void map(Mapper& mapper, pb::Pod& pb, diagnosis::Pod& value) {
 
 void map(Mapper& mapper, pb::PodsListed& pb, diagnosis::PodsListed& value) {
     PB_REPEATED_MESSAGE(pods, pods);
+    PB_FIELD(engine_pod, enginePod);
     PB_FIELD(error, error);
 }
 

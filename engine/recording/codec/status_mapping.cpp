@@ -33,6 +33,8 @@ struct StatusSummary {
     std::size_t failedPollCount = 0;
     std::optional<base::Instant> undecidedUntil;
     std::string productId;
+    std::string enginePod;
+    bool isEnginePodIsolated = false;
 
     bool operator==(const StatusSummary&) const = default;
 };
@@ -40,7 +42,8 @@ struct StatusSummary {
 StatusSummary summarize(const ClusterStatus& status) {
     return {status.connectionLostSince, status.isPaused,         status.pools,
             status.isForwarded,         status.skippedNodeCount, status.failedPollCount,
-            status.undecidedUntil,      status.productId};
+            status.undecidedUntil,      status.productId,        status.enginePod,
+            status.isEnginePodIsolated};
 }
 
 void applySummary(StatusSummary summary, ClusterStatus& status) {
@@ -52,6 +55,8 @@ void applySummary(StatusSummary summary, ClusterStatus& status) {
     status.failedPollCount = summary.failedPollCount;
     status.undecidedUntil = summary.undecidedUntil;
     status.productId = std::move(summary.productId);
+    status.enginePod = std::move(summary.enginePod);
+    status.isEnginePodIsolated = summary.isEnginePodIsolated;
 }
 
 void map(Mapper& mapper, pb::StatusSummary& pb, StatusSummary& value) {
@@ -63,6 +68,8 @@ void map(Mapper& mapper, pb::StatusSummary& pb, StatusSummary& value) {
     PB_FIELD(failed_poll_count, failedPollCount);
     PB_OPTIONAL(undecided_until, undecidedUntil);
     PB_FIELD(product_id, productId);
+    PB_FIELD(engine_pod, enginePod);
+    PB_FIELD(is_engine_pod_isolated, isEnginePodIsolated);
 }
 
 void map(Mapper& mapper, pb::Headline& pb, diagnosis::Headline& value) {

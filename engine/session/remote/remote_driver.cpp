@@ -72,10 +72,13 @@ void RemoteDriver::launch(base::Result<Route> route) {
     }
     const auto onMessage = [this](const Message& message) {
         const base::Status status = handleMessage(message);
-        if (status) {
-            deliverEvents();
-        } else {
+        if (!status) {
             handleClosed({status.error().phrase()});
+        } else if (decideToLeavePod()) {
+            handleClosed({base::phrase("Pod {0} reaches no other pod. Checking from another pod.",
+                                       m_request.pods.enginePod)});
+        } else {
+            deliverEvents();
         }
     };
     const Launcher::Settings launcherSettings{
@@ -94,6 +97,21 @@ void RemoteDriver::handlePods(const diagnosis::PodsListed& pods) {
     if (m_phase == Phase::Requested || m_phase == Phase::Streaming) {
         m_launcher->send(pods);
     }
+}
+
+bool RemoteDriver::decideToLeavePod() {
+    const diagnosis::ClusterStatus& status = m_follower.status();
+    // A single poll and a local node cannot continue in another engine.
+    const bool isMonitoring = settings().pollInterval > base::Duration() &&
+                              m_follower.connection().mode != AccessMode::Join;
+    if (!m_router || !isMonitoring || status.isPaused || m_onFinished) {
+        return false;
+    }
+    if (!status.isEnginePodIsolated) {
+        m_hasLeftPod = m_hasLeftPod && status.matrix.responderCount() < 2;
+        return false;
+    }
+    return !std::exchange(m_hasLeftPod, true) && m_router->avoidLastPod(settings().allowUpload);
 }
 
 void RemoteDriver::approve(swim::CommandId id) {
@@ -123,6 +141,10 @@ void RemoteDriver::sendRequest() {
     m_lag = {};
     watchResults();
     m_request.history = m_follower.beginConnection(readWallClock());
+    if (m_follower.status().isEnginePodIsolated) {
+        // The member list of an isolated pod does not describe the cluster.
+        m_request.history.members.clear();
+    }
     if (settings().attach()) {
         AttachRequest attach{*settings().attach()};
         if (!m_recorder || !m_history.beginDownload()) {

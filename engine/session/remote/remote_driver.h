@@ -45,6 +45,9 @@ private:
     void connect();
     void launch(base::Result<Route> route);
     void handlePods(const diagnosis::PodsListed& pods);
+    /// Returns true if the engine's pod reaches no other pod and the router has an alternative. If
+    /// the second pod is isolated too, the engine stays there, so that it does not enter every pod.
+    bool decideToLeavePod();
     void approve(swim::CommandId id);
     void sendRequest();
     base::Status handleMessage(const Message& message);
@@ -87,6 +90,8 @@ private:
     Phase m_phase = Phase::Launching;
     /// True once any connection has delivered an entry.
     bool m_hasConnected = false;
+    /// True from an attempt to leave an isolated pod until several nodes respond.
+    bool m_hasLeftPod = false;
     base::Duration m_reconnectDelay = kMinReconnectDelay;
     /// True until the first poll round after a reconnection has ended.
     bool m_isCatchingUp = false;

@@ -150,7 +150,9 @@ bool SessionStatus::applyEvent(const events::EventRecord& report) {
         // A status has no pools while no node responds, so the last pools stay.
         const auto& pools = update->status->pools.empty() ? m_cluster.pools : update->status->pools;
         const bool isSame = m_cluster.pools == pools && m_cluster.skippedNodeCount == skipped &&
-                            m_cluster.productId == update->status->productId;
+                            m_cluster.productId == update->status->productId &&
+                            m_cluster.enginePod == update->status->enginePod;
+        m_cluster.enginePod = update->status->enginePod;
         m_cluster.productId = update->status->productId;
         m_cluster.pools = pools;
         m_cluster.skippedNodeCount = skipped;

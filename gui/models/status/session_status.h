@@ -29,6 +29,7 @@ struct ClusterProperties {
     /// See diagnosis::ClusterStatus.
     std::vector<diagnosis::PoolSummary> pools;
     int skippedNodeCount = 0;
+    std::string enginePod;
 
     /// Returns the detected product, or else that of `application`.
     const diagnosis::Product& product() const;

@@ -278,13 +278,16 @@ void StatusLine::refresh() {
 
 void StatusLine::refreshRoute() {
     const QString& command = m_status.remote().command();
-    const QString route = command.isEmpty() ? QString() : tr("via %1").arg(command);
+    QString route = command.isEmpty() ? QString() : tr("via %1").arg(command);
+    if (const std::string& pod = m_status.cluster().enginePod; !pod.empty()) {
+        route = tr("via pod %1").arg(TextFormat::nodeName(pod));
+    }
     // The host is usually at the end of the command.
     setTextOrHide(*m_route, m_route->fontMetrics().elidedText(route, Qt::ElideMiddle,
                                                               scaled(kMaxRouteWidth)));
     m_route->setAccessibleName(route);
     m_route->setToolTip(TextFormat::toolTip(
-        route + QLatin1Char('\n') +
+        tr("via %1").arg(command) + QLatin1Char('\n') +
         tr("All cluster traffic comes from the remote host. In findings and events, “this host” "
            "means the remote host.")));
 }

@@ -48,6 +48,70 @@ TEST(PodRules, LonePodIsOneWarningUntilItJoins) {
     EXPECT_EQ(scenario.resolvedFindings().size(), 1u);
 }
 
+/// Polls for three minutes from pod-a, which reaches only its own node. That node lists `dead`.
+void pollFromIsolatedPod(test::AnalyzerFixture& scenario, const PodsListed& list,
+                         const std::vector<std::string>& dead) {
+    for (int round = 0; round < 36; ++round) {
+        for (const Pod& pod : std::span(list.pods).subspan(1)) {
+            scenario.feed(poller::FetchFailed{pod.address, dead.empty() ? "" : pod.name.substr(4),
+                                              base::verbatim("timeout"),
+                                              poller::FetchError::TimedOut});
+        }
+        scenario.pollRound({"a"}, [&](test::ViewBuilder& view) {
+            for (const std::string& node : dead) {
+                view.dead(node);
+            }
+        });
+        scenario.status();
+        scenario.wait(std::chrono::seconds(5));
+    }
+}
+
+TEST(PodRules, EnginePodThatReachesNoOtherPodIsTheOnlySuspect) {
+    for (const bool wasMember : {false, true}) {
+        SCOPED_TRACE(wasMember);
+        test::AnalyzerFixture scenario;
+        PodsListed list = makePods({"a", "b", "c", "d"});
+        list.enginePod = "pod-a";
+        scenario.feed(list);
+        std::vector<std::string> formerPeers;
+        if (wasMember) {
+            pollPodGroups(scenario, {{"a", "b", "c", "d"}});
+            EXPECT_EQ(podCheckText(scenario),
+                      "Pods: 4 of 4 running pods are members, checked from pod pod-a");
+            formerPeers = {"b", "c", "d"};
+        }
+        pollFromIsolatedPod(scenario, list, formerPeers);
+        ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+        EXPECT_EQ(scenario.status().headline.text.english(), "Pod pod-a reaches no other pod");
+        EXPECT_EQ(scenario.findings()[0].nodes, std::vector<std::string>{"pod-a"});
+        EXPECT_TRUE(scenario.status().isEnginePodIsolated);
+
+        pollPodGroups(scenario, {{"a", "b", "c", "d"}});
+        EXPECT_TRUE(scenario.status().findings.empty()) << scenario.dump();
+    }
+}
+
+TEST(PodRules, FailureOfTheOnlyOtherPodDoesNotBlameTheEnginePod) {
+    test::AnalyzerFixture scenario;
+    PodsListed list = makePods({"a", "b"});
+    list.enginePod = "pod-a";
+    pollPodGroups(scenario.feed(list), {{"a", "b"}});
+    pollFromIsolatedPod(scenario, list, {"b"});
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings()[0].nodes, std::vector<std::string>{"b"});
+}
+
+TEST(PodRules, PodsThatRefuseConnectionsDoNotBlameTheEnginePod) {
+    test::AnalyzerFixture scenario;
+    PodsListed list = makePods({"a", "b"});
+    list.enginePod = "pod-a";
+    scenario.feed(list).pollRound({"a"});
+    scenario.feed(poller::FetchFailed{test::addressForName("b"), "", base::verbatim("refused"),
+                                      poller::FetchError::Refused});
+    EXPECT_FALSE(scenario.status().isEnginePodIsolated);
+}
+
 TEST(PodRules, AnotherPodDoesNotReopenAResolvedFinding) {
     test::AnalyzerFixture scenario;
     pollPodGroups(scenario.feed(makePods({"a", "b", "c"})), {{"a", "b"}, {"c"}});

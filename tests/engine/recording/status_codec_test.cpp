@@ -52,8 +52,9 @@ ClusterStatus makeRandomStatus(test::ValueGenerator& values) {
     };
     fill(status.at, status.connectionLostSince, status.isPaused, status.partitions, status.findings,
          status.pendingNodes, status.probeRequests, status.pools, status.productId,
-         status.mergedState, status.isForwarded, status.checks, status.skippedNodeCount,
-         status.failedPollCount, status.headline, status.undecidedUntil);
+         status.mergedState, status.enginePod, status.isEnginePodIsolated, status.isForwarded,
+         status.checks, status.skippedNodeCount, status.failedPollCount, status.headline,
+         status.undecidedUntil);
     status.successors[values.make<std::string>()] = values.make<std::string>();
     status.podNames[values.make<std::string>()] = values.make<std::string>();
     status.stateVersions[values.make<std::string>()] = values.make<diagnosis::StateVersion>();

@@ -4,7 +4,25 @@ namespace swimscope::diagnosis {
 
 namespace {
 
+/// One faulty pod is more likely than a fault of all the others.
+void reportIsolatedEnginePod(const RuleContext& context, Reporter& out) {
+    const std::string& pod = context.store.pods.list.enginePod;
+    const std::vector<std::string>& others = context.evidence.paths.silentPods;
+    out.add("pod")
+        .severity(Severity::Warning)
+        .culprit(pod)
+        .text(phrase("Pod {0} reaches no other pod", pod))
+        .evidence(
+            phrase("Swimscope runs in {0}, and gets no response from {1}", pod, formatList(others)))
+        .advice(phrase("Check the network policies and the host of {0}. To check the other pods, "
+                       "connect to one of them (CLI: --kube pod/NAME).",
+                       pod));
+}
+
 void reportConnectionLost(const RuleContext& context, Reporter& out) {
+    if (context.evidence.cluster.has(Fact::EnginePodIsolated)) {
+        return reportIsolatedEnginePod(context, out);
+    }
     const PathEvidence& paths = context.evidence.paths;
     out.add("")
         .text(context.evidence.cluster.has(Fact::HostOffline)

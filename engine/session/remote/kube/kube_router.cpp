@@ -60,6 +60,21 @@ void KubeRouter::rejectRoute(const base::Phrase& reason) {
     search();
 }
 
+bool KubeRouter::avoidLastPod(bool allowsUpload) {
+    const auto isUsable = [&](const KubePod& pod) {
+        const bool hasDebugContainer =
+            std::ranges::count(pod.debugContainers, DebugContainer::State::Running,
+                               &DebugContainer::state) > 0;
+        const bool acceptsUpload = allowsUpload && !m_rejected.contains(describeConfiguration(pod));
+        return pod.pod.name != m_lastPod && pod.isReady && (hasDebugContainer || acceptsUpload);
+    };
+    if (std::ranges::none_of(m_pods, isUsable)) {
+        return false;
+    }
+    m_avoidedPod = m_lastPod;
+    return true;
+}
+
 void KubeRouter::stop() {
     m_timer.cancel();
     m_kubectl.reset();
@@ -89,12 +104,13 @@ void KubeRouter::listPods() {
 }
 
 void KubeRouter::handlePods(base::Result<std::vector<KubePod>> pods) {
-    diagnosis::PodsListed list;
+    diagnosis::PodsListed list{.pods = {}, .enginePod = m_reported.enginePod};
     if (pods) {
         m_pods = *pods;
         std::ranges::transform(m_pods, std::back_inserter(list.pods), &KubePod::pod);
     } else {
-        list = {m_reported.pods, pods.error().phrase()};
+        list.pods = m_reported.pods;
+        list.error = pods.error().phrase();
     }
     if (std::exchange(m_reported, list) != list) {
         m_handlers.onPods(list);
@@ -112,15 +128,18 @@ void KubeRouter::handlePods(base::Result<std::vector<KubePod>> pods) {
         endSearch(base::Error{list.error});
     } else if (m_pods.empty()) {
         endSearch(base::Error{base::phrase("{0} has no running pod", m_settings.target)});
-    } else if (!useRunningContainer() && !awaitDebugContainer()) {
+    } else if (!useRunningContainer(std::exchange(m_avoidedPod, {})) && !useRunningContainer({}) &&
+               !awaitDebugContainer()) {
         addDebugContainer();
     }
 }
 
-bool KubeRouter::useRunningContainer() {
+bool KubeRouter::useRunningContainer(const std::string& avoidedPod) {
     const auto use = [this](const KubePod& pod, const std::string& container, Route route) {
         ++m_attempts[pod.pod.name];
         m_lastPod = pod.pod.name;
+        m_reported.enginePod = pod.pod.name;
+        m_handlers.onPods(m_reported);
         route.command =
             m_kubectl->formatCommand({"exec", "-i", pod.pod.name, "-c", container, "--"});
         route.pod = m_query->namespaceName + "/" + pod.pod.name;
@@ -132,7 +151,9 @@ bool KubeRouter::useRunningContainer() {
     };
     for (const KubePod& pod : m_pods) {
         // Otherwise, the only debug container would be tried forever after its host has failed.
-        if (!pod.isReady && m_pods.front().isReady && m_attempts[pod.pod.name] > 1) {
+        const bool hasFailed =
+            !pod.isReady && m_pods.front().isReady && m_attempts[pod.pod.name] > 1;
+        if (hasFailed || pod.pod.name == avoidedPod) {
             continue;
         }
         for (const DebugContainer& debug : pod.debugContainers) {
@@ -145,7 +166,8 @@ bool KubeRouter::useRunningContainer() {
     }
     for (const KubePod& pod : m_pods) {
         m_lastConfiguration = describeConfiguration(pod);
-        if (pod.isContainerRunning && !m_rejected.contains(m_lastConfiguration)) {
+        if (pod.pod.name != avoidedPod && pod.isContainerRunning &&
+            !m_rejected.contains(m_lastConfiguration)) {
             return use(pod, pod.container,
                        {.folders = pod.folders, .forbiddenFolders = pod.forbiddenFolders});
         }

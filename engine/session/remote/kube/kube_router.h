@@ -27,7 +27,7 @@ namespace swimscope::session::remote {
 class KubeRouter {
 public:
     struct Handlers {
-        /// Called after each change of the list, and before the first onRoute.
+        /// Called after each change of the list or of the engine's pod, and before onRoute.
         std::function<void(const diagnosis::PodsListed&)> onPods;
         ProgressHandler onProgress;
         /// Ends a search.
@@ -41,6 +41,9 @@ public:
     void search();
     /// Continues the last search, because its route has no shell or no writable folder.
     void rejectRoute(const base::Phrase& reason);
+    /// Makes the next search prefer any other pod to that of the last route. Returns false, and has
+    /// no effect, if every other pod would need an approval.
+    bool avoidLastPod(bool allowsUpload);
     /// Grants or withdraws the approval for one debug container.
     void setApproved(bool isApproved) { m_settings.allowDebugContainer = isApproved; }
     /// Ends the search and the refreshes.
@@ -50,7 +53,7 @@ private:
     void readTarget();
     void listPods();
     void handlePods(base::Result<std::vector<KubePod>> pods);
-    bool useRunningContainer();
+    bool useRunningContainer(const std::string& avoidedPod);
     bool awaitDebugContainer();
     void addDebugContainer();
     void endSearch(base::Result<Route> route);
@@ -76,6 +79,8 @@ private:
     std::string m_lastPod;
     /// A former `m_lastPod` that is no longer running. The next approval request names it.
     std::string m_endedPod;
+    /// See avoidLastPod().
+    std::string m_avoidedPod;
     /// "POD/CONTAINER" of the debug container that the current search has added.
     std::string m_added;
 };

@@ -79,7 +79,8 @@ TEST(RemoteMessage, KeepsValues) {
     EXPECT_EQ(transmit(StateReport{state}).state, state);
     EXPECT_EQ(transmit(StateReport{}).state, SessionState());
 
-    const diagnosis::PodsListed pods{{{"app-0", address, true}}, base::verbatim("timeout")};
+    const diagnosis::PodsListed pods{
+        {{"app-0", address, true}}, base::verbatim("timeout"), "app-0"};
     EXPECT_EQ(transmit(pods), pods);
     diagnosis::HistoryRestored history;
     history.members.emplace_back().name = "n1";
