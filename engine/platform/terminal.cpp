@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <sys/ioctl.h>
+#include <termios.h>
 #include <unistd.h>
 
 namespace swimscope::platform {
@@ -16,6 +17,13 @@ bool isTerminal(int fd) {
 std::size_t terminalWidth(int fd) {
     winsize size{};
     return ::ioctl(fd, TIOCGWINSZ, &size) == 0 ? size.ws_col : 0;
+}
+
+bool isPasswordPromptOpen() {
+    const Descriptor terminal(::open("/dev/tty", O_RDONLY | O_NONBLOCK | O_CLOEXEC));
+    termios modes{};
+    return terminal && ::tcgetattr(terminal.get(), &modes) == 0 &&
+           (modes.c_lflag & (ECHO | ICANON)) == ICANON;
 }
 
 bool isHungUp(int fd) {

@@ -13,6 +13,9 @@ bool isTerminal(int fd);
 /// Returns the number of columns, or 0 if `fd` is not a terminal or its width is unknown.
 std::size_t terminalWidth(int fd);
 
+/// Returns true if a program reads a line from the controlling terminal without an echo.
+bool isPasswordPromptOpen();
+
 /// Returns true if the other end of a pipe, socket or terminal is closed. Does not block.
 bool isHungUp(int fd);
 

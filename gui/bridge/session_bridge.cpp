@@ -252,6 +252,13 @@ void SessionBridge::resetModels(const ConnectionSettings& settings) {
     m_status.setStarting(settings);
 }
 
+void SessionBridge::fail(const QString& reason) {
+    if (isRunning()) {
+        m_failure = reason;
+        stop();
+    }
+}
+
 void SessionBridge::stop() {
     m_pendingSettings.reset();
     if (!isRunning()) {
@@ -542,9 +549,10 @@ void SessionBridge::maybeFinishShutdown() {
     }
     m_active = false;
     m_timer.stop();
+    const QString failure = std::exchange(m_failure, {});
     // A session that ended by itself has already reported the reason.
     if (m_status.phase() != SessionStatus::Phase::Ended) {
-        m_status.setEnded({});
+        m_status.setEnded(failure);
     }
     m_models.markEnded();
     Q_EMIT stopped();

@@ -75,6 +75,8 @@ public:
     /// Leaves gracefully in the background. Emits sessionDestroyed(), and then stopped() once all
     /// events have reached the models.
     void stop();
+    /// Like stop(), and then shows `reason` as the error that ended the session.
+    void fail(const QString& reason);
     /// Ends the session and discards its pending events. Blocks until the session is destroyed.
     void shutdown();
 
@@ -167,6 +169,8 @@ private:
     bool m_leaveRequested = false;
     std::thread m_shutdownThread;
     std::optional<ConnectionSettings> m_pendingSettings;
+    /// See fail().
+    QString m_failure;
 };
 
 }  // namespace swimscope::gui

@@ -9,6 +9,7 @@
 
 #include "engine/base/format.h"
 #include "engine/platform/file.h"
+#include "engine/platform/terminal.h"
 #include "engine/session/limits.h"
 #include "engine/session/remote/output_reader.h"
 
@@ -374,6 +375,12 @@ void Launcher::handleClosed(const base::Phrase& reason) {
 void Launcher::setTimeout(base::Duration timeout) {
     m_timer.cancel();
     m_timer.after(timeout, [this, timeout] {
+        if (m_process && m_settings.askpassEnvironment.empty() &&
+            platform::isPasswordPromptOpen()) {
+            return fail({base::phrase("The login prompt was not answered within {0}",
+                                      base::formatDuration(timeout)),
+                         Failure::Kind::Authentication});
+        }
         fail({base::phrase("swimscope-node did not respond within {0}. {1}",
                            base::formatDuration(timeout), m_errors ? m_errors->takeAsLine() : "")});
     });

@@ -50,7 +50,7 @@ public:
             Other,
             /// The remote host has no shell, no folder for an upload or too little memory.
             Unsuitable,
-            /// The ssh server rejected the credentials.
+            /// The ssh server rejected the credentials, or the user entered none.
             Authentication,
         };
         base::Phrase reason;

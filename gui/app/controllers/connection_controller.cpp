@@ -59,6 +59,8 @@ void ConnectionController::connectPrompts() {
             [this] { m_bridge.submit(session::ApproveCommand{}); });
     connect(&m_sessionPrompts, &RemotePrompts::authenticationCanceled, &m_bridge,
             &SessionBridge::stop);
+    connect(&m_sessionPrompts, &RemotePrompts::authenticationAbandoned, this,
+            &ConnectionController::stopReconnecting);
     connect(&m_sessionPrompts, &RemotePrompts::declined, this, [this] {
         m_hasDeclined = true;
         if (m_bridge.status().remote().state() == RemoteStatus::State::Connecting) {
@@ -78,6 +80,13 @@ void ConnectionController::connectPrompts() {
     };
     connectDoctor(m_sessionDoctor, m_diagnosisPrompts);
     connectDoctor(m_testDoctor, m_testPrompts);
+}
+
+/// Repeated abandoned logins could lock the account.
+void ConnectionController::stopReconnecting() {
+    if (m_bridge.status().remote().state() == RemoteStatus::State::Reconnecting) {
+        m_bridge.fail(tr("Cannot reconnect: the login prompt was not answered"));
+    }
 }
 
 void ConnectionController::updateApproval() {

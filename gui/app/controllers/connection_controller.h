@@ -93,6 +93,7 @@ private:
     /// Returns true if starting `cluster` would end the recording of another one.
     bool wouldEndMonitoring(const ClusterProfile& cluster) const;
     void connectPrompts();
+    void stopReconnecting();
     void updateApproval();
     /// Asks the user if the command of `cluster` needs approval, and stores the approval in
     /// `cluster` and in the saved profile. Returns true if the command may run.

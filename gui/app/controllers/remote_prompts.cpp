@@ -82,7 +82,12 @@ void RemotePrompts::showRequest(AskpassRequest* request) {
     });
     connect(dialog, &QDialog::rejected, this, &RemotePrompts::authenticationCanceled);
     connect(dialog, &QObject::destroyed, request, &QObject::deleteLater);
-    connect(request, &QObject::destroyed, dialog, &QObject::deleteLater);
+    connect(request, &QObject::destroyed, dialog, [this, dialog, kind = request->kind] {
+        if (dialog->isVisible() && kind != Kind::Notice) {
+            Q_EMIT authenticationAbandoned();
+        }
+        dialog->deleteLater();
+    });
 }
 
 }  // namespace swimscope::gui

@@ -25,6 +25,8 @@ Q_SIGNALS:
     void approved();
     void declined();
     void authenticationCanceled();
+    /// Emitted if the command stops waiting for an answer that the user has not given.
+    void authenticationAbandoned();
 
 private:
     ConfirmDialog* open(Confirmation question);

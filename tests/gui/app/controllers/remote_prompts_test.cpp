@@ -2,6 +2,7 @@
 #include <QDirIterator>
 #include <QLabel>
 #include <QLineEdit>
+#include <QProcess>
 #include <QPushButton>
 
 #include "tests/gui/support/test_program.h"
@@ -89,6 +90,34 @@ private Q_SLOTS:
         const QLabel* detail = child<QLabel>("confirmDetail");
         QVERIFY(detail != nullptr && detail->text().split(u'\n').contains(fingerprint));
         QVERIFY(detail->width() >= detail->fontMetrics().horizontalAdvance(fingerprint));
+    }
+
+    void stopsReconnectingAfterOneAbandonedPrompt() {
+        // The first call runs an engine. Later calls show a prompt, which the test ends.
+        QFile script(m_files->filePath("ssh"));
+        QVERIFY(script.open(QIODevice::WriteOnly));
+        script.write(QString(R"(cd %1; echo $$ >pid
+            mkdir first 2>/dev/null && exec env PATH=$(dirname %2):$PATH "$@"
+            exec -a "$SSH_ASKPASS" %2 Password:)")
+                         .arg(m_files->path(), SWIMSCOPE_GUI_PROGRAM)
+                         .toUtf8());
+        script.close();
+        const auto endCommand = [this] {
+            return QProcess::execute("sh", {"-c", "kill -9 " + contents(m_files->filePath("pid"))});
+        };
+        ConnectionSettings settings = makeDefaultProfile().settings;
+        settings.seeds = {"127.0.0.1:1"};
+        settings.source = swimscope::session::ViaSource{"bash " + script.fileName().toStdString()};
+        settings.approveCommand();
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().remote().isConnected(), kTimeoutMs);
+        QCOMPARE(endCommand(), 0);
+        QTRY_VERIFY_WITH_TIMEOUT(child<QLineEdit>("confirmSecret"), kTimeoutMs);
+        QCOMPARE(endCommand(), 0);
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->isIdle(), kTimeoutMs);
+        QVERIFY(m_fixture->bridge->status().notices().text().contains("not answered"));
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->find<QAbstractButton>("reconnectButton").isVisible(),
+                                 kTimeoutMs);
     }
 
     void dialogClosesWithTheAttempt() {
