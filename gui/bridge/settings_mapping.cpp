@@ -58,7 +58,11 @@ void resolveKubeContext(ConnectionSettings& settings) {
     QTimer::singleShot(kTimeoutMs, &loop, [&loop] { loop.exit(1); });
     kubectl.start(QStringLiteral("kubectl"), {"config", "current-context"});
     if (loop.exec(QEventLoop::ExcludeUserInputEvents) == 0) {
+        const bool wasApproved = !settings.needsApproval();
         settings.kube()->context = kubectl.readAllStandardOutput().trimmed().toStdString();
+        if (wasApproved) {
+            settings.approveCommand();
+        }
     }
 }
 

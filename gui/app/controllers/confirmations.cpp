@@ -5,6 +5,7 @@
 #include "engine/events/connection_state.h"
 #include "engine/products/products.h"
 #include "gui/bridge/session_bridge.h"
+#include "gui/models/common/text_format.h"
 #include "gui/widgets/confirm_dialog.h"
 
 namespace swimscope::gui {
@@ -25,6 +26,9 @@ ConfirmationContext::ConfirmationContext(const ClusterProfile& cluster, int live
       command(cluster.settings.routeText()) {
     if (name.isEmpty()) {
         name = Confirmations::tr("this cluster");
+    }
+    if (cluster.settings.kube()) {
+        kubeTarget = TextFormat::nodeName(cluster.settings.kube()->target);
     }
 }
 
@@ -49,16 +53,24 @@ bool confirmMerge(const ConfirmationContext& cluster, QWidget* window) {
 }
 
 bool confirmRunCommand(const ConfirmationContext& cluster, QWidget* window) {
-    return ConfirmDialog::confirm(
-        {Confirmations::tr("Run command"),
-         Confirmations::tr("Run this command to connect?"),
-         Confirmations::tr(
-             "The command comes from a profile file. It runs on this host with your permissions "
-             "and receives the profile's keys. Run it only if you understand all of it."),
-         Confirmations::tr("Run command"),
-         {},
-         cluster.command},
-        window);
+    const QString detail =
+        cluster.kubeTarget.isEmpty()
+            ? Confirmations::tr(
+                  "The command comes from a profile file. It runs on this host with your "
+                  "permissions "
+                  "and receives the profile's keys. Run it only if you understand all of it.")
+            : Confirmations::tr(
+                  "The target %1 comes from a profile file. Swimscope enters one of its pods with "
+                  "your "
+                  "credentials, and sends the profile's keys there.")
+                  .arg(cluster.kubeTarget);
+    return ConfirmDialog::confirm({Confirmations::tr("Run command"),
+                                   Confirmations::tr("Run this command to connect?"),
+                                   detail,
+                                   Confirmations::tr("Run command"),
+                                   {},
+                                   cluster.command},
+                                  window);
 }
 
 bool confirmConnectWithoutKey(const ConfirmationContext& cluster, QWidget* window) {

@@ -23,6 +23,8 @@ struct ConfirmationContext {
     bool usesSerfProtocol = false;
     /// See ConnectionSettings::routeText(). Empty if the engine runs on this host.
     QString command;
+    /// Escaped for display. Empty outside Kubernetes.
+    QString kubeTarget;
 };
 
 /// Asks before sending is unlocked for a production cluster.

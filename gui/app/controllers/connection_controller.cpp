@@ -117,7 +117,7 @@ bool ConnectionController::approveCommand(ClusterProfile& cluster, QWidget& pare
     ConnectionSettings& settings = cluster.settings;
     if (settings.needsApproval() && confirmRunCommand(ConfirmationContext(cluster), &parent)) {
         settings.approveCommand();
-        m_store.approveCommand(cluster.id, QString::fromStdString(settings.via()));
+        m_store.approveCommand(cluster.id, QString::fromStdString(settings.remoteCommand()));
     }
     return !settings.needsApproval();
 }

@@ -123,7 +123,7 @@ base::Status applyOptions(const command_line::GivenSettings& given, ConnectionSe
         return status;
     }
     settings.seeds = base::splitAddresses(settings.seeds);
-    if (given.values.contains("via")) {
+    if (given.values.contains("via") || given.values.contains("kube")) {
         settings.approveCommand();
     }
     const bool canJoin = products::all().find(settings.app).traits().join.isUseful;

@@ -4,6 +4,11 @@
 
 namespace swimscope::gui {
 
+std::string ConnectionSettings::remoteCommand() const {
+    // A command of --via cannot contain a line break, so it never has this form.
+    return kube() ? "kubectl\n" + kube()->context + "\n" + kube()->target : via();
+}
+
 QString ConnectionSettings::routeText() const {
     if (!kube()) {
         // A long run of spaces would move the rest of the command out of view.

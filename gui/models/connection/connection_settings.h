@@ -34,7 +34,7 @@ struct ConnectionSettings : session::LiveSettings {
     /// confirmation.
     bool isOneClick = false;
     std::optional<JoinConsent> joinConsent;
-    /// The command that the user has typed or confirmed. Any other via() cannot run.
+    /// The remoteCommand() that the user has typed or confirmed. Any other one cannot run.
     std::string approvedCommand;
     /// True if the cluster uses encryption keys. This flag is saved instead of the keys.
     bool encrypted = false;
@@ -47,8 +47,13 @@ struct ConnectionSettings : session::LiveSettings {
     QString clusterName;
 
     bool hasSeeds() const { return !seeds.empty() || kube(); }
-    bool needsApproval() const { return !via().empty() && via() != approvedCommand; }
-    void approveCommand() { approvedCommand = via(); }
+    /// Identifies what the session runs with the user's credentials: via(), or kubectl with its
+    /// context and target. Empty if it runs no command.
+    std::string remoteCommand() const;
+    bool needsApproval() const {
+        return !remoteCommand().empty() && remoteCommand() != approvedCommand;
+    }
+    void approveCommand() { approvedCommand = remoteCommand(); }
     /// Returns the command that reaches the remote host, or an empty string. Control, bidirectional
     /// and invisible characters and repeated spaces are escaped, as in "\x0a".
     QString routeText() const;

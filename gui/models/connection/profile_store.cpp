@@ -395,11 +395,11 @@ QString ProfileStore::save(ClusterProfile& profile) {
         }
         return error;
     }
-    if (profile.settings.via().empty() || profile.settings.needsApproval()) {
+    if (profile.settings.remoteCommand().empty() || profile.settings.needsApproval()) {
         QSettings().remove(approvalKey(profile.id));
     } else {
         QSettings().setValue(approvalKey(profile.id),
-                             QString::fromStdString(profile.settings.via()));
+                             QString::fromStdString(profile.settings.remoteCommand()));
     }
     reload();
     return {};
@@ -407,7 +407,7 @@ QString ProfileStore::save(ClusterProfile& profile) {
 
 void ProfileStore::approveCommand(const QString& id, const QString& command) {
     if (const ClusterProfile* profile = find(id);
-        profile != nullptr && profile->settings.via() == command.toStdString()) {
+        profile != nullptr && profile->settings.remoteCommand() == command.toStdString()) {
         QSettings().setValue(approvalKey(id), command);
         reload();
     }

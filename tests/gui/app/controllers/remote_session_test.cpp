@@ -303,6 +303,7 @@ private Q_SLOTS:
         qputenv("PATH", m_files->path().toUtf8());
         ConnectionSettings settings = makeDefaultProfile().settings;
         settings.source = session::KubeSource{"svc/ring"};
+        settings.approveCommand();
         for (const char* context : {"prod", "staging"}) {
             writeKubectl(context);
             m_fixture->open();
@@ -331,6 +332,7 @@ private Q_SLOTS:
     void showsKubectlAsAFootnoteOfAnApproval() {
         ConnectionSettings settings = makeDefaultProfile().settings;
         settings.source = session::KubeSource{"svc/ring", "prod"};
+        settings.approveCommand();
         QString footnote;
         m_handlers << [&footnote](QWidget& dialog) {
             footnote = dialog.findChild<QLabel*>("confirmFootnote")->text();
@@ -472,6 +474,23 @@ private Q_SLOTS:
         m_fixture->action("actionConnect").trigger();
         QCOMPARE(m_questions, (QStringList{"true 2", "true 2"}));
         QVERIFY(needsApproval(id) && m_started.empty());
+    }
+
+    void asksBeforeEnteringAnImportedKubernetesTarget() {
+        ClusterProfile own = makeDefaultProfile();
+        own.name = "own";
+        own.settings.source = session::KubeSource{"svc/ring", "prod"};
+        ProfileStore& store = *m_fixture->profiles;
+        QCOMPARE(store.save(own), QString());
+        QCOMPARE(store.exportFile(own.id, m_files->filePath("kube.json")), QString());
+        QString id;
+        QCOMPARE(store.importFile(m_files->filePath("kube.json"), id), QString());
+        m_handlers << pressing("confirmCancel") << pressing("confirmDo");
+        startProfile(id);
+        QVERIFY(needsApproval(id) && m_started.empty());
+        startProfile(id);
+        QCOMPARE(m_questions, QStringList(2, "kubectl --context prod"));
+        QVERIFY(!needsApproval(id) && m_started.size() == 1);
     }
 
     void showsHiddenPartsOfACommand() {
