@@ -7611,6 +7611,34 @@
             <source>{0} It cannot be uploaded, because this installation has no static swimscope-node for {1}. Install swimscope-node on the remote host, or use the GUI bundle or the package swimscope-node-static.</source>
             <translation>{0}无法上传，因为此安装不包含适用于 {1} 的静态 swimscope-node。请在远程主机上安装 swimscope-node，或使用 GUI 捆绑包或 swimscope-node-static 软件包。</translation>
         </message>
+        <message>
+            <source>Pods not checked: Swimscope runs in pod {0}, which reaches no other pod</source>
+            <translation>未检查 Pod：Swimscope 运行在 Pod {0} 中，该 Pod 无法连通其他任何 Pod</translation>
+        </message>
+        <message>
+            <source>{0}, checked from pod {1}</source>
+            <translation>{0}（从 Pod {1} 检查）</translation>
+        </message>
+        <message>
+            <source>Pod {0} reaches no other pod</source>
+            <translation>Pod {0} 无法连通其他任何 Pod</translation>
+        </message>
+        <message>
+            <source>Swimscope runs in {0}, and gets no response from {1}</source>
+            <translation>Swimscope 运行在 {0} 中，未收到 {1} 的响应</translation>
+        </message>
+        <message>
+            <source>Check the network policies and the host of {0}. To check the other pods, connect to one of them (CLI: --kube pod/NAME).</source>
+            <translation>请检查 {0} 的网络策略和所在主机。如需检查其他 Pod，请连接到其中之一。</translation>
+        </message>
+        <message>
+            <source>The login prompt was not answered within {0}</source>
+            <translation>未在 {0} 内回答登录提示</translation>
+        </message>
+        <message>
+            <source>Pod {0} reaches no other pod. Checking from another pod.</source>
+            <translation>Pod {0} 无法连通其他任何 Pod。正在改从另一个 Pod 检查。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -8200,10 +8228,6 @@
         <message>
             <source>Payload</source>
             <translation>载荷</translation>
-        </message>
-        <message>
-            <source>Ctrl+Enter</source>
-            <translation>Ctrl+Enter</translation>
         </message>
         <message>
             <source>Uses TCP. Send failures are reported.</source>
@@ -8846,6 +8870,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>All cluster traffic comes from the remote host. In findings and events, “this host” means the remote host.</source>
             <translation>所有集群流量都由远程主机发出。诊断和事件中的“本机”指远程主机。</translation>
+        </message>
+        <message>
+            <source>via pod %1</source>
+            <translation>经由 Pod %1</translation>
         </message>
     </context>
     <context>
@@ -9907,6 +9935,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Open new window</source>
             <translation>打开新窗口</translation>
+        </message>
+        <message>
+            <source>The target %1 comes from a profile file. Swimscope enters one of its pods with your credentials, and sends the profile&apos;s keys there.</source>
+            <translation>目标 %1 来自连接配置文件。Swimscope 将使用你的凭据进入其中一个 Pod，并把该连接配置的密钥发送到那里。</translation>
         </message>
     </context>
     <context>
@@ -11225,6 +11257,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Demo cluster</source>
             <translation>演示集群</translation>
+        </message>
+        <message>
+            <source>Cannot reconnect: the login prompt was not answered</source>
+            <translation>无法重新连接：未回答登录提示</translation>
         </message>
     </context>
     <context>
