@@ -18,6 +18,11 @@ set_tests_properties(gui.window_without_screen PROPERTIES
   PASS_REGULAR_EXPRESSION "Cannot open a display"
   ENVIRONMENT "QT_QPA_PLATFORM=xcb;DISPLAY=" LABELS gui TIMEOUT 60)
 
+# The programs without which a test is skipped.
+set(desktop_alerts_needs dbus-daemon)
+set(observe_end_to_end_needs serf)
+set(wayland_exit_needs weston)
+
 # One program per folder, to avoid linking the engine once per file. Each test class runs in its own
 # process, so that it sees no windows of other tests. Widget tests use a real X server if available,
 # because focus and grabs behave differently there.
@@ -58,6 +63,13 @@ foreach(folder models bridge widgets pages lab app)
     set(command ${display} $<TARGET_FILE:${program}> ${name})
     if(name STREQUAL go_cluster_end_to_end AND NOT TARGET swimscope_gopeer)
       set(command ${CMAKE_COMMAND} -E echo "case ${name}: not run: the Go peer was not built")
+    endif()
+    if(${name}_needs)
+      unset(found)
+      find_program(found ${${name}_needs} NO_CACHE)
+      if(NOT found)
+        set(command ${CMAKE_COMMAND} -E echo "case ${name}: not run: ${${name}_needs} is not installed")
+      endif()
     endif()
     add_test(NAME gui.${folder}.${name} COMMAND ${command})
     set_tests_properties(gui.${folder}.${name} PROPERTIES
