@@ -16,6 +16,10 @@ add_test(NAME packaging.course COMMAND ${SWIMSCOPE_SYSTEM_PYTHON} -B
 set_tests_properties(packaging.course PROPERTIES LABELS "gui;full" TIMEOUT 600
   SKIP_REGULAR_EXPRESSION ": not run: ")
 
+add_test(NAME packaging.wayland COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/wayland_tour $<TARGET_FILE:swimscope>)
+set_tests_properties(packaging.wayland PROPERTIES LABELS "gui;full" TIMEOUT 300
+  SKIP_REGULAR_EXPRESSION ": not run: ")
+
 set(docs_arguments ${PROJECT_SOURCE_DIR} $<TARGET_FILE:swimscope-node> $<TARGET_FILE:swimscope>)
 
 # Compares the reference pages with the programs and their sources.
