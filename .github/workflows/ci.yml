@@ -32,3 +32,17 @@ jobs:
           key: ccache-${{ github.sha }}
           restore-keys: ccache-
       - run: .ci/run
+
+  # No maintainer has run Swimscope on macOS, so this job only reports the state.
+  macos:
+    runs-on: macos-latest
+    timeout-minutes: 90
+    continue-on-error: true
+    steps:
+      - uses: actions/checkout@v4
+      - run: >-
+          brew install asio boost c-ares cli11 googletest ninja nlohmann-json openssl pkgconf protobuf qt
+          snappy spdlog sqlite tomlplusplus zstd
+      - run: cmake --preset dev -DSWIMSCOPE_WERROR=OFF
+      - run: cmake --build --preset dev --target unit_tests
+      - run: ctest --preset dev -L unit -E '^(lint|library)[.]' -j 4
