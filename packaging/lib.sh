@@ -33,6 +33,10 @@ test_packages=(
 )
 developer_packages=(openssh-server clang clang-tidy clang-format libclang-rt-dev libbenchmark-dev mold)
 
+conda_prefix="$root/build/conda"
+# Further options of each call of configure.
+configure_options=()
+
 # Exit status of a test stage that this host cannot run.
 skipped_status=77
 
@@ -46,12 +50,12 @@ fail() {
 as_root() {
     if [ "$(id -u)" -eq 0 ]; then
         "$@"
-    elif command -v sudo >/dev/null; then
-        sudo "$@"
     else
-        fail "Cannot install packages without root or sudo. Run as root: apt-get install ${missing[*]}"
+        sudo "$@"
     fi
 }
+
+can_be_root() { [ "$(id -u)" -eq 0 ] || { command -v sudo >/dev/null && sudo true; }; }
 
 uses_apt() { command -v apt-get >/dev/null && command -v dpkg-query >/dev/null; }
 
@@ -72,34 +76,13 @@ find_missing() {
     done
 }
 
-print_manual_setup() {
-    cat <<EOF
-== Dependencies are installed automatically only on systems with apt. Swimscope needs:
-   A C++20 compiler (GCC 12 or later, or Clang 14 or later), CMake 3.25 or later, Ninja,
-   Qt 6.4 or later (Base, SVG and Linguist tools), QtKeychain for Qt 6, standalone Asio,
-   pkg-config, c-ares, Protocol Buffers with protoc, OpenSSL, Snappy, zlib, spdlog, CLI11,
-   SQLite, zstd, toml++, nlohmann/json and the Boost headers.
-   The tests also need GoogleTest, Python 3.9 or later, Xvfb, Weston, Qt Wayland, and the fonts
-   DejaVu Sans, Noto Sans and Noto Sans CJK.
-== On Debian, this command would install: ${*%\?}
-== To build without this script:
-   cmake -S . -B build/release -G Ninja -DCMAKE_BUILD_TYPE=Release -DCMAKE_UNITY_BUILD=ON -DSWIMSCOPE_TESTS=OFF
-   cmake --build build/release
-   build/release/bin/swimscope
-EOF
-}
-
-# need_packages NAME...: installs the missing Debian packages. Without apt it prints the
-# dependencies and returns, and CMake then reports any that are absent.
+# need_packages NAME...: installs the missing Debian packages. Does nothing on a system without apt.
 need_packages() {
-    if ! uses_apt; then
-        print_manual_setup "$@"
-        return
-    fi
+    uses_apt || return 0
     find_missing "$@"
-    if [ "${#missing[@]}" -eq 0 ]; then
-        return
-    fi
+    [ "${#missing[@]}" -gt 0 ] || return 0
+    can_be_root ||
+        fail "Cannot install packages without root or sudo. Run as root: apt-get install ${missing[*]}"
     as_root apt-get update -qq
     find_missing "$@"
     log_step "Installing ${#missing[@]} packages: ${missing[*]}"
@@ -109,6 +92,64 @@ need_packages() {
         { grep -E '^(Need to get|Setting up|E:)' || true; }
     allow_service_starts
     keep_services_off
+}
+
+# apt_can_supply NAME...: succeeds if the packages are installed or apt can install them, and if its
+# Qt is recent enough. Releases with such a Qt also have a recent compiler and CMake.
+apt_can_supply() {
+    local qt
+    uses_apt || return 1
+    find_missing "$@"
+    if [ "${#missing[@]}" -gt 0 ]; then
+        can_be_root && as_root apt-get update -qq &&
+            apt-get install --simulate "${missing[@]}" >/dev/null 2>&1 || return 1
+    fi
+    qt="$(LC_ALL=C apt-cache policy qt6-base-dev | awk '$1 == "Candidate:" { print $2 }')"
+    dpkg --compare-versions "${qt:-0}" ge 6.4
+}
+
+# find_conda: prints the first installed program that creates conda environments.
+find_conda() {
+    local program
+    # The variables name programs that an interactive shell reaches only through a function.
+    for program in micromamba mamba conda "${MAMBA_EXE:-}" "${CONDA_EXE:-}"; do
+        command -v "$program" && return
+    done
+    return 1
+}
+
+# Creates the environment of environment.yml, unless it is current, and selects its programs.
+use_conda_environment() {
+    local conda
+    if ! cmp -s packaging/environment.yml "$conda_prefix/environment.yml"; then
+        conda="$(find_conda)" || fail "Cannot find a C++20 compiler, Qt 6.4 or another dependency, and \
+cannot install them with apt. Install micromamba, which needs no root, and run this command again: \
+https://mamba.readthedocs.io/en/latest/installation/micromamba-installation.html
+To use the system's packages instead, see docs/guides/install.md#from-source."
+        log_step "Installing the dependencies from conda-forge in $conda_prefix (about 2.5 GB)"
+        rm -rf "$conda_prefix" build/{dev,release}/CMakeCache.txt
+        CONDA_ALWAYS_YES=true MAMBA_ALWAYS_YES=true \
+            "$conda" env create -q -p "$conda_prefix" -f packaging/environment.yml </dev/null
+        cp packaging/environment.yml "$conda_prefix"
+    fi
+    export PATH="$conda_prefix/bin:$PATH" CMAKE_PREFIX_PATH="$conda_prefix" CXX="$conda_prefix/bin/g++"
+    # The newest compiler may have new warnings, and conda-forge has few static libraries.
+    configure_options+=(-DSWIMSCOPE_WERROR=OFF -DSWIMSCOPE_STATIC=OFF)
+}
+
+# provide_dependencies PRESET NAME...: provides the named Debian packages or their equivalents. It
+# prefers apt, then whatever the system has if CMake accepts that, and then conda-forge. A conda
+# environment stays in use until it is deleted.
+provide_dependencies() {
+    local preset="$1"
+    shift
+    if [ -e "$conda_prefix/environment.yml" ]; then
+        use_conda_environment
+    elif apt_can_supply "$@"; then
+        need_packages "$@"
+    elif ! cmake --preset "$preset" "${configure_options[@]}" >/dev/null 2>&1; then
+        use_conda_environment
+    fi
 }
 
 # The Serf, Prometheus, Alertmanager and OpenSSH packages install a service. The tests start
@@ -146,7 +187,7 @@ configure() {
     local output
     command -v cmake >/dev/null || fail "Cannot configure: cmake is not installed"
     log_step "Configuring build/$1"
-    if ! output="$(cmake --preset "$@" 2>&1)"; then
+    if ! output="$(cmake --preset "$@" "${configure_options[@]}" 2>&1)"; then
         printf '%s\n' "$output" >&2
         fail "Cannot configure build/$1: see CMake's output above"
     fi
@@ -157,7 +198,8 @@ cores() { nproc 2>/dev/null || getconf _NPROCESSORS_ONLN 2>/dev/null || echo 1; 
 # Prints the number of parallel compiler jobs: one per core, limited to one per 2 GB of memory.
 compilers() {
     local fit
-    fit="$(awk '/^MemTotal:/ { print int($2 / 1900000) }' /proc/meminfo)"
+    fit="$(awk '/^MemTotal:/ { print int($2 / 1900000) }' /proc/meminfo 2>/dev/null || true)"
+    fit="${fit:-$(cores)}"
     echo $((fit < 1 ? 1 : fit < $(cores) ? fit : $(cores)))
 }
 
@@ -176,8 +218,8 @@ debian_suite() (
     if [ "$ID" = debian ]; then echo "${VERSION_CODENAME:-stable}"; else echo stable; fi
 )
 
-# in_fresh_debian SUITE COMMAND: runs the shell command in a copy of the sources inside a temporary
-# minimal Debian root. Only the compiler cache is kept between runs, in build/ccache-SUITE.
+# in_fresh_debian SUITE COMMAND [MMDEBSTRAP_OPTION ...]: runs the shell command in a copy of the sources
+# inside a temporary minimal Debian root. Only the compiler cache is kept between runs, in build/ccache-SUITE.
 in_fresh_debian() {
     local work cache="$root/build/ccache-$1" status=0
     need_packages mmdebstrap mount
@@ -188,7 +230,7 @@ in_fresh_debian() {
     (
         unset DISPLAY WAYLAND_DISPLAY "${!SWIMSCOPE_@}" "${!CCACHE_@}" "${!XDG_@}"
         export FRESH_COMMAND="$2"
-        mmdebstrap --quiet --variant=apt --format=null \
+        mmdebstrap --quiet --variant=apt --format=null "${@:3}" \
             --customize-hook='mkdir "$1/src" "$1/ccache"' \
             --customize-hook="tar-in '$work/sources.tar' /src" \
             --customize-hook="sync-in '$cache' /ccache" \

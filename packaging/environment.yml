@@ -1,0 +1,36 @@
+# The dependencies from conda-forge. packaging/run and packaging/test use them if the system lacks
+# its own and apt cannot install them. To create the environment yourself:
+#   micromamba create -f packaging/environment.yml
+name: swimscope
+channels:
+  - conda-forge
+  - nodefaults
+dependencies:
+  # Tools
+  - binutils
+  - ccache
+  - cmake >=3.25
+  - gxx
+  - ninja
+  - pkg-config
+  - python >=3.9
+  # Libraries
+  - asio
+  - c-ares
+  - cli11
+  - libboost-headers
+  - libprotobuf
+  - libsqlite
+  - nlohmann_json
+  - openssl
+  - qt6-main >=6.4
+  - snappy
+  - spdlog >=1.15  # Without a bound, the solver selects 1.10, which current compilers reject.
+  - tomlplusplus
+  - zlib
+  - zstd
+  # Tests
+  - font-ttf-dejavu
+  - font-ttf-noto-cjk
+  - gmock
+  - gtest
