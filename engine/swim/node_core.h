@@ -45,7 +45,13 @@ struct TimerKey {
 };
 
 /// State shared by the components of a node: options, member table, timers and the outgoing events
-/// and actions.
+/// and actions. Node dispatches each input to a component:
+///
+/// - PacketHandler and CommandHandler dispatch packets and commands.
+/// - StateUpdater applies alive, suspect and dead messages to the member table.
+/// - Prober detects failures. Gossip sends packets and piggybacks broadcasts on them.
+/// - ExchangeManager owns the TCP streams. JoinManager and PushPullScheduler start push/pulls, and
+///   StateExchange merges their results.
 struct NodeCore {
     NodeCore(Options nodeOptions, wire::Security nodeSecurity, Delegate& nodeDelegate,
              std::uint64_t seed, std::shared_ptr<SharedPools> pools);

@@ -30,6 +30,12 @@ def row_names(text):
     return set(re.findall(r"^\| `([\w-]+)", text, re.MULTILINE))
 
 
+class PagesTest(unittest.TestCase):
+    def test_architecture_page_is_short(self):
+        self.assertLessEqual(len(read("docs/internals/architecture.md").split()), 1500,
+                             "Move details to the header of the class that owns them.")
+
+
 class FindingsTest(unittest.TestCase):
     def test_headings_match_the_rule_registry(self):
         registered = re.findall(r"^SWIMSCOPE_RULE\((\w+)\)", read("engine/diagnosis/rule_list.inc"),

@@ -12,6 +12,10 @@ namespace swimscope::session {
 /// socket, thread or entropy of its own, so the same code runs on a LiveDriver and in the
 /// simulator. After each input, the caller drains takeEvents() and then reads deadline(). `now`
 /// must never decrease.
+///
+/// ModeMachine owns the LocalNode, whose JoinMachine decides when to join and leave. CommandRunner
+/// executes commands, and EventOutbox collects the events. ClusterMonitor returns its inputs for
+/// the local node to drain(), so the monitor never calls back into a running node.
 class LiveEngine {
 public:
     /// `environment` must outlive the engine. The constructor uses only its clocks and entropy.
