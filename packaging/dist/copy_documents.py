@@ -1,7 +1,8 @@
 """Usage: copy_documents.py FOLDER
 
 Copies the documents in docs/ to FOLDER, with every file that they link to, directly or not. A file
-outside docs/ keeps its path from the repository root, and the links are adjusted.
+outside docs/ keeps its path from the repository root, and the links are adjusted. The index of
+docs/ gets the name INDEX, because the top-level README has the same packaged path.
 """
 import os
 import re
@@ -15,6 +16,8 @@ LINK = re.compile(r'(?<=\]\()(?!\w+:)[^)#\s]+(?=[)#])|(?:(?<=src=")|(?<=srcset="
 
 
 def packaged_path(source):
+    if source == DOCS / "README.md":
+        return Path("INDEX").with_suffix(source.suffix)
     return source.relative_to(DOCS if source.is_relative_to(DOCS) else ROOT)
 
 

@@ -1,6 +1,7 @@
 """Usage: docs_test.py SOURCE_DIRECTORY CLI GUI
 
-Checks that the reference pages match the programs and their sources."""
+Checks that the reference pages match the programs and their sources, that the index is
+complete and that the architecture page stays short."""
 import os
 import re
 import subprocess
@@ -34,6 +35,12 @@ class PagesTest(unittest.TestCase):
     def test_architecture_page_is_short(self):
         self.assertLessEqual(len(read("docs/internals/architecture.md").split()), 1500,
                              "Move details to the header of the class that owns them.")
+
+    def test_index_lists_every_page(self):
+        docs = ROOT / "docs"
+        pages = {page.relative_to(docs).as_posix() for page in docs.rglob("*.md")} - {"README.md"}
+        listed = re.findall(r"^- \[.*?\]\((.*?)\)", read("docs/README.md"), re.MULTILINE)
+        self.assertCountEqual(listed, pages)
 
 
 class FindingsTest(unittest.TestCase):
