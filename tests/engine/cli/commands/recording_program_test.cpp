@@ -12,6 +12,7 @@
 
 #include "engine/base/text_file.h"
 #include "engine/cli/commands/poll_program.h"
+#include "engine/recording/store/store_writer.h"
 #include "tests/support/recorded_cluster.h"
 
 namespace swimscope::cli {
@@ -124,11 +125,16 @@ TEST_F(RecordingProgram, StatusFailsAtTheStartIfItCannotRecord) {
     EXPECT_FALSE(parse({"127.0.0.1", "--record", ""}).options);
 }
 
-// The file must never be regenerated. See tests/vectors/README.md.
-TEST_F(RecordingProgram, ReadsARealRecordingInFormatVersion3) {
+TEST_F(RecordingProgram, RefusesARecordingOfAnEarlyRelease) {
     EXPECT_NE(replay({SWIMSCOPE_VECTORS "/recording_v2.swimscope"}), 0);
     EXPECT_TRUE(has(errors, "requires an older version"));
-    const std::string fixture = SWIMSCOPE_VECTORS "/recording_v5.swimscope";
+}
+
+// Every later release must pass this test. Never regenerate the file.
+TEST_F(RecordingProgram, ContinuesAndReadsTheHistoryOfRelease030) {
+    const std::string fixture = folder + "/history.swimscope";
+    std::filesystem::copy_file(SWIMSCOPE_VECTORS "/history_0.3.0.swimscope", fixture);
+    ASSERT_TRUE(recording::StoreWriter::open(fixture, "test", /*hasPayloads=*/false));
     ASSERT_EQ(replay({fixture, "--json"}), 0) << errors;
     std::set<std::string> causes;
     for (const nlohmann::json& line : linesOf("finding")) {
