@@ -22,6 +22,11 @@
 namespace swimscope::gui {
 namespace {
 
+/// In the order of SideBar::View.
+constexpr const char* kPageFiles[] = {"overview", "nodes",  "member-views", "connectivity", "state",
+                                      "findings", "events", "messages",     "packets"};
+static_assert(std::size(kPageFiles) == SideBar::ViewCount);
+
 constexpr int kEventLines = 20;
 constexpr int kRetryMilliseconds = 500;
 /// Limits the wait for the killed node to become suspect. After that, screenshots are taken anyway.
@@ -114,6 +119,8 @@ void ScreenshotTour::start() {
 }
 
 void ScreenshotTour::runScenario() {
+    // Opening the page starts the capture.
+    m_window.showView(SideBar::Packets);
     m_bridge.submitLine(QStringLiteral("members"));
     m_bridge.submitLine(QStringLiteral("health"));
     session::DemoCluster* demo = m_bridge.demoCluster();
@@ -166,23 +173,10 @@ void ScreenshotTour::captureTheme(const QString& theme) {
     QCursor::setPos(0, 0);
     m_window.activateWindow();
     processEventsFor();
-    m_window.showView(SideBar::Overview);
-    capture(QStringLiteral("overview-") + theme);
-    m_window.showView(SideBar::Nodes);
-    capture(QStringLiteral("nodes-") + theme);
-    if (m_bridge.memberViews().isPolling()) {
-        m_window.showView(SideBar::MemberViews);
-        capture(QStringLiteral("member-views-") + theme);
-
-        m_window.showView(SideBar::Connectivity);
-        capture(QStringLiteral("connectivity-") + theme);
-        m_window.showView(SideBar::Findings);
-        capture(QStringLiteral("findings-") + theme);
+    for (std::size_t page = 0; page < std::size(kPageFiles); ++page) {
+        m_window.showView(static_cast<SideBar::View>(page));
+        capture(QStringLiteral("%1-%2").arg(QLatin1String(kPageFiles[page]), theme));
     }
-    m_window.showView(SideBar::Events);
-    capture(QStringLiteral("events-") + theme);
-    m_window.showView(SideBar::Messages);
-    capture(QStringLiteral("messages-") + theme);
     m_window.showView(SideBar::Nodes);
     m_window.setConsoleVisible(true);
     capture(QStringLiteral("console-") + theme);

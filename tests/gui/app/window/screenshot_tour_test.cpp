@@ -23,8 +23,8 @@ private Q_SLOTS:
         tour.start();
         const QDir shots(directory.filePath("shots"));
         QTRY_VERIFY_WITH_TIMEOUT(shots.exists("summary.txt"), kTimeoutMs);
-        for (const char* name :
-             {"overview", "nodes", "events", "messages", "console", "connection", "welcome"}) {
+        for (const char* name : {"overview", "nodes", "state", "events", "messages", "packets",
+                                 "console", "connection", "welcome"}) {
             for (const char* theme : {"light", "dark"}) {
                 const QImage image(shots.filePath(QString("%1-%2.png").arg(name, theme)));
                 QVERIFY2(image.width() > 400, name);
