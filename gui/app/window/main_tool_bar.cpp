@@ -16,6 +16,8 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kToolBarHeight = 40;
+/// In a narrower window, the buttons of the two docks yield their space. The View menu has both.
+constexpr int kMinWidthForDockButtons = 860;
 
 QLabel* makeAttachedBadge(QWidget* parent, const SessionStatus& status) {
     QLabel* badge =
@@ -75,6 +77,13 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const SessionStatus& status,
                    detailsButton},
                   {.margins = {12, 0, 12, 0}, .spacing = 8});
     addWidget(row);
+}
+
+void MainToolBar::resizeEvent(QResizeEvent* event) {
+    QToolBar::resizeEvent(event);
+    for (QToolButton* button : {consoleButton, detailsButton}) {
+        button->setVisible(width() >= scaled(kMinWidthForDockButtons));
+    }
 }
 
 void MainToolBar::setProduction(bool isProduction) {

@@ -32,6 +32,9 @@ public:
     QToolButton* consoleButton;
     QToolButton* detailsButton;
 
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
     QPushButton* m_cluster;
     QLabel* m_production;
