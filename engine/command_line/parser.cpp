@@ -23,6 +23,47 @@ std::string rewordError(const std::string& text) {
     return "Missing value for " + text.substr(0, colon);
 }
 
+std::string formatOptionHelp(const CLI::Option& option) {
+    constexpr std::size_t kDescriptionColumn = 30;
+    std::string text =
+        "  " + option.get_name(/*positional=*/!option.nonpositional(), /*all_options=*/true);
+    if (option.get_items_expected_max() > 0) {
+        text += " " + option.get_type_name();
+        text += option.get_expected_max() > 1 ? " ..." : "";
+        text += option.get_required() ? " REQUIRED" : "";
+    }
+    for (const CLI::Option* needed : option.get_needs()) {
+        text += " Needs: " + needed->get_name();
+    }
+    if (text.size() < kDescriptionColumn) {
+        text.resize(kDescriptionColumn, ' ');
+    } else {
+        text += "\n" + std::string(kDescriptionColumn, ' ');
+    }
+    return text + option.get_description() + "\n";
+}
+
+/// The layout of CLI11 differs between its versions, and wraps the tables in a footer. The man
+/// pages and the completions are generated from this one.
+std::string formatHelp(const CLI::App& app) {
+    const auto& formatter = dynamic_cast<const CLI::Formatter&>(*app.get_formatter());
+    std::string usage = CLI::detail::trim_copy(formatter.make_usage(&app, app.get_name()));
+    if (!usage.starts_with("Usage:")) {
+        usage = "Usage: " + usage;
+    }
+    std::string positionals;
+    std::string options;
+    for (const CLI::Option* option : app.get_options()) {
+        (option->nonpositional() ? options : positionals) += formatOptionHelp(*option);
+    }
+    std::string text = app.get_description() + "\n" + usage + "\n";
+    if (!positionals.empty()) {
+        text += "\nPositionals:\n" + positionals;
+    }
+    const std::string footer = app.get_footer();
+    return text + "\nOptions:\n" + options + "\n" + (footer.empty() ? "" : footer + "\n");
+}
+
 }  // namespace
 
 std::string wrapHelp(const std::string& help, std::size_t width) {
@@ -101,7 +142,7 @@ std::optional<EarlyExit> parseArguments(CLI::App& app, Arguments arguments,
         }
         return std::nullopt;
     } catch (const CLI::CallForHelp&) {
-        return EarlyExit{0, app.help(), {}};
+        return EarlyExit{0, formatHelp(app), {}};
     } catch (const CLI::CallForVersion& version) {
         return EarlyExit{0, std::string(version.what()) + "\n", {}};
     } catch (const CLI::ParseError& error) {
