@@ -2,7 +2,8 @@
 add_test(NAME packaging.manual COMMAND Python3::Interpreter -B
   ${CMAKE_CURRENT_SOURCE_DIR}/manual_test.py ${PROJECT_SOURCE_DIR}/packaging/manual/write.py
   $<TARGET_FILE:swimscope-node> $<TARGET_FILE:swimscope>)
-set_tests_properties(packaging.manual PROPERTIES LABELS gui TIMEOUT 300)
+set_tests_properties(packaging.manual PROPERTIES LABELS gui TIMEOUT 300
+  SKIP_REGULAR_EXPRESSION ": not run: .*\nOK")
 
 add_test(NAME packaging.links COMMAND Python3::Interpreter -B
   ${CMAKE_CURRENT_SOURCE_DIR}/links_test.py)

@@ -1,6 +1,7 @@
 """Usage: manual_test.py WRITER PROGRAM...
 
 Checks the generated man pages and completions with man, bash, zsh and fish."""
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -11,6 +12,9 @@ WRITER, *PROGRAMS = sys.argv[1:]
 
 
 def run(*command):
+    if not shutil.which(command[0]):
+        print(f"case manual: not run: {command[0]} is not installed")
+        raise unittest.SkipTest(command[0])
     return subprocess.run(command, capture_output=True, text=True, timeout=60, check=True)
 
 

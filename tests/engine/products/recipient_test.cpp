@@ -26,11 +26,13 @@ TEST(Recipient, TagsSelectAProductOnlyWithinTheApplication) {
 }
 
 TEST(Recipient, RefusesTextThatTheApplicationDiscardsOrMisreads) {
-    for (const diagnosis::Recipient& recipient :
-         {makeRecipient("serf"), makeRecipient("serf", kConsulServerTags),
-          makeRecipient("serf", kConsulServerTags, "a.dc1"),
-          makeRecipient("serf", kNomadServerTags), makeRecipient("alertmanager"),
-          makeRecipient("dskit")}) {
+    const std::vector recipients{makeRecipient("serf"),
+                                 makeRecipient("serf", kConsulServerTags),
+                                 makeRecipient("serf", kConsulServerTags, "a.dc1"),
+                                 makeRecipient("serf", kNomadServerTags),
+                                 makeRecipient("alertmanager"),
+                                 makeRecipient("dskit")};
+    for (const diagnosis::Recipient& recipient : recipients) {
         EXPECT_FALSE(recipient.checkNonMemberMessage());
         for (const bool envelope : {false, true}) {
             EXPECT_FALSE(recipient.checkMessage(base::asBytes("hello"), envelope));

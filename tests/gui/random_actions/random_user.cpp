@@ -337,7 +337,8 @@ void RandomUser::useKeyboard(QWidget& window) {
         const Qt::KeyboardModifier modifier =
             draw(3) != 0 ? Qt::NoModifier : draw(QList{Qt::ControlModifier, Qt::ShiftModifier});
         const bool isPrintable = key <= Qt::Key_Z && modifier != Qt::ControlModifier;
-        queueKey(window, modifier | key, isPrintable ? QString(QChar(key)).toLower() : QString());
+        queueKey(window, modifier | key,
+                 isPrintable ? QString(QChar(static_cast<char16_t>(key))).toLower() : QString());
     }
 }
 

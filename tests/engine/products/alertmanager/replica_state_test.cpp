@@ -235,8 +235,10 @@ TEST(ReplicaState, ReportsMissingSilenceWithinOrganization) {
     AnalyzerFixture scenario;
     scenario.feed(WallClockSynced{kWall});
     pollWithUserState(scenario, memberNames("gf", 2), 4, [](const std::string& observer) {
-        return observer == "gf-01" ? makeOrganizationState("1", "one")
-                                   : test::encodeFullState({{"silences:1", {}}});
+        if (observer == "gf-01") {
+            return makeOrganizationState("1", "one");
+        }
+        return test::encodeFullState({{"silences:1", {}}});
     });
     EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
               "Replica state diverged: silences missing on gf-02");
