@@ -12,6 +12,8 @@ swimscope_use_light_optimization(swimscope_service)
 target_include_directories(swimscope_service SYSTEM PRIVATE
   ${SWIMSCOPE_TOML_INCLUDE_DIR} ${SWIMSCOPE_BEAST_INCLUDE_DIR})
 target_compile_definitions(swimscope_service PRIVATE SWIMSCOPE_VERSION="${PROJECT_VERSION}")
+# Boost 1.74 otherwise uses std::result_of, which libc++ has removed.
+target_compile_definitions(swimscope_service PRIVATE BOOST_ASIO_HAS_STD_INVOKE_RESULT)
 
 # The two libraries are slow to compile, so the files that use them have their own unity units.
 get_target_property(sources swimscope_service SOURCES)

@@ -361,7 +361,12 @@ void map(Mapper& mapper, pb::FetchSucceeded& pb, poller::MemberView& value) {
     PB_MESSAGE(rows, rows);
     PB_FIELD(requested_at, requestedAt);
     PB_FIELD(received_at, receivedAt);
-    PB_DELTA(wire_bytes, wireBytes);
+    // On macOS, std::size_t and std::uint64_t are different types.
+    std::uint64_t wireBytes = value.wireBytes;
+    pb.set_wire_bytes(convertDelta(mapper, {typeid(pb), "wire_bytes"}, pb.wire_bytes(), wireBytes));
+    if (mapper.isDecoding()) {
+        value.wireBytes = wireBytes;
+    }
     PB_FIELD(encrypted, encrypted);
     PB_FIELD(key_index, keyIndex);
     PB_FIELD(expects_encryption, expectsEncryption);
