@@ -5376,10 +5376,6 @@
             <translation>命令已被终止</translation>
         </message>
         <message>
-            <source>swimscope-node did not respond within {0}. {1}</source>
-            <translation>swimscope-node 在 {0} 内没有响应。{1}</translation>
-        </message>
-        <message>
             <source>The other side sent invalid data</source>
             <translation>对端发送了无效数据</translation>
         </message>
@@ -6578,10 +6574,6 @@
             <translation>Kubernetes 目标“{0}”无效：应为 [NAMESPACE/]KIND/NAME[:PORT]，其中 KIND 为 svc、sts 或 pod</translation>
         </message>
         <message>
-            <source>kubectl did not respond within {0}. {1}</source>
-            <translation>kubectl 在 {0} 内没有响应。{1}</translation>
-        </message>
-        <message>
             <source>kubectl is not installed, or its folder is not in PATH</source>
             <translation>未安装 kubectl，或其所在文件夹不在 PATH 中</translation>
         </message>
@@ -6902,10 +6894,6 @@
         <message>
             <source>{0} Swimscope can upload it ({1}) to {2}.</source>
             <translation>{0}Swimscope 可以将其（{1}）上传到 {2}。</translation>
-        </message>
-        <message>
-            <source>Swimscope can upload swimscope-node ({0}) to {1} in pod {2} and run it there. It then shares the application&apos;s memory limit.</source>
-            <translation>Swimscope 可以将 swimscope-node（{0}）上传到 Pod {2} 的 {1} 并在其中运行。它将与应用共用内存限制。</translation>
         </message>
         <message>
             <source>Uploading swimscope-node: {0} of {1}.</source>
@@ -7638,6 +7626,18 @@
         <message>
             <source>Pod {0} reaches no other pod. Checking from another pod.</source>
             <translation>Pod {0} 无法连通其他任何 Pod。正在改从另一个 Pod 检查。</translation>
+        </message>
+        <message>
+            <source>kubectl did not respond within {0}</source>
+            <translation>kubectl 在 {0} 内没有响应</translation>
+        </message>
+        <message>
+            <source>Swimscope can upload swimscope-node ({0}) to {1} in pod {2} and run it there. It then shares the application&apos;s memory limit. If that pod ends or is isolated, the upload is repeated in another one.</source>
+            <translation>Swimscope 可以将 swimscope-node（{0}）上传到 Pod {2} 的 {1} 并在其中运行。它将与应用共用内存限制。如果该 Pod 结束或被隔离，将再上传到另一个 Pod。</translation>
+        </message>
+        <message>
+            <source>The remote host did not respond within {0}</source>
+            <translation>远程主机在 {0} 内没有响应</translation>
         </message>
     </context>
     <context>

@@ -287,7 +287,8 @@ void Launcher::handleMissingProgram(const std::string& report) {
         m_route.pod.empty()
             ? base::phrase("{0} Swimscope can upload it ({1}) to {2}.", problem, size, folder)
             : base::phrase("Swimscope can upload swimscope-node ({0}) to {1} in pod {2} and run "
-                           "it there. It then shares the application's memory limit.",
+                           "it there. It then shares the application's memory limit. If that pod "
+                           "ends or is isolated, the upload is repeated in another one.",
                            size, folder, m_route.pod),
         Approval::Upload);
 }
@@ -381,8 +382,9 @@ void Launcher::setTimeout(base::Duration timeout) {
                                       base::formatDuration(timeout)),
                          Failure::Kind::Authentication});
         }
-        fail({base::phrase("swimscope-node did not respond within {0}. {1}",
-                           base::formatDuration(timeout), m_errors ? m_errors->takeAsLine() : "")});
+        const base::Phrase reason = base::phrase("The remote host did not respond within {0}",
+                                                 base::formatDuration(timeout));
+        fail({m_errors ? m_errors->appendTo(reason) : reason});
     });
 }
 

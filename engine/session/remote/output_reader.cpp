@@ -61,4 +61,9 @@ std::string OutputReader::takeAsLine() {
     return line.substr(0, line.find_last_not_of(' ') + 1);
 }
 
+base::Phrase OutputReader::appendTo(const base::Phrase& error) {
+    const std::string line = takeAsLine();
+    return line.empty() ? error : base::phrase("{0}: {1}", error, line);
+}
+
 }  // namespace swimscope::session::remote

@@ -7,6 +7,7 @@
 
 #include <asio/posix/stream_descriptor.hpp>
 
+#include "engine/base/phrase.h"
 #include "engine/net/loop.h"
 #include "engine/platform/descriptor.h"
 
@@ -26,6 +27,8 @@ public:
     std::string take();
     /// Like take(), but replaces each run of whitespace with one space.
     std::string takeAsLine();
+    /// Returns `error`, followed by takeAsLine() unless that is empty.
+    base::Phrase appendTo(const base::Phrase& error);
 
 private:
     void wait();

@@ -156,7 +156,9 @@ void StreamFollower::endConnection() {
         m_outbox.report(diagnosis::SuspectedNode{node, {}});
     }
     reportStatus(diagnosis::markOutdated(
-        *m_status, base::phrase("Remote connection lost, showing earlier data")));
+        *m_status, m_status->isEnginePodIsolated
+                       ? base::phrase("Pod {0} reaches no other pod", m_status->enginePod)
+                       : base::phrase("Remote connection lost, showing earlier data")));
 }
 
 void StreamFollower::report(events::SessionEvent event, base::WallTime now) {

@@ -47,9 +47,8 @@ void Kubectl::run(const std::vector<std::string>& arguments,
         std::make_unique<OutputReader>(m_loop, *std::move(m_process->output),
                                        kMaxKubectlOutputBytes, [this] { finish(readResult()); });
     m_timer.after(kKubectlTimeout, [this] {
-        finish(base::Error{base::phrase("kubectl did not respond within {0}. {1}",
-                                        base::formatDuration(kKubectlTimeout),
-                                        m_errors->takeAsLine())});
+        finish(base::Error{m_errors->appendTo(base::phrase(
+            "kubectl did not respond within {0}", base::formatDuration(kKubectlTimeout)))});
     });
 }
 
