@@ -81,5 +81,5 @@ class ApplicationIncidentTest(IncidentCase):
         self.wait_reaped(peers[0], "n3")
         self.wait_reaped(peers[1], "n1", "n2")
         poller = self.watch(first.address)
-        self.assert_cause_stays(poller, "partition")
-        self.assert_only_causes(poller, "partition", may_restart=True)
+        self.assert_cause_stays(poller, "isolated", "n3")
+        self.assert_only_causes(poller, "isolated", may_restart=True)
