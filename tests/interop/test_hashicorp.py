@@ -36,4 +36,4 @@ class HashicorpTest(Case):
                               more=["--allow-server-tags"])
         local.wait_event("joined", node="n1.global")
         for line in ("send n1.global hello", "broadcast hello", "event deploy"):
-            self.assertIn("Cannot send: Nomad servers", local.try_command(line)["text"])
+            self.assertIn("Cannot send: Nomad servers", local.try_command(line)["text"], line)

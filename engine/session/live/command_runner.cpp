@@ -255,14 +255,16 @@ void CommandRunner::operator()(const SendCommand& send) {
 }
 
 void CommandRunner::operator()(const BroadcastCommand& broadcast) {
-    std::set<diagnosis::Recipient> recipients = findRecipients();
+    const std::set<diagnosis::Recipient> known = findRecipients();
+    std::vector<diagnosis::Recipient> recipients(known.begin(), known.end());
     const bool hasRelay = std::ranges::any_of(recipients, [](const diagnosis::Recipient& each) {
         return each.isSwimscope && !each.product->traits().usesSerfProtocol();
     });
     // The payload must be valid for the application (such as Serf) of every recipient. The
     // broadcast stays queued and may also reach a node that joins later. Assume that such a node
-    // runs the application that the cluster's push/pull state indicates.
-    recipients.insert({&findClusterApplication()});
+    // runs the application that the cluster's push/pull state indicates. That node comes last,
+    // because a known node gives the more precise error.
+    recipients.push_back({&findClusterApplication()});
     for (const diagnosis::Recipient& recipient : recipients) {
         if (auto status = recipient.checkMessage(broadcast.payload, broadcast.envelope); !status) {
             return reply(false, status.error());
