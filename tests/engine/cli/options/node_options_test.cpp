@@ -7,6 +7,7 @@
 
 #include "engine/cli/commands/node_program.h"
 #include "engine/cli/commands/subcommands.h"
+#include "engine/command_line/parser.h"
 
 namespace swimscope::cli {
 namespace {
@@ -151,6 +152,11 @@ TEST(NodeOptions, RejectsEmptyKeyVariable) {
 TEST(NodeOptions, ErrorsNeverContainKey) {
     EXPECT_EQ(parseNodeOptions({"--key", "se!cret"}, std::nullopt).error.find("se!cret"),
               std::string::npos);
+}
+
+TEST(Help, WrapsADescriptionInItsOwnColumn) {
+    EXPECT_EQ(command_line::wrapHelp("  --key KEY  Use this gossip key for all nodes\n", 32),
+              "  --key KEY  Use this gossip key\n             for all nodes\n");
 }
 
 TEST(NodeOptions, HelpAndVersionGoToStandardOutput) {
