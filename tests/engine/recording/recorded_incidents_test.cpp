@@ -19,7 +19,8 @@ using IncidentTexts = std::map<std::string, std::string>;
 constexpr const char* kExpectedFindingsFile = SWIMSCOPE_INCIDENTS "/expected.txt";
 constexpr const char* kExpectedFindingsHeader =
     "# The findings that the analyzer must report for each recording in this folder.\n"
-    "# See docs/internals/testing.md, \"Recorded incidents\". Each revision of a finding is one line:\n"
+    "# See docs/internals/testing.md, \"Recorded incidents\". Each revision of a finding is one "
+    "line:\n"
     "# TIME #NUMBER STATE SEVERITY CODE[+RELATED] [NODES] TITLE\n";
 
 std::string formatRevision(const diagnosis::Finding& finding) {
