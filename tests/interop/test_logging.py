@@ -48,7 +48,13 @@ class LoggingTest(Case):
         wait_converged([agent, local, other], {"agent", "local", "other"})
 
         agent.rpc("event", "deploy", self.word())
-        agent.rpc("query", "-timeout=1s", "uptime", self.word())
+
+        def receives_query():
+            agent.rpc("query", "-timeout=1s", "uptime", self.word())
+            return b"query agent: uptime" in read_log()
+
+        # Gossip may miss a node, and no push/pull repairs a query, unlike an event.
+        wait_until(receives_query, "a query in the log")
         agent.rpc("tags", "-set", f"role={self.word()}")
         agent.keys(f"-install={self.key()}")
         agent.keys("-list")
@@ -63,7 +69,7 @@ class LoggingTest(Case):
             self.assertFalse(local.try_command(line)["ok"], line)
 
         expected = [b"keys=1", b"connection: joined", b"user event: earlier", b"user event: deploy",
-                    b"query agent: uptime", b"update agent", b"update other", b"session: message",
+                    b"update agent", b"update other", b"session: message",
                     b"KeysCommand", b"failed: ", b"poll round", b"probe agent: ack"]
         for text in expected:
             wait_until(lambda text=text: text in read_log(), f"{text} in the log")
