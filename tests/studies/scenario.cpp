@@ -671,7 +671,7 @@ void startRollingRestart(IncidentEnvironment& env) {
 }
 
 void replaceNodes(IncidentEnvironment& env) {
-    const auto count = std::min(std::ssize(env.availableHosts()), env.duration / 15s);
+    const auto count = std::min<std::int64_t>(std::ssize(env.availableHosts()), env.duration / 15s);
     for (std::int64_t i = 0; i < count; ++i) {
         Restart restart{env.pickHost()};
         restart.nodeName = "new-" + std::to_string(i + 1);
