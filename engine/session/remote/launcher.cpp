@@ -354,7 +354,7 @@ void Launcher::handleClosed(const base::Phrase& reason) {
                          : base::verbatim(output),
                      Failure::Kind::Unsuitable});
     }
-    if (m_step == Step::Upload && status != kSshFailure && m_route.pod.empty()) {
+    if (m_step == Step::Upload && status != kSshFailure && m_route.pod.empty() && !output.empty()) {
         return fail(
             {base::phrase("The upload failed: {0}. To use another folder, add \"env "
                           "XDG_CACHE_HOME=FOLDER\" to the command.",
