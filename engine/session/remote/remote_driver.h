@@ -57,7 +57,7 @@ private:
     /// Ends the connection once `m_lag` exceeds kMaxResultLag. Heartbeats and parts of a message
     /// show only that the transport works.
     void watchResults();
-    /// Tells the engine if the consumer has started or paused the capture.
+    /// Sends a CaptureRequest if the consumer has started or paused the capture.
     void updateCapture();
     void handleState(StateReport report);
     void handleClosed(const Launcher::Failure& failure);

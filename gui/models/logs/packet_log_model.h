@@ -21,7 +21,7 @@ struct LoggedPacket {
     std::size_t memoryUsage() const;
 };
 
-/// Bounded table of the captured packets, oldest first. It also holds the state of the capture,
+/// Bounded table of the captured packets, oldest first. It also has the state of the capture,
 /// which the bridge passes to the session. A replay does not affect it.
 class PacketLogModel final : public KeyedModel<QAbstractTableModel> {
     Q_OBJECT
