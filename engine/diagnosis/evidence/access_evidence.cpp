@@ -146,6 +146,9 @@ void collectAccessEvidence(const Observations& observed, Evidence& evidence) {
     if (!evidence.paths.silentPods.empty()) {
         evidence.cluster.add(Fact::EnginePodIsolated);
         evidence.cluster.add(Fact::NoNodeResponds);
+        // The only member view is that of the isolated pod, so it shows nothing about the others.
+        std::erase_if(evidence.symptoms,
+                      [](const Symptom& symptom) { return kNoContactSymptoms.has(symptom.kind); });
     }
     if (!isBehindPortForward(observed.snapshot)) {
         return addUdpFacts(observed, evidence);

@@ -92,6 +92,34 @@ TEST(PodRules, EnginePodThatReachesNoOtherPodIsTheOnlySuspect) {
     }
 }
 
+TEST(PodRules, LateObserverInAnIsolatedPodDoesNotBlameThePeersThatItListsAsDead) {
+    test::AnalyzerFixture scenario;
+    PodsListed list = makePods({"a", "b", "c", "d"});
+    list.enginePod = "pod-a";
+    pollFromIsolatedPod(scenario.feed(list), list, {"b", "c", "d"});
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.status().headline.text.english(), "Pod pod-a reaches no other pod");
+
+    pollFromIsolatedPod(scenario, list, /*dead=*/{});
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+TEST(PodRules, NodeThatWasDownBeforeTheIsolationIsNotReportedAsRecovered) {
+    test::AnalyzerFixture scenario;
+    PodsListed list = makePods({"a", "b", "c", "d"});
+    list.enginePod = "pod-a";
+    pollPodGroups(scenario.feed(list), {{"a", "b", "c", "d"}});
+    for (int round = 0; round < 12; ++round) {
+        scenario.wait(std::chrono::seconds(5)).feedNoResponse("d", poller::FetchError::TimedOut);
+        scenario.pollRound({"a", "b", "c"}, [](test::ViewBuilder& view) { view.dead("d"); })
+            .status();
+    }
+    ASSERT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
+    pollFromIsolatedPod(scenario, list, {"b", "c", "d"});
+    EXPECT_EQ(scenario.count(CauseCode::ConnectionLost), 1u) << scenario.dump();
+    EXPECT_TRUE(scenario.resolvedFindings().empty()) << scenario.dump();
+}
+
 TEST(PodRules, FailureOfTheOnlyOtherPodDoesNotBlameTheEnginePod) {
     test::AnalyzerFixture scenario;
     PodsListed list = makePods({"a", "b"});
