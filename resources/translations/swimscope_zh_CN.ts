@@ -7639,6 +7639,10 @@
             <source>The remote host did not respond within {0}</source>
             <translation>远程主机在 {0} 内没有响应</translation>
         </message>
+        <message>
+            <source>{0} (context: {1})</source>
+            <translation>{0}（上下文：{1}）</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

@@ -21,8 +21,8 @@ using ProgressHandler = std::function<void(base::Phrase, Approval)>;
 struct Route {
     /// See ViaSource::command.
     std::string command{};
-    /// The pod that the command enters, as "NAMESPACE/NAME (CONTEXT)". Empty outside Kubernetes.
-    std::string pod{};
+    /// The pod that the command enters, with its namespace and context. Empty outside Kubernetes.
+    base::Phrase pod{};
     /// Folders for an upload, in case that no standard folder is usable.
     std::vector<std::string> folders{};
     /// No upload goes into these folders or below them.

@@ -142,10 +142,10 @@ bool KubeRouter::useRunningContainer(const std::string& avoidedPod) {
         m_handlers.onPods(m_reported);
         route.command =
             m_kubectl->formatCommand({"exec", "-i", pod.pod.name, "-c", container, "--"});
-        route.pod = m_query->namespaceName + "/" + pod.pod.name;
-        if (!m_kubectl->context.empty()) {
-            route.pod += " (" + m_kubectl->context + ")";
-        }
+        const std::string name = m_query->namespaceName + "/" + pod.pod.name;
+        route.pod = m_kubectl->context.empty()
+                        ? base::verbatim(name)
+                        : base::phrase("{0} (context: {1})", name, m_kubectl->context);
         endSearch(std::move(route));
         return true;
     };
