@@ -417,7 +417,13 @@ bool ObservationStore::isAwaitingFirstContacts(base::Instant now) const {
 void ObservationStore::updateResponders(base::Instant now) {
     const base::Instant from = viewCutoff(now);
     const auto responders = reachability.referenceNodes();
+    // The node in the engine's pod responds even if that pod is isolated. It then lists every other
+    // node as dead, so its member list does not count until an isolation is ruled out.
+    const bool mayBeIsolated =
+        (!cadence.hasCompletedRound() && pods.hasReachedOnlyEnginePod(reachability)) ||
+        !pods.listPodsBehindIsolation(reachability).empty();
     const bool connectionLost =
+        mayBeIsolated ||
         std::none_of(responders.begin(), responders.end(), [](const auto* responder) {
             return !responder->second.isUnresponsive() || responder->second.isHostReachable();
         });

@@ -7608,14 +7608,6 @@
             <translation>{0}（从 Pod {1} 检查）</translation>
         </message>
         <message>
-            <source>Pod {0} reaches no other pod</source>
-            <translation>Pod {0} 无法连通其他任何 Pod</translation>
-        </message>
-        <message>
-            <source>Swimscope runs in {0}, and gets no response from {1}</source>
-            <translation>Swimscope 运行在 {0} 中，未收到 {1} 的响应</translation>
-        </message>
-        <message>
             <source>Check the network policies and the host of {0}. To check the other pods, connect to one of them (CLI: --kube pod/NAME).</source>
             <translation>请检查 {0} 的网络策略和所在主机。如需检查其他 Pod，请连接到其中之一。</translation>
         </message>
@@ -7642,6 +7634,14 @@
         <message>
             <source>{0} (context: {1})</source>
             <translation>{0}（上下文：{1}）</translation>
+        </message>
+        <message>
+            <source>Swimscope runs in an isolated pod: {0}</source>
+            <translation>Swimscope 运行在被隔离的 Pod 中：{0}</translation>
+        </message>
+        <message>
+            <source>Pod {0} gets no response from {1}</source>
+            <translation>Pod {0} 未收到 {1} 的响应</translation>
         </message>
     </context>
     <context>
@@ -9941,8 +9941,20 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>打开新窗口</translation>
         </message>
         <message>
-            <source>The target %1 comes from a profile file. Swimscope enters one of its pods with your credentials, and sends the profile&apos;s keys there.</source>
-            <translation>目标 %1 来自连接配置文件。Swimscope 将使用你的凭据进入其中一个 Pod，并把该连接配置的密钥发送到那里。</translation>
+            <source>Imported profile</source>
+            <translation>导入的连接配置</translation>
+        </message>
+        <message>
+            <source>Connect to %1?</source>
+            <translation>连接到 %1？</translation>
+        </message>
+        <message>
+            <source>This Kubernetes target comes from a profile file. Swimscope enters one of its pods with your credentials. If the profile has keys, they are sent to that pod.</source>
+            <translation>此 Kubernetes 目标来自连接配置文件。Swimscope 将使用你的凭据进入其中一个 Pod。如果该连接配置包含密钥，密钥会发送到该 Pod。</translation>
+        </message>
+        <message>
+            <source>Command: %1</source>
+            <translation>命令：%1</translation>
         </message>
     </context>
     <context>
@@ -11028,10 +11040,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>Service、StatefulSet 或 Pod 的 [命名空间/]类型/名称[:端口]</translation>
         </message>
         <message>
-            <source>Used only if no pod has a shell and a writable folder.</source>
-            <translation>仅在没有 Pod 同时具备 shell 和可写文件夹时使用。</translation>
-        </message>
-        <message>
             <source>Kubernetes</source>
             <translation>Kubernetes</translation>
         </message>
@@ -11058,6 +11066,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Bytes per second for polls and probes (default: 256k)</source>
             <translation>轮询和探测的每秒字节数（默认：256k）</translation>
+        </message>
+        <message>
+            <source>Used only if no pod has a shell, a writable folder and 64 MB of free memory.</source>
+            <translation>仅当没有 Pod 同时具备 shell、可写文件夹和 64 MB 可用内存时使用。</translation>
         </message>
     </context>
     <context>

@@ -338,6 +338,17 @@ class UnjoinedPodTest(KubeCase):
             self.assertEqual(active, [(cause, ["a"])], findings)
             self.assertIn(check, pods_check(events))
 
+    def test_an_isolated_former_member_does_not_make_its_peers_dead(self):
+        namespace = self.make_namespace(["a", "b", "c"])
+        self.status(f"{namespace.name}/pod/a", "--upload")
+        namespace.isolate("a")
+        wait_until(lambda: namespace.kubectl("exec", "a", "--", "serf", "members").count("failed") == 2,
+                   "node-a has lost its peers", 120)
+        events = self.status(namespace.service, expected_status=EXIT_FINDING)
+        self.assertEqual({finding["cause"] for finding in select_events(events, "finding")},
+                         {"connection-lost"})
+        self.assertNotIn("dead", [event["verdict"] for event in select_events(events, "verdict")])
+
     def test_new_pods_are_no_warning(self):
         namespace = self.make_namespace(["a", "b"])
         # The upload comes first, so that the new pods do not age during it.

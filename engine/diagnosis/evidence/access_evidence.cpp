@@ -86,39 +86,6 @@ void addUdpFacts(const Observations& observed, Evidence& evidence) {
                              (isSilent && isConfirmed && evidence.paths.tcpOnlyNodes.size() > 1));
 }
 
-/// Returns the pods other than the engine's if none of their hosts responds, or else no pod. A
-/// single pod that has stopped responding has more likely failed itself.
-std::vector<std::string> listPodsBehindIsolation(const Observations& observed) {
-    const PodsListed& list = observed.store.pods.list;
-    if (list.enginePod.empty()) {
-        return {};
-    }
-    std::set<base::Endpoint> silent;
-    std::set<base::Endpoint> reached;
-    const bool isPair = list.pods.size() == 2;
-    for (const auto& [name, reach] : observed.snapshot.reachability().all()) {
-        const bool isSilent =
-            reach.isFetchFailing() && !reach.isHostReachable() && !reach.hasUdpAckSinceFailure();
-        if (isSilent && !(isPair && reach.lastResponseTime())) {
-            silent.insert(reach.address());
-        } else if (reach.lastResponseTime() || reach.isFetchFailing()) {
-            reached.insert(reach.address());
-        }
-    }
-    std::vector<std::string> others;
-    for (const Pod& pod : list.pods) {
-        if (pod.name == list.enginePod) {
-            continue;
-        }
-        if (silent.contains(pod.address)) {
-            others.push_back(pod.name);
-        } else if (pod.isExpected || reached.contains(pod.address)) {
-            return {};
-        }
-    }
-    return others;
-}
-
 /// Returns true if the only response comes through a loopback port of this host from a node with a
 /// routable address, and no advertised address has ever responded.
 bool isBehindPortForward(const ClusterSnapshot& snapshot) {
@@ -142,13 +109,11 @@ void collectAccessEvidence(const Observations& observed, Evidence& evidence) {
         }
     }
     addOutageFacts(observed, evidence);
-    evidence.paths.silentPods = listPodsBehindIsolation(observed);
+    evidence.paths.silentPods =
+        observed.store.pods.listPodsBehindIsolation(observed.snapshot.reachability());
     if (!evidence.paths.silentPods.empty()) {
         evidence.cluster.add(Fact::EnginePodIsolated);
         evidence.cluster.add(Fact::NoNodeResponds);
-        // The only member view is that of the isolated pod, so it shows nothing about the others.
-        std::erase_if(evidence.symptoms,
-                      [](const Symptom& symptom) { return kNoContactSymptoms.has(symptom.kind); });
     }
     if (!isBehindPortForward(observed.snapshot)) {
         return addUdpFacts(observed, evidence);

@@ -12,7 +12,8 @@ namespace {
 
 /// Returns the current pod of each node that has one, by member row.
 std::map<std::size_t, std::string> matchPods(const ClusterSnapshot& snapshot,
-                                             const std::vector<Pod>& pods) {
+                                             const std::vector<Pod>& pods,
+                                             const std::set<std::string>& loneNodes) {
     std::set<std::string_view> names;
     std::map<base::Endpoint, std::string> byAddress;
     for (const Pod& pod : pods) {
@@ -33,7 +34,9 @@ std::map<std::size_t, std::string> matchPods(const ClusterSnapshot& snapshot,
         } else if (names.contains(stripRandomSuffix(member.name()))) {
             matches.emplace(row, stripRandomSuffix(member.name()));
         } else if (atAddress != byAddress.end() &&
-                   (member.verdict() == Verdict::Alive || snapshot.isResponding(row))) {
+                   (member.verdict() == Verdict::Alive || snapshot.isResponding(row) ||
+                    (member.verdict() == Verdict::Unknown &&
+                     loneNodes.contains(std::string(member.name()))))) {
             matches.emplace(row, atAddress->second);
         }
     }
@@ -66,7 +69,7 @@ void PodTracker::update(const ClusterSnapshot& snapshot) {
         return;
     }
     std::erase_if(podNames, [&](const auto& entry) { return !findStatus(snapshot, entry.first); });
-    for (auto& [row, pod] : matchPods(snapshot, list.pods)) {
+    for (auto& [row, pod] : matchPods(snapshot, list.pods, loneNodes)) {
         podNames[std::string(snapshot.memberName(row))] = std::move(pod);
     }
     podsWithoutNode.clear();
@@ -83,6 +86,49 @@ void PodTracker::update(const ClusterSnapshot& snapshot) {
     std::erase_if(loneNodes, [this](const std::string& node) { return !podNames.contains(node); });
     std::erase_if(nodesWithPeers,
                   [this](const auto& entry) { return !podNames.contains(entry.first); });
+}
+
+std::vector<std::string> PodTracker::listPodsBehindIsolation(
+    const ReachabilityTracker& reachability) const {
+    if (list.enginePod.empty()) {
+        return {};
+    }
+    std::set<base::Endpoint> silent;
+    std::set<base::Endpoint> reached;
+    const bool isPair = list.pods.size() == 2;
+    for (const auto& [name, reach] : reachability.all()) {
+        const bool isSilent =
+            reach.isFetchFailing() && !reach.isHostReachable() && !reach.hasUdpAckSinceFailure();
+        if (isSilent && !(isPair && reach.lastResponseTime())) {
+            silent.insert(reach.address());
+        } else if (reach.lastResponseTime() || reach.isFetchFailing()) {
+            reached.insert(reach.address());
+        }
+    }
+    std::vector<std::string> others;
+    for (const Pod& pod : list.pods) {
+        if (pod.name == list.enginePod) {
+            continue;
+        }
+        if (silent.contains(pod.address)) {
+            others.push_back(pod.name);
+        } else if (pod.isExpected || reached.contains(pod.address)) {
+            return {};
+        }
+    }
+    return others;
+}
+
+bool PodTracker::hasReachedOnlyEnginePod(const ReachabilityTracker& reachability) const {
+    const auto own = std::ranges::find(list.pods, list.enginePod, &Pod::name);
+    if (own == list.pods.end() || list.pods.size() == 1) {
+        return false;
+    }
+    return std::ranges::none_of(reachability.all(), [&own](const auto& entry) {
+        const Reachability& reach = entry.second;
+        return reach.address() != own->address &&
+               (reach.lastResponseTime() || reach.isHostReachable());
+    });
 }
 
 std::string PodTracker::nameAddress(const std::string& address) const {

@@ -7,6 +7,7 @@
 
 #include "engine/diagnosis/input.h"
 #include "engine/diagnosis/state/cluster_snapshot.h"
+#include "engine/diagnosis/state/reachability_tracker.h"
 
 namespace swimscope::diagnosis {
 
@@ -25,6 +26,11 @@ struct PodTracker {
     void handleView(const poller::MemberView& view);
     /// Updates `podNames` and `podsWithoutNode`.
     void update(const ClusterSnapshot& snapshot);
+    /// Returns the pods other than the engine's if none of their hosts responds, or else no pod. A
+    /// single pod that has stopped responding has more likely failed itself.
+    std::vector<std::string> listPodsBehindIsolation(const ReachabilityTracker& reachability) const;
+    /// Returns true if there are other pods than the engine's, and no other host has responded.
+    bool hasReachedOnlyEnginePod(const ReachabilityTracker& reachability) const;
     /// Returns the name of the pod at `address` ("IP:PORT"), or `address` if there is none.
     std::string nameAddress(const std::string& address) const;
 

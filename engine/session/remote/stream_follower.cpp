@@ -157,7 +157,7 @@ void StreamFollower::endConnection() {
     }
     reportStatus(diagnosis::markOutdated(
         *m_status, m_status->isEnginePodIsolated
-                       ? base::phrase("Pod {0} reaches no other pod", m_status->enginePod)
+                       ? base::phrase("Swimscope runs in an isolated pod: {0}", m_status->enginePod)
                        : base::phrase("Remote connection lost, showing earlier data")));
 }
 

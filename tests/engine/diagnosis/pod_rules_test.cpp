@@ -15,6 +15,15 @@ PodsListed makePods(const std::vector<std::string>& nodes) {
     return list;
 }
 
+/// Lists a pod for each node, and places the engine in the first one.
+PodsListed runEngineInFirstPod(test::AnalyzerFixture& scenario,
+                               const std::vector<std::string>& nodes) {
+    PodsListed list = makePods(nodes);
+    list.enginePod = list.pods.front().name;
+    scenario.feed(LocalAddressesFound{{list.pods.front().address.ip}}).feed(list);
+    return list;
+}
+
 std::string podCheckText(test::AnalyzerFixture& scenario) {
     const std::vector<Check>& checks = scenario.status().checks;
     const auto check = std::ranges::find(checks, Check::Kind::Pods, &Check::kind);
@@ -71,9 +80,7 @@ TEST(PodRules, EnginePodThatReachesNoOtherPodIsTheOnlySuspect) {
     for (const bool wasMember : {false, true}) {
         SCOPED_TRACE(wasMember);
         test::AnalyzerFixture scenario;
-        PodsListed list = makePods({"a", "b", "c", "d"});
-        list.enginePod = "pod-a";
-        scenario.feed(list);
+        const PodsListed list = runEngineInFirstPod(scenario, {"a", "b", "c", "d"});
         std::vector<std::string> formerPeers;
         if (wasMember) {
             pollPodGroups(scenario, {{"a", "b", "c", "d"}});
@@ -83,7 +90,8 @@ TEST(PodRules, EnginePodThatReachesNoOtherPodIsTheOnlySuspect) {
         }
         pollFromIsolatedPod(scenario, list, formerPeers);
         ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
-        EXPECT_EQ(scenario.status().headline.text.english(), "Pod pod-a reaches no other pod");
+        EXPECT_EQ(scenario.status().headline.text.english(),
+                  "Swimscope runs in an isolated pod: pod-a");
         EXPECT_EQ(scenario.findings()[0].nodes, std::vector<std::string>{"pod-a"});
         EXPECT_TRUE(scenario.status().isEnginePodIsolated);
 
@@ -92,23 +100,59 @@ TEST(PodRules, EnginePodThatReachesNoOtherPodIsTheOnlySuspect) {
     }
 }
 
-TEST(PodRules, LateObserverInAnIsolatedPodDoesNotBlameThePeersThatItListsAsDead) {
-    test::AnalyzerFixture scenario;
-    PodsListed list = makePods({"a", "b", "c", "d"});
-    list.enginePod = "pod-a";
-    pollFromIsolatedPod(scenario.feed(list), list, {"b", "c", "d"});
-    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
-    EXPECT_EQ(scenario.status().headline.text.english(), "Pod pod-a reaches no other pod");
+/// The node in the engine's pod responds at once, and the polls of the other pods time out later.
+TEST(PodRules, EngineThatStartsInAnIsolatedPodReportsNoNodeAsDead) {
+    for (const bool hasHistory : {false, true}) {
+        SCOPED_TRACE(hasHistory);
+        test::AnalyzerFixture scenario;
+        const PodsListed list = runEngineInFirstPod(scenario, {"a", "b", "c", "d"});
+        test::ViewBuilder view("a");
+        view.alive("a");
+        HistoryRestored history;
+        for (const char* node : {"b", "c", "d"}) {
+            if (hasHistory) {
+                history.members.push_back(
+                    {node, test::addressForName(node), Verdict::Alive, base::WallTime()});
+            } else {
+                view.dead(node);
+            }
+        }
+        scenario.feed(history).feedView(view);
+        for (int second = 0; second < 3; ++second) {
+            EXPECT_EQ(scenario.wait(std::chrono::seconds(1)).status().counts.dead, 0u);
+            EXPECT_EQ(scenario.dump(), "");
+        }
+        pollFromIsolatedPod(
+            scenario, list,
+            hasHistory ? std::vector<std::string>() : std::vector<std::string>{"b", "c", "d"});
+        ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+        EXPECT_EQ(scenario.status().headline.text.english(),
+                  "Swimscope runs in an isolated pod: pod-a");
+        EXPECT_EQ(scenario.status().counts.dead, 0u);
+    }
+}
 
-    pollFromIsolatedPod(scenario, list, /*dead=*/{});
-    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+TEST(PodRules, LoneEnginePodThatRespondsFirstIsNotJoined) {
+    test::AnalyzerFixture scenario;
+    runEngineInFirstPod(scenario, {"a", "b", "c"});
+    scenario.pollAll({"a"}).status();
+    scenario.pollRound({"b", "c"});
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.status().headline.text.english(), "Pod not joined: pod-a");
+}
+
+TEST(PodRules, EnginePodIsAliveIfTheOtherPodsRefuseConnections) {
+    test::AnalyzerFixture scenario;
+    runEngineInFirstPod(scenario, {"a", "b"});
+    scenario.feed(poller::FetchFailed{test::addressForName("b"), "", base::verbatim("refused"),
+                                      poller::FetchError::Refused});
+    EXPECT_EQ(scenario.pollAll({"a"}).status().counts.alive, 1u);
 }
 
 TEST(PodRules, NodeThatWasDownBeforeTheIsolationIsNotReportedAsRecovered) {
     test::AnalyzerFixture scenario;
-    PodsListed list = makePods({"a", "b", "c", "d"});
-    list.enginePod = "pod-a";
-    pollPodGroups(scenario.feed(list), {{"a", "b", "c", "d"}});
+    const PodsListed list = runEngineInFirstPod(scenario, {"a", "b", "c", "d"});
+    pollPodGroups(scenario, {{"a", "b", "c", "d"}});
     for (int round = 0; round < 12; ++round) {
         scenario.wait(std::chrono::seconds(5)).feedNoResponse("d", poller::FetchError::TimedOut);
         scenario.pollRound({"a", "b", "c"}, [](test::ViewBuilder& view) { view.dead("d"); })

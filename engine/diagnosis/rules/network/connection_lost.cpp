@@ -11,9 +11,8 @@ void reportIsolatedEnginePod(const RuleContext& context, Reporter& out) {
     out.add("pod")
         .severity(Severity::Warning)
         .culprit(pod)
-        .text(phrase("Pod {0} reaches no other pod", pod))
-        .evidence(
-            phrase("Swimscope runs in {0}, and gets no response from {1}", pod, formatList(others)))
+        .text(phrase("Swimscope runs in an isolated pod: {0}", pod))
+        .evidence(phrase("Pod {0} gets no response from {1}", pod, formatList(others)))
         .advice(phrase("Check the network policies and the host of {0}. To check the other pods, "
                        "connect to one of them (CLI: --kube pod/NAME).",
                        pod));
