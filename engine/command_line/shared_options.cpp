@@ -117,8 +117,9 @@ void addDuration(CLI::App& app, const std::string& name, std::optional<base::Dur
     app.add_option_function<std::string>(name, store, help)->type_name("TIME");
 }
 
-CLI::Option* addChoice(CLI::App& app, const std::string& name, std::vector<std::string> choices,
-                       std::function<void(std::size_t)> store, const std::string& help) {
+CLI::Option* addChoice(CLI::App& app, const std::string& name,
+                       const std::vector<std::string>& choices,
+                       const std::function<void(std::size_t)>& store, const std::string& help) {
     const auto select = [=](const std::string& value) {
         const auto found = std::find(choices.begin(), choices.end(), value);
         if (found == choices.end()) {

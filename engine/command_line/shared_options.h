@@ -34,7 +34,8 @@ void addVersion(CLI::App& app);
 void addDuration(CLI::App& app, const std::string& name, std::optional<base::Duration>& duration,
                  const std::string& help);
 /// Adds an option that accepts one of `choices`, and calls `store` with the index of the choice.
-CLI::Option* addChoice(CLI::App& app, const std::string& name, std::vector<std::string> choices,
-                       std::function<void(std::size_t)> store, const std::string& help);
+CLI::Option* addChoice(CLI::App& app, const std::string& name,
+                       const std::vector<std::string>& choices,
+                       const std::function<void(std::size_t)>& store, const std::string& help);
 
 }  // namespace swimscope::command_line

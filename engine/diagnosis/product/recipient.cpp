@@ -23,6 +23,7 @@ base::Status Recipient::checkMessage(base::BytesView payload, bool envelope) con
         }
         return {};
     }
+    // NOLINTNEXTLINE(clang-analyzer-core.CallAndMessage): an unknown product accepts any payload.
     const std::string_view name = product->traits().name;
     if (isInServerPool) {
         return base::Error{

@@ -5,9 +5,10 @@ namespace swimscope::products {
 /// All agents and clocks form one finding, because an agent that misses gossip misses every kind,
 /// and passes the gap on to the agents that join through it.
 void reportLaggingClocks(const RuleContext& context, const SerfStatusTracker& serf, Reporter& out) {
-    constexpr base::Template<1> kTitles[] = {base::Template<1>("Missed joins and leaves: {0}"),
-                                             base::Template<1>("Missed user events: {0}")};
-    constexpr base::Template<3> kLags[] = {
+    static constexpr base::Template<1> kTitles[] = {
+        base::Template<1>("Missed joins and leaves: {0}"),
+        base::Template<1>("Missed user events: {0}")};
+    static constexpr base::Template<3> kLags[] = {
         base::Template<3>("The member clock of {0} is {1} behind {2}"),
         base::Template<3>("The event clock of {0} is {1} behind {2}")};
     std::vector<std::string> agents;

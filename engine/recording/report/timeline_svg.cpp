@@ -175,7 +175,7 @@ void TimelinePainter::drawLanes() {
 }
 
 std::string TimelinePainter::describeRow(const LaneRow& row) const {
-    const std::string name = base::printableName(row.name);
+    std::string name = base::printableName(row.name);
     switch (row.kind) {
         case LaneRow::Kind::Group:
             return m_language.render(row.name.empty()

@@ -58,7 +58,7 @@ QString LabController::showWindow(const std::function<QString(LabWindow&)>& load
         connect(m_window.get(), &LabWindow::helpRequested, this,
                 [this] { HelpWindow::forWindow(*m_window).showPage(HelpWindow::Lab); });
     }
-    const QString error = load(*m_window);
+    QString error = load(*m_window);
     if (error.isEmpty()) {
         m_window->setWindowState(m_window->windowState() & ~Qt::WindowMinimized);
         m_window->show();

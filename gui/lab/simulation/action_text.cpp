@@ -112,7 +112,7 @@ struct ActionText::Writer {
 
 QString ActionText::describe(const sim::Fault& fault, const lab::Scene& scene) {
     const Writer writer{scene};
-    const QString text = std::visit(writer, fault);
+    QString text = std::visit(writer, fault);
     if (!text.isEmpty()) {
         return text;
     }
