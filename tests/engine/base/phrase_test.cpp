@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/base/format.h"
+
 namespace swimscope::base {
 namespace {
 
