@@ -239,6 +239,21 @@ private Q_SLOTS:
         QCOMPARE(m_model->rowCount(), 2);
     }
 
+    void hidesAPollThatFailsAgainWithTheSameError() {
+        using namespace swimscope::poller;
+        EventBuilder events;
+        FetchFailed failure;
+        for (const FetchError error :
+             {FetchError::TimedOut, FetchError::TimedOut, FetchError::Refused}) {
+            failure.error = error;
+            // Within a minute, the lines would be merged.
+            applyEvents(events.after(120'000).add(PollerEvent{failure}));
+        }
+        QCOMPARE(m_model->rowCount(), 2);
+        m_model->setRoutineVisible(true);
+        QCOMPARE(m_model->rowCount(), 3);
+    }
+
     void listsATagChangeOnce() {
         EventBuilder events;
         applyEvents(events.updated("a", "x").add(
