@@ -105,7 +105,7 @@ int StatusCommand::exitCode() const {
 /// time is up.
 void StatusCommand::awaitReport() {
     const diagnosis::ClusterStatus& status = *m_printer.results().status;
-    if (!m_options.interval && status.isPaused) {
+    if (status.isPaused) {
         return awaitNextEngine();
     }
     const base::Duration elapsed = m_loop.now() - m_start;
@@ -127,12 +127,12 @@ void StatusCommand::awaitReport() {
     after(kReportCheckInterval, [this] { awaitReport(); });
 }
 
-/// Starts the checks of a one-shot run again once its engine has moved to another pod.
+/// Starts the checks again once the engine has moved to another pod.
 void StatusCommand::awaitNextEngine() {
     if (!m_printer.results().status->isPaused) {
         m_firstPoll.reset();
         start();
-    } else if (m_loop.now() > m_start + kMaxMoveWait) {
+    } else if (!m_options.interval && m_loop.now() > m_start + kMaxMoveWait) {
         finish();
     } else {
         after(kReportCheckInterval, [this] { awaitNextEngine(); });
