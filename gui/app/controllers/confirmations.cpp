@@ -53,24 +53,28 @@ bool confirmMerge(const ConfirmationContext& cluster, QWidget* window) {
 }
 
 bool confirmRunCommand(const ConfirmationContext& cluster, QWidget* window) {
-    const QString detail =
-        cluster.kubeTarget.isEmpty()
-            ? Confirmations::tr(
-                  "The command comes from a profile file. It runs on this host with your "
-                  "permissions "
-                  "and receives the profile's keys. Run it only if you understand all of it.")
-            : Confirmations::tr(
-                  "The target %1 comes from a profile file. Swimscope enters one of its pods with "
-                  "your "
-                  "credentials, and sends the profile's keys there.")
-                  .arg(cluster.kubeTarget);
-    return ConfirmDialog::confirm({Confirmations::tr("Run command"),
-                                   Confirmations::tr("Run this command to connect?"),
-                                   detail,
-                                   Confirmations::tr("Run command"),
-                                   {},
-                                   cluster.command},
-                                  window);
+    if (!cluster.kubeTarget.isEmpty()) {
+        Confirmation question{
+            Confirmations::tr("Imported profile"),
+            Confirmations::tr("Connect to %1?").arg(cluster.kubeTarget),
+            Confirmations::tr(
+                "This Kubernetes target comes from a profile file. Swimscope enters one of its "
+                "pods with your credentials. If the profile has keys, they are sent to that pod."),
+            Confirmations::tr("Connect"),
+            {}};
+        question.footnote = Confirmations::tr("Command: %1").arg(cluster.command);
+        return ConfirmDialog::confirm(question, window);
+    }
+    return ConfirmDialog::confirm(
+        {Confirmations::tr("Run command"),
+         Confirmations::tr("Run this command to connect?"),
+         Confirmations::tr(
+             "The command comes from a profile file. It runs on this host with your permissions "
+             "and receives the profile's keys. Run it only if you understand all of it."),
+         Confirmations::tr("Run command"),
+         {},
+         cluster.command},
+        window);
 }
 
 bool confirmConnectWithoutKey(const ConfirmationContext& cluster, QWidget* window) {

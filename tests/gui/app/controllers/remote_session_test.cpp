@@ -485,11 +485,17 @@ private Q_SLOTS:
         QCOMPARE(store.exportFile(own.id, m_files->filePath("kube.json")), QString());
         QString id;
         QCOMPARE(store.importFile(m_files->filePath("kube.json"), id), QString());
-        m_handlers << pressing("confirmCancel") << pressing("confirmDo");
+        QStringList texts;
+        m_handlers << [&texts](QWidget& dialog) {
+            for (const char* name : {"confirmMessage", "confirmFootnote"}) {
+                texts << dialog.findChild<QLabel*>(name)->text();
+            }
+            dialog.close();
+        } << pressing("confirmDo");
         startProfile(id);
+        QCOMPARE(texts, (QStringList{"Connect to svc/ring?", "Command: kubectl --context prod"}));
         QVERIFY(needsApproval(id) && m_started.empty());
         startProfile(id);
-        QCOMPARE(m_questions, QStringList(2, "kubectl --context prod"));
         QVERIFY(!needsApproval(id) && m_started.size() == 1);
     }
 
