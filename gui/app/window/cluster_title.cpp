@@ -91,7 +91,10 @@ void ClusterTitle::refreshButton() {
     button.setText(elideText(name(), button.font(), scaled(kMaxClusterNameWidth)));
     // Setting an icon lays out the whole window again.
     if (std::exchange(m_color, color) != color) {
-        button.setIcon(QIcon(clusterSwatch(color, kButtonSwatch)));
+        // The style leaves almost no space after an icon, so the image gets a transparent margin.
+        const QImage swatch = clusterSwatch(color, kButtonSwatch).toImage();
+        button.setIcon(
+            QPixmap::fromImage(swatch.copy(0, 0, swatch.width() * 3 / 2, swatch.height())));
     }
     button.setAccessibleName(tr("Cluster: %1").arg(name()));
     button.setToolTip(
