@@ -485,7 +485,9 @@ std::vector<Setting> makeRows() {
          kCli | kGui | kProfile, kKube, "NAME",
          "Use this context of kubectl (default: the current context)"},
         {"kube_debug", bindSourceField(&KubeSource::allowDebugContainer, flag), kCli | kGui, kKube,
-         "", "Add one debug container if no pod has a shell and a writable folder (default: ask)"},
+         "",
+         "Add one debug container if no pod has a shell, a writable folder and 64 MB of free "
+         "memory (default: ask)"},
         {"kube_image", bindSourceField(&KubeSource::image, text), kCli | kGui | kProfile, kKube,
          "IMAGE",
          "Use this image, which needs a shell, for the debug container (default: busybox)"},

@@ -474,8 +474,9 @@ void ConnectionForm::validate() {
         Field::Kube, {},
         usesKube ? tr("[NAMESPACE/]KIND/NAME[:PORT] of a Service, StatefulSet or pod") : QString());
     setFieldStatus(Field::KubeContext, {});
-    setFieldStatus(Field::KubeImage, {},
-                   tr("Used only if no pod has a shell and a writable folder."));
+    setFieldStatus(
+        Field::KubeImage, {},
+        tr("Used only if no pod has a shell, a writable folder and 64 MB of free memory."));
     setFieldStatus(Field::Name, validateName(lineEdit(Field::Name).text()));
     setFieldStatus(Field::Label, validateLabel(lineEdit(Field::Label).text()));
     const QString typed = lineEdit(Field::Keys).text();
