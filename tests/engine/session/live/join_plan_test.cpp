@@ -1,6 +1,7 @@
 // Checks the consent to a join, and that the local node keeps clusters apart.
 
 #include "engine/apps/serf/serf_codec.h"
+#include "engine/apps/serf/serf_state_codec.h"
 #include "tests/engine/session/live/laptop.h"
 
 namespace swimscope::session {
