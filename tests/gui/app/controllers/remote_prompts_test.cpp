@@ -115,7 +115,8 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(child<QLineEdit>("confirmSecret"), kTimeoutMs);
         QCOMPARE(endCommand(), 0);
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->isIdle(), kTimeoutMs);
-        QVERIFY(m_fixture->bridge->status().notices().text().contains("not answered"));
+        QTRY_VERIFY_WITH_TIMEOUT(
+            m_fixture->bridge->status().notices().text().contains("not answered"), kTimeoutMs);
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->find<QAbstractButton>("reconnectButton").isVisible(),
                                  kTimeoutMs);
     }
