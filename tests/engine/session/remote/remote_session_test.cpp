@@ -157,11 +157,17 @@ TEST(RemoteSession, IsNotCurrentWhileOnlyHeartbeatsOrSingleBytesArrive) {
     std::ofstream(host.folder / "start") << kGreetingPrefix << streamVersion() << "\n"
                                          << encodeFirstResults();
     std::ofstream(host.folder / "heartbeat") << encodeMessage(Heartbeat{});
-    std::deque<SessionHarness> sessions;
+    // All scripts are written first. A command that starts meanwhile would inherit the open file,
+    // which then cannot be executed (ETXTBSY).
+    std::vector<std::string> names;
     for (const std::string filler : {"cat heartbeat", "printf '\\1'"}) {
-        const std::string name = "engine" + std::to_string(sessions.size());
-        host.writeScript(name, "cd " + host.folder.string() + "; cat start\n" +
-                                   "for i in $(seq 200); do " + filler + " || exit; sleep 1; done");
+        names.push_back("engine" + std::to_string(names.size()));
+        host.writeScript(names.back(), "cd " + host.folder.string() + "; cat start\n" +
+                                           "for i in $(seq 200); do " + filler +
+                                           " || exit; sleep 1; done");
+    }
+    std::deque<SessionHarness> sessions;
+    for (const std::string& name : names) {
         LiveSettings settings = observerSettings("127.0.0.1:1");
         settings.source = ViaSource{host.folder / name};
         sessions.emplace_back(settings);
