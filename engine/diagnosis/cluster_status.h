@@ -176,7 +176,7 @@ struct ClusterStatus {
     std::map<std::string, std::string, std::less<>> podNames;
     /// The pod in which the engine runs. Empty outside Kubernetes.
     std::string enginePod;
-    /// True if that pod reaches no other pod, so the status shows nothing about them.
+    /// True if `enginePod` reaches no other pod, so the state of the other pods is unknown.
     bool isEnginePodIsolated = false;
     /// The probes that would decide between candidates or keep a finding's evidence current.
     std::vector<ProbeRequest> probeRequests;

@@ -29,14 +29,16 @@ std::map<std::size_t, std::string> matchPods(const ClusterSnapshot& snapshot,
             responder && atAddress == byAddress.end()) {
             atAddress = byAddress.find(snapshot.view(*responder).address);
         }
+        // A lone node has no verdict while its member list does not count.
+        const bool isUnknownLoneNode =
+            member.verdict() == Verdict::Unknown && loneNodes.contains(std::string(member.name()));
+        const bool ownsAddress =
+            member.verdict() == Verdict::Alive || snapshot.isResponding(row) || isUnknownLoneNode;
         if (names.contains(member.name())) {
             matches.emplace(row, member.name());
         } else if (names.contains(stripRandomSuffix(member.name()))) {
             matches.emplace(row, stripRandomSuffix(member.name()));
-        } else if (atAddress != byAddress.end() &&
-                   (member.verdict() == Verdict::Alive || snapshot.isResponding(row) ||
-                    (member.verdict() == Verdict::Unknown &&
-                     loneNodes.contains(std::string(member.name()))))) {
+        } else if (atAddress != byAddress.end() && ownsAddress) {
             matches.emplace(row, atAddress->second);
         }
     }
@@ -105,18 +107,18 @@ std::vector<std::string> PodTracker::listPodsBehindIsolation(
             reached.insert(reach.address());
         }
     }
-    std::vector<std::string> others;
+    std::vector<std::string> silentPods;
     for (const Pod& pod : list.pods) {
         if (pod.name == list.enginePod) {
             continue;
         }
         if (silent.contains(pod.address)) {
-            others.push_back(pod.name);
+            silentPods.push_back(pod.name);
         } else if (pod.isExpected || reached.contains(pod.address)) {
             return {};
         }
     }
-    return others;
+    return silentPods;
 }
 
 bool PodTracker::hasReachedOnlyEnginePod(const ReachabilityTracker& reachability) const {

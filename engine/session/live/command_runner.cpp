@@ -262,8 +262,8 @@ void CommandRunner::operator()(const BroadcastCommand& broadcast) {
     });
     // The payload must be valid for the application (such as Serf) of every recipient. The
     // broadcast stays queued and may also reach a node that joins later. Assume that such a node
-    // runs the application that the cluster's push/pull state indicates. That node comes last,
-    // because a known node gives the more precise error.
+    // runs the application that the cluster's push/pull state indicates. That assumed recipient is
+    // checked last, because the error for a known node is more precise.
     recipients.push_back({&findClusterApplication()});
     for (const diagnosis::Recipient& recipient : recipients) {
         if (auto status = recipient.checkMessage(broadcast.payload, broadcast.envelope); !status) {

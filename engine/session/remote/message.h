@@ -79,7 +79,7 @@ inline constexpr std::uint32_t kProtocolVersion = 3;
 /// Start of the text line that a server sends first. streamVersion() follows.
 inline constexpr std::string_view kGreetingPrefix = "swimscope-stream ";
 /// Returns the release, kProtocolVersion and the version of the segment format, such as
-/// "0.3.0-protocol-1.1". It is safe as a file name and as a word in a shell command.
+/// "0.3.0-protocol-1.1". The result needs no quoting in a file name or a shell command.
 std::string streamVersion();
 /// Fails unless a server with this streamVersion() has the same protocol and segment format and, if
 /// that is required, the same release.

@@ -22,7 +22,7 @@
 namespace swimscope::gui {
 namespace {
 
-/// In the order of SideBar::View.
+/// File name of each page's screenshot, indexed by SideBar::View.
 constexpr const char* kPageFiles[] = {"overview", "nodes",  "member-views", "connectivity", "state",
                                       "findings", "events", "messages",     "packets"};
 static_assert(std::size(kPageFiles) == SideBar::ViewCount);
@@ -119,7 +119,7 @@ void ScreenshotTour::start() {
 }
 
 void ScreenshotTour::runScenario() {
-    // Opening the page starts the capture.
+    // Packets are captured only after the Packets page has been opened.
     m_window.showView(SideBar::Packets);
     m_bridge.submitLine(QStringLiteral("members"));
     m_bridge.submitLine(QStringLiteral("health"));

@@ -48,7 +48,7 @@ struct ConnectionSettings : session::LiveSettings {
 
     bool hasSeeds() const { return !seeds.empty() || kube(); }
     /// Identifies what the session runs with the user's credentials: via(), or kubectl with its
-    /// context and target. Empty if it runs no command.
+    /// context and target. Returns an empty string if the session runs no command.
     std::string remoteCommand() const;
     bool needsApproval() const {
         return !remoteCommand().empty() && remoteCommand() != approvedCommand;

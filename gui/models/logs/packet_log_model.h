@@ -21,8 +21,8 @@ struct LoggedPacket {
     std::size_t memoryUsage() const;
 };
 
-/// Bounded table of the captured packets, oldest first. It also has the state of the capture,
-/// which the bridge passes to the session. A replay does not affect it.
+/// Bounded table of the captured packets, oldest first. The model also stores whether the capture
+/// is running, which SessionBridge passes to the session. A replay does not affect the model.
 class PacketLogModel final : public KeyedModel<QAbstractTableModel> {
     Q_OBJECT
 

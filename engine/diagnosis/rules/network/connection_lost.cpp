@@ -4,15 +4,15 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// One faulty pod is more likely than a fault of all the others.
+/// One faulty pod is more likely than a fault of all other pods.
 void reportIsolatedEnginePod(const RuleContext& context, Reporter& out) {
     const std::string& pod = context.store.pods.list.enginePod;
-    const std::vector<std::string>& others = context.evidence.paths.silentPods;
+    const std::vector<std::string>& silentPods = context.evidence.paths.silentPods;
     out.add("pod")
         .severity(Severity::Warning)
         .culprit(pod)
         .text(phrase("Swimscope runs in an isolated pod: {0}", pod))
-        .evidence(phrase("Pod {0} gets no response from {1}", pod, formatList(others)))
+        .evidence(phrase("Pod {0} gets no response from {1}", pod, formatList(silentPods)))
         .advice(phrase("Check the network policies and the host of {0}. To check the other pods, "
                        "connect to one of them (CLI: --kube pod/NAME).",
                        pod));
