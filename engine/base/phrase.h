@@ -131,7 +131,8 @@ public:
     ArgumentView(const Phrase& nested) : m_kind(Kind::Nested), m_nested(&nested) {}
     ArgumentView(const LocalizedText& text);
     template <std::integral Number>
-    requires(!std::same_as<Number, bool> && !std::same_as<Number, char>) ArgumentView(Number number)
+        requires(!std::same_as<Number, bool> && !std::same_as<Number, char>)
+    ArgumentView(Number number)
         : m_kind(std::is_signed_v<Number> ? Kind::Signed : Kind::Unsigned),
           m_number(static_cast<std::uint64_t>(number)) {}
 

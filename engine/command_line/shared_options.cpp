@@ -38,8 +38,7 @@ CLI::Option* addSettingOption(CLI::App& app, const session::Setting& setting,
         values[setting.key] = value;
     };
     if (setting.codec.type == Type::Flag) {
-        return app.add_flag_callback(
-            name, [store] { store({"true"}); }, setting.help);
+        return app.add_flag_callback(name, [store] { store({"true"}); }, setting.help);
     }
     if (setting.codec.type == Type::List) {
         return app.add_option_function<session::SettingValue>(name, store, setting.help)

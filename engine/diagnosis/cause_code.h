@@ -25,13 +25,9 @@ public:
     explicit CauseCode(const Rule& rule);
 
     /// Returns Unknown for the code of a product.
-    constexpr Builtin builtin() const {
-        return m_productRule ? Unknown : m_position;
-    }
+    constexpr Builtin builtin() const { return m_productRule ? Unknown : m_position; }
     /// Returns null for a built-in code.
-    constexpr const Rule* productRule() const {
-        return m_productRule;
-    }
+    constexpr const Rule* productRule() const { return m_productRule; }
 
     constexpr bool operator==(const CauseCode&) const = default;
     std::strong_ordering operator<=>(const CauseCode& other) const;

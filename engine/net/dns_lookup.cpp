@@ -19,7 +19,7 @@ constexpr int kTypeAny = 255;
 
 /// Appends the records that `parse` finds in a response. `field` is the address of a record.
 template <typename Parse, typename Record, typename Address>
-void appendAddresses(Parse parse, Address Record::*field, const unsigned char* response, int size,
+void appendAddresses(Parse parse, Address Record::* field, const unsigned char* response, int size,
                      DnsAnswer& answer) {
     std::array<Record, kMaxResolved> records{};
     int count = records.size();

@@ -72,7 +72,7 @@ WakeupTimer::WakeupTimer() : m_descriptor(adoptCloseOnExec(::kqueue())) {}
 
 void WakeupTimer::start(std::chrono::nanoseconds delay) const {
     // Deleting the timer discards its pending expiry.
-    struct kevent change {};
+    struct kevent change{};
     EV_SET(&change, 0, EVFILT_TIMER, EV_DELETE, 0, 0, nullptr);
     ::kevent(fd(), &change, 1, nullptr, 0, nullptr);
     EV_SET(&change, 0, EVFILT_TIMER, EV_ADD | EV_ONESHOT, NOTE_NSECONDS, delay.count(), nullptr);

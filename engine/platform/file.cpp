@@ -114,7 +114,7 @@ FileLock::~FileLock() {
 
 std::error_code FileLock::acquire(const std::string& path) {
     Descriptor file(::open(path.c_str(), O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600));
-    struct stat status {};
+    struct stat status{};
     if (!file || ::flock(file.get(), LOCK_EX | LOCK_NB) != 0 || ::fstat(file.get(), &status) != 0) {
         return lastError();
     }

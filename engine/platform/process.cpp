@@ -67,7 +67,7 @@ std::chrono::nanoseconds timeSinceBoot() {
 
 std::vector<int> terminationSignals() {
     std::vector<int> found{SIGINT, SIGTERM};
-    struct sigaction hangup {};
+    struct sigaction hangup{};
     if (::sigaction(SIGHUP, nullptr, &hangup) == 0 && hangup.sa_handler != SIG_IGN) {
         found.push_back(SIGHUP);
     }

@@ -250,7 +250,7 @@ Codec bindAccessors(Format format, Get get, Set set) {
 }
 
 template <typename Value, typename Format>
-Codec bindField(Value LiveSettings::*member, Format format) {
+Codec bindField(Value LiveSettings::* member, Format format) {
     return bindAccessors(
         format, [member](const LiveSettings& settings) { return settings.*member; },
         [member](LiveSettings& settings, Value value) { settings.*member = std::move(value); });
@@ -258,7 +258,7 @@ Codec bindField(Value LiveSettings::*member, Format format) {
 
 /// The row must apply only to the source `Owner`.
 template <typename Owner, typename Value, typename Format>
-Codec bindSourceField(Value Owner::*member, Format format) {
+Codec bindSourceField(Value Owner::* member, Format format) {
     return bindAccessors(
         format,
         [member](const LiveSettings& settings) -> Value {
@@ -274,7 +274,7 @@ Codec bindSourceField(Value Owner::*member, Format format) {
 
 /// Returns the codec of a text that selects the source `Owner`.
 template <typename Owner>
-Codec bindSource(std::string Owner::*member, Type type = Type::Text) {
+Codec bindSource(std::string Owner::* member, Type type = Type::Text) {
     const auto parse = [member](const SettingValue& texts, Name, LiveSettings& settings) {
         if (!std::holds_alternative<Owner>(settings.source)) {
             settings.source = Owner();
@@ -339,7 +339,7 @@ Codec bindVia() {
             [](const LiveSettings& settings) { return SettingValue{settings.via()}; }};
 }
 
-Codec bindOptionalBytes(std::optional<base::Bytes> LiveSettings::*member) {
+Codec bindOptionalBytes(std::optional<base::Bytes> LiveSettings::* member) {
     Codec codec = bindAccessors(
         BytesFormat{},
         [member](const LiveSettings& settings) {
@@ -355,7 +355,7 @@ Codec bindOptionalBytes(std::optional<base::Bytes> LiveSettings::*member) {
 }
 
 template <typename Element, typename List, typename Format>
-Codec bindList(List LiveSettings::*member, Format format) {
+Codec bindList(List LiveSettings::* member, Format format) {
     const auto parse = [=](const SettingValue& texts, Name name, LiveSettings& settings) {
         std::vector<Element> elements(texts.size());
         for (std::size_t i = 0; i < texts.size(); ++i) {

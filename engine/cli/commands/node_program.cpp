@@ -140,8 +140,7 @@ private:
 };
 
 int NodeProgram::run(const session::LiveSettings& settings) {
-    auto session = session::startLive(
-        settings, [this] { m_loop.wake(); }, m_packets.makeContext());
+    auto session = session::startLive(settings, [this] { m_loop.wake(); }, m_packets.makeContext());
     if (!session) {
         printError(m_stdio.errors, session.error().phrase().english());
         return 1;

@@ -66,8 +66,8 @@ PollCommand::PollCommand(const PollProgramOptions& options, const Stdio& stdio)
       m_approvals(m_loop, stdio, [this](const std::string& error) { abandon(error); }) {}
 
 int PollCommand::run() {
-    auto session = session::startLive(
-        m_options.settings, [this] { m_loop.wake(); }, m_packets.makeContext());
+    auto session =
+        session::startLive(m_options.settings, [this] { m_loop.wake(); }, m_packets.makeContext());
     if (!session) {
         printError(m_stdio.errors, session.error().phrase().english());
         return kExitUnreachable;

@@ -80,7 +80,7 @@ void ViewMatrix::shiftColumnIndexes(std::string_view observer, std::size_t from,
         invalidateSummary(m_names->order[*member]);
     }
     for (Id id = 0; id < m_summaries.size(); ++id) {
-        for (ColumnIndex Summary::*column : {&Summary::newestColumn, &Summary::selfColumn}) {
+        for (ColumnIndex Summary::* column : {&Summary::newestColumn, &Summary::selfColumn}) {
             if (const ColumnIndex at = m_summaries[id].*column; at != kNoColumn && at >= from) {
                 m_summaries.edit(id).*column = static_cast<ColumnIndex>(at + by);
             }

@@ -42,7 +42,8 @@ std::optional<pb::AccessMode> toWire(events::AccessMode value);
 std::optional<pb::ConnectionKind> toWire(events::ConnectionState::Kind value);
 
 template <typename Wire, typename Enum>
-requires std::is_enum_v<Wire> Wire convert(Mapper& mapper, Wire stored, Enum& value) {
+    requires std::is_enum_v<Wire>
+Wire convert(Mapper& mapper, Wire stored, Enum& value) {
     static_assert(sizeof(Enum) == 1);
     if (mapper.isEncoding()) {
         return toWire(value).value_or(Wire{});

@@ -162,8 +162,8 @@ void TimelinePainter::drawFindings() {
 void TimelinePainter::drawLanes() {
     const Summary& summary = m_incident.summary;
     for (const LaneRow& row : layOutLanes(summary, {.range = summary.range,
-                                                   .groupTag = suggestGroupTag(summary),
-                                                   .capacity = kMaxLanes})) {
+                                                    .groupTag = suggestGroupTag(summary),
+                                                    .capacity = kMaxLanes})) {
         const std::string label = describeRow(row);
         const char* style = row.kind == LaneRow::Kind::Group ? "heading" : "";
         m_content += element("g", element("title", Markup(label)) +

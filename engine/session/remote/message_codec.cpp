@@ -93,8 +93,8 @@ constexpr auto findLast(capture::Part::Kind) {
 // `value`.
 
 template <typename Enum>
-requires std::is_enum_v<Enum> std::uint32_t convert(Mapper& mapper, std::uint32_t stored,
-                                                    Enum& value) {
+    requires std::is_enum_v<Enum>
+std::uint32_t convert(Mapper& mapper, std::uint32_t stored, Enum& value) {
     mapper.require(stored <= static_cast<std::uint32_t>(findLast(value)));
     if (mapper.isDecoding && !mapper.error) {
         value = static_cast<Enum>(stored);
@@ -164,8 +164,8 @@ std::string convert(Mapper& mapper, const std::string& stored, base::Phrase& val
 }
 
 template <typename Input>
-requires std::is_constructible_v<diagnosis::Input, Input> std::string convert(
-    Mapper& mapper, const std::string& stored, Input& value) {
+    requires std::is_constructible_v<diagnosis::Input, Input>
+std::string convert(Mapper& mapper, const std::string& stored, Input& value) {
     if (!mapper.isDecoding) {
         return std::string(base::asText(recording::encodeInput(value)));
     }
@@ -242,7 +242,7 @@ void map(Mapper& mapper, pb::Endpoint& pb, base::Endpoint& value) {
 }
 
 template <typename Value>
-requires std::is_empty_v<Value>
+    requires std::is_empty_v<Value>
 void map(Mapper&, pb::Empty&, Value&) {}
 
 void map(Mapper& mapper, pb::FetchMembers& pb, poller::FetchMembers& value) {

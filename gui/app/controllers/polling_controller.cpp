@@ -63,9 +63,7 @@ void PollingController::addActions(WindowMenus& menus) {
     m_refresh = menus.add(
         section, {"actionRefresh", tr("Re&fresh now"), "F5", "restart"},
         [this] { m_bridge.pollNow(); },
-        [&status, notPolling] {
-            return firstReason({status.commandBlockReason(), notPolling()});
-        });
+        [&status, notPolling] { return firstReason({status.commandBlockReason(), notPolling()}); });
     QAction* pause = menus.add(
         section, {"actionPausePolling", tr("Pa&use polling"), "Shift+F5", "pause"},
         [this] { m_bridge.setPolling({.paused = !state().isPaused}); }, notPolling,

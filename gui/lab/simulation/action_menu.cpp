@@ -72,9 +72,8 @@ void ActionMenu::addProcessActions(sim::HostId host) {
     if (node.process == lab::ProcessState::Slow) {
         addFault(slow, sim::Slow{host, {}});
     }
-    addPeerMenu(tr("Join"), host, [host](sim::HostId seed) {
-        return sim::JoinHosts{host, {seed}};
-    });
+    addPeerMenu(tr("Join"), host,
+                [host](sim::HostId seed) { return sim::JoinHosts{host, {seed}}; });
 }
 
 void ActionMenu::addNetworkActions(sim::HostId host) {
@@ -115,12 +114,10 @@ void ActionMenu::addMessageActions(sim::HostId host) {
     const base::Bytes text = base::toBytes("hi " + number);
     const bool hasStore = run.cluster().options().hasKeyValueStore;
     addFault(*this, sim::BroadcastText{host, hasStore ? base::toBytes("price=1" + number) : text});
-    addPeerMenu(tr("Send over UDP"), host, [&](sim::HostId to) {
-        return sim::SendText{host, to, text, /*reliable=*/false};
-    });
-    addPeerMenu(tr("Send over TCP"), host, [&](sim::HostId to) {
-        return sim::SendText{host, to, text, /*reliable=*/true};
-    });
+    addPeerMenu(tr("Send over UDP"), host,
+                [&](sim::HostId to) { return sim::SendText{host, to, text, /*reliable=*/false}; });
+    addPeerMenu(tr("Send over TCP"), host,
+                [&](sim::HostId to) { return sim::SendText{host, to, text, /*reliable=*/true}; });
 }
 
 }  // namespace swimscope::gui

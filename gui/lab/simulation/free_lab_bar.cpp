@@ -79,12 +79,12 @@ void FreeLabBar::connectSlider() {
             [this] { m_playback.setPlaying(!m_playback.isPlaying()); });
     connect(m_slider, &TimeSlider::markClicked, this,
             [this, seek](std::size_t index) { seek(m_playback.run().actions().at(index).at); });
-    connect(
-        m_slider, &TimeSlider::stepRequested, this,
-        [this, seek](TimeSlider::Step step, bool forward) {
-            constexpr SliderTime kSteps[] = {SliderTime(25), SliderTime(1000), SliderTime(10'000)};
-            seek(m_playback.run().now() + kSteps[static_cast<int>(step)] * (forward ? 1 : -1));
-        });
+    connect(m_slider, &TimeSlider::stepRequested, this,
+            [this, seek](TimeSlider::Step step, bool forward) {
+                constexpr SliderTime kSteps[] = {SliderTime(25), SliderTime(1000),
+                                                 SliderTime(10'000)};
+                seek(m_playback.run().now() + kSteps[static_cast<int>(step)] * (forward ? 1 : -1));
+            });
 }
 
 void FreeLabBar::showMenu(const QPoint& position) {

@@ -60,7 +60,7 @@ NodeExportRow makeNodeExportRow(const NodeRecord& node, qint64 now) {
 }
 
 /// Creates a field for an observer count. The cell is empty if no observer has responded.
-NodeField makeCountField(const char* name, std::uint32_t diagnosis::NodeEvaluation::*count) {
+NodeField makeCountField(const char* name, std::uint32_t diagnosis::NodeEvaluation::* count) {
     return {name, [count](const NodeExportRow& node) {
                 return node.memberStatus && node.memberStatus->observerCount() > 0
                            ? QVariant((*node.memberStatus->evaluation()).*count)

@@ -118,7 +118,7 @@ bool hasSegment(const Node& node) {
 
 /// Returns a field as a command such as `consul members` would show it, or an empty string if the
 /// node's metadata lacks the field.
-template <std::string apps::MemberRole::*Part>
+template <std::string apps::MemberRole::* Part>
 QString roleText(const Node& node, qint64) {
     return node.memberStatus ? TextFormat::escapeForDisplay((*node.memberStatus->role()).*Part)
                              : QString();
@@ -130,7 +130,7 @@ QString makeEqualsTerm(const char* field, const QString& value) {
 
 /// Builds the filter term for a product-specific column, such as Type or Datacenter. The column's
 /// value is derived from the node's tags, so the term searches all tags for that value.
-template <std::string apps::MemberRole::*Part>
+template <std::string apps::MemberRole::* Part>
 QString makeRoleFilterTerm(const Node& node, qint64 now) {
     return makeFilterTerm(QStringLiteral("tags"), QStringLiteral("~"), roleText<Part>(node, now));
 }

@@ -221,9 +221,8 @@ void ConnectionForm::addKeyControls() {
     column->insertLayout(0, makeRowLayout(nullptr, {{&keys, 1}, show}, {.spacing = 4}));
     m_keyringWarning = makeParagraph(box, QStringLiteral("keyringNotice"), FontRole::Small, "hint");
     column->addWidget(m_keyringWarning);
-    connect(&keys, &QLineEdit::textEdited, this, [this] {
-        m_keys = {/*edited=*/true, /*required=*/false};
-    });
+    connect(&keys, &QLineEdit::textEdited, this,
+            [this] { m_keys = {/*edited=*/true, /*required=*/false}; });
     connect(show, &QToolButton::toggled, this, [&keys, show](bool visible) {
         keys.setEchoMode(visible ? QLineEdit::Normal : QLineEdit::Password);
         show->setIcon(icon(visible ? QStringLiteral("eye-off") : QStringLiteral("observe"),

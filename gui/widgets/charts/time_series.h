@@ -35,7 +35,7 @@ struct TimeSeries {
     /// Sorted by time.
     std::vector<Point> points{};
     Kind kind = Kind::Continuous;
-    QColor Theme::*color = &Theme::series1;
+    QColor Theme::* color = &Theme::series1;
 
     /// Returns the point that represents `seconds`, or nullopt if there is none.
     std::optional<Point> pointAt(double seconds) const;

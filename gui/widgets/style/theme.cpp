@@ -12,7 +12,7 @@ namespace {
 /// One design token with its light and dark values.
 struct Entry {
     const char* name;
-    QColor Theme::*color;
+    QColor Theme::* color;
     const char* light;
     const char* dark;
 };
@@ -124,7 +124,7 @@ const Theme& Theme::dark() {
 const Theme& Theme::highContrast(bool isDark) {
     const auto make = [](const Theme& normal) {
         Theme theme = normal;
-        for (QColor Theme::*gray :
+        for (QColor Theme::* gray :
              {&Theme::text2, &Theme::text3, &Theme::axis, &Theme::borderStrong, &Theme::control}) {
             theme.*gray = normal.text;
         }

@@ -86,7 +86,7 @@ struct Theme {
 
     struct Token {
         const char* name;
-        QColor Theme::*color;
+        QColor Theme::* color;
     };
     /// Returns all single-color tokens with their names, for the style sheet.
     static const std::vector<Token>& tokens();

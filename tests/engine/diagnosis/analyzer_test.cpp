@@ -97,9 +97,8 @@ TEST(Analyzer, UpdatesSingleMemberInLargeStableCluster) {
 
 TEST(Analyzer, DeadSwimscopeNodeIsCountedAndReportedAsInfo) {
     AnalyzerFixture scenario;
-    scenario.pollRound(memberNames("a", 3), [](ViewBuilder& view) {
-        view.dead("watcher").tags({{"swimscope", "1"}});
-    });
+    scenario.pollRound(memberNames("a", 3),
+                       [](ViewBuilder& view) { view.dead("watcher").tags({{"swimscope", "1"}}); });
     ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
     EXPECT_EQ(scenario.findings()[0].cause, CauseCode::StaleSelfEntry);
     EXPECT_EQ(scenario.findings()[0].severity, Severity::Info);
@@ -186,9 +185,8 @@ base::Bytes serfState(const std::vector<std::string>& known) {
 
 TEST(Analyzer, SerfListAddsReapedMember) {
     AnalyzerFixture scenario;
-    scenario.pollAll({"n1", "n2"}, [](ViewBuilder& view) {
-        view.state(serfState({"n1", "n2", "n3"}));
-    });
+    scenario.pollAll({"n1", "n2"},
+                     [](ViewBuilder& view) { view.state(serfState({"n1", "n2", "n3"})); });
     ASSERT_NE(scenario.status().find("n3"), nullptr);
     EXPECT_EQ(scenario.status().find("n3")->verdict(), Verdict::Dead);
     EXPECT_EQ(scenario.status().find("n3")->serfStatus(), "failed");
@@ -246,12 +244,10 @@ TEST(Analyzer, ListsUndecodedApplicationState) {
 
 TEST(Analyzer, SeparateClustersWithDeadNodeAreNotAPartition) {
     AnalyzerFixture scenario;
-    scenario.pollRound({"a1", "a2", "a3"}, [](ViewBuilder& view) {
-        view.state(serfState({"a1", "a2", "a3", "a4"}));
-    });
-    scenario.pollRound({"b1", "b2"}, [](ViewBuilder& view) {
-        view.state(serfState({"b1", "b2"}));
-    });
+    scenario.pollRound({"a1", "a2", "a3"},
+                       [](ViewBuilder& view) { view.state(serfState({"a1", "a2", "a3", "a4"})); });
+    scenario.pollRound({"b1", "b2"},
+                       [](ViewBuilder& view) { view.state(serfState({"b1", "b2"})); });
     EXPECT_EQ(scenario.text(CauseCode::Partition),
               "Separate clusters: 2 groups with no nodes in common");
     EXPECT_EQ(scenario.count(CauseCode::Suspected), 1u) << scenario.dump();
@@ -276,9 +272,8 @@ TEST(Analyzer, UnlistedLocalNodeDoesNotHideDeadNodes) {
     AnalyzerFixture scenario;
     scenario.feed(LocalNodeStarted{"us"});
     const std::vector<std::string> here = {"n1", "n2", "n3"};
-    scenario.pollRound(here, [](ViewBuilder& view) {
-        view.state(serfState({"n1", "n2", "n3", "n4", "n5"}));
-    });
+    scenario.pollRound(
+        here, [](ViewBuilder& view) { view.state(serfState({"n1", "n2", "n3", "n4", "n5"})); });
     scenario.feedView(ViewBuilder("us").alive("us"));
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
     EXPECT_EQ(scenario.count(CauseCode::Suspected), 1u) << scenario.dump();

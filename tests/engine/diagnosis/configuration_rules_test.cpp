@@ -187,9 +187,8 @@ TEST(ConfigurationRules, ReportsWrongLocalKeyOrder) {
 
 TEST(ConfigurationRules, ReportsMinorityVersions) {
     AnalyzerFixture scenario;
-    scenario.pollAll(memberNames("a", 4), [](ViewBuilder& view) {
-        view.alive("a-04").versions({1, 5, 2, 2, 5, 5});
-    });
+    scenario.pollAll(memberNames("a", 4),
+                     [](ViewBuilder& view) { view.alive("a-04").versions({1, 5, 2, 2, 5, 5}); });
     EXPECT_EQ(scenario.text(CauseCode::VersionDiffers), "Different protocol version on a-04");
     EXPECT_TRUE(test::hasEvidence(
         scenario.find(CauseCode::VersionDiffers),
@@ -202,9 +201,8 @@ TEST(ConfigurationRules, ReportsMinorityVersions) {
 
 TEST(ConfigurationRules, IgnoresNodeThatAcceptsAllVersions) {
     AnalyzerFixture scenario;
-    scenario.pollAll(memberNames("a", 4), [](ViewBuilder& view) {
-        view.alive("a-04").versions({1, 5, 2, 0, 255, 4});
-    });
+    scenario.pollAll(memberNames("a", 4),
+                     [](ViewBuilder& view) { view.alive("a-04").versions({1, 5, 2, 0, 255, 4}); });
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 

@@ -11,9 +11,8 @@ using test::ViewBuilder;
 
 TEST(VersionRule, BlamesNodeOutsideRange) {
     AnalyzerFixture scenario;
-    scenario.pollAll(memberNames("a", 4), [](ViewBuilder& view) {
-        view.alive("a-04").versions({1, 5, 2, 0, 255, 0});
-    });
+    scenario.pollAll(memberNames("a", 4),
+                     [](ViewBuilder& view) { view.alive("a-04").versions({1, 5, 2, 0, 255, 0}); });
     EXPECT_EQ(scenario.text(CauseCode::VersionDiffers),
               "Push/pull rejected: incompatible protocol version on a-04");
     EXPECT_TRUE(test::evidenceContains(
@@ -25,9 +24,8 @@ TEST(VersionRule, BlamesNodeOutsideRange) {
 
 TEST(VersionRule, BlamesNodeThatNarrowsRange) {
     AnalyzerFixture scenario;
-    scenario.pollAll(memberNames("a", 4), [](ViewBuilder& view) {
-        view.alive("a-01").versions({1, 1, 1, 2, 5, 4});
-    });
+    scenario.pollAll(memberNames("a", 4),
+                     [](ViewBuilder& view) { view.alive("a-01").versions({1, 1, 1, 2, 5, 4}); });
     EXPECT_EQ(scenario.text(CauseCode::VersionDiffers),
               "Push/pull rejected: incompatible protocol version on a-01");
     EXPECT_TRUE(
@@ -37,9 +35,8 @@ TEST(VersionRule, BlamesNodeThatNarrowsRange) {
 
 TEST(VersionRule, BlamesOutlierIfRangesAreDisjoint) {
     AnalyzerFixture scenario;
-    scenario.pollAll(memberNames("a", 4), [](ViewBuilder& view) {
-        view.alive("a-03").versions({6, 7, 6, 2, 5, 4});
-    });
+    scenario.pollAll(memberNames("a", 4),
+                     [](ViewBuilder& view) { view.alive("a-03").versions({6, 7, 6, 2, 5, 4}); });
     EXPECT_EQ(scenario.text(CauseCode::VersionDiffers),
               "Push/pull rejected: incompatible protocol version on a-03");
     EXPECT_TRUE(test::evidenceContains(
@@ -59,9 +56,8 @@ TEST(VersionRule, ReportsDeadNodeWithoutVersions) {
 
 TEST(VersionRule, AcceptsOverlappingRanges) {
     AnalyzerFixture scenario;
-    scenario.pollAll(memberNames("a", 3), [](ViewBuilder& view) {
-        view.alive("a-02").versions({1, 5, 2, 0, 255, 4});
-    });
+    scenario.pollAll(memberNames("a", 3),
+                     [](ViewBuilder& view) { view.alive("a-02").versions({1, 5, 2, 0, 255, 4}); });
     EXPECT_EQ(scenario.count(CauseCode::VersionDiffers), 0u) << scenario.dump();
 }
 

@@ -264,7 +264,7 @@ TEST(PollProgram, SignalStopsGossipSampling) {
     // The first output shows that the signal handler is installed.
     std::thread signaler([fd = fileno(output)] {
         const auto limit = std::chrono::steady_clock::now() + 1min;
-        struct stat file {};
+        struct stat file{};
         while (::fstat(fd, &file) == 0 && file.st_size == 0 &&
                std::chrono::steady_clock::now() < limit) {
             std::this_thread::yield();

@@ -42,8 +42,8 @@ private Q_SLOTS:
         finding.time = recordedRange(30, 40);
         finding.detectedAt = recordedAt(33);
         loadOutline(*m_history, {recordedRange(0, 100), recordedRange(5000, 5100)}, {finding});
-        m_slider.reset(makeHistorySlider(
-            *m_history, [this](bool forward) { m_steps << forward; }, nullptr));
+        m_slider.reset(
+            makeHistorySlider(*m_history, [this](bool forward) { m_steps << forward; }, nullptr));
         m_slider->resize(600, 42);
     }
 

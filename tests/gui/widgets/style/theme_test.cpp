@@ -16,8 +16,8 @@ constexpr double kMinContrast = 4.5;
 class ThemeTest : public QObject {
     Q_OBJECT
 
-    static void verifyContrast(const Theme& theme, const char* foreground, QColor Theme::*text,
-                               const char* background, QColor Theme::*on) {
+    static void verifyContrast(const Theme& theme, const char* foreground, QColor Theme::* text,
+                               const char* background, QColor Theme::* on) {
         const double ratio = contrast(theme.*text, theme.*on);
         QVERIFY2(ratio >= kMinContrast,
                  qPrintable(

@@ -68,9 +68,8 @@ private Q_SLOTS:
     }
 
     void completesWhileTyping() {
-        m_bar->setFields([] {
-            return FilterFields{{0, "state", FilterField::Keyword, {"alive", "dead"}}};
-        });
+        m_bar->setFields(
+            [] { return FilterFields{{0, "state", FilterField::Keyword, {"alive", "dead"}}}; });
         QTest::keyClicks(&field(), "a stax");
         field().setCursorPosition(5);
         QTest::keyClick(&field(), Qt::Key_Down);
