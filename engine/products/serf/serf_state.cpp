@@ -87,8 +87,11 @@ StateTable describeSerfClocks(const StateCopies& copies) {
         StateRow row{node, {{node}}, {node}};
         for (std::size_t i = 0; i < newest.size(); ++i) {
             const std::uint64_t clock = readSerfClock(*view->state, kSerfClocks[i]);
-            row.cells.push_back({clock, clock < newest[i]});
-            if (clock < newest[i]) {
+            // GCC 12 falsely reports uninitialized data if a temporary cell is moved into the row.
+            StateCell& cell = row.cells.emplace_back();
+            cell.value = clock;
+            cell.isMarked = clock < newest[i];
+            if (cell.isMarked) {
                 table.summary = phrase("Lamport clocks: some nodes were behind at their last poll");
             }
         }
