@@ -4,7 +4,8 @@
 #include <vector>
 
 #include "engine/base/time.h"
-#include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/change.h"
+#include "engine/diagnosis/cluster_status_ref.h"
 #include "engine/diagnosis/input.h"
 #include "engine/diagnosis/product/product_list.h"
 #include "engine/diagnosis/suspicion_record.h"

@@ -8,7 +8,9 @@
 
 #include "engine/base/format.h"
 #include "engine/base/phrase.h"
-#include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/finding.h"
+#include "engine/diagnosis/health.h"
+#include "engine/diagnosis/pool_summary.h"
 #include "engine/diagnosis/state/verdict.h"
 #include "engine/poller/member_view.h"
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/rules/registry.h"
 

@@ -1,6 +1,7 @@
 #pragma once
 
-#include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/cluster_status_ref.h"
+#include "engine/diagnosis/health.h"
 #include "engine/diagnosis/product/product_tracker.h"
 #include "engine/diagnosis/product/traits.h"
 

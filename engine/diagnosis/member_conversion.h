@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/member_status.h"
 #include "engine/poller/member_view.h"
 #include "engine/swim/member.h"
 

@@ -1,5 +1,7 @@
 #include "engine/diagnosis/saved_history.h"
 
+#include "engine/diagnosis/cluster_status.h"
+
 namespace swimscope::diagnosis {
 
 HistoryRestored saveHistory(const ClusterStatus& status, base::WallTime wallTime) {

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/base/time.h"
-#include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/cluster_status_ref.h"
 #include "engine/diagnosis/input.h"
 
 namespace swimscope::diagnosis {

@@ -7,8 +7,8 @@
 #include <variant>
 #include <vector>
 
-#include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/product/state_table.h"
+#include "engine/diagnosis/state_version.h"
 
 /// Describes and compares the application state of the polled nodes, for the State page and the
 /// `members` command. All functions are callable from any thread.

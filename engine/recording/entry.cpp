@@ -3,6 +3,7 @@
 #include <type_traits>
 #include <utility>
 
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/events/event_queue.h"
 
 namespace swimscope::recording {

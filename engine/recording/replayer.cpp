@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/base/format.h"
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/events/event_digest.h"
 #include "engine/platform/process.h"
 #include "engine/recording/codec/segment_codec.h"

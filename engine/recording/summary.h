@@ -8,7 +8,9 @@
 
 #include "engine/apps/event.h"
 #include "engine/base/time.h"
-#include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/change.h"
+#include "engine/diagnosis/finding.h"
+#include "engine/diagnosis/state/verdict.h"
 
 /// The contents of a recording's summary tables. They describe a cluster over time without a
 /// replay. Stored times are whole milliseconds and never decrease within a recording.

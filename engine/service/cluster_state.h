@@ -10,6 +10,7 @@
 #include <string>
 
 #include "engine/base/time.h"
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/events/event_record.h"
 #include "engine/logging/log.h"
 #include "engine/recording/recording_settings.h"

@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/rules/registry.h"
 #include "engine/products/products.h"
 #include "engine/service/limits.h"

@@ -10,6 +10,7 @@
 #include <cxxabi.h>
 
 #include "engine/base/format.h"
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/logging/log.h"
 #include "engine/session/settings.h"
 

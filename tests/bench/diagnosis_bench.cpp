@@ -14,6 +14,7 @@
 #include "engine/apps/serf/serf_message.h"
 #include "engine/apps/tags.h"
 #include "engine/diagnosis/analyzer.h"
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/products/products.h"
 
 namespace {

@@ -10,6 +10,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/diagnosis/analyzer.h"
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/saved_history.h"
 #include "tests/support/product_state.h"
 #include "tests/support/view_builder.h"

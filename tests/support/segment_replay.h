@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/diagnosis/analyzer.h"
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/endpoint/endpoint_diagnosis.h"
 #include "engine/diagnosis/formatting.h"
 #include "engine/events/event_description.h"

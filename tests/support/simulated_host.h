@@ -13,6 +13,7 @@
 #include "engine/base/check.h"
 #include "engine/base/time.h"
 #include "engine/capture/tap.h"
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/saved_history.h"
 #include "engine/session/live/live_engine.h"
 #include "engine/sim/cluster/cluster.h"

@@ -4,6 +4,7 @@
 
 #include "engine/cli/output/json_line.h"
 #include "engine/cli/output/wall_time.h"
+#include "engine/diagnosis/change.h"
 #include "engine/diagnosis/cluster_status.h"
 
 /// Functions that format the cluster status as JSON lines. Every line has at least "event" and

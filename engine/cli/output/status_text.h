@@ -8,6 +8,7 @@
 
 #include "engine/cli/output/text_style.h"
 #include "engine/cli/output/wall_time.h"
+#include "engine/diagnosis/change.h"
 #include "engine/diagnosis/cluster_status.h"
 
 /// Functions that format the cluster status as human-readable text. All text from peers is escaped.

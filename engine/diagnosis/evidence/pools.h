@@ -4,7 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "engine/diagnosis/cluster_status.h"
+#include "engine/base/phrase.h"
+#include "engine/diagnosis/pool_summary.h"
 
 namespace swimscope::diagnosis {
 

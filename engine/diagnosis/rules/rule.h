@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "engine/base/phrase.h"
-#include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/endpoint/endpoint_format.h"
 #include "engine/diagnosis/endpoint/endpoint_observations.h"
 #include "engine/diagnosis/evidence/evidence.h"

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/product/product_list.h"
 #include "engine/diagnosis/product/product_tracker.h"
+#include "engine/diagnosis/state_version.h"
 
 namespace swimscope::diagnosis {
 

@@ -6,7 +6,6 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/state/member_index.h"
 #include "engine/diagnosis/state/poll_cadence.h"
 #include "engine/diagnosis/state/propagation.h"

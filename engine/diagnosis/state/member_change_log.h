@@ -3,7 +3,9 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/change.h"
+#include "engine/diagnosis/finding.h"
+#include "engine/diagnosis/member_status.h"
 
 namespace swimscope::diagnosis {
 

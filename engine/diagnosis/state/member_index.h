@@ -4,7 +4,8 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/member_status.h"
+#include "engine/diagnosis/verdict_counts.h"
 
 namespace swimscope::diagnosis {
 

@@ -8,7 +8,6 @@
 #include <utility>
 #include <vector>
 
-#include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/state/member_change_log.h"
 #include "engine/diagnosis/state/member_evaluation.h"
 #include "engine/diagnosis/state/member_index.h"

@@ -4,7 +4,7 @@
 
 #include "engine/lab/lesson/lesson.h"
 #include "engine/sim/cluster/cluster.h"
-#include "engine/sim/script/assertion.h"
+#include "engine/sim/script/assertion_checker.h"
 
 namespace swimscope::lab {
 

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "engine/base/format.h"
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/products/alertmanager/alertmanager_codec.h"
 
 namespace swimscope::products {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/state/propagation.h"
 #include "engine/diagnosis/thresholds.h"

@@ -9,6 +9,7 @@
 #include "engine/apps/member_role.h"
 #include "engine/base/format.h"
 #include "engine/base/seed.h"
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/formatting.h"
 #include "engine/products/products.h"
 #include "engine/session/live/join/join_planner.h"

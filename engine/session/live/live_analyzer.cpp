@@ -4,6 +4,7 @@
 #include <iterator>
 #include <utility>
 
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/products/products.h"
 #include "engine/session/limits.h"
 

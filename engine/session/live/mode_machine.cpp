@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/apps/member_role.h"
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/member_conversion.h"
 #include "engine/diagnosis/thresholds.h"
 #include "engine/session/limits.h"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/member_conversion.h"
 #include "engine/diagnosis/saved_history.h"

@@ -6,9 +6,12 @@
 #include <map>
 #include <string>
 
-#include "engine/sim/cluster/host.h"
+#include "engine/base/time.h"
 #include "engine/sim/cluster/protocol.h"
+#include "engine/sim/cluster/security_config.h"
+#include "engine/sim/ids.h"
 #include "engine/sim/network/link.h"
+#include "engine/swim/options.h"
 
 namespace swimscope::sim {
 

@@ -92,22 +92,6 @@ void InputQueue::clear() {
     m_packetBytes = 0;
 }
 
-wire::Security SecurityConfig::toWireSecurity() const {
-    wire::Security security;
-    security.label = label;
-    security.verifyIncoming = !acceptsPlaintext;
-    for (const base::Bytes& key : keys) {
-        if (security.keyring.empty()) {
-            if (auto ring = wire::Keyring::create({&key, 1}, key)) {
-                security.keyring = std::move(*ring);
-            }
-        } else if (const auto added = security.keyring.add(key); !added) {
-            continue;
-        }
-    }
-    return security;
-}
-
 void SimulatedApplication::broadcasts(std::size_t overhead, std::size_t limit,
                                       std::vector<base::Bytes>& out) {
     if (store) {

@@ -14,6 +14,7 @@
 #include "engine/sim/cluster/fault.h"
 #include "engine/sim/cluster/key_value_store.h"
 #include "engine/sim/cluster/scheduler.h"
+#include "engine/sim/cluster/security_config.h"
 #include "engine/sim/ids.h"
 #include "engine/sim/network/latency.h"
 #include "engine/sim/network/tcp_simulator.h"
@@ -81,18 +82,6 @@ private:
     std::size_t m_packetBytes = 0;
     base::Instant m_lastReady{};
     Latency m_delay;
-};
-
-/// Cluster-wide encryption keys and label. The first key is the primary key; no keys means no
-/// encryption.
-struct SecurityConfig {
-    std::vector<base::Bytes> keys;
-    std::string label;
-    /// Accepts plaintext even though keys are set, as during a rollout of encryption.
-    bool acceptsPlaintext = false;
-
-    /// Builds the security settings. Keys with an invalid length are skipped.
-    wire::Security toWireSecurity() const;
 };
 
 /// Configuration from which a host is created.

@@ -10,7 +10,7 @@
 
 #include "engine/base/result.h"
 #include "engine/base/time.h"
-#include "engine/sim/cluster/cluster.h"
+#include "engine/sim/cluster/cluster_options.h"
 #include "engine/sim/cluster/fault.h"
 #include "engine/sim/script/assertion.h"
 #include "engine/sim/script/script_line.h"

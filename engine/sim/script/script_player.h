@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "engine/sim/cluster/cluster.h"
-#include "engine/sim/script/assertion.h"
+#include "engine/sim/script/assertion_checker.h"
 #include "engine/sim/script/script.h"
 
 namespace swimscope::sim {

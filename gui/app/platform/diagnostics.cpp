@@ -3,6 +3,7 @@
 #include <QGuiApplication>
 #include <QSysInfo>
 
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/logging/log.h"
 #include "engine/session/session_log.h"
 

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "engine/diagnosis/cluster_status.h"
 #include "gui/models/common/event_access.h"
 #include "gui/models/common/text_format.h"
 

@@ -4,6 +4,8 @@
 #include <numeric>
 #include <utility>
 
+#include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/member_status.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 

@@ -4,7 +4,7 @@
 #include <map>
 
 #include "engine/capture/packet_description.h"
-#include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/cluster_status_ref.h"
 #include "gui/models/common/keyed_model.h"
 #include "gui/models/export/export_table.h"
 #include "gui/models/filter/filter.h"

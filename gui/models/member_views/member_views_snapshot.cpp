@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "engine/diagnosis/cluster_status.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 

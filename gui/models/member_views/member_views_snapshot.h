@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/cluster_status_ref.h"
 #include "engine/diagnosis/headline.h"
 #include "gui/models/common/wall_clock.h"
 

@@ -7,7 +7,8 @@
 #include <vector>
 
 #include "engine/apps/event.h"
-#include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/finding.h"
+#include "engine/diagnosis/member_status.h"
 #include "engine/swim/member.h"
 #include "gui/models/common/member_state.h"
 

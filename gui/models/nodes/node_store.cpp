@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "engine/apps/display_tags.h"
+#include "engine/diagnosis/cluster_status.h"
 #include "gui/models/common/event_access.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_order.h"

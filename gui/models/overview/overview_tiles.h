@@ -4,6 +4,7 @@
 #include <QString>
 #include <optional>
 
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/recording/summary.h"
 
 namespace swimscope::gui {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/formatting.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"

@@ -5,6 +5,8 @@
 #include <QStringList>
 
 #include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/cluster_status_ref.h"
+#include "engine/diagnosis/health.h"
 #include "gui/models/common/wall_clock.h"
 
 namespace swimscope::gui {

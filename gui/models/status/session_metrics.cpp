@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "engine/diagnosis/cluster_status.h"
 #include "gui/models/common/event_access.h"
 #include "gui/models/common/wall_clock.h"
 

@@ -1,5 +1,6 @@
 #include "gui/models/status/session_status.h"
 
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/products/products.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/event_access.h"

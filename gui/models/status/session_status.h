@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "engine/diagnosis/pool_summary.h"
 #include "engine/diagnosis/product/product.h"
 #include "engine/events/event_record.h"
 #include "gui/models/connection/connection_settings.h"

@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/diagnosis/cluster_status.h"
+
 namespace swimscope::events {
 namespace {
 

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/net/bound_socket.h"
-#include "run_until.h"
+#include "tests/engine/net/run_until.h"
 
 namespace swimscope::net {
 namespace {

@@ -5,7 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/net/sockets.h"
-#include "run_until.h"
+#include "tests/engine/net/run_until.h"
 
 namespace swimscope::net {
 namespace {

@@ -17,7 +17,7 @@
 #include "engine/net/bound_socket.h"
 #include "engine/net/limits.h"
 #include "engine/net/sockets.h"
-#include "run_until.h"
+#include "tests/engine/net/run_until.h"
 
 namespace swimscope::net {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "engine/net/bound_socket.h"
 #include "engine/net/limits.h"
-#include "run_until.h"
+#include "tests/engine/net/run_until.h"
 
 namespace swimscope::net {
 namespace {

@@ -8,7 +8,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/net/limits.h"
-#include "run_until.h"
+#include "tests/engine/net/run_until.h"
 
 namespace swimscope::net {
 namespace {

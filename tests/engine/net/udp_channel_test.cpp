@@ -7,7 +7,7 @@
 
 #include "engine/net/asio_address.h"
 #include "engine/net/limits.h"
-#include "run_until.h"
+#include "tests/engine/net/run_until.h"
 
 namespace swimscope::net {
 namespace {

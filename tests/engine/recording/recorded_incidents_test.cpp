@@ -7,6 +7,8 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/diagnosis/health.h"
+#include "engine/diagnosis/member_status.h"
 #include "engine/products/products.h"
 #include "tests/support/recorded_inputs.h"
 

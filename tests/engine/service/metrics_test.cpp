@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/products/products.h"
 
 namespace swimscope::service {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "engine/apps/member_role.h"
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/events/event_record.h"
 #include "engine/products/products.h"
 

@@ -4,7 +4,7 @@
 #include <variant>
 #include <vector>
 
-#include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/cluster_status_ref.h"
 #include "engine/poller/command.h"
 #include "engine/session/live/event_outbox.h"
 #include "engine/swim/node.h"

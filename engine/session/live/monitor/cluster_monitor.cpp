@@ -5,6 +5,7 @@
 
 #include "engine/apps/incoming.h"
 #include "engine/apps/message_kind.h"
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/member_conversion.h"
 #include "engine/products/products.h"
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/apps/serf/serf_codec.h"
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/session/limits.h"
 
 namespace swimscope::session {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/diagnosis/cluster_status.h"
+
 namespace swimscope::session {
 
 namespace {

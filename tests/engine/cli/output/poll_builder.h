@@ -5,6 +5,7 @@
 
 #include "engine/base/time.h"
 #include "engine/cli/output/wall_time.h"
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/headline.h"
 #include "engine/events/event_record.h"
 #include "engine/poller/event.h"

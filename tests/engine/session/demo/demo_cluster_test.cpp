@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/apps/app_protocol.h"
+#include "engine/diagnosis/cluster_status.h"
 #include "tests/engine/session/live/session_harness.h"
 
 namespace swimscope::session {
@@ -65,7 +66,7 @@ protected:
         }
         Names senders;
         for (const events::EventRecord& record : session->reports) {
-            const auto* message = SessionHarness::find<apps::AppMessage>(record);
+            const auto* message = findEvent<apps::AppMessage>(record);
             if (message != nullptr && base::asText(message->bytes) == "echo: " + text) {
                 senders.insert(message->sender);
             }

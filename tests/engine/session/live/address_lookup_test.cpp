@@ -7,6 +7,7 @@
 #include "engine/apps/serf/serf_address_lookup.h"
 #include "engine/apps/serf/serf_codec.h"
 #include "engine/apps/serf/serf_state_codec.h"
+#include "engine/diagnosis/cluster_status.h"
 #include "tests/support/product_state.h"
 
 namespace swimscope::session {

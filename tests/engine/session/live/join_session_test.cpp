@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/apps/app_protocol.h"
+#include "engine/diagnosis/cluster_status.h"
 #include "tests/engine/session/live/session_harness.h"
 #include "tests/support/loopback_address.h"
 
@@ -61,7 +62,7 @@ TEST(JoinSession, StoppedPollingDoesNotResumeOnGossip) {
     pair.b.submit(SetMetaCommand{base::toBytes("updated")});
     ASSERT_TRUE(pair.a.awaitNode<swim::NodeUpdated>("two"));
     ASSERT_TRUE(pair.a.execute(PingCommand{"two"}).ok);
-    EXPECT_TRUE(std::ranges::none_of(pair.a.reports, SessionHarness::find<poller::PollProgress>));
+    EXPECT_TRUE(std::ranges::none_of(pair.a.reports, findEvent<poller::PollProgress>));
 }
 
 TEST(JoinSession, ReportsEveryProbeInOrderWhileIdle) {
@@ -82,10 +83,9 @@ TEST(JoinSession, ReportsEveryProbeInOrderWhileIdle) {
     auto& reports = pair.a.reports;
     // Exclude status events from the order check. They can be out of order, because a new status
     // replaces one that is still queued.
-    std::erase_if(reports, SessionHarness::find<events::StatusUpdated>);
+    std::erase_if(reports, findEvent<events::StatusUpdated>);
     const auto ended = std::count_if(reports.begin(), reports.end(), [](const auto& report) {
-        return SessionHarness::find<swim::ProbeAnswered>(report) ||
-               SessionHarness::find<swim::ProbeFailed>(report);
+        return findEvent<swim::ProbeAnswered>(report) || findEvent<swim::ProbeFailed>(report);
     });
     // Every started probe must have been reported, except one that may still be in progress.
     EXPECT_GE(static_cast<std::uint64_t>(ended) + 1, begun);

@@ -47,7 +47,7 @@ protected:
     bool readsMemberListWithin(base::Duration time) {
         host.records.clear();
         cluster.runFor(time);
-        return std::ranges::any_of(host.records, SessionHarness::find<poller::FetchSucceeded>);
+        return std::ranges::any_of(host.records, findEvent<poller::FetchSucceeded>);
     }
     std::ptrdiff_t countNotices(std::string_view start) const {
         return std::ranges::count_if(host.records, [start](const events::EventRecord& record) {

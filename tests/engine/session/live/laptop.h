@@ -6,7 +6,7 @@
 
 #include "engine/session/limits.h"
 #include "engine/swim/membership/member_table.h"
-#include "tests/engine/session/live/session_harness.h"
+#include "tests/support/find_event.h"
 #include "tests/support/simulated_host.h"
 
 namespace swimscope::session {
@@ -74,7 +74,7 @@ struct Laptop {
     std::vector<Event> all() const {
         std::vector<Event> found;
         for (const events::EventRecord& record : host.records) {
-            if (const Event* event = SessionHarness::find<Event>(record)) {
+            if (const Event* event = findEvent<Event>(record)) {
                 found.push_back(*event);
             }
         }

@@ -16,7 +16,7 @@ struct LiveDriverTest : testing::Test {
     std::size_t count() const {
         std::size_t found = 0;
         for (const events::EventRecord& report : reports) {
-            found += SessionHarness::find<Event>(report) ? 1 : 0;
+            found += findEvent<Event>(report) ? 1 : 0;
         }
         return found;
     }
@@ -30,7 +30,7 @@ TEST_F(LiveDriverTest, ReportsStartedFirstAndOwnJoinOnce) {
     ASSERT_TRUE(engine.bind());
     engine.start();
     ASSERT_FALSE(reports.empty());
-    EXPECT_TRUE(SessionHarness::find<events::SessionStarted>(reports[0]));
+    EXPECT_TRUE(findEvent<events::SessionStarted>(reports[0]));
     EXPECT_EQ(count<swim::NodeJoined>(), 1u);
     EXPECT_EQ(engine.memberListing().members.size(), 1u);
 }
@@ -54,7 +54,7 @@ TEST_F(LiveDriverTest, FinishLeavesOnceAndHidesInternalResult) {
 TEST_F(LiveDriverTest, FallbackAnswersPingsWhenEngineStalls) {
     ASSERT_TRUE(engine.bind());
     engine.start();
-    const auto* started = SessionHarness::find<events::SessionStarted>(reports.at(0));
+    const auto* started = findEvent<events::SessionStarted>(reports.at(0));
     SessionHarness peer(memberSettings("peer"));
     // The event loop never runs, so any ack must come from the fallback responder. The responder
     // sleeps until the next tick is overdue, so the first pings may time out.

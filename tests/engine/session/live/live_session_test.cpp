@@ -2,6 +2,8 @@
 #include <gtest/gtest.h>
 
 #include "engine/apps/app_protocol.h"
+#include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/member_status.h"
 #include "engine/session/settings.h"
 #include "tests/engine/session/live/session_harness.h"
 
@@ -77,12 +79,12 @@ TEST(LiveSession, IsAliveAtNewAddressAfterRejoin) {
     ASSERT_TRUE(joiner.execute(SetModeCommand{AccessMode::Join}).ok);
     const events::SessionStarted* started = nullptr;
     const events::EventRecord* first = joiner.await([&started](const events::EventRecord& report) {
-        const auto* found = SessionHarness::find<events::SessionStarted>(report);
+        const auto* found = findEvent<events::SessionStarted>(report);
         started = found && found->app != "auto" ? found : started;
-        return started && SessionHarness::find<events::StatusUpdated>(report);
+        return started && findEvent<events::StatusUpdated>(report);
     });
     ASSERT_TRUE(first);
-    const auto* self = SessionHarness::find<events::StatusUpdated>(*first)->status->find("guest");
+    const auto* self = findEvent<events::StatusUpdated>(*first)->status->find("guest");
     ASSERT_TRUE(self);
     EXPECT_EQ(self->verdict(), diagnosis::Verdict::Alive);
     EXPECT_EQ(self->address(), started->address);

@@ -48,7 +48,7 @@ protected:
         for (const events::EventRecord& record : laptop.host.records) {
             const auto* update = std::get_if<events::StatusUpdated>(&record.event);
             if (!event) {
-                event = SessionHarness::find<Event>(record);
+                event = findEvent<Event>(record);
                 learnedAt = record.instant;
             } else if (const auto* shown =
                            update ? update->status->find(event->member.name()) : nullptr) {

@@ -6,12 +6,11 @@
 #include <memory>
 #include <mutex>
 #include <string>
-#include <type_traits>
 #include <utility>
-#include <variant>
 #include <vector>
 
 #include "engine/session/session.h"
+#include "tests/support/find_event.h"
 #include "tests/support/loopback_address.h"
 
 namespace swimscope::session {
@@ -60,10 +59,10 @@ public:
     template <typename Event, typename Predicate>
     const Event* awaitEvent(Predicate predicate) {
         const events::EventRecord* report = await([&](const events::EventRecord& candidate) {
-            const Event* event = find<Event>(candidate);
+            const Event* event = findEvent<Event>(candidate);
             return event && predicate(*event);
         });
-        return report ? find<Event>(*report) : nullptr;
+        return report ? findEvent<Event>(*report) : nullptr;
     }
     template <typename Event>
     const Event* awaitEvent() {
@@ -77,7 +76,7 @@ public:
         std::size_t next = 0;
         do {
             for (; next < reports.size(); ++next) {
-                const Event* event = find<Event>(reports[next]);
+                const Event* event = findEvent<Event>(reports[next]);
                 last = event ? event : last;
             }
         } while (!(last && predicate(*last)) && collect(limit));
@@ -106,13 +105,6 @@ public:
         reports.clear();
     }
 
-    /// Returns the event of this type from a record, searching nested variants. Null if the type
-    /// differs.
-    template <typename Event>
-    static const Event* find(const events::EventRecord& report) {
-        return findNested<Event>(report.event);
-    }
-
     std::string error;
     /// A deque, so that references to earlier events stay valid.
     std::deque<events::EventRecord> reports;
@@ -124,24 +116,6 @@ private:
             m_woken = true;
             m_wake.notify_one();
         };
-    }
-
-    template <typename Event, typename Variant>
-    static const Event* findNested(const Variant& variant) {
-        return std::visit(
-            [](const auto& value) -> const Event* {
-                using Value = std::decay_t<decltype(value)>;
-                if constexpr (std::is_same_v<Value, Event>) {
-                    return &value;
-                } else if constexpr (std::is_same_v<Value, swim::Event> ||
-                                     std::is_same_v<Value, apps::AppEvent> ||
-                                     std::is_same_v<Value, poller::PollerEvent>) {
-                    return findNested<Event>(value);
-                } else {
-                    return nullptr;
-                }
-            },
-            variant);
     }
 
     bool collect(std::chrono::steady_clock::time_point limit) {

@@ -72,8 +72,8 @@ TEST(SessionTraffic, NeverReachesALoopbackAddressThatAPeerAdvertises) {
         EXPECT_TRUE(isReported);
         EXPECT_FALSE(tapped.sent.contains(service));
         for (const events::EventRecord& record : tapped.host.records) {
-            const auto* probe = SessionHarness::find<swim::ProbeFailed>(record);
-            const auto* ping = SessionHarness::find<poller::PingCompleted>(record);
+            const auto* probe = findEvent<swim::ProbeFailed>(record);
+            const auto* ping = findEvent<poller::PingCompleted>(record);
             EXPECT_FALSE((probe && probe->node == "x") || (ping && ping->node == "x"));
         }
     }

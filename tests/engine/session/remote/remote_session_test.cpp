@@ -316,7 +316,7 @@ TEST(RemoteSession, ReportsMessageThatWasPendingWhenTheConnectionBroke) {
     const swim::CommandResult result = session.execute(SendCommand{"peer", base::Bytes(1, 'x')});
     EXPECT_FALSE(result.ok);
     EXPECT_THAT(result.text.text(), HasSubstr("may have been executed"));
-    EXPECT_EQ(std::ranges::count_if(session.reports, SessionHarness::find<events::MessageSent>), 1);
+    EXPECT_EQ(std::ranges::count_if(session.reports, findEvent<events::MessageSent>), 1);
 }
 
 TEST(RemoteSession, StopsReconnectingAfterAuthenticationFailure) {
@@ -605,13 +605,13 @@ TEST(AttachedSession, FollowsLiveDataDuringTheImport) {
 
     // The import waits for this lock.
     const platform::Descriptor file(::open(findOpenDownload().c_str(), O_RDWR | O_CLOEXEC));
-    struct flock lock {};
+    struct flock lock{};
     lock.l_type = F_WRLCK;
     ASSERT_EQ(::fcntl(file.get(), F_OFD_SETLK, &lock), 0);
     std::ofstream rest(host.folder / "rest");
     rest << encodeMessage(HistoryChunk{}) << encodeFirstResults() << std::flush;
     ASSERT_TRUE(attached.awaitEvent<events::StatusUpdated>());
-    EXPECT_FALSE(std::ranges::any_of(attached.reports, SessionHarness::find<events::SessionNotice>))
+    EXPECT_FALSE(std::ranges::any_of(attached.reports, findEvent<events::SessionNotice>))
         << "the import has not ended";
 
     lock.l_type = F_UNLCK;

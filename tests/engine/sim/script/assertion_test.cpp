@@ -1,6 +1,6 @@
-#include "engine/sim/script/assertion.h"
-
 #include <gtest/gtest.h>
+
+#include "engine/sim/script/assertion_checker.h"
 
 namespace swimscope::sim {
 namespace {

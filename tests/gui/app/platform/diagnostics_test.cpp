@@ -4,6 +4,7 @@
 #include <QDialog>
 #include <QTimer>
 
+#include "engine/diagnosis/cluster_status.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
 

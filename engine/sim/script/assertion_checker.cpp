@@ -1,4 +1,4 @@
-#include "engine/sim/script/assertion.h"
+#include "engine/sim/script/assertion_checker.h"
 
 #include <algorithm>
 
