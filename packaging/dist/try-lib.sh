@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Shared by the try-* scripts, which packaging/release runs; source it.
 set -euo pipefail
 trap 'echo "$(basename "$0"):$LINENO: Check failed: $BASH_COMMAND" >&2' ERR

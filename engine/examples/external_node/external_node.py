@@ -1,6 +1,12 @@
 #!/usr/bin/env python3
 """A gossip node in plain Python. Usage: python3 external_node.py [NAME] (Ctrl+C to leave)."""
-import io, itertools, random, select, socket, sys, time
+import io
+import itertools
+import random
+import select
+import socket
+import sys
+import time
 
 SEED = "127.0.0.1:17946"
 LABEL = ""
@@ -137,7 +143,10 @@ def decompress(data):  # LZW, GIF variant
     return io.BytesIO(out)
 
 
-ignore = lambda *args: None
+def ignore(*args):
+    pass
+
+
 socket.setdefaulttimeout(5)
 host, port = SEED.rsplit(":", 1)
 seed = host.strip("[]"), int(port)
