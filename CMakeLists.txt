@@ -7,15 +7,21 @@ option(SWIMSCOPE_GUI "Build the GUI (requires Qt 6)" ${SWIMSCOPE_PROGRAMS})
 option(SWIMSCOPE_STATIC "Also link the CLI statically, if static archives are installed" ON)
 option(SWIMSCOPE_TESTS "Build the tests" OFF)
 option(SWIMSCOPE_BENCH "Build the Google Benchmark programs" OFF)
-option(SWIMSCOPE_FAST_ENGINE "Optimize the engine in debug builds, for the simulator tests" OFF)
+option(SWIMSCOPE_FAST_CORE "Compile the protocol core with -O2 in a debug build" OFF)
 option(SWIMSCOPE_PCH "Precompile the standard library and Qt headers" OFF)
-option(SWIMSCOPE_WERROR "Treat compiler warnings as errors (for developers and CI)" OFF)
+option(SWIMSCOPE_WERROR "Treat compiler warnings as errors" OFF)
 option(SWIMSCOPE_FUZZ "Build the libFuzzer targets with fuzzing instrumentation (clang)" OFF)
+set(SWIMSCOPE_NO_UNITY "" CACHE STRING
+  "Layers to compile file by file, together with their tests, such as swim;gui_pages")
 
 # A plain `cmake -B build` gives the optimized unity build of the release preset.
 if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
   set(CMAKE_BUILD_TYPE Release CACHE STRING "Type of the build" FORCE)
   set(CMAKE_UNITY_BUILD ON CACHE BOOL "Compile each layer as one unit")
+endif()
+# The published measurements and the Debian packages use -O2, but CMake's default is -O3.
+if(PROJECT_IS_TOP_LEVEL)
+  string(REPLACE -O3 -O2 CMAKE_CXX_FLAGS_RELEASE "${CMAKE_CXX_FLAGS_RELEASE}")
 endif()
 
 if((CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 12) OR
@@ -44,8 +50,10 @@ add_library(swimscope_options INTERFACE)
 target_compile_options(swimscope_options INTERFACE -Wall -Wextra -Wpedantic -Wshadow
   -Wnon-virtual-dtor -Woverloaded-virtual -Wimplicit-fallthrough $<$<BOOL:${SWIMSCOPE_WERROR}>:-Werror>)
 # GCC 12 falsely reports overlapping copies for an optimized "text" + std::string (GCC bug 105651).
+target_compile_options(swimscope_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict>)
+# Below -O2, GCC lacks the data flow analysis that this warning needs.
 target_compile_options(swimscope_options INTERFACE
-  $<$<AND:$<CXX_COMPILER_ID:GNU>,$<NOT:$<CONFIG:Debug>>>:-Wno-restrict>)
+  $<$<AND:$<CXX_COMPILER_ID:GNU>,$<CONFIG:Debug>>:-Wno-maybe-uninitialized>)
 # A unity build includes each source file, so this warning would apply to every file-local type.
 target_compile_options(swimscope_options INTERFACE
   $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
@@ -58,11 +66,12 @@ if(SWIMSCOPE_PCH)
     <functional> <map> <memory> <optional> <set> <span> <sstream> <string> <variant> <vector>)
 endif()
 
-# Builds a target with -O1 instead of -O2, which saves 20% of the compile time. Use it for targets
-# that are not CPU-bound.
-function(swimscope_use_light_optimization target)
-  if(NOT CMAKE_BUILD_TYPE STREQUAL Debug OR engine_is_optimized)
-    target_compile_options(${target} PRIVATE -O1 $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
+# In a unity build, compiles a target of the given layer as one unit, which parses each header and
+# instantiates each template only once. The layers in SWIMSCOPE_NO_UNITY are exempt.
+function(swimscope_use_one_unit target layer)
+  set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
+  if(layer IN_LIST SWIMSCOPE_NO_UNITY)
+    set_target_properties(${target} PROPERTIES UNITY_BUILD OFF)
   endif()
 endfunction()
 
@@ -72,8 +81,8 @@ function(swimscope_add_layer name)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
   list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
   add_library(swimscope_${name} STATIC ${sources})
-  # One unity unit per layer parses each header and instantiates each template only once.
-  set_target_properties(swimscope_${name} PROPERTIES LINKER_LANGUAGE CXX UNITY_BUILD_BATCH_SIZE 0)
+  set_target_properties(swimscope_${name} PROPERTIES LINKER_LANGUAGE CXX)
+  swimscope_use_one_unit(swimscope_${name} ${name})
   target_link_libraries(swimscope_${name} PUBLIC swimscope_options ${LAYER_LINKS})
 endfunction()
 
@@ -89,6 +98,12 @@ if(SWIMSCOPE_GUI)
     OPTIONAL_COMPONENTS DBus)
   add_subdirectory(gui)
 endif()
+foreach(layer ${SWIMSCOPE_NO_UNITY})
+  if(NOT TARGET swimscope_${layer})
+    message(FATAL_ERROR "Invalid layer '${layer}' in SWIMSCOPE_NO_UNITY: expected a name such as "
+      "swim or gui_pages")
+  endif()
+endforeach()
 add_subdirectory(packaging)
 if(SWIMSCOPE_TESTS)
   enable_testing()

@@ -18,12 +18,6 @@ if(SWIMSCOPE_PROGRAMS)
   endif()
 endif()
 
-if(SWIMSCOPE_FAST_ENGINE)
-  # Same flags as a release build, including the workaround for GCC bug 105651.
-  set(engine_is_optimized ON)
-  add_compile_options(-O2 $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict>)
-endif()
-
 # Layers in dependency order. The first group forms the public library. LAYERS in
 # tests/lint/rules.py lists what each layer may include.
 set(layers platform base wire io swim net cluster)
@@ -40,3 +34,10 @@ foreach(layer ${layers})
     add_subdirectory(${layer})
   endif()
 endforeach()
+
+# These layers run for every packet and every simulated event.
+if(SWIMSCOPE_FAST_CORE)
+  foreach(layer base wire io swim)
+    target_compile_options(swimscope_${layer} PRIVATE -O2)
+  endforeach()
+endif()

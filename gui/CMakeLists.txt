@@ -5,14 +5,9 @@ set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)
 
 # Like swimscope_add_layer, for Qt. QT_NO_KEYWORDS keeps `emit` from breaking the standard library.
 function(swimscope_add_gui_layer name)
-  cmake_parse_arguments(LAYER "" "" "LINKS" ${ARGN})
-  file(GLOB_RECURSE sources CONFIGURE_DEPENDS
-    ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
-  list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
-  add_library(swimscope_${name} STATIC ${sources})
-  set_target_properties(swimscope_${name} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
+  swimscope_add_layer(${name} ${ARGN})
   target_compile_definitions(swimscope_${name} PUBLIC QT_NO_KEYWORDS)
-  target_link_libraries(swimscope_${name} PUBLIC swimscope_options Qt6::Widgets ${LAYER_LINKS})
+  target_link_libraries(swimscope_${name} PUBLIC Qt6::Widgets)
   if(SWIMSCOPE_PCH)
     target_precompile_headers(swimscope_${name} PUBLIC <QtWidgets>)
   endif()

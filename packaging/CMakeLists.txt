@@ -18,6 +18,10 @@ if(SWIMSCOPE_GUI)
 endif()
 install(TARGETS ${programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 
+# Builds the CLI, and its static copy if that exists.
+add_custom_target(swimscope_cli_programs)
+add_dependencies(swimscope_cli_programs swimscope-node)
+
 # The sanitizers and macOS do not support static linking.
 if(SWIMSCOPE_STATIC AND NOT APPLE AND NOT SWIMSCOPE_FUZZ AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   add_subdirectory(static_link)

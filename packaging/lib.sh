@@ -1,6 +1,9 @@
+# shellcheck shell=bash disable=SC2034
 # Shared by the scripts in this directory; source it. Sets `root` and changes to that directory.
 set -euo pipefail
 
+caller_directory="$PWD"
+script="$(cd "$(dirname "$0")" && pwd)/$(basename "$0")"
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 cd "$root"
 
@@ -20,19 +23,25 @@ cli_build_packages=(
 build_packages=(
     "${cli_build_packages[@]}"
     qt6-base-dev qt6-svg-dev qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools
-    qtkeychain-qt6-dev
+    qtkeychain-qt6-dev mold
 )
 window_packages=('qt6-svg-plugins?' qt6-translations-l10n fonts-dejavu-core fonts-noto-cjk)
 virtual_display_packages=(xvfb xauth)
 # QtTest prints a backtrace after a crash only if gdb is installed.
 test_packages=(
     "${build_packages[@]}" "${window_packages[@]}" "${virtual_display_packages[@]}"
-    libgtest-dev libgmock-dev python3 fonts-noto-core
-    serf prometheus prometheus-alertmanager golang-go golang-github-hashicorp-memberlist-dev
-    iproute2 nftables dbus-daemon doxygen man-db fish zsh gdb mold weston qt6-wayland
+    libgtest-dev libgmock-dev python3 golang-go golang-github-hashicorp-memberlist-dev dbus-daemon gdb
 )
-developer_packages=(openssh-server clang clang-tidy clang-format libclang-rt-dev libbenchmark-dev mold)
+# Additional packages of `packaging/test --full`. The unpacked sshd needs libwrap0 and libwtmpdb0.
+full_test_packages=(
+    iproute2 nftables fonts-noto-core doxygen man-db fish zsh weston qt6-wayland
+    openssh-client libwrap0 'libwtmpdb0?'
+)
+developer_packages=(clang clang-tidy libclang-rt-dev libbenchmark-dev)
+# Installing these packages would start a service, so unpack_peers only unpacks them.
+peer_packages=(serf prometheus 'promtool?' prometheus-alertmanager)
 
+peers_prefix="$root/build/peers"
 conda_prefix="$root/build/conda"
 # Further options of each call of configure.
 configure_options=()
@@ -42,9 +51,32 @@ skipped_status=77
 
 log_step() { printf '== %s\n' "$*"; }
 
+# Prints the comment at the top of the calling script.
+print_help() { sed -n '2,/^source/s/^# \{0,1\}//p' "$script"; }
+
+# has_option PATTERN ARGUMENT...: succeeds if an argument matches the regular expression.
+has_option() {
+    local argument
+    for argument in "${@:2}"; do
+        if [[ "$argument" =~ ^($1)(=|$) ]]; then
+            return 0
+        fi
+    done
+    return 1
+}
+
 fail() {
     printf '%s: %s\n' "$(basename "$0")" "$*" >&2
     exit 1
+}
+
+# run_quietly COMMAND...: prints the command's output only if it fails.
+run_quietly() {
+    local output
+    if ! output="$("$@" 2>&1)"; then
+        printf '%s\n' "$output" >&2
+        return 1
+    fi
 }
 
 as_root() {
@@ -63,17 +95,32 @@ is_installed() {
     [ "$(dpkg-query -W -f '${db:Status-Status}' "$1" 2>/dev/null)" = installed ]
 }
 
+apt_has_package() { apt-cache show "$1" 2>/dev/null | grep . >/dev/null; }
+
 # find_missing NAME...: sets the array `missing` to the packages that must be installed.
 find_missing() {
     local entry package
     missing=()
     for entry in "$@"; do
         package="${entry%\?}"
-        if ! is_installed "$package" && [[ " ${missing[*]:-} " != *" $package "* ]] &&
-            { [ "$entry" = "$package" ] || apt-cache show "$package" 2>/dev/null | grep . >/dev/null; }; then
+        if is_installed "$package" || [[ " ${missing[*]:-} " == *" $package "* ]]; then
+            continue
+        fi
+        if [ "$entry" = "$package" ] || apt_has_package "$package"; then
             missing+=("$package")
         fi
     done
+}
+
+are_package_lists_current=no
+
+# Updates apt's package lists once. A failure is only a warning, because one unreachable source
+# fails the update although the other sources may have every package.
+update_package_lists() {
+    if [ "$are_package_lists_current" = no ]; then
+        as_root apt-get update -qq || log_step "Cannot update all package lists; using the available ones"
+        are_package_lists_current=yes
+    fi
 }
 
 # need_packages NAME...: installs the missing Debian packages. Does nothing on a system without apt.
@@ -83,29 +130,88 @@ need_packages() {
     [ "${#missing[@]}" -gt 0 ] || return 0
     can_be_root ||
         fail "Cannot install packages without root or sudo. Run as root: apt-get install ${missing[*]}"
-    as_root apt-get update -qq
+    update_package_lists
     find_missing "$@"
     log_step "Installing ${#missing[@]} packages: ${missing[*]}"
-    forbid_service_starts
-    as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends \
-        -o Dpkg::Use-Pty=0 "${missing[@]}" </dev/null |
-        { grep -E '^(Need to get|Setting up|E:)' || true; }
-    allow_service_starts
-    keep_services_off
+    run_quietly as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -q \
+        --no-install-recommends -o Dpkg::Use-Pty=0 "${missing[@]}" </dev/null ||
+        fail "Cannot install the packages: see apt's output above"
 }
 
 # apt_can_supply NAME...: succeeds if the packages are installed or apt can install them, and if its
-# Qt is recent enough. Releases with such a Qt also have a recent compiler and CMake.
+# Qt is recent enough. Releases with such a Qt also have a recent compiler and CMake. On a system
+# with apt, a failure prints the reason.
 apt_can_supply() {
     local qt
     uses_apt || return 1
     find_missing "$@"
     if [ "${#missing[@]}" -gt 0 ]; then
-        can_be_root && as_root apt-get update -qq &&
-            apt-get install --simulate "${missing[@]}" >/dev/null 2>&1 || return 1
+        if ! can_be_root; then
+            log_step "Cannot install these packages without root or sudo: ${missing[*]}"
+            return 1
+        fi
+        update_package_lists
+        if ! apt-get install --simulate "${missing[@]}" >/dev/null; then
+            log_step "Cannot install these packages with apt: ${missing[*]}"
+            return 1
+        fi
     fi
     qt="$(LC_ALL=C apt-cache policy qt6-base-dev | awk '$1 == "Candidate:" { print $2 }')"
-    dpkg --compare-versions "${qt:-0}" ge 6.4
+    if ! dpkg --compare-versions "${qt:-0}" ge 6.4; then
+        log_step "Cannot use the Qt of apt: expected version 6.4 or later"
+        return 1
+    fi
+}
+
+# Debian's Alertmanager reads its templates from a fixed folder of /usr/share. This replaces that
+# path in the program with one of the same length, and adds a script that opens the unpacked folder.
+relocate_alertmanager() {
+    local program="$peers_prefix/usr/bin/prometheus-alertmanager"
+    local fixed=/usr/share/prometheus/alertmanager
+    local moved=/proc/self/fd/9///////////////////
+    LC_ALL=C sed "s|$fixed|$moved|g" "$program" >"$program.relocated"
+    chmod +x "$program.relocated"
+    printf '%s\n' '#!/bin/sh' \
+        "exec \"\$0.relocated\" \"\$@\" 9<\"\${0%/usr/bin/*}$fixed\"" >"$program"
+}
+
+# unpack_peers NAME...: unpacks Debian packages in build/peers, where the tests find their programs.
+# Needs no root. A package that cannot be downloaded is reported, and its tests are skipped.
+unpack_peers() {
+    local entry package download
+    uses_apt || return 0
+    for entry in "$@"; do
+        package="${entry%\?}"
+        download="$peers_prefix/packages/$package"
+        if [ -e "$download/unpacked" ]; then
+            continue
+        fi
+        if [ "$entry" != "$package" ] && ! apt_has_package "$package"; then
+            continue
+        fi
+        log_step "Unpacking $package in build/peers"
+        if ! download_package "$package" "$download"; then
+            log_step "Cannot download $package: its tests need the program on PATH"
+            continue
+        fi
+        dpkg-deb -x "$download"/*.deb "$peers_prefix"
+        rm "$download"/*.deb
+        if [ "$package" = prometheus-alertmanager ]; then
+            relocate_alertmanager
+        fi
+        touch "$download/unpacked"
+    done
+}
+
+# download_package NAME FOLDER: replaces the content of the folder with the package's file.
+download_package() {
+    rm -rf "$2"
+    mkdir -p "$2"
+    if (cd "$2" && apt-get download -qq "$1" 2>/dev/null); then
+        return 0
+    fi
+    # Missing or outdated package lists are the usual cause.
+    can_be_root && update_package_lists && (cd "$2" && run_quietly apt-get download -qq "$1")
 }
 
 # find_conda: prints the first installed program that creates conda environments.
@@ -127,89 +233,138 @@ cannot install them with apt. Install micromamba, which needs no root, and run t
 https://mamba.readthedocs.io/en/latest/installation/micromamba-installation.html
 To use the system's packages instead, see docs/guides/install.md#from-source."
         log_step "Installing the dependencies from conda-forge in $conda_prefix (about 2.5 GB)"
-        rm -rf "$conda_prefix" build/{dev,release}/CMakeCache.txt
+        rm -rf "$conda_prefix" build/dev/CMakeCache.txt
         CONDA_ALWAYS_YES=true MAMBA_ALWAYS_YES=true \
             "$conda" env create -q -p "$conda_prefix" -f packaging/environment.yml </dev/null
         cp packaging/environment.yml "$conda_prefix"
     fi
+    log_step "Using the dependencies in build/conda; delete that folder to use the system's"
     export PATH="$conda_prefix/bin:$PATH" CMAKE_PREFIX_PATH="$conda_prefix" CXX="$conda_prefix/bin/g++"
-    # The newest compiler may have new warnings, and conda-forge has few static libraries.
-    configure_options+=(-DSWIMSCOPE_WERROR=OFF -DSWIMSCOPE_STATIC=OFF)
+    # conda-forge has few static libraries.
+    configure_options+=(-DSWIMSCOPE_STATIC=OFF)
 }
 
-# provide_dependencies PRESET NAME...: provides the named Debian packages or their equivalents. It
-# prefers apt, then whatever the system has if CMake accepts that, and then conda-forge. A conda
-# environment stays in use until it is deleted.
+# provide_dependencies NAME...: provides the named Debian packages or their equivalents for
+# build/dev. It prefers apt, then whatever the system has if CMake accepts that, and then
+# conda-forge. A conda environment stays in use until it is deleted, because another compiler would
+# have to compile everything again.
 provide_dependencies() {
-    local preset="$1"
-    shift
     if [ -e "$conda_prefix/environment.yml" ]; then
         use_conda_environment
-    elif apt_can_supply "$@"; then
+        return
+    fi
+    if grep -qsF "$conda_prefix/" build/dev/CMakeCache.txt; then
+        rm build/dev/CMakeCache.txt
+    fi
+    if apt_can_supply "$@"; then
         need_packages "$@"
-    elif ! cmake --preset "$preset" "${configure_options[@]}" >/dev/null 2>&1; then
+    # A separate tree keeps the options of a failed attempt out of the cache of build/dev.
+    elif ! cmake --preset dev -B build/probe "${configure_options[@]}" >/dev/null 2>&1; then
         use_conda_environment
     fi
 }
 
-# The Serf, Prometheus, Alertmanager and OpenSSH packages install a service. The tests start
-# their own peers, so these services stay stopped and disabled.
-policy=/usr/sbin/policy-rc.d
-policy_was_created=no
-
-forbid_service_starts() {
-    if [ ! -e "$policy" ]; then
-        trap allow_service_starts EXIT
-        policy_was_created=yes
-        printf '#!/bin/sh\nexit 101\n' | as_root tee "$policy" >/dev/null
-        as_root chmod 755 "$policy"
-    fi
-}
-
-allow_service_starts() {
-    if [ "$policy_was_created" = yes ]; then
-        policy_was_created=no
-        as_root rm -f "$policy"
-    fi
-}
-
-keep_services_off() {
-    local service
-    for service in serf prometheus prometheus-alertmanager openssh-server; do
-        if [[ " ${missing[*]} " == *" $service "* ]] && command -v systemctl >/dev/null; then
-            as_root systemctl --quiet disable "${service/openssh-server/ssh}.service" >/dev/null 2>&1 || true
+# with_build_lock PRESET COMMAND...: runs the command while no other script changes build/PRESET.
+# Two Ninja processes in one tree would overwrite each other's files.
+with_build_lock() {
+    mkdir -p "build/$1"
+    (
+        if command -v flock >/dev/null && ! flock --nonblock 9; then
+            log_step "Waiting for another build in build/$1"
+            flock 9
         fi
-    done
+        "${@:2}"
+    ) 9>"build/$1/build.lock"
 }
 
 # configure PRESET [-DNAME=VALUE ...]: prints CMake's output only on failure.
 configure() {
-    local output
     command -v cmake >/dev/null || fail "Cannot configure: cmake is not installed"
     log_step "Configuring build/$1"
-    if ! output="$(cmake --preset "$@" "${configure_options[@]}" 2>&1)"; then
-        printf '%s\n' "$output" >&2
+    with_build_lock "$1" run_quietly cmake --preset "$@" "${configure_options[@]}" ||
         fail "Cannot configure build/$1: see CMake's output above"
-    fi
 }
 
 cores() { nproc 2>/dev/null || getconf _NPROCESSORS_ONLN 2>/dev/null || echo 1; }
 
-# Prints the number of parallel compiler jobs: one per core, limited to one per 2 GB of memory.
+proc=/proc
+cgroups=/sys/fs/cgroup
+
+# Prints the memory limits of this process in kB, one per line: the host's memory, and the limit of
+# its cgroup and of each parent.
+print_memory_limits() {
+    local controllers path top file bytes
+    [ -r "$proc/meminfo" ] || return 0
+    awk '/^MemTotal:/ { print $2 }' "$proc/meminfo"
+    [ -r "$proc/self/cgroup" ] || return 0
+    while IFS=: read -r _ controllers path; do
+        case "$controllers" in
+            "") top="$cgroups" file=memory.max ;;
+            memory) top="$cgroups/memory" file=memory.limit_in_bytes ;;
+            *) continue ;;
+        esac
+        path="${path%/}/"
+        while [ -n "$path" ]; do
+            path="${path%/*}"
+            bytes="$(cat "$top$path/$file" 2>/dev/null || true)"
+            if [[ "$bytes" =~ ^[0-9]+$ ]]; then
+                echo $((bytes / 1024))
+            fi
+        done
+    done <"$proc/self/cgroup"
+}
+
+# Prints the number of parallel compiler jobs: CMAKE_BUILD_PARALLEL_LEVEL, or else one per core and
+# at most one per 2 GB of memory.
 compilers() {
-    local fit
-    fit="$(awk '/^MemTotal:/ { print int($2 / 1900000) }' /proc/meminfo 2>/dev/null || true)"
-    fit="${fit:-$(cores)}"
-    echo $((fit < 1 ? 1 : fit < $(cores) ? fit : $(cores)))
+    local jobs limit
+    if [[ "${CMAKE_BUILD_PARALLEL_LEVEL:-}" =~ ^[1-9][0-9]*$ ]]; then
+        echo "$CMAKE_BUILD_PARALLEL_LEVEL"
+        return
+    fi
+    jobs="$(cores)"
+    for limit in $(print_memory_limits); do
+        if ((limit / 1900000 < jobs)); then
+            jobs=$((limit / 1900000))
+        fi
+    done
+    echo $((jobs > 1 ? jobs : 1))
+}
+
+# condense_progress NOUN PATTERN [IGNORED_PATTERN]: copies its input, but replaces the lines that
+# match PATTERN with at most one line per 30 seconds. The pattern's first two groups are the numbers
+# of finished and of all items.
+condense_progress() {
+    local line started=$SECONDS reported=$SECONDS
+    while IFS= read -r line || [ -n "$line" ]; do
+        if [[ "$line" =~ $2 ]]; then
+            if ((SECONDS - reported >= 30)); then
+                reported=$SECONDS
+                echo "   ${BASH_REMATCH[1]} of ${BASH_REMATCH[2]} $1 after $((SECONDS - started)) s"
+            fi
+        elif [ -z "${3:-}" ] || ! [[ "$line" =~ $3 ]]; then
+            printf '%s\n' "$line"
+        fi
+    done
+}
+
+run_ninja() {
+    export NINJA_STATUS='[%f/%t %es] '
+    # On a terminal, Ninja overwrites one status line.
+    if [ -t 1 ]; then
+        ninja "$@"
+    else
+        ninja "$@" | condense_progress steps '^\[([0-9]+)/([0-9]+) ' '^ninja: (Entering|no work)|^-- '
+    fi
 }
 
 # build PRESET [TARGET ...]
 build() {
     local preset="$1" started=$SECONDS
     shift
-    log_step "Building build/$preset ${*:-}"
-    NINJA_STATUS='[%f/%t %es] ' ninja -C "build/$preset" -j "$(compilers)" "$@"
-    log_step "Built build/$preset in $((SECONDS - started)) s"
+    log_step "Building ${*:-everything} in build/$preset"
+    with_build_lock "$preset" run_ninja -C "build/$preset" -j "$(compilers)" "$@"
+    log_step "Built in $((SECONDS - started)) s"
 }
 
 # Prints the code name of this system's Debian release, or "stable" on another distribution.

@@ -14,6 +14,38 @@ set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES
 # Builds the tests labeled "unit" and the GUI model tests, without the GUI itself or the real peers.
 add_custom_target(unit_tests)
 
+# The GoogleTest suites that use sockets, threads or processes, as LAYER.SUITE. The lint rule
+# realtime_labels checks that the list is complete.
+set(realtime_suites
+  base.TextFile
+  cli.AsyncStream cli.AsyncStreamTo cli.NodeProgram cli.PollProgram cli.TextStyle cli.WriteText
+  cluster.Cluster
+  net.DriverTest net.Loop net.PortHolder net.ResolverTest net.SocketsTest net.TcpChannelTest
+  net.TcpStreamTest net.UdpChannelTest
+  platform.ChildProcess platform.Descriptor platform.File platform.Network platform.Process
+  platform.WakeupEvent
+  recording.Store
+  session.AttachedSession session.Commands session.DemoClusterTest session.FallbackPingResponder
+  session.JoinSession session.KeyReloadTest session.LiveDriver session.LiveDriverTest
+  session.LiveSession session.ObserveSession session.ObservingEngine session.RemoteSession
+  session.SerfCommands session.SessionTraffic session.StreamFollower)
+
+# Adds the tests of an engine layer to CTest. Their labels are "unit", the layer, and "realtime" for
+# the suites above.
+function(discover_layer_tests layer)
+  set(patterns ${realtime_suites})
+  list(FILTER patterns INCLUDE REGEX "^${layer}[.]")
+  # The second pattern matches the instances of a parameterized suite.
+  list(TRANSFORM patterns REPLACE "^${layer}[.](.+)" "\\1.*:*/\\1.*")
+  list(JOIN patterns ":" realtime)
+  set(options TEST_PREFIX "${layer}." DISCOVERY_TIMEOUT 60
+    PROPERTIES TIMEOUT 900 LABELS unit LABELS ${layer})
+  gtest_discover_tests(${layer}_test TEST_FILTER "*-${realtime}" ${options})
+  if(realtime)
+    gtest_discover_tests(${layer}_test TEST_FILTER "${realtime}" ${options} LABELS realtime)
+  endif()
+endfunction()
+
 # One test program per engine layer, from every *_test.cpp below tests/engine/<layer>.
 foreach(layer platform base json wire io swim poller apps diagnosis products events capture net cluster
         sim lab logging recording session service cli)
@@ -21,19 +53,15 @@ foreach(layer platform base json wire io swim poller apps diagnosis products eve
   if(sources AND TARGET swimscope_${layer})
     add_executable(${layer}_test ${sources})
     target_link_libraries(${layer}_test PRIVATE swimscope_${layer} GTest::gtest_main)
-    set_target_properties(${layer}_test PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
+    swimscope_use_one_unit(${layer}_test ${layer})
     if(SWIMSCOPE_PCH)
       target_precompile_headers(${layer}_test PRIVATE <gtest/gtest.h>)
     endif()
     target_compile_definitions(${layer}_test PRIVATE
       SWIMSCOPE_VECTORS="${CMAKE_CURRENT_SOURCE_DIR}/vectors"
       SWIMSCOPE_DEMOS="${CMAKE_SOURCE_DIR}/resources/demos")
-    if(TARGET swimscope_test_support)
-      target_link_libraries(${layer}_test PRIVATE swimscope_test_support)
-    endif()
     add_dependencies(unit_tests ${layer}_test)
-    gtest_discover_tests(${layer}_test TEST_PREFIX "${layer}." DISCOVERY_TIMEOUT 60
-      PROPERTIES LABELS unit TIMEOUT 900)
+    discover_layer_tests(${layer})
   endif()
 endforeach()
 
@@ -59,11 +87,20 @@ endforeach()
 # tests/studies runs every demo. This test covers the CLI's script option.
 add_test(NAME cli.simulate_script COMMAND swimscope-node simulate
   --script ${CMAKE_SOURCE_DIR}/resources/demos/08-leave.demo)
-set_tests_properties(cli.simulate_script PROPERTIES LABELS unit TIMEOUT 900)
+set_tests_properties(cli.simulate_script PROPERTIES LABELS "unit;cli" TIMEOUT 900)
 
 find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
 
-set(suites lint library fuzz interop studies bench)
+# Runs a Python script that lists tests, and sets `result` to the lines that it prints.
+function(swimscope_list_python_tests result script)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${script})
+  execute_process(COMMAND ${Python3_EXECUTABLE} -B ${script} ${ARGN}
+    OUTPUT_VARIABLE output OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
+  string(REPLACE "\n" ";" lines "${output}")
+  set(${result} ${lines} PARENT_SCOPE)
+endfunction()
+
+set(suites library fuzz interop studies bench)
 if(SWIMSCOPE_GUI)
   list(APPEND suites gui packaging)
 endif()

@@ -2,7 +2,7 @@ name: CI
 
 on:
   push:
-    branches: ['**']
+    branches: [main]
   pull_request:
 
 permissions:
@@ -32,6 +32,11 @@ jobs:
           key: ccache-${{ github.sha }}
           restore-keys: ccache-
       - run: .ci/run
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: test-report
+          path: build/dev/test-report.xml
 
   # No maintainer has run Swimscope on macOS, so this job only reports the state.
   macos:
@@ -43,6 +48,6 @@ jobs:
       - run: >-
           brew install asio boost c-ares cli11 googletest ninja nlohmann-json openssl pkgconf protobuf qt
           snappy spdlog sqlite tomlplusplus zstd
-      - run: cmake --preset dev -DSWIMSCOPE_WERROR=OFF
+      - run: cmake --preset dev -DSWIMSCOPE_TESTS=ON
       - run: cmake --build --preset dev --target unit_tests
-      - run: ctest --preset dev -L unit -E '^(lint|library)[.]' -j 4
+      - run: ctest --preset dev -L unit -E '^library[.]' -j 4

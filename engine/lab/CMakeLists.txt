@@ -1,2 +1,1 @@
 swimscope_add_layer(lab LINKS swimscope_sim)
-swimscope_use_light_optimization(swimscope_lab)

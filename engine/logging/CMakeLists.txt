@@ -7,4 +7,3 @@ endif()
 
 swimscope_add_layer(logging LINKS swimscope_base swimscope_platform)
 target_link_libraries(swimscope_logging PRIVATE spdlog::spdlog_header_only)
-swimscope_use_light_optimization(swimscope_logging)

@@ -8,7 +8,6 @@ if(NOT SWIMSCOPE_TOML_INCLUDE_DIR OR NOT SWIMSCOPE_BEAST_INCLUDE_DIR)
 endif()
 
 swimscope_add_layer(service LINKS swimscope_session)
-swimscope_use_light_optimization(swimscope_service)
 target_include_directories(swimscope_service SYSTEM PRIVATE
   ${SWIMSCOPE_TOML_INCLUDE_DIR} ${SWIMSCOPE_BEAST_INCLUDE_DIR})
 target_compile_definitions(swimscope_service PRIVATE SWIMSCOPE_VERSION="${PROJECT_VERSION}")

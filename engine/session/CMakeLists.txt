@@ -9,7 +9,6 @@ protobuf_generate(TARGET swimscope_session_protobuf LANGUAGE cpp
 swimscope_add_layer(session LINKS swimscope_net swimscope_events swimscope_apps swimscope_poller
                 swimscope_capture swimscope_recording swimscope_logging)
 target_link_libraries(swimscope_session PRIVATE swimscope_session_protobuf)
-swimscope_use_light_optimization(swimscope_session)
 target_compile_definitions(swimscope_session PRIVATE SWIMSCOPE_VERSION="${PROJECT_VERSION}")
 
 # Embed the example programs that can join the demo cluster.

@@ -1,27 +1,25 @@
-swimscope_add_gui_layer(app LINKS swimscope_gui_lab swimscope_pages swimscope_bridge
+swimscope_add_gui_layer(gui_app LINKS swimscope_gui_lab swimscope_gui_pages swimscope_gui_bridge
   swimscope_command_line)
-swimscope_use_light_optimization(swimscope_app)
 if(TARGET Qt6::DBus)
-  target_link_libraries(swimscope_app PUBLIC Qt6::DBus)
+  target_link_libraries(swimscope_gui_app PUBLIC Qt6::DBus)
 else()
   message(STATUS "Building without Qt D-Bus: there are no desktop notifications")
 endif()
 
 add_executable(swimscope main.cpp)
-swimscope_use_light_optimization(swimscope)
-target_link_libraries(swimscope PRIVATE swimscope_app)
+target_link_libraries(swimscope PRIVATE swimscope_gui_app)
 target_compile_definitions(swimscope PRIVATE SWIMSCOPE_VERSION="${PROJECT_VERSION}")
 
 # The translations cover all GUI layers and the engine. The English file has only plural forms.
 set(translations ${CMAKE_SOURCE_DIR}/resources/translations)
-qt_add_lrelease(swimscope_app
+qt_add_lrelease(swimscope_gui_app
   TS_FILES ${translations}/swimscope_zh_CN.ts ${translations}/swimscope_en.ts
   QM_FILES_OUTPUT_VARIABLE compiled_translations)
-qt_add_resources(swimscope_app swimscope_app_translations
+qt_add_resources(swimscope_gui_app swimscope_app_translations
   PREFIX "/i18n" BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${compiled_translations})
 
 file(GLOB help CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/help/*.md)
-qt_add_resources(swimscope_app swimscope_app_help
+qt_add_resources(swimscope_gui_app swimscope_app_help
   PREFIX "/" BASE ${CMAKE_SOURCE_DIR}/resources FILES ${help})
 
 find_package(Python3 3.9 COMPONENTS Interpreter)

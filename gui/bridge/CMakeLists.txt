@@ -1,2 +1,1 @@
-swimscope_add_gui_layer(bridge LINKS swimscope_models swimscope_session)
-swimscope_use_light_optimization(swimscope_bridge)
+swimscope_add_gui_layer(gui_bridge LINKS swimscope_gui_models swimscope_session)

@@ -1,6 +1,4 @@
-# The engine has a layer with the same name.
-swimscope_add_gui_layer(gui_lab LINKS swimscope_widgets swimscope_lab)
-swimscope_use_light_optimization(swimscope_gui_lab)
+swimscope_add_gui_layer(gui_lab LINKS swimscope_gui_widgets swimscope_lab)
 
 # The engine's tests run the same lessons.
 file(GLOB lessons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/demos/*.demo)

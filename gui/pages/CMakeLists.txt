@@ -1,2 +1,1 @@
-swimscope_add_gui_layer(pages LINKS swimscope_widgets)
-swimscope_use_light_optimization(swimscope_pages)
+swimscope_add_gui_layer(gui_pages LINKS swimscope_gui_widgets)

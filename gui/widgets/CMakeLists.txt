@@ -1,10 +1,9 @@
-swimscope_add_gui_layer(widgets LINKS swimscope_models Qt6::Svg)
-swimscope_use_light_optimization(swimscope_widgets)
+swimscope_add_gui_layer(gui_widgets LINKS swimscope_gui_models Qt6::Svg)
 
 # The library embeds the icons and the style sheet, so that tests of a single widget can load them.
 file(GLOB icons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/icons/*.svg)
 file(GLOB style CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/style/*)
-qt_add_resources(swimscope_widgets "swimscope_widgets"
+qt_add_resources(swimscope_gui_widgets "swimscope_widgets"
   PREFIX "/swimscope"
   BASE ${CMAKE_SOURCE_DIR}/resources
   FILES ${icons} ${style})

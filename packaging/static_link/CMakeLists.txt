@@ -83,6 +83,7 @@ endif()
 
 add_executable(swimscope-node-static $<TARGET_OBJECTS:swimscope-node> no_shared_libraries.cpp)
 add_dependencies(swimscope-node-static ${layers})
+add_dependencies(swimscope_cli_programs swimscope-node-static)
 # Linking the layers by file name omits their dependencies on shared libraries.
 list(TRANSFORM layers REPLACE "(.+)" "$<TARGET_FILE:\\1>")
 target_link_libraries(swimscope-node-static PRIVATE swimscope_options

@@ -22,8 +22,9 @@ def _add_busybox(root):
 
 
 def _add_serf(root):
-    libraries = re.findall(r"/\S+", run("ldd", "/usr/bin/serf"))
-    run("cp", "--dereference", "--parents", "/usr/bin/serf", *libraries, root)
+    serf = shutil.which("serf")
+    run("install", "-D", serf, root / "usr/bin/serf")
+    run("cp", "--dereference", "--parents", *re.findall(r"/\S+", run("ldd", serf)), root)
 
 
 def _import_image(name, contents, command):

@@ -2,6 +2,7 @@
 
 import base64
 import re
+import shutil
 import socket
 import textwrap
 import types
@@ -47,6 +48,7 @@ def create_machine():
     write_file(MACHINE / "etc/machine-id", run("openssl", "rand", "-hex", "16"))
     for source, target in PACKAGE.items():
         run("install", "-D", "-m", "755" if source == NODE else "644", ROOT / source, MACHINE / target)
+    run("install", shutil.which("promtool"), MACHINE / "usr/bin")
 
 
 def boot_machine():

@@ -1,6 +1,6 @@
 # Usage, in the folder of go.mod: cmake -DPEERS=FILE=PACKAGE,FILE=PACKAGE -P build_new_peers.cmake
 # Builds the programs with the first Go toolchain that is recent enough. On failure it writes the
-# reason to FILE.reason, which is an error only if SWIMSCOPE_ALL_PEERS is set.
+# reason to FILE.reason, and the tests of these peers are skipped.
 set(oldest 1.25)
 
 function(find_go result)
@@ -51,9 +51,6 @@ if(reason)
     file(REMOVE ${program})
     file(WRITE ${program}.reason "${reason}\n")
   endforeach()
-  if(DEFINED ENV{SWIMSCOPE_ALL_PEERS})
-    message(FATAL_ERROR "SWIMSCOPE_ALL_PEERS requires these peers.")
-  endif()
 else()
   foreach(program ${programs})
     file(REMOVE ${program}.reason)

@@ -22,7 +22,7 @@ import sys
 from support.cli_runs import CliRun
 from support.diagnosis_case import active_problems, describe
 from support.harness import assert_stays, wait_until
-from support.hashicorp import ConsulAgent, NomadAgent
+from support.hashicorp import NomadAgent
 from support.incident_case import INCIDENT_TIMEOUT, IncidentCase, address_set, host_of
 from support.peers import PORT, Alertmanager, DskitPeer, GoPeer, SerfAgent, wait_converged
 
@@ -445,7 +445,8 @@ def main(build, *names):
         "SWIMSCOPE_GOPEER": f"{build}/tests/interop/gopeer",
         "SWIMSCOPE_DSKITPEER": f"{build}/tests/interop/dskitpeer",
         "SWIMSCOPE_HASHICORP": os.path.join(os.path.dirname(build), "hashicorp", "bin"),
-        **os.environ, "SWIMSCOPE_PLACE": "hosts", "SWIMSCOPE_ALL_PEERS": "1"}
+        **os.environ, "SWIMSCOPE_PLACE": "hosts",
+        "PATH": f"{os.path.dirname(build)}/peers/usr/bin:{os.environ['PATH']}"}
 
     def record(name):
         run = subprocess.run(

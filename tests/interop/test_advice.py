@@ -1,5 +1,4 @@
 """Healthy Consul and Nomad servers must not get advice that would damage them."""
-# runs: hosts
 
 from support.cli_runs import CliRun, Poller
 from support.diagnosis_case import DiagnosisCase, active_problems, describe, recommended_actions
@@ -11,6 +10,8 @@ DOCKER_BRIDGE = "172.17.0.1"
 
 
 class AdviceTest(DiagnosisCase):
+    PLACES = ("hosts",)
+
     def test_the_lan_and_wan_ports_of_consul_are_not_a_duplicate_id(self):
         servers = []
         for name in ("n1", "n2"):

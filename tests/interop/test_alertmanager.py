@@ -3,7 +3,7 @@
 import time
 
 from support.bounds import dead_within, suspect_within
-from support.harness import Case, wait_until
+from support.harness import Case, in_default_suite, wait_until
 from support.peers import Alertmanager, SwimscopeNode, wait_converged
 
 
@@ -25,6 +25,7 @@ class AlertmanagerTest(Case):
         wait_converged([local], {manager.name, "local"})
         return manager, local
 
+    @in_default_suite
     def test_joins_and_appears_in_the_status(self):
         manager, local = self.pair()
         self.assertEqual(manager.peers()["local"], local.address)
@@ -62,6 +63,7 @@ class AlertmanagerTest(Case):
         wait_converged([one, two], names, SYNC_TIMEOUT)
         self.record(f"5 nodes converged after {time.monotonic() - started:.1f} s")
 
+    @in_default_suite
     def test_silences_arrive_as_messages(self):
         manager, local = self.pair()
         started = time.monotonic()

@@ -1,5 +1,4 @@
 """User events and messages with a real Consul agent."""
-# runs: loopback
 
 import base64
 
@@ -10,6 +9,8 @@ from support.peers import SwimscopeNode, wait_converged
 
 
 class ConsulEventsTest(Case):
+    PLACES = ("loopback",)
+
     def join_consul(self):
         consul = ConsulAgent("server", self.network.address(), self.scratch, expect=1)
         consul.wait_leader()

@@ -1,6 +1,4 @@
 """Joining and leaving do not harm a real Consul cluster."""
-# runs: loopback
-# cost: 100
 
 import os
 import signal
@@ -14,6 +12,9 @@ REAP_TIMEOUT = 180
 
 
 class ConsulSafetyTest(Case):
+    PLACES = ("loopback",)
+    COST = 100
+
     def cluster(self, last="n3"):
         server = ConsulAgent("n1", self.network.address(), self.scratch, expect=1)
         agents = [

@@ -1,20 +1,23 @@
 """The demo cluster with other programs: the Python example, a Go program and a Serf agent."""
-# runs: loopback new
 
 import os
 import sys
 
 from support.bounds import dead_within
-from support.harness import Case, Process, wait_until
+from support.harness import Case, Process, in_default_suite, wait_until
 from support.peers import DemoCluster, GoPeer, SerfAgent
 
 
 class DemoTest(Case):
+    PLACES = ("loopback",)
+    GENERATIONS = ("old", "new")
+
     def python_example(self, name):
         """Runs the source that the demo cluster offers."""
         source = os.path.join(self.scratch, "external_node.py")
         return Process("the Python example", [sys.executable, source, name], "127.0.0.1")
 
+    @in_default_suite
     def test_the_python_example_joins_and_detects_a_killed_node(self):
         demo = DemoCluster(self.scratch, label='class "7"')
         example = self.python_example("example")

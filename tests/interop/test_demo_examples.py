@@ -1,5 +1,4 @@
 """The unmodified example programs join a demo cluster that has the default port."""
-# runs: hosts
 
 import os
 import sys
@@ -9,6 +8,8 @@ from support.peers import DemoCluster
 
 
 class DemoExamplesTest(Case):
+    PLACES = ("hosts",)
+
     def test_example_programs_join_unmodified(self):
         host = self.network.address()
         demo = DemoCluster(self.scratch, timing="lan", host=host)

@@ -1,5 +1,4 @@
 """Every command reports the same diagnosis when no node can be polled."""
-# runs: loopback
 
 import socket
 import threading
@@ -13,6 +12,8 @@ RPC_PORTS = {"Consul": 8300, "Serf in Consul": 8400, "Nomad": 4647}
 
 
 class DiagnosisEndpointsTest(DiagnosisCase):
+    PLACES = ("loopback",)
+
     def assert_cause(self, at, cause, expected, status=3):
         """Asserts that doctor, members and status report the same cause."""
         for subcommand in ("doctor", "members", "status"):

@@ -1,5 +1,4 @@
 """Diagnosis of network faults between hosts and on this host."""
-# runs: hosts
 
 import re
 
@@ -14,6 +13,8 @@ UNREACHABLE_NODES = 150
 
 
 class DiagnosisHostsTest(DiagnosisCase):
+    PLACES = ("hosts",)
+
     def test_tcp_blocked_node(self):
         agents = self.agents()
         self.hosts().add_rule(host_of(agents[2]), f"tcp dport {PORT} drop", hook="input")

@@ -1,5 +1,4 @@
 """Diagnosis of conflicting or misleading names, addresses and IDs."""
-# runs: loopback
 
 import time
 
@@ -12,6 +11,8 @@ from support.peers import Alertmanager, GoPeer, SerfAgent, SwimscopeNode, wait_c
 
 
 class DiagnosisNamesTest(DiagnosisCase):
+    PLACES = ("loopback",)
+
     def test_swapped_addresses(self):
         addresses = [self.network.address() for _ in "abc"]
         a = SerfAgent("a", addresses[0], options=[f"-advertise={addresses[1]}:7946"])

@@ -1,5 +1,4 @@
 """Diagnosis of nodes that failed, left, hang or restarted, also after they have been reaped."""
-# runs: loopback
 
 import resource
 
@@ -13,6 +12,8 @@ REAP_TIMEOUT = 120
 
 
 class DiagnosisNodesTest(DiagnosisCase):
+    PLACES = ("loopback",)
+
     def wait_reaped(self, poller, observer, node):
         """Waits until the observer's member list no longer contains the node."""
         def is_reaped():

@@ -1,6 +1,4 @@
 """A partition must be reported correctly and consistently for its whole duration."""
-# runs: hosts
-# cost: 340
 
 import time
 
@@ -16,6 +14,9 @@ LATE_START = 60
 
 
 class DiagnosisPartitionTest(DiagnosisCase):
+    PLACES = ("hosts",)
+    COST = 340
+
     def assert_partition(self, poller, when):
         """Asserts one partition finding that names both groups, and that no node is marked dead."""
         found = active_problems(active_findings(poller.seen(bool)))

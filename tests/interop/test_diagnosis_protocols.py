@@ -1,5 +1,4 @@
 """Nodes that respond with another protocol or key, and faults that doctor has to measure."""
-# runs: hosts
 
 import base64
 import os
@@ -17,6 +16,8 @@ def new_key():
 
 
 class DiagnosisProtocolsTest(IncidentCase):
+    PLACES = ("hosts",)
+
     def assert_doctor(self, agent, cause):
         run = CliRun("doctor", agent.address)
         self.assertEqual(run.of("diagnosis")[0]["cause"], cause, run.objects)

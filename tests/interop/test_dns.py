@@ -1,5 +1,4 @@
 """A seed name that resolves to an IPv4 and an IPv6 address, of which only one responds."""
-# runs: hosts
 
 import os
 
@@ -9,6 +8,8 @@ from support.peers import GoPeer, wait_converged
 
 
 class DnsTest(Case):
+    PLACES = ("hosts",)
+
     def test_dual_stack_name_joins_a_single_stack_cluster(self):
         address6, port = self.network.endpoint6()
         peer = GoPeer("go", address6, port=port)

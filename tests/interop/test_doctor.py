@@ -1,5 +1,4 @@
 """Verdicts of `swimscope-node doctor` for each way in which real programs reject a connection."""
-# runs: loopback new
 
 import base64
 import http.server
@@ -9,7 +8,7 @@ import subprocess
 import threading
 
 from support.forwarders import TcpForwarder
-from support.harness import Case, JsonProcess, built, wait_until
+from support.harness import Case, JsonProcess, built, in_default_suite, wait_until
 from support.peers import Alertmanager, GoPeer, SerfAgent, endpoint, wait_converged
 
 PORT = 7946
@@ -38,6 +37,9 @@ def new_key():
 
 
 class DoctorTest(Case):
+    PLACES = ("loopback",)
+    GENERATIONS = ("old", "new")
+
     def verdict(self, at, verdict, *more, status=3):
         entry, code = Doctor(at, *more).diagnosis()
         self.assertEqual(entry["verdict"], verdict, entry)
@@ -118,6 +120,7 @@ class DoctorTest(Case):
         self.assertIn("does not use a label",
                       self.verdict(agent.address, "label", "--label", "eu")["text"])
 
+    @in_default_suite
     def test_nothing_listens(self):
         self.verdict(endpoint(self.network.address(), PORT), "nothing-listens")
 

@@ -1,5 +1,4 @@
 """Loki, Mimir, Tempo and Cortex: memberlist over dskit's TCP-only transport."""
-# runs: loopback
 
 from support.cli_runs import CliRun, Poller
 from support.harness import Case, wait_until
@@ -13,6 +12,8 @@ def unexpected_findings(poller):
 
 
 class DskitTest(Case):
+    PLACES = ("loopback",)
+
     def ingesters(self, *options):
         first = DskitPeer("ingester-0", self.network.address(), zone="eu-a", options=options)
         rest = [DskitPeer(f"ingester-{i}", self.network.address(), first.address, zone="eu-b",

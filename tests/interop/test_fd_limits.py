@@ -1,14 +1,15 @@
 """The CLI with a low limit of open files."""
-# runs: loopback
 
 import resource
 import subprocess
 
-from support.harness import TIMEOUT, Case, built
+from support.harness import TIMEOUT, Case, built, in_default_suite
 from support.peers import GoPeer
 
 
 class FdLimitsTest(Case):
+    PLACES = ("loopback",)
+
     def check_every_limit(self, *arguments):
         """Each run must succeed or name the cause. A limit of 3 stops the dynamic loader."""
         for limit in [*range(4, 33), 64]:
@@ -22,9 +23,11 @@ class FdLimitsTest(Case):
                 self.assertIn("Too many open files", done.stderr, context)
         self.assertEqual(done.returncode, 0, context)
 
+    @in_default_suite
     def test_a_node_starts_or_reports_the_limit(self):
         self.check_every_limit("--bind", self.network.address())
 
+    @in_default_suite
     def test_a_poll_succeeds_or_reports_the_limit(self):
         peer = GoPeer("a", self.network.address())
         # `doctor` reports a node without peers as isolated.

@@ -109,8 +109,9 @@ class GenerationsTest(Case):
         for suspended in (old, new):
             marks = {each: each.mark() for each in (o1, o2)}
 
-            def received(event, name=suspended.name, positions=tuple(marks.items())):
-                return any(each.events(event, since, node=name) for each, since in positions)
+            def received(event, name=suspended.name, positions=marks):
+                return any(each.events(event, since, node=name)
+                           for each, since in positions.items())
 
             suspended.stop()
             wait_until(lambda check=received: check("suspected"), f"{suspended.name} is suspected")

@@ -1,15 +1,16 @@
 """Membership and metadata with plain Go programs on memberlist, of either generation."""
-# runs: loopback hosts new
 
 import signal
 import time
 
 from support.bounds import dead_within, suspect_within
-from support.harness import Case, wait_until
+from support.harness import Case, in_default_suite, wait_until
 from support.peers import GoPeer, SwimscopeNode, wait_converged
 
 
 class GoTest(Case):
+    GENERATIONS = ("old", "new")
+
     def peer(self, name, join=None, **more):
         return GoPeer(name, self.network.address(), join, **more)
 
@@ -24,6 +25,7 @@ class GoTest(Case):
         wait_converged([first, second, local], {"g1", "g2", "local"})
         return first, second, local
 
+    @in_default_suite
     def test_joins_a_peer(self):
         peer = self.peer("g1", meta="one")
         local = self.local("local", [f"g1/{peer.address}"], meta="two")
@@ -33,6 +35,7 @@ class GoTest(Case):
         self.assertEqual(local.members()["g1"]["meta"], "one")
         self.record(f"converged {took:.1f} s after the start")
 
+    @in_default_suite
     def test_accepts_a_join(self):
         local = self.local("local")
         peer = self.peer("g1")
@@ -91,6 +94,7 @@ class GoTest(Case):
         self.assertFalse(local.events("died", node="g2"))
         self.record(f"left event {at - started:.2f} s after the peer's leave")
 
+    @in_default_suite
     def test_metadata_changes_are_seen_both_ways(self):
         first, second, local = self.trio()
         since, started = local.mark(), time.monotonic()

@@ -1,5 +1,4 @@
 """Encryption with Go nodes: every key size, and a stepwise key rotation."""
-# runs: loopback hosts new
 
 import base64
 import os
@@ -13,6 +12,8 @@ def new_key(size=32):
 
 
 class GoKeysTest(Case):
+    GENERATIONS = ("old", "new")
+
     def pair(self, key):
         peer = GoPeer("go", self.network.address(), key=key)
         local = SwimscopeNode("local", self.network.address(), [peer.address], keys=[key])

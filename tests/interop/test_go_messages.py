@@ -1,11 +1,10 @@
 """User messages of 1 byte to 1 MiB with Go nodes, over UDP and TCP, with and without encryption."""
-# runs: loopback hosts new
 
 import base64
 import os
 import time
 
-from support.harness import Case, pattern
+from support.harness import Case, in_default_suite, pattern
 from support.peers import GoPeer, SwimscopeNode, wait_converged
 
 # The msgpack integer format changes at 128, 256 and 65536, and the generations differ in
@@ -43,6 +42,8 @@ def envelope_fields(data):
 
 
 class GoMessagesTest(Case):
+    GENERATIONS = ("old", "new")
+
     def pair(self, key=None, timing="local"):
         peer = GoPeer("go", self.network.address(), key=key, timing=timing)
         local = SwimscopeNode("local", self.network.address(), [peer.address], timing=timing,
@@ -68,6 +69,7 @@ class GoMessagesTest(Case):
             self.assertEqual(bytes.fromhex(event["hex"]), text.encode())
             self.record(f"out {size} B {1000 * (at - started):.0f} ms")
 
+    @in_default_suite
     def test_exact_payload(self):
         peer, local = self.pair()
         for line, expected in (("send go hello", b"hello"),
@@ -86,18 +88,23 @@ class GoMessagesTest(Case):
         fields = envelope_fields(bytes.fromhex(peer.wait_event("message")[1]["hex"]))
         self.assertEqual((fields[3], fields[7]), (b"local", b"hello"))
 
+    @in_default_suite
     def test_receives_udp_messages(self):
         self.receive_all(*self.pair(), "best", UDP_SIZES)
 
+    @in_default_suite
     def test_sends_udp_messages(self):
         self.send_all(*self.pair(), "--best-effort ", UDP_SIZES)
 
+    @in_default_suite
     def test_receives_tcp_messages(self):
         self.receive_all(*self.pair(), "reliable", TCP_SIZES)
 
+    @in_default_suite
     def test_sends_tcp_messages(self):
         self.send_all(*self.pair(), "", TCP_SIZES)
 
+    @in_default_suite
     def test_encrypted_messages_both_ways(self):
         peer, local = self.pair(base64.b64encode(os.urandom(16)).decode())
         self.receive_all(peer, local, "best", UDP_SIZES)

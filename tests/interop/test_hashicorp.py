@@ -1,5 +1,4 @@
 """Polling real Consul and Nomad clusters."""
-# runs: loopback
 
 from support.cli_runs import CliRun
 from support.harness import Case
@@ -8,6 +7,8 @@ from support.peers import SwimscopeNode
 
 
 class HashicorpTest(Case):
+    PLACES = ("loopback",)
+
     def check_member_list(self, first, names):
         for name in names:
             first.wait_status(name, "alive")

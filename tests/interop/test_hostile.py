@@ -1,6 +1,5 @@
 """Malicious input from members and non-members against the running program."""
 
-# runs: loopback
 
 import contextlib
 import os
@@ -39,6 +38,8 @@ def send_member_list(address, count, incarnation=1):
 
 
 class HostileTest(Case):
+    PLACES = ("loopback",)
+
     def attacker(self):
         udp = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
         udp.bind((self.network.address(), 0))

@@ -1,6 +1,4 @@
 """Faults of real Consul, Nomad and dskit clusters, diagnosed with default settings."""
-# runs: hosts
-# cost: 150
 
 from support.cli_runs import CliRun
 from support.diagnosis_case import active_problems
@@ -11,6 +9,9 @@ from support.peers import DskitPeer
 
 
 class ApplicationIncidentTest(IncidentCase):
+    PLACES = ("hosts",)
+    COST = 150
+
     def test_consul_without_quorum(self):
         _, second, third, client = self.consul_cluster(clients=1)
         second.kill()

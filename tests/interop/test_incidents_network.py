@@ -1,6 +1,4 @@
 """Network faults on real Serf clusters, diagnosed with default settings."""
-# runs: hosts
-# cost: 150
 
 import base64
 import json
@@ -14,6 +12,9 @@ from support.peers import SerfAgent, wait_converged
 
 
 class NetworkIncidentTest(IncidentCase):
+    PLACES = ("hosts",)
+    COST = 150
+
     def test_mtu_black_hole(self):
         agents = self.serf_cluster(8)
         # Incompressible tags make a member list larger than one TCP segment.

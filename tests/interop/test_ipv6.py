@@ -1,5 +1,4 @@
 """IPv6: one port per node on ::1, or one address per node on separate hosts."""
-# runs: loopback hosts new
 
 import base64
 import os
@@ -10,6 +9,8 @@ from support.peers import GoPeer, SerfAgent, SwimscopeNode, wait_converged, wait
 
 
 class Ipv6Test(Case):
+    GENERATIONS = ("old", "new")
+
     def start(self, kind, name, **more):
         address, port = self.network.endpoint6()
         return kind(name, address, port=port, **more)

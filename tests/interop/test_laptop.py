@@ -1,6 +1,4 @@
 """A joined laptop is suspended, resumes in another network, and finally leaves."""
-# runs: hosts
-# cost: 100
 
 import json
 import os
@@ -23,6 +21,9 @@ def is_join_retry(text):
 
 
 class LaptopTest(Case):
+    PLACES = ("hosts",)
+    COST = 100
+
     def agents(self, *options):
         """Starts a converged cluster of three agents."""
         first = SerfAgent("a", self.network.address(), timing="lan", options=options)

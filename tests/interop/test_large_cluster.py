@@ -1,6 +1,5 @@
 """Push/pull with more than 127 nodes or state bytes. These msgpack integers need more than one
 byte, and the two generations encode them differently."""
-# runs: loopback hosts new
 
 import time
 
@@ -11,6 +10,8 @@ EXTRA_NODES = 140
 
 
 class LargeClusterTest(Case):
+    GENERATIONS = ("old", "new")
+
     def join_large_cluster(self, state):
         # WAN timing keeps the CPU load of many nodes in one process low.
         peer = GoPeer("go", self.network.address(), extra=EXTRA_NODES, state=state, timing="wan")

@@ -1,6 +1,4 @@
 """Programs built on the installed library, against Go nodes and Serf agents."""
-# runs: loopback hosts new
-# needs: example_programs
 
 import os
 import signal
@@ -22,6 +20,9 @@ class Example(Process):
 
 
 class LibraryTest(Case):
+    GENERATIONS = ("old", "new")
+    FIXTURE = "example_programs"
+
     def test_a_go_program_gets_the_bytes_that_were_sent(self):
         peer = GoPeer("go", self.network.address(), timing="lan")
         local = Example("hello", "local", self.network.address(), peer.address)

@@ -1,6 +1,4 @@
 """A program built on the installed library, on a separate host."""
-# runs: hosts
-# needs: example_programs
 
 import os
 
@@ -9,6 +7,9 @@ from support.peers import PORT, GoPeer
 
 
 class LibraryHostsTest(Case):
+    PLACES = ("hosts",)
+    FIXTURE = "example_programs"
+
     def test_advertises_a_reachable_address_without_a_default_route(self):
         address = self.network.address()
         self.network.on(address, "ip", "-batch", "-",

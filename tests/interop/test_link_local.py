@@ -1,5 +1,4 @@
 """Nodes with link-local addresses, which need a zone ID."""
-# runs: hosts
 
 from support.cli_runs import CliRun
 from support.harness import Case
@@ -7,6 +6,8 @@ from support.peers import SwimscopeNode, wait_converged
 
 
 class LinkLocalTest(Case):
+    PLACES = ("hosts",)
+
     def test_nodes_join_and_are_polled_on_one_link(self):
         here, there = self.network.link_local_pair()
         first = SwimscopeNode("first", there)

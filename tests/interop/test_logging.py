@@ -1,11 +1,10 @@
 """The diagnostic log of a node in an encrypted Serf cluster."""
-# runs: loopback new
 
 import base64
 import os
 
 from support.cli_runs import CliRun
-from support.harness import Case, wait_until
+from support.harness import Case, in_default_suite, wait_until
 from support.peers import SerfAgent, SwimscopeNode, wait_converged
 
 
@@ -17,6 +16,9 @@ def encodings(secret):
 
 
 class LoggingTest(Case):
+    PLACES = ("loopback",)
+    GENERATIONS = ("old", "new")
+
     def word(self):
         """Returns new text that must not appear in the log."""
         text = "s" + os.urandom(10).hex()
@@ -27,6 +29,7 @@ class LoggingTest(Case):
         self.secrets.append(os.urandom(size))
         return base64.b64encode(self.secrets[-1]).decode()
 
+    @in_default_suite
     def test_keys_and_payloads_are_never_logged(self):
         self.secrets = []
         path = os.path.join(self.scratch, "node.log")

@@ -1,6 +1,4 @@
 """Random crashes in a 30-node cluster of Swimscope and both peer generations."""
-# runs: hosts
-# cost: 200
 
 from support.chaos import Chaos, Kind
 from support.peers import GoPeer, SerfAgent, SwimscopeNode
@@ -22,6 +20,8 @@ def agent(generation):
 
 
 class MixedGoTest(Chaos):
+    PLACES = ("hosts",)
+    COST = 200
     KINDS = (Kind("local", 10, 4, local("plain")), Kind("old", 10, 4, program("old")),
              Kind("new", 10, 4, program("new")))
     SECONDS = 40
@@ -31,6 +31,8 @@ class MixedGoTest(Chaos):
 
 
 class MixedSerfTest(Chaos):
+    PLACES = ("hosts",)
+    COST = 200
     KINDS = (Kind("old", 10, 4, agent("old")), Kind("local", 10, 4, local("serf")),
              Kind("new", 10, 4, agent("new")))
     SECONDS = 40

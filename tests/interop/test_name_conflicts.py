@@ -1,6 +1,4 @@
 """The local node does not take the name of a Serf agent, and releases a disputed name."""
-# runs: loopback new
-# cost: 60
 
 import os
 
@@ -12,6 +10,10 @@ REAP_TIMEOUT = 120
 
 
 class NameConflictTest(Case):
+    PLACES = ("loopback",)
+    GENERATIONS = ("old", "new")
+    COST = 60
+
     def cluster(self):
         first = SerfAgent("a", self.network.address())
         agents = [first, *(SerfAgent(name, self.network.address(), [first.address])

@@ -1,5 +1,4 @@
 """Network faults between hosts: random loss, one-way drops, blocked UDP and delay."""
-# runs: hosts new
 
 import time
 
@@ -12,6 +11,9 @@ INDIRECT_ACKS = 5
 
 
 class NetworkFaultsTest(Case):
+    PLACES = ("hosts",)
+    GENERATIONS = ("old", "new")
+
     def start(self, kind, name, join=None, timing="lan", **more):
         if kind is SwimscopeNode:
             join = [join] if join else ()

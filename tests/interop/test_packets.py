@@ -65,5 +65,5 @@ class PacketsTest(Case):
             with open(key_file, "w", encoding="ascii") as file:
                 file.write(key)
             folder = os.path.dirname(built("SWIMSCOPE_NODE", "swimscope-node"))
-            return ["--via", f"env PATH={folder}:/usr/bin:/bin", "--remote-key-file", key_file]
+            return ["--via", f"env 'PATH={folder}:/usr/bin:/bin'", "--remote-key-file", key_file]
         self.rotate_keys(make_options)

@@ -1,6 +1,4 @@
 """Network partitions. A short one heals with the next gossip, and a long one needs a new join."""
-# runs: hosts
-# cost: 300
 
 import time
 
@@ -16,6 +14,9 @@ TIMEOUT = 180
 
 class PartitionTest(Case):
     """Two groups, each with one Swimscope node and one peer of each generation."""
+
+    PLACES = ("hosts",)
+    COST = 300
 
     def start(self, kind, name, join, timing, app):
         address, seeds = self.network.address(), [join] if join else ()

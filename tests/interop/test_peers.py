@@ -1,11 +1,12 @@
 """The peers without Swimscope. If one of these tests fails, the environment is at fault."""
-# runs: loopback hosts new
 
 from support.harness import Case
 from support.peers import Alertmanager, GoPeer, SerfAgent, wait_converged
 
 
 class PeersTest(Case):
+    GENERATIONS = ("old", "new")
+
     def test_two_serf_agents_converge(self):
         one = SerfAgent("one", self.network.address())
         two = SerfAgent("two", self.network.address(), join=[one.address])

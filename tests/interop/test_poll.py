@@ -1,5 +1,4 @@
 """Observing a cluster without joining it: the reported state, and the absence of side effects."""
-# runs: loopback new
 
 import base64
 import http.server
@@ -12,7 +11,7 @@ import time
 
 from support.cli_runs import CliRun, Poller, run_undisturbed, suspects
 from support.forwarders import TcpForwarder
-from support.harness import TIMEOUT, Case, wait_until
+from support.harness import TIMEOUT, Case, in_default_suite, wait_until
 from support.peers import Alertmanager, GoPeer, SerfAgent, SwimscopeNode, wait_converged
 
 # The number of polls in one hour at a 5 s interval.
@@ -31,6 +30,9 @@ class QuietHandler(http.server.SimpleHTTPRequestHandler):
 
 
 class PollTest(Case):
+    PLACES = ("loopback",)
+    GENERATIONS = ("old", "new")
+
     def agents(self, count=3, **more):
         first = SerfAgent("a", self.network.address(), **more)
         rest = [SerfAgent(chr(ord("a") + i), self.network.address(), [first.address], **more)
@@ -270,6 +272,7 @@ class PollTest(Case):
             self.assertEqual(done.returncode, 2, arguments)
             self.assertEqual(len(done.stderr.strip().splitlines()), 1, done.stderr)
 
+    @in_default_suite
     def test_reads_alertmanager_silences(self):
         manager = Alertmanager("am", self.network.address(), self.scratch)
         wait_until(lambda: manager.silence("planned maintenance"), "Alertmanager accepts a silence")

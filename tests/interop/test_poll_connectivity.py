@@ -1,5 +1,4 @@
 """Connectivity between nodes, measured with indirect probes, including the direction of a drop."""
-# runs: hosts new
 
 import time
 
@@ -26,6 +25,9 @@ class Connectivity(JsonProcess):
 
 
 class PollConnectivityTest(Case):
+    PLACES = ("hosts",)
+    GENERATIONS = ("old", "new")
+
     def agents(self):
         first = SerfAgent("a", self.network.address(), timing="lan")
         agents = [first] + [SerfAgent(name, self.network.address(), [first.address], timing="lan")

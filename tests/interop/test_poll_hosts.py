@@ -1,5 +1,4 @@
 """Network faults between hosts, diagnosed without joining."""
-# runs: hosts new
 
 import json
 import time
@@ -21,6 +20,9 @@ def is_udp_ack(entry):
 
 
 class PollHostsTest(Case):
+    PLACES = ("hosts",)
+    GENERATIONS = ("old", "new")
+
     def host_of(self, peer):
         return peer.address.split(":")[0]
 

@@ -1,8 +1,6 @@
 """A recording of real incidents must replay to the live findings and contain no secrets.
 
 If SWIMSCOPE_KEEP_RECORDING names a file, the recording of the incidents is copied there."""
-# runs: hosts
-# cost: 100
 
 import base64
 import contextlib
@@ -64,6 +62,9 @@ def replay(path, *options):
 
 
 class RecordingTest(DiagnosisCase):
+    PLACES = ("hosts",)
+    COST = 100
+
     def start_recording(self, agent, name, *more):
         folder = Path(self.scratch, name)
         folder.mkdir(exist_ok=True)

@@ -1,5 +1,4 @@
 """Refused joins: Swimscope reports the reason and joins once the cause is removed."""
-# runs: loopback
 
 import base64
 import os
@@ -13,6 +12,8 @@ def new_key():
 
 
 class RefusedJoinsTest(Case):
+    PLACES = ("loopback",)
+
     def refused(self, agent, expected, app="auto", keys=()):
         """Starts a node whose join is refused with the given text."""
         local = SwimscopeNode("local", self.network.address(), [agent.address], app,

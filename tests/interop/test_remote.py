@@ -1,6 +1,4 @@
 """Sessions through a real sshd, which is the only route to the cluster."""
-# runs: hosts
-# cost: 150
 
 import base64
 import time
@@ -25,6 +23,9 @@ def has_exited(pid):
 
 
 class RemoteTest(IncidentCase):
+    PLACES = ("hosts",)
+    COST = 150
+
     def setUp(self):
         self.bastion = self.network.address()
         self.hosts().add_router_rule(f"ip saddr {Hosts.CONSOLE} tcp dport {{ 7946, 8301 }} drop")

@@ -1,5 +1,4 @@
 """Sending without joining, and the consent to a join, directly and through --via."""
-# runs: loopback
 
 import base64
 import os
@@ -16,6 +15,8 @@ KEY = base64.b64encode(b"sixteen byte key").decode()
 
 
 class SendTest(Case):
+    PLACES = ("loopback",)
+
     def setUp(self):
         self.program = built("SWIMSCOPE_NODE", "swimscope-node")
         self.via = ["--via", f"env 'PATH={os.path.dirname(self.program)}:/usr/bin:/bin'"]

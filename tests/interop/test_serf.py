@@ -1,15 +1,16 @@
 """Membership with Serf agents: joins, failures, leaves, tags, events, restarts and pauses."""
-# runs: loopback hosts new
 
 import signal
 import time
 
 from support.bounds import dead_within, suspect_within, suspicion
-from support.harness import Case, wait_until
+from support.harness import Case, in_default_suite, wait_until
 from support.peers import SerfAgent, SwimscopeNode, wait_converged, wait_left
 
 
 class SerfTest(Case):
+    GENERATIONS = ("old", "new")
+
     def agent(self, name, join=(), **more):
         return SerfAgent(name, self.network.address(), join, **more)
 
@@ -23,6 +24,7 @@ class SerfTest(Case):
         wait_converged([agent, local], {"agent", "local"})
         return agent, local
 
+    @in_default_suite
     def test_joins_a_peer(self):
         agent = self.agent("agent", tags={"role": "db"})
         local = self.local("local", [agent.address], tags={"role": "watch"})
@@ -35,6 +37,7 @@ class SerfTest(Case):
         self.assertEqual(local.members()["agent"]["address"], agent.address)
         self.record(f"converged {took:.1f} s after the start")
 
+    @in_default_suite
     def test_accepts_a_join(self):
         local = self.local("local")
         agent = self.agent("agent")
@@ -55,6 +58,7 @@ class SerfTest(Case):
         took = wait_converged(all_nodes, {"a1", "a2", "a3", "o1", "o2"})
         self.record(f"5 nodes converged {took:.1f} s after the merge")
 
+    @in_default_suite
     def test_a_killed_agent_is_suspected_then_dead(self):
         first = self.agent("a1")
         victim = self.agent("a2", [first.address])
@@ -112,6 +116,7 @@ class SerfTest(Case):
         self.assertFalse(local.events("died", node="agent"))
         self.record(f"left event {at - started:.1f} s after serf leave")
 
+    @in_default_suite
     def test_tag_changes_are_seen_both_ways(self):
         agent, local = self.pair()
         since, started = local.mark(), time.monotonic()
@@ -126,6 +131,7 @@ class SerfTest(Case):
         self.record(f"peer update after {remote:.2f} s, "
                     f"local update after {time.monotonic() - started:.2f} s")
 
+    @in_default_suite
     def test_user_events_go_both_ways(self):
         # The agent runs the handler for each user event and logs what it printed.
         agent = self.agent("agent", handler="user=cat")

@@ -1,12 +1,11 @@
 """Encrypted Serf clusters: every key size, key rotation, and key mismatches."""
-# runs: loopback hosts new
 
 import base64
 import json
 import os
 
 from support.cli_runs import CliRun, Poller
-from support.harness import Case, wait_until
+from support.harness import Case, in_default_suite, wait_until
 from support.peers import SerfAgent, SwimscopeNode, wait_converged
 
 
@@ -15,6 +14,8 @@ def new_key(size=32):
 
 
 class SerfKeysTest(Case):
+    GENERATIONS = ("old", "new")
+
     def agent(self, name, join=(), **more):
         return SerfAgent(name, self.network.address(), join, **more)
 
@@ -46,6 +47,7 @@ class SerfKeysTest(Case):
     def test_a_key_of_24_bytes(self):
         self.join_and_exchange(24)
 
+    @in_default_suite
     def test_a_key_of_32_bytes(self):
         self.join_and_exchange(32)
 
@@ -54,6 +56,7 @@ class SerfKeysTest(Case):
         run = CliRun("members", agent.address, more=["--key-file", ring])
         self.assertEqual(run.member_lists(), {"agent": {"agent": "alive"}}, run.errors)
 
+    @in_default_suite
     def test_observed_gossip_never_shows_a_key(self):
         old, new = new_key(), new_key()
         # Without peers, the agent sends its broadcasts only on the acks of the observer's pings.
@@ -137,6 +140,7 @@ class SerfKeysTest(Case):
 class SerfRefusalTest(Case):
     """Key mismatches in both directions. Each must produce an explanatory message."""
 
+    GENERATIONS = ("old", "new")
     CASES = {
         "other key": ("none of the configured gossip keys",
                       "No installed keys could decrypt the message"),

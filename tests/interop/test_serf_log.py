@@ -1,6 +1,4 @@
 """Swimscope must cause no Serf log warnings that another agent would not cause."""
-# runs: loopback hosts new
-# cost: 60
 
 import re
 
@@ -11,6 +9,9 @@ _SEVERE = re.compile(r"\[(WARN|ERR)\]")
 
 
 class SerfLogTest(Case):
+    GENERATIONS = ("old", "new")
+    COST = 60
+
     def warnings(self, agents, subject_name, subject_address):
         """Returns warnings and errors about the subject, with addresses and names normalized."""
         found = set()

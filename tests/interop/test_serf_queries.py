@@ -1,5 +1,4 @@
 """Queries between Swimscope and Serf agents: acks, responses, filters and timeouts."""
-# runs: loopback new
 
 import signal
 
@@ -8,6 +7,9 @@ from support.peers import SerfAgent, SwimscopeNode, wait_converged
 
 
 class SerfQueryTest(Case):
+    PLACES = ("loopback",)
+    GENERATIONS = ("old", "new")
+
     def cluster(self):
         """Starts an agent that echoes queries, an agent without a handler and a Swimscope node."""
         echo = SerfAgent("echo", self.network.address(), tags={"version": "1.2"},

@@ -1,5 +1,4 @@
 """`swimscope-node serve` with real Serf agents: metrics, reloads, restarts and hostile clients."""
-# runs: loopback
 
 import base64
 import re
@@ -8,7 +7,7 @@ import socket
 import subprocess
 from pathlib import Path
 
-from support.harness import TIMEOUT, Case, built, wait_until
+from support.harness import TIMEOUT, Case, built, in_default_suite, wait_until
 from support.peers import SerfAgent, wait_converged
 from support.service import ALERTS, ROOT, Service, cluster_table, promtool
 
@@ -28,6 +27,8 @@ def read_to_end(client):
 
 
 class ServiceTest(Case):
+    PLACES = ("loopback",)
+
     def start_agents(self, *names, key=None):
         agents = []
         for name in names:
@@ -47,6 +48,7 @@ class ServiceTest(Case):
         self.addCleanup(client.close)
         return client
 
+    @in_default_suite
     def test_check_validates_the_configuration(self):
         example = ROOT / "packaging/service/swimscope.toml"
         done = run_cli("serve", "--check", "--config", example)
@@ -77,6 +79,7 @@ class ServiceTest(Case):
             self.assertEqual(done.returncode, 1, error)
             self.assertIn(error, done.stderr)
 
+    @in_default_suite
     def test_a_port_in_use_is_an_error(self):
         service = self.serve(self.unreachable_cluster())
         done = run_cli("serve", "--config", service.config)
@@ -89,6 +92,7 @@ class ServiceTest(Case):
     def test_alert_rules_pass_their_unit_tests(self):
         promtool("test", "rules", Path(__file__).parent / "service/alerts_test.yml")
 
+    @in_default_suite
     def test_alert_rules_name_only_existing_causes(self):
         service = self.serve(self.unreachable_cluster())
         causes = set(re.findall(r'cause="([^"]+)"', service.get("/metrics")[1]))
@@ -96,6 +100,7 @@ class ServiceTest(Case):
         named = re.findall(r'cause=~"([a-z|-]+)', rules)
         self.assertLessEqual(set("|".join(named).split("|")), causes)
 
+    @in_default_suite
     def test_reports_a_dead_node_with_a_hostile_name(self):
         first, _, victim = self.start_agents("a", "b", 'c"} 1\\')
         service = self.serve(cluster_table("prod", [first.address], interval="1s"),
@@ -155,6 +160,7 @@ class ServiceTest(Case):
         service = self.serve(cluster_table("prod", [agent.address], interval="1s", expect=3))
         service.wait_value("finding_info", 1, cause="too-few-nodes")
 
+    @in_default_suite
     def test_reload_changes_only_what_differs(self):
         agent, = self.start_agents("a")
         kept = cluster_table("kept", [agent.address])
@@ -180,6 +186,7 @@ class ServiceTest(Case):
         service.wait_value("cluster_up", 1)
         self.assertEqual(sum(service.values("nodes")), 1)
 
+    @in_default_suite
     def test_reload_reads_a_changed_key_file(self):
         agent, = self.start_agents("a", key=KEY)
         keys = Path(self.scratch, "keys")
@@ -193,6 +200,7 @@ class ServiceTest(Case):
         service.wait_value("cluster_up", 1)
         self.assertEqual(service.seen(lambda line: KEY in line or OTHER_KEY in line), [])
 
+    @in_default_suite
     def test_a_failed_session_is_retried(self):
         agent, = self.start_agents("a")
         host = self.network.address()
@@ -213,6 +221,7 @@ class ServiceTest(Case):
         service.wait_value("cluster_up", 1)
         self.assertEqual(service.values("history_persistent"), [0])
 
+    @in_default_suite
     def test_malformed_requests_get_an_error(self):
         service = self.serve(self.unreachable_cluster())
         header = b"GET /metrics HTTP/1.1\r\n"
@@ -239,6 +248,7 @@ class ServiceTest(Case):
         client.sendall(b"HEAD /metrics HTTP/1.1\r\n\r\n")
         self.assertTrue(read_to_end(client).endswith(b"\r\n\r\n"))
 
+    @in_default_suite
     def test_slow_clients_cannot_block_a_scrape(self):
         service = self.serve(self.unreachable_cluster())
         service.wait_log("Cannot reach the cluster")

@@ -1,6 +1,4 @@
 """A real Prometheus scrapes `swimscope-node serve`, which observes real Consul agents."""
-# runs: hosts
-# cost: 200
 
 import json
 import re
@@ -27,6 +25,9 @@ def dashboard_queries():
 
 
 class ServiceAlertsTest(Case):
+    PLACES = ("hosts",)
+    COST = 200
+
     def start(self, servers, clients):
         self.agents = []
         for number in range(servers + clients):

@@ -1,5 +1,4 @@
 """Sessions that attach to `swimscope-node serve`."""
-# runs: loopback
 
 import os
 import signal
@@ -14,6 +13,8 @@ from support.service import Service, cluster_table
 
 
 class AttachTest(IncidentCase):
+    PLACES = ("loopback",)
+
     def setUp(self):
         self.peers = self.agents()
         self.socket = str(Path(self.scratch, "service.sock"))

@@ -1,5 +1,4 @@
 """The static CLI in a root directory that contains no other file."""
-# runs: hosts
 
 import base64
 import json
@@ -17,6 +16,8 @@ KEY = base64.b64encode(b"thirty-two bytes of a gossip key").decode()
 
 
 class StaticTest(Case):
+    PLACES = ("hosts",)
+
     def setUp(self):
         if "SWIMSCOPE_NODE_STATIC" not in os.environ:
             unavailable("this build has no swimscope-node-static (see the output of CMake)")

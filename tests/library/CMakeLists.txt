@@ -43,6 +43,7 @@ set_tests_properties(library.subproject PROPERTIES COST 100 LABELS "unit;full")
 if(TARGET swimscope_reference)
   add_step(reference "" "" ${CMAKE_COMMAND} --build ${PROJECT_BINARY_DIR}
     --target swimscope_reference)
+  set_tests_properties(library.reference PROPERTIES LABELS "unit;full")
 endif()
 
 file(GLOB sources CONFIGURE_DEPENDS *_test.cpp)
@@ -51,4 +52,4 @@ target_link_libraries(examples_test PRIVATE swimscope_options GTest::gtest_main)
 target_compile_definitions(examples_test PRIVATE SWIMSCOPE_EXAMPLES="${examples}")
 add_dependencies(unit_tests examples_test swimscope_library)
 gtest_discover_tests(examples_test TEST_PREFIX "library.examples." DISCOVERY_TIMEOUT 60
-  PROPERTIES LABELS unit TIMEOUT 300 FIXTURES_REQUIRED example_programs)
+  PROPERTIES LABELS unit LABELS realtime TIMEOUT 300 FIXTURES_REQUIRED example_programs)

@@ -135,6 +135,11 @@ SKIPPED = re.compile(r"\b(" + "|".join(SKIP_CALLS) + r")\b")
 SHARED_HOST = re.compile(r'"127\.0\.0\.\d+:0\b')
 # This test only parses the address and opens no socket.
 SHARED_HOST_EXCEPTIONS = re.compile(r"tests/engine/session/settings_test\.cpp$")
+REALTIME_SUITES = re.compile(r"set\(realtime_suites([^)]*)\)")
+REALTIME_HEADER = re.compile(r"tests/support/loopback_address\.h|asio/io_context\.hpp"
+                             r"|engine/(net/loop|net/sockets|platform/child_process"
+                             r"|session/demo/demo_cluster|cli/terminal/async_stream)\.h")
+TEST_SUITE = re.compile(r"^TEST(?:_F|_P)?\((\w+),", re.MULTILINE)
 # The harness polls external programs, and the soak test paces its faults. Both have a timeout.
 SLEEP_EXCEPTIONS = re.compile(
     r"tests/(interop/(support/harness|soak)|bench/beside_go)\.py$|tests/lint/")
@@ -354,6 +359,37 @@ def unique_test_addresses(tree):
                 yield Violation(source.path, line, "use anyPort() of tests/support/loopback_address.h")
 
 
+def realtime_labels(tree):
+    """Each engine test suite that depends on real time is listed for the CTest label "realtime",
+    and each listed suite exists."""
+    path = "tests/CMakeLists.txt"
+    listing = REALTIME_SUITES.search(tree.by_path[path].text) if path in tree.by_path else None
+    listed = set(listing[1].split()) if listing else set()
+    existing = set()
+    for source in tree.tests():
+        if not source.path.startswith("tests/engine/"):
+            continue
+        suites = {f"{source.parts[2]}.{match[1]}": line
+                  for line, match in source.matches(TEST_SUITE, source.code)}
+        existing.update(suites)
+        if _uses_real_time(source, tree):
+            for suite in suites.keys() - listed:
+                yield Violation(source.path, suites[suite], f"add {suite} to realtime_suites in {path}")
+    for suite in listed - existing:
+        yield Violation(path, 1, f"realtime_suites has the unknown suite {suite}")
+
+
+def _uses_real_time(source, tree):
+    """Returns whether a test source or one of its fixtures uses threads, sockets or processes."""
+    for include in source.includes:
+        if include.target in THREAD_HEADERS or REALTIME_HEADER.match(include.target):
+            return True
+        is_fixture = include.target.startswith("tests/") and include.target in tree.by_path
+        if is_fixture and _uses_real_time(tree.by_path[include.target], tree):
+            return True
+    return False
+
+
 def parity_table(tree):
     """Each row of the memberlist feature table names an existing source file and test."""
     path = "docs/reference/parity.md"
@@ -488,6 +524,6 @@ RULES = [layers, gui_layers, product_boundary, no_causes_in_tracker,
          qt_free_engine, no_threads_below_session, no_range_views, one_wall_time_type,
          no_clocks_below_session, ordered_iteration, colors_in_theme,
          no_change_event_overrides, close_on_exec_sockets, no_work_markers, plain_statements,
-         no_skipped_tests, no_sleeping_tests, unique_test_addresses, parity_table, citations,
-         names_in_documents, engine_translations, gui_translations, chinese_terms,
+         no_skipped_tests, no_sleeping_tests, unique_test_addresses, realtime_labels, parity_table,
+         citations, names_in_documents, engine_translations, gui_translations, chinese_terms,
          options_in_messages, security_tests]

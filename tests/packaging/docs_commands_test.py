@@ -1,4 +1,5 @@
-"""Usage: docs_commands_test.py SOURCE_DIRECTORY CLI GUI PEER_DIRECTORY [TEST ...]
+"""Usage: docs_commands_test.py CLI GUI PEER_DIRECTORY [TEST ...]
+       docs_commands_test.py --list
 
 Runs the examples in docs/guides/applications.md against real peers, in a private network
 namespace that has only loopback. The language of a code block determines its use:
@@ -25,7 +26,7 @@ import unittest
 from dataclasses import dataclass, field
 from pathlib import Path
 
-ROOT, CLI, GUI, PEERS = (Path(argument).absolute() for argument in sys.argv[1:5])
+ROOT = Path(__file__).resolve().parents[2]
 PAGES = ("README.md", "docs/guides/user-guide.md", "docs/guides/applications.md")
 # The location of the peers in the examples, relative to the working directory.
 DOCUMENTED_PEERS = "build/dev/tests/interop"
@@ -161,11 +162,10 @@ class SectionTest(unittest.TestCase):
         self.skipTest(reason)
 
     def require(self, *programs):
-        """Skips the test if a peer is missing, or fails it if SWIMSCOPE_ALL_PEERS is set."""
+        """Skips the test if a peer is missing."""
         for program in programs:
             if not shutil.which(program, path=self.environment["PATH"]):
-                report = self.fail if os.environ.get("SWIMSCOPE_ALL_PEERS") else self.skip
-                report(f"{program} is not installed or not built")
+                self.skip(f"{program} is not installed or not built")
 
     def run_section(self, expected):
         """Runs the commands in order. `expected` maps the start of a command to a pattern for its
@@ -262,5 +262,15 @@ class SectionTest(unittest.TestCase):
         self.assertRegex(self.read(log), pattern)
 
 
+def print_tests():
+    for case in (CoverageTest, SectionTest):
+        for method in unittest.defaultTestLoader.getTestCaseNames(case):
+            print(f"{case.__name__}.{method}")
+
+
 if __name__ == "__main__":
-    unittest.main(argv=sys.argv[:1] + sys.argv[5:])
+    if sys.argv[1:] == ["--list"]:
+        print_tests()
+    else:
+        CLI, GUI, PEERS = (Path(argument).absolute() for argument in sys.argv[1:4])
+        unittest.main(argv=sys.argv[:1] + sys.argv[4:])

@@ -9,11 +9,6 @@ add_library(swimscope_studies STATIC chaos_runner.cpp diagnosis_study.cpp incide
   papers/study_dissemination.cpp papers/study_lifeguard.cpp
   papers/study_report.cpp papers/study_swim.cpp)
 target_link_libraries(swimscope_studies PUBLIC swimscope_lab swimscope_session)
-if(SWIMSCOPE_FAST_ENGINE)
-  # The scoring runs for every node in every simulated second.
-  target_compile_options(swimscope_studies PRIVATE -O1
-    $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
-endif()
 
 add_executable(swimscope-study main.cpp diagnosis_report.cpp)
 target_link_libraries(swimscope-study PRIVATE swimscope_studies CLI11::CLI11)

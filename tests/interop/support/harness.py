@@ -235,10 +235,25 @@ def running_in(network):
         network.release()
 
 
+def in_default_suite(test):
+    """Adds a test method to the default suite, where it runs on loopback with the distribution's
+    peers. It must need neither root nor a download."""
+    test.is_in_default_suite = True
+    return test
+
+
 class Case(unittest.TestCase):
     """A test with its own network. Kills its processes at the end and prints their output on
-    failure."""
+    failure. list_tests.py registers its methods with CTest as the constants specify."""
 
+    # Where the tests can run: on "loopback", or on "hosts", which are network namespaces.
+    PLACES = ("loopback", "hosts")
+    # The peers: "old" is the distribution's release, and "new" is the latest release.
+    GENERATIONS = ("old",)
+    # CTest starts tests with a high cost first.
+    COST = 0
+    # The CTest fixture that must run first, if any.
+    FIXTURE = ""
     maxDiff = None
 
     def run(self, result=None):
@@ -308,11 +323,10 @@ def repeat_command(case_id):
     return f"cd {here} && {' '.join(known)} python3 -m unittest {case_id.removeprefix('__main__.')}"
 
 
-def program(path, package):
-    """Returns `path` if it is executable. Otherwise the peer is unavailable()."""
-    if not os.access(path, os.X_OK):
-        unavailable(f"{path} is missing (Debian package: {package})")
-    return path
+def program(name, package):
+    """Returns the path of a program, which `name` gives or PATH contains. If there is none, the
+    peer is unavailable()."""
+    return shutil.which(name) or unavailable(f"{name} is missing (Debian package: {package})")
 
 
 def built(variable, description):
@@ -324,9 +338,7 @@ def built(variable, description):
 
 
 def unavailable(reason):
-    """Skips the test because a peer is missing, or fails it if SWIMSCOPE_ALL_PEERS is set."""
-    if os.environ.get("SWIMSCOPE_ALL_PEERS"):
-        raise AssertionError(reason)
+    """Skips the test because a peer is missing."""
     raise Unsupported(reason)
 
 

@@ -114,7 +114,7 @@ class SerfAgent(Process):
         if self.generation == "new":
             self.path = built_if_possible("SWIMSCOPE_SERF_NEW", "the latest Serf")
         else:
-            self.path = program("/usr/bin/serf", "serf")
+            self.path = program("serf", "serf")
         # Any offset works. This one gives the usual RPC port 7373 for gossip port 7946.
         self._rpc = f"-rpc-addr={endpoint(address, port - 573)}"
         command = [self.path, "agent", f"-node={name}", f"-bind={self.address}",
@@ -186,8 +186,6 @@ class SerfAgent(Process):
 class Alertmanager(Process):
     """The distribution's Alertmanager, which always uses LAN timing."""
 
-    PATH = "/usr/bin/prometheus-alertmanager"
-
     def __init__(self, title, address, scratch, join=(), options=()):
         self.address = f"{address}:{PORT}"
         self._web = f"{address}:9093"
@@ -196,8 +194,9 @@ class Alertmanager(Process):
         config = os.path.join(folder, "config.yml")
         with open(config, "w", encoding="utf-8") as file:
             file.write("route:\n  receiver: discard\nreceivers:\n  - name: discard\n")
-        command = [program(self.PATH, "prometheus-alertmanager"), f"--config.file={config}",
-                   f"--storage.path={folder}", f"--cluster.listen-address={self.address}",
+        command = [program("prometheus-alertmanager", "prometheus-alertmanager"),
+                   f"--config.file={config}", f"--storage.path={folder}",
+                   f"--cluster.listen-address={self.address}",
                    f"--web.listen-address={self._web}", "--log.level=debug"]
         command += [f"--cluster.peer={seed}" for seed in join]
         command += options

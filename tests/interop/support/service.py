@@ -31,7 +31,7 @@ def fetch(url):
 
 def promtool(*arguments, text=""):
     """Runs promtool and fails with its output."""
-    done = subprocess.run([program("/usr/bin/promtool", "prometheus"), *map(str, arguments)],
+    done = subprocess.run([program("promtool", "prometheus"), *map(str, arguments)],
                           input=text, capture_output=True, text=True, timeout=TIMEOUT, check=False)
     if done.returncode != 0:
         raise AssertionError(f"promtool {arguments}: {done.stdout}{done.stderr}")
@@ -102,7 +102,7 @@ class Prometheus(Process):
             "scrape_configs": [{"job_name": "swimscope",
                                 "static_configs": [{"targets": [service.address]}]}]}))
         super().__init__("prometheus", [
-            program("/usr/bin/prometheus", "prometheus"), f"--config.file={config}",
+            program("prometheus", "prometheus"), f"--config.file={config}",
             f"--storage.tsdb.path={folder}/prometheus", f"--web.listen-address={host}:9090"], host)
         self.wait(lambda line: "Server is ready" in line, "the startup message")
 

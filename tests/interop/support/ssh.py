@@ -22,15 +22,24 @@ def _descendants(pid):
     return children + [descendant for child in children for descendant in _descendants(child)]
 
 
+def _with_privilege_separation(folder):
+    """Returns a command prefix that provides the user and the folder without which sshd refuses to
+    start. Both exist only in a new mount namespace."""
+    users = Path(folder, "passwd")
+    users.write_text("root:x:0:0::/root:/bin/sh\nsshd:x:65534:65534::/run/sshd:/bin/false\n",
+                     encoding="ascii")
+    return ["unshare", "--mount", "sh", "-ec",
+            'mount --bind "$0" /etc/passwd; mount -t tmpfs -o mode=755 none /run; mkdir /run/sshd;'
+            ' exec "$@"', str(users)]
+
+
 class SshServer(Process):
     """Listens on `host`. A second server with the same `folder` accepts the same client."""
 
     def __init__(self, host, folder):
-        sshd = program("/usr/sbin/sshd", "openssh-server")
+        sshd = program("sshd", "openssh-server")
         if Path("/proc/self/uid_map").read_text().split()[1] != "0":
             unavailable("sshd needs root")
-        # sshd refuses to start without its privilege separation folder.
-        os.makedirs("/run/sshd", exist_ok=True)
         key = Path(folder, "ssh_key")
         if not key.exists():
             subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key], check=True,
@@ -40,7 +49,13 @@ class SshServer(Process):
                     f"-o UserKnownHostsFile=/dev/null -o LogLevel=ERROR root@{host}")
         options = [f"ListenAddress={host}", f"AuthorizedKeysFile={key}.pub", "StrictModes=no",
                    "PidFile=none", f"SetEnv=XDG_CACHE_HOME={self.cache} HOME={folder}"]
-        super().__init__("sshd", [sshd, "-D", "-e", "-f", "/dev/null", "-h", str(key),
+        # OpenSSH 9.8 and later start helper programs, by default from the installed location.
+        for option, name in (("SshdSessionPath", "sshd-session"), ("SshdAuthPath", "sshd-auth")):
+            helper = Path(sshd).parent.parent / "lib/openssh" / name
+            if helper.exists():
+                options.append(f'{option}="{helper}"')
+        super().__init__("sshd", [*_with_privilege_separation(folder), sshd, "-D", "-e",
+                                  "-f", "/dev/null", "-h", str(key),
                                   *(f"-o{option}" for option in options)], host)
         self.wait(lambda line: "Server listening" in line, "the startup message")
 

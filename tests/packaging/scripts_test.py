@@ -1,0 +1,223 @@
+"""Runs packaging/run and packaging/test in a small copy of the project, whose path contains a space.
+Stubs replace apt, the build tools and the GUI, and record their calls."""
+
+import os
+import select
+import shutil
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+TIMEOUT = 120
+
+# The behavior of each stub on a Debian host that has all packages and is used as root.
+STUBS = {
+    "id": "echo 0",
+    "sudo": "exit 1",
+    "nproc": "echo 8",
+    "dpkg": "",
+    "dpkg-query": "printf installed",
+    "dpkg-deb": 'mkdir -p "$3/usr/bin"; touch "$3/usr/bin/prometheus-alertmanager"',
+    "apt-cache": "echo 'Candidate: 6.4.2'",
+    "apt-get": 'if [ "$1" = download ]; then touch package.deb; fi',
+    "micromamba": "exit 1",
+    "cmake": "",
+    "ninja": "",
+    "ctest": "",
+}
+MISSING_ASIO = 'case "$*" in *libasio-dev) exit 1 ;; *) printf installed ;; esac'
+
+
+class ScriptCase(unittest.TestCase):
+    def setUp(self):
+        directory = tempfile.TemporaryDirectory()
+        self.addCleanup(directory.cleanup)
+        self.folder = Path(directory.name).resolve()
+        self.clone = self.folder / "my clone"
+        for name in ("packaging", "tests/engine/swim", "tests/engine/wire", "gui/pages"):
+            (self.clone / name).mkdir(parents=True)
+        for name in ("run", "test", "lib.sh"):
+            shutil.copy(ROOT / "packaging" / name, self.clone / "packaging")
+        self.environment = {"PATH": f"{self.folder}/bin:{os.environ['PATH']}", "DISPLAY": ":0",
+                            "FOLDER": str(self.folder)}
+        (self.folder / "calls").touch()
+        for name, script in STUBS.items():
+            self.stub(name, script)
+        self.stub_gui("")
+
+    def stub(self, name, script, folder=None):
+        path = (folder or self.folder / "bin") / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(f'#!/bin/sh\necho "{name} $*" >>"$FOLDER/calls"\n{script}\n', "utf-8")
+        path.chmod(0o755)
+
+    def stub_gui(self, script):
+        self.stub("swimscope", script, self.clone / "build/dev/bin")
+
+    def calls(self, prefix=""):
+        lines = (self.folder / "calls").read_text("utf-8").splitlines()
+        return [line for line in lines if line.startswith(prefix)]
+
+    def start(self, script, *arguments, **environment):
+        process = subprocess.Popen(
+            [f"my clone/packaging/{script}", *arguments], cwd=self.folder, text=True,
+            env=self.environment | environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT)
+        self.addCleanup(process.communicate)
+        self.addCleanup(process.kill)
+        return process
+
+    def run_script(self, script, *arguments, status=0, **environment):
+        process = self.start(script, *arguments, **environment)
+        output = process.communicate(timeout=TIMEOUT)[0]
+        self.assertEqual(process.returncode, status, output)
+        return output
+
+    def make_pipe(self, name):
+        """Creates a named pipe, on which a stub can block. Returns its path."""
+        os.mkfifo(self.folder / name)
+        return self.folder / name
+
+    def read_until(self, process, text):
+        for line in process.stdout:
+            if text in line:
+                return
+        self.fail(f"The script ended before it printed: {text}")
+
+
+class BuildTreeTest(ScriptCase):
+    def test_help_runs_no_tool(self):
+        for script in ("run", "test"):
+            self.assertIn(f"Usage: packaging/{script}", self.run_script(script, "--help"))
+        self.assertEqual(self.calls(), [])
+
+    def test_both_scripts_use_one_tree_and_keep_its_warning_setting(self):
+        self.run_script("run")
+        self.run_script("test")
+        self.assertEqual(self.calls("cmake"),
+                         ["cmake --preset dev", "cmake --preset dev -DSWIMSCOPE_TESTS=ON"])
+        self.assertEqual(self.calls("ninja"), self.calls("ninja -C build/dev "))
+
+    def test_layers_select_their_programs_and_tests(self):
+        self.run_script("test", "swim", "gui_pages", "-DSWIMSCOPE_NO_UNITY=swim", "-R", "Probe")
+        self.assertRegex(self.calls("cmake")[0], " -DSWIMSCOPE_NO_UNITY=swim$")
+        self.assertRegex(self.calls("ninja")[0], r"-j \d+ swim_test gui_pages_test$")
+        self.assertIn(" -R Probe -L ^(swim|gui_pages)$", self.calls("ctest")[0])
+
+    def test_unknown_layer_is_rejected_before_any_work(self):
+        self.assertIn("Invalid layer 'swam': expected one of swim wire gui_pages",
+                      self.run_script("test", "swam", status=1))
+        self.assertEqual(self.calls(), [])
+
+    def test_second_script_waits_for_a_running_build(self):
+        started, release = self.make_pipe("started"), self.make_pipe("release")
+        self.stub("ninja", 'mkdir "$FOLDER/once" || exit 0\n'
+                           'echo >"$FOLDER/started"; cat "$FOLDER/release"')
+        first = self.start("test")
+        started.read_text()
+        second = self.start("run")
+        self.read_until(second, "Waiting for another build")
+        self.assertEqual(len(self.calls("cmake")), 1)
+        release.write_text("")
+        self.assertEqual([first.wait(TIMEOUT), second.wait(TIMEOUT)], [0, 0])
+
+
+class JobCountTest(ScriptCase):
+    def count_jobs(self, cgroup, limits):
+        files = {"proc/meminfo": "MemTotal: 32000000 kB", "proc/self/cgroup": cgroup, **limits}
+        with tempfile.TemporaryDirectory() as system:
+            for name, text in files.items():
+                Path(system, name).parent.mkdir(parents=True, exist_ok=True)
+                Path(system, name).write_text(text + "\n", "utf-8")
+            script = 'source packaging/lib.sh; proc="$1/proc" cgroups="$1/cgroup"; compilers'
+            return int(subprocess.check_output(["bash", "-c", script, "bash", system],
+                                               cwd=self.clone, env=self.environment))
+
+    def test_the_lowest_memory_limit_applies(self):
+        self.assertEqual(self.count_jobs("0::/a/b", {"cgroup/a/b/memory.max": "max"}), 8)
+        self.assertEqual(self.count_jobs("0::/a/b", {"cgroup/a/b/memory.max": str(12 << 30),
+                                                     "cgroup/a/memory.max": str(6 << 30)}), 3)
+        self.assertEqual(self.count_jobs("0::/", {"cgroup/memory.max": str(1 << 30)}), 1)
+        self.assertEqual(
+            self.count_jobs("4:memory:/a", {"cgroup/memory/a/memory.limit_in_bytes": str(4 << 30)}), 2)
+
+    def test_the_parallel_level_of_cmake_overrides_the_count(self):
+        self.run_script("test", CMAKE_BUILD_PARALLEL_LEVEL="13")
+        self.assertEqual(self.calls("ninja"), ["ninja -C build/dev -j 13"])
+
+
+class DependencyTest(ScriptCase):
+    def test_one_dead_apt_source_does_not_select_conda(self):
+        self.stub("dpkg-query", MISSING_ASIO)
+        self.stub("apt-get", '[ "$1" != update ]')
+        self.run_script("run")
+        self.assertRegex(self.calls("apt-get install -y")[0], " libasio-dev$")
+        self.assertEqual(self.calls("micromamba"), [])
+
+    def test_the_missing_package_is_named_without_sudo(self):
+        self.stub("dpkg-query", MISSING_ASIO)
+        self.stub("id", "echo 1000")
+        self.stub("cmake", "exit 1")
+        self.assertIn("without root or sudo: libasio-dev", self.run_script("run", status=1))
+
+    def test_services_are_unpacked_once_and_never_installed(self):
+        self.stub("dpkg-query", "exit 1")
+        self.stub("dpkg-deb", "exit 1")
+        self.run_script("test", status=1)
+        self.stub("dpkg-deb", STUBS["dpkg-deb"])
+        self.run_script("test")
+        self.run_script("test")
+        self.assertEqual(len(self.calls("apt-get download -qq serf")), 2)
+        self.assertNotRegex(" ".join(self.calls("apt-get install")), "serf|prometheus|openssh-server")
+
+
+class RunTest(ScriptCase):
+    def test_the_gui_runs_in_the_directory_of_the_caller(self):
+        (self.folder / "my.keys").write_text("the key", "utf-8")
+        self.stub_gui('cat "$2"')
+        self.assertIn("the key", self.run_script("run", "--key-file", "my.keys"))
+
+    def test_a_rejected_option_stops_the_background_build(self):
+        # The build keeps this pipe open for as long as it runs.
+        alive = os.open(self.make_pipe("alive"), os.O_RDONLY | os.O_NONBLOCK)
+        self.addCleanup(os.close, alive)
+        self.make_pipe("started")
+        self.make_pipe("never")
+        self.stub("ninja", 'case "$*" in *cli_programs) exec 3>"$FOLDER/alive"\n'
+                           'echo >"$FOLDER/started"; read -r _ <"$FOLDER/never" ;; esac')
+        self.stub_gui('cat "$FOLDER/started"; exit 2')
+        self.run_script("run", "--typo", status=2)
+        self.assertEqual(select.select([alive], [], [], TIMEOUT)[0], [alive])
+        self.assertEqual(os.read(alive, 1), b"")
+
+    def test_closing_the_window_reports_the_remaining_build(self):
+        release = self.make_pipe("release")
+        self.stub("ninja", 'case "$*" in *cli_programs) cat "$FOLDER/release" ;; esac')
+        process = self.start("run")
+        self.read_until(process, "Waiting for the build of the CLI")
+        release.write_text("")
+        self.assertEqual(process.wait(TIMEOUT), 0)
+
+
+class OutputTest(ScriptCase):
+    def test_progress_is_condensed_but_problems_are_shown(self):
+        self.stub("ninja", "seq -f '[%g/500 1.0s] Building' 500; echo 'a.cpp:1: warning: unused'")
+        self.stub("ctest", "seq -f '      Start %g: a' 500\n"
+                           "seq -f '%g/501 Test #1: a ....   Passed    0.01 sec' 500\n"
+                           "echo '501/501 Test #2: b ....***Failed    0.01 sec'; exit 8")
+        output = self.run_script("test", "swim", status=8)
+        self.assertIn("warning: unused", output)
+        self.assertIn("b ....***Failed", output)
+        self.assertLess(len(output.splitlines()), 20)
+
+    def test_a_skipped_test_fails_a_run_that_requires_all_peers(self):
+        self.stub("ctest", "echo '<skipped message=\"no peer\"/>' >build/dev/test-report.xml")
+        self.run_script("test")
+        self.assertIn("expected no skipped test",
+                      self.run_script("test", status=1, SWIMSCOPE_ALL_PEERS="1"))
+
+
+if __name__ == "__main__":
+    unittest.main()
