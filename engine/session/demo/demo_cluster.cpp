@@ -44,10 +44,8 @@ base::Status listenOnFreePort(DemoHost& host) {
     return host.listen({loopback, 0});
 }
 
-}  // namespace
-
-struct DemoCluster::Impl {
-    explicit Impl(const LiveSettings& liveSettings)
+struct DemoNetwork {
+    explicit DemoNetwork(const LiveSettings& liveSettings)
         : settings(liveSettings),
           options(swim::Options::preset(settings.timing.value_or(swim::Timing::Lan))),
           echo(options.gossipInterval * kDemoCopyIntervals) {}
@@ -88,7 +86,7 @@ struct DemoCluster::Impl {
     std::thread thread;
 };
 
-base::Status DemoCluster::Impl::startHosts() {
+base::Status DemoNetwork::startHosts() {
     for (const DemoIdentity& identity : kDemoIdentities) {
         DemoHost::Config config{
             options,
@@ -117,7 +115,7 @@ base::Status DemoCluster::Impl::startHosts() {
     return {};
 }
 
-DemoHost* DemoCluster::Impl::findHost(std::string_view name) const {
+DemoHost* DemoNetwork::findHost(std::string_view name) const {
     for (const auto& host : hosts) {
         if (host->name() == name) {
             return host.get();
@@ -126,7 +124,7 @@ DemoHost* DemoCluster::Impl::findHost(std::string_view name) const {
     return nullptr;
 }
 
-void DemoCluster::Impl::joinPeers(DemoHost& host) const {
+void DemoNetwork::joinPeers(DemoHost& host) const {
     std::vector<std::string> seeds;
     for (const auto& peer : hosts) {
         if (peer.get() != &host && peer->isRunning()) {
@@ -138,7 +136,7 @@ void DemoCluster::Impl::joinPeers(DemoHost& host) const {
     }
 }
 
-base::Status DemoCluster::Impl::reconnect(DemoHost& host) const {
+base::Status DemoNetwork::reconnect(DemoHost& host) const {
     base::Status status = host.listen(host.address());
     if (status) {
         joinPeers(host);
@@ -148,7 +146,7 @@ base::Status DemoCluster::Impl::reconnect(DemoHost& host) const {
 
 /// Returns the address of the message's sender. A raw TCP message comes from an ephemeral port and
 /// names no sender, so all live members outside the demo are candidates.
-std::vector<base::Endpoint> DemoCluster::Impl::findSenders(const apps::AppMessage& message) const {
+std::vector<base::Endpoint> DemoNetwork::findSenders(const apps::AppMessage& message) const {
     if (!message.hasEnvelope && message.via == swim::MessageTransport::Packet) {
         return {message.from};
     }
@@ -172,7 +170,7 @@ std::vector<base::Endpoint> DemoCluster::Impl::findSenders(const apps::AppMessag
     return senders;
 }
 
-void DemoCluster::Impl::echoMessage(const std::string& receiver, const apps::AppMessage& message) {
+void DemoNetwork::echoMessage(const std::string& receiver, const apps::AppMessage& message) {
     const DemoEcho::Decision decision = echo.handleMessage(loop.now(), receiver, message);
     if (decision.responders == DemoEcho::Responders::None) {
         return;
@@ -190,25 +188,99 @@ void DemoCluster::Impl::echoMessage(const std::string& receiver, const apps::App
     }
 }
 
+class LoopbackCluster final : public DemoCluster {
+public:
+    explicit LoopbackCluster(std::unique_ptr<DemoNetwork> network)
+        : m_network(std::move(network)) {}
+    ~LoopbackCluster() override;
+
+    std::vector<DemoNode> nodes() const override;
+    std::vector<ExampleProgram> examplePrograms() const override;
+    base::Status kill(const std::string& name) override;
+    base::Status restart(const std::string& name) override;
+    base::Status isolate(const std::string& name) override;
+    base::Status heal(const std::string& name) override;
+
+private:
+    const std::unique_ptr<DemoNetwork> m_network;
+};
+
+LoopbackCluster::~LoopbackCluster() {
+    m_network->loop.stop();
+    m_network->thread.join();
+}
+
+std::vector<DemoNode> LoopbackCluster::nodes() const {
+    return m_network->call([this] {
+        std::vector<DemoNode> all;
+        for (const auto& host : m_network->hosts) {
+            all.push_back({host->name(), host->address(), host->state()});
+        }
+        return all;
+    });
+}
+
+std::vector<ExampleProgram> LoopbackCluster::examplePrograms() const {
+    return makeExamplePrograms(m_network->settings, joinAddress());
+}
+
+base::Status LoopbackCluster::kill(const std::string& name) {
+    return m_network->changeHost(name, [](DemoHost& host) -> base::Status {
+        if (host.state() == DemoNode::State::Killed) {
+            return base::Error{
+                base::phrase("Cannot kill {0}: the node is not running", host.name())};
+        }
+        host.kill();
+        return {};
+    });
+}
+
+base::Status LoopbackCluster::restart(const std::string& name) {
+    return m_network->changeHost(name, [this](DemoHost& host) -> base::Status {
+        if (host.state() != DemoNode::State::Killed) {
+            return base::Error{
+                base::phrase("Cannot restart {0}: the node is still running", host.name())};
+        }
+        return m_network->reconnect(host);
+    });
+}
+
+base::Status LoopbackCluster::isolate(const std::string& name) {
+    return m_network->changeHost(name, [](DemoHost& host) -> base::Status {
+        if (!host.isRunning()) {
+            return base::Error{base::phrase(
+                "Cannot isolate {0}: the node is killed or already isolated", host.name())};
+        }
+        host.isolate();
+        return {};
+    });
+}
+
+base::Status LoopbackCluster::heal(const std::string& name) {
+    return m_network->changeHost(name, [this](DemoHost& host) -> base::Status {
+        if (host.state() != DemoNode::State::Isolated) {
+            return base::Error{
+                base::phrase("Cannot heal {0}: the node is not isolated", host.name())};
+        }
+        return m_network->reconnect(host);
+    });
+}
+
+}  // namespace
+
 base::Result<std::unique_ptr<DemoCluster>> DemoCluster::start(const LiveSettings& settings) {
     try {
-        auto impl = std::make_unique<Impl>(settings);
-        if (const base::Status status = impl->startHosts(); !status) {
+        auto network = std::make_unique<DemoNetwork>(settings);
+        if (const base::Status status = network->startHosts(); !status) {
             return base::Error{status.error()};
         }
-        impl->thread = platform::startThreadWithoutSignals([loop = &impl->loop] { loop->run(); });
-        return std::unique_ptr<DemoCluster>(new DemoCluster(std::move(impl)));
+        network->thread =
+            platform::startThreadWithoutSignals([loop = &network->loop] { loop->run(); });
+        return std::unique_ptr<DemoCluster>(std::make_unique<LoopbackCluster>(std::move(network)));
     } catch (const std::runtime_error& error) {
         return base::Error{
             base::phrase("Cannot start the demo cluster: {0}", std::string(error.what()))};
     }
-}
-
-DemoCluster::DemoCluster(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
-
-DemoCluster::~DemoCluster() {
-    m_impl->loop.stop();
-    m_impl->thread.join();
 }
 
 LiveSettings DemoCluster::sessionSettings(LiveSettings settings) const {
@@ -222,66 +294,10 @@ LiveSettings DemoCluster::sessionSettings(LiveSettings settings) const {
     return settings;
 }
 
-std::vector<DemoNode> DemoCluster::nodes() const {
-    return m_impl->call([this] {
-        std::vector<DemoNode> all;
-        for (const auto& host : m_impl->hosts) {
-            all.push_back({host->name(), host->address(), host->state()});
-        }
-        return all;
-    });
-}
-
 base::Endpoint DemoCluster::joinAddress() const {
     const std::vector<DemoNode> all = nodes();
     const auto running = std::ranges::find(all, DemoNode::State::Running, &DemoNode::state);
     return running != all.end() ? running->address : all.front().address;
-}
-
-std::vector<ExampleProgram> DemoCluster::examplePrograms() const {
-    return makeExamplePrograms(m_impl->settings, joinAddress());
-}
-
-base::Status DemoCluster::kill(const std::string& name) {
-    return m_impl->changeHost(name, [](DemoHost& host) -> base::Status {
-        if (host.state() == DemoNode::State::Killed) {
-            return base::Error{
-                base::phrase("Cannot kill {0}: the node is not running", host.name())};
-        }
-        host.kill();
-        return {};
-    });
-}
-
-base::Status DemoCluster::restart(const std::string& name) {
-    return m_impl->changeHost(name, [this](DemoHost& host) -> base::Status {
-        if (host.state() != DemoNode::State::Killed) {
-            return base::Error{
-                base::phrase("Cannot restart {0}: the node is still running", host.name())};
-        }
-        return m_impl->reconnect(host);
-    });
-}
-
-base::Status DemoCluster::isolate(const std::string& name) {
-    return m_impl->changeHost(name, [](DemoHost& host) -> base::Status {
-        if (!host.isRunning()) {
-            return base::Error{base::phrase(
-                "Cannot isolate {0}: the node is killed or already isolated", host.name())};
-        }
-        host.isolate();
-        return {};
-    });
-}
-
-base::Status DemoCluster::heal(const std::string& name) {
-    return m_impl->changeHost(name, [this](DemoHost& host) -> base::Status {
-        if (host.state() != DemoNode::State::Isolated) {
-            return base::Error{
-                base::phrase("Cannot heal {0}: the node is not isolated", host.name())};
-        }
-        return m_impl->reconnect(host);
-    });
 }
 
 }  // namespace swimscope::session

@@ -37,34 +37,28 @@ public:
     /// they have joined each other, which takes a few milliseconds and fails after 5 s.
     static base::Result<std::unique_ptr<DemoCluster>> start(const LiveSettings& settings);
     /// Stops the nodes without a leave. Destroy a session first, so that its local node can leave.
-    ~DemoCluster();
+    virtual ~DemoCluster() = default;
 
     /// Returns `settings` with the cluster's nodes as seeds. The default bind address becomes an
     /// ephemeral port on loopback, because port 7946 may belong to an agent on this host.
     LiveSettings sessionSettings(LiveSettings settings) const;
 
     /// Returns all nodes, always in the same order.
-    std::vector<DemoNode> nodes() const;
+    virtual std::vector<DemoNode> nodes() const = 0;
     /// Returns the address of the first running node, or of the first node if none is running.
     base::Endpoint joinAddress() const;
     /// Returns the examples with joinAddress() and the label filled in. Empty if the cluster is
     /// encrypted.
-    std::vector<ExampleProgram> examplePrograms() const;
+    virtual std::vector<ExampleProgram> examplePrograms() const = 0;
 
     /// Closes the sockets of a running or isolated node without a leave, like kill -9.
-    base::Status kill(const std::string& name);
+    virtual base::Status kill(const std::string& name) = 0;
     /// Starts a killed node at its previous address and joins the running nodes.
-    base::Status restart(const std::string& name);
+    virtual base::Status restart(const std::string& name) = 0;
     /// Silently drops all UDP and TCP traffic of a running node, in both directions.
-    base::Status isolate(const std::string& name);
+    virtual base::Status isolate(const std::string& name) = 0;
     /// Ends the isolation of a node and joins the running nodes again.
-    base::Status heal(const std::string& name);
-
-private:
-    struct Impl;
-    explicit DemoCluster(std::unique_ptr<Impl> impl);
-
-    std::unique_ptr<Impl> m_impl;
+    virtual base::Status heal(const std::string& name) = 0;
 };
 
 }  // namespace swimscope::session
