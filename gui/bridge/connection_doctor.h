@@ -36,6 +36,8 @@ public:
     /// Grants the approval that stateChanged() has requested.
     void approve();
     bool isBusy() const { return m_session != nullptr; }
+    /// Handles the new events of the running check. A timer calls this function.
+    void processSessionEvents();
 
 Q_SIGNALS:
     /// Emitted when `done` of `total` seeds have been checked.
@@ -49,7 +51,6 @@ Q_SIGNALS:
 
 private:
     void submitChecks(const std::vector<std::string>& seeds);
-    void processSessionEvents();
     /// Ends the check and returns true if `record` reports that the remote host is unavailable.
     bool handleRemoteFailure(const events::EventRecord& record);
 

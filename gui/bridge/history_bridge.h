@@ -37,6 +37,8 @@ public:
     void noteChange(base::WallTime time) { m_lastChange = time; }
     /// Moves the cursor to the next or previous event. After the last event, it goes live.
     void step(bool forward);
+    /// Returns true while a summary, a replay or a step is being read.
+    bool isLoading() const;
     /// Makes the running and queued reads fail with an error.
     void cancel();
     /// Returns why the instant at the cursor cannot be replayed, or an empty phrase.
@@ -89,7 +91,6 @@ private:
     /// already, `repeat` is called after it instead.
     template <typename Job, typename Done>
     void submit(Request& request, void (HistoryBridge::*repeat)(), Job job, Done done);
-    bool isLoading() const;
     void endLoad();
     void refreshIfDue();
     void loadSummary();

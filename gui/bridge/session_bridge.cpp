@@ -71,15 +71,6 @@ base::Result<std::unique_ptr<session::Session>> createSession(const ConnectionSe
         {.packets = settings.packets, .askpassEnvironment = settings.askpassEnvironment});
 }
 
-/// Starts the demo cluster and points `settings` to it.
-base::Result<std::unique_ptr<session::DemoCluster>> startDemoCluster(ConnectionSettings& settings) {
-    auto cluster = session::DemoCluster::start(settings);
-    if (cluster) {
-        static_cast<session::LiveSettings&>(settings) = (*cluster)->sessionSettings(settings);
-    }
-    return cluster;
-}
-
 /// Returns true if `command` neither acts on the cluster nor depends on what the pages show.
 bool isAllowedDuringReplay(const session::SessionCommand& command) {
     return std::holds_alternative<session::LeaveCommand>(command) ||
@@ -113,10 +104,7 @@ QString formatQueryReply(const events::EventRecord& record) {
 
 }  // namespace
 
-SessionBridge::SessionBridge(QObject* parent) : SessionBridge(createSession, parent) {}
-
-SessionBridge::SessionBridge(SessionFactory factory, QObject* parent)
-    : QObject(parent), m_factory(std::move(factory)) {
+SessionBridge::SessionBridge(QObject* parent) : QObject(parent), m_factory(createSession) {
     connect(&m_timer, &QTimer::timeout, this, &SessionBridge::processSessionEvents);
     m_leaveTimer.setSingleShot(true);
     m_leaveTimer.setInterval(kLeaveMilliseconds);
@@ -214,11 +202,12 @@ QString SessionBridge::startSession(ConnectionSettings settings) {
     }
     std::unique_ptr<session::DemoCluster> demo;
     if (settings.isDemo()) {
-        auto cluster = startDemoCluster(settings);
+        auto cluster = m_demoFactory(settings);
         if (!cluster) {
             return translatePhrase(cluster.error().phrase());
         }
         demo = *std::move(cluster);
+        static_cast<session::LiveSettings&>(settings) = demo->sessionSettings(settings);
     }
     settings.recording = m_recorder.makeSettings(settings);
     settings.packets = settings.attach() ? nullptr : std::make_shared<capture::PacketQueue>();
@@ -423,6 +412,11 @@ void SessionBridge::processSessionEvents() {
         m_timer.start(m_feed.isEmpty() ? kDrainMilliseconds : 0);
     }
     maybeFinishShutdown();
+}
+
+bool SessionBridge::hasPendingWork() const {
+    return !m_feed.isEmpty() || m_models.memberViews.isUpdating() || m_historyBridge.isLoading() ||
+           m_shutdownThread.joinable();
 }
 
 void SessionBridge::fetchEvents() {

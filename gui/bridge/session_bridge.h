@@ -10,6 +10,7 @@
 #include <optional>
 #include <set>
 #include <thread>
+#include <utility>
 
 #include "engine/base/result.h"
 #include "engine/session/demo/demo_cluster.h"
@@ -38,12 +39,18 @@ public:
     /// Creates and starts a session, or returns an error.
     using SessionFactory =
         std::function<base::Result<std::unique_ptr<session::Session>>(const ConnectionSettings&)>;
+    /// Starts the nodes of a demo session, or returns an error.
+    using DemoFactory = std::function<decltype(session::DemoCluster::start)>;
     /// Returns true if a parsed console command may be submitted. May modify the command.
     using CommandFilter = std::function<bool(session::SessionCommand&)>;
 
     explicit SessionBridge(QObject* parent = nullptr);
-    explicit SessionBridge(SessionFactory factory, QObject* parent = nullptr);
     ~SessionBridge() override;
+
+    /// Replaces session::startLive() for later sessions.
+    void setSessionFactory(SessionFactory factory) { m_factory = std::move(factory); }
+    /// Replaces session::DemoCluster::start() for later sessions.
+    void setDemoFactory(DemoFactory factory) { m_demoFactory = std::move(factory); }
 
     NodeTableModel& nodes() { return m_models.nodes; }
     EventLogModel& events() { return m_models.eventLog; }
@@ -79,6 +86,12 @@ public:
     void fail(const QString& reason);
     /// Ends the session and discards its pending events. Blocks until the session is destroyed.
     void shutdown();
+    /// Fetches new events from the session and applies one batch to the models. A timer calls this
+    /// function while a session runs.
+    void processSessionEvents();
+    /// Returns true if fetched events have not reached the models yet, or if a worker thread is
+    /// comparing member views, reading the history or destroying a session.
+    bool hasPendingWork() const;
 
     void send(const OutgoingMessage& message);
     swim::CommandId ping(const QString& node);
@@ -122,8 +135,6 @@ private:
     QString startSession(ConnectionSettings settings);
     /// Clears everything that belongs to the previous session or recording.
     void resetModels(const ConnectionSettings& settings);
-    /// Fetches new events from the session and applies one batch to the models.
-    void processSessionEvents();
     void fetchEvents();
     void fetchPackets();
     void updateCapture();
@@ -153,7 +164,8 @@ private:
     QTimer m_timer;
     /// Forces the shutdown if a leave takes too long.
     QTimer m_leaveTimer;
-    const SessionFactory m_factory;
+    SessionFactory m_factory;
+    DemoFactory m_demoFactory = session::DemoCluster::start;
     /// Outlives the session, so that the local node can leave gracefully.
     std::unique_ptr<session::DemoCluster> m_demoCluster;
     std::unique_ptr<session::Session> m_session;

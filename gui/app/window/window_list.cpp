@@ -34,6 +34,7 @@ WindowList::Entry& WindowList::add() {
         connect(deferred, &QObject::destroyed, this, &WindowList::removeClosedWindows);
         deferred->deleteLater();
     });
+    Q_EMIT windowAdded(entry);
     return entry;
 }
 

@@ -39,6 +39,8 @@ public:
     void shutdown();
 
 Q_SIGNALS:
+    /// Emitted before the new window starts a session.
+    void windowAdded(WindowList::Entry& entry);
     void lastWindowClosed();
     void restartRequested();
 

@@ -66,6 +66,8 @@ public:
     /// Starts the pending snapshot build without waiting for the timer, unless a build is already
     /// running.
     void startPendingBuild();
+    /// Returns true if a newer snapshot is scheduled or being built.
+    bool isUpdating() const { return m_building || m_pendingBuild != nullptr; }
     void setDisagreementsOnly(bool only);
 
     int rowCount(const QModelIndex& parent = {}) const override;

@@ -6,11 +6,19 @@
 namespace swimscope::gui {
 
 qint64 SessionClock::liveTime() const {
-    return m_endTime.value_or(QDateTime::currentMSecsSinceEpoch());
+    return m_endTime.value_or(readTime());
 }
 
 QString SessionClock::replayReason() const {
     return isReplaying() ? tr("Not available while viewing the past") : QString();
+}
+
+qint64 SessionClock::readTime() const {
+    return m_timeSource ? m_timeSource() : QDateTime::currentMSecsSinceEpoch();
+}
+
+void SessionClock::setTimeSource(std::function<qint64()> source) {
+    m_timeSource = std::move(source);
 }
 
 void SessionClock::start() {
@@ -18,7 +26,7 @@ void SessionClock::start() {
 }
 
 void SessionClock::stop() {
-    m_endTime = QDateTime::currentMSecsSinceEpoch();
+    m_endTime = readTime();
 }
 
 void SessionClock::setReplayTime(std::optional<qint64> time) {

@@ -2,6 +2,7 @@
 
 #include <QObject>
 #include <QString>
+#include <functional>
 #include <optional>
 
 namespace swimscope::gui {
@@ -21,6 +22,8 @@ public:
     /// string.
     QString replayReason() const;
 
+    /// Replaces the system clock. An empty function restores it.
+    void setTimeSource(std::function<qint64()> source);
     void start();
     void stop();
     /// Sets the replayed instant. Nullopt returns to the live session.
@@ -30,6 +33,9 @@ Q_SIGNALS:
     void replayingChanged();
 
 private:
+    qint64 readTime() const;
+
+    std::function<qint64()> m_timeSource;
     std::optional<qint64> m_endTime;
     std::optional<qint64> m_replayTime;
 };

@@ -40,7 +40,8 @@ private Q_SLOTS:
             builder.after(1).message("web-1", "hello");
         }
         m_script = {builder.take(), builder.add(events::SessionEnded{}).take()};
-        m_bridge = std::make_unique<SessionBridge>(
+        m_bridge = std::make_unique<SessionBridge>();
+        m_bridge->setSessionFactory(
             [this](const ConnectionSettings&)
                 -> swimscope::base::Result<std::unique_ptr<session::Session>> {
                 return std::unique_ptr<session::Session>(

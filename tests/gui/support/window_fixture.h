@@ -39,8 +39,10 @@ public:
 
     void open() {
         window.reset();
-        bridge =
-            factory ? std::make_unique<SessionBridge>(factory) : std::make_unique<SessionBridge>();
+        bridge = std::make_unique<SessionBridge>();
+        if (factory) {
+            bridge->setSessionFactory(factory);
+        }
         vault = std::make_unique<KeyStore>(std::make_unique<FakeKeyring>(keyring));
         profiles = std::make_unique<ProfileStore>(ProfileStore::defaultDirectory());
         window = std::make_unique<MainWindow>(*bridge, translator, *profiles, *vault,
